@@ -49,6 +49,11 @@ export function questionAt(state: AppState): OnQuestion | null {
   return null;
 }
 
+/** Whether a question waits for its answer. The picture then leaves out the marks that would give it away. */
+export function isAsking(state: AppState): boolean {
+  return questionAt(state)?.stage === 'asked';
+}
+
 function stageHere(state: AppState, beat: number): Stage {
   if (state.guesses[beat] === undefined) return 'asked';
   return state.scenario.beats?.[beat]?.reveal === undefined ? 'resolved' : 'running';
