@@ -37,6 +37,7 @@ export type { Command } from '../state/command.ts';
 
 /** All that can be done to a thing at the cursor, in the order of its menu, and asked about it. What is not possible now says why. */
 export function commandsFor(target: MenuTarget, context: CommandContext): readonly Command[] {
+  if (target.kind === 'page') return commandsFor({ kind: 'cluster' }, context);
   const ofTools = tools().flatMap(({ commands }) => commands?.(target, context) ?? []);
   const commands = [...deedsFor(target, context), ...ofTools, ...whyNotCommands(target, context)];
   // The processes of a lesson begin with what only they can do.
@@ -77,6 +78,13 @@ function deedsFor(target: MenuTarget, context: CommandContext): readonly Command
       return entryCommands(target.index, target.term, context);
     case 'event':
       return eventCommands(target.step, target.i, context);
+    case 'messages':
+      return target.refs.map((ref, place) =>
+        command(`message.${place}`, thingOf({ kind: 'message', ref }, context), () =>
+          context.store.select({ kind: 'message', ref }),
+        ),
+      );
+    case 'page':
     case 'cluster':
       return clusterCommands(context);
     default:
@@ -102,6 +110,8 @@ export function thingOf(target: MenuTarget, { world, text, name }: CommandContex
       return menus.entry(target.index, target.term);
     case 'event':
       return menus.event(target.step);
+    case 'messages':
+    case 'page':
     case 'cluster':
       return menus.cluster;
     default:

@@ -1,8 +1,17 @@
 import { createStore } from 'zustand/vanilla';
+import type { MessageRef } from '../../engine/simulation/types.ts';
 import type { Selection } from './types.ts';
 
-/** What a menu can be about: a thing, or the cluster as a whole. */
-export type MenuTarget = Selection | { readonly kind: 'cluster' };
+/** What a menu can be about: a thing, the empty ground of the cluster, the page, or messages that share one mark. */
+export type MenuTarget =
+  | Selection
+  | { readonly kind: 'cluster' }
+  | { readonly kind: 'page' }
+  | { readonly kind: 'messages'; readonly refs: readonly MessageRef[] };
+
+export function isSelection(target: MenuTarget): target is Selection {
+  return target.kind !== 'cluster' && target.kind !== 'page' && target.kind !== 'messages';
+}
 
 export interface MenuRequest {
   readonly target: MenuTarget;
@@ -10,6 +19,8 @@ export interface MenuRequest {
   readonly at: { readonly x: number; readonly y: number };
   /** Only what people mostly do with the thing. */
   readonly isSmall: boolean;
+  /** The drawn thing that the menu stands beside, instead of at a point. */
+  readonly beside: Element | null;
   /** What gets the focus back. */
   readonly opener: Element | null;
 }
@@ -17,8 +28,13 @@ export interface MenuRequest {
 export const openedMenu = createStore<MenuRequest | null>()(() => null);
 
 /** Opens the menu of a thing. One menu at a time. */
-export function openMenu(target: MenuTarget, at: MenuRequest['at'], isSmall = false): void {
-  openedMenu.setState({ target, at, isSmall, opener: document.activeElement }, true);
+export function openMenu(
+  target: MenuTarget,
+  at: MenuRequest['at'],
+  isSmall = false,
+  beside: Element | null = null,
+): void {
+  openedMenu.setState({ target, at, isSmall, beside, opener: document.activeElement }, true);
 }
 
 /** Closes the menu; the focus goes back to where it was. */

@@ -1,6 +1,6 @@
 import type { AriaAttributes, AriaRole, MouseEvent, PointerEvent } from 'react';
 import { appStore, useApp } from '../../page/state/hooks.ts';
-import { type MenuTarget, openMenu } from '../../page/state/open-menu.ts';
+import { isSelection, type MenuTarget, openMenu } from '../../page/state/open-menu.ts';
 import { sameSelection } from '../../page/state/store.ts';
 import type { Selection } from '../../page/state/types.ts';
 
@@ -33,6 +33,28 @@ const POINTABLE = '[data-server],[data-client],[data-link],[data-message],[data-
 export function middleOf(element: Element): { x: number; y: number } {
   const { left, top, width, height } = element.getBoundingClientRect();
   return { x: left + width / 2, y: top + height / 2 };
+}
+
+/** Returns true if it has used the click. */
+type ClickTaker = (thing: Selection) => boolean;
+
+const takers = new Set<ClickTaker>();
+
+/** Lets an open question take clicks on things before a menu opens. Returns the function that ends this. */
+export function takeClicks(taker: ClickTaker): () => void {
+  takers.add(taker);
+  return () => void takers.delete(taker);
+}
+
+/** Answers a click or Enter: selects the thing, pauses the run and opens the small menu. Null is the empty ground. */
+export function clickThing(thing: MenuTarget | null, element: Element, point = middleOf(element)): void {
+  const selection = thing !== null && isSelection(thing) ? thing : null;
+  if (selection !== null && [...takers].some((take) => take(selection))) return;
+  const { pause, select } = appStore.getState();
+  pause();
+  select(selection);
+  const isWide = thing === null || thing.kind === 'link';
+  openMenu(thing ?? { kind: 'cluster' }, point, true, isWide ? null : (element.closest(POINTABLE) ?? element));
 }
 
 /** Opens the menu of what a person has clicked with the right button; on the ground the browser's own stays. */
