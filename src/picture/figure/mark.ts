@@ -1,7 +1,7 @@
 import type { Point, Size } from '../layout/point.ts';
 import type { PatternName } from './term-pattern.ts';
 
-/** A colour by what it means; `inks.ts` has its value for each theme. The number is the term, mod 8. */
+/** A colour by what it means; the page has a token for it, and `svg.ts` a value. The number is the term, mod 8. */
 export type Ink =
   | 'text'
   | 'text-2'
@@ -10,6 +10,14 @@ export type Ink =
   | 'line-strong'
   | 'paper'
   | 'region'
+  /** The outline around the colour of a term. */
+  | 'casing'
+  | 'accent'
+  | 'accent-text'
+  | 'lit'
+  | 'violation'
+  | 'violation-surface'
+  | 'on-violation'
   | `term-${number}`
   /** To be read on the colour of the term. */
   | `on-term-${number}`
@@ -18,8 +26,22 @@ export type Ink =
 
 export type Fill = Exclude<PatternName, 'none'> | 'hatch';
 
+export interface Attributes {
+  readonly [name: string]: string | number | boolean | undefined;
+}
+
+/** What only the page needs to know of a mark. Files leave it out. */
+interface OnPage {
+  /** Lets a style sheet light or move the mark. */
+  readonly className?: string;
+  /** What makes it a thing to click or to read aloud: `data-entry`, `role`, `aria-label`, `tabIndex`. */
+  readonly attributes?: Attributes;
+  /** The page keeps the element of a mark with the same key. Without one, its place in the list counts. */
+  readonly key?: string;
+}
+
 /** How a shape is filled and stroked. What is absent is not drawn. */
-export interface Look {
+export interface Look extends OnPage {
   readonly fill?: Ink;
   /** Lies over the fill. */
   readonly pattern?: Fill;
@@ -30,7 +52,7 @@ export interface Look {
   readonly isRound?: boolean;
 }
 
-export interface TextMark extends Point {
+export interface TextMark extends Point, OnPage {
   readonly kind: 'text';
   /** One line. `y` is its baseline. */
   readonly text: string;
@@ -68,7 +90,7 @@ interface PathMark extends Look {
 }
 
 /** Marks around a place of their own, turned by degrees clockwise. */
-interface GroupMark extends Point {
+export interface GroupMark extends Point, OnPage {
   readonly kind: 'group';
   readonly turn?: number;
   readonly scale?: number;
@@ -101,55 +123,89 @@ export interface Shape {
 
 export type Theme = 'light' | 'dark';
 
-/** Paper is white, so that a picture has no edge on a page. All else is as in src/page/styles/tokens.css. */
-const INKS = {
-  light: {
-    text: '#14171d',
-    'text-2': '#565b65',
-    'text-3': '#60656f',
-    line: '#d9d9d2',
-    'line-strong': '#8a8c85',
-    paper: '#ffffff',
-    region: '#f3f3ef',
-  },
-  dark: {
-    text: '#eceef1',
-    'text-2': '#aeb5bf',
-    'text-3': '#949ca8',
-    line: '#2d343e',
-    'line-strong': '#6b7480',
-    paper: '#14181d',
-    region: '#191e24',
-  },
-} as const;
-
-export const TERM_INKS = [
-  '#6a707b',
-  '#e69f00',
-  '#0072b2',
-  '#f0e442',
-  '#009e73',
-  '#56b4e9',
-  '#d55e00',
-  '#cc79a7',
-] as const;
-
-/** The terms whose colours are so dark that what stands on them is white. */
-const DARK_TERMS: readonly number[] = [0, 2];
-const TINT = { light: 0.2, dark: 0.26 } as const;
-
-/** The value of a colour, as `#rrggbb`. */
-export function inkIn(theme: Theme, ink: Ink): string {
-  const own = INKS[theme];
-  if (ink in own) return own[ink as keyof typeof own];
-  const term = Number(ink.slice(ink.lastIndexOf('-') + 1)) % TERM_INKS.length;
-  const hue = TERM_INKS[term] ?? TERM_INKS[0];
-  if (ink.startsWith('on-')) return DARK_TERMS.includes(term) ? INKS.light.paper : INKS.light.text;
-  return ink.startsWith('tint-') ? mixed(hue, own.paper, TINT[theme]) : hue;
+/** How an SVG names colours, patterns and the font of commands: the page by its tokens, a file by their values. */
+export interface Paint {
+  readonly colour: (ink: Ink) => string;
+  readonly patternPrefix: string;
+  readonly codeFont: string;
 }
 
-function mixed(one: string, other: string, share: number): string {
-  const part = (colour: string, place: number): number => Number.parseInt(colour.slice(place, place + 2), 16);
-  const parts = [1, 3, 5].map((place) => Math.round(part(one, place) * share + part(other, place) * (1 - share)));
-  return `#${parts.map((value) => value.toString(16).padStart(2, '0')).join('')}`;
+/** An element of an SVG, for the page and for files. Its attributes are spelled as in React. */
+export interface SvgNode {
+  readonly tag: string;
+  readonly looks: Attributes;
+  readonly onPage: OnPage;
+  readonly inside?: string | readonly SvgNode[];
+}
+
+/** React's name of an attribute as SVG spells it. */
+export function attributeName(name: string): string {
+  return name.replace(/^(stroke|font|text|paint)([A-Z])/, (_, start, letter) => `${start}-${letter.toLowerCase()}`);
+}
+
+/** The element of a mark, and a second one over it for its pattern. */
+export function nodesOf(mark: Mark, paint: Paint): SvgNode[] {
+  switch (mark.kind) {
+    case 'text':
+      return [{ tag: 'text', looks: textLooks(mark, paint), onPage: mark, inside: mark.text }];
+    case 'group': {
+      const { x, y, turn = 0, scale = 1 } = mark;
+      const turned = turn === 0 ? '' : ` rotate(${tenth(turn)})`;
+      const scaled = scale === 1 ? '' : ` scale(${Math.round(scale * 100) / 100})`;
+      const looks = { transform: `translate(${tenth(x)} ${tenth(y)})${turned}${scaled}` };
+      return [{ tag: 'g', looks, onPage: mark, inside: mark.marks.flatMap((one) => nodesOf(one, paint)) }];
+    }
+    case 'rect': {
+      const box = { x: tenth(mark.x), y: tenth(mark.y), width: tenth(mark.width), height: tenth(mark.height) };
+      return filled('rect', { ...box, rx: mark.radius && tenth(mark.radius) }, mark, paint);
+    }
+    case 'circle':
+      return filled('circle', { cx: tenth(mark.x), cy: tenth(mark.y), r: tenth(mark.radius) }, mark, paint);
+    case 'line':
+      return filled('path', { d: linePath(mark.points, mark.hasArrow === true) }, mark, paint);
+    case 'path':
+      return filled('path', { d: mark.d }, mark, paint);
+  }
+}
+
+function filled(tag: string, place: Attributes, look: Look, { colour, patternPrefix }: Paint): SvgNode[] {
+  const { fill, pattern, stroke, thickness = 1, dash, isRound } = look;
+  const ends = isRound === true ? 'round' : undefined;
+  const line = stroke !== undefined && {
+    stroke: colour(stroke),
+    strokeWidth: tenth(thickness),
+    strokeDasharray: dash?.map(tenth).join(' '),
+    strokeLinecap: ends,
+    strokeLinejoin: ends,
+  };
+  const body = { tag, looks: { ...place, fill: fill === undefined ? 'none' : colour(fill), ...line }, onPage: look };
+  if (pattern === undefined) return [body];
+  return [body, { tag, looks: { ...place, fill: `url(#${patternPrefix}${pattern})` }, onPage: {} }];
+}
+
+function linePath(points: readonly Point[], hasArrow: boolean): string {
+  const path = points.map(({ x, y }, nth) => `${nth === 0 ? 'M' : 'L'}${tenth(x)} ${tenth(y)}`).join('');
+  const [before, end] = points.slice(-2);
+  if (!hasArrow || before === undefined || end === undefined) return path;
+  const length = Math.hypot(end.x - before.x, end.y - before.y);
+  if (length < 8) return path;
+  const [ux, uy] = [(end.x - before.x) / length, (end.y - before.y) / length];
+  const wing = (side: number) =>
+    `${tenth(end.x - ux * 6 - uy * side * 2.8)} ${tenth(end.y - uy * 6 + ux * side * 2.8)}`;
+  return `${path}M${wing(1)}L${tenth(end.x)} ${tenth(end.y)}L${wing(-1)}`;
+}
+
+function textLooks(mark: TextMark, { colour, codeFont }: Paint): Attributes {
+  const { x, y, size, ink = 'text', anchor = 'start' } = mark;
+  return {
+    x: tenth(x),
+    y: tenth(y),
+    fontSize: tenth(size),
+    fontFamily: mark.isCode === true ? codeFont : undefined,
+    fontWeight: mark.isStrong === true ? 600 : undefined,
+    textAnchor: anchor === 'start' ? undefined : anchor,
+    textDecoration: mark.isStruck === true ? 'line-through' : undefined,
+    fill: colour(ink),
+    ...(mark.hasHalo && { stroke: colour('paper'), strokeWidth: 4, strokeLinejoin: 'round', paintOrder: 'stroke' }),
+  };
 }

@@ -1,23 +1,30 @@
-import type { Point } from '../layout/point.ts';
-import { type Figure, type Fill, inkIn, type Look, type Mark, type TextMark, type Theme, tenth } from './mark.ts';
+import {
+  type Attributes,
+  attributeName,
+  type Figure,
+  type Fill,
+  type Ink,
+  type Mark,
+  nodesOf,
+  type Paint,
+  type SvgNode,
+  type Theme,
+} from './mark.ts';
 
 const SANS = "'IBM Plex Sans', 'Helvetica Neue', Arial, 'Noto Sans', 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
 const CODE = "'IBM Plex Mono', Menlo, Consolas, 'Noto Sans Mono', 'Noto Sans CJK SC', monospace";
-
-interface Attributes {
-  readonly [name: string]: string | number | undefined;
-}
 
 /** A figure as a file of its own: text stays text, and the same figure gives the same bytes. */
 export function svgOf(figure: Figure, theme: Theme): string {
   const [width, height] = [Math.ceil(figure.width), Math.ceil(figure.height)];
   const used = [...new Set(patternsIn(figure.marks))].sort();
+  const paint: Paint = { colour: (ink) => inkIn(theme, ink), patternPrefix: '', codeFont: CODE };
   const lines = [
     `<svg ${written({ xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox: `0 0 ${width} ${height}`, role: 'img', 'font-family': SANS })}>`,
     `<title>${inXml(figure.title)}</title>`,
     ...(used.length === 0 ? [] : ['<defs>', ...used.map((name) => patternText(name, theme)), '</defs>']),
     element('rect', { width, height, fill: inkIn(theme, 'paper') }),
-    ...figure.marks.map((mark) => markText(mark, theme)),
+    ...figure.marks.map((mark) => nodesOf(mark, paint).map(nodeText).join('')),
     '</svg>',
   ];
   return `${lines.join('\n')}\n`;
@@ -44,80 +51,9 @@ function patternText(name: Fill, theme: Theme): string {
   return `<pattern ${written(box)}>${insides[name]}</pattern>`;
 }
 
-function markText(mark: Mark, theme: Theme): string {
-  switch (mark.kind) {
-    case 'text':
-      return textText(mark, theme);
-    case 'group': {
-      const { x, y, turn = 0, scale = 1 } = mark;
-      const turned = turn === 0 ? '' : ` rotate(${tenth(turn)})`;
-      const scaled = scale === 1 ? '' : ` scale(${Math.round(scale * 100) / 100})`;
-      const inside = mark.marks.map((one) => markText(one, theme)).join('');
-      return `<g transform="translate(${tenth(x)} ${tenth(y)})${turned}${scaled}">${inside}</g>`;
-    }
-    case 'rect': {
-      const { x, y, width, height, radius } = mark;
-      return filled('rect', { ...tenths({ x, y, width, height }), rx: radius }, mark, theme);
-    }
-    case 'circle':
-      return filled('circle', tenths({ cx: mark.x, cy: mark.y, r: mark.radius }), mark, theme);
-    case 'line':
-      return filled('path', { d: linePath(mark.points, mark.hasArrow === true) }, mark, theme);
-    case 'path':
-      return filled('path', { d: mark.d }, mark, theme);
-  }
-}
-
-/** A pattern is a second shape over the first. */
-function filled(tag: string, place: Attributes, look: Look, theme: Theme): string {
-  const { fill, pattern, stroke, thickness = 1, dash, isRound } = look;
-  const ends = isRound === true ? 'round' : undefined;
-  const line = stroke !== undefined && {
-    stroke: inkIn(theme, stroke),
-    'stroke-width': tenth(thickness),
-    'stroke-dasharray': dash?.map(tenth).join(' '),
-    'stroke-linecap': ends,
-    'stroke-linejoin': ends,
-  };
-  const body = element(tag, { ...place, fill: fill === undefined ? 'none' : inkIn(theme, fill), ...line });
-  return pattern === undefined ? body : body + element(tag, { ...place, fill: `url(#${pattern})` });
-}
-
-function linePath(points: readonly Point[], hasArrow: boolean): string {
-  const path = points.map(({ x, y }, nth) => `${nth === 0 ? 'M' : 'L'}${tenth(x)} ${tenth(y)}`).join('');
-  const [before, end] = points.slice(-2);
-  if (!hasArrow || before === undefined || end === undefined) return path;
-  const length = Math.hypot(end.x - before.x, end.y - before.y);
-  if (length < 8) return path;
-  const [ux, uy] = [(end.x - before.x) / length, (end.y - before.y) / length];
-  const wing = (side: number) =>
-    `${tenth(end.x - ux * 6 - uy * side * 2.8)} ${tenth(end.y - uy * 6 + ux * side * 2.8)}`;
-  return `${path}M${wing(1)}L${tenth(end.x)} ${tenth(end.y)}L${wing(-1)}`;
-}
-
-function textText(mark: TextMark, theme: Theme): string {
-  const { x, y, text, size, ink = 'text', anchor = 'start' } = mark;
-  const halo = mark.hasHalo === true && {
-    stroke: inkIn(theme, 'paper'),
-    'stroke-width': 4,
-    'stroke-linejoin': 'round',
-    'paint-order': 'stroke',
-  };
-  const attributes = {
-    ...tenths({ x, y }),
-    'font-size': tenth(size),
-    'font-family': mark.isCode === true ? CODE : undefined,
-    'font-weight': mark.isStrong === true ? 600 : undefined,
-    'text-anchor': anchor === 'start' ? undefined : anchor,
-    'text-decoration': mark.isStruck === true ? 'line-through' : undefined,
-    fill: inkIn(theme, ink),
-    ...halo,
-  };
-  return `<text ${written(attributes)}>${inXml(text)}</text>`;
-}
-
-function tenths(numbers: { readonly [name: string]: number }): Attributes {
-  return Object.fromEntries(Object.entries(numbers).map(([name, value]) => [name, tenth(value)]));
+function nodeText({ tag, looks, inside }: SvgNode): string {
+  if (inside === undefined) return element(tag, looks);
+  return `<${tag} ${written(looks)}>${typeof inside === 'string' ? inXml(inside) : inside.map(nodeText).join('')}</${tag}>`;
 }
 
 function element(tag: string, attributes: Attributes): string {
@@ -126,7 +62,7 @@ function element(tag: string, attributes: Attributes): string {
 
 function written(attributes: Attributes): string {
   return Object.entries(attributes)
-    .flatMap(([name, value]) => (value === undefined ? [] : [`${name}="${inXml(String(value))}"`]))
+    .flatMap(([name, value]) => (value === undefined ? [] : [`${attributeName(name)}="${inXml(String(value))}"`]))
     .join(' ');
 }
 
@@ -138,4 +74,71 @@ function inXml(text: string): string {
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')
     .replaceAll('"', '&quot;');
+}
+
+/** Paper is white, so that a picture has no edge on a page. All else is as in src/page/styles/tokens.css. */
+const INKS = {
+  light: {
+    text: '#14171d',
+    'text-2': '#565b65',
+    'text-3': '#60656f',
+    line: '#d9d9d2',
+    'line-strong': '#8a8c85',
+    paper: '#ffffff',
+    region: '#f3f3ef',
+    casing: '#14171d',
+    accent: '#4f46e5',
+    'accent-text': '#4037c9',
+    lit: '#eae9f7',
+    violation: '#b3001b',
+    'violation-surface': '#b3001b',
+    'on-violation': '#ffffff',
+  },
+  dark: {
+    text: '#eceef1',
+    'text-2': '#aeb5bf',
+    'text-3': '#949ca8',
+    line: '#2d343e',
+    'line-strong': '#6b7480',
+    paper: '#14181d',
+    region: '#191e24',
+    casing: '#0f1216',
+    accent: '#b3b0ff',
+    'accent-text': '#d3d1ff',
+    lit: '#2f3243',
+    violation: '#ff8a8f',
+    'violation-surface': '#c8142e',
+    'on-violation': '#ffffff',
+  },
+} as const;
+
+export const TERM_INKS = [
+  '#6a707b',
+  '#e69f00',
+  '#0072b2',
+  '#f0e442',
+  '#009e73',
+  '#56b4e9',
+  '#d55e00',
+  '#cc79a7',
+] as const;
+
+/** The terms whose colours are so dark that what stands on them is white. */
+const DARK_TERMS: readonly number[] = [0, 2];
+const TINT = { light: 0.2, dark: 0.26 } as const;
+
+/** The value of a colour, as `#rrggbb`. */
+export function inkIn(theme: Theme, ink: Ink): string {
+  const own = INKS[theme];
+  if (ink in own) return own[ink as keyof typeof own];
+  const term = Number(ink.slice(ink.lastIndexOf('-') + 1)) % TERM_INKS.length;
+  const hue = TERM_INKS[term] ?? TERM_INKS[0];
+  if (ink.startsWith('on-')) return DARK_TERMS.includes(term) ? INKS.light.paper : INKS.light.text;
+  return ink.startsWith('tint-') ? mixed(hue, own.paper, TINT[theme]) : hue;
+}
+
+function mixed(one: string, other: string, share: number): string {
+  const part = (colour: string, place: number): number => Number.parseInt(colour.slice(place, place + 2), 16);
+  const parts = [1, 3, 5].map((place) => Math.round(part(one, place) * share + part(other, place) * (1 - share)));
+  return `#${parts.map((value) => value.toString(16).padStart(2, '0')).join('')}`;
 }

@@ -1,5 +1,6 @@
-import { type Figure, type Fill, type Ink, inkIn, type Look, type Mark, type TextMark, tenth } from './mark.ts';
+import { type Figure, type Fill, type Ink, type Look, type Mark, type TextMark, tenth } from './mark.ts';
 import { oneLine } from './one-line.ts';
+import { inkIn } from './svg.ts';
 
 /** So many points of TeX is a pixel: a picture of the usual width then fits the text of a page. */
 const POINT = 0.6;

@@ -1,9 +1,32 @@
 import { type ComponentProps, createElement, type ReactNode } from 'react';
-import type { Shape } from '../figure/mark.ts';
+import { type Ink, type Mark, nodesOf, type Paint, type Shape, type SvgNode } from '../figure/mark.ts';
 
 /** An SVG whose parts have names of their own. A title would pop up as a tooltip over all of it. */
 export function Drawing(props: ComponentProps<'svg'>) {
   return <svg {...props} />;
+}
+
+function tokenOf(ink: Ink): string {
+  if (ink === 'paper') return 'var(--surface-page)';
+  if (ink === 'region') return 'var(--surface-region)';
+  const [, kind, term] = /^(term|on-term|tint)-(\d+)$/.exec(ink) ?? [];
+  if (kind === undefined) return `var(--${ink})`;
+  const hue = Number(term) % 8;
+  if (kind !== 'tint') return `var(--${kind}-${hue})`;
+  return `color-mix(in srgb, var(--term-${hue}) var(--uncommitted-tint), var(--surface-page))`;
+}
+
+const PAGE: Paint = { colour: tokenOf, patternPrefix: 'mark-', codeFont: 'var(--font-mono)' };
+
+/** The marks of a figure inside an SVG of the page. Their looks are attributes, so any rule of a style sheet wins over them. */
+export function Marks({ marks }: { readonly marks: readonly Mark[] }) {
+  return marks.flatMap((mark) => nodesOf(mark, PAGE)).map(rendered);
+}
+
+function rendered({ tag, looks, onPage, inside }: SvgNode, nth: number): ReactNode {
+  const { key, className, attributes } = onPage;
+  const props = { key: key ?? `#${nth}`, className, ...looks, ...attributes };
+  return createElement(tag, props, typeof inside === 'string' ? inside : inside?.map(rendered));
 }
 
 const SVG = 'http://www.w3.org/2000/svg';

@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { inkIn, TERM_INKS } from '../../../src/picture/figure/mark.ts';
 import { FORMATS } from '../../../src/picture/figure/picture.ts';
+import { inkIn, TERM_INKS } from '../../../src/picture/figure/svg.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { sceneOf, subjectAt } from './moments.ts';
 
