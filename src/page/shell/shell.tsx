@@ -7,6 +7,7 @@ import { Part } from '../shared/part.tsx';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { planOf } from '../state/branching.ts';
 import { appStore, useApp, useMoment } from '../state/hooks.ts';
+import { usePlace } from '../state/place.ts';
 import { isEmbedded } from '../state/store.ts';
 import { useNames, useText } from '../state/text.ts';
 import { TransportBar } from '../timeline-bar/timeline-bar.tsx';
@@ -22,6 +23,7 @@ const NarrationStrip = later(
 );
 const ContextMenu = later(async () => ({ default: (await import('../menus/context-menu.tsx')).ContextMenu }), 'menu');
 const Dialogs = later(async () => ({ default: (await import('../windows/dialogs.tsx')).Dialogs }), 'window');
+const PlacePage = later(() => import('./place-page.tsx'));
 const Work = later(() => import('./work.tsx'));
 const EmbedShell = later(() => import('../embed/embed-shell.tsx'));
 const StageShell = later(() => import('../room/presenting-shell.tsx'));
@@ -36,6 +38,17 @@ export function Shell() {
   const embedded = useApp(isEmbedded);
   const mode = useApp(({ view }) => view.mode);
   const layout = useShellLayout();
+  if (usePlace() !== null) {
+    return (
+      <div className="shell-place">
+        <TopBar />
+        <PlacePage />
+        <ContextMenu />
+        <Dialogs />
+        <Troubles />
+      </div>
+    );
+  }
   if (mode === 'stage' || mode === 'speaker') {
     return (
       <div className={`shell shell-${mode}`}>

@@ -2,6 +2,7 @@ import { linkTooLong } from '../../run/scenario/link.ts';
 import { loadMessages, type Messages, messagesOf } from '../../texts/index.ts';
 import { keyOf } from '../state/kept.ts';
 import { beforeReload, keepTrying, tryAgain } from '../state/missing.ts';
+import { closePlace, hashOfPlace, type OpenedPlace, openedPlace, placeAt } from '../state/place.ts';
 import { listView } from '../state/playlist.ts';
 import { type WrittenQuestions, writtenQuestions } from '../state/questions.ts';
 import { prepareSession, restoreSession, type Session, sessionOf } from '../state/session.ts';
@@ -28,56 +29,42 @@ interface Arrival {
   instead: AppState['branches'] | null;
 }
 
+/** What is known of the entry of the history at which the page stands. */
+interface Entry {
+  /** The timeline that it holds. */
+  shown: unknown;
+  opening: Arrival | null;
+}
+
 /** The address of the page without the moment. Whoever chose a language has overruled what the address asked for. */
 function pathOf(app: App): string {
   return location.pathname + (app.getState().languageOfLink ? location.search : '');
 }
 
 /**
- * Keeps address bar and browser history in step with the page. The address is a link to the moment on show; the history
- * entry also keeps the whole session (all branches), because a link carries only one.
+ * Keeps address bar and browser history in step with the page. The address is a link to the moment on show, or names the
+ * place that is open; the history entry also keeps the whole session (all branches), because a link carries only one.
  */
 export async function keepAddress(app: App, startFresh: () => void, isStarted: boolean): Promise<void> {
-  let shown: unknown = null;
-  let opening: Arrival | null = null;
+  const entry: Entry = { shown: null, opening: null };
+  const update = inTurn(() => sync(app, entry));
   let isFollowing = false;
-
-  const isOpening = (): boolean => opening !== null;
-  const write = (hash: string): void => {
-    const timeline = currentTimeline(app.getState());
-    // A new run or branch is a new entry, so that "back" undoes it; moving in time is not. In a frame, "back" belongs to
-    // the page around it.
-    const isNew = shown !== null && shown !== timeline && !isEmbedded(app.getState());
-    keepEntry(isNew, entryState(app), pathOf(app) + hash);
-    shown = timeline;
-  };
-  const sync = async (): Promise<void> => {
-    const { playing, progress, branches, firstVisit, view } = app.getState();
-    const instead = opening?.instead ?? null;
-    if (instead !== null && instead !== branches) {
-      // The person went on with something else: that is an entry of its own, and "back" leads to what did not come.
-      opening = null;
-      shown = 'nothing';
-      tryAgain();
-    }
-    const timeline = currentTimeline(app.getState());
-    // In play the moment changes all the time: then only what a person has done gives a link.
-    if ((playing && timeline === shown) || progress !== null || isOpening()) return;
-    const isUntouched = firstVisit && timeline.spec.actions.length === 0;
-    const seen = isEmbedded(app.getState()) ? view : listView(app.getState());
-    const hash = isUntouched ? '#/' : await linkHash(app, seen);
-    if (!isOpening()) write(linkTooLong(location.href.replace(/#.*$/, '') + hash) ? '#/' : hash);
-  };
   const follow = (): void => {
     if (isFollowing) return;
     isFollowing = true;
-    app.subscribe(afterRest(sync));
+    openedPlace.subscribe(() => update(0));
+    app.subscribe((now, before) => {
+      // Whoever changes the run from a place, by the menu or with a file, wants to see it.
+      const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;
+      if (isChanged && entry.opening === null) closePlace();
+      update(SETTLE_MS);
+    });
   };
   const open = async (hash: string, state: EntryState | null): Promise<void> => {
     const mine: Arrival = { instead: null };
-    opening = mine;
+    entry.opening = mine;
     await keepTrying('link', async () => {
-      if (opening !== mine) return;
+      if (entry.opening !== mine) return;
       mine.instead = null;
       await openEntry(app, hash, state, startFresh).catch((error: unknown) => {
         mine.instead = app.getState().branches;
@@ -85,41 +72,100 @@ export async function keepAddress(app: App, startFresh: () => void, isStarted: b
         throw error;
       });
     });
-    if (opening !== mine) return;
-    shown = currentTimeline(app.getState());
-    opening = null;
+    if (entry.opening !== mine) return;
+    entry.shown = currentTimeline(app.getState());
+    entry.opening = null;
     forgetLeft();
+    if (openedPlace.getState() !== null) app.getState().pause();
   };
 
-  addEventListener('popstate', (event) => void open(location.hash, event.state as EntryState | null));
-  addEventListener('pagehide', (event) => {
-    if (!isEmbedded(app.getState()) && opening === null) keepLeft(leavingState(app), event);
+  addEventListener('popstate', (event) => {
+    const state = event.state as EntryState | null;
+    const place = placeAt(location.hash);
+    const isKept = keepsRun(app, place, state);
+    openedPlace.setState(place, true);
+    if (isKept) app.getState().pause();
+    else void open(location.hash, state);
   });
-  beforeReload(() => opening === null && keepEntry(false, leavingState(app), location.href));
+  addEventListener('pagehide', (event) => {
+    if (!isEmbedded(app.getState()) && entry.opening === null) keepLeft(leavingState(app), event);
+  });
+  beforeReload(() => entry.opening === null && keepEntry(false, leavingState(app), location.href));
   const left = takenUp();
-  const entry = left ?? (history.state as EntryState | null);
-  if (isStarted && !isUnderWay(left)) shown = currentTimeline(app.getState());
-  else await open(location.hash, entry);
+  const state = left ?? (history.state as EntryState | null);
+  if (isStarted && !isUnderWay(left)) entry.shown = currentTimeline(app.getState());
+  else await open(location.hash, state);
   follow();
-  await recall(app, entry?.questions);
+  // What a person did while this file was on its way has no address yet.
+  if (isStarted || placeAt(location.hash) !== openedPlace.getState()) update(0);
+  await recall(app, state?.questions);
+}
+
+/** Between the picture and a place, the run stays as it is, unless the entry of the history has another one. */
+function keepsRun(app: App, place: OpenedPlace | null, state: EntryState | null): boolean {
+  if (state === null) return place !== null;
+  const isSame = JSON.stringify(state.raftlight) === JSON.stringify(entryState(app).raftlight);
+  return isSame && (place ?? openedPlace.getState()) !== null;
+}
+
+/** Writes the moment on show into the history, and after it the place that is open: "back" leads from there to the moment. */
+async function sync(app: App, entry: Entry): Promise<void> {
+  const instead = entry.opening?.instead ?? null;
+  if (instead !== null && instead !== app.getState().branches) {
+    // The person went on with something else: that is an entry of its own, and "back" leads to what did not come.
+    entry.opening = null;
+    entry.shown = 'nothing';
+    tryAgain();
+  }
+  const write = (isNew: boolean, hash: string): void => {
+    if (entry.opening !== null) return;
+    // In a frame, "back" belongs to the page around it.
+    keepEntry(isNew && !isEmbedded(app.getState()), entryState(app), pathOf(app) + hash);
+  };
+  const { playing, progress } = app.getState();
+  const timeline = currentTimeline(app.getState());
+  const { hash: before } = location;
+  const named = placeAt(before);
+  // In play the moment changes all the time: then only what a person has done gives a link.
+  const isWritten =
+    playing && timeline === entry.shown && (timeline.spec.actions.length === 0 || history.state !== null);
+  const needsLink = named === null ? !isWritten : openedPlace.getState() === null;
+  if (needsLink && progress === null && entry.opening === null) {
+    const hash = await hashOfMoment(app);
+    if (location.hash !== before) return;
+    // A new run or branch is a new entry, so that "back" undoes it; moving in time is not.
+    write(named !== null || timeline !== entry.shown, hash);
+    entry.shown = timeline;
+  }
+  const place = openedPlace.getState();
+  if (place !== null) write(named === null || hashOfPlace(named) !== hashOfPlace(place), hashOfPlace(place));
+}
+
+async function hashOfMoment(app: App): Promise<string> {
+  const state = app.getState();
+  if (state.firstVisit && currentTimeline(state).spec.actions.length === 0) return '#/';
+  const hash = await linkHash(app, isEmbedded(state) ? state.view : listView(state));
+  return linkTooLong(location.href.replace(/#.*$/, '') + hash) ? '#/' : hash;
 }
 
 /**
- * Does something once the page has stood still for a moment, and never twice at the same time: the link of a long run takes
- * a while, and what has changed by then is written after it.
+ * Does something after so many milliseconds, and never twice at the same time: the link of a long run takes a while, and
+ * what has changed by then is written after it.
  */
-function afterRest(work: () => Promise<void>): () => void {
-  let timer: ReturnType<typeof setTimeout> | null = null;
+function inTurn(work: () => Promise<void>): (delayMs: number) => void {
+  let isDue = false;
   let last = Promise.resolve();
   const begin = (): Promise<void> => {
-    timer = null;
+    isDue = false;
     return work();
   };
-  return () => {
-    if (timer !== null) return;
-    timer = setTimeout(() => {
-      last = last.then(begin, begin);
-    }, SETTLE_MS);
+  const queue = (): void => {
+    last = last.then(begin, begin);
+  };
+  return (delayMs) => {
+    if (delayMs === 0) queue();
+    else if (!isDue) setTimeout(queue, delayMs);
+    isDue = true;
   };
 }
 
@@ -218,6 +264,7 @@ function keepEntry(isNew: boolean, state: EntryState, address: string): void {
 }
 
 async function openFresh(app: App, hash: string, startFresh: () => void): Promise<void> {
+  if (placeAt(hash) !== null) return startFresh();
   const outcome = await openHash(app, hash);
   if (outcome.kind !== 'fine' && outcome.kind !== 'differs') startFresh();
   if (outcome.kind !== 'home') await loadMessages(app.getState().language);

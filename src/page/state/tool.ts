@@ -18,8 +18,8 @@ import type { Source } from './types.ts';
  */
 export interface Tool {
   readonly windows?: { readonly [K in keyof Windows]?: ComponentType<{ readonly request: RequestFor<K> }> };
-  /** What it shows in the places that the page has for tools. */
-  readonly parts?: { readonly [P in keyof Places]?: ComponentType<Places[P]> };
+  /** What it shows in the slots that the page has for tools. */
+  readonly parts?: { readonly [P in keyof Slots]?: ComponentType<Slots[P]> };
   /** What can be done with it to a thing, for the menu of the thing. */
   readonly commands?: (target: MenuTarget, context: CommandContext) => readonly Command[];
   /** What else people find when they look for it by name. */
@@ -36,8 +36,12 @@ export interface Tool {
 
 type RequestFor<K extends keyof Windows> = Extract<DialogRequest, { readonly kind: K }>;
 
-/** The places for tools, and what each tells a part that stands there. */
-export interface Places {
+/** The pages beside the picture, in the order of the bar. Each has its address, such as `#/learn`. */
+export const PLACES = ['learn', 'practise', 'diagnose', 'experiment'] as const;
+export type Place = (typeof PLACES)[number];
+
+/** Where tools can show something, and what a part is told there. Each place is such a slot, and tells which of its pages is open. */
+export interface Slots extends Record<Place, { readonly part: string }> {
   /** At the top of the page, after the title. */
   title: object;
   /** The first of the buttons at the top. */

@@ -101,6 +101,7 @@ export const topbar = {
   find: 'Find a scene, event or action',
   findShort: 'Find or do',
   learn: 'Learn',
+  places: { learn: 'Learn', practise: 'Practise', diagnose: 'Diagnose', experiment: 'Experiment' },
   share: 'Share',
   more: 'More about the cluster',
   theme: 'Switch between light and dark',

@@ -91,6 +91,7 @@ export const topbar: Messages['topbar'] = {
   find: '查找场景、事件或操作',
   findShort: '查找或操作',
   learn: '学习',
+  places: { learn: '学习', practise: '练习', diagnose: '诊断', experiment: '实验' },
   share: '分享',
   more: '集群的更多操作',
   theme: '切换浅色与深色',

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { HEALING_TIMEOUTS } from '../../../engine/safety/healing.ts';
 import { appStore } from '../../../page/state/hooks.ts';
 import { useText } from '../../../page/state/text.ts';
-import type { Places } from '../../../page/state/tool.ts';
+import type { Slots } from '../../../page/state/tool.ts';
 import type { Goal } from '../../../run/query/goal.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
 
@@ -21,7 +21,7 @@ export function announce(last: Announced): void {
 }
 
 /** The way to this event, right before it. A stop of the run says what it will do. */
-export default function AnnouncedEvent({ timeline, step }: Places['event']) {
+export default function AnnouncedEvent({ timeline, step }: Slots['event']) {
   const { findRun: words } = useText();
   const { last } = useStore(announced);
   if (last?.timeline !== timeline || last.step !== step + 1) return null;

@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import { appStore } from '../../../page/state/hooks.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
-import type { Places } from '../../../page/state/tool.ts';
+import type { Slots } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import type { Goal } from '../../../run/query/goal.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
@@ -54,7 +54,7 @@ export function stopDeciding(): void {
 }
 
 /** Beside a safety rule that has fallen: asks since when that could hardly be avoided, and leads to that event. */
-export function DecisionButton({ timeline, rule, step }: Places['violation']) {
+export function DecisionButton({ timeline, rule, step }: Slots['violation']) {
   const text = useText();
   const { findRun: words } = text;
   const now = useDeciding(timeline);
@@ -78,7 +78,7 @@ export function DecisionButton({ timeline, rule, step }: Places['violation']) {
 }
 
 /** At the event that decided that a safety rule would fall: how much more likely it has made this. */
-export function DecisionNote({ timeline, step }: Places['sentence']) {
+export function DecisionNote({ timeline, step }: Slots['sentence']) {
   const text = useText();
   const now = useDeciding(timeline);
   const decision = now === null ? null : decisionIn(now.chances);
@@ -88,7 +88,7 @@ export function DecisionNote({ timeline, step }: Places['sentence']) {
 }
 
 /** How many of the random futures after each event break the rule, as a step line over the run. 0 is at `base`, 1 at the top. */
-export function ChancesStrip({ timeline, span, width, base }: Places['timeline']) {
+export function ChancesStrip({ timeline, span, width, base }: Slots['timeline']) {
   const chances = useDeciding(timeline)?.chances ?? [];
   const [first] = chances;
   if (first === undefined) return null;

@@ -1,0 +1,44 @@
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { appStore } from './hooks.ts';
+import { PLACES, type Place, tools } from './tool.ts';
+
+/** A place on show instead of the picture. `part` names a page within it, and is empty for its first page. */
+export interface OpenedPlace {
+  readonly place: Place;
+  readonly part: string;
+}
+
+/** The place that an address such as `#/learn/elections` names; null for every other address. */
+export function placeAt(hash: string): OpenedPlace | null {
+  const [, name, part = ''] = /^#\/(\w+)\/?([\w-]*)/.exec(hash) ?? [];
+  const place = PLACES.find((one) => one === name);
+  return place === undefined ? null : { place, part };
+}
+
+export function hashOfPlace({ place, part }: OpenedPlace): string {
+  return part === '' ? `#/${place}` : `#/${place}/${part}`;
+}
+
+/** Null while the picture is on show. The address follows it (src/page/start/address.ts). */
+export const openedPlace = createStore<OpenedPlace | null>()(() => placeAt(location.hash));
+
+export function usePlace(): OpenedPlace | null {
+  return useStore(openedPlace);
+}
+
+/** The run waits behind the place, at the moment on show. */
+export function openPlace(place: Place, part = ''): void {
+  appStore.getState().pause();
+  appStore.getState().setNotice(null);
+  openedPlace.setState({ place, part }, true);
+}
+
+export function closePlace(): void {
+  openedPlace.setState(null, true);
+}
+
+/** The places that some tool fills. Until the tools are loaded, all are offered, so that the bar stands still. */
+export function offeredPlaces(all = tools()): readonly Place[] {
+  return PLACES.filter((place) => all.length === 0 || all.some(({ parts }) => parts?.[place] !== undefined));
+}
