@@ -6,6 +6,7 @@ import { loadMessages } from '../src/texts/index.ts';
 import '../src/page/state/whole-engine.ts';
 import { closeDialog } from '../src/page/state/open-dialog.ts';
 import { closeMenu } from '../src/page/state/open-menu.ts';
+import { closePlace } from '../src/page/state/place.ts';
 import { provideTools } from '../src/page/state/tool.ts';
 import { TOOLS } from '../src/tools/list.ts';
 
@@ -28,6 +29,7 @@ afterEach(async () => {
   cleanup();
   closeDialog();
   closeMenu();
+  closePlace();
   localStorage.clear();
   sessionStorage.clear();
   await vi.dynamicImportSettled();

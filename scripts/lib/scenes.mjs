@@ -60,7 +60,7 @@ function readScenes() {
 /** In the order of the scenes' places, so the scenes of a chapter have neighbouring ones. */
 function chapters() {
   const chapters = [];
-  for (const { id, title, library, variants = {} } of readScenes()) {
+  for (const { id, title, library, lesson, beats = [], variants = {} } of readScenes()) {
     const { chapter, place: _, myths: __, former: ___, then: ____, ...about } = library;
     // A variant without a title changes nothing: it is a name that old links know.
     const named = Object.entries(variants)
@@ -72,7 +72,8 @@ function chapters() {
       }
       chapters.push({ title: chapter, scenes: [] });
     }
-    chapters.at(-1).scenes.push({ id, title, ...about, variants: named });
+    const questions = beats.flatMap(({ question }, beat) => (question === undefined ? [] : beat));
+    chapters.at(-1).scenes.push({ id, title, ...about, isLesson: lesson !== undefined, questions, variants: named });
   }
   return chapters;
 }

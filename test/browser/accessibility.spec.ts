@@ -32,7 +32,6 @@ const THINGS: readonly [what: string, atMs: number, thing: Thing][] = [
 const WINDOWS: readonly (readonly [string, string])[] = [
   ['partition', en.menus.partition],
   ['settings', en.menus.settings],
-  ['scenes', en.menus.scenes],
   ['share', en.menus.share],
   ['picture', en.menus.picture],
   ['branches', en.menus.branches],

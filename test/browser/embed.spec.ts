@@ -36,7 +36,8 @@ test('a frame is dark on a dark slide, until its reader switches', async ({ page
   await page.goto('about:blank');
   await page.goto('./#/scene/figure-3-8?t=dark');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await page.getByRole('button', { name: en.topbar.theme }).click();
+  await page.getByRole('button', { name: en.topbar.more }).click();
+  await page.getByRole('menuitem', { name: en.menus.theme }).click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
 });
 
@@ -231,11 +232,13 @@ test('a link has a code for phones, with the link as its text; one that is too l
   await expect(large.getByText(url)).toBeVisible();
   await expect(large.getByText(en.embed.onlyHere), 'a phone cannot open a page at 127.0.0.1').toBeVisible();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: en.topbar.learn, exact: true }).click();
+  await page.getByRole('link', { name: en.topbar.places.learn }).click();
+  await page.getByRole('searchbox').fill('lease');
   await page.getByRole('button', { name: en.embed.qrOf('Figure 6.3: a lease') }).click();
   await expect(page.getByRole('img', { name: /#\/scene\/lease$/ })).toBeVisible();
   expect(await complaints(page)).toEqual([]);
   await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: en.topbar.toPicture }).click();
   await page.locator('[data-server="2"]').first().click({ button: 'right' });
   await page.getByRole('menuitem', { name: en.menus.crash }).click();
   await page.getByRole('button', { name: en.topbar.share, exact: true }).click();

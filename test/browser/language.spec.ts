@@ -15,8 +15,8 @@ async function open(page: Page, hash: string): Promise<void> {
   await expect(page.locator('[data-coming]')).toHaveCount(0);
 }
 
-function scenesButton(page: Page, words: typeof en): Locator {
-  return page.getByRole('button', { name: words.topbar.learn, exact: true });
+function learnLink(page: Page, words: typeof en): Locator {
+  return page.getByRole('link', { name: words.topbar.places.learn, exact: true });
 }
 
 function languageOf(page: Page): Promise<string> {
@@ -40,9 +40,9 @@ test.describe('a browser that asks for Chinese', () => {
         const text = document.documentElement.innerText;
         if (text.includes(word)) (window as unknown as { sawEnglish: (seen: string) => void }).sawEnglish(text);
       }).observe(document, { subtree: true, childList: true, characterData: true });
-    }, en.topbar.learn);
+    }, en.topbar.places.learn);
     await open(page, '');
-    await expect(scenesButton(page, zhHans)).toBeVisible();
+    await expect(learnLink(page, zhHans)).toBeVisible();
     expect(await languageOf(page)).toBe('zh-Hans');
     expect(english).toEqual([]);
   });
@@ -60,8 +60,8 @@ test.describe('a browser that asks for Chinese', () => {
       await expect(page.locator('.beat')).toBeVisible();
       expect(await sentences(page)).toEqual([]);
     }
-    await scenesButton(page, zhHans).click();
-    await expect(page.getByRole('dialog', { name: zhHans.dialogs.scenes.title })).toBeVisible();
+    await learnLink(page, zhHans).click();
+    await expect(page.getByRole('heading', { name: zhHans.learn.title })).toBeVisible();
     expect(await sentences(page)).toEqual([]);
   });
 });
@@ -93,11 +93,11 @@ test('switching keeps the moment, and is remembered', async ({ page }) => {
   await expect.poll(() => stepOf(page)).toBe(75);
   const before = [await stepOf(page), await hashOf(page)];
   await switchTo(page, en, '中文');
-  await expect(scenesButton(page, zhHans)).toBeVisible();
+  await expect(learnLink(page, zhHans)).toBeVisible();
   expect([await stepOf(page), await hashOf(page)]).toEqual(before);
   await page.reload();
-  await expect(scenesButton(page, zhHans)).toBeVisible();
+  await expect(learnLink(page, zhHans)).toBeVisible();
   await switchTo(page, zhHans, 'English');
-  await expect(scenesButton(page, en)).toBeVisible();
+  await expect(learnLink(page, en)).toBeVisible();
   expect(await languageOf(page)).toBe('en');
 });

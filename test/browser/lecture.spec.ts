@@ -22,8 +22,8 @@ const asking = (page: Page) => page.evaluate(() => document.documentElement.hasA
 
 test('from the first page to the first prediction in two clicks', async ({ page }) => {
   await page.goto('/');
-  await page.getByRole('button', { name: en.topbar.learn, exact: true }).click();
-  await page.getByRole('button', { name: en.dialogs.scenes.firstQuestion }).click();
+  await page.getByRole('link', { name: en.topbar.places.practise }).click();
+  await page.getByRole('button', { name: 'How many servers may crash?' }).click();
   await expect(page.locator('.beat')).toContainText(
     'How many of the four servers can crash without stopping the writes?',
   );

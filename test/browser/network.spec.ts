@@ -54,8 +54,6 @@ interface Moment {
   readonly isDoneAgain?: boolean;
   /** It is another moment, or another run, afterwards. */
   readonly moves?: boolean;
-  /** Only the whole page has it, not a frame. */
-  readonly isWhole?: boolean;
   /** What makes room for the next. */
   readonly end?: (person: Person) => Promise<unknown>;
 }
@@ -87,18 +85,17 @@ const pictureMoments = (['elections', 'vote', 'clocks'] as const).map((picture):
 /** In an order in which each finds what it needs. A frame leaves its own form with the stage. */
 const MOMENTS: readonly Moment[] = [
   { name: 'the list of commands', deed: (person) => person.press('Control+K'), shows: '.palette-input', end: close },
-  ...[menus.scenes, menus.share, menus.settings, menus.branches, menus.breakpoints, menus.watches].map(windowBy),
+  ...[menus.share, menus.settings, menus.branches, menus.breakpoints, menus.watches].map(windowBy),
   ...[menus.properties, menus.help, menus.partition, menus.sendCommand, en.author.title].map(windowBy),
-  ...[`${menus.link('S1', 'S2')}: ${menus.editLink}`, `S1: ${menus.edit}`, en.quiz.window].map(windowBy),
+  ...[`${menus.link('S1', 'S2')}: ${menus.editLink}`, `S1: ${menus.edit}`].map(windowBy),
+  { name: 'Practise', deed: (person) => person.command(en.quiz.window), shows: '.place-list' },
+  { name: 'Learn', deed: (person) => person.follow('#/learn/elections'), shows: '.learn-scenes' },
   {
     name: 'the code of a scene',
-    deed: async (person) => {
-      if (await person.frame.locator(WINDOW).isHidden()) await person.command(menus.scenes);
-      // By keyboard: styles that come late move the button away under a pointer.
-      await person.frame.getByRole('button', { name: en.embed.qrOf('Split vote') }).press('Enter');
-    },
+    // By keyboard: styles that come late move the button away under a pointer.
+    deed: (person) => person.frame.getByRole('button', { name: en.embed.qrOf('Split vote') }).press('Enter'),
     shows: '.code-large',
-    end: close,
+    end: (person) => close(person).then(() => person.frame.getByText(en.topbar.toPicture).click()),
   },
   {
     name: 'a step',
@@ -148,7 +145,7 @@ const MOMENTS: readonly Moment[] = [
   {
     name: 'a scene from the library',
     deed: async (person) => {
-      if (await person.frame.locator(WINDOW).isHidden()) await person.command(menus.scenes);
+      await person.follow('#/learn/elections');
       await person.frame.getByRole('button', { name: 'Split vote', exact: true }).click();
     },
     shows: titled('Split vote'),
@@ -225,12 +222,12 @@ async function live(person: Person, moment: Moment): Promise<void> {
 async function cut(person: Person, context: BrowserContext, moment: Moment): Promise<void> {
   const { frame } = person;
   const shown = frame.locator(moment.shows);
-  const told = frame.locator('.trouble, .narration-notice.problem');
+  const told = frame.locator('.trouble, [role="alert"]');
   const deed = async (): Promise<void> => {
     await context.setOffline(true);
     await moment.deed(person);
     await expect(shown.or(told).first()).toBeVisible();
-    await expect(frame.locator('[data-server], .trouble').first()).toBeVisible();
+    await expect(frame.locator('[data-server], .trouble, .place').first()).toBeVisible();
     await context.setOffline(false);
     if (moment.isDoneAgain === true) await moment.deed(person);
   };

@@ -86,7 +86,8 @@ test('a new version waits until the lecture is over', async ({ browser }) => {
     for (const [, file = ''] of scenes) host.changed.set(file, null);
   });
   await test.step('the run goes on, with parts that were not asked for before', async () => {
-    await page.getByRole('button', { name: en.topbar.learn, exact: true }).click();
+    await page.getByRole('link', { name: en.topbar.places.learn }).click();
+    await page.getByRole('searchbox').fill('lease');
     await page.getByRole('button', { name: 'Figure 6.3: a lease', exact: true }).click();
     await expect(page.locator('.topbar-title')).toHaveText('Figure 6.3: a lease');
     expect(await page.locator('[data-untouched]').count(), 'reloaded by itself?').toBe(1);
@@ -150,8 +151,8 @@ test('one file holds everything, and plays from a disk', async ({ browser }) => 
     await page.keyboard.press('Escape');
   });
   await test.step('it recommends a timeout', async () => {
-    await take(page, en.menus.experiments);
-    await expect(page.getByRole('dialog')).toContainText('Recommended: election timeouts from');
+    await take(page, en.topbar.places.experiment);
+    await expect(page.getByRole('main')).toContainText('Recommended: election timeouts from');
     await page.keyboard.press('Escape');
   });
   await test.step('it records', async () => {

@@ -1,9 +1,12 @@
-import { act, render, screen } from '@testing-library/react';
+import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import type { ClusterAction, FactType } from '../../src/engine/cluster/types.ts';
+import PlacePage from '../../src/page/shell/place-page.tsx';
 import { appStore } from '../../src/page/state/hooks.ts';
 import { type DialogRequest, openDialog } from '../../src/page/state/open-dialog.ts';
+import { openPlace } from '../../src/page/state/place.ts';
 import { currentTimeline } from '../../src/page/state/store.ts';
+import type { Place } from '../../src/page/state/tool.ts';
 import type { Selection } from '../../src/page/state/types.ts';
 import { Dialogs } from '../../src/page/windows/dialogs.tsx';
 import type { Server } from '../../src/raft/server.ts';
@@ -87,6 +90,14 @@ export async function openWindow(request: DialogRequest, name: string | RegExp):
   render(<Dialogs />);
   act(() => openDialog(request));
   return screen.findByRole('dialog', { name });
+}
+
+/** Opens a place, and waits for its headline. */
+export async function showPlace(place: Place, part = ''): Promise<HTMLElement> {
+  act(() => openPlace(place, part));
+  const page = within(render(<PlacePage />).container);
+  await page.findByRole('heading', { level: 1 });
+  return page.getByRole('main');
 }
 
 /** The first thing that the search for scenes, events and actions finds. */

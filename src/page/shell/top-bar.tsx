@@ -1,70 +1,78 @@
 import './topbar.css';
-import { Icon, Logo, ThemeIcon } from '../../picture/marks/icons.tsx';
+import type { ComponentProps } from 'react';
+import { Icon, Logo } from '../../picture/marks/icons.tsx';
 import { Button } from '../shared/button.tsx';
 import { later } from '../shared/later.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
-import { appStore, useApp } from '../state/hooks.ts';
+import { useApp } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { openMenu } from '../state/open-menu.ts';
+import { closePlace, hashOfPlace, openPlace, usePlace } from '../state/place.ts';
 import { useText, useTitle } from '../state/text.ts';
+import { PLACES, type Place, useTools } from '../state/tool.ts';
 
 const NotRaft = later(() => import('./not-raft.tsx'), 'rest');
 
-/** What is open, on which branch, and the ways to everything else. */
+/** What is on show, and the ways to everything else. */
 export function TopBar() {
-  const text = useText();
-  const { topbar } = text;
-  const firstVisit = useApp((state) => state.firstVisit);
+  const { topbar } = useText();
   const title = useTitle();
+  const name = useApp((state) => state.firstVisit) ? 'Raftlight' : title;
+  const here = usePlace()?.place;
+  const tools = useTools();
+  // Until the tools are loaded all places are offered, so that the bar stands still.
+  const places = PLACES.filter((place) => tools.length === 0 || tools.some(({ parts }) => parts?.[place]));
   return (
     <header className="topbar">
-      <h1 className="topbar-name">
-        <Logo /> <span>Raftlight</span>
-      </h1>
-      {!firstVisit && <p className="topbar-title">{title}</p>}
-      <ToolParts at="title" />
-      <NotRaft />
-      {!firstVisit && <BranchButton />}
+      {here === undefined ? (
+        <>
+          <h1 className="topbar-name">
+            <Logo /> <span className="topbar-title">{name}</span>
+          </h1>
+          <ToolParts at="title" />
+          <NotRaft />
+        </>
+      ) : (
+        <Button className="topbar-name" onClick={closePlace}>
+          <Logo /> <span className="topbar-title">{topbar.toPicture}</span>
+        </Button>
+      )}
       <nav className="topbar-actions" aria-label={topbar.region}>
-        {!firstVisit && (
-          <Button className="topbar-find" aria-label={topbar.find} onClick={() => openDialog({ kind: 'palette' })}>
-            <Icon name="search" size={16} /> <span>{topbar.findShort}</span> <kbd>Ctrl K</kbd>
-          </Button>
-        )}
-        <ToolParts at="bar" />
-        <Button onClick={() => openDialog({ kind: 'share' })}>{topbar.share}</Button>
+        {places.map((place) => (
+          <PlaceLink key={place} place={place} aria-current={place === here ? 'page' : undefined}>
+            {topbar.places[place]}
+          </PlaceLink>
+        ))}
+        <Button aria-label={topbar.share} title={topbar.share} onClick={() => openDialog({ kind: 'share' })}>
+          <Icon name="share" />
+        </Button>
         <Button
-          className="topbar-icon"
-          aria-label={topbar.more}
           aria-haspopup="menu"
           onClick={(event) => {
-            const { left, bottom } = event.currentTarget.getBoundingClientRect();
-            openMenu({ kind: 'cluster' }, { x: left, y: bottom + 4 });
+            const { right, bottom } = event.currentTarget.getBoundingClientRect();
+            openMenu({ kind: 'page' }, { x: right, y: bottom });
           }}
         >
-          <Icon name="more" />
-        </Button>
-        <Button className="topbar-icon" aria-label={topbar.theme} onClick={switchTheme}>
-          <ThemeIcon />
+          {topbar.more}
         </Button>
       </nav>
     </header>
   );
 }
 
-function switchTheme(): void {
-  const dark = document.documentElement.dataset['theme'] === 'dark';
-  appStore.getState().setPreferences({ theme: dark ? 'light' : 'dark' });
-}
+type PlaceLinkProps = ComponentProps<'a'> & { readonly place: Place; readonly part?: string };
 
-function BranchButton() {
-  const { topbar } = useText();
-  const count = useApp((state) => state.branches.length);
-  const name = useApp((state) => state.branches.find((branch) => branch.id === state.branchId)?.name ?? '');
+/** The page follows a plain click itself: it first writes the moment on show into the history. */
+export function PlaceLink({ place, part = '', ...link }: PlaceLinkProps) {
   return (
-    <Button className="topbar-branch" onClick={() => openDialog({ kind: 'branches' })}>
-      <Icon name="branch" size={18} /> <span>{name}</span>
-      {count > 1 && <span className="topbar-count">{topbar.ofBranches(count)}</span>}
-    </Button>
+    <a
+      {...link}
+      href={hashOfPlace({ place, part })}
+      onClick={(event) => {
+        if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+        event.preventDefault();
+        openPlace(place, part);
+      }}
+    />
   );
 }

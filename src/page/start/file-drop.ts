@@ -1,4 +1,3 @@
-import { openedDialog } from '../state/open-dialog.ts';
 import { openFile } from '../state/share.ts';
 import type { App } from '../state/store.ts';
 import { tools } from '../state/tool.ts';
@@ -17,12 +16,10 @@ export function listenToDrops(app: App): void {
   });
 }
 
-/** A single file may be a scenario, unless a tool's window is open that wants it; what cannot be read is answered with a sentence. */
+/** A single file may be a scenario; what cannot be read is answered with a sentence. */
 async function open(app: App, files: readonly File[]): Promise<void> {
   const [file, ...more] = files;
-  const kind = openedDialog.getState()?.kind;
-  const isAwaited = tools().some(({ windows, openFiles }) => kind !== undefined && windows?.[kind] && openFiles);
-  const outcome = file === undefined || more.length > 0 || isAwaited ? null : await openFile(app, file);
+  const outcome = file === undefined || more.length > 0 ? null : await openFile(app, file);
   if (outcome !== null && outcome.kind !== 'problem') return;
   for (const { openFiles } of tools()) if ((await openFiles?.(files)) === true) return;
   if (file === undefined || outcome === null) return;

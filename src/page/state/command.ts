@@ -1,7 +1,9 @@
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { type Messages, messagesOf } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
+import { openPlace } from './place.ts';
 import { namesOf } from './text.ts';
+import type { Place } from './tool.ts';
 import type { AppStore } from './types.ts';
 
 /** Something that a person can do, by its visible name. */
@@ -58,4 +60,9 @@ export function command(
 export function whyStopped(host: ClusterHost, { why }: CommandContext): string | null {
   if (!host.up) return why.down;
   return host.paused ? why.paused : null;
+}
+
+/** The way to a place, for the menu of a phone and for "Find or do". */
+export function placeCommand(place: Place, { topbar }: Messages): Command {
+  return command(`place.${place}`, topbar.places[place], () => openPlace(place));
 }

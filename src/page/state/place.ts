@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { appStore } from './hooks.ts';
-import { PLACES, type Place, tools } from './tool.ts';
+import { PLACES, type Place } from './tool.ts';
 
 /** A place on show instead of the picture. `part` names a page within it, and is empty for its first page. */
 export interface OpenedPlace {
@@ -36,9 +36,4 @@ export function openPlace(place: Place, part = ''): void {
 
 export function closePlace(): void {
   openedPlace.setState(null, true);
-}
-
-/** The places that some tool fills. Until the tools are loaded, all are offered, so that the bar stands still. */
-export function offeredPlaces(all = tools()): readonly Place[] {
-  return PLACES.filter((place) => all.length === 0 || all.some(({ parts }) => parts?.[place] !== undefined));
 }

@@ -12,6 +12,7 @@ import { openScene } from '../../run/scenario/scene.ts';
 import { type LinkView, sceneLink } from '../../run/scenario/scene-link.ts';
 import { keptValue } from './kept.ts';
 import { naming } from './not-loaded.ts';
+import { closePlace } from './place.ts';
 import type { App } from './store.ts';
 import type { AppState } from './types.ts';
 
@@ -85,6 +86,7 @@ export function sceneAfter(state: Pick<AppState, 'view' | 'source'>): SceneRef |
 export async function openRef(app: App, { id, variant }: SceneRef): Promise<void> {
   const found = await naming('scene', openScene(id, variant));
   if (found.ok) app.getState().openScenario(found.value, { kind: 'scene', id, variant });
+  closePlace();
 }
 
 /** Opens a playlist at one of its scenes; the page stands in it from then on. */

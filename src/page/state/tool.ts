@@ -44,9 +44,7 @@ export type Place = (typeof PLACES)[number];
 export interface Slots extends Record<Place, { readonly part: string }> {
   /** At the top of the page, after the title. */
   title: object;
-  /** The first of the buttons at the top. */
-  bar: object;
-  /** A card over the work. */
+  /** In the column beside the cluster. */
   card: object;
   /** What only a speaker sees, in place of the page. */
   speaker: object;

@@ -6,12 +6,14 @@ import { isClient } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { messagesOf } from '../../texts/index.ts';
 import { commandsFor, thingOf } from '../menus/commands.ts';
+import { type Findable, find, findableScene } from '../shared/find.ts';
 import { keepOrCompare } from '../shell/keys.ts';
 import { contextOf } from '../state/command.ts';
 import { appStore, useMoment } from '../state/hooks.ts';
 import { MARKS_BY_KEY, SPEEDS } from '../state/keys.ts';
 import { closeDialog } from '../state/open-dialog.ts';
 import type { MenuTarget } from '../state/open-menu.ts';
+import { closePlace } from '../state/place.ts';
 import { openRef } from '../state/playlist.ts';
 import { useText } from '../state/text.ts';
 import { tools } from '../state/tool.ts';
@@ -20,6 +22,8 @@ import { rateText } from '../timeline-bar/timeline-bar.tsx';
 import { Window } from './window.tsx';
 
 const SHOWN = 60;
+/** What all other items do is seen in the picture. */
+const ON_ANY_PAGE = /^(scene|broken|0\.(theme|language|help|share|search))/;
 
 /** Finds everything by its name: actions, scenes, jumps, events by number. */
 export default function PaletteDialog() {
@@ -29,11 +33,12 @@ export default function PaletteDialog() {
   const [place, setPlace] = useState(0);
   const list = useId();
   const items = useMemo(() => paletteItems(world, appStore.getState()), [world]);
-  const found = findItems(items, query, appStore.getState()).slice(0, SHOWN);
+  const { found, isNear } = findItems(items, query, appStore.getState());
   const current = Math.min(place, found.length - 1);
   const take = (item: PaletteItem | undefined): void => {
     if (item?.enabled !== true) return;
     closeDialog();
+    if (!ON_ANY_PAGE.test(item.id)) closePlace();
     item.run();
   };
   const onKey = (event: KeyboardEvent): void => {
@@ -62,11 +67,10 @@ export default function PaletteDialog() {
           setPlace(0);
         }}
       />
-      <p className="visually-hidden" role="status">
-        {found.length === 0 ? palette.noMatch : palette.found(found.length)}
+      <p className={isNear ? 'window-note' : 'visually-hidden'} role="status">
+        {found.length === 0 ? palette.noMatch : isNear ? palette.near : palette.found(found.length)}
       </p>
       <div id={list} role="listbox" aria-label={palette.title} className="palette-list" tabIndex={-1}>
-        {found.length === 0 && <p className="window-note">{palette.noMatch}</p>}
         {found.map((item, row) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the field above has the keys.
           <div
@@ -94,13 +98,10 @@ export default function PaletteDialog() {
 }
 
 /** Something that the palette finds. */
-interface PaletteItem {
+interface PaletteItem extends Findable {
   readonly id: string;
-  readonly label: string;
   /** What it is, or why it is not possible now. */
   readonly about: string;
-  /** Other words by which people look for it. */
-  readonly also?: string;
   readonly enabled: boolean;
   readonly run: () => void;
 }
@@ -188,14 +189,15 @@ function uncommittedEntries(world: World): MenuTarget[] {
 function sceneItems(store: AppStore): PaletteItem[] {
   const { palette, sayings } = messagesOf(store.language);
   const say = (text: string): string => sayings[text] ?? text;
-  return LIBRARY.flatMap(({ id, aliases = [], words = [], title, goal, variants }) => {
-    const scene = (variant: string | null, label: string, also: string): PaletteItem => {
+  return LIBRARY.flatMap((listed) => {
+    const { id, title, variants } = listed;
+    const scene = (variant: string | null, label: string): PaletteItem => {
       const open = (): void => void openRef(appStore, { id, variant });
-      return item(`scene.${id}.${variant ?? ''}`, label, palette.groups.scene, open, also);
+      return item(`scene.${id}.${variant ?? ''}`, label, palette.groups.scene, open);
     };
     return [
-      scene(null, say(title), [say(goal), ...aliases, ...words].join(' ')),
-      ...variants.map((variant) => scene(variant.id, palette.variant(say(title), say(variant.title)), '')),
+      { ...scene(null, title), ...findableScene(listed, say) },
+      ...variants.map((variant) => scene(variant.id, palette.variant(say(title), say(variant.title)))),
     ];
   });
 }
@@ -210,16 +212,22 @@ function jumpItems(store: AppStore): PaletteItem[] {
   });
 }
 
-const UNITS_MS: { readonly [unit: string]: number } = { s: 1000, min: 60_000 };
+const UNITS_MS = [
+  [/^(ms|msecs?|milliseconds?|毫秒|)$/, 1],
+  [/^(s|secs?|seconds?|秒)$/, 1000],
+  [/^(m|mins?|minutes?|分钟?)$/, 60_000],
+] as const;
 
 /** A number is an event to go to, and a time. With its unit it is only a time. */
 function numberItems(query: string, store: AppStore): PaletteItem[] {
-  const [match, sign, written = '', unit = ''] = /^(#?)(\d{1,9}(?:\.\d{1,3})?) ?(ms|s|min)?$/.exec(query.trim()) ?? [];
-  if (match === undefined) return [];
+  const plain = query.normalize('NFKC').trim().toLowerCase();
+  const [, sign, written, unit = ''] = /^(?:go to )?(#|event )?(\d{1,9}(?:\.\d{1,3})?) *(\p{L}*)$/u.exec(plain) ?? [];
+  const factor = UNITS_MS.find(([names]) => names.test(unit))?.[1];
+  if (written === undefined || factor === undefined) return [];
   const { palette } = messagesOf(store.language);
   const about = palette.groups.event;
-  const ms = Number(written) * (UNITS_MS[unit] ?? 1);
-  const us = sign === '#' ? null : msToUs(ms);
+  const ms = Number((Number(written) * factor).toFixed(3));
+  const us = sign === undefined ? msToUs(ms) : null;
   const step = unit === '' && /^\d+$/.test(written) ? Number(written) : null;
   return [
     ...(step === null ? [] : [item('go.step', palette.goToEvent(step), about, () => store.seekStep(step))]),
@@ -227,20 +235,12 @@ function numberItems(query: string, store: AppStore): PaletteItem[] {
   ];
 }
 
-/** What has all the words of a query in it, in any order; what is possible now comes first, and of it what is called just so. */
-export function findItems(items: readonly PaletteItem[], query: string, store: AppStore): readonly PaletteItem[] {
-  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
-  const found = items.filter(({ label, about, also = '' }) => {
-    const searched = `${label} ${about} ${also}`.toLowerCase();
-    return words.every((word) => searched.includes(word));
-  });
-  const written = words.join(' ');
-  const isSo = ({ label, also = '' }: PaletteItem): boolean =>
-    label.toLowerCase().includes(written) || ` ${also.replaceAll('、', ' ')} `.toLowerCase().includes(` ${written} `);
-  const ordered = [...found.filter(isSo), ...found.filter((other) => !isSo(other))];
-  return [
-    ...numberItems(query, store),
-    ...ordered.filter(({ enabled }) => enabled),
-    ...ordered.filter(({ enabled }) => !enabled),
-  ];
+/** What is possible now comes first. */
+export function findItems(items: readonly PaletteItem[], query: string, store: AppStore) {
+  const numbers = numberItems(query, store);
+  const described = items.map((one) => ({ ...one, said: `${one.about} ${one.said ?? ''}` }));
+  const { found, isNear } = find(described, query);
+  if (isNear && numbers.length > 0) return { found: numbers, isNear: false };
+  found.sort((a, b) => Number(b.enabled) - Number(a.enabled));
+  return { found: [...numbers, ...found].slice(0, SHOWN), isNear };
 }

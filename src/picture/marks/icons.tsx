@@ -9,6 +9,7 @@ const paths = {
 const strokes = {
   jump: 'M3 13c2-7 8-7 10-1M13 12.5l.6-4M13 12.500l-3.8-.8M16.5 4v12',
   branch: 'M3 13h14M8 13c4 0 2-7 6-7h3',
+  share: 'M10 12.500V3M6.5 6L10 2.500L13.5 6M6 9.500H4V17h12V9.500h-2',
   close: 'M5 5l10 10M15 5L5 15',
   more: 'M4 10h.01M10 10h.01M16 10h.01',
   search: 'M8.5 3.500a5 5 0 1 1 0 10a5 5 0 0 1 0-10M12.2 12.200L16.5 16.5',
@@ -34,15 +35,6 @@ export function Icon({ name, size = 20 }: { readonly name: IconName; readonly si
       ) : (
         <path d={d} fill="none" stroke="currentColor" strokeWidth="1.8" strokeLinecap="round" strokeLinejoin="round" />
       )}
-    </svg>
-  );
-}
-
-export function ThemeIcon() {
-  return (
-    <svg width="18" height="18" viewBox="0 0 18 18" aria-hidden="true" focusable="false">
-      <circle cx="9" cy="9" r="6.5" fill="none" stroke="currentColor" strokeWidth="1.7" />
-      <path d="M9 2.5a6.5 6.5 0 0 1 0 13z" fill="currentColor" />
     </svg>
   );
 }

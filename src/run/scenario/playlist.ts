@@ -10,8 +10,6 @@ export interface SceneRef {
 /** Scenes in the order in which they are to be shown, each once. */
 export type Playlist = readonly SceneRef[];
 
-/** The name under which links know the lecture of ninety minutes; no scene is called so. */
-const LECTURE_NAME = 'lecture';
 /** Longer ones would make links that cannot be sent. */
 export const MAX_PLAYLIST = 80;
 
@@ -19,6 +17,39 @@ export const MAX_PLAYLIST = 80;
 export const LECTURE_LIST: Playlist = SCENES.filter(({ lectureMinutes }) => lectureMinutes !== undefined).map(
   ({ id }) => ({ id, variant: null }),
 );
+
+const listOf = (...ids: readonly string[]): Playlist => ids.map((id) => ({ id, variant: null }));
+
+/** The lists that links know by name; no scene is called so. */
+export const NAMED_LISTS = {
+  /** For whoever learns Raft alone. */
+  path: listOf(
+    'same-log',
+    'first-election',
+    'split-vote',
+    'lagging-commit',
+    'how-many-may-die',
+    'two-leaders',
+    'repairing-logs',
+    'who-could-win',
+    'old-term-trap',
+    'run-once',
+  ),
+  'lecture-45': listOf(
+    'same-log',
+    'how-many-may-die',
+    'first-election',
+    'split-vote',
+    'two-leaders',
+    'lagging-commit',
+    'consistency-check',
+    'repairing-logs',
+    'best-leader',
+    'old-term-trap',
+    'joint-consensus',
+  ),
+  lecture: LECTURE_LIST,
+};
 
 /** `old-term-trap/off`, as links write it. */
 export function sceneRefText({ id, variant }: SceneRef): string {
@@ -28,7 +59,7 @@ export function sceneRefText({ id, variant }: SceneRef): string {
 /** What a link carries: `lecture`, or `same-log,old-term-trap/off`. */
 export function playlistText(list: Playlist): string {
   const written = list.map(sceneRefText).join(',');
-  return written === LECTURE_LIST.map(sceneRefText).join(',') ? LECTURE_NAME : written;
+  return Object.entries(NAMED_LISTS).find(([, named]) => named.map(sceneRefText).join(',') === written)?.[0] ?? written;
 }
 
 /**
@@ -36,7 +67,7 @@ export function playlistText(list: Playlist): string {
  * sentence that names the word which is not in the library.
  */
 export function readPlaylist(text: string): Result<Playlist, string> {
-  if (text === LECTURE_NAME) return ok(LECTURE_LIST);
+  for (const [name, named] of Object.entries(NAMED_LISTS)) if (text === name) return ok(named);
   const words = text.split(',').filter((word) => word !== '');
   if (words.length === 0) return fail('The playlist of this link is empty. Name scenes of the library, with commas.');
   if (words.length > MAX_PLAYLIST) return fail(`The playlist of this link is longer than ${MAX_PLAYLIST} scenes.`);

@@ -34,6 +34,10 @@ declare module 'virtual:library' {
     readonly lectureMinutes?: number;
     /** The section of the lecture slides; absent for what goes beyond them. */
     readonly slide?: string;
+    /** It plays a small protocol, not Raft. */
+    readonly isLesson: boolean;
+    /** Which of its stops ask a question. */
+    readonly questions: readonly number[];
     readonly variants: readonly { readonly id: string; readonly title: string }[];
   }
   interface Chapter {

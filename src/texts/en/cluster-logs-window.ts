@@ -1,10 +1,11 @@
 import { count } from '../text.ts';
 
-/** The window in which the logs of a real cluster are opened. */
+/** The place in which the logs of a real cluster are opened. */
 export const logsWindow = {
-  title: 'Logs of a real cluster',
-  about:
-    'Choose the log files of your servers, or drop or paste them here. Logs of etcd, Consul, Nomad, Vault, rqlite and Kafka (KRaft) are understood, also through journalctl, docker and kubectl, plain or as .gz. They stay in your browser.',
+  title: 'What went wrong in your cluster?',
+  about: 'Raftlight reads its logs and tells you when there was no leader, and why. The files stay in your browser.',
+  drop: 'Drop or paste the logs of all servers here',
+  formats: 'Raftlight knows the logs of etcd, Consul, Nomad, Vault, rqlite and Kafka (KRaft), plain or as .gz.',
   getLogs: 'Take the logs of all servers, from a few minutes before the trouble on. On each machine, for example:',
   choose: 'Choose files',
   other: 'Open other logs',

@@ -145,21 +145,6 @@ export const dialogs = {
     order: (label: string) => `${label}: the first number must not be larger than the second.`,
   },
 
-  scenes: {
-    title: 'Scenes',
-    about: 'A scene is a prepared run with explanations and questions.',
-    search: 'Find a scene',
-    none: 'No scene has these words.',
-    near: (word: string) => `Look for “${word}”`,
-    firstQuestion: 'Start with a question',
-    inLecture: '· in the lecture of 90 minutes',
-    answered: (right: number, asked: number) => `· ${right} of ${asked} answered right`,
-    goal: (goal: string, minutes: number, slide: string | null) =>
-      `${goal} ${minutes} min${slide === null ? '' : ` · ${slide}`}`,
-    myths: 'Is this right?',
-    quoted: (statement: string) => `“${statement}”`,
-  },
-
   breakpoints: {
     title: 'Breakpoints',
     about:
@@ -306,7 +291,7 @@ export const links = {
     stopped: 'You stopped this link before it was open. To see it, open it again.',
   },
   noScene: (name: string, meant: string | null) =>
-    `There is no scene “${name}”. ${meant === null ? 'Choose one under “Scenes”.' : `Did you mean “${meant}”? You find it under “Scenes”.`}`,
+    `There is no scene “${name}”. ${meant === null ? 'Choose one under “Learn”.' : `Did you mean “${meant}”? You find it under “Learn”.`}`,
   fileTooLarge: 'This file is larger than 8 MB and was not opened. A scenario file is much smaller.',
   warnings: (file: string, found: string) =>
     `${file} is open. Something in it probably does not do what it should: ${found}.`,

@@ -1,6 +1,6 @@
-/** The window that decides whether logs can have come about. */
+/** The page that decides whether logs are possible. */
 export const drawnLogs = {
-  title: 'Can these logs come about?',
+  title: 'Are these logs possible?',
   about:
     'Write the terms of the entries of each log, for example 1 1 4. Raftlight looks for a run of Raft that leads there.',
   log: 'Log of {server}',
@@ -24,8 +24,7 @@ export const drawnLogs = {
   tooLong: '{server}: a log can have up to {most} entries here.',
   noNumber: 'Write a whole number from 1 to {most} for “{field}”.',
   noEntry: 'The log of {server} has no entry {index}, so it cannot be committed.',
-  undecided:
-    'There are too many ways in which this could come about, and the search gave up. Draw fewer servers or terms.',
+  undecided: 'There are too many ways to get these logs, and the search gave up. Draw fewer servers or terms.',
 
   impossible: {
     termsGoBack:

@@ -6,7 +6,6 @@ const MEASURED_SERVICE =
 
 /** Experiments: thousands of runs that answer a question. */
 export const experiments = {
-  title: 'Experiments',
   about: 'Raftlight plays thousands of runs of a cluster and measures them. Each run has its own random delays.',
   cluster: 'Cluster',
   clusterOnShow: 'The cluster on show',
@@ -25,7 +24,8 @@ export const experiments = {
     fiveRegions:
       'Virginia, Oregon, Ireland, Tokyo and São Paulo. Round trips take from 67 ms (Virginia–Oregon) to 264 ms (Tokyo–São Paulo).',
   },
-  question: 'Question',
+  others: 'What you can measure',
+  bestTimeout: 'The best election timeout',
   /** The question that is asked first. */
   whichTimeout: 'Which election timeout suits this network?',
   vary: 'Setting to vary',
@@ -40,7 +40,6 @@ export const experiments = {
   saveSvg: 'Save as SVG',
   savePng: 'Save as PNG',
   copyLink: 'Copy link',
-  copied: 'The link is copied',
   showSlowest: 'Show the slowest run',
   table: 'Numbers',
   playing: '{done} of {all} runs',

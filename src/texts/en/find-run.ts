@@ -20,14 +20,26 @@ export const findRun = {
   buttonShow: 'Find a run that shows this',
   buttonShowFor: (what: string) => `Find a run that shows this: ${what}`,
 
+  heading: 'Find a run in which…',
+  alone: 'Find a run',
+  aims: {
+    twoLeaders: 'Two servers lead at the same time',
+    lostEntry: 'A committed entry is lost',
+    anyRule: 'Any safety rule is broken',
+    state: 'Fewer events lead to the current state',
+    event: 'Fewer events lead to the current event',
+    own: 'A property of your own fails…',
+  },
+  breakRule: 'The servers make this mistake',
+  chooseRule: 'Choose a mistake',
   titles: {
     anyRule: 'Can something go wrong from here?',
     broken: 'What goes wrong without this rule?',
     rule: 'Can this safety rule be broken?',
     always: 'Can this property be broken?',
     sometimes: 'Can this happen?',
-    event: 'Keep only what this event needs',
-    state: 'The shortest way here',
+    event: 'Find a shorter way to this event',
+    state: 'Find a shorter way to this state',
   },
   about:
     'Raftlight plays many runs in which messages arrive late, twice or never, servers crash, and elections start at any time.',

@@ -97,14 +97,10 @@ export const topbar = {
   region: 'Everything else',
   untitled: 'A cluster',
   notRaft: 'Not Raft:',
-  ofBranches: (count: number) => `of ${count} branches`,
-  find: 'Find a scene, event or action',
-  findShort: 'Find or do',
-  learn: 'Learn',
+  toPicture: 'Back to the cluster',
   places: { learn: 'Learn', practise: 'Practise', diagnose: 'Diagnose', experiment: 'Experiment' },
   share: 'Share',
-  more: 'More about the cluster',
-  theme: 'Switch between light and dark',
+  more: 'Menu',
 };
 
 /** The bar at the foot: moving in time. */

@@ -1,18 +1,50 @@
+/** The place Learn. */
+export const learn = {
+  title: 'Learn Raft in ten scenes',
+  about: (minutes: number, done: number) =>
+    `They take ${minutes} minutes. ${done === 0 ? 'Each leads to the next.' : `You have done ${done} of them.`}`,
+  search: 'Find a scene',
+  examples: 'Find a scene: votedFor, Figure 8, §5.4.2',
+  none: 'No scene has these words. Try one of the subjects below.',
+  subjects: (scenes: number) => `All ${scenes} scenes by subject`,
+  others: 'Other protocols',
+  aboutOthers: 'Clocks, peer-to-peer networks, simpler elections and Paxos',
+  myths: 'True or false?',
+  aboutMyths: 'People often say these things. Each opens the scene that puts it to the test.',
+  goal: (goal: string, minutes: number, slide: string | null) =>
+    `${goal} ${minutes} min${slide === null ? '' : ` · ${slide}`}`,
+  quoted: (statement: string) => `Is it true? “${statement}”`,
+};
+
+/** The place Practise. */
+export const practise = {
+  title: (questions: number) => `Practise with ${questions} questions`,
+  about: (right: number) =>
+    right === 0 ? 'Say what will happen, then watch the cluster do it.' : `You got ${right} of them right so far.`,
+  next: 'Answer this question',
+  count: (right: number, all: number) =>
+    right > 0 ? `${right} of ${all} right` : all === 1 ? '1 question' : `${all} questions`,
+  lab: { about: 'All servers break the same rule of Raft. Find out which.', start: 'Start the servers' },
+  logs: { about: 'Write down some logs, and see how Raft gets there, or why it never can.', start: 'Write logs' },
+  scene: { about: 'See your answers, print the questions, or save them for a course.', start: 'Show the questions' },
+};
+
 /** Scenes in a row, for a lecture. */
 export const playlists = {
   region: 'Playlist',
   heading: 'Playlists',
-  lecture: 'The lecture of 90 minutes',
+  shortLecture: 'A 45-minute lecture',
+  lecture: 'A 90-minute lecture',
   own: 'Your playlist',
   about: (scenes: number, minutes: number) => `${scenes === 1 ? '1 scene' : `${scenes} scenes`}, ${minutes} min`,
-  empty: 'Add scenes from the list below. Whoever opens its link gets the same scenes in the same order.',
+  empty: 'Open a subject and add scenes. Then present your list, or send it as a link.',
   open: 'Open',
   openList: (name: string) => `Open: ${name}`,
   present: 'Present',
   presentList: (name: string) => `Present: ${name}`,
   copy: 'Copy link',
   copyList: (name: string) => `Copy link: ${name}`,
-  copied: 'Link to the playlist copied.',
+  copied: 'The link is copied.',
   notCopied: (link: string) => `The browser did not let the link be copied. Here it is: ${link}`,
   clear: 'Empty it',
   add: 'Add to your playlist',

@@ -1,8 +1,9 @@
 /** 打开真实集群日志的窗口。 */
 export const logsWindow = {
-  title: '真实集群的日志',
-  about:
-    '选择各服务器的日志文件，或拖放、粘贴到这里。可以读取 etcd、Consul、Nomad、Vault、rqlite 和 Kafka (KRaft) 的日志，也可以来自 journalctl、docker 和 kubectl，普通文件或 .gz 均可。它们不会离开你的浏览器。',
+  title: '您的集群出了什么问题？',
+  about: 'Raftlight 读取它的日志，告诉您何时没有领导者以及原因。文件不会离开您的浏览器。',
+  drop: '把所有服务器的日志拖放或粘贴到这里',
+  formats: '可以读取 etcd、Consul、Nomad、Vault、rqlite 和 Kafka (KRaft) 的日志，普通文件或 .gz 均可。',
   getLogs: '请取所有服务器的日志，从出问题前几分钟开始。例如在每台机器上运行：',
   choose: '选择文件',
   other: '打开其他日志',

@@ -141,20 +141,6 @@ export const dialogs: Messages['dialogs'] = {
     order: (label) => `${label}：第一个数不能大于第二个数。`,
   },
 
-  scenes: {
-    title: '场景',
-    about: '每个场景都是在本页中演示的小故事，链接短得可以念出来。',
-    search: '查找场景',
-    none: '没有场景含有这些词。',
-    near: (word) => `查找“${word}”`,
-    firstQuestion: '从一个问题开始',
-    inLecture: '· 属于 90 分钟讲座',
-    answered: (right, asked) => `· ${asked} 题中答对 ${right} 题`,
-    goal: (goal, minutes, slide) => `${goal} ${minutes} 分钟${slide === null ? '' : ` · ${slide}`}`,
-    myths: '这样说对吗？',
-    quoted: (statement) => `“${statement}”`,
-  },
-
   breakpoints: {
     title: '断点',
     about: '其中一个条件成立、或某个事件符合时，运行就停下。断点只留在您这里，链接不携带。',
@@ -293,7 +279,7 @@ export const links: Messages['links'] = {
     stopped: '您在链接打开之前停止了它。要查看它，请重新打开。',
   },
   noScene: (name, meant) =>
-    `没有名为“${name}”的场景。${meant === null ? '请在“场景”中选择。' : `您是指“${meant}”吗？可在“场景”中找到。`}`,
+    `没有名为“${name}”的场景。${meant === null ? '请在“学习”中选择。' : `您是指“${meant}”吗？可在“学习”中找到。`}`,
   fileTooLarge: '文件超过 8 MB，没有打开。剧本文件要小得多。',
   warnings: (file, found) => `${file} 已打开。其中有些内容可能不会起作用：${found}。`,
 };

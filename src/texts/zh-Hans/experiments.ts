@@ -6,7 +6,6 @@ const MEASURED_SERVICE =
 
 /** 实验：用成千上万次运行回答一个问题。 */
 export const experiments = {
-  title: '实验',
   about: 'Raftlight 把一个集群运行成千上万次并加以测量。每次运行的随机延迟都不同。',
   cluster: '集群',
   clusterOnShow: '当前显示的集群',
@@ -24,7 +23,8 @@ export const experiments = {
     fiveRegions:
       '弗吉尼亚、俄勒冈、爱尔兰、东京和圣保罗。往返时间从 67 ms（弗吉尼亚–俄勒冈）到 264 ms（东京–圣保罗）。',
   },
-  question: '问题',
+  others: '可以测量什么',
+  bestTimeout: '最合适的选举超时',
   whichTimeout: '这个网络适合用多长的选举超时？',
   vary: '要改变的设置',
   varyNothing: '无',
@@ -38,7 +38,6 @@ export const experiments = {
   saveSvg: '保存为 SVG',
   savePng: '保存为 PNG',
   copyLink: '复制链接',
-  copied: '链接已复制',
   showSlowest: '显示最慢的一次运行',
   table: '数据',
   playing: '已完成 {done} / {all} 次运行',

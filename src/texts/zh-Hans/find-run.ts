@@ -14,6 +14,18 @@ export const findRun: Messages['findRun'] = {
   buttonShow: '找出它发生的运行',
   buttonShowFor: (what) => `找出它发生的运行：${what}`,
 
+  heading: '寻找这样的运行…',
+  alone: '寻找运行',
+  aims: {
+    twoLeaders: '两台服务器同时领导',
+    lostEntry: '已提交的条目丢失',
+    anyRule: '任意一条安全规则被违反',
+    state: '用更少的事件到达当前状态',
+    event: '用更少的事件到达当前事件',
+    own: '您自己的性质不成立…',
+  },
+  breakRule: '服务器犯这个错误',
+  chooseRule: '选择一个错误',
   titles: {
     anyRule: '从这里开始会出错吗？',
     broken: '没有这条规则会出什么错？',

@@ -87,14 +87,10 @@ export const topbar: Messages['topbar'] = {
   region: '其他操作',
   untitled: '一个集群',
   notRaft: '不是 Raft：',
-  ofBranches: (count) => `共 ${count} 个分支`,
-  find: '查找场景、事件或操作',
-  findShort: '查找或操作',
-  learn: '学习',
+  toPicture: '回到集群',
   places: { learn: '学习', practise: '练习', diagnose: '诊断', experiment: '实验' },
   share: '分享',
-  more: '集群的更多操作',
-  theme: '切换浅色与深色',
+  more: '菜单',
 };
 
 /** The bar at the foot: moving in time. */

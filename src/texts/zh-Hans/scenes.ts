@@ -1,21 +1,48 @@
 import type { Messages } from '../table.ts';
 import { spaced } from '../text.ts';
 
+export const learn: Messages['learn'] = {
+  title: '十个场景学会 Raft',
+  about: (minutes, done) =>
+    `共需 ${minutes} 分钟。${done === 0 ? '每个场景都通向下一个。' : `您已完成其中 ${done} 个。`}`,
+  search: '查找场景',
+  examples: '查找场景：votedFor、图 8、§5.4.2',
+  none: '没有场景含有这些词。请试试下面的主题。',
+  subjects: (scenes) => `按主题浏览全部 ${scenes} 个场景`,
+  others: '其他协议',
+  aboutOthers: '时钟、对等网络、更简单的选举和 Paxos',
+  myths: '对还是错？',
+  aboutMyths: '人们常这样说。每句话都会打开检验它的场景。',
+  goal: (goal, minutes, slide) => `${goal} ${minutes} 分钟${slide === null ? '' : ` · ${slide}`}`,
+  quoted: (statement) => `这样说对吗？“${statement}”`,
+};
+
+export const practise: Messages['practise'] = {
+  title: (questions) => `用 ${questions} 道题来练习`,
+  about: (right) => (right === 0 ? '先说出会发生什么，再看集群怎么做。' : `您已答对其中 ${right} 道。`),
+  next: '回答这道题',
+  count: (right, all) => (right > 0 ? `${all} 题中答对 ${right} 题` : `${all} 道题`),
+  lab: { about: '所有服务器都违反了 Raft 的同一条规则。请找出是哪一条。', start: '启动服务器' },
+  logs: { about: '写下几份日志，看看 Raft 如何得到它们，或为什么不可能。', start: '写日志' },
+  scene: { about: '查看您的答案、打印题目，或保存供课程使用。', start: '显示题目' },
+};
+
 /** Scenes in a row, for a lecture. */
 export const playlists: Messages['playlists'] = {
   region: '播放列表',
   heading: '播放列表',
+  shortLecture: '45 分钟讲座',
   lecture: '90 分钟讲座',
   own: '您的播放列表',
   about: (scenes, minutes) => `${scenes} 个场景，${minutes} 分钟`,
-  empty: '从下面的列表中添加场景。打开其链接的人会按同样的顺序看到同样的场景。',
+  empty: '打开一个主题并添加场景。打开其链接的人会按同样的顺序看到同样的场景。',
   open: '打开',
   openList: (name) => `打开：${name}`,
   present: '演示',
   presentList: (name) => `演示：${name}`,
   copy: '复制链接',
   copyList: (name) => `复制链接：${name}`,
-  copied: '播放列表的链接已复制。',
+  copied: '链接已复制。',
   notCopied: (link) => `浏览器不允许复制链接。链接如下：${link}`,
   clear: '清空',
   add: '加入播放列表',

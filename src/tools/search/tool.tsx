@@ -1,30 +1,23 @@
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import { later } from '../../page/shared/later.ts';
 import { type Command, type CommandContext, command } from '../../page/state/command.ts';
-import { openDialog } from '../../page/state/open-dialog.ts';
 import type { MenuTarget } from '../../page/state/open-menu.ts';
 import type { Tool } from '../../page/state/tool.ts';
-import type { Aim } from './state/task.ts';
+import type { Wanted } from './state/searching.ts';
 
-declare module '../../page/state/open-dialog.ts' {
-  interface Windows {
-    /** Looks for a run from the moment on show or, with `breaking`, in a new cluster that breaks this rule. */
-    search: { readonly aim: Aim; readonly breaking?: BrokenRuleName | undefined };
-  }
-}
-
+const parts = () => import('./view/parts.tsx');
 const nothing = () => null;
-const decision = () => import('./window/decision.tsx');
+const open = (wanted: Wanted): void => void import('./state/searching.ts').then(({ openSearch }) => openSearch(wanted));
 
 /** Finds runs in which something goes wrong, and makes them short. */
 export const search: Tool = {
-  windows: { search: later(() => import('./window/search-window.tsx'), 'window') },
   parts: {
-    event: later(() => import('./window/announced-event.tsx'), 'part', nothing),
-    sentence: later(async () => ({ default: (await decision()).DecisionNote }), 'part', nothing),
-    violation: later(async () => ({ default: (await decision()).DecisionButton }), 'part', nothing),
-    timeline: later(async () => ({ default: (await decision()).ChancesStrip }), 'part', nothing),
-    rule: later(() => import('./window/find-run-button.tsx'), 'part', nothing),
+    experiment: later(() => import('./view/search-place.tsx')),
+    event: later(async () => ({ default: (await parts()).AnnouncedEvent }), 'part', nothing),
+    sentence: later(async () => ({ default: (await parts()).DecisionNote }), 'part', nothing),
+    violation: later(async () => ({ default: (await parts()).DecisionButton }), 'part', nothing),
+    timeline: later(async () => ({ default: (await parts()).ChancesStrip }), 'part', nothing),
+    rule: later(async () => ({ default: (await parts()).FindRunButton }), 'part', nothing),
   },
   commands: searchCommands,
   finds: brokenRules,
@@ -42,7 +35,7 @@ function searchCommands(target: MenuTarget, { text, store, why }: CommandContext
           store.seekStep(target.step);
           store.select(target);
         }
-        openDialog({ kind: 'search', aim: { kind } });
+        open({ aim: { kind } });
       },
       reason,
     );
@@ -54,7 +47,7 @@ function searchCommands(target: MenuTarget, { text, store, why }: CommandContext
 function brokenRules({ text }: CommandContext): readonly Command[] {
   return Object.entries(text.brokenRules).map(([breaking, label]) =>
     command(`broken.${breaking}`, label, () =>
-      openDialog({ kind: 'search', aim: { kind: 'anyRule' }, breaking: breaking as BrokenRuleName }),
+      open({ aim: { kind: 'anyRule' }, breaking: breaking as BrokenRuleName }),
     ),
   );
 }

@@ -129,7 +129,7 @@ it.each([
 it('finds first what is called as it was written, before what has the same letters in other words', () => {
   const called = (label: string) => ({ id: label, label, about: '', enabled: true, run: () => undefined });
   const items = ['A server writes its vote, as in a scene', 'Write a scene'].map(called);
-  const found = findItems(items, 'write a scene', app()).map(({ label }) => label);
+  const found = findItems(items, 'write a scene', app()).found.map(({ label }) => label);
   expect(found).toEqual(['Write a scene', 'A server writes its vote, as in a scene']);
 });
 

@@ -27,7 +27,7 @@ async function openWith(page: Page, files: Dropped, url = './'): Promise<void> {
       for (const [name, text] of all) dataTransfer.items.add(new File([text], name));
       document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
     }, files);
-    await expect(page.getByRole('heading', { name: en.logsWindow.title })).toBeVisible({ timeout: 1_000 });
+    await expect(page.getByRole('main', { name: en.topbar.places.diagnose })).toBeVisible({ timeout: 1_000 });
   }).toPass();
 }
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import { LogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
 import { lanesOf } from '../../../src/tools/diagnose/state/lanes.ts';
-import { LanesDrawing, logFrame } from '../../../src/tools/diagnose/window/lanes.tsx';
+import { LanesDrawing, logFrame } from '../../../src/tools/diagnose/view/lanes.tsx';
 import { firstFound, openRun } from '../../page/page.tsx';
 
 const SERVERS = ['s1', 's2', 's3'].map((id, nth) => `{Suffrage:Voter ID:${id} Address:10.0.0.${nth + 1}:83}`).join(' ');

@@ -8,7 +8,7 @@ import {
   clockTicks,
   wholeWindow,
   windowAbout,
-} from '../../../src/tools/diagnose/window/layout.ts';
+} from '../../../src/tools/diagnose/view/layout.ts';
 
 const HOUR_US = 3_600_000_000;
 const size = { width: 900, height: 300 };

@@ -6,7 +6,7 @@ import { makePicture } from '../../browser/doc-picture.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { scenarioOf } from '../../browser/raftlight.ts';
 
-const { logsWindow, menus } = en;
+const { logsWindow } = en;
 const FOLDER = 'test/tools/diagnose/logs/etcd-cluster';
 const FILES = readdirSync(FOLDER).map((name) => `${FOLDER}/${name}`);
 
@@ -18,12 +18,8 @@ for (const [where, urlOf] of [
   test(`the logs of a real cluster tell why there was no leader, ${where}`, async ({ browser, baseURL }) => {
     const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
     const page = await context.newPage();
-    await page.goto(`${urlOf(baseURL ?? '')}#/scene/split-vote`);
-    await page.waitForFunction(() => 'raftlight' in window);
-    await page.keyboard.press('Control+K');
-    await page.locator('.palette-input').fill(menus.logs.slice(0, -1));
-    await page.keyboard.press('Enter');
-    await page.locator('dialog input[type=file]').setInputFiles(FILES);
+    await page.goto(`${urlOf(baseURL ?? '')}#/diagnose`);
+    await page.locator('input[type=file]').setInputFiles(FILES);
     const finding = page.getByRole('button', { name: 'No leader for 1.3 s' });
     await finding.click();
     await expect(finding).toHaveAttribute('aria-current', 'true');
@@ -33,7 +29,7 @@ for (const [where, urlOf] of [
     await expect(page.locator('.diagnose-report pre').first()).toContainText('n1.log:');
     expect(await complaints(page)).toEqual([]);
     await page.getByRole('button', { name: logsWindow.play }).click();
-    await expect(page.locator('dialog')).toHaveCount(0);
+    await expect(page.locator('.place')).toHaveCount(0);
     expect((await scenarioOf(page)).title).toMatch(/^A real cluster at/);
     await context.close();
   });
@@ -51,12 +47,8 @@ test('the report is copied with a picture, both without names if the person want
       },
     });
   });
-  await page.goto('./#/scene/split-vote');
-  await page.waitForFunction(() => 'raftlight' in window);
-  await page.keyboard.press('Control+K');
-  await page.locator('.palette-input').fill(menus.logs.slice(0, -1));
-  await page.keyboard.press('Enter');
-  await page.locator('dialog input[type=file]').setInputFiles(FILES);
+  await page.goto('./#/diagnose');
+  await page.locator('input[type=file]').setInputFiles(FILES);
   for (const [shown, hidden] of [
     ['n3', 'S3'],
     ['S3', 'n3'],
@@ -95,25 +87,21 @@ test('files that are dropped on the page are opened, and others are told apart',
   // The page listens to drops a little after its first picture.
   await expect(async () => {
     await drop('notes.txt', 'Buy milk.');
-    await expect(page.locator('.narration-notice')).toContainText('notes.txt', { timeout: 1_000 });
+    await expect(page.getByRole('alert')).toContainText('notes.txt', { timeout: 1_000 });
   }).toPass();
   const line = '2026-01-01T10:00:00.000Z [INFO]  raft: entering leader state: leader="Node at 10.0.0.1:8300 [Leader]"';
   await drop('consul.log', `${line}\n`);
-  await expect(page.getByRole('heading', { name: logsWindow.title })).toBeVisible();
+  await expect(page).toHaveURL(/#\/diagnose$/);
   await expect(page.locator('.diagnose-report')).toBeVisible();
 });
 
 test('on a phone, the report opens with its answer in sight', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('./#/scene/split-vote');
-  await page.waitForFunction(() => 'raftlight' in window);
-  await page.keyboard.press('Control+K');
-  await page.locator('.palette-input').fill(menus.logs.slice(0, -1));
-  await page.keyboard.press('Enter');
-  await page.locator('dialog input[type=file]').setInputFiles(FILES);
+  await page.goto('./#/diagnose');
+  await page.locator('input[type=file]').setInputFiles(FILES);
   await expect(page.locator('.diagnose-report [aria-current=true]')).toBeAttached();
   // Whoever scrolls to the chosen finding does so once it is drawn.
   await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
   await expect(page.getByText(/^There was no leader/)).toBeVisible();
-  expect(await page.locator('.window-body').evaluate((body) => body.scrollTop)).toBe(0);
+  expect(await page.locator('.place').evaluate((body) => body.scrollTop)).toBe(0);
 });

@@ -9,32 +9,32 @@ import { openMoment } from '../../browser/raftlight.ts';
 test('an experiment is played beside the page, and can be taken along', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openMoment(page, await momentAt(cluster(), 400));
-  await take(page, en.menus.experiments);
-  const dialog = page.getByRole('dialog', { name: 'Experiments' });
-  await expect(dialog).toContainText(/Recommended: election timeouts from \d+ to \d+ ms/);
-  await dialog.getByLabel('Question').selectOption('Time to a new leader');
-  await dialog.getByLabel('Cluster').selectOption('Three regions');
-  await dialog.getByLabel('Values').fill('500, 1000');
-  await dialog.getByLabel('Runs for each value').fill('40');
-  await dialog.getByRole('button', { name: 'Start' }).click();
-  await expect(dialog.getByRole('button', { name: 'Stop' })).toHaveCount(0);
-  await expect(dialog.locator('svg[role="img"]')).toContainText('Shortest election timeout (ms):');
+  await take(page, en.topbar.places.experiment);
+  const place = page.getByRole('main');
+  await expect(place).toContainText(/Recommended: election timeouts from \d+ to \d+ ms/);
+  await place.getByRole('button', { name: en.experiments.measures.newLeader }).click();
+  await place.getByLabel('Cluster').selectOption('Three regions');
+  await place.getByLabel('Values').fill('500, 1000');
+  await place.getByLabel('Runs for each value').fill('40');
+  await place.getByRole('button', { name: 'Start', exact: true }).click();
+  await expect(place.getByRole('button', { name: 'Stop' })).toHaveCount(0);
+  await expect(place.locator('svg[role="img"]')).toContainText('Shortest election timeout (ms):');
 
-  expect(await complaintsInBothThemes(page, 'dialog')).toEqual([]);
+  expect(await complaintsInBothThemes(page, 'main')).toEqual([]);
 
   const saving = page.waitForEvent('download');
-  await dialog.getByRole('button', { name: 'Save as CSV' }).click();
+  await place.getByRole('button', { name: 'Save as CSV' }).click();
   const rows = readFileSync(await (await saving).path(), 'utf8')
     .trim()
     .split('\r\n');
   expect(rows).toHaveLength(1 + 2 * 40);
 
-  await dialog.getByRole('button', { name: 'Copy link' }).click();
-  await expect(dialog).toContainText('The link is copied');
+  await place.getByRole('button', { name: 'Copy link' }).click();
+  await expect(place).toContainText('The link is copied');
   const other = await context.newPage();
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  const opened = other.getByRole('dialog', { name: 'Experiments' });
-  await expect(opened.getByLabel('Question')).toHaveValue('newLeader');
+  const opened = other.getByRole('main');
+  await expect(opened.locator('h1')).toHaveText(en.experiments.measures.newLeader);
   await expect(opened.getByLabel('Values')).toHaveValue('500, 1000');
   await opened.getByText('Numbers').click();
   await expect(opened.getByRole('row')).toHaveCount(3);

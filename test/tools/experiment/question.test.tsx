@@ -10,7 +10,7 @@ import {
   experimentOf,
   readQuestion,
   usualValues,
-} from '../../../src/tools/experiment/window/question.ts';
+} from '../../../src/tools/experiment/view/question.ts';
 
 it.each([...SETTING_NAMES, 'S1-S2'])('offers values for %s that can be played', (along) => {
   const written = {

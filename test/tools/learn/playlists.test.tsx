@@ -3,8 +3,8 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { leavePlaylist, ownPlaylist } from '../../../src/page/state/playlist.ts';
-import PlaylistWay from '../../../src/tools/learn/playlist-way.tsx';
-import { app, openRun, openWindow } from '../../page/page.tsx';
+import PlaylistWay from '../../../src/tools/learn/playlists.tsx';
+import { app, openRun, showPlace } from '../../page/page.tsx';
 
 beforeEach(() => {
   localStorage.clear();
@@ -12,27 +12,27 @@ beforeEach(() => {
   openRun();
 });
 
-const openLibrary = () => openWindow({ kind: 'scenes' }, 'Scenes');
+const openLibrary = () => showPlace('learn', 'other-protocols');
 
 /** The scenes of the person's own list as it stands there. */
 function listed(): (string | null)[] {
   const removers = screen.queryAllByRole('button', { name: /^Remove / });
-  return removers.map((button) => button.closest('li')?.querySelector('.playlist-scene')?.textContent ?? null);
+  return removers.map((button) => button.closest('li')?.querySelector('button')?.textContent ?? null);
 }
 
 it('is put together in the library, put in order, and kept', async () => {
   await openLibrary();
-  for (const title of ['Split vote', 'Clocks drift', 'The bully algorithm']) {
+  for (const title of ['Vector clocks', 'Clocks drift', 'The bully algorithm']) {
     await userEvent.click(screen.getByRole('button', { name: `Add ${title} to your playlist` }));
   }
-  expect(listed()).toEqual(['Split vote', 'Clocks drift', 'The bully algorithm']);
-  expect(screen.getByRole('button', { name: 'In your playlist: Split vote' })).toBeDisabled();
-  expect(screen.getByRole('button', { name: 'Split vote earlier' })).toBeDisabled();
+  expect(listed()).toEqual(['Vector clocks', 'Clocks drift', 'The bully algorithm']);
+  expect(screen.getByRole('button', { name: 'In your playlist: Vector clocks' })).toBeDisabled();
+  expect(screen.getByRole('button', { name: 'Vector clocks earlier' })).toBeDisabled();
   await userEvent.click(screen.getByRole('button', { name: 'The bully algorithm earlier' }));
-  await userEvent.click(screen.getByRole('button', { name: 'Split vote later' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Vector clocks later' }));
   await userEvent.click(screen.getByRole('button', { name: 'Remove Clocks drift' }));
-  expect(listed()).toEqual(['The bully algorithm', 'Split vote']);
-  expect(ownPlaylist.get().map(({ id }) => id)).toEqual(['bully', 'split-vote']);
+  expect(listed()).toEqual(['The bully algorithm', 'Vector clocks']);
+  expect(ownPlaylist.get().map(({ id }) => id)).toEqual(['bully', 'vector-clocks']);
   await userEvent.click(screen.getByRole('button', { name: 'Empty it' }));
   expect([listed(), ownPlaylist.get()]).toEqual([[], []]);
 });
@@ -41,16 +41,16 @@ it('is sent as a link', async () => {
   userEvent.setup(); // which gives jsdom a clipboard
   const written = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
   const library = await openLibrary();
-  await userEvent.click(within(library).getByRole('button', { name: 'Copy link: The lecture of 90 minutes' }));
+  await userEvent.click(within(library).getByRole('button', { name: 'Copy link: A 90-minute lecture' }));
   expect(written).toHaveBeenCalledWith(expect.stringMatching(/#\/scene\/same-log\?list=lecture$/));
-  expect(app().notice?.text).toBe('Link to the playlist copied.');
+  expect(app().notice?.text).toBe('The link is copied.');
 });
 
 it('leads from scene to scene in the bar at the head of the page', async () => {
   await openLibrary();
-  await userEvent.click(screen.getByRole('button', { name: 'Open: The lecture of 90 minutes' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Open: A 90-minute lecture' }));
   render(<PlaylistWay />);
-  expect(await screen.findByRole('button', { name: 'Scene 1 of 23 of the playlist' })).toHaveTextContent('1 / 23');
+  expect(await screen.findByRole('link', { name: 'Scene 1 of 23 of the playlist' })).toHaveTextContent('1 / 23');
   expect(screen.getByRole('button', { name: 'This is the first scene of the playlist' })).toBeDisabled();
   await userEvent.click(screen.getByRole('button', { name: 'Next scene: How many servers may crash?' }));
   expect(await screen.findByRole('button', { name: 'Previous scene: Same log, same state' })).toBeEnabled();

@@ -1,19 +1,19 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { openRun, openWindow, raftOf, write } from '../../page/page.tsx';
+import { openRun, raftOf, showPlace, write } from '../../page/page.tsx';
 
 beforeEach(() => openRun({}, 0));
 
 const look = () => userEvent.click(screen.getByRole('button', { name: 'Look for a run' }));
 
-it('says why logs cannot come about, or plays a run that leads there', async () => {
-  const dialog = await openWindow({ kind: 'drawnLogs' }, 'Can these logs come about?');
+it('says why logs are impossible, or plays a run that leads there', async () => {
+  const place = await showPlace('practise', 'logs');
   const log = (server: number) => screen.getByRole('textbox', { name: `Log of S${server}` });
   await write(log(1), '1 1 4');
   await write(log(2), '1 1 3 4');
   await look();
-  expect(dialog).toHaveTextContent(
+  expect(place).toHaveTextContent(
     'Entry 3 of S1 and entry 4 of S2 have term 4, but one leader cannot have appended both',
   );
   await write(log(2), '1 x');
@@ -22,7 +22,7 @@ it('says why logs cannot come about, or plays a run that leads there', async () 
   await write(log(2), '1，１；3');
   await write(log(3), '11');
   await look();
-  expect(dialog).toHaveTextContent('This run of 3 elections leads there');
+  expect(place).toHaveTextContent('This run of 3 elections leads there');
   await userEvent.click(screen.getByRole('button', { name: 'Show this run' }));
   expect(
     [1, 2, 3].map((id) =>

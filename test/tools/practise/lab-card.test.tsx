@@ -6,7 +6,7 @@ import NotRaft from '../../../src/page/shell/not-raft.tsx';
 import { toldBroken } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { LAB_RULES } from '../../../src/tools/practise/model/lab.ts';
-import LabCard from '../../../src/tools/practise/window/lab-card.tsx';
+import LabCard from '../../../src/tools/practise/view/lab-card.tsx';
 import { app, openRun, timeline } from '../../page/page.tsx';
 
 const { lab, brokenRules, ruleTitle } = en;

@@ -9,13 +9,13 @@ import { linkHash, openHash } from '../../../src/page/state/share.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
 import { isClaim } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import RandomQuestionsDialog from '../../../src/tools/practise/window/random-questions-dialog.tsx';
+import { RandomQuestions } from '../../../src/tools/practise/view/random-questions.tsx';
 import { app, watch } from '../../page/page.tsx';
 
 const { randomQuestions: words, quiz } = en;
 
 async function ask(kind: string): Promise<void> {
-  const { unmount } = render(<RandomQuestionsDialog />);
+  const { unmount } = render(<RandomQuestions />);
   await userEvent.selectOptions(screen.getByLabelText(words.kind), kind);
   await userEvent.click(screen.getByRole('button', { name: words.start }));
   await expect.poll(() => app().source.kind).toBe('random');
@@ -33,7 +33,7 @@ it('asks at once, says what is wrong about a wrong answer, and goes on with anot
   const card = within(screen.getByRole('complementary'));
   expect(card.getByText(quiz.wrong)).toBeInTheDocument();
   expect(card.getByText(wrong?.reply?.en ?? '')).toBeInTheDocument();
-  expect(card.getByText(quiz.score(0, 1))).toBeInTheDocument();
+  expect(await card.findByText(quiz.score(0, 1))).toBeInTheDocument();
   const { scenario } = app();
   await userEvent.click(card.getByRole('button', { name: words.next }));
   await expect.poll(() => app().scenario).not.toBe(scenario);
@@ -58,7 +58,7 @@ it('goes on with the next question on the stage, too', async () => {
 });
 
 it('puts ten questions on a sheet, with the logs that the page shows in its picture', async () => {
-  render(<RandomQuestionsDialog />);
+  render(<RandomQuestions />);
   await userEvent.click(screen.getByRole('button', { name: words.sheet }));
   await screen.findByRole('button', { name: quiz.printSheet });
   expect(document.querySelectorAll('.quiz-sheet > ol > li')).toHaveLength(10);

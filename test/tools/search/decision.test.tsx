@@ -2,7 +2,7 @@ import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, onTestFinished } from 'vitest';
 import { NarrationStrip } from '../../../src/page/narration/narration-strip.tsx';
-import { stopDeciding } from '../../../src/tools/search/window/decision.tsx';
+import { stopDeciding } from '../../../src/tools/search/view/parts.tsx';
 import { app, openSceneAt, timeline } from '../../page/page.tsx';
 
 it('tells since when a broken rule could hardly be avoided, and leads there', async () => {

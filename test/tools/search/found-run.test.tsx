@@ -12,7 +12,7 @@ import { en } from '../../../src/texts/en/index.ts';
 import { searchInSlices } from '../../../src/tools/search/state/search-in-slices.ts';
 import { taskFor } from '../../../src/tools/search/state/searching.ts';
 import type { FoundScenario, SearchTask } from '../../../src/tools/search/state/task.ts';
-import { openFound, specialSettings } from '../../../src/tools/search/window/found-run.tsx';
+import { openFound, specialSettings } from '../../../src/tools/search/view/found-run.tsx';
 
 const cluster: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };
 const newApp = (scenario: Scenario) => createApp(scenario, () => en.shell);

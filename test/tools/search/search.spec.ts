@@ -16,7 +16,7 @@ test('a broken rule: its run is found beside the page, and opens right before th
   await findHarmOf(page, en.brokenRules.voteTwice);
   const show = page.getByRole('button', { name: words.show });
   await expect(show).toBeFocused();
-  expect(await complaintsInBothThemes(page, 'dialog')).toEqual([]);
+  expect(await complaintsInBothThemes(page, 'main')).toEqual([]);
   await expect.poll(() => page.workers().length).toBe(0);
 
   await page.keyboard.press('Enter');
@@ -46,10 +46,10 @@ test('a broken rule that stops the cluster: the run opens right before its stand
 test('a broken rule after which every cluster recovers: the page says why, and does not search', async ({ page }) => {
   await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
   await findHarmOf(page, en.brokenRules.staleTimeoutNow, 'transfers');
-  await expect(page.getByRole('dialog')).toContainText(words.recovers);
-  await expect(page.getByRole('dialog')).toContainText(words.whyRecovers.staleTimeoutNow);
+  await expect(page.getByRole('main')).toContainText(words.recovers);
+  await expect(page.getByRole('main')).toContainText(words.whyRecovers.staleTimeoutNow);
   expect(page.workers()).toEqual([]);
-  expect(await complaintsInBothThemes(page, 'dialog')).toEqual([]);
+  expect(await complaintsInBothThemes(page, 'main')).toEqual([]);
 });
 
 test('a property: the run that breaks it is a branch from the moment on show', async ({ page }) => {
@@ -68,7 +68,7 @@ test('a property: the run that breaks it is a branch from the moment on show', a
   expect(now.step).toBeGreaterThanOrEqual(from.step);
 });
 
-test('a search that is paused does nothing, and one whose window is closed has ended', async ({ page }) => {
+test('a search that is paused does nothing, and one whose page is left has ended', async ({ page }) => {
   await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
   await take(page, words.titles.anyRule);
   await page.getByRole('button', { name: words.lengths[120] }).click();
@@ -76,7 +76,7 @@ test('a search that is paused does nothing, and one whose window is closed has e
   await expect(page.getByRole('button', { name: words.goOn })).toBeVisible();
   await page.getByRole('button', { name: words.goOn }).click();
   await page.getByRole('button', { name: words.stop }).click();
-  await expect(page.getByRole('dialog')).toContainText(words.none.anyRule);
+  await expect(page.getByRole('main')).toContainText(words.none.anyRule);
   await expect.poll(() => page.workers().length).toBe(0);
   await page.getByRole('button', { name: words.lengths[30] }).click();
   await expect.poll(() => page.workers().length).toBe(2);
@@ -93,5 +93,5 @@ test('two processors look for a run that breaks a property', async ({ page }) =>
   await page.getByRole('button', { name: words.buttonFor(source) }).click();
   await expect.poll(() => page.workers().length).toBe(2);
   await page.getByRole('button', { name: words.stop }).click();
-  await expect(page.getByRole('dialog')).toContainText(words.none.always);
+  await expect(page.getByRole('main')).toContainText(words.none.always);
 });

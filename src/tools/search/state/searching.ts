@@ -1,6 +1,8 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { type BrokenRuleName, brokenRule } from '../../../engine/broken-rules/broken-rules.ts';
+import { closeDialog } from '../../../page/state/open-dialog.ts';
+import { openedPlace, openPlace } from '../../../page/state/place.ts';
 import { scenarioOf } from '../../../page/state/session.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import type { AppState } from '../../../page/state/types.ts';
@@ -24,6 +26,23 @@ export function taskFor(state: AppState, aim: Aim, breaking: BrokenRuleName | nu
   if (breaking !== null) return { aim, breaking, seed, scenario: emptyCluster(SMALL), step: 0 };
   const scenario = scenarioOf(state.scenario, currentTimeline(state));
   return { aim, breaking, seed, scenario, step: state.cursor.step };
+}
+
+/** A run is wanted from the moment on show or, with `breaking`, in a new cluster that breaks this rule. */
+export interface Wanted {
+  readonly aim: Aim;
+  readonly breaking?: BrokenRuleName | undefined;
+}
+
+/** It is about the moment on show, so it ends when the person leaves the page on which it stands. */
+export const wanted = createStore<Wanted | null>()(() => null);
+openedPlace.subscribe(() => wanted.setState(null, true));
+
+/** Begins a search on a page of its own. */
+export function openSearch(request: Wanted): void {
+  closeDialog();
+  openPlace('experiment', 'search');
+  wanted.setState(request, true);
 }
 
 /** A search of the page, from the first event to what came of it. */

@@ -1,6 +1,8 @@
 import './parts.css';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { HEALING_TIMEOUTS } from '../../../engine/safety/healing.ts';
+import { Button } from '../../../page/shared/button.tsx';
 import { appStore } from '../../../page/state/hooks.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
@@ -8,12 +10,13 @@ import type { Slots } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import type { Goal } from '../../../run/query/goal.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
+import type { Messages } from '../../../texts/index.ts';
 import { fill } from '../../../texts/text.ts';
 import { decisionIn, shareOf } from '../model/chances.ts';
 import type { Chance } from '../model/search.ts';
 import { decisionText } from '../say.ts';
 import type { RunningSearch } from '../state/search-in-slices.ts';
-import { startWork, taskFor } from '../state/searching.ts';
+import { openSearch, startWork, taskFor } from '../state/searching.ts';
 
 /** The question at which event of a run its end was decided. */
 interface Deciding {
@@ -97,4 +100,61 @@ export function ChancesStrip({ timeline, span, width, base }: Slots['timeline'])
     .map((chance) => `H${xOf(chance.step)}V${Math.round(base * (1 - shareOf(chance)) * 10) / 10}`)
     .join('');
   return <path className="chances-strip" d={`M${xOf(first.step)} ${base}${line}V${base}Z`} />;
+}
+
+/** Stands beside a rule or a property. `what`: its name, for those who hear the button alone. */
+export function FindRunButton({ goal, breaking, what, isShort = false }: Slots['rule']) {
+  const { findRun: words } = useText();
+  const { label, named } = wordsFor(goal, words);
+  return (
+    <Button className="find-run" aria-label={named(what)} onClick={() => openSearch({ aim: goal, breaking })}>
+      {isShort ? words.buttonShort : label}
+    </Button>
+  );
+}
+
+/** A rule that is broken on purpose is broken already, and a property that says “sometimes” is to be shown. */
+function wordsFor({ kind }: Goal, words: Messages['findRun']) {
+  if (kind === 'anyRule') return { label: words.buttonHarm, named: words.buttonHarmFor };
+  if (kind === 'sometimes') return { label: words.buttonShow, named: words.buttonShowFor };
+  return { label: words.button, named: words.buttonFor };
+}
+
+/** The event that the last search was for, in the run that it found. */
+interface Announced {
+  readonly goal: Goal;
+  readonly timeline: Timeline;
+  readonly step: number;
+}
+
+const announced = createStore<{ readonly last: Announced | null }>()(() => ({ last: null }));
+
+export function announce(last: Announced): void {
+  announced.setState({ last });
+}
+
+/** The way to this event, right before it. A stop of the run says what it will do. */
+export function AnnouncedEvent({ timeline, step }: Slots['event']) {
+  const { findRun: words } = useText();
+  const { last } = useStore(announced);
+  if (last?.timeline !== timeline || last.step !== step + 1) return null;
+  const isStandstill = !('source' in last.goal) && !timeline.violations.some((other) => other.step === last.step);
+  const show = (): void => {
+    const { stepForward, seekTime } = appStore.getState();
+    // A single event does not show that nothing happens after it.
+    if (isStandstill)
+      seekTime(timeline.index.atUs(last.step) + HEALING_TIMEOUTS * timeline.spec.electionTimeout.highUs);
+    else stepForward();
+  };
+  return (
+    <button
+      type="button"
+      className="narration-go"
+      // The page with the search is gone, and this is what its user wants to press next.
+      ref={(button) => button?.focus()}
+      onClick={show}
+    >
+      {isStandstill ? words.showStandstill : words.showEvent}
+    </button>
+  );
 }

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { appStore } from '../../../page/state/hooks.ts';
-import { closeDialog } from '../../../page/state/open-dialog.ts';
+import { closePlace } from '../../../page/state/place.ts';
 import { useText } from '../../../page/state/text.ts';
 import { CheckField } from '../../../page/windows/fields.tsx';
 import { parseScenario } from '../../../run/scenario/parse.ts';
@@ -65,7 +65,7 @@ export function IncidentView({ incident, quoted, children }: Props) {
     .replace('T', ' ');
   return (
     <>
-      <div className="diagnose-row">
+      <div className="place-row">
         {children}
         <CopyReport report={report} lanes={lanes} window={window} />
         <CheckField label={words.neutral} checked={isNeutral} onChange={setNeutral} />
@@ -74,7 +74,7 @@ export function IncidentView({ incident, quoted, children }: Props) {
         )}
       </div>
       <div className="diagnose-summary" tabIndex={-1} ref={summary}>
-        <p>{told.summary}</p>
+        <h1>{told.summary}</h1>
         <p>{told.about}</p>
       </div>
       <div className="diagnose-parts">
@@ -121,5 +121,5 @@ function play(incident: Incident, atUs: number, time: string, { logsWindow }: Re
   store.openScenario(read.value, { kind: 'custom' });
   const left = Math.max(0, incident.report.servers.length - MOST_SERVERS);
   store.setNotice({ kind: 'info', text: logsWindow.playNote(left) });
-  closeDialog();
+  closePlace();
 }

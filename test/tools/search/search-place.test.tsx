@@ -1,24 +1,34 @@
-import { screen } from '@testing-library/react';
+import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { currentBranch } from '../../../src/page/state/store.ts';
-import { app, firstFound, openRun, openWindow, raftOf, timeline } from '../../page/page.tsx';
+import { en } from '../../../src/texts/en/index.ts';
+import { openSearch, type Wanted } from '../../../src/tools/search/state/searching.ts';
+import { app, firstFound, openRun, raftOf, showPlace, timeline } from '../../page/page.tsx';
 
 /** Where no worker can start, as here, the page searches by itself. */
 beforeEach(() => openRun({}, 300));
 
+async function searchFor(request: Wanted, name: string): Promise<HTMLElement> {
+  const place = await showPlace('experiment', 'search');
+  act(() => openSearch(request));
+  expect(screen.getByRole('heading', { name })).toBeVisible();
+  return place;
+}
+
 async function showFoundRun(): Promise<void> {
   await userEvent.click(await screen.findByRole('button', { name: 'Show this run' }));
-  expect(screen.queryByRole('dialog')).not.toBeInTheDocument();
+  expect(screen.queryByRole('main')).not.toBeInTheDocument();
 }
 
 const violationsNext = () => timeline().violations.filter(({ step }) => step === app().cursor.step + 1);
 
 it('opens a new cluster without the rule, right before the event that breaks a safety rule', async () => {
-  const request = { kind: 'search', aim: { kind: 'anyRule' }, breaking: 'voteTwice' } as const;
-  const dialog = await openWindow(request, 'What goes wrong without this rule?');
-  expect(dialog).toHaveTextContent('A server votes for every candidate that asks');
-  const lines = (await screen.findAllByRole('listitem')).map(({ textContent }) => textContent);
+  const request = { aim: { kind: 'anyRule' }, breaking: 'voteTwice' } as const;
+  const place = await searchFor(request, 'What goes wrong without this rule?');
+  expect(place).toHaveTextContent('A server votes for every candidate that asks');
+  await screen.findByRole('button', { name: en.findRun.show });
+  const lines = [...place.querySelectorAll('ol li')].map(({ textContent }) => textContent);
   expect(lines.at(-1)).toMatch(/^S\d votes for S\d$/);
   await showFoundRun();
   expect(app().scenario.broken).toEqual(['voteTwice']);
@@ -26,8 +36,8 @@ it('opens a new cluster without the rule, right before the event that breaks a s
 });
 
 it('goes on to what else the broken rule does', async () => {
-  const request = { kind: 'search', aim: { kind: 'anyRule' }, breaking: 'voteTwice' } as const;
-  await openWindow(request, 'What goes wrong without this rule?');
+  const request = { aim: { kind: 'anyRule' }, breaking: 'voteTwice' } as const;
+  await searchFor(request, 'What goes wrong without this rule?');
   await userEvent.click(await screen.findByRole('button', { name: 'Election Safety' }));
   // A found run is soon there again, so only what it breaks tells the two searches apart.
   expect(await screen.findByText(/Its last event breaks .*“Election Safety”/)).toBeVisible();
@@ -36,7 +46,7 @@ it('goes on to what else the broken rule does', async () => {
 it('opens a branch from the moment on show, right before the event that breaks a property', async () => {
   const from = app().cursor.step;
   const source = 'always all(currentTerm < 3)';
-  await openWindow({ kind: 'search', aim: { kind: 'always', source } }, 'Can this property be broken?');
+  await searchFor({ aim: { kind: 'always', source } }, 'Can this property be broken?');
   await showFoundRun();
   expect(currentBranch(app()).forkStep).toBe(from);
   const terms = () => [1, 2, 3, 4, 5].map((id) => raftOf(id).currentTerm);
@@ -45,16 +55,24 @@ it('opens a branch from the moment on show, right before the event that breaks a
   expect(Math.max(...terms())).toBe(3);
 });
 
+it('finds two leaders at the same time with one click', async () => {
+  await showPlace('experiment', 'search');
+  await userEvent.click(screen.getByRole('button', { name: en.findRun.aims.twoLeaders }));
+  await showFoundRun();
+  app().seekStep(app().cursor.step + 1);
+  expect([1, 2, 3, 4, 5].filter((id) => raftOf(id).role === 'leader')).toHaveLength(2);
+});
+
 it('does not look for what is so already', async () => {
   const aim = { kind: 'always', source: 'always all(currentTerm < 1)' } as const;
-  const dialog = await openWindow({ kind: 'search', aim }, 'Can this property be broken?');
-  expect(dialog).toHaveTextContent('the property is broken at this moment already');
+  const place = await searchFor({ aim }, 'Can this property be broken?');
+  expect(place).toHaveTextContent('the property is broken at this moment already');
   expect(screen.queryByRole('button', { name: 'Stop' })).toBeNull();
 });
 
 it('leaves out of the run what its state does not need', async () => {
   const whole = app().cursor.step;
-  await openWindow({ kind: 'search', aim: { kind: 'state' } }, 'The shortest way here');
+  await searchFor({ aim: { kind: 'state' } }, 'Find a shorter way to this state');
   await showFoundRun();
   expect(app().cursor.step).toBeLessThan(whole);
   expect([1, 2, 3, 4, 5].map((id) => raftOf(id).role)).toContain('leader');

@@ -1,22 +1,22 @@
 import { type SubmitEvent, useState } from 'react';
+import type { World } from '../../../engine/cluster/types.ts';
 import { Button } from '../../../page/shared/button.tsx';
+import { PlaceHead } from '../../../page/shell/place-page.tsx';
 import { appStore, useMoment } from '../../../page/state/hooks.ts';
-import { closeDialog } from '../../../page/state/open-dialog.ts';
+import { closePlace } from '../../../page/state/place.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import { ChoiceField, TextField } from '../../../page/windows/fields.tsx';
-import { Foot, Problems, Window } from '../../../page/windows/window.tsx';
+import { Problems } from '../../../page/windows/window.tsx';
 import { termStyle } from '../../../picture/figure/term-pattern.ts';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { scenarioOfRun, toSpec } from '../../../run/scenario/spec.ts';
+import type { Messages } from '../../../texts/index.ts';
 import { fill } from '../../../texts/text.ts';
+import type { NameOf } from '../../../texts/types.ts';
 import { playPlan } from '../model/possible/play-plan.ts';
 import { type DrawnMoment, isPossible, type PlanOrReason } from '../model/possible/possible.ts';
 import { impossibleText, termText } from '../say.ts';
-import './drawn-logs.css';
-import type { World } from '../../../engine/cluster/types.ts';
-import type { Messages } from '../../../texts/index.ts';
-import type { NameOf } from '../../../texts/types.ts';
 
 /** The drawn servers are new ones, whatever the servers of the run on show are called. */
 const name = (server: number): string => `S${server}`;
@@ -27,7 +27,7 @@ interface Answer {
 }
 
 /** Somebody writes down logs, and learns whether Raft can lead there, by a run or by a reason. */
-export default function DrawnLogsDialog() {
+export function DrawnLogs() {
   const text = useText();
   const words = text.drawnLogs;
   const { world } = useMoment();
@@ -50,69 +50,71 @@ export default function DrawnLogsDialog() {
     ...logs.map((_, place) => ({ value: String(place + 1), label: some(name(place + 1)) })),
   ];
   return (
-    <Window title={words.title}>
-      <form onSubmit={look}>
-        <p className="window-note">{words.about}</p>
-        <ChoiceField
-          label={words.servers}
-          value={String(logs.length)}
-          options={Array.from({ length: MOST_SERVERS }, (_, place) => String(place + 1)).map((value) => ({
-            value,
-            label: value,
-          }))}
-          onChange={(value) => {
-            const count = Number(value);
-            const who = (one: number): number => (one > count ? 0 : one);
-            change({
-              logs: Array.from({ length: count }, (_, place) => logs[place] ?? ''),
-              leader: { ...leader, who: who(leader.who) },
-              committed: { ...committed, who: who(committed.who) },
-            });
-          }}
+    <form className="place-narrow" onSubmit={look}>
+      <PlaceHead title={words.title} about={words.about} />
+      <ChoiceField
+        label={words.servers}
+        value={String(logs.length)}
+        options={Array.from({ length: MOST_SERVERS }, (_, place) => String(place + 1)).map((value) => ({
+          value,
+          label: value,
+        }))}
+        onChange={(value) => {
+          const count = Number(value);
+          const who = (one: number): number => (one > count ? 0 : one);
+          change({
+            logs: Array.from({ length: count }, (_, place) => logs[place] ?? ''),
+            leader: { ...leader, who: who(leader.who) },
+            committed: { ...committed, who: who(committed.who) },
+          });
+        }}
+      />
+      {logs.map((log, place) => (
+        <TextField
+          key={name(place + 1)}
+          label={fill(words.log, { server: name(place + 1) })}
+          value={log}
+          inputMode="numeric"
+          className="long mono"
+          onChange={(value) => change({ logs: logs.map((old, other) => (other === place ? value : old)) })}
         />
-        {logs.map((log, place) => (
-          <TextField
-            key={name(place + 1)}
-            label={fill(words.log, { server: name(place + 1) })}
-            value={log}
-            inputMode="numeric"
-            className="drawn-log"
-            onChange={(value) => change({ logs: logs.map((old, other) => (other === place ? value : old)) })}
-          />
-        ))}
-        <ChoiceField
-          label={words.leader}
-          value={String(leader.who)}
-          options={whoOptions(words.anybody, (server) => server)}
-          onChange={(who) => change({ leader: { ...leader, who: Number(who) } })}
+      ))}
+      <ChoiceField
+        label={words.leader}
+        value={String(leader.who)}
+        options={whoOptions(words.anybody, (server) => server)}
+        onChange={(who) => change({ leader: { ...leader, who: Number(who) } })}
+      />
+      {leader.who !== 0 && (
+        <TextField
+          label={words.term}
+          value={leader.term}
+          inputMode="numeric"
+          onChange={(term) => change({ leader: { ...leader, term } })}
         />
-        {leader.who !== 0 && (
-          <TextField
-            label={words.term}
-            value={leader.term}
-            inputMode="numeric"
-            onChange={(term) => change({ leader: { ...leader, term } })}
-          />
-        )}
-        <ChoiceField
-          label={words.committed}
-          value={String(committed.who)}
-          options={whoOptions(words.anything, (server) => fill(words.upTo, { server }))}
-          onChange={(who) => change({ committed: { ...committed, who: Number(who) } })}
+      )}
+      <ChoiceField
+        label={words.committed}
+        value={String(committed.who)}
+        options={whoOptions(words.anything, (server) => fill(words.upTo, { server }))}
+        onChange={(who) => change({ committed: { ...committed, who: Number(who) } })}
+      />
+      {committed.who !== 0 && (
+        <TextField
+          label={words.index}
+          value={committed.index}
+          inputMode="numeric"
+          onChange={(index) => change({ committed: { ...committed, index } })}
         />
-        {committed.who !== 0 && (
-          <TextField
-            label={words.index}
-            value={committed.index}
-            inputMode="numeric"
-            onChange={(index) => change({ committed: { ...committed, index } })}
-          />
-        )}
-        <Problems problems={problems} />
-        <section aria-live="polite">{answer !== null && <AnswerPart {...answer} />}</section>
-        <Foot apply={words.look} />
-      </form>
-    </Window>
+      )}
+      <div className="place-row">
+        <button type="submit" className="button primary">
+          {words.look}
+        </button>
+      </div>
+      <Problems problems={problems} />
+      <section aria-live="polite">{answer !== null && <AnswerPart {...answer} />}</section>
+    </form>
   );
 }
 
@@ -133,7 +135,7 @@ function AnswerPart({ drawn, verdict }: Answer) {
   return (
     <>
       <p>{fill(words.possible, { count: terms.length })}</p>
-      <ol className="term-plans">
+      <ol className="place-steps">
         {terms.map((plan) => (
           <li key={plan.term}>{termText(plan, name, text)}</li>
         ))}
@@ -152,22 +154,26 @@ function DrawnCells(props: {
   readonly shown: readonly { server: number; index: number }[];
 }) {
   return (
-    <div className="drawn-cells" aria-hidden="true">
-      {props.drawn.logs.map((log, place) => (
-        <div key={name(place + 1)}>
-          <b>{name(place + 1)}</b>
-          {log
-            .map((term, before) => ({ term, index: before + 1 }))
-            .map(({ term, index }) => {
-              const isShown = props.shown.some((cell) => cell.server === place + 1 && cell.index === index);
-              return (
-                <span key={index} className={isShown ? 'shown' : ''} style={termStyle(term)}>
-                  {term}
-                </span>
-              );
-            })}
-        </div>
-      ))}
+    <div className="place-table" aria-hidden="true">
+      <table>
+        <tbody>
+          {props.drawn.logs.map((log, place) => (
+            <tr key={name(place + 1)}>
+              <th>{name(place + 1)}</th>
+              {log
+                .map((term, before) => ({ term, index: before + 1 }))
+                .map(({ term, index }) => {
+                  const isShown = props.shown.some((cell) => cell.server === place + 1 && cell.index === index);
+                  return (
+                    <td key={index} className={isShown ? 'shown' : ''} style={termStyle(term)}>
+                      {term}
+                    </td>
+                  );
+                })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
     </div>
   );
 }
@@ -177,7 +183,7 @@ function show(drawn: DrawnMoment, terms: Parameters<typeof playPlan>[1]): void {
   const { title: _, ...ordinary } = defaultScenario;
   const scenario = { ...ordinary, servers: drawn.logs.length };
   const spec = playPlan(toSpec(scenario), terms, drawn);
-  closeDialog();
+  closePlace();
   const { changeScenario, seekStep } = appStore.getState();
   const steps = spec.actions.length;
   changeScenario(() => scenarioOfRun(scenario, spec));

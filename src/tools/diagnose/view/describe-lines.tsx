@@ -68,7 +68,7 @@ export function DescribeLines(props: {
         />
       )}
       <KnownLines known={known} onChange={setKnown} />
-      <p className="diagnose-row">
+      <p className="place-row">
         {current?.ok === true && (
           <Button
             className="button"
@@ -123,7 +123,7 @@ function LineForm(props: {
         spellCheck={false}
         onChange={(line) => onChange({ ...draft, line })}
       />
-      <fieldset className="diagnose-row">
+      <fieldset className="place-row">
         <legend>{words.mark}</legend>
         {LINE_PARTS.map((part) => (
           <Button key={part} className="button" onClick={() => mark(part)}>

@@ -1,16 +1,16 @@
-import './questions-dialog.css';
 import { useEffect, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { Paper, printPaper } from '../../../page/shared/paper.tsx';
+import { PlaceHead } from '../../../page/shell/place-page.tsx';
 import { answers, nameOfScene } from '../../../page/state/answers.ts';
 import { appStore } from '../../../page/state/hooks.ts';
-import { closeDialog } from '../../../page/state/open-dialog.ts';
+import { closePlace } from '../../../page/state/place.ts';
 import { goToBeat } from '../../../page/state/presenting.ts';
 import { fileNameOf } from '../../../page/state/share.ts';
 import { useNames, useSay, useText, useTitle } from '../../../page/state/text.ts';
 import { quizItems } from '../../../page/windows/quiz-items.ts';
 import { saveFile } from '../../../page/windows/save-file.ts';
-import { FrameNote, Window } from '../../../page/windows/window.tsx';
+import { FrameNote } from '../../../page/windows/window.tsx';
 import type { QuizItem } from '../../../run/questions/answer.ts';
 import { toCsv, toGift } from '../model/quiz-files.ts';
 
@@ -21,7 +21,7 @@ export interface Listed extends QuizItem {
 }
 
 /** All questions of the scene: what was answered, and the ways to take them into a course or onto paper. */
-export default function QuestionsDialog() {
+export function SceneQuestions() {
   const { quiz } = useText();
   const found = useQuestions();
   const items = found ?? [];
@@ -29,26 +29,27 @@ export default function QuestionsDialog() {
   const answered = items.filter(({ wasRight }) => wasRight !== null);
   const right = answered.filter(({ wasRight }) => wasRight === true).length;
   return (
-    <Window title={quiz.window} wide>
+    <div className="place-narrow">
+      <PlaceHead title={quiz.window} about={title} />
       {found?.length === 0 && <p className="window-note">{quiz.none}</p>}
-      {answered.length > 0 && <p className="quiz-score">{quiz.score(right, answered.length)}</p>}
-      <ol className="quiz-list">
+      {answered.length > 0 && <p className="place-large">{quiz.score(right, answered.length)}</p>}
+      <ol className="place-list">
         {items.map(({ beat, question, wasRight }) => (
           <li key={beat}>
             <Button
               onClick={() => {
-                closeDialog();
+                closePlace();
                 goToBeat(appStore, beat);
               }}
             >
               {question}
+              <small>{wasRight === null ? quiz.open : wasRight ? quiz.right : quiz.wrong}</small>
             </Button>
-            <span>{wasRight === null ? quiz.open : wasRight ? quiz.right : quiz.wrong}</span>
           </li>
         ))}
       </ol>
       {items.length > 0 && <Ways title={title} items={items} />}
-    </Window>
+    </div>
   );
 }
 
@@ -59,7 +60,7 @@ export function Ways({ title, items }: { readonly title: string; readonly items:
     <>
       <p className="window-note">{quiz.ways}</p>
       <FrameNote />
-      <div className="share-row">
+      <div className="place-row">
         <Button className="button" onClick={() => printPaper('sheet')}>
           {quiz.printSheet}
         </Button>
@@ -110,7 +111,7 @@ function Sheet({ title, items }: { readonly title: string; readonly items: reado
   );
 }
 
-/** Null until they are found. The language stays while the window is open. */
+/** Null until they are found. */
 function useQuestions(): readonly Listed[] | null {
   const words = { text: useText(), say: useSay(), name: useNames() };
   const [finding] = useState(() => quizItems(appStore.getState(), words));

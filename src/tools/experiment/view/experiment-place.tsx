@@ -1,9 +1,11 @@
-import './experiment.css';
 import { useEffect, useState } from 'react';
-import { appStore } from '../../../page/state/hooks.ts';
+import { Button } from '../../../page/shared/button.tsx';
+import { PlaceHead } from '../../../page/shell/place-page.tsx';
+import { appStore, useApp } from '../../../page/state/hooks.ts';
 import { useText } from '../../../page/state/text.ts';
 import { ChoiceField, TextField } from '../../../page/windows/fields.tsx';
-import { Problems, Window } from '../../../page/windows/window.tsx';
+import { Problems } from '../../../page/windows/window.tsx';
+import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { type Scenario, serverCount } from '../../../run/scenario/types.ts';
 import type { Messages } from '../../../texts/index.ts';
 import { fill } from '../../../texts/text.ts';
@@ -26,18 +28,16 @@ import {
 } from './question.ts';
 import { Results } from './results.tsx';
 
-/** Asks thousands of runs a question, as soon as the window opens: which election timeout suits the cluster on show? */
-export default function ExperimentWindow() {
+/** Asks thousands of runs a question, as soon as the place opens: which election timeout suits the cluster on show? */
+export default function ExperimentPlace() {
   const text = useText();
   const { experiments: words } = text;
   const { now, problem } = usePlaying();
   const [written, setWritten] = useState<WrittenQuestion>(() => readQuestion(appStore.getState().view.experiment));
   /** A new object begins anew, also if it says the same. */
   const [asked, setAsked] = useState(written);
-  const [own] = useState(() => {
-    appStore.getState().pause();
-    return appStore.getState().scenario;
-  });
+  // A small protocol has no settings to measure.
+  const own = useApp(({ scenario }) => (scenario.lesson === undefined ? scenario : defaultScenario));
   const hasRuns = isCount(written);
   const begin = (next: WrittenQuestion): void => {
     setWritten(next);
@@ -51,34 +51,52 @@ export default function ExperimentWindow() {
     ...(problem === null ? [] : [experimentProblemText(calledAsHere(problem, text), text)]),
     ...(hasRuns ? [] : [fill(words.problems.badRuns, { most: MOST_RUNS })]),
   ];
+  const questions = questionsIn(text);
+  const current = questions.find(({ question }) => question === written.question);
+  const choose = (question: WrittenQuestion['question'], button: Element): void => {
+    // Whoever has written values keeps them.
+    begin(hasDetails(written) ? { ...written, question } : withUsualTimeouts({ ...written, question }, own));
+    button.closest('main')?.scrollTo(0, 0);
+  };
   return (
-    <Window title={words.title} full>
-      <div className="experiment-sides">
-        <div>
-          <p className="window-note">{words.about}</p>
-          <form
-            className="experiment-form"
-            onSubmit={(event) => {
-              event.preventDefault();
-              begin(written);
-            }}
-          >
-            <QuestionForm written={written} own={own} onChange={setWritten} onChoice={begin} />
-            {written.question !== 'timeout' && figureOf(written) === null && (
-              <button type="submit" className="button primary">
-                {words.start}
-              </button>
-            )}
-          </form>
-          <Problems problems={problems} />
-        </div>
-        {now !== null && <Results playing={now} written={asked} own={own} />}
-      </div>
-    </Window>
+    <section>
+      <PlaceHead title={current?.title ?? ''} about={current?.about} />
+      {figureOf(written) === null && (
+        <QuestionForm written={written} own={own} onChange={setWritten} onChoice={begin} />
+      )}
+      <Problems problems={problems} />
+      {now !== null && <Results playing={now} written={asked} own={own} />}
+      <h2>{words.others}</h2>
+      <ul className="place-grid place-list experiment-questions">
+        {questions.map(({ question, title }) => (
+          <li key={question}>
+            <Button
+              aria-current={question === written.question}
+              onClick={(event) => choose(question, event.currentTarget)}
+            >
+              {question === 'timeout' ? words.bestTimeout : title}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }
 
-/** The window calls settings by other names than files do. */
+function questionsIn({ experiments: words }: Messages) {
+  const one = (question: WrittenQuestion['question'], title: string, about: string) => ({ question, title, about });
+  return [
+    one('timeout', words.whichTimeout, words.about),
+    ...MEASURE_NAMES.map((name) => one(name, words.measures[name], words.measuresAbout[name])),
+    ...FIGURE_NAMES.map((name) => one(`figure ${name}`, words.figures[name], words.figuresAbout[name])),
+  ];
+}
+
+function hasDetails(written: WrittenQuestion): boolean {
+  return written.question !== 'timeout' && figureOf(written) === null;
+}
+
+/** The page calls settings by other names than files do. */
 function calledAsHere(problem: ExperimentProblem, text: Messages): ExperimentProblem {
   return 'name' in problem ? { ...problem, name: settingText(problem.name, text) } : problem;
 }
@@ -97,52 +115,31 @@ interface Props {
   readonly onChoice: (written: WrittenQuestion) => void;
 }
 
-/** What to find out, and about which cluster. */
+/** Which cluster is measured, and how. */
 function QuestionForm({ written, own, onChange, onChoice }: Props) {
   const { experiments: words } = useText();
-  const figure = figureOf(written);
-  const questions = [
-    { value: 'timeout', label: words.whichTimeout },
-    ...MEASURE_NAMES.map((value) => ({ value, label: words.measures[value] })),
-    ...FIGURE_NAMES.map((name) => ({ value: `figure ${name}`, label: words.figures[name] })),
-  ];
   const clusters = [
     { value: 'own', label: words.clusterOnShow },
     ...NETWORK_NAMES.map((value) => ({ value, label: words.networks[value] })),
   ];
-  const { question, cluster } = written;
-  const about =
-    figure !== null
-      ? words.figuresAbout[figure]
-      : question === 'timeout'
-        ? undefined
-        : words.measuresAbout[question as never];
+  const { cluster } = written;
   return (
-    <>
+    <form
+      className="experiment-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        onChoice(written);
+      }}
+    >
       <ChoiceField
-        label={words.question}
-        value={question}
-        options={questions}
-        about={about}
-        onChange={(value) => {
-          const next = { ...written, question: value as WrittenQuestion['question'] };
-          // Whoever has written values keeps them.
-          onChoice(question === 'timeout' || figure !== null ? withUsualTimeouts(next, own) : next);
-        }}
+        label={words.cluster}
+        value={cluster}
+        options={clusters}
+        about={cluster === 'own' ? undefined : words.networksAbout[cluster]}
+        onChange={(value) => onChoice(withUsualTimeouts({ ...written, cluster: value as typeof cluster }, own))}
       />
-      {figure === null && (
-        <ChoiceField
-          label={words.cluster}
-          value={cluster}
-          options={clusters}
-          about={cluster === 'own' ? undefined : words.networksAbout[cluster]}
-          onChange={(value) =>
-            onChoice(withUsualTimeouts({ ...written, cluster: value as WrittenQuestion['cluster'] }, own))
-          }
-        />
-      )}
-      {figure === null && question !== 'timeout' && <Details written={written} own={own} onChange={onChange} />}
-    </>
+      {hasDetails(written) && <Details written={written} own={own} onChange={onChange} />}
+    </form>
   );
 }
 
@@ -194,6 +191,9 @@ function Details({ written, onChange, own }: Pick<Props, 'written' | 'onChange' 
         inputMode="numeric"
         onChange={(runs) => onChange({ ...written, runs })}
       />
+      <button type="submit" className="button primary">
+        {words.start}
+      </button>
     </>
   );
 }

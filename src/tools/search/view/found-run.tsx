@@ -13,7 +13,7 @@ import { en } from '../../../texts/en/index.ts';
 import { type Messages, messagesOf } from '../../../texts/index.ts';
 import { foundStops, toldSteps } from '../say.ts';
 import { type FoundScenario, isShortening, type SearchTask } from '../state/task.ts';
-import { announce } from './announced-event.tsx';
+import { announce } from './parts.tsx';
 
 /** A run that was found, told event by event. Its last event is the one that the search was for. */
 export function ToldRun({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
@@ -25,7 +25,7 @@ export function ToldRun({ task, found }: { readonly task: SearchTask; readonly f
   const settings = task.breaking === null ? [] : specialSettings(found.scenario, text);
   return (
     <>
-      <ol className="search-story">
+      <ol className="place-steps">
         {steps.map(({ step, event }) => (
           <li key={step} value={step}>
             {event !== null && text.describe(event, (address) => labelOfAddress(found.scenario, address)).title}
@@ -33,7 +33,7 @@ export function ToldRun({ task, found }: { readonly task: SearchTask; readonly f
         ))}
       </ol>
       {settings.length > 0 && (
-        <div className="search-settings">
+        <div>
           {text.findRun.settings}
           <ul>
             {settings.map((setting) => (

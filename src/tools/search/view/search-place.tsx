@@ -1,14 +1,16 @@
-import './search.css';
-import './parts.css';
 import { useEffect, useRef, useState } from 'react';
-import { brokenRule, isRecovering } from '../../../engine/broken-rules/broken-rules.ts';
+import { useStore } from 'zustand';
+import { type BrokenRuleName, brokenRule, isRecovering } from '../../../engine/broken-rules/broken-rules.ts';
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
 import { Button } from '../../../page/shared/button.tsx';
-import { appStore } from '../../../page/state/hooks.ts';
-import { closeDialog, type DialogRequest } from '../../../page/state/open-dialog.ts';
+import { PlaceHead } from '../../../page/shell/place-page.tsx';
+import { appStore, useApp } from '../../../page/state/hooks.ts';
+import { openDialog } from '../../../page/state/open-dialog.ts';
+import { closePlace } from '../../../page/state/place.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
-import { Window } from '../../../page/windows/window.tsx';
+import type { Slots } from '../../../page/state/tool.ts';
+import { ChoiceField } from '../../../page/windows/fields.tsx';
 import { judgeOf } from '../../../run/query/goal.ts';
 import type { Messages } from '../../../texts/index.ts';
 import { branchText, decisiveText, triedAllText } from '../say.ts';
@@ -26,22 +28,77 @@ import {
   spentMsOf,
   taskFor,
   useSearching,
+  type Wanted,
+  wanted,
 } from '../state/searching.ts';
 import { type Aim, type FoundScenario, isShortening, type SearchTask } from '../state/task.ts';
 import { openFound, ToldRun } from './found-run.tsx';
 
-interface Props {
-  readonly request: Extract<DialogRequest, { readonly kind: 'search' }>;
+/** Beside the measurements, or on a page of its own for whoever came with a question. */
+export default function SearchPlace({ part }: Slots['experiment']) {
+  const { findRun: words } = useText();
+  const request = useStore(wanted);
+  const search = request !== null && <Search key={JSON.stringify(request)} {...request} />;
+  return part === '' ? (
+    <section className="place-box">
+      <h2>{words.heading}</h2>
+      <Aims />
+      {search}
+    </section>
+  ) : (
+    <section className="place-sides">
+      <div>
+        <PlaceHead title={words.alone} />
+        {search}
+      </div>
+      <Aims />
+    </section>
+  );
 }
 
-/** Looks for a run in which something goes wrong, or for the shortest way to the moment on show, as soon as the window opens. */
-export default function SearchWindow({ request: { aim, breaking } }: Props) {
+/** What can be looked for. The run of a small protocol is not searched, but a new cluster can be. */
+function Aims() {
+  const { findRun: words, brokenRules } = useText();
+  const request = useStore(wanted);
+  const isRaft = useApp(({ scenario }) => scenario.lesson === undefined);
+  const hasBegun = useApp(({ cursor }) => cursor.step > 0);
+  const aims: readonly (readonly [string, Aim])[] = [
+    [words.aims.twoLeaders, { kind: 'sometimes', source: 'sometimes count(up && role == "leader") >= 2' }],
+    [words.aims.lostEntry, { kind: 'rule', rule: 'committedStays' }],
+    [words.aims.anyRule, { kind: 'anyRule' }],
+    [words.aims.state, { kind: 'state' }],
+    [words.aims.event, { kind: 'event' }],
+  ];
+  const rules = Object.entries({ '': words.chooseRule, ...brokenRules }).map(([value, label]) => ({ value, label }));
+  const breakRule = (name: string): void =>
+    wanted.setState(name === '' ? null : { aim: { kind: 'anyRule' }, breaking: name as BrokenRuleName }, true);
+  return (
+    <div>
+      <ul className="place-list" hidden={!isRaft}>
+        {aims.map(([label, aim]) => (
+          <li key={label} hidden={isShortening(aim) && !hasBegun}>
+            <Button
+              aria-current={JSON.stringify(request) === JSON.stringify({ aim })}
+              onClick={() => wanted.setState({ aim }, true)}
+            >
+              {label}
+            </Button>
+          </li>
+        ))}
+        <li>
+          <Button onClick={() => openDialog({ kind: 'properties' })}>{words.aims.own}</Button>
+        </li>
+      </ul>
+      <ChoiceField label={words.breakRule} value={request?.breaking ?? ''} options={rules} onChange={breakRule} />
+    </div>
+  );
+}
+
+/** Looks for a run in which something goes wrong, or for the shortest way to the moment on show. */
+function Search({ aim, breaking }: Wanted) {
   const text = useText();
   const { findRun: words } = text;
-  const [task] = useState(() => {
-    appStore.getState().pause();
-    return taskFor(appStore.getState(), aim, breaking ?? null);
-  });
+  const [task] = useState(() => taskFor(appStore.getState(), aim, breaking ?? null));
   const [isReached] = useState(() => {
     const world = currentTimeline(appStore.getState()).worldAt(task.step);
     return breaking === undefined && !isShortening(aim) && judgeOf(aim).isReachedAt(world);
@@ -56,8 +113,9 @@ export default function SearchWindow({ request: { aim, breaking } }: Props) {
   const what = breaking === undefined ? nameOfAim(aim, text) : text.brokenRules[breaking];
   const from = breaking === undefined ? words.fromMoment(task.step) : words.fromStart;
   return (
-    <Window title={breaking === undefined ? words.titles[aim.kind] : words.titles.broken}>
-      {what !== null && <p className="search-about">{what}</p>}
+    <>
+      <h2>{breaking === undefined ? words.titles[aim.kind] : words.titles.broken}</h2>
+      {what !== null && <p>{what}</p>}
       {why === null ? (
         <p className="window-note">
           {isShortening(aim) ? words.aboutNeeded[aim.kind](task.step) : `${words.about} ${from}`}
@@ -70,7 +128,7 @@ export default function SearchWindow({ request: { aim, breaking } }: Props) {
       )}
       {isReached && 'source' in aim && <p role="status">{words.already[aim.kind]}</p>}
       {searching !== null && <State {...searching} />}
-    </Window>
+    </>
   );
 }
 
@@ -79,7 +137,7 @@ function usualLength({ breaking }: SearchTask): Seconds {
   return LENGTHS[breaking === null ? 0 : 1];
 }
 
-/** The rule or property that a run is to break; null if the title of the window says it all. */
+/** The rule or property that a run is to break; null if the heading says it all. */
 function nameOfAim(aim: Aim, { invariants }: Messages): string | null {
   if ('source' in aim) return aim.source;
   return aim.kind === 'rule' ? `${invariants[aim.rule].title}: ${invariants[aim.rule].statement}` : null;
@@ -110,21 +168,21 @@ function Progress({ seconds, state, reports }: Searching) {
   const memory = all.reduce((sum, report) => sum + (report.memory ?? 0), 0);
   const said = (state === 'resting' ? words.resting : words.searching)(events, Math.floor(spentMs / 1000));
   return (
-    <div className="search-progress">
+    <div className="place-row">
       <progress value={spentMs} max={seconds * 1000} aria-label={said} />
       <p>{said}</p>
-      <p className="search-details">
-        {spentMs > 0 && <span>{words.pace(Math.round((events * 1000) / spentMs))}</span>}
-        {states > 0 && <span>{words.states(states)}</span>}
-        {depth > 0 && <span>{words.depth(depth)}</span>}
-        {memory > 0 && <span>{words.memory(Math.round(memory / 1e6))}</span>}
-      </p>
       <Button className="button" onClick={() => restSearch(state === 'running')}>
         {state === 'resting' ? words.goOn : words.pause}
       </Button>
       <Button className="button" onClick={endSearch}>
         {words.stop}
       </Button>
+      <p className="place-row window-note">
+        {spentMs > 0 && <span>{words.pace(Math.round((events * 1000) / spentMs))}</span>}
+        {states > 0 && <span>{words.states(states)}</span>}
+        {depth > 0 && <span>{words.depth(depth)}</span>}
+        {memory > 0 && <span>{words.memory(Math.round(memory / 1e6))}</span>}
+      </p>
     </div>
   );
 }
@@ -140,8 +198,8 @@ function Found(props: { readonly task: SearchTask; readonly found: FoundScenario
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => button.current?.focus(), []);
   return (
-    <div className={isShortening(task.aim) ? 'search-found' : 'search-found wrong'}>
-      <p>
+    <div className="search-found">
+      <p className="place-row place-large">
         {isShortening(task.aim)
           ? words.enough(found.length, task.step)
           : words.found(found.length, decisiveText(task.aim, found.broken, text))}{' '}
@@ -151,7 +209,7 @@ function Found(props: { readonly task: SearchTask; readonly found: FoundScenario
         ref={button}
         className="button primary"
         onClick={() => {
-          closeDialog();
+          closePlace();
           openFound(appStore, task, found, branchText(task.aim, found.broken, text));
         }}
       >
@@ -174,12 +232,12 @@ function OtherHarm({ task, found }: { readonly task: SearchTask; readonly found:
   if (others.length === 0) return null;
   const { actions: _, ...known } = found.scenario;
   return (
-    <p className="search-others">
+    <p className="place-row">
       {words.others}{' '}
       {others.map((rule) => (
         <Button
           key={rule}
-          className="find-run"
+          className="place-link"
           onClick={() => beginSearch({ ...task, known, aim: { kind: 'rule', rule } }, usualLength(task))}
         >
           {invariants[rule].title}
@@ -197,7 +255,7 @@ function None({ task, reports }: Searching) {
   const all = exhaustive?.all ?? null;
   return (
     <>
-      <p className="search-none">{words.none[isHarmless(task.breaking) ? 'standstill' : task.aim.kind]}</p>
+      <p className="place-large">{words.none[isHarmless(task.breaking) ? 'standstill' : task.aim.kind]}</p>
       {random !== undefined && (
         <p className="window-note">
           {words.triedRandom(random.events + (otherRandom?.events ?? 0), Math.round(random.spentMs / 1000))}{' '}
@@ -217,7 +275,7 @@ function Lengths({ task, seconds, state }: Searching) {
     else setLength(length);
   };
   return (
-    <fieldset className="search-lengths">
+    <fieldset className="place-row">
       <legend>{state === 'ended' ? words.again : words.length}</legend>
       {LENGTHS.map((length) => (
         <Button

@@ -1,15 +1,15 @@
-import './logs-window.css';
+import './diagnose.css';
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
+import { PlaceHead } from '../../../page/shell/place-page.tsx';
 import { useText } from '../../../page/state/text.ts';
-import { Window } from '../../../page/windows/window.tsx';
 import type { Incident } from '../state/incident.ts';
 import { closeLogs, type OpenedLogs, openLogs, useOpenedLogs } from '../state/opened-logs.ts';
 import { DescribeLines } from './describe-lines.tsx';
 import { IncidentView } from './incident-view.tsx';
 
 /** Opens the logs of a real cluster, and shows what they tell. */
-export default function LogsWindow() {
+export default function DiagnosePlace() {
   const text = useText();
   const { logsWindow: words } = text;
   const now = useOpenedLogs();
@@ -26,23 +26,18 @@ export default function LogsWindow() {
     document.addEventListener('paste', onPaste);
     return () => document.removeEventListener('paste', onPaste);
   }, [words]);
+  if (!hasReport || describedAgain === now.incident) return <Opening now={now} />;
   return (
-    <Window title={words.title} wide full={now.kind === 'ready'}>
-      {hasReport && describedAgain !== now.incident ? (
-        <div className="diagnose">
-          <IncidentView key={now.incident.report.fromUs} {...now}>
-            <ChooseFiles label={words.other} />
-            {now.incident.report.files.some(({ format }) => format === null || format === 'described') && (
-              <Button className="button" onClick={() => describeAgain(now.incident)}>
-                {text.logFormat.form.open}
-              </Button>
-            )}
-          </IncidentView>
-        </div>
-      ) : (
-        <Opening now={now} />
-      )}
-    </Window>
+    <div className="diagnose">
+      <IncidentView key={now.incident.report.fromUs} {...now}>
+        <ChooseFiles label={words.other} />
+        {now.incident.report.files.some(({ format }) => format === null || format === 'described') && (
+          <Button className="button" onClick={() => describeAgain(now.incident)}>
+            {text.logFormat.form.open}
+          </Button>
+        )}
+      </IncidentView>
+    </div>
   );
 }
 
@@ -54,46 +49,60 @@ function filesIn(data: DataTransfer | null, name: string): File[] {
   return text === '' ? [] : [new File([text, '\n'], name)];
 }
 
-/** They save the logs of a server. */
-const COMMANDS = `journalctl -u etcd --since "02:00" > server-1.log
-kubectl -n kube-system logs etcd-NODE > NODE.log
-docker logs --timestamps CONTAINER > server-1.log 2>&1`;
+/** They save the log of a server. */
+const COMMANDS = {
+  etcd: 'journalctl -u etcd --since "02:00" > n1.log',
+  Kubernetes: 'kubectl -n kube-system logs etcd-NODE > NODE.log',
+  Docker: 'docker logs --timestamps CONTAINER > n1.log 2>&1',
+  Consul: 'journalctl -u consul --since "02:00" > n1.log',
+  Nomad: 'journalctl -u nomad --since "02:00" > n1.log',
+  Vault: 'journalctl -u vault --since "02:00" > n1.log',
+};
 
 /** What has to be done, how far the reading is, or why it did not succeed. */
 function Opening({ now }: { readonly now: OpenedLogs }) {
   const { logsWindow: words, common } = useText();
   const namesOf = (names: readonly string[]): string => names.join(common.signs.name);
   return (
-    <div className="diagnose-opening" data-first="">
-      {now.kind === 'reading' ? (
-        <p role="status">
-          <label>
-            {words.reading(namesOf(now.names))} <progress value={now.share} />
-          </label>{' '}
-          <Button className="button" onClick={closeLogs}>
-            {words.stop}
-          </Button>
-        </p>
-      ) : (
-        <>
-          {now.kind !== 'ready' && <p>{words.about}</p>}
+    <>
+      <PlaceHead title={words.title} about={words.about} />
+      <div className={now.kind === 'ready' ? undefined : 'place-sides'}>
+        <div className="diagnose-opening">
+          <p className="place-large">{words.drop}</p>
           {now.kind === 'failed' && <p role="alert">{words.failed(now.message)}</p>}
           {now.kind === 'badDescription' && <p role="alert">{words.badDescription(now.message)}</p>}
           {now.kind === 'described' && <p role="status">{words.described}</p>}
           {now.kind === 'ready' && now.incident.report.fromUs === null && (
             <p role="alert">{words.nothing(namesOf(now.incident.report.files.map(({ name }) => name)))}</p>
           )}
-          <ChooseFiles label={words.choose} />
-          {now.kind !== 'ready' && (
-            <div>
-              <p>{words.getLogs}</p>
-              <pre>{COMMANDS}</pre>
-            </div>
+          {now.kind === 'reading' ? (
+            <p role="status">
+              <label>
+                {words.reading(namesOf(now.names))} <progress value={now.share} />
+              </label>{' '}
+              <Button className="button" onClick={closeLogs}>
+                {words.stop}
+              </Button>
+            </p>
+          ) : (
+            <ChooseFiles label={words.choose} />
           )}
-          {now.kind === 'ready' && <DescribeLines files={now.files} hasReport={now.incident.report.fromUs !== null} />}
-        </>
-      )}
-    </div>
+          {now.kind !== 'ready' && <small>{words.formats}</small>}
+        </div>
+        {now.kind === 'ready' ? (
+          <DescribeLines files={now.files} hasReport={now.incident.report.fromUs !== null} />
+        ) : (
+          <div className="diagnose-commands">
+            <p>{words.getLogs}</p>
+            {Object.entries(COMMANDS).map(([system, command]) => (
+              <p key={system}>
+                <small>{system}</small> <code>{command}</code>
+              </p>
+            ))}
+          </div>
+        )}
+      </div>
+    </>
   );
 }
 

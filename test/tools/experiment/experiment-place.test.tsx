@@ -2,22 +2,22 @@ import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { openRun, openWindow, write } from '../../page/page.tsx';
+import { openRun, showPlace, write } from '../../page/page.tsx';
 
 beforeEach(() => openRun({}, 0));
 
 it('recommends an election timeout for the cluster on show', async () => {
-  const dialog = await openWindow({ kind: 'experiments' }, 'Experiments');
-  await waitFor(() => expect(dialog).toHaveTextContent(/Recommended: election timeouts from \d+ to \d+ ms/));
+  const place = await showPlace('experiment');
+  await waitFor(() => expect(place).toHaveTextContent(/Recommended: election timeouts from \d+ to \d+ ms/));
   // A first look after some runs is not the last word.
-  expect(dialog).toHaveTextContent('this recommendation may still change');
+  expect(place).toHaveTextContent('this recommendation may still change');
   await userEvent.click(screen.getByRole('button', { name: 'Stop' }));
-  expect(dialog).not.toHaveTextContent('this recommendation may still change');
+  expect(place).not.toHaveTextContent('this recommendation may still change');
 });
 
 it('measures what somebody wants to know, and opens the slowest run', async () => {
-  const dialog = await openWindow({ kind: 'experiments' }, 'Experiments');
-  await userEvent.selectOptions(screen.getByLabelText('Question'), 'Time to a new leader');
+  const place = await showPlace('experiment');
+  await userEvent.click(screen.getByRole('button', { name: 'Time to a new leader' }));
   await userEvent.selectOptions(screen.getByLabelText('Setting to vary'), 'Crashed servers');
   await write(screen.getByLabelText('Values'), 'one');
   await userEvent.click(screen.getByRole('button', { name: 'Start' }));
@@ -29,7 +29,7 @@ it('measures what somebody wants to know, and opens the slowest run', async () =
   await write(screen.getByLabelText('Values'), '0, 1');
   await userEvent.click(screen.getByRole('button', { name: 'Start' }));
   await waitFor(() => expect(screen.queryByRole('button', { name: 'Stop' })).toBeNull());
-  const rows = [...dialog.querySelectorAll('tbody tr')].map((row) => Number(row.querySelector('td')?.textContent));
+  const rows = [...place.querySelectorAll('tbody tr')].map((row) => Number(row.querySelector('td')?.textContent));
   expect(rows).toHaveLength(2);
   expect(rows.every((mean) => mean > 50 && mean < 2000)).toBe(true);
   await userEvent.click(screen.getByRole('button', { name: 'Show the slowest run' }));

@@ -44,7 +44,7 @@ export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow }: 
   const x = xOf(frame, atUs);
   return (
     <section className="diagnose-lanes" aria-label={logsWindow.lanes}>
-      <div className="diagnose-row">
+      <div className="place-row">
         <p>{logsWindow.legend}</p>
         <span>
           <Button aria-label={spacetime.zoomOut} onClick={() => zoomBy(1 / ZOOM_STEP)}>

@@ -13,7 +13,7 @@ import { NETWORK_NAMES, NETWORKS, type NetworkName } from '../model/networks.ts'
 import { timeoutExperiment } from '../model/recommend.ts';
 import { readValues } from '../model/settings.ts';
 
-/** What stands in the window of the experiments. */
+/** What stands in the form of an experiment. */
 export interface WrittenQuestion {
   readonly question: 'timeout' | MeasureName | `figure ${FigureName}`;
   readonly cluster: 'own' | NetworkName;
@@ -35,7 +35,7 @@ const FIRST_QUESTION: WrittenQuestion = {
   runs: '1000',
 };
 
-/** The link that opens the window with this question, over this cluster. */
+/** The link that opens Experiment with this question, over this cluster. */
 export async function experimentHash(written: WrittenQuestion, scenario: Scenario): Promise<string> {
   const cluster = without(scenario, 'actions', 'beats');
   const view = { experiment: JSON.stringify(written) };

@@ -1,12 +1,13 @@
-import { useLayoutEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { pageAddress } from '../../../page/shared/page-address.ts';
 import { useSize } from '../../../page/shared/use-size.ts';
-import { appStore, useApp } from '../../../page/state/hooks.ts';
-import { closeDialog } from '../../../page/state/open-dialog.ts';
+import { copyLink } from '../../../page/shell/place-page.tsx';
+import { appStore } from '../../../page/state/hooks.ts';
+import { closePlace } from '../../../page/state/place.ts';
 import { useText } from '../../../page/state/text.ts';
 import { saveFile } from '../../../page/windows/save-file.ts';
 import { svgOf } from '../../../picture/figure/svg.ts';
+import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
 import { pngFrom } from '../../../picture/marks/svg-file.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { fill } from '../../../texts/text.ts';
@@ -59,7 +60,7 @@ export function Results({ playing, written, own }: Props) {
   return (
     <section className="experiment-results" aria-label={words.measures[experiment.measure]}>
       {!isOver && (
-        <div className="experiment-progress">
+        <div className="place-row">
           <progress value={done} max={all} aria-label={fill(words.playing, { done, all })} />
           <Button className="button" onClick={endExperiment}>
             {words.stop}
@@ -68,8 +69,10 @@ export function Results({ playing, written, own }: Props) {
       )}
       {advice !== null && (
         <div className="experiment-advice" role={isOver ? 'status' : undefined}>
-          {recommendationText(advice, text).map((sentence) => (
-            <p key={sentence}>{sentence}</p>
+          {recommendationText(advice, text).map((sentence, nth) => (
+            <p key={sentence} className={nth === 0 ? 'place-large' : undefined}>
+              {sentence}
+            </p>
           ))}
           {!isOver && <p>{words.notFinal}</p>}
         </div>
@@ -91,49 +94,34 @@ function Ways(props: Props & { readonly found: Measured; readonly combinations: 
   const { found, playing, combinations, written, own } = props;
   const text = useText();
   const { experiments: words } = text;
-  const [link, setLink] = useState<{ readonly url: string; readonly isCopied: boolean } | null>(null);
   const { experiment } = found;
   const name = `raftlight-${experiment.measure}`;
   const svgNow = (): string => svgOf(enlarged(experimentPlot(found, text), SIZE, 1.4), 'light');
   const savePng = async (): Promise<void> => saveFile(`${name}.png`, await pngFrom(svgNow()), 'image/png');
-  const copy = async (): Promise<void> => {
-    const url = pageAddress().url + (await experimentHash({ ...written, cluster: 'own' }, clusterOf(written, own)));
-    const isCopied = await navigator.clipboard.writeText(url).then(
-      () => true,
-      () => false,
-    );
-    setLink({ url, isCopied });
-  };
+  const copy = () => experimentHash({ ...written, cluster: 'own' }, clusterOf(written, own)).then(copyLink);
   return (
-    <>
-      <div className="share-row">
-        <Button
-          className="button"
-          onClick={() => saveFile(`${name}.csv`, csvOf(experiment, combinations, playing.numbers), 'text/csv')}
-        >
-          {words.saveCsv}
+    <div className="place-row">
+      <Button
+        className="button"
+        onClick={() => saveFile(`${name}.csv`, csvOf(experiment, combinations, playing.numbers), 'text/csv')}
+      >
+        {words.saveCsv}
+      </Button>
+      <Button className="button" onClick={() => saveFile(`${name}.svg`, svgNow(), 'image/svg+xml')}>
+        {words.saveSvg}
+      </Button>
+      <Button className="button" onClick={() => void savePng()}>
+        {words.savePng}
+      </Button>
+      <Button className="button" onClick={() => void copy()}>
+        {words.copyLink}
+      </Button>
+      {SHOWN_AS_RUNS.includes(experiment.measure) && (
+        <Button className="button" onClick={() => showSlowest(playing, combinations)}>
+          {words.showSlowest}
         </Button>
-        <Button className="button" onClick={() => saveFile(`${name}.svg`, svgNow(), 'image/svg+xml')}>
-          {words.saveSvg}
-        </Button>
-        <Button className="button" onClick={() => void savePng()}>
-          {words.savePng}
-        </Button>
-        <Button className="button" onClick={() => void copy()}>
-          {words.copyLink}
-        </Button>
-        {SHOWN_AS_RUNS.includes(experiment.measure) && (
-          <Button className="button" onClick={() => showSlowest(playing, combinations)}>
-            {words.showSlowest}
-          </Button>
-        )}
-      </div>
-      {link !== null && (
-        <p role="status" className="window-note">
-          {link.isCopied ? words.copied : <a href={link.url}>{link.url}</a>}
-        </p>
       )}
-    </>
+    </div>
   );
 }
 
@@ -146,7 +134,7 @@ function showSlowest({ experiment, numbers }: Playing, combinations: readonly Co
   const combination = combinations[slowest.place];
   if (combination === undefined) return;
   const { scenario, atUs } = oneRun(combination, experiment.measure, slowest.run);
-  closeDialog();
+  closePlace();
   appStore.getState().openScenario(scenario, { kind: 'link' });
   appStore.getState().seekTime(atUs);
 }
@@ -161,9 +149,9 @@ function ResultsTable({
   const { columns, table } = text.experiments;
   const shown = columnsFor(experiment.measure);
   return (
-    <details className="experiment-numbers">
+    <details>
       <summary>{table}</summary>
-      <div className="experiment-table">
+      <div className="place-table">
         <table>
           <thead>
             <tr>
@@ -205,21 +193,19 @@ function ResultsTable({
 }
 
 /** From this width on a plot is drawn larger, so that it can be read from the back row. */
-const WIDE = 800;
+const WIDE = 1000;
 const LARGER = 1.4;
 
 /** A plot as wide as its place, in the colours of the page. */
 function PlotView({ plot }: { readonly plot: Plot }) {
   const [place, { width }] = useSize<HTMLDivElement>();
-  useApp((state) => state.preferences);
-  useLayoutEffect(() => {
-    if (width === 0) return;
-    const height = Math.max(300, Math.min(innerHeight * 0.62, Math.round(width * 0.6)));
-    const isDark = document.documentElement.dataset['theme'] === 'dark';
-    const figure = enlarged(plot, { width, height }, width >= WIDE ? LARGER : 1);
-    const svg = svgOf(figure, isDark ? 'dark' : 'light');
-    const drawing = new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement;
-    place.current?.replaceChildren(document.importNode(drawing, true));
-  });
-  return <div ref={place} className="experiment-plot" />;
+  const height = Math.max(300, Math.min(innerHeight * 0.5, Math.round(width * 0.6)));
+  const figure = width === 0 ? null : enlarged(plot, { width, height }, width >= WIDE ? LARGER : 1);
+  return (
+    <div ref={place} className="experiment-plot">
+      <Drawing width="100%" height={height} role="img" aria-label={figure?.title}>
+        <Marks marks={figure?.marks ?? []} />
+      </Drawing>
+    </div>
+  );
 }

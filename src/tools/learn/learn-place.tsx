@@ -1,0 +1,175 @@
+import { CHAPTERS, LIBRARY, type ListedScene, MYTHS } from 'virtual:library';
+import { useState, useSyncExternalStore } from 'react';
+import { Button } from '../../page/shared/button.tsx';
+import { find, findableScene } from '../../page/shared/find.ts';
+import { pageAddress } from '../../page/shared/page-address.ts';
+import { planOf, useSceneTitle } from '../../page/shared/playlist-plan.ts';
+import { PlaceHead, PlacePicture } from '../../page/shell/place-page.tsx';
+import { PlaceLink } from '../../page/shell/top-bar.tsx';
+import { answers } from '../../page/state/answers.ts';
+import { appStore } from '../../page/state/hooks.ts';
+import { openDialog } from '../../page/state/open-dialog.ts';
+import { openPlaylist, openRef } from '../../page/state/playlist.ts';
+import { fileNameOf } from '../../page/state/share.ts';
+import { useSay, useText } from '../../page/state/text.ts';
+import type { Slots } from '../../page/state/tool.ts';
+import { NAMED_LISTS } from '../../run/scenario/playlist.ts';
+import { AddButton, Playlists } from './playlists.tsx';
+
+/** Scenes, and what people believe, under a heading. */
+interface Subject {
+  readonly title: string;
+  readonly about?: string;
+  readonly scenes: readonly ListedScene[];
+  readonly myths?: typeof MYTHS;
+}
+
+const isRaft = ({ isLesson }: ListedScene): boolean => !isLesson;
+const OTHER_PROTOCOLS = LIBRARY.filter(({ isLesson }) => isLesson);
+
+/** A path of ten scenes and all subjects; or the scenes of one subject; or those that a search has found. */
+export default function LearnPlace({ part }: Slots['learn']) {
+  const { learn: words } = useText();
+  const [sought, setSought] = useState('');
+  const subjects = useSubjects();
+  const subject = useFound(sought) ?? subjects.get(part);
+  const answered = useSyncExternalStore(answers.subscribe, answers.get);
+  const done = NAMED_LISTS.path.map(({ id }) => id in answered);
+  const aboutPath = words.about(planOf(NAMED_LISTS.path).at(-1)?.to ?? 0, done.filter(Boolean).length);
+  const about = <span role="status">{subject === undefined ? aboutPath : subject.about}</span>;
+  return (
+    <>
+      <PlaceHead title={subject?.title ?? words.title} about={about}>
+        <input
+          type="search"
+          className="palette-input"
+          aria-label={words.search}
+          placeholder={words.examples}
+          value={sought}
+          onChange={(event) => setSought(event.target.value)}
+        />
+      </PlaceHead>
+      {subject === undefined ? <Path done={done} /> : <Scenes {...subject} />}
+      <h2>{words.subjects(LIBRARY.length)}</h2>
+      <ul className="place-grid place-list learn-subjects">
+        {[...subjects].map(([name, { title, scenes, myths }]) => (
+          <li key={name}>
+            <PlaceLink place="learn" part={name} aria-current={name === part}>
+              {title} <small>{(myths ?? scenes).length}</small>
+            </PlaceLink>
+          </li>
+        ))}
+      </ul>
+      <Playlists />
+    </>
+  );
+}
+
+/** By the name in their address. What follows the colon in the title of a chapter explains it. */
+function useSubjects(): ReadonlyMap<string, Subject> {
+  const { learn: words } = useText();
+  const say = useSay();
+  const subjects = new Map<string, Subject>();
+  for (const chapter of CHAPTERS.filter(({ scenes }) => scenes.some(isRaft))) {
+    const [title = '', about = ''] = say(chapter.title).split(/: |：/);
+    subjects.set(fileNameOf(chapter.title.replace(/:.*/, '')), { title, about, scenes: chapter.scenes.filter(isRaft) });
+  }
+  subjects.set('other-protocols', { title: words.others, about: words.aboutOthers, scenes: OTHER_PROTOCOLS });
+  return subjects.set('beliefs', { title: words.myths, about: words.aboutMyths, scenes: [], myths: MYTHS });
+}
+
+function useFound(sought: string): Subject | null {
+  const { learn: words, palette } = useText();
+  const say = useSay();
+  if (sought.trim() === '') return null;
+  const all = [
+    ...[...LIBRARY.filter(isRaft), ...OTHER_PROTOCOLS].map((scene) => ({ ...findableScene(scene, say), scene })),
+    ...MYTHS.map((myth) => ({ label: '', said: say(myth.statement), myth })),
+  ];
+  const { found, isNear } = find(all, sought);
+  return {
+    title: words.search,
+    about: isNear ? (found.length > 0 ? palette.near : words.none) : palette.found(found.length),
+    scenes: found.flatMap((one) => ('scene' in one ? one.scene : [])),
+    myths: found.flatMap((one) => ('myth' in one ? one.myth : [])),
+  };
+}
+
+/** The scenes open within their list, so that each hands over to the next. */
+function Path({ done }: { readonly done: readonly boolean[] }) {
+  const titleOf = useSceneTitle();
+  return (
+    <ol className="place-grid learn-path">
+      {NAMED_LISTS.path.map((ref, place) => (
+        <li key={ref.id}>
+          <Button
+            className="place-card"
+            aria-current={place === done.indexOf(false)}
+            onClick={() => void openPlaylist(appStore, NAMED_LISTS.path, place)}
+          >
+            <PlacePicture scene={ref.id} />
+            <b>{done[place] ? '✓' : place + 1}</b> {titleOf(ref)}
+          </Button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Scenes({ scenes, myths = [] }: Subject) {
+  const { learn: words } = useText();
+  const say = useSay();
+  return (
+    <>
+      <ul className="place-grid learn-scenes">
+        {scenes.map((scene) => (
+          <SceneCard key={scene.id} {...scene} />
+        ))}
+      </ul>
+      <ul className="place-grid place-list">
+        {myths.map(({ statement, scene: id, variant }) => (
+          <li key={statement}>
+            <Button onClick={() => void openRef(appStore, { id, variant })}>{words.quoted(say(statement))}</Button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function SceneCard({ id, goal, minutes, slide, variants }: ListedScene) {
+  const { learn: words, embed } = useText();
+  const say = useSay();
+  const titleOf = useSceneTitle();
+  const { url, isPublic } = pageAddress();
+  const scene = { id, variant: null };
+  const title = titleOf(scene);
+  const showCode = (): void => openDialog({ kind: 'code', url: `${url}#/scene/${id}`, title });
+  return (
+    <li>
+      <Button className="place-card" onClick={() => void openRef(appStore, scene)}>
+        <PlacePicture scene={id} />
+        {title}
+      </Button>
+      <small>{words.goal(say(goal), minutes, slide === undefined ? null : say(slide))}</small>
+      <div className="place-row">
+        {variants.map(({ id: variant, title: own }) => (
+          <Button
+            key={variant}
+            className="place-link"
+            aria-label={titleOf({ id, variant })}
+            onClick={() => void openRef(appStore, { id, variant })}
+          >
+            {say(own)}
+          </Button>
+        ))}
+        <AddButton scene={scene} title={title} />
+        {isPublic && (
+          <Button className="place-link" aria-label={embed.qrOf(title)} onClick={showCode}>
+            {embed.qr}
+          </Button>
+        )}
+      </div>
+    </li>
+  );
+}

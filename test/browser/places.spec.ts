@@ -1,0 +1,101 @@
+import { pathToFileURL } from 'node:url';
+import type { Page } from '@playwright/test';
+import { PLACES, type Place } from '../../src/page/state/tool.ts';
+import { en } from '../../src/texts/en/index.ts';
+import { complaintsInBothThemes } from './axe.ts';
+import { expect, test } from './fixture.ts';
+import { hashOf, positionOf, stepOf } from './raftlight.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const { topbar } = en;
+const linkTo = (page: Page, place: Place) => page.getByRole('link', { name: topbar.places[place], exact: true });
+
+async function expectPlace(page: Page, place: Place): Promise<void> {
+  await expect(page.getByRole('main', { name: topbar.places[place] }).locator('h1')).toBeVisible();
+  await expect(page).toHaveURL(new RegExp(`#/${place}`));
+}
+
+for (const where of ['served', 'from a disk']) {
+  test(`places have addresses, and the run waits behind them, ${where}`, async ({ browser, baseURL }) => {
+    const page = await browser.newPage();
+    await page.goto(
+      `${where === 'served' ? baseURL : pathToFileURL('dist/raftlight.html').href}#/scene/old-term-trap?s=75`,
+    );
+    await expect(page.locator('.topbar-title')).toHaveText('The old-term trap');
+    await expect.poll(() => stepOf(page)).toBe(75);
+    await page.keyboard.press('Shift+ArrowLeft');
+    const state = await hashOf(page);
+    const expectMoment = async (): Promise<void> => {
+      await expect(page.locator('.cluster-drawing')).toBeVisible();
+      await expect(page).toHaveURL(/#\/scene\/old-term-trap\?s=74/);
+      expect(await hashOf(page)).toBe(state);
+    };
+    for (const place of ['learn', 'diagnose'] as const) {
+      await linkTo(page, place).click();
+      await expectPlace(page, place);
+      await expect(linkTo(page, place)).toHaveAttribute('aria-current', 'page');
+    }
+    await page.reload();
+    await expectPlace(page, 'diagnose');
+    await page.goBack();
+    await expectPlace(page, 'learn');
+    await page.goBack();
+    await expectMoment();
+    await page.goForward();
+    await expectPlace(page, 'learn');
+    await page.evaluate(() => location.assign('#/practise'));
+    await expectPlace(page, 'practise');
+    await page.getByRole('button', { name: topbar.toPicture }).click();
+    await expectMoment();
+    await page.close();
+  });
+}
+
+test('the bar has five words and Share from the first picture on, and keeps an early click', async ({ page }) => {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(/assets\/(?!index|first|rolldown).*\.js/, (route) => released.then(() => route.continue()));
+  await page.goto('./', { waitUntil: 'commit' });
+  const ways = page.getByRole('navigation', { name: topbar.region }).locator('> *');
+  await expect(ways.filter({ hasText: /\w/ })).toHaveText([...Object.values(topbar.places), topbar.more]);
+  await expect(page.getByRole('button', { name: topbar.share })).toBeVisible();
+  await page.evaluate(() => document.fonts.load('500 15px "IBM Plex Sans Variable"'));
+  const edges = () => ways.evaluateAll((all) => all.map((way) => way.getBoundingClientRect().left));
+  const before = await edges();
+  await linkTo(page, 'learn').click();
+  release();
+  await expectPlace(page, 'learn');
+  expect(await edges()).toEqual(before);
+  expect((await positionOf(page)).playing).toBe(false);
+  await page.goBack();
+  await expect(page.locator('.cluster-drawing')).toBeVisible();
+});
+
+test('Learn has small pictures, and votedFor leads to a scene about votes', async ({ page }) => {
+  await page.goto('./#/learn');
+  await expect(page.locator('.place-picture > svg')).toHaveCount(10);
+  await page.getByRole('searchbox').pressSequentially('votedFor');
+  await page.getByRole('button', { name: /^One vote per term[^:]*$/ }).click();
+  await expect(page).toHaveURL(/#\/scene\/one-vote-per-term/);
+  await page.goBack();
+  await expectPlace(page, 'learn');
+});
+
+test('on a phone no place is wider than the screen, and axe finds nothing serious', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const pages = [['learn', '/clients'], ['practise', '/logs'], ...PLACES.map((place) => [place, ''] as const)] as const;
+  for (const [place, part] of pages) {
+    await page.goto(`./#/${place}${part}`);
+    await expectPlace(page, place);
+    if (place === 'experiment') {
+      await page.locator('.experiment-plot').waitFor();
+      await page.getByRole('button', { name: en.experiments.stop }).click();
+    }
+    const widths = await page.locator('html, main, .topbar').evaluateAll((all) => all.map((one) => one.scrollWidth));
+    expect(Math.max(...widths), place + part).toBe(390);
+    expect(await complaintsInBothThemes(page, '.shell-place')).toEqual([]);
+  }
+});

@@ -1,0 +1,103 @@
+import { LIBRARY, MYTHS } from 'virtual:library';
+import { act, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it } from 'vitest';
+import { planOf } from '../../../src/page/shared/playlist-plan.ts';
+import { keepAnswer } from '../../../src/page/state/answers.ts';
+import { appStore } from '../../../src/page/state/hooks.ts';
+import { openedPlace } from '../../../src/page/state/place.ts';
+import { leavePlaylist, openRef, sceneAfter } from '../../../src/page/state/playlist.ts';
+import { NAMED_LISTS } from '../../../src/run/scenario/playlist.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, openWindow, showPlace } from '../../page/page.tsx';
+
+const { learn: words, palette } = en;
+
+async function paste(field: HTMLElement, text: string): Promise<void> {
+  await userEvent.clear(field);
+  await userEvent.paste(text);
+}
+
+const lookFor = (sought: string) => paste(screen.getByRole('searchbox'), sought);
+const titles = () =>
+  [...document.querySelectorAll('.learn-scenes .place-card')].map((card) => card.lastChild?.textContent);
+
+it('leads through ten scenes of Raft, each to the next', async () => {
+  await showPlace('learn');
+  await userEvent.click(screen.getByRole('button', { current: true }));
+  await expect.poll(() => app().view.list).toBe('path');
+  expect(openedPlace.getState()).toBeNull();
+  const seen = [app().source];
+  for (let next = sceneAfter(app()); next !== null; next = sceneAfter(app())) {
+    await openRef(appStore, next);
+    expect(app().scenario.lesson).toBeUndefined();
+    seen.push(app().source);
+  }
+  expect(seen).toMatchObject(NAMED_LISTS.path);
+  expect(seen).toHaveLength(10);
+  leavePlaylist(appStore);
+});
+
+it('marks where a person has got to', async () => {
+  await showPlace('learn');
+  act(() => keepAnswer('same-log', null, 2, false));
+  expect(screen.getByRole('button', { current: true })).toHaveTextContent('The first election');
+});
+
+it('has lectures that take as long as they say', () => {
+  expect([NAMED_LISTS['lecture-45'], NAMED_LISTS.lecture].map((list) => planOf(list).at(-1)?.to)).toEqual([45, 90]);
+});
+
+it('has every scene under exactly one subject', async () => {
+  await showPlace('learn');
+  const listed = [];
+  for (const { textContent } of screen.getAllByRole('link')) {
+    await userEvent.click(screen.getByRole('link', { name: textContent }));
+    listed.push(...titles());
+  }
+  expect(listed).toHaveLength(LIBRARY.length);
+  expect(new Set(listed)).toEqual(new Set(LIBRARY.map(({ title }) => title)));
+});
+
+const PAPER =
+  'partition, quorum, log replication, safety, linearizability, persist, votedFor, matchIndex, truncate, stale read, membership, Figure 7, §5.4.2';
+
+it('knows the words of the paper and of engineers, and so does "Find or do"', async () => {
+  await showPlace('learn');
+  const dialog = await openWindow({ kind: 'palette' }, palette.title);
+  for (const sought of PAPER.split(', ')) {
+    const meant = LIBRARY.filter((scene) => scene.words?.includes(sought)).map(({ title }) => title);
+    await lookFor(sought);
+    expect(meant, sought).toContain(titles()[0]);
+    expect(titles(), sought).toEqual(expect.arrayContaining(meant));
+    expect(titles().length, sought).toBeLessThan(25);
+    await paste(within(dialog).getByRole('combobox'), sought);
+    for (const title of meant) expect(dialog).toHaveTextContent(title);
+  }
+});
+
+it('tells Figure 7 of the paper from Figure 3.7 of the dissertation', async () => {
+  await showPlace('learn');
+  await lookFor('fig. 3.7');
+  expect(titles()[0]).toBe('The old-term trap');
+  await lookFor('Figure 7');
+  expect(titles()).not.toContain('The old-term trap');
+});
+
+it('finds what people believe by its words, too', async () => {
+  await showPlace('learn', 'beliefs');
+  const [first = '', other = ''] = MYTHS.map(({ statement }) => statement);
+  expect(screen.getByText(words.quoted(other))).toBeInTheDocument();
+  await lookFor(first);
+  expect(screen.getByText(words.quoted(first))).toBeInTheDocument();
+  expect(screen.queryByText(words.quoted(other))).toBeNull();
+});
+
+it('says that nothing was found, and shows what is near', async () => {
+  const place = await showPlace('learn');
+  await lookFor('votdeFor');
+  expect(place).toHaveTextContent(palette.near);
+  expect(titles()).toContain('The first election');
+  await lookFor('xyzzy (*');
+  expect(place).toHaveTextContent(words.none);
+});
