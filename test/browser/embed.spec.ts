@@ -122,7 +122,7 @@ test('an article in WordPress shows a frame that works, although it may open, se
       else await dialog.locator('button[type="submit"]').click();
       await expect(dialog).toHaveCount(0);
     }
-    await expect(frame.locator('.cluster-drawing')).toContainText('x←7');
+    await expect(frame.locator('.cluster-drawing')).toContainText('x=7');
   });
   await test.step('where no window may open, there is the link to copy', async () => {
     await frame.getByRole('link', { name: en.embed.openWhole }).click();

@@ -55,7 +55,7 @@ function timeOf(leaderUs: number | undefined): string {
   return leaderUs === undefined ? '' : ` at ${usToMs(leaderUs)}`;
 }
 
-/** A command as a log cell shows it: `x←3`, `x+1`, `shl`. */
+/** A command as a log cell shows it: `x=3`, `x+1`, `shl`. */
 export function labelOf(command: Command): string {
   if (command.kind === 'noop') return 'no-op';
   if (command.kind === 'configuration') return labelOfConfiguration(command.configuration);
@@ -64,7 +64,7 @@ export function labelOf(command: Command): string {
   const { operation } = command;
   switch (operation.kind) {
     case 'set':
-      return `${operation.key}←${operation.value}`;
+      return `${operation.key}=${operation.value}`;
     case 'get':
       return `${operation.key}?`;
     case 'add':

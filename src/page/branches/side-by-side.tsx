@@ -1,5 +1,5 @@
 import './branches.css';
-import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useMemo, useState } from 'react';
 import { formatMs } from '../../base/time.ts';
 import { type Difference, worldDifferences } from '../../engine/cluster/differences.ts';
 import { nameOf } from '../../engine/cluster/names.ts';
@@ -8,13 +8,11 @@ import { isClient } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { MovingParts, useScene } from '../../picture/cluster/moving-parts.ts';
 import { Ring } from '../../picture/cluster/ring.tsx';
-import { rowsOf } from '../../picture/figure/log-facts.ts';
+import { logsPicture, stillMarks } from '../../picture/figure/logs.ts';
 import { roleProps } from '../../picture/gestures/pointing.ts';
-import { logGridFor, visibleColumns } from '../../picture/layout/log-grid.ts';
 import { OUTER_RADIUS } from '../../picture/layout/ring.ts';
-import { LogTable } from '../../picture/logs/log-table.tsx';
-import { NO_STEP_FACTS } from '../../picture/logs/logs-view.tsx';
-import { Drawing } from '../../picture/marks/drawing.tsx';
+import { Drawing, Marks } from '../../picture/marks/drawing.tsx';
+import { grown } from '../../picture/layout/point.ts';
 import { partingOf } from '../../run/timeline/edit.ts';
 import { DifferenceTable } from '../details/parts.tsx';
 import { sentenceOf } from '../narration/narration-strip.tsx';
@@ -227,13 +225,9 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
   const text = useText();
   const names = useNames();
   const [box, { width }] = useSize<HTMLDivElement>();
-  const scroller = useRef<HTMLDivElement>(null);
-  const rows = rowsOf(drawn.world);
-  // Both sides show the same indexes.
-  const lastIndex = Math.max(1, ...[...rows, ...rowsOf(twin)].map(({ member }) => member.raft.log.lastIndex));
-  const height = HEAD_AND_FOOT + rows.length * ROW_HEIGHT;
-  const grid = logGridFor({ width, height }, rows.length, lastIndex);
-  const left = Math.max(0, grid.contentWidth - grid.viewWidth);
+  const height = HEAD_AND_FOOT + drawn.world.hosts.filter(({ address }) => !isClient(address)).length * ROW_HEIGHT;
+  const picture = logsPicture({ ...drawn, twins: [twin], name: names, text, hasState: true }, { width, height });
+  const { rows } = picture;
   const told = rows.map(({ address, member: { raft } }) => {
     const terms = raft.log.toArray().map(({ term }) => term);
     const cells = [...differing.cells].filter((cell) => cell.startsWith(`${nameOf(address)} `));
@@ -243,14 +237,16 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
       cells.map((cell) => Number(cell.split(' ')[1])),
     );
   });
-  const table = { drawn, broken: [], marked: differing.cells, grid, rows, columns: visibleColumns(grid, left), left };
-  const still = { scroller, onScroll: () => undefined, onScrollTo: () => undefined };
+  const marked = rows.flatMap(({ address, cells }) =>
+    cells.filter(({ index }) => differing.cells.has(`${nameOf(address)} ${index}`)),
+  );
   return (
     <div ref={box} className="side-logs" style={{ height }} {...roleProps('img', told.join(text.common.signs.saying))}>
       {width > 0 && (
-        <div inert>
-          <LogTable {...table} {...still} facts={NO_STEP_FACTS} />
-        </div>
+        <Drawing width={width} height={height}>
+<Marks marks={stillMarks(picture)} />
+{marked.map((cell) => (<rect key={`${cell.x} ${cell.y}`} className={cell.term === 0 ? 'differs missing' : 'differs'} {...grown(cell, 1.5)} rx={6} />))}
+</Drawing>
       )}
     </div>
   );

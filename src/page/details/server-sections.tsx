@@ -6,7 +6,7 @@ import { nameOf as addressName } from '../../engine/cluster/names.ts';
 import { inOrderOfRunning, type SessionTable as Sessions } from '../../engine/cluster/sessions.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { writtenShare } from '../../picture/cluster/badges.tsx';
-import { flowTo } from '../../picture/marks/flow.ts';
+import { flowTo } from '../../picture/figure/log-facts.ts';
 import { type Configuration, countIn, majorityOf } from '../../raft/configuration.ts';
 import type { WaitingRead } from '../../raft/extensions/state.ts';
 import { mayBeReplacedByOrder } from '../../raft/extensions/transfer.ts';

@@ -1,213 +1,176 @@
+import { onceFor } from '../../base/once.ts';
 import { formatMs } from '../../base/time.ts';
 import { labelOf } from '../../engine/cluster/command-text.ts';
-import { isClient } from '../../engine/simulation/types.ts';
-import { pairName } from '../../run/timeline/changes.ts';
 import { laneTimesOf } from '../../run/timeline/lane-times.ts';
-import { passagesBetween } from '../../run/timeline/passages.ts';
-import { type Box, between, boxAround, overlaps, type Point } from '../layout/point.ts';
-import {
-  bandsOf,
-  crowdPath,
-  cutStretches,
-  laneY,
-  type Slant,
-  type SpaceTimeFrame,
-  slantOf,
-  spaceTimeFrame,
-  timeTicks,
-  xOf,
-} from '../layout/space-time.ts';
-import { bandMarks, signMarks, stationMarks } from './lanes.ts';
-import type { Figure, Look, Mark } from './mark.ts';
+import { type Passage, passagesBetween } from '../../run/timeline/passages.ts';
+import { type Box, between, boxAround, overlaps } from '../layout/point.ts';
+import { crowdPath, dotsPath, laneY, type Slant, type SpaceTimeFrame, type Stretch, slantOf, slantPath, slantUntil, spaceTimeFrame, timeTicks, xOf } from '../layout/space-time.ts';
+import { laneMarks } from './lanes.ts';
+import { type Figure, type Look, type Mark, tenth } from './mark.ts';
 import { lookOf } from './message-look.ts';
 import { type Station, stationsOf } from './stamps.ts';
-import { addressesIn, type Subject, widthOf } from './subject.ts';
+import { addressesIn, type Subject, uprightLine, widthOf, wordsAt } from './subject.ts';
 
-const WIDTH = 760;
-const LANE = 52;
-const AROUND = 60;
+/** The run that a diagram shows, up to its `step` and `atUs`. */
+type Shown = Pick<Subject, 'timeline' | 'step' | 'atUs' | 'name' | 'stamps' | 'text'>;
+
+/** The diagram as marks. The page also needs to know where messages and events lie, to light them and to answer clicks. */
+export interface DiagramPicture {
+  readonly marks: readonly Mark[];
+  readonly slants: readonly Slant[];
+  readonly stations: readonly Station[];
+}
+
+/** While a run plays, the frame stays and most messages do, too. */
+const slantsIn = onceFor((frame: SpaceTimeFrame) => onceFor((passage: Passage) => slantOf(frame, passage)));
+
+/** Who said what to whom, and when: a lane for each server and client, time to the right, and messages slanted. */
+export function diagramPicture(shown: Shown, frame: SpaceTimeFrame, stretch: Stretch): DiagramPicture {
+  const { timeline, step, atUs, name, stamps, text } = shown;
+  const until = Math.min(frame.right, xOf(frame, atUs));
+  const slants = (stretch.passages ?? []).map(slantsIn(frame)).flatMap((slant) => slantUntil(slant, frame.left, until) ?? []);
+  const stations = name.isLesson === true || stamps !== 'none' ? stationsOf(frame, timeline, stretch, stamps) : [];
+  const laneChanges = timeline.laneChanges.filter((change) => change.step <= step);
+  const cutChanges = timeline.cutChanges.filter((change) => change.step <= step);
+  const [lanes, signs] = laneMarks(frame, { laneChanges, cutChanges, endUs: atUs }, text.spacetime);
+  const layers = {
+    axis: axisMarks(frame, text),
+    lanes,
+    slants: stretch.passages === null ? crowdMarks(frame, shown) : slantMarks(slants),
+    commits: commitMarks(frame, stretch, shown),
+    signs,
+    words: [...commandMarks(frame, slants), ...tellingMarks(frame, slants, stations)],
+    stamps: stations.map(stationMark),
+  };
+  const marks = Object.entries(layers).map(
+    ([layer, inside]): Mark => ({ kind: 'group', x: 0, y: 0, marks: inside, className: `st-${layer}` }),
+  );
+  return { marks, slants, stations };
+}
+
+/** Where the lanes begin, behind the longest name. */
+export function lanesLeft(names: readonly string[]): number {
+  return Math.ceil(Math.max(...names.map((name) => widthOf(name, 15)))) + 22;
+}
+
+export function laneName(frame: SpaceTimeFrame, address: number, name: string): Mark {
+  const size = frame.laneGap < 20 ? 12 : 15;
+  return wordsAt(frame.left - 16, laneY(frame, address), name, { size, anchor: 'end', ink: 'text', isStrong: true });
+}
+
 /** From the last event to the edge, px. */
 const AFTER = 12;
 /** Where nothing has happened yet, there is time to be seen, too. */
 const SHORTEST_US = 1000;
-
 /** More events than this are a grey mass: then bars tell how many there are. */
 const MOST_EVENTS = 1500;
-const BAR = 3;
 
-/** Who said what to whom, and when: a lane for each server and client, time to the right, and messages slanted. */
+/** The stretch that leads to a moment, as a picture of its own. */
 export function diagramFigure(subject: Subject): Figure {
-  const { timeline, step, atUs, fromUs, name, stamps, text } = subject;
-  const frame = frameOf(subject);
-  const firstStep = timeline.index.stepAt(fromUs);
-  const isCrowded = step - firstStep > MOST_EVENTS;
-  const passages = isCrowded
-    ? []
-    : passagesBetween(timeline, firstStep, step).filter(
-        ({ endAtUs, envelope }) => endAtUs >= fromUs && envelope.sentAtUs <= atUs,
-      );
-  const slants = passages.map((passage) => slantOf(frame, passage));
-  const hasStations = !isCrowded && (name.isLesson === true || stamps !== 'none');
-  const part = { fromStep: firstStep, toStep: step, passages };
-  const stations = hasStations ? stationsOf(frame, timeline, part, stamps) : [];
-  const changes = timeline.laneChanges.filter((change) => change.step <= step);
-  const lanes = frame.addresses.map((address) => ({
-    y: laneY(frame, address),
-    name: name(address),
-    bands: isClient(address) ? null : bandsOf(frame, changes, address, atUs),
-  }));
+  const { timeline, step, atUs, fromUs, name, text, room = 760 } = subject;
+  const addresses = addressesIn(subject);
+  const left = lanesLeft(addresses.map((address) => name(address))) + 8;
+  const lengthUs = Math.max(SHORTEST_US, (subject.recording?.last ?? subject).atUs - fromUs);
+  const window = { fromUs, spanUs: Math.ceil((lengthUs * room) / (room - AFTER)) };
+  const frame = { ...spaceTimeFrame({ width: left + room, height: addresses.length * 52 + 60 }, addresses, window), left };
+  const fromStep = timeline.index.stepAt(fromUs);
+  const passages = step - fromStep > MOST_EVENTS ? null : passagesBetween(timeline, fromStep, step);
   const notes = [
-    name.isLesson === true ? text.lessons.spaceTimeNote : text.shell.spaceTimeNote,
-    ...(isCrowded ? [text.figures.bars(step - firstStep)] : []),
-  ].flatMap((note) => (widthOf(note, 12) <= frame.right - frame.left ? note : note.split(/(?<=[;:，：]) */)));
-  const marks: Mark[] = [
-    ...axisMarks(frame, text),
-    ...cutMarks(frame, subject),
-    ...lanes.flatMap(({ y, bands }) =>
-      bands === null ? [clientLane(frame, y, atUs)] : bands.flatMap((band) => bandMarks(band, y, text)),
-    ),
-    ...(isCrowded ? crowdMarks(frame, subject) : slants.flatMap((slant) => slantMarks(slant, frame, atUs))),
-    ...lanes.flatMap(({ y, bands }) => (bands === null ? [] : signMarks(bands, y))),
-    ...(isCrowded ? [] : commitMarks(frame, firstStep, subject)),
-    ...commandMarks(frame, slants),
-    ...stationMarks(stations),
-    ...tellingMarks(frame, slants, stations),
-    ...lanes.map((lane): Mark => {
-      const place = { x: frame.left - 12, y: lane.y + 5, anchor: 'end' } as const;
-      return { kind: 'text', ...place, text: lane.name, size: 15, isStrong: true };
-    }),
-    ...notes.map((note, nth): Mark => {
-      const place = { x: frame.left, y: frame.bottom + 40 + nth * 17 };
-      return { kind: 'text', ...place, text: note, size: 12, ink: 'text-2' };
-    }),
+    name.isLesson === true ? text.spacetime.lessonLegend : text.spacetime.legend,
+    ...(passages === null ? [text.figures.bars(step - fromStep)] : []),
+  ].flatMap((note) => (widthOf(note, 12) <= room ? note : note.split(/(?<=[.;:，：。]) */)));
+  const marks = [
+    ...diagramPicture(subject, frame, { fromStep, toStep: step, passages }).marks,
+    ...addresses.map((address) => laneName(frame, address, name(address))),
+    ...notes.map((note, nth) => wordsAt(left, frame.bottom + 36 + nth * 17, note)),
   ];
   const title = `${text.shell.spaceTime}${text.common.signs.part}${text.spacetime.now(`${formatMs(fromUs)}–${formatMs(atUs)}`)}`;
-  return { title, width: frame.right + 8, height: frame.bottom + 26 + notes.length * 18, marks };
+  return { title, width: frame.right + 8, height: frame.bottom + 30 + notes.length * 18, marks };
 }
 
-function frameOf(subject: Subject): SpaceTimeFrame {
-  const { fromUs, name, room = WIDTH } = subject;
-  const { atUs } = subject.recording?.last ?? subject;
-  const addresses = addressesIn(subject);
-  const left = Math.ceil(Math.max(...addresses.map((address) => widthOf(name(address), 15)))) + 26;
-  const spanUs = Math.ceil((Math.max(SHORTEST_US, atUs - fromUs) * room) / (room - AFTER));
-  const size = { width: left + room, height: addresses.length * LANE + AROUND };
-  return { ...spaceTimeFrame(size, addresses, { fromUs, spanUs }), left };
-}
+/** A bar stands for so many px of time. */
+const BAR = 3;
 
-function clientLane(frame: SpaceTimeFrame, y: number, atUs: number): Mark {
-  const points = [frame.left, xOf(frame, atUs)].map((x) => ({ x, y }));
-  return { kind: 'line', points, stroke: 'line-strong', thickness: 1.5 };
-}
-
-/** How many events each lane has, as bars over it. */
-function crowdMarks(frame: SpaceTimeFrame, { timeline, fromUs, atUs }: Subject): Mark[] {
+/** Where events lie too close together to be drawn: how many each lane has, as bars over it. */
+function crowdMarks(frame: SpaceTimeFrame, { timeline, atUs }: Shown): Mark[] {
   const times = laneTimesOf(timeline);
-  const { addresses, left } = frame;
-  const whole = { ...frame, right: xOf(frame, atUs) };
-  const parts = Math.max(1, Math.floor((whole.right - left) / BAR));
-  const counts = addresses.map((address) => times.countsOf(address, fromUs, atUs - fromUs, parts));
-  const most = counts.reduce((largest, lane) => lane.reduce((a, b) => Math.max(a, b), largest), 1);
-  return addresses.map((address, lane) => {
-    const d = crowdPath(whole, address, counts[lane] ?? [], most);
-    return { kind: 'path', d, stroke: 'text-3', thickness: 2 };
-  });
+  const { addresses, left, right, window } = frame;
+  const parts = Math.max(1, Math.floor((right - left) / BAR));
+  const passed = Math.floor(((atUs - window.fromUs) / window.spanUs) * parts);
+  const counts = addresses.map((address) =>
+    times.countsOf(address, window.fromUs, window.spanUs, parts).map((count, part) => (part < passed ? count : 0)),
+  );
+  const most = Math.max(1, ...counts.map((lane) => Math.max(...lane)));
+  const d = addresses.map((address, lane) => crowdPath(frame, address, counts[lane] ?? [], most)).join('');
+  return [{ kind: 'path', d, stroke: 'text-3', thickness: 2 }];
 }
 
 function axisMarks(frame: SpaceTimeFrame, text: Subject['text']): Mark[] {
-  return timeTicks(frame).flatMap((us, nth): Mark[] => {
+  return timeTicks(frame).flatMap((us, nth) => {
     const x = xOf(frame, us);
     const label = text.spacetime.tick(formatMs(us).replace(/\.?0+$/, '') || '0', nth === 0);
-    const labelX = Math.min(x, frame.right + 6 - widthOf(label, 12) / 2);
-    return [
-      {
-        kind: 'line',
-        points: [
-          { x, y: frame.top - 6 },
-          { x, y: frame.bottom },
-        ],
-        stroke: 'line',
-        thickness: 1,
-      },
-      { kind: 'text', x: labelX, y: frame.bottom + 17, text: label, size: 12, anchor: 'middle', ink: 'text-2' },
-    ];
-  });
-}
-
-/** A dotted line between neighbouring lanes for as long as nothing passes between them. */
-function cutMarks(frame: SpaceTimeFrame, { timeline, step, atUs, text }: Subject): Mark[] {
-  const servers = frame.addresses.filter((address) => !isClient(address));
-  const changes = timeline.cutChanges.filter((change) => change.step <= step);
-  return servers.slice(1).flatMap((server, place) => {
-    const above = servers[place] ?? server;
-    const y = (laneY(frame, above) + laneY(frame, server)) / 2;
-    return cutStretches(frame, changes, pairName(above, server), atUs).flatMap(({ from, to }): Mark[] => {
-      const start = Math.max(frame.left, from);
-      if (to <= start) return [];
-      const line: Mark = {
-        kind: 'line',
-        points: [
-          { x: start, y },
-          { x: to, y },
-        ],
-        stroke: 'text',
-        thickness: 1.6,
-        dash: [2, 4],
-      };
-      if (to - start < 40) return [line];
-      return [
-        line,
-        { kind: 'text', x: start + 4, y: y - 4, text: text.spacetime.cut, size: 12, ink: 'text-2', hasHalo: true },
-      ];
-    });
+    const middle = Math.min(x, frame.right - widthOf(label, 12) / 2);
+    const words = wordsAt(middle, frame.bottom + 12, label, { anchor: 'middle', className: 'st-tick' });
+    return [uprightLine(x, frame.top, frame.bottom, { stroke: 'line' }), words];
   });
 }
 
 /** A message by its kind: votes are dashed, heartbeats dotted and weak, all others solid. */
 const LINES: { readonly [kind in ReturnType<typeof lookOf>['kind']]: Look } = {
-  vote: { stroke: 'text', thickness: 1.5, dash: [7, 4] },
+  vote: { stroke: 'text-2', thickness: 1.3, dash: [7, 4] },
   prevote: { stroke: 'text', thickness: 1.3, dash: [7, 3, 1.5, 3] },
   heartbeat: { stroke: 'line-strong', thickness: 1.2, dash: [1.5, 4] },
-  append: { stroke: 'text', thickness: 1.4 },
+  append: { stroke: 'text-2', thickness: 1.3 },
   snapshot: { stroke: 'text', thickness: 2 },
   timeoutNow: { stroke: 'text', thickness: 1.4 },
   client: { stroke: 'text-2', thickness: 1.2 },
 };
 
-/** From where the message left to where it ended; one that is on its way ends at the moment of the picture. */
-function slantMarks({ passage, start, end }: Slant, frame: SpaceTimeFrame, atUs: number): Mark[] {
-  const { fate, envelope } = passage;
-  const look = LINES[lookOf(envelope.message).kind];
-  const pointAt = (x: number): Point => between(start, end, (x - start.x) / (end.x - start.x || 1));
-  const until = xOf(frame, atUs);
-  const from = start.x < frame.left ? pointAt(frame.left) : start;
-  const to = end.x > until ? pointAt(until) : end;
-  const line: Mark = { kind: 'line', points: [from, to], hasArrow: fate === 'arrived', ...look };
-  if (fate === 'lost')
-    return [
-      line,
-      {
-        kind: 'group',
-        ...to,
-        marks: [{ kind: 'path', d: 'M-3.5 -3.5l7 7M3.5 -3.5l-7 7', stroke: 'text', thickness: 1.8 }],
-      },
-    ];
-  if (fate === 'held')
-    return [
-      line,
-      { kind: 'group', ...to, marks: [{ kind: 'path', d: 'M-2.5 -5v10M2.5 -5v10', stroke: 'text', thickness: 1.8 }] },
-    ];
-  return [line];
+/** The lines of one kind share a path for every so many px: while a run plays, only the last paths change. */
+const PIECE = 120;
+
+const strokeOf = onceFor((slant: Slant) => {
+  const { kind } = lookOf(slant.passage.envelope.message);
+  return { key: `${kind} ${Math.floor(slant.start.x / PIECE)}`, look: LINES[kind], d: slantPath(slant) };
+});
+
+/** A cross where a message was lost, and two bars where one is held. */
+const FATES: { readonly [fate in Passage['fate']]?: string } = { lost: 'l7 7m0 -7l-7 7', held: 'm1 -1.5v10m5 0v-10' };
+
+/** Messages that look the same are one path, so that a thousand cost little more than ten. A duplicate begins at a ring. */
+function slantMarks(slants: readonly Slant[]): Mark[] {
+  const paths = new Map<string, { readonly look: Look; d: string }>();
+  const signs: Mark[] = [];
+  let fates = '';
+  for (const slant of slants) {
+    const { key, look, d } = strokeOf(slant);
+    const path = paths.get(key) ?? { look, d: '' };
+    path.d += d;
+    paths.set(key, path);
+    const { passage, start, end } = slant;
+    if (passage.envelope.copy > 0) signs.push({ kind: 'circle', ...start, radius: 3, stroke: 'text', thickness: 1.6 });
+    if (passage.fate in FATES) fates += `M${tenth(end.x - 3.5)} ${tenth(end.y - 3.5)}${FATES[passage.fate]}`;
+  }
+  if (fates !== '') signs.push({ kind: 'path', d: fates, stroke: 'text', thickness: 1.7 });
+  return [...[...paths].map(([key, { look, d }]): Mark => ({ kind: 'path', key, d, ...look })), ...signs];
 }
 
-/** A dot where something became committed, on the lane of whoever found out. */
-function commitMarks(frame: SpaceTimeFrame, firstStep: number, { timeline, step }: Subject): Mark[] {
-  return timeline.commitments.between(firstStep, step).flatMap((commitment): Mark[] => {
-    const server = timeline.index.server(commitment.step);
-    if (server === null) return [];
-    const place = { x: xOf(frame, timeline.index.atUs(commitment.step)), y: laneY(frame, server) };
-    return [{ kind: 'circle', ...place, radius: 4, fill: 'text', stroke: 'paper', thickness: 1 }];
+/** A dot where something became committed, on the lane of whoever found out. One path: there may be thousands. */
+function commitMarks(frame: SpaceTimeFrame, { fromStep, toStep }: Stretch, { timeline }: Shown): Mark[] {
+  const dots = timeline.commitments.between(fromStep, toStep).flatMap(({ step }) => {
+    const server = timeline.index.server(step);
+    return server === null ? [] : { x: xOf(frame, timeline.index.atUs(step)), y: laneY(frame, server) };
   });
+  const path = { kind: 'path', d: dotsPath(dots), isRound: true, stroke: 'text', thickness: 7 } as const;
+  return dots.length === 0 ? [] : [{ ...path, stroke: 'paper', thickness: 9 }, path];
+}
+
+/** A dot for an event, with its name and its clock where there is room. */
+function stationMark({ step, x, y, endX, labelY, label }: Station): Mark {
+  const marks: Mark[] = [{ kind: 'circle', x, y, radius: 4.5, fill: 'text', stroke: 'paper' }];
+  const look = { size: 13, anchor: 'end', isCode: true, hasHalo: true } as const;
+  if (label !== '') marks.push({ kind: 'text', x: endX, y: labelY, text: label, ...look });
+  return { kind: 'group', x: 0, y: 0, marks, key: String(step), attributes: { 'data-step': step } };
 }
 
 /** What clients asked for, where there is room. */
@@ -236,7 +199,7 @@ function tellingMarks(frame: SpaceTimeFrame, slants: readonly Slant[], stations:
     const { message, from, sentAtUs } = passage.envelope;
     if (message.type !== 'Telling' || message.isQuiet) return [];
     const saying = `${from} ${sentAtUs} ${message.name}`;
-    if (said.has(saying)) return [];
+    if (said.has(saying) || Math.abs(end.y - start.y) < 24) return [];
     // Names in capitals are wider than other words.
     const half = { width: widthOf(message.name, 12) * 0.7, height: 8 };
     const place = WORD_PLACES.map((share) => between(start, end, share)).find(({ x, y }) => {

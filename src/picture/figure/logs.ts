@@ -1,231 +1,300 @@
+import { onceFor } from '../../base/once.ts';
 import { formatMs } from '../../base/time.ts';
 import { labelOf } from '../../engine/cluster/command-text.ts';
+import type { TraceEvent, World } from '../../engine/cluster/types.ts';
+import type { Violation } from '../../engine/safety/invariants.ts';
+import type { Log } from '../../raft/log.ts';
+import type { Leader } from '../../raft/server.ts';
 import { fitted, lettersOf } from '../layout/letters.ts';
-import { numberedIndexes } from '../layout/log-grid.ts';
-import { type CommittedFact, contentsOf, isCommitted, type RowFacts, rowsOf, storedBy } from './log-facts.ts';
-import type { Figure, Mark } from './mark.ts';
-import { type Subject, widthOf } from './subject.ts';
-import { patternOver } from './term-pattern.ts';
+import { cellBox, endOf, LETTER, type LogGrid, type LogNeeds, logGridFor, NOTE, NUMBER_WIDTH, numberedIndexes, TWO_LINES } from '../layout/log-grid.ts';
+import { type Box, grown, type Size } from '../layout/point.ts';
+import { type CommittedFact, comparisonIn, conflictWith, contentsOf, flowTo, isCommitted, leaderIn, type RowFacts, referenceLog, removedIn, rowsOf, storedBy } from './log-facts.ts';
+import { cardMarks, type EntryLook, emptyMarks, entryMarks, MATCH, NEXT, progressMark, railMarks, tornMark } from './log-row.ts';
+import type { Figure, Look, Mark } from './mark.ts';
+import { levelLine, type Subject, uprightLine, widthOf, wordsAt } from './subject.ts';
 
-const EDGE = 16;
-const HEAD = 26;
-const CELL = 42;
-const ROW = 60;
-/** Cells take at most so much room, so that a picture fits a page. */
-const ROOM = 660;
-/** With its command, a cell is so wide at least and at most; without, its term still has a place. */
-const [LEAST_WIDTH, MOST_WIDTH, BARE_WIDTH] = [34, 78, 26];
-const CODE_LETTER = 7.1;
-const FOLD = 52;
-
-/** Where the cells of a picture stand. The indexes up to `folded` share one column. */
-interface Columns {
-  readonly left: number;
-  readonly width: number;
-  readonly folded: number;
-  readonly last: number;
-  readonly hasCommands: boolean;
+/** The moment whose logs are drawn, and what is shown besides the entries. */
+export interface LogsWish extends Pick<Subject, 'timeline' | 'step' | 'name' | 'text'> {
+  readonly world: World;
+  /** Other moments that are drawn to the same measure. */
+  readonly twins?: readonly World[];
+  /** What the event on show did: it may have compared or removed entries. */
+  readonly events?: readonly TraceEvent[];
+  readonly broken?: readonly Violation[];
+  /** Of two leaders, the selected one shows its `nextIndex` and `matchIndex`. */
+  readonly selected?: number | null;
+  readonly from?: number | null;
+  readonly isWhole?: boolean;
+  /** Leaves out everything that tells what is committed. */
+  readonly isAsking?: boolean;
+  /** What each server has committed and applied, and its state machine. */
+  readonly hasState?: boolean;
+  /** `nextIndex` and `matchIndex`, and where a log differs from the leader's. */
+  readonly hasProgress?: boolean;
+  readonly hasRoles?: boolean;
 }
 
-/** The log of each server as a row, aligned by index, as papers print them. */
-export function logsFigure(subject: Subject): Figure {
-  const { timeline, step, atUs, text } = subject;
-  const rows = rowsOf(timeline.worldAt(step));
-  const committed = timeline.commitments.at(step);
-  const heads = rows.map((row) => headOf(row, subject));
-  const left = EDGE + Math.max(0, ...rows.map((row) => headWidth(row, subject))) + 14;
-  const others = Object.values(subject.recording ?? {}).flatMap((moment) => rowsOf(timeline.worldAt(moment.step)));
-  const columns = columnsFor(rows, others, left, subject.room);
-  const right = endOf(columns, columns.last) + 16;
-  const tails = rows.map((row) => tailOf(row, subject));
-  const bottom = HEAD + rows.length * ROW;
-  const below = notesBelow(rows, committed, columns, bottom, subject);
-  const marks = [
-    ...numbers(columns, committed?.index ?? 0),
-    ...rows.flatMap((row, nth) => {
-      const y = HEAD + nth * ROW;
-      return [
-        ...shifted(heads[nth], EDGE, y),
-        ...cellsOf(row, committed, columns, y, text),
-        ...shifted(tails[nth]?.marks, right, y),
-      ];
-    }),
-    ...below.marks,
-  ];
-  const width = Math.max(right + Math.max(0, ...tails.map((tail) => tail.width)), below.right) + EDGE;
-  const title = `${text.logs.grid}${text.common.signs.part}${text.spacetime.now(formatMs(atUs))}`;
-  return { title, width, height: bottom + below.height, marks };
+/** A place in a log. Its term is 0 where the log has no entry. */
+export interface LogCell extends Box, EntryLook {
+  readonly index: number;
 }
 
-interface Words {
-  readonly width: number;
+/** The logs as marks. Names and entries stand apart, because the page makes buttons of them. */
+export interface LogsPicture {
+  readonly grid: LogGrid;
+  readonly lastIndex: number;
+  readonly rows: readonly (RowFacts & { readonly head: readonly Mark[]; readonly cells: readonly LogCell[] })[];
   readonly marks: readonly Mark[];
 }
 
-function shifted(marks: readonly Mark[] = [], x: number, y: number): Mark[] {
-  return marks.map(
-    (mark) => ({ ...mark, x: x + ('x' in mark ? mark.x : 0), y: y + ('y' in mark ? mark.y : 0) }) as Mark,
-  );
+interface Table extends LogsWish, Size {
+  readonly grid: LogGrid;
+  readonly rows: readonly RowFacts[];
+  readonly committed: CommittedFact | null;
+  readonly leader: Leader | null;
 }
 
-/** Who the server is: its name, and its role and term below. */
-function headOf({ address, member: { raft }, isUp }: RowFacts, { name, text }: Subject): readonly Mark[] {
-  const { common, cluster } = text;
-  const role = [isUp ? common.roles[raft.role] : common.down, cluster.term(raft.currentTerm)].join(common.signs.part);
+/** The log of each server as a row, aligned by index. Only the indexes that fit the box are looked at. */
+export function logsPicture(wish: LogsWish, size: Size): LogsPicture {
+  const { timeline, step, world, isAsking, events = [] } = wish;
+  const rows = rowsOf(world);
+  const committed = isAsking ? null : timeline.commitments.at(step);
+  const needs = needsOf(wish, rows, committed, size);
+  const grid = logGridFor(size, needs);
+  const table = { ...wish, ...size, grid, rows, committed, leader: leaderIn(rows, wish.selected ?? null) };
+  const indexes = Array.from({ length: grid.last - grid.first + 1 }, (_, nth) => grid.first + nth);
+  const drawn = rows.map((facts, row) => {
+    const { log } = facts.member.raft;
+    const removed = removedIn(events).find(({ address }) => address === facts.address);
+    const cellAt = (index: number): LogCell => {
+      const entry = log.entryAt(index) ?? removed?.entries[index - removed.fromIndex];
+      const [term, command] = entry === undefined ? [0, ''] : [entry.term, labelOf(entry.command)];
+      const kept = isAsking ? 'plain' : isCommitted(committed, index, term) ? 'committed' : 'open';
+      const state = index > log.lastIndex ? 'removed' : kept;
+      return { ...cellBox(grid, row, index), index, term, command, letters: needs.letters, state };
+    };
+    const cells = indexes.filter((index) => index > log.baseIndex).map(cellAt);
+    return { ...facts, head: headMarks(table, facts, row), cells };
+  });
+  const hasOpen = drawn.some(({ cells }) => cells.some(({ state }) => state === 'open'));
+  const parts = [
+    numberMarks(table, indexes),
+    committedMarks(table, hasOpen),
+    ...rows.map((facts, row) => rowMarks(table, facts, row)),
+    tailMarks(table),
+    comparisonMarks(table) ?? legendMarks(table),
+    brokenMarks(table),
+  ];
+  const marks = parts.map((part): Mark => ({ kind: 'group', x: 0, y: 0, marks: part }));
+  return { grid, lastIndex: needs.lastIndex, rows: drawn, marks };
+}
+
+/** The lengths of the last commands of a log. */
+const lettersIn = onceFor((log: Log): number[] =>
+  Array.from({ length: 16 }, (_, back) => log.entryAt(log.lastIndex - back)).map((entry) =>
+    entry === undefined ? 0 : lettersOf(labelOf(entry.command)),
+  ),
+);
+
+function needsOf(wish: LogsWish, rows: readonly RowFacts[], committed: CommittedFact | null, size: Size): LogNeeds {
+  const { name, text, twins = [], broken = [], events = [], hasState, hasProgress, hasRoles } = wish;
+  const members = [...rows, ...twins.flatMap(rowsOf)].map(({ member }) => member);
+  const logs = members.map(({ raft }) => raft.log);
+  const reference = referenceLog(rows, null);
+  const equal = Math.min(...logs.map((log) => (conflictWith(log, reference) ?? log.lastIndex + 1) - 1));
+  const digits = String(Math.max(1, ...logs.map(({ lastTerm }) => lastTerm))).length;
+  const names = Math.max(...rows.map(({ address }) => widthOf(name(address), size.width < 300 ? 15 : 18)));
+  // Whichever role a server has, its log stands in the same place.
+  const role = roleText(wish.timeline.spec.raft.preVote ? 'pre-candidate' : 'candidate', 10, text);
+  const contents = hasState ? Math.max(7, ...members.map(({ machine }) => lettersOf(contentsOf(machine)))) : 0;
+  return {
+    rows: rows.length,
+    lastIndex: Math.max(0, ...logs.map(({ lastIndex }) => lastIndex)),
+    anchor: broken[0]?.index ?? removedIn(events)[0]?.fromIndex ?? Math.max(equal, committed?.index ?? 0),
+    from: wish.from ?? null,
+    isWhole: wish.isWhole === true,
+    digits,
+    letters: Math.min(11, Math.max(3, ...logs.flatMap(lettersIn))),
+    headWidth: Math.max(names + 12, hasRoles ? widthOf(role, 11) : 0),
+    between: (hasState ? 4 : 0) + (hasProgress ? 7 : 0),
+    stateWidth: hasState ? Math.min(Math.ceil(contents / 4) * 4 * LETTER + 8, size.width / 4) : 0,
+    flowWidth: hasProgress && wish.timeline.spec.raft.pipelining ? (size.width < NARROW ? 48 : FLOW_WIDTH) : 0,
+  };
+}
+
+const NARROW = 440;
+const FLOW_WIDTH = 92;
+
+function roleText(role: RowFacts['member']['raft']['role'] | 'down', term: number, { common, cluster }: Subject['text']): string {
+  return [role === 'down' ? common.down : common.roles[role], cluster.term(term)].join(common.signs.part);
+}
+
+function headMarks({ grid, name, text, hasRoles, width }: Table, facts: RowFacts, row: number): Mark[] {
+  const { address, isUp, member } = facts;
+  const { y, height } = cellBox(grid, row, 1);
+  const size = Math.max(12, Math.min(width < 300 ? 14 : 17, height * 0.6));
+  const look = { size, isStrong: isUp, ink: isUp ? 'text' : 'text-3', className: 'row-name' } as const;
+  if (!hasRoles || height < TWO_LINES) return [wordsAt(3, y + height / 2, name(address), look)];
+  const role = roleText(isUp ? member.raft.role : 'down', member.raft.currentTerm, text);
+  return [wordsAt(3, y + height / 2 - 8, name(address), look), wordsAt(3, y + height / 2 + 9, role)];
+}
+
+function numberMarks({ grid, committed }: Table, indexes: readonly number[]): Mark[] {
+  const { columnWidth, top, last } = grid;
+  const size = top > 20 && columnWidth > String(last).length * 9 + 30 ? 15 : 12;
+  return numberedIndexes(indexes, columnWidth, committed?.index ?? 0).map((index) => {
+    const look = { size, anchor: 'middle', className: 'column-head' } as const;
+    const strong = index === committed?.index && ({ isStrong: true, ink: 'text' } as const);
+    return wordsAt(endOf(grid, index) - columnWidth / 2, top / 2, String(index), { ...look, ...strong });
+  });
+}
+
+/** The line behind the last committed entry. The words at each side of it say what holds there. */
+function committedMarks({ grid, rows, committed, text, width, hasState }: Table, hasOpen: boolean): Mark[] {
+  const index = committed?.index ?? 0;
+  const size = width < NARROW ? 12 : 14;
+  // These words are mostly narrow letters.
+  const wide = (words: string): number => widthOf(words, size) * 0.9;
+  const [x, y] = [endOf(grid, index), grid.bottom + NOTE / 2];
+  const open = hasOpen ? text.logs.mayBeOverwritten : '';
+  if (committed === null || index === 0) return hasOpen ? [wordsAt(x + 3, y, open, { size })] : [];
+  const long = text.logs.committedTo(index, storedBy(committed, rows), rows.length);
+  const said = hasState && wide(long + open) + 14 < width ? long : text.logs.committedShort(index);
+  const hasBoth = hasOpen && wide(said + open) + 14 < width;
+  const end = Math.max(wide(said), Math.min(x - 6, hasBoth ? width - wide(open) - 12 : width));
+  const isInSight = index >= grid.first - 1 && index <= grid.last;
   return [
-    { kind: 'text', x: 0, y: 17, text: name(address), size: 17, isStrong: true },
-    { kind: 'text', x: 0, y: 34, text: role, size: 12, ink: 'text-2' },
+    wordsAt(end, y, said, { size, anchor: 'end', ink: 'text', isStrong: true }),
+    ...(isInSight ? [uprightLine(x, 4, grid.bottom + 1, { thickness: 1.6, className: 'committed-line' })] : []),
+    ...(hasBoth ? [wordsAt(end + 12, y, open, { size })] : []),
   ];
 }
 
-/** Whichever role a server has, its log stands in the same place. */
-function headWidth({ address, member: { raft } }: RowFacts, { name, text, timeline }: Subject): number {
-  const { common, cluster } = text;
-  const { 'pre-candidate': preCandidate, ...roles } = common.roles;
-  const states = [...Object.values(roles), common.down, ...(timeline.spec.raft.preVote ? [preCandidate] : [])];
-  const widest = Math.max(...states.map((state) => widthOf(state, 12)));
-  return Math.max(widthOf(name(address), 17), widest + widthOf(common.signs.part + cluster.term(raft.currentTerm), 12));
-}
-
-const MOST_CONTENTS = 24;
-
-/** What the server knows to be committed, has applied, and holds. */
-function tailOf({ member: { raft, machine } }: RowFacts, { text }: Subject): Words {
-  const numbers = text.logs.short(raft.commitIndex, raft.lastApplied);
-  const contents = fitted(contentsOf(machine), MOST_CONTENTS);
-  const marks: Mark[] = [{ kind: 'text', x: 0, y: 17, text: numbers, size: 12, ink: 'text-2' }];
-  if (contents !== '') marks.push({ kind: 'text', x: 0, y: 34, text: contents, size: 12, ink: 'text-2', isCode: true });
-  return { width: Math.max(widthOf(numbers, 12), lettersOf(contents) * CODE_LETTER), marks };
-}
-
-/** `others`: of the same recording. */
-function columnsFor(rows: readonly RowFacts[], others: readonly RowFacts[], left: number, room = ROOM): Columns {
-  const logs = [...rows, ...others].map(({ member }) => member.raft.log);
-  const last = Math.max(1, ...logs.map(({ lastIndex }) => lastIndex));
-  const letters = logs.map((log) => {
-    let longest = 0;
-    for (let index = Math.max(log.baseIndex, last - room / LEAST_WIDTH) + 1; index <= log.lastIndex; index++) {
-      const entry = log.entryAt(Math.floor(index));
-      if (entry !== undefined) longest = Math.max(longest, lettersOf(labelOf(entry.command)));
-    }
-    return longest;
-  });
-  const wanted = Math.max(LEAST_WIDTH, Math.min(MOST_WIDTH, Math.max(...letters) * CODE_LETTER + 9));
-  if (wanted * last <= room) return { left, width: wanted, folded: 0, last, hasCommands: true };
-  const fitting = Math.floor(room / BARE_WIDTH);
-  if (last <= fitting) return { left, width: BARE_WIDTH, folded: 0, last, hasCommands: false };
-  // Of long logs, a recording shows the entries that are the last ones at each time.
-  const most = Math.floor(room / wanted);
-  const ownLast = Math.max(most, ...rows.map(({ member }) => member.raft.log.lastIndex));
-  const folded = ownLast === most ? 0 : ownLast - Math.floor((room - FOLD) / wanted);
-  return { left, width: wanted, folded, last: ownLast, hasCommands: true };
-}
-
-function startOf({ left, width, folded }: Columns, index: number): number {
-  if (folded === 0) return left + (index - 1) * width;
-  return index <= folded ? left : left + FOLD + (index - folded - 1) * width;
-}
-
-function endOf(columns: Columns, index: number): number {
-  return index <= columns.folded ? columns.left + FOLD : startOf(columns, index) + columns.width;
-}
-
-function numbers(columns: Columns, committed: number): Mark[] {
-  const indexes = Array.from({ length: columns.last - columns.folded }, (_, nth) => columns.folded + 1 + nth);
-  return numberedIndexes(indexes, columns.width, committed).map((index) => {
-    const x = startOf(columns, index) + columns.width / 2;
-    return { kind: 'text', x, y: HEAD - 9, text: String(index), size: 12, anchor: 'middle', ink: 'text-2' } as const;
-  });
-}
-
-function cellsOf(
-  { member }: RowFacts,
-  committed: CommittedFact | null,
-  columns: Columns,
-  y: number,
-  text: Subject['text'],
-): Mark[] {
-  const { log } = member.raft;
-  const { folded, hasCommands } = columns;
-  const marks: Mark[] = [];
-  const card = (from: number, to: number, words: string, look: object): void => {
-    const x = startOf(columns, from) + 1;
-    const width = endOf(columns, to) - 1 - x;
-    const middle = { x: x + width / 2, y: y + CELL / 2 + 4.5, anchor: 'middle', hasHalo: true } as const;
-    marks.push({ kind: 'rect', x, y, width, height: CELL, radius: 3, stroke: 'line-strong', ...look });
-    marks.push({ kind: 'text', text: words, size: 12, ...middle });
-  };
-  if (log.baseIndex > 0) card(1, log.baseIndex, text.logs.snapshotShort(log.baseIndex), { pattern: 'hatch' });
-  const end = Math.min(folded, log.lastIndex);
-  if (end > log.baseIndex) card(log.baseIndex > 0 ? folded : 1, end, text.logs.folded(end), {});
-  for (let index = Math.max(folded, log.baseIndex) + 1; index <= log.lastIndex; index++) {
-    const entry = log.entryAt(index);
-    if (entry === undefined) continue;
-    const label = hasCommands ? fitted(labelOf(entry.command), (columns.width - 5) / CODE_LETTER) : '';
-    const isSure = isCommitted(committed, index, entry.term);
-    marks.push(...cell(startOf(columns, index) + 1, y, columns.width - 2, entry.term, label, isSure));
+function rowMarks(table: Table, { address, member: { raft } }: RowFacts, row: number): Mark[] {
+  const { grid, rows, leader, name, text, isAsking, width } = table;
+  const marks = cardMarks(grid, row, raft, text);
+  if (table.hasState && !isAsking) marks.push(...railMarks(grid, row, raft));
+  if (!table.hasProgress) return marks;
+  const conflict = isAsking ? null : conflictWith(raft.log, referenceLog(rows, leader));
+  if (conflict !== null) marks.push(tornMark(cellBox(grid, row, conflict), text.logs.conflictsFrom(conflict)));
+  const [match = 0, next = 0] = [leader?.matchIndex[address], leader?.nextIndex[address]];
+  if (leader === null || address === leader.id || next === 0) return marks;
+  if (hasRoomForProgress(grid)) {
+    marks.push(progressMark(grid, row, match, next, text.logs.progress(name(leader.id), match, next)));
   }
-  return marks;
+  const flow = flowTo(leader, address, table.timeline.spec.raft);
+  if (flow === null) return marks;
+  const { state, underWay, window } = flow;
+  const long = text.common.flow(state, underWay, window);
+  const attributes = { role: 'img', 'aria-label': text.logs.sendsTo(name(leader.id), name(address), long) };
+  const look = { anchor: 'end', isStrong: state === 'replicate' && underWay >= window, attributes } as const;
+  const said = width < NARROW ? text.common.flowShort(state, underWay, window) : long;
+  return [...marks, wordsAt(width - 1, grid.top + (row + 0.5) * grid.rowHeight, said, look)];
 }
 
-/** An entry: its term by number, colour and pattern, and its command. One that can still vanish is outlined. */
-function cell(x: number, y: number, width: number, term: number, label: string, isSure: boolean): Mark[] {
-  const middle = x + width / 2;
-  const box = { kind: 'rect', x, y, width, height: CELL, radius: 3 } as const;
-  const pattern = isSure ? patternOver(term) : {};
-  const ink = isSure ? (`on-term-${term}` as const) : 'text';
-  const termY = label === '' ? y + CELL / 2 + 6 : y + 20;
-  // Words need a plain ground, so the pattern shows at the sides.
-  const patch = {
-    kind: 'rect',
-    x: x + 5,
-    y: y + 1,
-    width: width - 10,
-    height: CELL - 2,
-    fill: `term-${term}`,
-  } as const;
-  const line = isSure ? { thickness: 0.8 } : { thickness: 1.4, dash: [4, 3] };
+function hasRoomForProgress({ rowHeight, cellHeight }: LogGrid): boolean {
+  return rowHeight - cellHeight >= 6;
+}
+
+/** The columns at the right: what each server knows to be committed, has applied, and holds. */
+function tailMarks({ grid, rows, text, isAsking }: Table): Mark[] {
+  const { right, top, rowHeight, hasNumbers, stateWidth } = grid;
+  if (stateWidth === 0 || isAsking) return [];
+  const column = (x: number, head: string, anchor: 'start' | 'middle', of: (member: RowFacts['member']) => string) => [
+    wordsAt(x, top / 2, head, { anchor }),
+    ...rows.map(({ member }, row) =>
+      wordsAt(x, top + (row + 0.5) * rowHeight, of(member), { anchor, ink: 'text', isCode: true }),
+    ),
+  ];
+  const state = column(right + 8 + (hasNumbers ? 2 * NUMBER_WIDTH : 0), text.logs.state, 'start', ({ machine }) =>
+    fitted(contentsOf(machine), (stateWidth - 7) / LETTER),
+  );
+  if (!hasNumbers) return state;
   return [
-    { ...box, fill: isSure ? `term-${term}` : `tint-${term}`, ...pattern, stroke: 'text', ...line },
-    ...('pattern' in pattern ? [patch] : []),
-    { kind: 'text', x: middle, y: termY, text: String(term), size: 17, anchor: 'middle', isStrong: true, ink },
-    ...(label === ''
-      ? []
-      : [{ kind: 'text', x: middle, y: y + 35, text: label, size: 12, anchor: 'middle', isCode: true, ink } as const]),
+    ...column(right + NUMBER_WIDTH * 0.55, text.logs.commit, 'middle', ({ raft }) => String(raft.commitIndex)),
+    ...column(right + NUMBER_WIDTH * 1.55, text.logs.applied, 'middle', ({ raft }) => String(raft.lastApplied)),
+    ...state,
   ];
 }
 
-/** Up to where the entries are committed in fact, and, where some are not, how they are drawn. */
-function notesBelow(
-  rows: readonly RowFacts[],
-  committed: CommittedFact | null,
-  columns: Columns,
-  y: number,
-  { text }: Subject,
-): { readonly marks: readonly Mark[]; readonly height: number; readonly right: number } {
-  const marks: Mark[] = [];
-  const { left } = columns;
-  let bottom = y;
-  let right = 0;
-  const note = (words: string, ink: 'text' | 'text-2'): void => {
-    marks.push({ kind: 'text', x: left + 1, y: bottom + 14, text: words, size: 12, ink });
-    right = Math.max(right, left + widthOf(words, 12));
-    bottom += 18;
-  };
-  if (committed !== null && committed.index > 0) {
-    const end = endOf(columns, committed.index) - 1;
-    const points = [
-      { x: left + 1, y: y - 10 },
-      { x: left + 1, y: y - 4 },
-      { x: end, y: y - 4 },
-      { x: end, y: y - 10 },
-    ];
-    marks.push({ kind: 'line', points, stroke: 'text', thickness: 1.2 });
-    note(text.logs.committedTo(committed.index, storedBy(committed, rows), rows.length), 'text');
-  }
-  const hasOpen = rows.some(
-    ({ member: { raft } }) => !isCommitted(committed, raft.log.lastIndex, raft.log.lastTerm) && raft.log.lastIndex > 0,
+function framed({ grid, rows }: Table, address: number, index: number, look: Look): Mark[] {
+  const row = rows.findIndex((facts) => facts.address === address);
+  if (row < 0 || index < grid.first || index > grid.last) return [];
+  return [{ kind: 'rect', ...grown(cellBox(grid, row, index), 1.5), radius: 5, thickness: 2.5, ...look }];
+}
+
+/** Frames around the two places that the event compared, and below the logs what came of it. */
+function comparisonMarks(table: Table): Mark[] | null {
+  const { grid, events = [], world, name, text } = table;
+  const comparison = table.isAsking ? null : comparisonIn(events, world, text.logs.verdicts);
+  if (comparison === null) return null;
+  const { theirs, own, label } = comparison;
+  const frames = [theirs, own].flatMap(({ address, index }) => framed(table, address, index, { stroke: 'accent' }));
+  if (frames.length === 0) return null;
+  const said = text.logs.compares(name(own.address), label);
+  const words = wordsAt(3, grid.bottom + NOTE * 1.5, said, { ink: 'accent-text', isStrong: true });
+  const attributes = { role: 'img', 'aria-label': said };
+  return [{ kind: 'group', x: 0, y: 0, marks: grid.notes > 1 ? [...frames, words] : frames, attributes }];
+}
+
+/** Names the marks between the rows. */
+function legendMarks({ grid, leader, committed, text, hasState, hasProgress }: Table): Mark[] {
+  const signs: [Mark, string][] = [];
+  if (hasState && (committed?.index ?? 0) > 0) signs.push([levelLine(-5, 5, 0, { thickness: 3 }), text.logs.applied]);
+  if (hasProgress && leader !== null) signs.push([MATCH, 'matchIndex'], [NEXT, 'nextIndex']);
+  let next = 8;
+  return (grid.notes > 1 ? signs : []).map(([sign, words]) => {
+    const x = next;
+    next += widthOf(words, 12) + 22;
+    return { kind: 'group', x, y: grid.bottom + NOTE * 1.5, marks: [sign, wordsAt(9, 0, words)] };
+  });
+}
+
+/** The entries at fault, where the event broke a safety rule. The sign tells it to those who cannot see red. */
+function brokenMarks(table: Table): Mark[] {
+  const sign: Mark[] = [
+    { kind: 'path', d: 'M-3 -7h6l4 4v6l-4 4h-6l-4 -4v-6z', fill: 'violation-surface', stroke: 'paper' },
+    { kind: 'path', d: 'M0 -4v5M0 2.5v2', stroke: 'on-violation', thickness: 2 },
+  ];
+  return (table.broken ?? []).flatMap(({ servers, index = 0 }) =>
+    table.rows.flatMap(({ address, member }, row): Mark[] => {
+      if (!servers.includes(address) || member.raft.log.entryAt(index) === undefined) return [];
+      const { x, y, width } = cellBox(table.grid, row, index);
+      const frame = framed(table, address, index, { stroke: 'violation', className: 'broken-cell' });
+      return [...frame, { kind: 'group', x: x + width - 3, y, marks: sign }];
+    }),
   );
-  if (hasOpen) note(text.shell.logsNote, 'text-2');
-  return { marks, height: bottom - y + 10, right };
+}
+
+export function cellMarks(cell: EntryLook): Mark[] {
+  return cell.term === 0 ? emptyMarks(cell) : entryMarks(cell);
+}
+
+export function placedCell(cell: LogCell): Mark {
+  return { kind: 'group', x: cell.x, y: cell.y, marks: cellMarks(cell) };
+}
+
+/** All marks of the logs, where nothing can be clicked. */
+export function stillMarks({ rows, marks }: LogsPicture): Mark[] {
+  return [...rows.flatMap(({ head, cells }) => [...head, ...cells.map(placedCell)]), ...marks];
+}
+
+const EDGE = 14;
+/** Names, roles and state take about so much beside the entries. */
+const BESIDE = 310;
+
+/** The logs as a picture of their own. No cluster stands beside it, so it names the roles. */
+export function logsFigure(subject: Subject): Figure {
+  const { timeline, step, atUs, text, room = 660 } = subject;
+  const twins = Object.values(subject.recording ?? {}).map((moment) => timeline.worldAt(moment.step));
+  const world = timeline.worldAt(step);
+  const longest = Math.max(3, ...[world, ...twins].flatMap(rowsOf).map(({ member }) => member.raft.log.lastIndex));
+  const size = { width: BESIDE + Math.min(room, longest * 66), height: Infinity };
+  const picture = logsPicture({ ...subject, world, twins, isWhole: true, hasState: true, hasRoles: true }, size);
+  return {
+    title: `${text.logs.grid}${text.common.signs.part}${text.spacetime.now(formatMs(atUs))}`,
+    width: size.width + 2 * EDGE,
+    height: picture.grid.bottom + 2 * NOTE + EDGE,
+    marks: [{ kind: 'group', x: EDGE, y: EDGE / 2, marks: stillMarks(picture) }],
+  };
 }

@@ -1,9 +1,8 @@
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { StampsName } from '../../run/scenario/types.ts';
 import { clocksOf, vectorText } from '../../run/timeline/causality.ts';
-import type { Passage } from '../../run/timeline/passages.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { laneY, type SpaceTimeFrame, xOf } from '../layout/space-time.ts';
+import { laneY, type SpaceTimeFrame, type Stretch, xOf } from '../layout/space-time.ts';
 
 /** More events than this in sight are not stamped one by one. */
 const MOST_EVENTS = 600;
@@ -23,18 +22,11 @@ export interface Station {
   readonly labelY: number;
 }
 
-/** A part of a run, and the messages in it; null where they are too many to be drawn. */
-interface Part {
-  readonly fromStep: number;
-  readonly toStep: number;
-  readonly passages: readonly Passage[] | null;
-}
-
 /** The events of a stretch that lie inside of the frame, with their labels where there is room. */
 export function stationsOf(
   frame: SpaceTimeFrame,
   timeline: Timeline,
-  { fromStep, toStep, passages }: Part,
+  { fromStep, toStep, passages }: Stretch,
   stamps: StampsName,
 ): Station[] {
   if (toStep - fromStep > MOST_EVENTS) return [];

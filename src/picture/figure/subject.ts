@@ -4,6 +4,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
 import { lettersOf } from '../layout/letters.ts';
+import type { Look, Mark, TextMark } from './mark.ts';
 import { notRaftReasons } from './not-raft.ts';
 
 /** What a picture is taken of: a run at a moment, and how its reader calls things. */
@@ -54,9 +55,23 @@ export function widthOf(text: string, size: number): number {
 }
 
 /** Lanes and columns from first to last: who asks, then who answers. */
-export function addressesIn({ timeline, step }: Subject): number[] {
+export function addressesIn({ timeline, step }: Pick<Subject, 'timeline' | 'step'>): number[] {
   return timeline
     .worldAt(step)
     .hosts.map(({ address }) => address)
     .sort((a, b) => Number(isClient(b)) - Number(isClient(a)) || a - b);
+}
+
+/** Small grey words, unless `look` says otherwise. `middle` is the y of the middle of their capitals. */
+export function wordsAt(x: number, middle: number, text: string, look: Partial<TextMark> = {}): TextMark {
+  const { size = 12 } = look;
+  return { kind: 'text', x, y: middle + size * 0.35, text, size, ink: 'text-2', ...look };
+}
+
+export function levelLine(from: number, to: number, y: number, look: Look): Mark {
+  return { kind: 'line', points: [from, to].map((x) => ({ x, y })), stroke: 'text', ...look };
+}
+
+export function uprightLine(x: number, from: number, to: number, look: Look): Mark {
+  return { kind: 'line', points: [from, to].map((y) => ({ x, y })), stroke: 'text', ...look };
 }

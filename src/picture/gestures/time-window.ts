@@ -5,7 +5,7 @@ import { appStore } from '../../page/state/hooks.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { type Passage, passagesBetween, passagesUpTo } from '../../run/timeline/passages.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { type SpaceTimeFrame, type TimeWindow, windowAround } from '../layout/space-time.ts';
+import { type SpaceTimeFrame, type Stretch, type TimeWindow, windowAround } from '../layout/space-time.ts';
 
 /** What a diagram shows at first, microseconds: an election and some heartbeats. */
 const FIRST_SPAN_US = 500_000;
@@ -78,25 +78,17 @@ const MOST_PER_PX = 0.6;
 /** They count as a mass also if they lie as close in one of so many parts of the window. */
 const PARTS = 8;
 
-/** The stretch of a run that a diagram shows. */
-export interface Stretch {
-  readonly fromStep: number;
-  readonly toStep: number;
-  /** null: too many to be told apart. */
-  readonly passages: readonly Passage[] | null;
-}
-
 /** What there is to draw in a frame, of the first `steps` steps of a run. */
 export function stretchOf(timeline: Timeline, steps: number, { window, left, right }: SpaceTimeFrame): Stretch {
   const { index } = timeline;
-  const fromStep = index.stepAt(Math.max(0, window.fromUs));
+  const fromStep = Math.min(steps, index.stepAt(Math.max(0, window.fromUs)));
   const toStep = Math.max(fromStep, Math.min(steps, index.stepAt(Math.max(0, window.fromUs + window.spanUs))));
   const stepAt = (part: number): number =>
     Math.min(toStep, index.stepAt(Math.max(0, window.fromUs + (window.spanUs * part) / PARTS)));
   const counts = Array.from({ length: PARTS }, (_, part) => stepAt(part + 1) - stepAt(part));
   if (Math.max(...counts) > ((right - left) / PARTS) * MOST_PER_PX) return { fromStep, toStep, passages: null };
   // At the end of a run that grows, each step is walked once.
-  if (toStep === timeline.steps) return { fromStep, toStep, passages: passagesUpTo(timeline, fromStep, toStep) };
+  if (toStep === steps) return { fromStep, toStep, passages: passagesUpTo(timeline, fromStep, toStep) };
   const endUs = window.fromUs + window.spanUs;
   const passages = passagesAround(timeline, fromStep, toStep).filter(
     ({ envelope, endAtUs }) => envelope.sentAtUs <= endUs && endAtUs >= window.fromUs,

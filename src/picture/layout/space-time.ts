@@ -1,7 +1,7 @@
 import { scaleLinear } from 'd3';
 import type { CutChange, LaneChange } from '../../run/timeline/changes.ts';
 import type { Passage } from '../../run/timeline/passages.ts';
-import { distanceToLine, nearestShare, type Point, type Size } from './point.ts';
+import { between, distanceToLine, nearestShare, type Point, type Size } from './point.ts';
 
 /** A stretch of virtual time, microseconds. */
 export interface TimeWindow {
@@ -23,10 +23,17 @@ export interface SpaceTimeFrame {
   readonly laneGap: number;
 }
 
-const TOP = 26;
+/** The stretch of a run that a diagram shows. */
+export interface Stretch {
+  readonly fromStep: number;
+  readonly toStep: number;
+  /** null: too many to be told apart. */
+  readonly passages: readonly Passage[] | null;
+}
+
 const AXIS = 26;
 const GUTTER = 46;
-const WIDEST_GAP = 64;
+const WIDEST_GAP = 80;
 /** A row under the lanes for something that is claimed of the run, px. */
 export const CLAIM_ROW = 14;
 
@@ -35,10 +42,11 @@ export function spaceTimeFrame(
   addresses: readonly number[],
   window: TimeWindow,
   claims = 0,
+  top = 26,
 ): SpaceTimeFrame {
-  const bottom = Math.max(TOP + 40, size.height - AXIS);
-  const laneGap = Math.min(WIDEST_GAP, (bottom - claims * CLAIM_ROW - TOP - 6) / addresses.length);
-  return { window, left: GUTTER, right: Math.max(GUTTER + 40, size.width), top: TOP, bottom, addresses, laneGap };
+  const bottom = Math.max(top + 40, size.height - AXIS);
+  const laneGap = Math.min(WIDEST_GAP, (bottom - claims * CLAIM_ROW - top - 6) / addresses.length);
+  return { window, left: GUTTER, right: Math.max(GUTTER + 40, size.width), top, bottom, addresses, laneGap };
 }
 
 /** A tenth of a pixel is as fine as is drawn. */
@@ -130,6 +138,17 @@ export function slantOf(frame: SpaceTimeFrame, passage: Passage): Slant {
   return { passage, start, end: { x: end.x, y: tenth(start.y + (end.y - start.y) * share) } };
 }
 
+/** The part of a slant between two x; null if there is none. A message whose end is cut off is still under way. */
+export function slantUntil(slant: Slant, left: number, right: number): Slant | null {
+  const { passage, start, end } = slant;
+  if (start.x >= left && end.x <= right) return slant;
+  if (end.x < left || start.x > right || right < left) return null;
+  const at = (x: number): Point => ({ x, y: tenth(between(start, end, (x - start.x) / (end.x - start.x)).y) });
+  const from = start.x < left ? at(left) : start;
+  if (end.x <= right) return { passage, start: from, end };
+  return { passage: { ...passage, fate: 'underWay' }, start: from, end: at(right) };
+}
+
 /** The line of a slant with an arrowhead, as a path; a lost or held one ends blunt. */
 export function slantPath({ passage, start, end }: Slant): string {
   const line = `M${start.x} ${start.y}L${end.x} ${end.y}`;
@@ -143,20 +162,20 @@ export function slantPath({ passage, start, end }: Slant): string {
   return `${line}M${wing(1)}L${end.x} ${end.y}L${wing(-1)}`;
 }
 
-/** The slant nearest to a point, if one is within `reach` px; and whether the point is nearer to its start. */
+/** The slant nearest to a point, if one is within `reach` px; and whether the point is near its end. */
 export function slantAt(
   slants: readonly Slant[],
   point: Point,
   reach: number,
-): { readonly slant: Slant; readonly nearStart: boolean } | null {
-  let best: { slant: Slant; nearStart: boolean } | null = null;
+): { readonly slant: Slant; readonly nearEnd: boolean } | null {
+  let best: { slant: Slant; nearEnd: boolean } | null = null;
   let least = reach;
   for (const slant of slants) {
     const { start, end } = slant;
     const away = distanceToLine(start, end, point);
     if (away < least) {
       least = away;
-      best = { slant, nearStart: nearestShare(start, end, point) < 0.35 };
+      best = { slant, nearEnd: nearestShare(start, end, point) > 0.8 };
     }
   }
   return best;
@@ -230,7 +249,7 @@ export function stopsAndStarts(
   return marks;
 }
 
-interface Stretch {
+interface Span {
   readonly from: number;
   readonly to: number;
 }
@@ -241,8 +260,8 @@ export function cutStretches(
   cutChanges: readonly CutChange[],
   pair: string,
   endUs: number,
-): Stretch[] {
-  const stretches: Stretch[] = [];
+): Span[] {
+  const stretches: Span[] = [];
   cutChanges.forEach(({ atUs, cut }, place, changes) => {
     if (!cut.has(pair)) return;
     const from = xOf(frame, atUs);

@@ -1,77 +1,269 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
-import { useBrokenHere } from '../../page/shared/broken-here.ts';
-import { useDrawnLogs } from '../../page/shared/drawn.ts';
-import { useSize } from '../../page/shared/use-size.ts';
-import { useApp, useEvents } from '../../page/state/hooks.ts';
-import { useText } from '../../page/state/text.ts';
-import { rowsOf } from '../figure/log-facts.ts';
-import { logGridFor, type PictureKind, visibleColumns } from '../layout/log-grid.ts';
-import { usePatterns } from '../marks/patterns.ts';
-import { comparisonIn, removedIn } from './comparison.ts';
-import { LogTable, type StepFacts } from './log-table.tsx';
 import './logs.css';
+import { domAnimation, LazyMotion, m } from 'framer-motion';
+import { type KeyboardEvent, type MouseEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { onceFor } from '../../base/once.ts';
+import { useBrokenHere } from '../../page/shared/broken-here.ts';
+import { useConeClass } from '../../page/shared/cones.ts';
+import { type Drawn, useDrawnLogs } from '../../page/shared/drawn.ts';
+import { useSize } from '../../page/shared/use-size.ts';
+import { appStore, useApp } from '../../page/state/hooks.ts';
+import { openMenu } from '../../page/state/open-menu.ts';
+import { chosenPanels, keptPanels } from '../../page/state/panels.ts';
+import { isAsking } from '../../page/state/quiz.ts';
+import { isInRoom } from '../../page/state/store.ts';
+import { useNames, useText } from '../../page/state/text.ts';
+import type { Scenario } from '../../run/scenario/types.ts';
+import { cellMarks, type LogCell, type LogsPicture, type LogsWish, logsPicture, placedCell } from '../figure/logs.ts';
+import { clickThing, isMenuKey, middleOf, openMenuHere, roleProps, selectionAt, useLights, useThing } from '../gestures/pointing.ts';
+import { watchLongPress } from '../gestures/zoom.ts';
+import { cellBox, type LogGrid, NOTE } from '../layout/log-grid.ts';
+import { grown, type Size } from '../layout/point.ts';
+import { Drawing, Marks } from '../marks/drawing.tsx';
+import { usePatterns } from '../marks/patterns.ts';
 
-export const NO_STEP_FACTS: StepFacts = { comparison: null, removed: [] };
+/** The row of controls below the logs, px. */
+const TOOLS = 24;
 
-/** All logs, aligned by index. What a step removed and compared is shown while the run stands still. */
-export function LogsView({ picture = null }: { readonly picture?: PictureKind | null }) {
+/** All logs, aligned by index. They find their form from their box. */
+export function LogsView() {
   const [box, size] = useSize<HTMLDivElement>();
-  const drawn = useDrawnLogs();
-  const { world } = drawn;
-  const broken = useBrokenHere();
-  const playing = useApp((state) => state.playing);
   usePatterns();
-  const rows = useMemo(() => rowsOf(world), [world]);
-  const lastIndex = Math.max(0, ...rows.map(({ member }) => member.raft.log.lastIndex));
-  const grid = useMemo(
-    () => logGridFor(size, rows.length, lastIndex, picture),
-    [size, rows.length, lastIndex, picture],
-  );
-  const scroll = useFollowingScroll(grid.contentWidth - grid.viewWidth);
-  const { left } = scroll;
-  const columns = useMemo(() => visibleColumns(grid, left), [grid, left]);
-  const { scroller, onScroll, to } = scroll;
-  const table = { drawn, broken, grid, rows, columns, scroller, left, onScroll, onScrollTo: to };
+  useEffect(() => (box.current === null ? undefined : watchLongPress(box.current)), [box]);
   return (
     <div className="logs-view" ref={box}>
-      {size.width > 0 && (playing ? <LogTable {...table} facts={NO_STEP_FACTS} /> : <ExplainedTable {...table} />)}
+      {size.width > 0 && <Logs {...size} />}
     </div>
   );
 }
 
-type TableProps = Omit<Parameters<typeof LogTable>[0], 'facts'>;
+/** A scene shows the marks that its texts speak of. Every scene has them in English. */
+const spokenOf = onceFor(({ beats, raft }: Scenario) => {
+  const said = beats?.map(({ text, question, because }) => [text.en, question?.en, because?.en]).join() ?? '';
+  return {
+    hasState: /\bappl(y|ie)|commitIndex|state machine/.test(said),
+    hasProgress: /nextIndex|matchIndex/.test(said) || raft?.pipelining === true,
+  };
+});
 
-function ExplainedTable(props: TableProps) {
-  const events = useEvents();
-  const { world } = props.drawn;
-  const words = useText().logs.verdicts;
-  const facts = useMemo(
-    () => ({ comparison: comparisonIn(events, world, words), removed: removedIn(events) }),
-    [events, world, words],
-  );
-  return <LogTable {...props} facts={facts} />;
+/** Whether somebody looks into the run: at a desk, outside of a scene or with the details open. */
+function useIsDebugging(): boolean {
+  const { details } = useStore(chosenPanels).chosen;
+  const hasDetails = useMemo(() => details ?? keptPanels.get().includes('details'), [details]);
+  return useApp((state) => !isInRoom(state) && (hasDetails || state.scenario.beats === undefined));
 }
 
-/** A scroll position that stays at the end while the logs grow, until the person scrolls away from it. */
-function useFollowingScroll(most: number) {
-  const scroller = useRef<HTMLDivElement>(null);
-  const isFollowing = useRef(true);
-  const [left, setLeft] = useState(0);
-  const end = Math.max(0, most);
+function useWish(isDebugging: boolean): LogsWish {
+  const drawn = useDrawnLogs();
+  const scenario = useApp((state) => state.scenario);
+  const playing = useApp((state) => state.playing);
+  return {
+    ...drawn,
+    ...(isDebugging ? { hasState: true, hasProgress: true } : spokenOf(scenario)),
+    name: useNames(),
+    text: useText(),
+    events: useMemo(() => (playing ? [] : drawn.timeline.eventsOf(drawn.step)), [playing, drawn]),
+    broken: useBrokenHere(),
+    selected: useApp(({ selection }) => (selection?.kind === 'server' ? selection.id : null)),
+    isWhole: scenario.beats !== undefined,
+    isAsking: useApp(isAsking),
+  };
+}
+
+/** The first index in sight, where a person has chosen one. The logs follow the commit line again when the run plays. */
+function useFrom() {
+  const [from, setFrom] = useState<number | null>(null);
+  useEffect(
+    () =>
+      appStore.subscribe(({ playing, source }, before) => {
+        if ((playing && !before.playing) || source !== before.source) setFrom(null);
+      }),
+    [],
+  );
+  return [from, setFrom] as const;
+}
+
+function Logs({ width, height }: Size) {
+  const isDebugging = useIsDebugging();
+  const wish = useWish(isDebugging);
+  const [from, setFrom] = useFrom();
+  const hasTools = !useApp(isInRoom);
+  const hasRoles = hasTools && width >= 640 && height >= wish.world.hosts.length * 44 + 60;
+  const picture = logsPicture({ ...wish, from, hasRoles }, { width, height: height - (hasTools ? TOOLS : 0) });
+  const { grid, rows, lastIndex } = picture;
+  const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
+  const { logs: text, common } = wish.text;
+  const lastFrom = lastIndex - (grid.last - grid.first);
+  const slide = (by: number): void => setFrom(Math.max(1, Math.min(lastFrom, (from ?? grid.first) + by)));
+  return (
+    <>
+      <Drawing
+        ref={svg}
+        className="log-table"
+        width={width}
+        height={grid.bottom + grid.notes * NOTE}
+        {...roleProps('group', text.grid)}
+        onClick={(event) => onClick(event, grid, slide)}
+        onContextMenu={(event) => openMenuHere(event, selectionAt(event.target))}
+        onKeyDown={onKeyDown}
+        onWheel={({ deltaX, deltaY }) => lastFrom > 1 && slide(Math.sign(deltaX || deltaY))}
+      >
+        {rows.map((facts, row) => (
+          <Head key={facts.address} facts={facts} grid={grid} row={row} />
+        ))}
+        <g {...roleProps('grid', text.grid, { 'aria-colcount': Math.max(lastIndex, grid.last) })}>
+          {rows.map(({ address, isUp, member: { raft }, cells }, row) => {
+            const role = isUp ? common.roles[raft.role] : common.down;
+            const said = [text.row(wish.name(address), role, raft.currentTerm, raft.log.lastIndex)];
+            if (!wish.isAsking) said.push(text.short(raft.commitIndex, raft.lastApplied));
+            return (
+              <g key={address} {...roleProps('row', said.join(common.signs.part))}>
+                {cells.map(({ x, y, ...cell }, nth) => (
+                  <g key={cell.index} transform={`translate(${x} ${y})`}>
+                    <Cell {...cell} row={row} isTabStop={cells[nth] === focus} />
+                  </g>
+                ))}
+              </g>
+            );
+          })}
+        </g>
+        <g pointerEvents="none">
+          <Marks marks={picture.marks} />
+          <Overwritten picture={picture} timeline={wish.timeline} step={wish.step} />
+        </g>
+      </Drawing>
+      {hasTools && (
+        <div className="log-tools">
+          {lastFrom > 1 && (
+            <input type="range" aria-label={text.firstInSight} min={1} max={lastFrom} value={grid.first} onChange={({ target }) => setFrom(Number(target.value))} />
+          )}
+        </div>
+      )}
+    </>
+  );
+}
+
+/** A click on a fold brings its entries into sight. */
+function onClick(event: MouseEvent<SVGSVGElement>, grid: LogGrid, slide: (by: number) => void): void {
+  const thing = selectionAt(event.target);
+  if (thing !== null) return clickThing(thing, event.target as Element);
+  appStore.getState().select(null);
+  const { left, width } = event.currentTarget.getBoundingClientRect();
+  const x = ((event.clientX - left) * event.currentTarget.clientWidth) / width;
+  const { first, last } = grid;
+  if (first > 1 && x < cellBox(grid, 0, first).x) slide(first - last);
+  else if (x > cellBox(grid, 0, last + 1).x && x < grid.right) slide(last - first);
+}
+
+function Head(props: { readonly facts: LogsPicture['rows'][number]; readonly grid: LogGrid; readonly row: number }) {
+  const { address, member, isUp, head } = props.facts;
+  const { common, cluster } = useText();
+  const role = isUp ? common.roles[member.raft.role] : common.down;
+  const thing = useThing({
+    thing: { kind: 'server', id: address },
+    label: [useNames()(address), role, cluster.term(member.raft.currentTerm)].join(common.signs.part),
+    classes: ['row-label', useConeClass(address)],
+    isTabStop: true,
+  });
+  const { top, left, rowHeight } = props.grid;
+  return (
+    <g {...thing} data-server={address}>
+      <rect className="log-light" x={1} y={top + props.row * rowHeight} width={left - 3} height={rowHeight} rx={5} />
+      <Marks marks={head} />
+    </g>
+  );
+}
+
+/** The same entry, by index and term, is lit in every row. Its place is not its own, so it can move without being drawn again. */
+const Cell = memo(function Cell(cell: Omit<LogCell, 'x' | 'y'> & { readonly row: number; readonly isTabStop: boolean }) {
+  const { index, term, command, state, width, height } = cell;
+  const text = useText().logs;
+  const { isSelected, lights } = useLights({ kind: 'entry', index, term }, 'log-cell', state);
+  const label = term === 0 ? text.empty(index) : text.entry(index, term, command, text.states[state]);
+  return (
+    <g
+      {...(term > 0 && { ...lights, 'data-entry': `${index} ${term}` })}
+      {...roleProps('gridcell', label, { 'aria-selected': isSelected })}
+      data-cell={`${cell.row} ${index}`}
+      tabIndex={cell.isTabStop ? 0 : -1}
+    >
+      <Marks marks={cellMarks(cell)} />
+      <rect className="log-light" {...grown({ x: 0, y: 0, width, height }, 1.5)} rx={5} />
+    </g>
+  );
+});
+
+/** When the run goes forward, the entries that were overwritten fall out of their cells. */
+function Overwritten(now: Omit<Drawn, 'world'> & { readonly picture: LogsPicture }) {
+  const last = useRef(now);
+  const [fallen, setFallen] = useState<readonly LogCell[]>([]);
   useEffect(() => {
-    if (scroller.current === null || !isFollowing.current) return;
-    scroller.current.scrollLeft = end;
-    setLeft(end);
-  }, [end]);
-  const to = (wish: number): void => {
-    isFollowing.current = wish >= end - 2;
-    if (scroller.current !== null) scroller.current.scrollLeft = wish;
-    setLeft(wish);
+    const before = last.current;
+    last.current = now;
+    if (now.timeline !== before.timeline || now.step <= before.step || appStore.playhead.reducedMotion()) return;
+    const lost = before.picture.rows.flatMap(({ cells }, row) => {
+      const log = now.picture.rows[row]?.member.raft.log;
+      const kept = cells.filter(({ index, state }) => state !== 'removed' && index > (log?.baseIndex ?? index));
+      return kept.filter(({ index, term }) => log?.termAt(index) !== term);
+    });
+    if (lost.length > 0) setFallen(lost);
+  });
+  if (fallen.length === 0) return null;
+  return (
+    <LazyMotion features={domAnimation}>
+      <m.g
+        key={fallen.map(({ x, y }) => [x, y]).join()}
+        className="overwritten"
+        aria-hidden
+        initial={{ y: 0, opacity: 1 }}
+        animate={{ y: now.picture.grid.cellHeight * 0.7, opacity: 0 }}
+        transition={{ duration: 0.45, ease: 'easeIn' }}
+        onAnimationComplete={() => setFallen([])}
+      >
+        <Marks marks={fallen.map(placedCell)} />
+      </m.g>
+    </LazyMotion>
+  );
+}
+
+/** By how many rows and indexes a key moves the focus. */
+const MOVES: { readonly [key: string]: readonly [number, number] } = {
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  Home: [0, -Infinity],
+  End: [0, Infinity],
+};
+
+/** Tab reaches one cell, and the arrows the others. A folded cell is brought into sight first. */
+function useCellKeys({ grid, rows, lastIndex }: LogsPicture, setFrom: (index: number) => void) {
+  const svg = useRef<SVGSVGElement>(null);
+  const [place, setPlace] = useState<{ readonly row: number; readonly index: number } | null>(null);
+  useEffect(() => {
+    if (place !== null) svg.current?.querySelector<SVGElement>(`[data-cell="${place.row} ${place.index}"]`)?.focus();
+  }, [place]);
+  const moveTo = (wantedRow: number, wantedIndex: number): void => {
+    const row = Math.max(0, Math.min(rows.length - 1, wantedRow));
+    const least = (rows[row]?.member.raft.log.baseIndex ?? 0) + 1;
+    const index = Math.max(least, Math.min(Math.max(lastIndex, grid.last), wantedIndex));
+    setPlace({ row, index });
+    if (index < grid.first) setFrom(index);
+    if (index > grid.last) setFrom(index - (grid.last - grid.first));
   };
-  const onScroll = (): void => {
-    const at = scroller.current?.scrollLeft ?? 0;
-    isFollowing.current = at >= end - 2;
-    setLeft(at);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const target = event.target as SVGElement;
+    const thing = selectionAt(target);
+    const move = event.shiftKey ? undefined : MOVES[event.key];
+    const [row, index = 0] = target.dataset['cell']?.split(' ').map(Number) ?? [];
+    if (move !== undefined && row !== undefined && !isInRoom(appStore.getState())) moveTo(row + move[0], index + move[1]);
+    else if (thing === null) return;
+    else if (isMenuKey(event)) openMenu(thing, middleOf(target));
+    else if (event.key === 'Enter') clickThing(thing, target);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
   };
-  return { left: Math.min(left, end), scroller, onScroll, to };
+  const chosen = rows[place?.row ?? 0]?.cells.find(({ index }) => index === place?.index);
+  return { svg, focus: chosen ?? rows.find(({ cells }) => cells.length > 0)?.cells[0], onKeyDown };
 }

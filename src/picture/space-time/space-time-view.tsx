@@ -1,239 +1,225 @@
 import './spacetime.css';
-import { type KeyboardEvent, type MouseEvent, memo, useMemo, useRef } from 'react';
-import { onceFor } from '../../base/once.ts';
+import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, useMemo, useRef } from 'react';
 import { formatMs } from '../../base/time.ts';
+import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
+import { conesIn, selectCurrentEvent, useSelectedCones } from '../../page/shared/cones.ts';
 import { usePacedStep } from '../../page/shared/paced.ts';
 import { useSize } from '../../page/shared/use-size.ts';
 import { appStore, useApp } from '../../page/state/hooks.ts';
 import { openMenu } from '../../page/state/open-menu.ts';
 import { useClaims } from '../../page/state/questions.ts';
+import { isAsking } from '../../page/state/quiz.ts';
 import { chooseStamps, useStamps } from '../../page/state/stamps.ts';
-import { currentTimeline } from '../../page/state/store.ts';
-import { useText } from '../../page/state/text.ts';
+import { currentTimeline, isInRoom } from '../../page/state/store.ts';
+import { useNames, useText } from '../../page/state/text.ts';
+import type { AppState } from '../../page/state/types.ts';
 import type { StampsName } from '../../run/scenario/types.ts';
-import type { Passage } from '../../run/timeline/passages.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
-import { isMenuKey, middleOf, openMenuHere, roleProps, selectionAt } from '../gestures/pointing.ts';
-import { type Stretch, stepOfLane, stretchOf, useTimeWindow } from '../gestures/time-window.ts';
-import {
-  dotsPath,
-  laneY,
-  type Slant,
-  type SpaceTimeFrame,
-  slantAt,
-  slantOf,
-  spaceTimeFrame,
-  timeAtX,
-  timeTicks,
-  xOf,
-} from '../layout/space-time.ts';
-import { Drawing } from '../marks/drawing.tsx';
+import type { Messages } from '../../texts/index.ts';
+import { type DiagramPicture, diagramPicture, laneName, lanesLeft } from '../figure/diagram.ts';
+import { addressesIn } from '../figure/subject.ts';
+import { clickThing, isMenuKey, middleOf, openMenuHere, roleProps, selectionAt, useThing } from '../gestures/pointing.ts';
+import { stepOfLane, stretchOf, useTimeWindow } from '../gestures/time-window.ts';
+import { distance, type Point, type Size } from '../layout/point.ts';
+import { laneY, type SpaceTimeFrame, slantAt, spaceTimeFrame, timeAtX } from '../layout/space-time.ts';
+import { Drawing, Marks } from '../marks/drawing.tsx';
 import { usePatterns } from '../marks/patterns.ts';
-import { ClaimRows } from './claim-rows.tsx';
-import { ConeAreas, ConeSlants } from './cones.tsx';
-import { scrubProps, TimeCursor } from './cursor.tsx';
-import { Crowds, CutLines, Heads, Lanes } from './lanes.tsx';
-import { Commands, LitSlants, Slants } from './slants.tsx';
-import { Stamps, Verdict } from './stamps.tsx';
+import { ClaimRows, ConeArea, Lights, TimeCursor, Verdict } from './lights.tsx';
 
-const REACH = 8;
-/** So much room the buttons over the right end take, px. */
-const TOOLS = 240;
+/** A click counts for a message or an event that is so near, px. */
+const REACH = 9;
 const ZOOM_STEP = 1.6;
+const KeptMarks = memo(Marks);
 
-/** Who said what to whom, when: a lane per host, a slanted line per message. Its cursor is the one of all views. */
+/** Who said what to whom, and when. Its cursor is the one of all views. */
 export default function SpaceTimeView() {
   // A scene that says what stretch it shows is shown that stretch whenever it is opened.
   const opened = useApp(({ scenario }) => (scenario.view?.spanMs === undefined ? '' : scenario.title));
+  usePatterns();
   return <Diagram key={opened} />;
 }
 
-function Diagram() {
-  const text = useText();
-  usePatterns();
+function hidesFuture(state: AppState): boolean {
+  return isInRoom(state) || isAsking(state);
+}
+
+function useDiagram(size: Size) {
+  const [text, name, stamps] = [useText(), useNames(), useStamps()];
   const { timeline, step } = usePacedStep();
   // The timeline grows in place; its revision says when. While it plays, the paced step does.
   useApp((state) => (state.playing ? -1 : state.revision));
-  const [measure, size] = useSize<HTMLDivElement>();
+  // While the run plays, a veil hides the future instead, because it can move in every frame.
+  const nowUs = useApp((state) => (!state.playing && hidesFuture(state) ? state.cursor.atUs : null));
+  const [lastStep, atUs] = nowUs === null ? [timeline.steps, timeline.endUs] : [step, nowUs];
   const svg = useRef<SVGSVGElement>(null);
-  const addresses = useAddresses(timeline, step);
-  const sides = spaceTimeFrame(size, addresses, { fromUs: 0, spanUs: 1 });
+  const addresses = addressesIn({ timeline, step });
+  const [lanes, left] = [addresses.join(), lanesLeft(addresses.map((address) => name(address)))];
+  const right = Math.max(left + 40, size.width - 10);
   const claims = useClaims().length;
-  const { window, show, zoomBy } = useTimeWindow(svg, sides);
-  const frame = useMemo(() => spaceTimeFrame(size, addresses, window, claims), [size, addresses, window, claims]);
-  const { steps, endUs } = timeline;
-  const stretch = useMemo(() => stretchOf(timeline, steps, frame), [timeline, steps, frame]);
-  const slantIn = useMemo(() => onceFor((passage: Passage) => slantOf(frame, passage)), [frame]);
-  const slants = useMemo(() => (stretch.passages ?? []).map(slantIn), [stretch, slantIn]);
-  const stamps = useStamps();
-  const isLesson = timeline.spec.lesson !== undefined;
-  const kept = useApp(({ compared, branchId }) => (compared?.branchId === branchId ? compared.step : null));
-  const playing = useApp((state) => state.playing);
-  const zoomed = { zoomBy, whole: () => show({ fromUs: -endUs * 0.02, spanUs: Math.max(1000, endUs * 1.06) }) };
+  const { window, show, zoomBy } = useTimeWindow(svg, { left, right });
+  const frame = useMemo(
+    () => ({ ...spaceTimeFrame(size, lanes.split(',').map(Number), window, claims, 12), left, right }),
+    [size, lanes, window, claims, left, right],
+  );
+  const drawn = useMemo(() => {
+    const stretch = stretchOf(timeline, lastStep, frame);
+    return { stretch, picture: diagramPicture({ timeline, step: lastStep, atUs, name, stamps, text }, frame, stretch) };
+  }, [timeline, lastStep, atUs, name, stamps, text, frame]);
+  const whole = (): void => show({ fromUs: -atUs * 0.02, spanUs: Math.max(1000, atUs * 1.06) });
+  return { ...drawn, timeline, step, frame, svg, stamps, zoom: { zoomBy, whole } };
+}
+
+function Diagram() {
+  const text = useText().spacetime;
+  const [box, size] = useSize<HTMLDivElement>();
+  const { timeline, step, frame, svg, stamps, zoom, stretch, picture } = useDiagram(size);
+  const { slants } = picture;
+  const [playing, asking, inRoom] = [useApp((state) => state.playing), useApp(isAsking), useApp(isInRoom)];
+  const isTelling = !playing && !asking;
+  const selected = useSelectedCones();
+  // Clocks count what an event could know of, so they come with its causes.
+  const cones = isTelling ? (selected ?? (stamps === 'none' ? null : conesIn(timeline, step))) : null;
+  const hasEffects = cones !== null && selected !== null && !inRoom;
+  const compared = useApp((state) => (state.compared?.branchId === state.branchId ? state.compared.step : null));
+  const kept = isTelling && compared !== null && compared <= timeline.steps ? compared : null;
+  const { fromUs, spanUs } = frame.window;
+  const { hosts } = timeline.worldAt(step);
   return (
-    <div className="st-view" ref={measure}>
-      <Drawing
-        ref={svg}
-        {...size}
-        onClick={(event) => onClick(event, frame, slants)}
-        onContextMenu={(event) => openMenuHere(event, selectionAt(event.target) ?? { kind: 'cluster' })}
-        onKeyDown={(event) => onKeyDown(event, zoomed)}
-        {...roleProps('group', aboutOf(text, frame, slants))}
-      >
-        <ConeAreas frame={frame} timeline={timeline} step={step} />
-        <Grid frame={frame} />
-        <clipPath id="st-clip">
-          <rect x={frame.left} y="0" width={frame.right - frame.left} height={frame.bottom} />
-        </clipPath>
-        <g clipPath="url(#st-clip)">
-          <CutLines frame={frame} timeline={timeline} endUs={endUs} />
-          <Lanes frame={frame} timeline={timeline} endUs={endUs} />
-          {stretch.passages === null && <Crowds frame={frame} timeline={timeline} steps={steps} />}
-          <Slants slants={slants} />
-          <ConeSlants slants={slants} />
-          <LitSlants frame={frame} slants={slants} step={step} />
-          <Commits frame={frame} timeline={timeline} stretch={stretch} />
-          <Commands frame={frame} slants={slants} />
-          {(isLesson || stamps !== 'none') && <Stamps {...{ frame, timeline, stretch, stamps, step, kept }} />}
-        </g>
-        <ClaimRows frame={frame} timeline={timeline} />
-        <Heads frame={frame} timeline={timeline} step={step} />
-        {stretch.passages === null && (
-          <text className="st-note" x={(frame.left + frame.right - TOOLS) / 2} y="16">
-            {text.spacetime.tooMany((stretch.toStep - stretch.fromStep).toLocaleString('en'))}
-          </text>
-        )}
-        <rect
-          className="st-scrub"
-          data-scrub=""
-          x={frame.left}
-          y={frame.bottom}
-          width={frame.right - frame.left}
-          height={Math.max(0, size.height - frame.bottom)}
-          {...scrubProps(frame)}
+    <div className="st-panel">
+      {!inRoom && <Tools stamps={stamps} isLit={selected !== null} zoom={zoom} />}
+      <div className="st-view" ref={box}>
+        <Drawing
+          ref={svg}
+          {...size}
+          onClick={(event) => onClick(event, frame, picture)}
+          onContextMenu={(event) => openMenuHere(event, selectionAt(event.target) ?? { kind: 'cluster' })}
+          onKeyDown={(event) => onKeyDown(event, zoom)}
+          {...roleProps('group', text.about(formatMs(Math.max(0, fromUs)), formatMs(fromUs + spanUs), slants.length))}
         >
-          <title>{text.spacetime.axis}</title>
-        </rect>
-      </Drawing>
-      <TimeCursor frame={frame} atUs={timeline.index.atUs(step)} />
-      {kept !== null && kept <= steps && !playing && (
-        <Verdict timeline={timeline} step={step} kept={kept} nameOf={(other) => nameOfStep(timeline, other)} />
-      )}
-      <div className="st-tools">
-        <StampsButton stamps={stamps} />
-        <button type="button" aria-label={text.spacetime.zoomOut} onClick={() => zoomBy(1 / ZOOM_STEP)}>
-          −
-        </button>
-        <button type="button" aria-label={text.spacetime.zoomIn} onClick={() => zoomBy(ZOOM_STEP)}>
-          +
-        </button>
-        <button type="button" onClick={zoomed.whole}>
-          {text.spacetime.wholeRun}
-        </button>
+          {cones !== null && <ConeArea frame={frame} timeline={timeline} cones={cones} side="past" />}
+          {hasEffects && <ConeArea frame={frame} timeline={timeline} cones={cones} side="future" />}
+          <KeptMarks marks={picture.marks} />
+          {!playing && <Lights {...{ frame, timeline, step, slants, kept }} cones={selected && cones} />}
+          {!asking && <ClaimRows frame={frame} timeline={timeline} />}
+          <g>
+            {frame.addresses
+              .flatMap((address) => hosts.filter((host) => host.address === address))
+              .map((host) => (
+                <Head key={host.address} frame={frame} host={host} />
+              ))}
+          </g>
+          <Axis frame={frame} />
+          <rect className="st-spot" width={2 * REACH} height={2 * REACH} />
+        </Drawing>
+        <TimeCursor frame={frame} veil={asking || inRoom ? Number(playing) : 0.62} />
       </div>
+      {stretch.passages === null && <p>{text.tooMany((stretch.toStep - stretch.fromStep).toLocaleString('en'))}</p>}
+      {kept !== null && <Verdict timeline={timeline} step={step} kept={kept} />}
+      {cones !== null && !inRoom && <p className="st-legend">{hasEffects ? text.reached : text.known}</p>}
     </div>
   );
 }
 
-/** A click shows the next kind of stamps. */
-function StampsButton({ stamps }: { readonly stamps: StampsName }) {
+function Tools({ stamps, isLit, zoom }: { readonly stamps: StampsName; readonly isLit: boolean; readonly zoom: Zoom }) {
   const text = useText().spacetime;
-  const next = { none: 'lamport', lamport: 'vector', vector: 'none' } as const;
+  const light = (): void => (isLit ? appStore.getState().select(null) : selectCurrentEvent(appStore.getState()));
   return (
-    <button
-      type="button"
-      aria-label={text.stamps(text.stampNames[stamps])}
-      onClick={() => chooseStamps(appStore.getState().scenario, next[stamps])}
-    >
-      {text.stampNames[stamps]}
-    </button>
+    <div className="st-tools">
+      <button type="button" aria-pressed={isLit} onClick={light}>
+        {text.causes}
+      </button>
+      <select aria-label={text.clocks} value={stamps} onChange={({ target }) => chooseStamps(appStore.getState().scenario, target.value as StampsName)}>
+        {Object.entries(text.stampNames).map(([name, label]) => (
+          <option key={name} value={name}>
+            {label}
+          </option>
+        ))}
+      </select>
+      <button type="button" aria-label={text.zoomOut} onClick={() => zoom.zoomBy(1 / ZOOM_STEP)}>
+        −
+      </button>
+      <button type="button" aria-label={text.zoomIn} onClick={() => zoom.zoomBy(ZOOM_STEP)}>
+        +
+      </button>
+      <button type="button" onClick={zoom.whole}>
+        {text.wholeRun}
+      </button>
+    </div>
   );
 }
 
-/** The name that a lesson gives an event, else its number. */
-function nameOfStep(timeline: Timeline, step: number): string {
-  for (const { fact } of timeline.eventsOf(step)) if (fact.type === 'Did' && fact.event !== '') return fact.event;
-  return `#${step}`;
-}
-
-/** Lanes from the top down: who asks, then who answers. */
-function useAddresses(timeline: Timeline, step: number): readonly number[] {
-  const names = timeline
-    .worldAt(step)
-    .hosts.map(({ address }) => address)
-    .sort((a, b) => Number(isClient(b)) - Number(isClient(a)) || a - b)
-    .join(' ');
-  return useMemo(() => names.split(' ').map(Number), [names]);
-}
-
-function aboutOf(text: ReturnType<typeof useText>, { window }: SpaceTimeFrame, slants: readonly Slant[]): string {
-  const from = formatMs(Math.max(0, window.fromUs));
-  return text.spacetime.about(from, formatMs(window.fromUs + window.spanUs), slants.length);
-}
-
-interface StretchProps {
-  readonly frame: SpaceTimeFrame;
-  readonly timeline: Timeline;
-  readonly stretch: Stretch;
-}
-
-/** Round times, under everything. */
-const Grid = memo(function Grid({ frame }: Pick<StretchProps, 'frame'>) {
-  const text = useText().spacetime;
-  const ticks = timeTicks(frame);
+/** The name of a lane is a button for its host. The first one is a tab stop, and the arrows reach the others. */
+function Head({ frame, host }: { readonly frame: SpaceTimeFrame; readonly host: ClusterHost }) {
+  const id = host.address;
+  const kind = isClient(id) ? 'client' : 'server';
+  const name = useNames()(id);
+  const label = labelOf(host, name, useText());
+  const thing = useThing({ thing: { kind, id }, label, classes: ['st-head'], isTabStop: id === frame.addresses[0] });
+  const height = Math.min(28, frame.laneGap);
   return (
-    <>
-      <path className="st-grid" d={ticks.map((us) => `M${xOf(frame, us)} 18V${frame.bottom}`).join('')} />
-      {ticks.map((us, place) => (
-        <text key={us} className="st-tick" x={xOf(frame, us)} y={frame.bottom + 17}>
-          {text.tick(tickLabel(us), place === 0)}
-        </text>
-      ))}
-    </>
-  );
-});
-
-/** Milliseconds without the zeros that say nothing. */
-function tickLabel(us: number): string {
-  return formatMs(us).replace(/\.?0+$/, '') || '0';
-}
-
-/** A dot where something became committed, on the lane of whoever found out. One path: there may be thousands. */
-const Commits = memo(function Commits({ frame, timeline, stretch }: StretchProps) {
-  const { index } = timeline;
-  const dots = timeline.commitments.between(stretch.fromStep, stretch.toStep).flatMap(({ step }) => {
-    const server = index.server(step);
-    return server === null ? [] : [{ x: xOf(frame, index.atUs(step)), y: laneY(frame, server) }];
-  });
-  const path = dotsPath(dots);
-  return (
-    <g className="st-commits">
-      <path className="st-commit-rim" d={path} />
-      <path d={path} />
+    <g {...thing} {...{ [`data-${kind}`]: id }}>
+      <rect x="1" y={laneY(frame, id) - height / 2} width={frame.left - 12} height={height} rx="6" />
+      <Marks marks={[laneName(frame, id, name)]} />
     </g>
   );
-});
+}
 
-/** A thing is selected. A message leads to where it arrived or, near its start, to where it left; the ground to its time. */
-function onClick(event: MouseEvent<SVGSVGElement>, frame: SpaceTimeFrame, slants: readonly Slant[]): void {
+function labelOf({ up, state }: ClusterHost, name: string, text: Messages): string {
+  if (state.kind === 'client') return text.spacetime.hostLane(name);
+  if (state.kind === 'process') return text.spacetime.hostLane(name, up ? '' : text.common.down);
+  const role = up ? text.common.roles[state.raft.role] : text.common.down;
+  return text.spacetime.lane(name, role, state.raft.currentTerm);
+}
+
+/** Where the pointer is in the drawing's own pixels, which are larger in the room. */
+function pointOf({ currentTarget, clientX, clientY }: MouseEvent): Point {
+  const svg = currentTarget.closest('svg') ?? currentTarget;
+  const { left, top, width } = svg.getBoundingClientRect();
+  const scale = width / Number(svg.getAttribute('width')) || 1;
+  return { x: (clientX - left) / scale, y: (clientY - top) / scale };
+}
+
+/** Dragging on the axis moves the cursor. */
+function Axis({ frame }: { readonly frame: SpaceTimeFrame }) {
+  const seek = (event: PointerEvent): void => appStore.getState().seekTime(timeAtX(frame, pointOf(event).x));
+  const grab = (event: PointerEvent): void => {
+    if (event.button !== 0) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    appStore.getState().pause();
+    seek(event);
+  };
+  const box = { x: frame.left, y: frame.bottom, width: frame.right - frame.left, height: 26 };
+  return (
+    <rect className="st-scrub" data-scrub="" {...box} onPointerDown={grab} onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && seek(event)}>
+      <title>{useText().spacetime.axis}</title>
+    </rect>
+  );
+}
+
+/** A message opens its menu, at a moment when it is under way. Its tip, an event and the ground lead to their time. */
+function onClick(event: MouseEvent<SVGSVGElement>, frame: SpaceTimeFrame, { slants, stations }: DiagramPicture): void {
   const store = appStore.getState();
-  const thing = selectionAt(event.target);
-  if (thing !== null) return store.select(thing);
-  if ((event.target as Element).closest('[data-scrub]') !== null) return;
-  const dot = (event.target as Element).closest<SVGElement>('[data-step]');
-  if (dot !== null) {
-    store.select(null);
-    return store.seekStep(Number(dot.dataset['step']));
-  }
-  const box = event.currentTarget.getBoundingClientRect();
-  const point = { x: event.clientX - box.left, y: event.clientY - box.top };
+  const target = event.target as Element;
+  const thing = selectionAt(target);
+  if (thing !== null) return clickThing(thing, target);
+  if (target.closest('[data-scrub]') !== null) return;
+  const point = pointOf(event);
   store.pause();
   store.select(null);
+  const named = target.closest<SVGElement>('[data-step]')?.dataset['step'];
+  const station = named ?? stations.find((one) => distance(one, point) <= REACH)?.step;
+  if (station !== undefined) return store.seekStep(Number(station));
   const hit = slantAt(slants, point, REACH);
-  if (hit === null) return store.seekTime(timeAtX(frame, point.x));
+  if (hit === null) return hidesFuture(store) ? undefined : store.seekTime(timeAtX(frame, point.x));
   const { envelope, endStep } = hit.slant.passage;
-  store.seekStep(hit.nearStart || endStep === null ? envelope.sentStep : endStep);
+  if (hit.nearEnd && endStep !== null) return store.seekStep(endStep);
+  const { from, to, ordinal, copy, sentStep } = envelope;
+  const { step } = store.cursor;
+  if (step < sentStep || step >= (endStep ?? Infinity)) store.seekStep(endStep === null ? sentStep : endStep - 1);
+  // Many messages share one path, so the menu stands beside the spot that was clicked.
+  const spot = event.currentTarget.querySelector('.st-spot') ?? target;
+  spot.setAttribute('transform', `translate(${point.x - REACH} ${point.y - REACH})`);
+  clickThing({ kind: 'message', ref: { from, to, ordinal, copy } }, spot);
 }
 
 interface Zoom {
@@ -248,6 +234,8 @@ function onKeyDown(event: KeyboardEvent<SVGSVGElement>, zoom: Zoom): void {
   if (head === null || thing === null || !('id' in thing)) return;
   if (event.ctrlKey || event.altKey || event.metaKey) return;
   const store = appStore.getState();
+  // In the room, the arrows belong to the lecturer's remote control.
+  if (event.key.startsWith('Arrow') && (event.shiftKey || isInRoom(store))) return;
   const go = (direction: 1 | -1): void => {
     const step = stepOfLane(currentTimeline(store), thing.id, store.cursor.step, direction);
     if (step !== null) store.seekStep(step);
@@ -257,8 +245,7 @@ function onKeyDown(event: KeyboardEvent<SVGSVGElement>, zoom: Zoom): void {
     ArrowLeft: () => go(-1),
     ArrowDown: () => (head.nextElementSibling as SVGElement | null)?.focus(),
     ArrowUp: () => (head.previousElementSibling as SVGElement | null)?.focus(),
-    Enter: () => store.select(thing),
-    ' ': () => store.select(thing),
+    Enter: () => clickThing(thing, head),
     '+': () => zoom.zoomBy(ZOOM_STEP),
     '-': () => zoom.zoomBy(1 / ZOOM_STEP),
     '0': zoom.whole,

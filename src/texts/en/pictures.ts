@@ -91,43 +91,42 @@ export const voteCode = {
 /** The logs, side by side by index. */
 export const logs = {
   grid: 'Logs',
-  term: 'term',
   /** The name of a row for whoever cannot see it. */
-  row: (name: string, role: string, term: number, entries: number, commit: number, applied: number) =>
-    `${name}, ${role}, term ${term}: ${count(entries, 'entry', 'entries')}, commit ${commit}, applied ${applied}`,
+  row: (name: string, role: string, term: number, entries: number) =>
+    `${name}, ${role}, term ${term}: ${count(entries, 'entry', 'entries')}`,
   entry: (index: number, term: number, command: string, state: string) =>
     `index ${index}, term ${term}, ${command}, ${state}`,
-  states: { committed: 'committed', open: 'not committed', removed: 'removed in this event' },
+  states: { plain: 'stored', committed: 'committed', open: 'not committed', removed: 'removed in this event' },
   empty: (index: number) => `index ${index}, empty`,
   commit: 'commit',
   applied: 'applied',
   short: (commit: number, applied: number) => `commit ${commit}, applied ${applied}`,
-  match: 'match',
-  next: 'next',
-  matchZero: 'match 0',
+  state: 'state',
+  mayBeOverwritten: 'may still be overwritten',
+  compares: (server: string, result: string) => `${server} checks: ${result}`,
   progress: (leader: string, match: number, next: number) => `${leader} knows match ${match} and tries next ${next}`,
   sendsTo: (leader: string, follower: string, flow: string) => `${leader} sends to ${follower}: ${flow}`,
   committedTo: (index: number, stored: number, servers: number) =>
     `committed up to ${index}: stored by ${stored} of ${servers}`,
-  committedShort: (index: number) => `committed ≤ ${index}`,
+  committedShort: (index: number) => `committed up to ${index}`,
   conflictsFrom: (index: number) => `differs from index ${index} on`,
   snapshot: (index: number, term: number) => `snapshot ≤ ${index}, term ${term}`,
   snapshotShort: (index: number) => `≤ ${index}`,
   folded: (last: number) => (last === 1 ? '1' : `1–${last}`),
-  showFirst: 'Scroll to the first index',
+  firstInSight: 'First index in sight',
   verdicts: {
-    grant: 'grant',
-    refuse: 'refuse',
-    fits: 'fits',
-    conflict: 'conflict: removed',
+    grant: 'so it votes yes',
+    refuse: 'so it refuses',
+    fits: 'so the logs match',
+    conflict: 'so it removes its entry',
     newerTerm: (theirs: number, own: number, verdict: string) =>
-      `term ${theirs} ${theirs > own ? '>' : '<'} ${own}: ${verdict}`,
+      `term ${theirs} ${theirs > own ? '>' : '<'} ${own}, ${verdict}`,
     sameTerm: (theirs: number, own: number, verdict: string) =>
-      `same term, ${theirs} ${theirs >= own ? '≥' : '<'} ${own}: ${verdict}`,
+      `same term, ${theirs} ${theirs >= own ? '≥' : '<'} ${own}, ${verdict}`,
     termThere: (theirs: number, own: number, verdict: string) =>
-      `term ${theirs} ${theirs === own ? '=' : '≠'} ${own}: ${verdict}`,
-    nothingThere: (index: number) => `nothing at ${index}: refuse`,
-    overruled: 'rule off',
+      `term ${theirs} ${theirs === own ? '=' : '≠'} ${own}, ${verdict}`,
+    nothingThere: (index: number) => `it has no entry ${index}, so it refuses`,
+    overruled: 'but the rule is off',
   },
 };
 
@@ -142,11 +141,14 @@ export const spacetime = {
   axis: 'Time axis: drag to move the cursor',
   tick: (ms: string, isFirst: boolean) => (isFirst ? `${ms} ms` : ms),
   now: (ms: string) => `${ms} ms`,
-  notYet: 'not yet',
-  known: 'possible causes',
-  reached: 'possible effects',
-  stamps: (stamps: string) => `Stamps: ${stamps}`,
-  stampNames: { none: 'no stamps', lamport: 'Lamport', vector: 'vectors' },
+  legend: 'Each line is a server, and its colour is the term. The leader’s line is thick.',
+  lessonLegend: 'Each line is a process, and each dot an event. The coordinator’s line is thick.',
+  causes: 'Causes and effects',
+  clocks: 'Logical clocks',
+  known: 'Shaded: what may have caused this event.',
+  reached: 'Shaded: what may have caused this event. Dashed: what it may affect.',
+  stamps: (stamps: string) => `Logical clocks in Space and time: ${stamps}`,
+  stampNames: { none: 'No clocks', lamport: 'Lamport clocks', vector: 'Vector clocks' },
   verdicts: {
     before: (one: string, other: string) => `${one} happened before ${other}:`,
     after: (one: string, other: string) => `${one} happened after ${other}:`,
@@ -158,7 +160,7 @@ export const spacetime = {
   tooMany: (steps: string) => `The bars count ${steps} events. Zoom in to see messages.`,
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
-  wholeRun: 'The whole run',
+  wholeRun: 'Whole run',
 };
 
 /** The roles and the ways between them, as a drawing. */

@@ -120,7 +120,7 @@ describe('the text of a command', () => {
       return operation.ok ? labelOf({ kind: 'client', operation: operation.value }) : operation.error;
     };
     expect(['set x 3', 'get x', 'add x 1', 'add x -2', 'delete x', 'cas x 3 4', 'run shl'].map(label)).toEqual([
-      'x←3',
+      'x=3',
       'x?',
       'x+1',
       'x-2',

@@ -38,8 +38,8 @@ it('has a row per server with its numbers, and a cell per entry with its state',
   render(<LogsView />);
   expect(row('S1')).toHaveAccessibleName('S1, leader, term 3: 2 entries, commit 2, applied 2');
   const cells = within(row('S3'));
-  expect(cells.getByRole('gridcell', { name: 'index 1, term 1, x←3, committed' })).toBeInTheDocument();
-  expect(cells.getByRole('gridcell', { name: 'index 2, term 2, z←2, not committed' })).toBeInTheDocument();
+  expect(cells.getByRole('gridcell', { name: 'index 1, term 1, x=3, committed' })).toBeInTheDocument();
+  expect(cells.getByRole('gridcell', { name: 'index 2, term 2, z=2, not committed' })).toBeInTheDocument();
   expect(screen.getByText('committed up to 2: stored by 2 of 3')).toBeInTheDocument();
   expect(screen.getByText('differs from index 2 on')).toBeInTheDocument();
   expect(screen.getByText('x=3 y=7', { selector: 'text' })).toBeInTheDocument();
@@ -54,7 +54,7 @@ it('shows what the leader knows and tries', () => {
 it('shows removed entries as ghosts for one event, and the comparison that removed them', () => {
   render(<LogsView />);
   goTo('LogTruncated');
-  expect(within(row('S3')).getByRole('gridcell', { name: /^index 3, term 2, z←9, removed/ })).toBeInTheDocument();
+  expect(within(row('S3')).getByRole('gridcell', { name: /^index 3, term 2, z=9, removed/ })).toBeInTheDocument();
   expect(screen.getByRole('img', { name: 'term 3 ≠ 2: conflict: removed' })).toBeInTheDocument();
   act(() => app().stepForward());
   seekStep(app().cursor.step + 1);
@@ -74,8 +74,8 @@ it('goes over the grid by arrows and selects the same entry in every row', async
   expect(app().selection).toEqual({ kind: 'entry', index: 2, term: 3 });
   const selected = screen.getAllByRole('gridcell', { selected: true });
   expect(selected.map((cell) => cell.getAttribute('aria-label'))).toEqual([
-    'index 2, term 3, y←7, committed',
-    'index 2, term 3, y←7, committed',
+    'index 2, term 3, y=7, committed',
+    'index 2, term 3, y=7, committed',
   ]);
   await userEvent.keyboard('{End}');
   expect(within(row('S2')).getByRole('gridcell', { name: 'index 10, empty' })).toHaveFocus();

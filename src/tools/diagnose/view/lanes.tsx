@@ -1,4 +1,3 @@
-import '../../../picture/space-time/spacetime.css';
 import { type MouseEvent, type RefObject, useCallback, useEffect, useId, useMemo, useRef } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { useSize } from '../../../page/shared/use-size.ts';
@@ -14,9 +13,9 @@ import {
   timeAtX,
   xOf,
 } from '../../../picture/layout/space-time.ts';
-import { Drawing } from '../../../picture/marks/drawing.tsx';
+import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
 import { usePatterns } from '../../../picture/marks/patterns.ts';
-import { CutLines, Lanes } from '../../../picture/space-time/lanes.tsx';
+import { laneMarks } from '../../../picture/figure/lanes.ts';
 import type { LogReport } from '../model/conclusions/report.ts';
 import { type ClusterLanes, leadersOf, type TimeSpan } from '../state/lanes.ts';
 import { barsPath, changesInSight, clockTicks, wholeWindow } from './layout.ts';
@@ -104,14 +103,14 @@ export function LanesDrawing({
   lanes,
   frame,
 }: Omit<LanesShown, 'window'> & { readonly frame: SpaceTimeFrame }) {
-  const { logsWindow } = useText();
+  const { logsWindow, spacetime } = useText();
   const clip = useId();
-  const { cutChanges, endsUs, endUs } = lanes;
+  const { endsUs, endUs } = lanes;
   const { reigns, leaderless: gaps } = useMemo(() => leadersOf(report), [report]);
-  const timeline = useMemo(
-    () => ({ laneChanges: changesInSight(frame, lanes.laneChanges), cutChanges }),
-    [frame, lanes, cutChanges],
-  );
+  const drawn = useMemo(() => {
+    const story = { ...lanes, laneChanges: changesInSight(frame, lanes.laneChanges) };
+    return <Marks marks={laneMarks(frame, story, { ...spacetime, down: logsWindow.notRunning }).flat()} />;
+  }, [frame, lanes, spacetime, logsWindow]);
   const headings = headingsOf(frame, [
     ...reigns.map((reign) => ({ ...reign, text: logsWindow.leads(report.servers[reign.address - 1]?.label ?? '') })),
     ...gaps.map((gap) => ({ ...gap, text: logsWindow.noLeader })),
@@ -133,13 +132,12 @@ export function LanesDrawing({
             {text}
           </text>
         ))}
-        <CutLines frame={frame} timeline={timeline} endUs={endUs} />
+        {drawn}
         {unknownEnds(frame, report, endUs).map(({ x, y }) => (
           <text key={`${x} ${y}`} className="diagnose-unknown-end" x={Math.min(x + 6, frame.right - ROOM)} y={y + 4.5}>
             {logsWindow.endUnknown}
           </text>
         ))}
-        <Lanes frame={frame} timeline={timeline} endUs={endUs} ends={endsUs} downText={logsWindow.notRunning} />
       </g>
       {report.servers.map(({ key, label }, nth) => (
         <text key={key} className="diagnose-lane-name" x={4} y={laneY(frame, nth + 1) - 13}>
