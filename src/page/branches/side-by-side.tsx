@@ -10,9 +10,9 @@ import { MovingParts, useScene } from '../../picture/cluster/moving-parts.ts';
 import { Ring } from '../../picture/cluster/ring.tsx';
 import { logsPicture, stillMarks } from '../../picture/figure/logs.ts';
 import { roleProps } from '../../picture/gestures/pointing.ts';
+import { grown } from '../../picture/layout/point.ts';
 import { OUTER_RADIUS } from '../../picture/layout/ring.ts';
 import { Drawing, Marks } from '../../picture/marks/drawing.tsx';
-import { grown } from '../../picture/layout/point.ts';
 import { partingOf } from '../../run/timeline/edit.ts';
 import { DifferenceTable } from '../details/parts.tsx';
 import { sentenceOf } from '../narration/narration-strip.tsx';
@@ -244,9 +244,16 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
     <div ref={box} className="side-logs" style={{ height }} {...roleProps('img', told.join(text.common.signs.saying))}>
       {width > 0 && (
         <Drawing width={width} height={height}>
-<Marks marks={stillMarks(picture)} />
-{marked.map((cell) => (<rect key={`${cell.x} ${cell.y}`} className={cell.term === 0 ? 'differs missing' : 'differs'} {...grown(cell, 1.5)} rx={6} />))}
-</Drawing>
+          <Marks marks={stillMarks(picture)} />
+          {marked.map((cell) => (
+            <rect
+              key={`${cell.x} ${cell.y}`}
+              className={cell.term === 0 ? 'differs missing' : 'differs'}
+              {...grown(cell, 1.5)}
+              rx={6}
+            />
+          ))}
+        </Drawing>
       )}
     </div>
   );

@@ -8,7 +8,6 @@ import Votes from '../../picture/cluster/votes.tsx';
 import { eventsWithStamps } from '../../picture/figure/stamps.ts';
 import { roleProps, selectionAt } from '../../picture/gestures/pointing.ts';
 import type { ClusterScene } from '../../picture/layout/cluster-scene.ts';
-import type { PictureKind } from '../../picture/layout/log-grid.ts';
 import type { Size } from '../../picture/layout/point.ts';
 import { ringForRoom, ringForWords } from '../../picture/layout/ring.ts';
 import { LogsView } from '../../picture/logs/logs-view.tsx';
@@ -126,10 +125,10 @@ function serverSentence(
   return stage.server(name(address), shownRole, stage.term(currentTerm), stage.log(terms.join(' ')));
 }
 
-export function PresentedLogs({ kind, ...props }: Props & { readonly kind: PictureKind }) {
+export function PresentedLogs(props: Props) {
   return (
     <Enlarged {...props} told={useTold(useDrawnLogs().world)}>
-      <LogsView picture={kind} />
+      <LogsView />
     </Enlarged>
   );
 }

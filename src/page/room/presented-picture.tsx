@@ -1,16 +1,14 @@
 import '../styles/room.css';
 import '../narration/withheld.css';
 import { rowsOf } from '../../picture/figure/log-facts.ts';
-import { fitsBesideRing } from '../../picture/layout/log-grid.ts';
 import type { Size } from '../../picture/layout/point.ts';
 import { usePatterns } from '../../picture/marks/patterns.ts';
-import { ProcessTable } from '../../picture/protocols/processes-view.tsx';
+import ProcessesView from '../../picture/protocols/processes-view.tsx';
 import type { BeatJson } from '../../run/scenario/types.ts';
 import { sentenceOf } from '../narration/narration-strip.tsx';
 import { SpokenBeat } from '../narration/spoken-beat.tsx';
 import { type Question, useQuestion } from '../narration/use-question.ts';
 import { useTruth } from '../narration/what-if-card.tsx';
-import { useDrawnLogs } from '../shared/drawn.ts';
 import { later } from '../shared/later.ts';
 import { useSize } from '../shared/use-size.ts';
 import { currentBeat, passedBeat } from '../state/beats.ts';
@@ -21,7 +19,7 @@ import { currentTimeline } from '../state/store.ts';
 import { useNames, useSay, useText, useTitle } from '../state/text.ts';
 import { comparesFileSystems } from '../state/withheld.ts';
 import { StageAnswers } from './answers.tsx';
-import { LEAST_TEXT, PresentedDiagram, PresentedLogs, PresentedRing, StageClients, StageServers } from './pictures.tsx';
+import { PresentedDiagram, PresentedLogs, PresentedRing, StageClients, StageServers } from './pictures.tsx';
 
 const FileSystems = later(() => import('../../picture/protocols/file-systems.tsx'));
 const PicturePanel = later(() => import('../../picture/protocols/picture-panel.tsx'));
@@ -120,7 +118,7 @@ function Picture({ focus, text }: PictureProps) {
   if (own === 'none' || focus !== null) return <RingAndLogs focus={focus} text={text} />;
   return (
     <div className="stage-picture">
-      <PicturePanel text={text} />
+      <PicturePanel />
     </div>
   );
 }
@@ -132,7 +130,6 @@ const TABLE_WIDTH = 19;
 function LessonPicture({ text }: { readonly text: number }) {
   const [box, size] = useSize<HTMLDivElement>();
   const hasStamps = useStamps() !== 'none';
-  const { world } = useDrawnLogs();
   const isCompared = useApp(comparesFileSystems);
   if (isCompared) {
     return (
@@ -150,7 +147,7 @@ function LessonPicture({ text }: { readonly text: number }) {
       {size.width > 0 && !hasStamps && <PresentedRing size={ring} text={text} />}
       {size.width > 0 && !hasStamps && isWide && (
         <div className="stage-processes" style={{ fontSize: text }}>
-          <ProcessTable world={world} nowUs={null} />
+          <ProcessesView />
         </div>
       )}
     </div>
@@ -173,15 +170,13 @@ function RingAndLogs({ focus, text }: PictureProps) {
   const share = !showsLogs ? 1 : lastIndex > LONG_LOG ? SMALL_RING_SHARE : RING_SHARE;
   const ring = { width: Math.min(showsLogs ? size.height : size.width, size.width * share), height: size.height };
   const rest = size.width - ring.width - text;
-  const isWide = size.width > size.height * 1.5 && fitsBesideRing((rest * LEAST_TEXT) / text, lastIndex);
+  const isWide = size.width > size.height * 1.5;
   const showsRing = !showsLogs || (isWide && focus !== 'logs');
   const logs = { width: showsRing ? rest : size.width, height: size.height };
   return (
     <div ref={box} className="stage-picture">
       {size.width > 0 && showsRing && <PresentedRing size={ring} text={text} />}
-      {size.width > 0 && showsLogs && (
-        <PresentedLogs size={logs} text={text} kind={showsRing ? 'besideRing' : 'alone'} />
-      )}
+      {size.width > 0 && showsLogs && <PresentedLogs size={logs} text={text} />}
     </div>
   );
 }

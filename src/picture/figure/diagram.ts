@@ -4,7 +4,20 @@ import { labelOf } from '../../engine/cluster/command-text.ts';
 import { laneTimesOf } from '../../run/timeline/lane-times.ts';
 import { type Passage, passagesBetween } from '../../run/timeline/passages.ts';
 import { type Box, between, boxAround, overlaps } from '../layout/point.ts';
-import { crowdPath, dotsPath, laneY, type Slant, type SpaceTimeFrame, type Stretch, slantOf, slantPath, slantUntil, spaceTimeFrame, timeTicks, xOf } from '../layout/space-time.ts';
+import {
+  crowdPath,
+  dotsPath,
+  laneY,
+  type Slant,
+  type SpaceTimeFrame,
+  type Stretch,
+  slantOf,
+  slantPath,
+  slantUntil,
+  spaceTimeFrame,
+  timeTicks,
+  xOf,
+} from '../layout/space-time.ts';
 import { laneMarks } from './lanes.ts';
 import { type Figure, type Look, type Mark, tenth } from './mark.ts';
 import { lookOf } from './message-look.ts';
@@ -28,7 +41,9 @@ const slantsIn = onceFor((frame: SpaceTimeFrame) => onceFor((passage: Passage) =
 export function diagramPicture(shown: Shown, frame: SpaceTimeFrame, stretch: Stretch): DiagramPicture {
   const { timeline, step, atUs, name, stamps, text } = shown;
   const until = Math.min(frame.right, xOf(frame, atUs));
-  const slants = (stretch.passages ?? []).map(slantsIn(frame)).flatMap((slant) => slantUntil(slant, frame.left, until) ?? []);
+  const slants = (stretch.passages ?? [])
+    .map(slantsIn(frame))
+    .flatMap((slant) => slantUntil(slant, frame.left, until) ?? []);
   const stations = name.isLesson === true || stamps !== 'none' ? stationsOf(frame, timeline, stretch, stamps) : [];
   const laneChanges = timeline.laneChanges.filter((change) => change.step <= step);
   const cutChanges = timeline.cutChanges.filter((change) => change.step <= step);
@@ -72,7 +87,10 @@ export function diagramFigure(subject: Subject): Figure {
   const left = lanesLeft(addresses.map((address) => name(address))) + 8;
   const lengthUs = Math.max(SHORTEST_US, (subject.recording?.last ?? subject).atUs - fromUs);
   const window = { fromUs, spanUs: Math.ceil((lengthUs * room) / (room - AFTER)) };
-  const frame = { ...spaceTimeFrame({ width: left + room, height: addresses.length * 52 + 60 }, addresses, window), left };
+  const frame = {
+    ...spaceTimeFrame({ width: left + room, height: addresses.length * 52 + 60 }, addresses, window),
+    left,
+  };
   const fromStep = timeline.index.stepAt(fromUs);
   const passages = step - fromStep > MOST_EVENTS ? null : passagesBetween(timeline, fromStep, step);
   const notes = [

@@ -1,7 +1,16 @@
 import { isClient } from '../../engine/simulation/types.ts';
 import { type CutChange, type LaneChange, pairName } from '../../run/timeline/changes.ts';
 import type { Messages } from '../../texts/index.ts';
-import { type Band, bandsOf, cutStretches, laneY, type SpaceTimeFrame, stopsAndStarts, termStations, xOf } from '../layout/space-time.ts';
+import {
+  type Band,
+  bandsOf,
+  cutStretches,
+  laneY,
+  type SpaceTimeFrame,
+  stopsAndStarts,
+  termStations,
+  xOf,
+} from '../layout/space-time.ts';
 import type { Mark } from './mark.ts';
 import { levelLine, widthOf, wordsAt } from './subject.ts';
 import { patternOver } from './term-pattern.ts';
@@ -25,7 +34,12 @@ export function laneMarks(frame: SpaceTimeFrame, story: LaneStory, text: Words):
     const y = laneY(frame, address);
     const bands = bandsOf(frame, story.laneChanges, address, story.endsUs?.get(address) ?? story.endUs);
     if (!isClient(address)) {
-      lanes.push({ kind: 'group', x: 0, y: 0, marks: bands.flatMap((band) => bandMarks(band, y, frame.laneGap, text)) });
+      lanes.push({
+        kind: 'group',
+        x: 0,
+        y: 0,
+        marks: bands.flatMap((band) => bandMarks(band, y, frame.laneGap, text)),
+      });
       signs.push(...signMarks(bands, y, Math.max(7, Math.min(9.5, frame.laneGap / 2 - 1))));
     } else if (to > from) lanes.push(levelLine(from, to, y, { stroke: 'line-strong', thickness: 1.5 }));
   }

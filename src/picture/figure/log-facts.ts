@@ -1,13 +1,13 @@
 import { itemsOf, type Machine } from '../../engine/cluster/machine.ts';
 import type { ServerMember, TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
+import { type FlowState, flowOf } from '../../raft/extensions/state.ts';
 import type { Entry, Log } from '../../raft/log.ts';
 import { logIsUpToDate } from '../../raft/rules/basic.ts';
-import { followersOf, type Leader } from '../../raft/server.ts';
 import { type ComparisonName, comparisonsOf } from '../../raft/rules/explain.ts';
-import type { Messages } from '../../texts/index.ts';
-import { type FlowState, flowOf } from '../../raft/extensions/state.ts';
+import { followersOf, type Leader } from '../../raft/server.ts';
 import type { Switches } from '../../raft/switches.ts';
+import type { Messages } from '../../texts/index.ts';
 
 /** A server as its row shows it. */
 export interface RowFacts {

@@ -34,7 +34,10 @@ export function entryMarks(look: EntryLook): Mark[] {
   if ('pattern' in pattern) body.push({ ...box, ...grown(box, -4, -height / 9), fill });
   if (state !== 'open') return [...body, ...entryWords(look, { ink: `on-term-${term}` })];
   const thickness = height < 20 ? 1 : 1.8;
-  body.push({ ...outline, stroke: 'casing', thickness: thickness + 0.8 }, { ...outline, stroke: `term-${term}`, thickness });
+  body.push(
+    { ...outline, stroke: 'casing', thickness: thickness + 0.8 },
+    { ...outline, stroke: `term-${term}`, thickness },
+  );
   return [...body, ...entryWords(look, { ink: 'text' })];
 }
 
@@ -46,14 +49,18 @@ function entryWords({ width, height, term, command, letters }: EntryLook, look: 
   const isTall = height >= TWO_LINES;
   const isBelow = isTall && (digits + letters) * LETTER + 18 > width;
   const room = (isBelow ? width - 2 : width - 8 - digits * LETTER) / LETTER;
-  const shown = lettersOf(command) <= room || room >= 5 ? fitted(command, room) : '';
+  const shown = shortened(command, room);
   if (shown === '') {
     const size = Math.max(12, Math.min(18, height * 0.6, width / digits));
     return [wordsAt(width / 2, height / 2, String(term), { ...number, size, anchor: 'middle' })];
   }
   if (isBelow) {
     return [
-      wordsAt(width / 2, height * 0.29, String(term), { ...number, size: height * 0.44, anchor: 'middle' }),
+      wordsAt(width / 2, height * 0.29, String(term), {
+        ...number,
+        size: Math.max(12, height * 0.44),
+        anchor: 'middle',
+      }),
       wordsAt(width / 2, height * 0.73, shown, { ...code, anchor: 'middle' }),
     ];
   }
@@ -63,6 +70,13 @@ function entryWords({ width, height, term, command, letters }: EntryLook, look: 
   const gap = Math.max(3, Math.min(size * 0.65, (width - (digits * termSize + longest * size) * 0.6) / 3));
   const left = wordsAt(gap, height / 2, String(term), { ...number, size: termSize });
   return [left, wordsAt(2 * gap + digits * termSize * 0.6, 0, shown, { ...code, size, y: left.y })];
+}
+
+/** A part of a configuration would name other servers, so it has short forms of its own. */
+function shortened(command: string, room: number): string {
+  if (lettersOf(command) <= room) return command;
+  if (!command.startsWith('C ')) return room >= 5 ? fitted(command, room) : '';
+  return [command.slice(2), command.includes('|') ? 'joint' : 'C'].find(({ length }) => length <= room) ?? '';
 }
 
 /** A place where a log has no entry. */
@@ -83,7 +97,11 @@ export function cardMarks(grid: LogGrid, row: number, { log, snapshot }: Server,
   const contents = snapshot === null ? '' : contentsOf(machineOf(snapshot.data));
   const [long, short] = [text.logs.snapshot(baseIndex, baseTerm), text.logs.snapshotShort(baseIndex)];
   const titles = contents === '' ? [] : [long, short].map((title) => title + text.common.signs.colon + contents);
-  const inside = card({ ...start, width: end.x + end.width - start.x }, [...titles, long, short, String(baseIndex)], true);
+  const inside = card(
+    { ...start, width: end.x + end.width - start.x },
+    [...titles, long, short, String(baseIndex)],
+    true,
+  );
   const attributes = { role: 'img', 'aria-label': titles[0] ?? long };
   return [...marks, { kind: 'group', x: 0, y: 0, marks: inside, className: 'snapshot-card', attributes }];
 }
@@ -115,7 +133,7 @@ export function railMarks(grid: LogGrid, row: number, { commitIndex, lastApplied
 export function progressMark(grid: LogGrid, row: number, match: number, next: number, label: string): Mark {
   const over = (index: number): number => {
     const { x, width } = cellBox(grid, row, index);
-    return Math.max(grid.left, Math.min(grid.right - 3, x + width / 2));
+    return Math.max(grid.left, Math.min(grid.right + 6, x + width / 2));
   };
   const dot = Math.min(-8, over(match) - over(next));
   const marks: Mark[] = [levelLine(dot, 0, 0, { stroke: 'text-2' }), { ...MATCH, x: dot }, NEXT];

@@ -6,10 +6,44 @@ import type { Violation } from '../../engine/safety/invariants.ts';
 import type { Log } from '../../raft/log.ts';
 import type { Leader } from '../../raft/server.ts';
 import { fitted, lettersOf } from '../layout/letters.ts';
-import { cellBox, endOf, LETTER, type LogGrid, type LogNeeds, logGridFor, NOTE, NUMBER_WIDTH, numberedIndexes, TWO_LINES } from '../layout/log-grid.ts';
+import {
+  cellBox,
+  endOf,
+  LETTER,
+  type LogGrid,
+  type LogNeeds,
+  logGridFor,
+  NOTE,
+  NUMBER_WIDTH,
+  numberedIndexes,
+  TWO_LINES,
+} from '../layout/log-grid.ts';
 import { type Box, grown, type Size } from '../layout/point.ts';
-import { type CommittedFact, comparisonIn, conflictWith, contentsOf, flowTo, isCommitted, leaderIn, type RowFacts, referenceLog, removedIn, rowsOf, storedBy } from './log-facts.ts';
-import { cardMarks, type EntryLook, emptyMarks, entryMarks, MATCH, NEXT, progressMark, railMarks, tornMark } from './log-row.ts';
+import {
+  type CommittedFact,
+  comparisonIn,
+  conflictWith,
+  contentsOf,
+  flowTo,
+  isCommitted,
+  leaderIn,
+  type RowFacts,
+  referenceLog,
+  removedIn,
+  rowsOf,
+  storedBy,
+} from './log-facts.ts';
+import {
+  cardMarks,
+  type EntryLook,
+  emptyMarks,
+  entryMarks,
+  MATCH,
+  NEXT,
+  progressMark,
+  railMarks,
+  tornMark,
+} from './log-row.ts';
 import type { Figure, Look, Mark } from './mark.ts';
 import { levelLine, type Subject, uprightLine, widthOf, wordsAt } from './subject.ts';
 
@@ -106,6 +140,8 @@ function needsOf(wish: LogsWish, rows: readonly RowFacts[], committed: Committed
   const names = Math.max(...rows.map(({ address }) => widthOf(name(address), size.width < 300 ? 15 : 18)));
   // Whichever role a server has, its log stands in the same place.
   const role = roleText(wish.timeline.spec.raft.preVote ? 'pre-candidate' : 'candidate', 10, text);
+  // Without pipelining, only the triangle of `nextIndex` can stand behind the last column.
+  const flowWidth = !wish.timeline.spec.raft.pipelining ? 8 : size.width < NARROW ? 48 : 92;
   const contents = hasState ? Math.max(7, ...members.map(({ machine }) => lettersOf(contentsOf(machine)))) : 0;
   return {
     rows: rows.length,
@@ -118,14 +154,17 @@ function needsOf(wish: LogsWish, rows: readonly RowFacts[], committed: Committed
     headWidth: Math.max(names + 12, hasRoles ? widthOf(role, 11) : 0),
     between: (hasState ? 4 : 0) + (hasProgress ? 7 : 0),
     stateWidth: hasState ? Math.min(Math.ceil(contents / 4) * 4 * LETTER + 8, size.width / 4) : 0,
-    flowWidth: hasProgress && wish.timeline.spec.raft.pipelining ? (size.width < NARROW ? 48 : FLOW_WIDTH) : 0,
+    flowWidth: hasProgress ? flowWidth : 0,
   };
 }
 
 const NARROW = 440;
-const FLOW_WIDTH = 92;
 
-function roleText(role: RowFacts['member']['raft']['role'] | 'down', term: number, { common, cluster }: Subject['text']): string {
+function roleText(
+  role: RowFacts['member']['raft']['role'] | 'down',
+  term: number,
+  { common, cluster }: Subject['text'],
+): string {
   return [role === 'down' ? common.down : common.roles[role], cluster.term(term)].join(common.signs.part);
 }
 
@@ -241,7 +280,8 @@ function comparisonMarks(table: Table): Mark[] | null {
 function legendMarks({ grid, leader, committed, text, hasState, hasProgress }: Table): Mark[] {
   const signs: [Mark, string][] = [];
   if (hasState && (committed?.index ?? 0) > 0) signs.push([levelLine(-5, 5, 0, { thickness: 3 }), text.logs.applied]);
-  if (hasProgress && leader !== null) signs.push([MATCH, 'matchIndex'], [NEXT, 'nextIndex']);
+  if (hasProgress && leader !== null && hasRoomForProgress(grid))
+    signs.push([MATCH, 'matchIndex'], [NEXT, 'nextIndex']);
   let next = 8;
   return (grid.notes > 1 ? signs : []).map(([sign, words]) => {
     const x = next;

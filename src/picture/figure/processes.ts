@@ -21,7 +21,7 @@ interface Column {
 /** What each process of a small protocol remembers, as a table. */
 export function processesFigure(subject: Subject): Figure {
   const { atUs, text } = subject;
-  const columns = columnsOf(subject);
+  const { columns } = processTable(subject);
   const rows = columns[0]?.cells.length ?? 0;
   const height = HEAD + rows * ROW + 10;
   let x = EDGE;
@@ -45,33 +45,35 @@ export function processesFigure(subject: Subject): Figure {
   return { title, width, height, marks: [...lines, ...marks] };
 }
 
-function columnsOf({ timeline, step, atUs, name, text }: Subject): Column[] {
+/** The table for the page and for saved pictures. Its first column has the names. */
+export function processTable({
+  timeline,
+  step,
+  atUs,
+  name,
+  text,
+}: Pick<Subject, 'timeline' | 'step' | 'atUs' | 'name' | 'text'>) {
   const { lessons, common } = text;
   const processes = processesOf(timeline.worldAt(step), text, name);
-  const clocks = processes.map(({ host }) => clockOf(host, atUs));
+  const clocks = processes.flatMap(({ host }) => clockOf(host, atUs) ?? []);
   const names = processes.map(({ host: { address, up }, leads }) => {
     const state = up ? leads && lessons.coordinates : lessons.down;
     return state === false ? name(address) : `${name(address)}${common.signs.part}${state}`;
   });
-  return [
+  const times = clocks.map((us) => lessons.time(formatMs(us)));
+  const columns: Column[] = [
     { head: lessons.process, cells: names },
-    ...(clocks.some((us) => us !== null)
-      ? [
-          {
-            head: lessons.clock,
-            cells: clocks.map((us) => (us === null ? lessons.nothing : lessons.time(formatMs(us)))),
-          },
-        ]
-      : []),
+    ...(clocks.length > 0 ? [{ head: lessons.clock, cells: times }] : []),
     ...headsOf(processes).map((head) => ({
       head,
       cells: processes.map(({ host, fields }) => (host.up && fields.get(head)) || lessons.nothing),
     })),
   ];
+  return { hosts: processes.map(({ host }) => host), clocks, columns };
 }
 
 /** What a process of a small protocol remembers. */
-export interface ProcessFacts {
+interface ProcessFacts {
   readonly host: ClusterHost;
   readonly leads: boolean;
   /** By the heads of their columns. */
@@ -79,7 +81,7 @@ export interface ProcessFacts {
 }
 
 /** The processes that have something to say: a place of a ring where no node is has not. */
-export function processesOf({ hosts }: World, { fieldsOf }: Messages, name: NameOf): ProcessFacts[] {
+function processesOf({ hosts }: World, { fieldsOf }: Messages, name: NameOf): ProcessFacts[] {
   return hosts.flatMap((host) => {
     if (host.state.kind !== 'process') return [];
     const { values, leads } = host.state;
@@ -89,13 +91,13 @@ export function processesOf({ hosts }: World, { fieldsOf }: Messages, name: Name
 }
 
 /** The heads of the columns in which somebody has something. */
-export function headsOf(processes: readonly ProcessFacts[]): string[] {
+function headsOf(processes: readonly ProcessFacts[]): string[] {
   const heads = [...(processes[0]?.fields.keys() ?? [])];
   return heads.filter((head) => processes.some(({ fields }) => fields.get(head)));
 }
 
 /** The time that a process goes by; null where it keeps none. */
-export function clockOf({ clock, state }: ClusterHost, nowUs: number): number | null {
+function clockOf({ clock, state }: ClusterHost, nowUs: number): number | null {
   const offsetUs = state.kind === 'process' ? state.values['offsetUs'] : undefined;
   return typeof offsetUs === 'number' ? readingAt(clock, nowUs) + offsetUs : null;
 }

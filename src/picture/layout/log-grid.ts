@@ -5,7 +5,7 @@ export const LETTER = 7.2;
 /** A line of words below the logs. */
 export const NOTE = 18;
 /** A cell of this height has room for the command below the term. */
-export const TWO_LINES = 28;
+export const TWO_LINES = 26;
 /** Each of the two columns for `commitIndex` and `lastApplied`. */
 export const NUMBER_WIDTH = 50;
 const WIDEST = 134;

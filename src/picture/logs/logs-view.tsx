@@ -15,7 +15,16 @@ import { isInRoom } from '../../page/state/store.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { cellMarks, type LogCell, type LogsPicture, type LogsWish, logsPicture, placedCell } from '../figure/logs.ts';
-import { clickThing, isMenuKey, middleOf, openMenuHere, roleProps, selectionAt, useLights, useThing } from '../gestures/pointing.ts';
+import {
+  clickThing,
+  isMenuKey,
+  middleOf,
+  openMenuHere,
+  roleProps,
+  selectionAt,
+  useLights,
+  useThing,
+} from '../gestures/pointing.ts';
 import { watchLongPress } from '../gestures/zoom.ts';
 import { cellBox, type LogGrid, NOTE } from '../layout/log-grid.ts';
 import { grown, type Size } from '../layout/point.ts';
@@ -135,7 +144,14 @@ function Logs({ width, height }: Size) {
       {hasTools && (
         <div className="log-tools">
           {lastFrom > 1 && (
-            <input type="range" aria-label={text.firstInSight} min={1} max={lastFrom} value={grid.first} onChange={({ target }) => setFrom(Number(target.value))} />
+            <input
+              type="range"
+              aria-label={text.firstInSight}
+              min={1}
+              max={lastFrom}
+              value={grid.first}
+              onChange={({ target }) => setFrom(Number(target.value))}
+            />
           )}
         </div>
       )}
@@ -175,7 +191,9 @@ function Head(props: { readonly facts: LogsPicture['rows'][number]; readonly gri
 }
 
 /** The same entry, by index and term, is lit in every row. Its place is not its own, so it can move without being drawn again. */
-const Cell = memo(function Cell(cell: Omit<LogCell, 'x' | 'y'> & { readonly row: number; readonly isTabStop: boolean }) {
+const Cell = memo(function Cell(
+  cell: Omit<LogCell, 'x' | 'y'> & { readonly row: number; readonly isTabStop: boolean },
+) {
   const { index, term, command, state, width, height } = cell;
   const text = useText().logs;
   const { isSelected, lights } = useLights({ kind: 'entry', index, term }, 'log-cell', state);
@@ -256,7 +274,8 @@ function useCellKeys({ grid, rows, lastIndex }: LogsPicture, setFrom: (index: nu
     const thing = selectionAt(target);
     const move = event.shiftKey ? undefined : MOVES[event.key];
     const [row, index = 0] = target.dataset['cell']?.split(' ').map(Number) ?? [];
-    if (move !== undefined && row !== undefined && !isInRoom(appStore.getState())) moveTo(row + move[0], index + move[1]);
+    if (move !== undefined && row !== undefined && !isInRoom(appStore.getState()))
+      moveTo(row + move[0], index + move[1]);
     else if (thing === null) return;
     else if (isMenuKey(event)) openMenu(thing, middleOf(target));
     else if (event.key === 'Enter') clickThing(thing, target);

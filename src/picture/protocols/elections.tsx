@@ -1,4 +1,3 @@
-import './elections.css';
 import { type KeyboardEvent, useState } from 'react';
 import { onceFor } from '../../base/once.ts';
 import type { ClusterSpec } from '../../engine/cluster/types.ts';
@@ -24,10 +23,10 @@ const TIMEOUTS_MS: readonly number[] = [15, 20, 30, 45, 60, 90, 120, 150, 225, 3
 const LATENCIES_MS: readonly number[] = [15, 150];
 
 /** How long 200 starts of the cluster on show took to find a leader, for a timeout and a latency of one's choice. */
-export default function Elections({ isAsking, text }: PictureProps) {
+export default function Elections({ isAsking }: PictureProps) {
   const timeline = useTimeline();
   // Another scenario begins with its own times.
-  return <Chosen key={keyOf(timeline.spec)} spec={timeline.spec} isAsking={isAsking} text={text} />;
+  return <Chosen key={keyOf(timeline.spec)} spec={timeline.spec} isAsking={isAsking} />;
 }
 
 function keyOf(spec: ClusterSpec): string {
@@ -50,7 +49,7 @@ function withOwn(choices: readonly number[], ownUs: number): readonly number[] {
   return [...new Set([...choices, ownUs / 1000])].sort((a, b) => a - b);
 }
 
-function Chosen({ spec, isAsking, text }: PictureProps & { readonly spec: ClusterSpec }) {
+function Chosen({ spec, isAsking }: PictureProps & { readonly spec: ClusterSpec }) {
   const { elections: words } = useText().pictures;
   const ownTimeoutUs = spec.electionTimeout.lowUs;
   const ownLatencyUs = spec.newcomer.link.highUs;
@@ -90,7 +89,7 @@ function Chosen({ spec, isAsking, text }: PictureProps & { readonly spec: Cluste
           ))}
         </fieldset>
       </div>
-      <ElectionPlotView outcomes={shown.outcomes} times={times} limitUs={patienceUs(times)} text={text} />
+      <ElectionPlotView outcomes={shown.outcomes} times={times} limitUs={patienceUs(times)} />
       <div className="elections-said">
         <p>
           <span role="status">
@@ -140,12 +139,11 @@ interface PlotProps {
   readonly outcomes: readonly Election[];
   readonly times: ElectionTimes;
   readonly limitUs: number;
-  /** How high letters are, px. */
-  readonly text: number;
 }
 
 /** The bars; the table beside them says the same in numbers. */
-function ElectionPlotView({ outcomes, times, limitUs, text }: PlotProps) {
+function ElectionPlotView({ outcomes, times, limitUs }: PlotProps) {
+  const text = 12;
   const { elections: words } = useText().pictures;
   const [box, size] = useSize<HTMLDivElement>({ width: 600, height: 180 });
   usePatterns();
@@ -219,7 +217,7 @@ function ElectionTable({ outcomes }: { readonly outcomes: readonly Election[] })
           <th scope="row">{words.inTerm}</th>
           {terms.map((term) => (
             <th key={term} scope="col">
-              <span className="elections-term" style={termStyle(term)}>
+              <span className="term-chip" style={termStyle(term)}>
                 {term === LAST ? words.andLater(term) : term}
               </span>
             </th>

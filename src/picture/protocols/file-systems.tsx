@@ -1,4 +1,3 @@
-import './lessons.css';
 import { useEffect, useState } from 'react';
 import { type FileCosts, fileCosts } from '../../engine/safety/file-costs.ts';
 import { useText } from '../../page/state/text.ts';

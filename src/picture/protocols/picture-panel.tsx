@@ -1,7 +1,7 @@
 import './pictures.css';
-import type { ComponentType } from 'react';
+import { type ComponentType, type ReactNode, useEffect, useRef } from 'react';
 import { later } from '../../page/shared/later.ts';
-import { useApp } from '../../page/state/hooks.ts';
+import { appStore, useApp } from '../../page/state/hooks.ts';
 import { usePicture } from '../../page/state/picture.ts';
 import { useText } from '../../page/state/text.ts';
 import { isWithheld } from '../../page/state/withheld.ts';
@@ -10,8 +10,6 @@ import type { PictureName } from '../../run/scenario/types.ts';
 export interface PictureProps {
   /** A question is open: what would give its answer away is withheld. */
   readonly isAsking: boolean;
-  /** How high letters are, px: a stage has larger ones. */
-  readonly text: number;
 }
 
 const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<PictureProps> } = {
@@ -20,21 +18,48 @@ const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<Pi
   clocks: later(() => import('./two-clocks.tsx')),
 };
 
-/** Where letters stand round a drawing, px. */
-const SMALL = 12;
-
-/** The picture that stands where the logs are. */
-export default function PicturePanel({ text }: { readonly text?: number }) {
+/** The picture that a scene has of its own. */
+export default function PicturePanel() {
   const { pictures } = useText();
   const picture = usePicture();
   const isAsking = useApp(isWithheld);
   if (picture === 'none') return null;
   const Picture = PICTURES[picture];
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: on a small screen it scrolls, which takes the focus for those with keys
-    <div className="picture" tabIndex={0} style={text === undefined ? undefined : { fontSize: text }}>
+    <Fitted key={picture} className="picture">
       {isAsking && picture !== 'clocks' && <p className="picture-withheld">{pictures.withheld[picture]}</p>}
-      <Picture isAsking={isAsking} text={text ?? SMALL} />
+      <Picture isAsking={isAsking} />
+    </Fitted>
+  );
+}
+
+/** The forms of pictures.css, from the roomiest on. */
+const FORMS = ['', 'small', 'small brief', 'small brief tight'];
+
+/** Sets words and tables in the roomiest form that fits the box. While a run plays they do not grow again, so that they stand still. */
+export function Fitted({ className, children }: { readonly className: string; readonly children: ReactNode }) {
+  const ref = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const box = ref.current;
+    if (box === null || typeof ResizeObserver === 'undefined') return;
+    const fit = (): void => {
+      for (const form of FORMS.slice(appStore.getState().playing ? FORMS.indexOf(box.dataset['form'] ?? '') : 0)) {
+        box.dataset['form'] = form;
+        if (box.scrollHeight <= box.clientHeight && box.scrollWidth <= box.clientWidth) return;
+      }
+    };
+    const [sizes, contents] = [new ResizeObserver(() => requestAnimationFrame(fit)), new MutationObserver(fit)];
+    sizes.observe(box, { box: 'border-box' });
+    contents.observe(box, { subtree: true, childList: true, characterData: true });
+    return () => {
+      sizes.disconnect();
+      contents.disconnect();
+    };
+  }, []);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: on a small screen it scrolls, which takes the focus for those with keys
+    <div ref={ref} className={`fitted ${className}`} tabIndex={0}>
+      {children}
     </div>
   );
 }

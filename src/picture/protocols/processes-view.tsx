@@ -1,102 +1,109 @@
 import { formatMs } from '../../base/time.ts';
-import { later } from '../../page/shared/later.ts';
-import { appStore, useApp, useMoment } from '../../page/state/hooks.ts';
-import { useNames, useSay, useText } from '../../page/state/text.ts';
-import { comparesFileSystems } from '../../page/state/withheld.ts';
-import { clockOf, headsOf, processesOf } from '../figure/processes.ts';
-import './lessons.css';
-import type { World } from '../../engine/cluster/types.ts';
+import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { chosenValues } from '../../engine/protocols/remembered.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
+import { useDrawnLogs } from '../../page/shared/drawn.ts';
+import { later } from '../../page/shared/later.ts';
+import { useApp } from '../../page/state/hooks.ts';
+import { isAsking } from '../../page/state/quiz.ts';
+import { isInRoom } from '../../page/state/store.ts';
+import { useNames, useText } from '../../page/state/text.ts';
+import { comparesFileSystems } from '../../page/state/withheld.ts';
+import { entryMarks } from '../figure/log-row.ts';
+import { processTable } from '../figure/processes.ts';
+import { clickThing, openMenuHere, roleProps, useLights } from '../gestures/pointing.ts';
+import { Drawing, Marks } from '../marks/drawing.tsx';
+import { Fitted } from './picture-panel.tsx';
 
 const FileSystems = later(() => import('./file-systems.tsx'));
 
-/** What every process remembers, a row each, and what the scene is about. Stands where a cluster has its logs. */
+/** What every process remembers, a row each. Stands where a cluster has its logs. */
 export default function ProcessesView() {
-  const say = useSay();
-  const { world } = useMoment();
-  const about = useApp((state) => state.scenario.about);
-  const isCompared = useApp(comparesFileSystems);
+  const [text, name] = [useText(), useNames()];
+  const { timeline, step, world } = useDrawnLogs();
+  const [isCompared, asking, inRoom] = [useApp(comparesFileSystems), useApp(isAsking), useApp(isInRoom)];
   // Between two events clocks run on.
-  const nowUs = useApp((state) => (state.playing ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs)));
+  const atUs = useApp((state) => (state.playing ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs)));
+  const { hosts, clocks, columns } = processTable({ timeline, step, atUs, name, text });
+  // Whom a process waits for gives way first. Beside finger tables, the arrows of the ring show who is next.
+  const { pending, answers, fingers, successors, predecessor, accepted } = text.lessonTexts.fields;
+  const minor: string[] = [
+    pending,
+    answers,
+    ...(columns.some(({ head }) => head === fingers) ? [successors, predecessor] : []),
+  ];
+  const [names, ...fields] = columns.map((column) => ({ ...column, look: minor.includes(column.head) ? 'minor' : '' }));
   return (
-    <div className="processes">
-      {about !== undefined && <p className="processes-about">{say(about)}</p>}
+    <Fitted className="processes">
       {isCompared && <FileSystems />}
-      <ProcessTable world={world} nowUs={nowUs} />
-      <Notes world={world} clocks={world.hosts.map((host) => clockOf(host, nowUs)).filter((us) => us !== null)} />
-    </div>
-  );
-}
-
-interface TableProps {
-  readonly world: World;
-  /** Null in a picture: it has no clocks and no buttons, and nothing where nobody remembers anything. */
-  readonly nowUs: number | null;
-}
-
-/** So many have room beside the ring when they are shown to a room; the text of more columns is smaller. */
-const MOST_COLUMNS = 4;
-
-export function ProcessTable({ world, nowUs }: TableProps) {
-  const text = useText();
-  const { lessons, lessonTexts } = text;
-  const name = useNames();
-  const rows = processesOf(world, text, name).map((facts) => ({
-    ...facts,
-    clockUs: nowUs === null ? null : clockOf(facts.host, nowUs),
-  }));
-  // A room sees what processes know, and not whom they wait for. Beside finger tables, arrows show who is next on the ring.
-  const { pending, answers, fingers, successors, predecessor } = lessonTexts.fields;
-  const neighbours = rows.some(({ fields }) => fields.get(fingers)) ? [successors, predecessor] : [];
-  const left = nowUs === null ? [pending, answers, ...neighbours] : [];
-  const labels = headsOf(rows).filter((label) => !left.some((other) => other === label));
-  const hasClocks = rows.some(({ clockUs }) => clockUs !== null);
-  if (nowUs === null && labels.length === 0) return null;
-  const fits = nowUs === null && labels.length > MOST_COLUMNS ? { fontSize: `${MOST_COLUMNS / labels.length}em` } : {};
-  return (
-    <table style={fits}>
-      <thead>
-        <tr>
-          {[lessons.process, ...(hasClocks ? [lessons.clock] : []), ...labels].map((label) => (
-            <th key={label} scope="col">
-              {label}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(({ host: { address, up }, leads, clockUs, fields }) => (
-          <tr key={address}>
-            <th scope="row">
-              {nowUs === null ? name(address) : <ProcessButton address={address} />}
-              {nowUs !== null && !up && <span> {lessons.down}</span>}
-              {nowUs !== null && up && leads && <span> {lessons.coordinates}</span>}
-            </th>
-            {clockUs !== null && <td>{lessons.time(formatMs(clockUs))}</td>}
-            {labels.map((label) => (
-              <td key={label}>
-                {(up && fields.get(label)) || (nowUs === null && !up ? lessons.down : lessons.nothing)}
-              </td>
+      <table className={isCompared ? 'minor' : ''} hidden={isCompared && inRoom}>
+        <thead>
+          <tr>
+            <th scope="col">{names?.head}</th>
+            {fields.map(({ head, look }) => (
+              <th key={head} scope="col" className={look}>
+                {head}
+              </th>
             ))}
           </tr>
-        ))}
-      </tbody>
-    </table>
+        </thead>
+        <tbody>
+          {hosts.map((host, row) => (
+            <tr key={host.address}>
+              <ProcessName id={host.address} said={names?.cells[row] ?? ''} />
+              {fields.map(({ head, look, cells: { [row]: said = '' } }) => (
+                <td key={head} className={look}>
+                  {head === accepted ? <Accepted host={host} hosts={hosts} said={said} /> : said}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {!asking && <Notes world={world} clocks={clocks} />}
+    </Fitted>
   );
 }
 
-function ProcessButton({ address }: { readonly address: number }) {
-  const name = useNames();
-  const isSelected = useApp(({ selection }) => selection?.kind === 'server' && selection.id === address);
+/** `said` begins with the name, and may add that the process has crashed or coordinates. */
+function ProcessName({ id, said }: { readonly id: number; readonly said: string }) {
+  const name = useNames()(id);
+  const thing = { kind: 'server', id } as const;
   return (
-    <button
-      type="button"
-      className={isSelected ? 'selected' : ''}
-      onClick={() => appStore.getState().select({ kind: 'server', id: address })}
-    >
-      {name(address)}
-    </button>
+    <th scope="row">
+      <button
+        type="button"
+        {...useLights(thing).lights}
+        data-server={id}
+        onClick={({ currentTarget }) => clickThing(thing, currentTarget)}
+        onContextMenu={(event) => openMenuHere(event, thing)}
+      >
+        <b>{name}</b>
+        {said.slice(name.length)}
+      </button>
+    </th>
+  );
+}
+
+/** What a server of Paxos has accepted, drawn like an entry: the attempt is its term, and it is solid once a majority has it. */
+function Accepted(props: {
+  readonly host: ClusterHost;
+  readonly hosts: readonly ClusterHost[];
+  readonly said: string;
+}) {
+  const { host, hosts, said } = props;
+  const asking = useApp(isAsking);
+  const proposalOf = ({ state }: ClusterHost) => (state.kind === 'process' ? state.values['accepted'] : null);
+  const own = proposalOf(host);
+  if (typeof own !== 'object' || own === null) return said;
+  const copies = hosts.filter((other) => String(proposalOf(other)) === String(own)).length;
+  const [term, command] = [Number(own[0]), String(own[1])];
+  const size = { width: 32 + command.length * 9, height: 26 };
+  const state = asking ? 'plain' : 2 * copies > hosts.length ? 'committed' : 'open';
+  return (
+    <Drawing {...size} {...roleProps('img', `${command} (${term})`)}>
+      <Marks marks={entryMarks({ ...size, term, command, letters: command.length, state })} />
+    </Drawing>
   );
 }
 

@@ -1,10 +1,7 @@
-import './two-clocks.css';
-import { type RefObject, useLayoutEffect, useMemo, useRef } from 'react';
+import { useMemo } from 'react';
 import { usePacedStep } from '../../page/shared/paced.ts';
-import { currentBeat } from '../../page/state/beats.ts';
-import { appStore, useApp } from '../../page/state/hooks.ts';
+import { appStore } from '../../page/state/hooks.ts';
 import { useNames, useText } from '../../page/state/text.ts';
-import type { BeatJson } from '../../run/scenario/types.ts';
 import { type ClockRow, clockRows } from '../../run/timeline/two-clocks.ts';
 import { principalOf } from '../../texts/principal.ts';
 import { termStyle } from '../figure/term-pattern.ts';
@@ -19,15 +16,10 @@ export default function TwoClocks({ isAsking }: PictureProps) {
   const { timeline, step } = usePacedStep();
   const from = Math.max(1, step - STEPS + 1);
   const rows = useMemo(() => clockRows(timeline, from, step), [timeline, from, step]);
-  const table = useRef<HTMLTableElement>(null);
-  useLastInView(table, step, useApp(currentBeat));
   return (
     <div className="two-clocks">
-      <p className="two-clocks-rules">
-        {words.lamport}: {words.lamportRule}.{!isAsking && ` ${words.term}: ${words.termRule}.`}
-      </p>
-      {from > 1 && <p>{words.earlier(from - 1)}</p>}
-      <table ref={table}>
+      <table>
+        {from > 1 && <caption>{words.earlier(from - 1)}</caption>}
         <thead>
           <tr>
             <th scope="col">{words.event}</th>
@@ -86,7 +78,7 @@ function TermCells({ row: { term } }: { readonly row: ClockRow }) {
         <TermWay {...term} />
       </td>
       <td>
-        <b className="clock-term" style={termStyle(term.now)}>
+        <b className="term-chip" style={termStyle(term.now)}>
           {term.now}
         </b>
       </td>
@@ -100,16 +92,4 @@ function TermWay({ own, heard, by }: NonNullable<ClockRow['term']>) {
   if (by === 'byHand') return words.byHand;
   if (by === 'stands') return <code>{words.plusOne(own)}</code>;
   return heard === null ? words.stays : <code>{words.larger(own, heard)}</code>;
-}
-
-/**
- * The row of the moment on show is the last one: it is kept in sight, also when a stop of the scene comes to lie over the
- * foot, and nothing around the table moves.
- */
-function useLastInView(table: RefObject<HTMLTableElement | null>, step: number, beat: BeatJson | null): void {
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a beat changes the room that there is
-  useLayoutEffect(() => {
-    const view = table.current?.closest('.picture');
-    if (view !== null && view !== undefined && step > 0) view.scrollTop = view.scrollHeight;
-  }, [table, step, beat]);
 }

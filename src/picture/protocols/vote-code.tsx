@@ -1,4 +1,3 @@
-import './vote-code.css';
 import { type ReactNode, useMemo } from 'react';
 import {
   type CodeTrace,
@@ -56,7 +55,7 @@ export default function VoteCode({ isAsking }: PictureProps) {
           {...{ last, parts }}
           trace={slide}
         >
-          {!isAsking && <p className="vote-missing">{words.missing}</p>}
+          {!isAsking && <p className="vote-missing minor">{words.missing}</p>}
         </Listing>
         {!isAsking && (
           <Listing

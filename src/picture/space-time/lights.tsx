@@ -27,7 +27,12 @@ interface InFrame {
 }
 
 /** What could have led to an event is lit ground, and what could come of it is outlined. */
-export function ConeArea({ frame, timeline, cones, side }: InFrame & { readonly cones: Cones; readonly side: 'past' | 'future' }) {
+export function ConeArea({
+  frame,
+  timeline,
+  cones,
+  side,
+}: InFrame & { readonly cones: Cones; readonly side: 'past' | 'future' }) {
   const times = new Map([...cones[side]].map(([address, step]) => [address, timeline.index.atUs(step)]));
   return <path className={side === 'past' ? 'st-cone' : 'st-cone-future'} d={coneOutline(frame, times, side)} />;
 }
@@ -52,10 +57,17 @@ export function Lights({ frame, timeline: { index }, step, slants, cones, kept }
   };
   return (
     <g className="st-lights">
-      {cones !== null && lit('st-causes', ({ envelope, endStep, fate }) => fate === 'arrived' && (endStep ?? 0) <= (cones.past.get(envelope.to) ?? -1))}
-      {cones !== null && lit('st-effects', ({ envelope }) => envelope.sentStep >= (cones.future.get(envelope.from) ?? Infinity))}
+      {cones !== null &&
+        lit(
+          'st-causes',
+          ({ envelope, endStep, fate }) => fate === 'arrived' && (endStep ?? 0) <= (cones.past.get(envelope.to) ?? -1),
+        )}
+      {cones !== null &&
+        lit('st-effects', ({ envelope }) => envelope.sentStep >= (cones.future.get(envelope.from) ?? Infinity))}
       {lit('st-lit', ({ envelope, endStep }) =>
-        selection?.kind === 'message' ? sameSelection(selection, { kind: 'message', ref: envelope }) : endStep === step || envelope.sentStep === step,
+        selection?.kind === 'message'
+          ? sameSelection(selection, { kind: 'message', ref: envelope })
+          : endStep === step || envelope.sentStep === step,
       )}
       {step > 0 && ring('st-here', step)}
       {kept !== null && ring('st-kept', kept)}
@@ -95,7 +107,10 @@ export function ClaimRows({ frame, timeline }: InFrame) {
         <title>{query.source}</title>
         <Marks marks={[wordsAt(frame.left - 8, y, words.row(place + 1), { anchor: 'end' })]} />
         <path className="claim-road" d={`M${frame.left} ${y}H${frame.right}`} />
-        <path className="claim-marks" d={pieces.map(({ from, to }) => `M${from} ${y - 5}H${to}v10H${from}Z`).join('')} />
+        <path
+          className="claim-marks"
+          d={pieces.map(({ from, to }) => `M${from} ${y - 5}H${to}v10H${from}Z`).join('')}
+        />
       </g>
     );
   });

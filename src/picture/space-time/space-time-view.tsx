@@ -3,7 +3,7 @@ import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, useMemo, 
 import { formatMs } from '../../base/time.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
-import { conesIn, selectCurrentEvent, useSelectedCones } from '../../page/shared/cones.ts';
+import { conesIn, useSelectedCones } from '../../page/shared/cones.ts';
 import { usePacedStep } from '../../page/shared/paced.ts';
 import { useSize } from '../../page/shared/use-size.ts';
 import { appStore, useApp } from '../../page/state/hooks.ts';
@@ -16,9 +16,18 @@ import { useNames, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
 import type { StampsName } from '../../run/scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
+import { principalOf } from '../../texts/principal.ts';
 import { type DiagramPicture, diagramPicture, laneName, lanesLeft } from '../figure/diagram.ts';
 import { addressesIn } from '../figure/subject.ts';
-import { clickThing, isMenuKey, middleOf, openMenuHere, roleProps, selectionAt, useThing } from '../gestures/pointing.ts';
+import {
+  clickThing,
+  isMenuKey,
+  middleOf,
+  openMenuHere,
+  roleProps,
+  selectionAt,
+  useThing,
+} from '../gestures/pointing.ts';
 import { stepOfLane, stretchOf, useTimeWindow } from '../gestures/time-window.ts';
 import { distance, type Point, type Size } from '../layout/point.ts';
 import { laneY, type SpaceTimeFrame, slantAt, spaceTimeFrame, timeAtX } from '../layout/space-time.ts';
@@ -122,13 +131,22 @@ function Diagram() {
 
 function Tools({ stamps, isLit, zoom }: { readonly stamps: StampsName; readonly isLit: boolean; readonly zoom: Zoom }) {
   const text = useText().spacetime;
-  const light = (): void => (isLit ? appStore.getState().select(null) : selectCurrentEvent(appStore.getState()));
+  const light = (): void => {
+    const store = appStore.getState();
+    const event = isLit ? null : principalOf(currentTimeline(store).eventsOf(store.cursor.step));
+    store.pause();
+    store.select(event && { kind: 'event', step: event.step, i: event.i });
+  };
   return (
     <div className="st-tools">
       <button type="button" aria-pressed={isLit} onClick={light}>
         {text.causes}
       </button>
-      <select aria-label={text.clocks} value={stamps} onChange={({ target }) => chooseStamps(appStore.getState().scenario, target.value as StampsName)}>
+      <select
+        aria-label={text.clocks}
+        value={stamps}
+        onChange={({ target }) => chooseStamps(appStore.getState().scenario, target.value as StampsName)}
+      >
         {Object.entries(text.stampNames).map(([name, label]) => (
           <option key={name} value={name}>
             {label}
@@ -190,7 +208,13 @@ function Axis({ frame }: { readonly frame: SpaceTimeFrame }) {
   };
   const box = { x: frame.left, y: frame.bottom, width: frame.right - frame.left, height: 26 };
   return (
-    <rect className="st-scrub" data-scrub="" {...box} onPointerDown={grab} onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && seek(event)}>
+    <rect
+      className="st-scrub"
+      data-scrub=""
+      {...box}
+      onPointerDown={grab}
+      onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && seek(event)}
+    >
       <title>{useText().spacetime.axis}</title>
     </rect>
   );

@@ -1,6 +1,5 @@
 import { assertNever } from '../../base/assert.ts';
 import { nearest } from '../../base/near.ts';
-import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { INVARIANTS } from '../../engine/safety/invariants.ts';
 import { CLIENT_BASE } from '../../engine/simulation/types.ts';
 import { fieldNames, fieldOf, PLACES } from './fields.ts';
@@ -10,6 +9,7 @@ import { CLAIMS, type ClaimWord, QueryError, type QueryNode, type QueryProblem, 
 import {
   compared,
   countServers,
+  differingEntry,
   extreme,
   hostNamed,
   ifThere,
@@ -21,6 +21,7 @@ import {
   type QueryValue,
   reckon,
   type ServerHost,
+  serverOnly,
 } from './values.ts';
 
 /** `self`: whom a bare field is of, inside of `count(...)` and its like. */
@@ -56,6 +57,7 @@ const GLOBALS: { readonly [name: string]: QueryPart } = {
   step: { kind: 'number', read: ({ step }) => step },
   event: { kind: 'event', read: ({ event }) => event },
   broken: { kind: 'flag', read: ({ broken }) => broken.length > 0 },
+  logsDiffer: { kind: 'flag', read: ({ hosts }) => differingEntry(hosts) !== null },
 };
 
 const CALLS = ['leader', 'count', 'any', 'all', 'min', 'max', 'broken'] as const;
@@ -139,7 +141,7 @@ export function partAt(before: string, servers: number): Pick<QueryPart, 'kind' 
   }
 }
 
-const COMPARABLE: readonly QueryKind[] = ['number', 'text', 'flag', 'address', 'any'];
+const COMPARABLE: readonly QueryKind[] = ['number', 'text', 'flag', 'address', 'log', 'any'];
 
 class Checker {
   usesEvents = false;
@@ -391,9 +393,4 @@ function clientNamed(address: number): QueryPart {
 
 function serverNamed(address: number): QueryPart {
   return { kind: 'server', read: ({ hosts }) => serverOnly(hostNamed(hosts, address)) };
-}
-
-/** A process of a lesson has none of the fields of a server. */
-function serverOnly(host: ClusterHost | null): ClusterHost | null {
-  return host?.state.kind === 'process' ? null : host;
 }

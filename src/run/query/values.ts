@@ -1,5 +1,6 @@
 import { nameOf } from '../../engine/cluster/names.ts';
 import type { ClusterHost, ServerMember } from '../../engine/cluster/types.ts';
+import { Log } from '../../raft/log.ts';
 
 /** What kind of thing a part of a question stands for. `any` is known only when it is answered. */
 export type QueryKind =
@@ -34,9 +35,10 @@ export interface QueryField {
 
 export type ServerHost = ClusterHost & { readonly state: ServerMember };
 
-/** A thing stands for its name; what has none for nothing. */
+/** A thing stands for its name, and a log for the index and term of its last entry, which by log matching name all of it. */
 export function plainOf(value: QueryValue): PlainValue {
   if (typeof value !== 'object' || value === null) return value;
+  if (value instanceof Log) return `${value.lastIndex}@${value.lastTerm}`;
   return 'address' in value && typeof value.address === 'number' ? nameOf(value.address) : null;
 }
 
@@ -98,4 +100,27 @@ export function extreme(
     if (typeof found === 'number' && (best === null || (found - best) * direction > 0)) best = found;
   }
   return best;
+}
+
+/** A process of a lesson has none of the fields of a server. */
+export function serverOnly(host: ClusterHost | null): ClusterHost | null {
+  return host?.state.kind === 'process' ? null : host;
+}
+
+/**
+ * An entry at whose index another server has one of an older term; null while logs differ only in length. By log matching it
+ * is enough to look at the last index that both have.
+ */
+export function differingEntry(
+  hosts: readonly ClusterHost[],
+): { readonly index: number; readonly term: number } | null {
+  const logs = hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft.log] : []));
+  for (const one of logs) {
+    for (const other of logs) {
+      const index = Math.min(one.lastIndex, other.lastIndex);
+      const term = one.termAt(index) ?? 0;
+      if (term > (other.termAt(index) ?? term)) return { index, term };
+    }
+  }
+  return null;
 }

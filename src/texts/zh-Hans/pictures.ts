@@ -84,8 +84,7 @@ export const voteCode: Messages['voteCode'] = {
 /** The logs, side by side by index. */
 export const logs: Messages['logs'] = {
   grid: '日志',
-  row: (name, role, term, entries) =>
-    `${name}，${role}，任期 ${term}：${entries} 条`,
+  row: (name, role, term, entries) => `${name}，${role}，任期 ${term}：${entries} 条`,
   entry: (index, term, command, state) => `索引 ${index}，任期 ${term}，${command}，${state}`,
   states: { plain: '已存储', committed: '已提交', open: '未提交', removed: '在此事件中被移除' },
   empty: (index) => `索引 ${index}，空`,

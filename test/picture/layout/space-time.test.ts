@@ -83,9 +83,9 @@ describe('finding a message by a point', () => {
   });
   const slants = [slant(0), slant(100)];
 
-  it('takes the nearest within reach, and tells which end is nearer', () => {
-    expect(slantAt(slants, { x: 104, y: 8 }, 8)).toEqual({ slant: slants[1], nearStart: true });
-    expect(slantAt(slants, { x: 36, y: 92 }, 8)).toEqual({ slant: slants[0], nearStart: false });
+  it('takes the nearest within reach, and tells whether its tip is meant', () => {
+    expect(slantAt(slants, { x: 104, y: 8 }, 8)).toEqual({ slant: slants[1], nearEnd: false });
+    expect(slantAt(slants, { x: 36, y: 92 }, 8)).toEqual({ slant: slants[0], nearEnd: true });
     expect(slantAt(slants, { x: 70, y: 10 }, 8)).toBeNull();
   });
 });

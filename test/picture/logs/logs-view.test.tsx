@@ -1,10 +1,13 @@
-import { act, render, screen, within } from '@testing-library/react';
+import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { appStore } from '../../../src/page/state/hooks.ts';
+import { openedMenu } from '../../../src/page/state/open-menu.ts';
 import { LogsView } from '../../../src/picture/logs/logs-view.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { en } from '../../../src/texts/en/index.ts';
 import { everythingMeasures } from '../../page/measured.ts';
-import { app, goTo, seekStep } from '../../page/page.tsx';
+import { app, goTo, openSceneAt, seekStep, toNextStop } from '../../page/page.tsx';
 
 everythingMeasures(888, 460);
 
@@ -41,7 +44,7 @@ it('has a row per server with its numbers, and a cell per entry with its state',
   expect(cells.getByRole('gridcell', { name: 'index 1, term 1, x=3, committed' })).toBeInTheDocument();
   expect(cells.getByRole('gridcell', { name: 'index 2, term 2, z=2, not committed' })).toBeInTheDocument();
   expect(screen.getByText('committed up to 2: stored by 2 of 3')).toBeInTheDocument();
-  expect(screen.getByText('differs from index 2 on')).toBeInTheDocument();
+  expect(screen.getByRole('img', { name: en.logs.conflictsFrom(2) })).toBeInTheDocument();
   expect(screen.getByText('x=3 y=7', { selector: 'text' })).toBeInTheDocument();
 });
 
@@ -55,7 +58,7 @@ it('shows removed entries as ghosts for one event, and the comparison that remov
   render(<LogsView />);
   goTo('LogTruncated');
   expect(within(row('S3')).getByRole('gridcell', { name: /^index 3, term 2, z=9, removed/ })).toBeInTheDocument();
-  expect(screen.getByRole('img', { name: 'term 3 ≠ 2: conflict: removed' })).toBeInTheDocument();
+  expect(screen.getByRole('img', { name: /^S3 checks: term 3 ≠ 2/ })).toBeInTheDocument();
   act(() => app().stepForward());
   seekStep(app().cursor.step + 1);
   expect(within(row('S3')).queryByRole('gridcell', { name: /removed/ })).toBeNull();
@@ -78,7 +81,7 @@ it('goes over the grid by arrows and selects the same entry in every row', async
     'index 2, term 3, y=7, committed',
   ]);
   await userEvent.keyboard('{End}');
-  expect(within(row('S2')).getByRole('gridcell', { name: 'index 10, empty' })).toHaveFocus();
+  expect(within(row('S2')).getByRole('gridcell', { name: en.logs.empty(4) })).toHaveFocus();
 });
 
 it('draws a screenful of a log of ten thousand entries, its end first', () => {
@@ -88,11 +91,57 @@ it('draws a screenful of a log of ten thousand entries, its end first', () => {
   act(() => app().openScenario(long, { kind: 'custom' }));
   expect(screen.getAllByRole('gridcell').length).toBeLessThan(60);
   expect(within(row('S1')).getByRole('gridcell', { name: /^index 10000,/ })).toBeInTheDocument();
-  expect(screen.getByRole('button', { name: 'Scroll to the first index' })).toBeInTheDocument();
+  fireEvent.change(screen.getByRole('slider', { name: en.logs.firstInSight }), { target: { value: 1 } });
+  expect(within(row('S1')).getByRole('gridcell', { name: /^index 1,/ })).toBeInTheDocument();
 });
 
-it('selects a server by its label', async () => {
+it('selects a server by its name, and opens its small menu', async () => {
   render(<LogsView />);
   await userEvent.click(screen.getByRole('button', { name: 'S2, follower, term 3' }));
   expect(app().selection).toEqual({ kind: 'server', id: 2 });
+  expect(openedMenu.getState()).toMatchObject({ target: app().selection, isSmall: true });
+});
+
+it.each([
+  [false, '2z=22z=9'],
+  [true, undefined],
+])('lets overwritten entries fall, unless motion is reduced (%s)', (isReduced, fallen) => {
+  const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(isReduced);
+  const { container } = render(<LogsView />);
+  goTo('LogTruncated');
+  expect(container.querySelector('.overwritten')?.textContent).toBe(fallen);
+  motion.mockRestore();
+});
+
+it('tells nobody what is committed while a question is open', async () => {
+  await openSceneAt('two-leaders');
+  const { container } = render(<LogsView />);
+  toNextStop(3);
+  expect(container.innerHTML).toContain(en.logs.mayBeOverwritten);
+  toNextStop(2);
+  expect(screen.getAllByRole('gridcell', { name: en.logs.entry(2, 1, 'x=8', en.logs.states.plain) })).toHaveLength(2);
+  expect(container.innerHTML).not.toMatch(/commit|dasharray|overwritten/);
+});
+
+const badges = () => screen.queryAllByRole('img', { name: /^S1 sends to / });
+
+it('says at the row of each follower how the leader sends to it', async () => {
+  render(<LogsView />);
+  await openSceneAt('pipelining', 'lost', 90);
+  expect(badges().map(({ textContent }) => textContent)).toEqual(['probe', 'probe']);
+  await openSceneAt('pipelining', 'lost', 222);
+  expect(badges().map(({ textContent }) => textContent)).toEqual(['replicate 2/3', 'replicate 2/3']);
+  expect(badges()[0]).not.toHaveAttribute('font-weight');
+  await openSceneAt('pipelining', 'lost', 232);
+  expect(badges()[0]).toHaveAccessibleName('S1 sends to S2: replicate 3/3');
+  expect(badges()[0]).toHaveAttribute('font-weight');
+  await openSceneAt('pipelining', 'lost', 262);
+  expect(badges()[0]).toHaveTextContent('probe, waiting');
+});
+
+it('shows nothing without pipelining', async () => {
+  render(<LogsView />);
+  await openSceneAt('pipelining', 'one-at-a-time', 232);
+  expect(screen.getByRole('row', { name: /^S1, leader, term 1: 4 entries/ })).toBeInTheDocument();
+  expect(badges()).toEqual([]);
 });

@@ -1,11 +1,14 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { appStore } from '../../../src/page/state/hooks.ts';
+import { openedMenu } from '../../../src/page/state/open-menu.ts';
 import SpaceTimeView from '../../../src/picture/space-time/space-time-view.tsx';
+import { en } from '../../../src/texts/en/index.ts';
 import { everythingMeasures } from '../../page/measured.ts';
 import { app, openRun, seekStep, timeline } from '../../page/page.tsx';
 
-everythingMeasures(1046, 400);
+everythingMeasures(1050, 400);
 
 beforeEach(() => {
   openRun();
@@ -46,8 +49,7 @@ describe('the space-time diagram', () => {
     const axis = container.querySelector('.st-scrub');
     if (axis === null) throw new Error('expected an axis');
     axis.setPointerCapture = () => undefined;
-    axis.getBoundingClientRect = () => ({ left: 46 }) as DOMRect;
-    fireEvent.pointerDown(axis, { button: 0, clientX: 46 + 200, pointerId: 1 });
+    fireEvent.pointerDown(axis, { button: 0, clientX: 40 + 200, pointerId: 1 });
     // 1000 px are 500 ms, from -10 ms on.
     expect(app().cursor.atUs).toBe(90_000);
   });
@@ -55,10 +57,48 @@ describe('the space-time diagram', () => {
   it('shows the whole run when asked to, and lit the messages of the step', async () => {
     const { container } = render(<SpaceTimeView />);
     const before = container.querySelectorAll('.st-tick')[1]?.textContent;
-    await userEvent.setup().click(screen.getByRole('button', { name: 'The whole run' }));
+    await userEvent.setup().click(screen.getByRole('button', { name: en.spacetime.wholeRun }));
     expect(container.querySelectorAll('.st-tick')[1]?.textContent).not.toBe(before);
     const step = timeline().nearest(10, ['delivered'], 1);
     seekStep(step ?? 0);
     expect(container.querySelector('.st-lit')?.getAttribute('d')).toMatch(/^M/);
+  });
+
+  it('opens the menu of a message at a moment when it is under way', () => {
+    const { container } = render(<SpaceTimeView />);
+    const arrival = timeline().nearest(0, ['delivered'], 1) ?? 0;
+    seekStep(arrival);
+    const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] =
+      container
+        .querySelector('.st-lit')
+        ?.getAttribute('d')
+        ?.match(/[\d.]+/g)
+        ?.map(Number) ?? [];
+    seekStep(60);
+    fireEvent.click(screen.getByRole('group'), { clientX: (x1 + x2) / 2, clientY: (y1 + y2) / 2 });
+    expect(app().cursor.step).toBe(arrival - 1);
+    expect(openedMenu.getState()?.target).toMatchObject({
+      kind: 'message',
+      ref: { to: timeline().index.server(arrival) },
+    });
+  });
+
+  it('shows causes and effects, and logical clocks, by its own controls', async () => {
+    const { container } = render(<SpaceTimeView />);
+    await userEvent.click(screen.getByRole('button', { name: en.spacetime.causes, pressed: false }));
+    expect(container.querySelectorAll('.st-cone, .st-cone-future')).toHaveLength(2);
+    await userEvent.click(screen.getByRole('button', { name: en.spacetime.causes, pressed: true }));
+    expect(container.querySelector('.st-cone')).toBeNull();
+    await userEvent.selectOptions(screen.getByRole('combobox', { name: en.spacetime.clocks }), 'vector');
+    expect(container.querySelector('.st-stamps')).toHaveTextContent('(1,0,0,0,0)');
+  });
+
+  it('shows a room neither controls nor the future', () => {
+    const { container } = render(<SpaceTimeView />);
+    seekStep(0);
+    expect(container.querySelector('.st-slants')).not.toBeEmptyDOMElement();
+    act(() => appStore.setState({ view: { mode: 'stage' } }));
+    expect(container.querySelector('.st-slants')).toBeEmptyDOMElement();
+    expect(screen.queryByRole('combobox')).toBeNull();
   });
 });

@@ -2,6 +2,7 @@ import { type MouseEvent, type RefObject, useCallback, useEffect, useId, useMemo
 import { Button } from '../../../page/shared/button.tsx';
 import { useSize } from '../../../page/shared/use-size.ts';
 import { useText } from '../../../page/state/text.ts';
+import { laneMarks } from '../../../picture/figure/lanes.ts';
 import { roleProps } from '../../../picture/gestures/pointing.ts';
 import { type TimeZooming, watchTimeZoom } from '../../../picture/gestures/time-window.ts';
 import type { Size } from '../../../picture/layout/point.ts';
@@ -15,7 +16,6 @@ import {
 } from '../../../picture/layout/space-time.ts';
 import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
 import { usePatterns } from '../../../picture/marks/patterns.ts';
-import { laneMarks } from '../../../picture/figure/lanes.ts';
 import type { LogReport } from '../model/conclusions/report.ts';
 import { type ClusterLanes, leadersOf, type TimeSpan } from '../state/lanes.ts';
 import { barsPath, changesInSight, clockTicks, wholeWindow } from './layout.ts';
