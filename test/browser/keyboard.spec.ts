@@ -6,7 +6,7 @@ import { handOf } from './hands.ts';
 import { openScene } from './raftlight.ts';
 import { entry, server } from './things.ts';
 
-const { quiz, stage } = en;
+const { quiz } = en;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -36,9 +36,9 @@ test('a lecture is given by keys alone: answers, blank, pointer, pen, and on to 
     await expect(page.locator('.ink.active')).toHaveCount(0);
   }
   await page.keyboard.press('.');
-  await expect(page.getByLabel(stage.blank)).toBeVisible();
+  await expect(page.getByLabel(en.shell.blank)).toBeVisible();
   await page.keyboard.press('PageDown'); // the picture comes back, and nothing else happens
-  await expect(page.getByLabel(stage.blank)).toHaveCount(0);
+  await expect(page.getByLabel(en.shell.blank)).toHaveCount(0);
   await expect(heading).toHaveText('Is x committed?');
   await hand.press(answers.nth(1));
   await expect(page.locator('.stage-answer.right')).toContainText('No, because x is from an older term');
@@ -47,7 +47,7 @@ test('a lecture is given by keys alone: answers, blank, pointer, pen, and on to 
   await page.keyboard.press('PageDown');
   await expect.poll(() => page.url()).toContain(next?.id);
   await expect(heading).toHaveText(/What is the last index on S1 that can never be replaced/);
-  await expect(page.locator('.stage-tap')).toHaveText(stage.tapIndex);
+  await expect(page.locator('.stage-tap')).toHaveText(quiz.tapIndex);
   await page.keyboard.press('PageDown');
   await expect(page.locator('.stage-tap')).toHaveText(quiz.index(2));
   await page.keyboard.press('q');
@@ -70,7 +70,7 @@ test('it is followed by keys alone: answers by number or Tab and Enter, and the 
   await hand.press(answers.first());
   await expect(card).toContainText(quiz.wrong);
   await expectFocusInCard(page);
-  const way = card.getByRole('button', { name: en.beat.next });
+  const way = card.getByRole('button', { name: en.beat.goOn });
   await hand.press(way);
   await expect(card).toContainText('S1 has crashed and S5 has restarted');
   await expect(way).toBeFocused();

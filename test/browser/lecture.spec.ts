@@ -84,7 +84,7 @@ test('the speaker’s window leads, the room’s follows, and can be frozen', as
   await page.getByRole('button', { name: speaker.unhold }).click();
   await expect.poll(() => step(room)).toBe(await step(page));
   await page.getByRole('button', { name: speaker.blank }).click();
-  await expect(room.getByLabel(stage.blank)).toBeVisible();
+  await expect(room.getByLabel(en.shell.blank)).toBeVisible();
 });
 
 test('on a phone, without keys and without a full screen, one can go on and leave', async ({ browser, baseURL }) => {

@@ -76,7 +76,7 @@ export async function openScene(page: Page, hash: string): Promise<void> {
   await expect
     .poll(async () => (await scenarioOf(page)).beats?.length ?? 0, 'how many stops it has')
     .toBeGreaterThan(0);
-  await page.locator('.stage-heading, .transport-event').waitFor();
+  await page.locator('.headline').waitFor();
   await expectWhole(page);
 }
 

@@ -17,7 +17,7 @@ test('a whole story without a pointer: crash the leader, see who follows, rewind
     // At once: a slow machine would see the election before it is looked for.
     await page.keyboard.press('k');
     await expect.poll(async () => (await positionOf(page)).playing).toBe(false);
-    await hand.press(page.getByRole('button', { name: en.firstSteps.everything }));
+    await hand.press(page.getByRole('button', { name: en.firstSteps.more }));
     await expect(page.getByRole('region', { name: en.shell.logs })).toBeVisible();
     const { step } = await positionOf(page);
     const types = (await eventsBetween(page, 0, step)).map(({ type }) => type);

@@ -15,7 +15,7 @@ import { OUTER_RADIUS } from '../../picture/layout/ring.ts';
 import { Drawing, Marks } from '../../picture/marks/drawing.tsx';
 import { partingOf } from '../../run/timeline/edit.ts';
 import { DifferenceTable } from '../details/parts.tsx';
-import { sentenceOf } from '../narration/narration-strip.tsx';
+import { sentenceOf } from '../headline/said.ts';
 import type { Drawn } from '../shared/drawn.ts';
 import { useSize } from '../shared/use-size.ts';
 import { appStore, useApp } from '../state/hooks.ts';

@@ -3,7 +3,7 @@ import { formatMs } from '../../base/time.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { MarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { sentenceOf } from '../narration/narration-strip.tsx';
+import { sentenceOf } from '../headline/said.ts';
 import { Button } from '../shared/button.tsx';
 import { appStore } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';

@@ -13,7 +13,6 @@ import { LANGUAGE_NAMES } from '../../texts/names.ts';
 import { principalOf } from '../../texts/principal.ts';
 import { startScheduling } from '../choices/scheduling.ts';
 import { searchEvents } from '../events/wanted.ts';
-import { present } from '../room/present.ts';
 import { openSummary } from '../rules/shown.ts';
 import { breakpointOf } from '../state/breakpoints.ts';
 import { type Command, type CommandContext, command, type MenuText } from '../state/command.ts';
@@ -21,8 +20,9 @@ import { appStore } from '../state/hooks.ts';
 import { naming } from '../state/not-loaded.ts';
 import { openDialog, type PlainDialog } from '../state/open-dialog.ts';
 import type { MenuTarget } from '../state/open-menu.ts';
-import { choosePicture, offeredPicture, pictureOf } from '../state/picture.ts';
+import { choosePicture, pictureOf } from '../state/picture.ts';
 import { leavePlaylist, neighbourOf, openRef, placeOf } from '../state/playlist.ts';
+import { present } from '../state/presenting.ts';
 import { runTo } from '../state/run-to.ts';
 import { chooseStamps, stampsOf } from '../state/stamps.ts';
 import { stepOut, stepOver } from '../state/stepping.ts';
@@ -250,16 +250,10 @@ function pictureCommands({ store, text }: CommandContext): readonly Command[] {
   const pictures = (['elections', 'vote', 'clocks'] as const)
     .filter((picture) => picture !== current)
     .map((picture) =>
-      command(
-        `picture.${picture}`,
-        show(names[picture]),
-        () => choosePicture(store.scenario, picture),
-        null,
-        picture === offeredPicture(store.scenario) ? 'P' : null,
-      ),
+      command(`picture.${picture}`, show(names[picture]), () => choosePicture(store.scenario, picture)),
     );
   if (current === 'none') return pictures;
-  return [...pictures, command('picture.none', toLogs, () => choosePicture(store.scenario, 'none'), null, 'P')];
+  return [...pictures, command('picture.none', toLogs, () => choosePicture(store.scenario, 'none'))];
 }
 
 function clusterCommands(context: CommandContext): readonly Command[] {

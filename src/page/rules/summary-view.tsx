@@ -26,14 +26,8 @@ import { appStore, useApp, useTimeline } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
 import { type ShownSummary, shownSummary } from './shown.ts';
 
-interface Props {
-  readonly onClose: () => void;
-  /** Where the inspector has no room beside the page: how to get to it. */
-  readonly toInspector: (() => void) | null;
-}
-
 /** Raft on one page: what the event on show did is lit, and every clause knows where in the run it was at work. */
-export default function SummaryView({ onClose, toInspector }: Props) {
+export default function SummaryView() {
   const text = useText();
   const { summary: words } = text;
   const { timeline, step } = usePacedStep();
@@ -76,9 +70,6 @@ export default function SummaryView({ onClose, toInspector }: Props) {
       <header className="summary-head">
         <h2>{words.title}</h2>
         <p>{tally.isComplete ? words.about : words.counting(percent)}</p>
-        <button type="button" aria-label={words.close} onClick={onClose}>
-          <Icon name="close" size={18} />
-        </button>
       </header>
       <div className="summary-page" ref={page}>
         <div className="summary-columns">
@@ -117,7 +108,7 @@ export default function SummaryView({ onClose, toInspector }: Props) {
             page.current?.querySelector<HTMLElement>(`[data-clause="${open}"] button`)?.focus();
             setOpen(null);
           }}
-          toInspector={toInspector}
+          toInspector={null}
         />
       )}
     </section>

@@ -1,4 +1,3 @@
-import './part.css';
 import { Component, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { reloadPage, type Thing, tryAgain, useMissing } from '../state/missing.ts';

@@ -4,12 +4,12 @@ import { fill } from '../../texts/text.ts';
 import { Button } from '../shared/button.tsx';
 import { later } from '../shared/later.ts';
 import { appStore, useApp, useTimeline } from '../state/hooks.ts';
+import { openPanel } from '../state/panels.ts';
+import { currentTimeline } from '../state/store.ts';
 import { useNames, useText } from '../state/text.ts';
 import { type Lesson, lessonAt, nextTry } from './first-lesson.ts';
-import { useShellLayout } from './page-size.ts';
-import { keptPanels, type Panel, PanelSwitches, useKeptPanels } from './panels.tsx';
 
-const OnePanel = later(async () => ({ default: (await import('./work.tsx')).OnePanel }));
+const LogsView = later(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView }));
 
 /** Virtual seconds per real second where nothing but a timer runs, where an answer is awaited, and otherwise. */
 const WHILE_WAITING = 0.1;
@@ -36,36 +36,33 @@ export default function FirstSteps() {
   usePace(lesson.says);
   const { says, leader, other, ...numbers } = lesson;
   const nameOf = (who: number | undefined): string => (who === undefined ? '' : name(who));
-  const showAll = (): void => appStore.setState({ firstVisit: false });
-  // A phone has no room for a panel beside the ring: it has tabs on the whole page.
-  const hasPanels = useShellLayout() !== 'phone' && isTouched;
-  const panel = usePanel(says);
+  const isElected = says === 'elected' || says === 'cutLeader';
   return (
     <>
-      {hasPanels && panel !== null && <OnePanel panel={panel} />}
+      {(says === 'sent' || says === 'committed') && (
+        <section className="first-logs" aria-label={shell.logs}>
+          <LogsView />
+        </section>
+      )}
       <div className="first-words">
         <p className="first-hint" role="status">
           {isTouched || leader === undefined
             ? fill(firstSteps[says], { ...numbers, leader: nameOf(leader), other: nameOf(other) })
             : shell.hint(nameOf(leader))}
         </p>
-        <div className="first-ways">
+        <div className="ways">
           {isTouched && next !== null && (
-            <Button className="first-next" onClick={() => tryOut(next)}>
+            <Button className="way primary" onClick={() => tryOut(next)}>
               {fill(firstSteps.next[next.name], { who: name(next.who) })}
             </Button>
           )}
-          {hasPanels && (
-            <PanelSwitches
-              isOpen={(other) => other === panel}
-              onToggle={(other) => keptPanels.change((kept) => ({ ...kept, first: other === panel ? null : other }))}
-            />
-          )}
           {isTouched ? (
-            <Button onClick={showAll}>{hasPanels ? firstSteps.everything : firstSteps.more}</Button>
+            <Button className="quiet" onClick={() => lookCloser(isElected)}>
+              {isElected ? firstSteps.seeVote : firstSteps.more}
+            </Button>
           ) : (
             <details>
-              <summary>{firstSteps.whatFor}</summary>
+              <summary className="quiet">{firstSteps.whatFor}</summary>
               <p className="first-purpose">{firstSteps.purpose}</p>
             </details>
           )}
@@ -75,11 +72,16 @@ export default function FirstSteps() {
   );
 }
 
-/** The panel that is open: the one that the person chose last or, while the words are about a command, the logs. */
-function usePanel(says: Lesson['says']): Panel | null {
-  const { first } = useKeptPanels();
-  if (first !== undefined) return first;
-  return says === 'sent' || says === 'committed' ? 'logs' : null;
+/** Leaves the first steps for the whole page: here, or where the election began that the last act brought about. */
+function lookCloser(atElection: boolean): void {
+  const state = appStore.getState();
+  const timeline = currentTimeline(state);
+  const acted = timeline.deeds.filter(({ step }) => step <= state.cursor.step).pop()?.step ?? 0;
+  const election = atElection ? timeline.nearest(acted, ['roleChanged'], 1) : null;
+  state.pause();
+  state.setSpeed(AT_REST);
+  if (election !== null) state.seekStep(election);
+  openPanel('details');
 }
 
 /** Waiting is short and what matters is slow, until the person chooses a speed. */

@@ -3,125 +3,141 @@ import type { Messages } from '../../texts/table.ts';
 import { scheduling, startScheduling, stopScheduling } from '../choices/scheduling.ts';
 import { searchEvents } from '../events/wanted.ts';
 import { selectCurrentEvent } from '../menus/commands.ts';
-import { present } from '../room/present.ts';
-import { toggleSummary } from '../rules/shown.ts';
-import { planOf } from '../state/branching.ts';
-import { MARKS_BY_KEY, SPEEDS } from '../state/keys.ts';
-import { openDialog } from '../state/open-dialog.ts';
-import { togglePicture } from '../state/picture.ts';
-import { backToScene } from '../state/presenting.ts';
+import { isFollowing } from '../state/audience.ts';
+import { display, setHand } from '../state/display.ts';
+import { SPEEDS } from '../state/keys.ts';
+import { openDialog, openedDialog } from '../state/open-dialog.ts';
+import { DEBUGGER } from '../state/panels.ts';
+import { closePlace, openedPlace } from '../state/place.ts';
+import { backToScene, isAtEnd, leaveRoom, toggleRoom, turn } from '../state/presenting.ts';
 import { answerFor } from '../state/quiz.ts';
 import { runTo } from '../state/run-to.ts';
 import { stepOut, stepOver } from '../state/stepping.ts';
-import type { App } from '../state/store.ts';
+import { type App, isInRoom } from '../state/store.ts';
 import { askAboutSelection, asked, closeAnswer } from '../why-not/questions.ts';
+import { togglePanels } from './panels.tsx';
 
 type Help = Messages['dialogs']['help'];
+type Handler = (app: App) => void;
 
 /** The keys that do one thing, as the list of keys shows them. */
 interface KeyRow {
-  readonly group: Exclude<keyof Help['groups'], 'jump'>;
+  /** The keys of the panels act outside of the room, those of the room only there, and all others everywhere. */
+  readonly group: keyof Help['groups'];
   readonly what: keyof Help['rows'];
-  /** By the key as it is written: `Shift F8`, `K`. Null if another part of the page listens to it. */
-  readonly keys: { readonly [key: string]: ((app: App) => void) | null };
+  /** By the key as it is written: `Shift F8`, `K`. Null if something else listens to it. */
+  readonly keys: { readonly [key: string]: Handler | null };
 }
 
 const row = (group: KeyRow['group'], what: KeyRow['what'], keys: KeyRow['keys']): KeyRow => ({ group, what, keys });
 
+const forward: Handler = (app) => turn(app, 1);
+const back: Handler = (app) => turn(app, -1);
+const redo: Handler = (app) => app.getState().redo();
+const toggleBlank: Handler = () => display.setState(({ blank }) => ({ blank: !blank }));
+
 /** Every key of the page as a whole, in the order in which the list of keys shows them. */
 export const KEY_ROWS: readonly KeyRow[] = [
   row('time', 'play', { Space: togglePlay, K: togglePlay }),
-  row('time', 'forward', { '→': (app) => app.getState().stepForward(), '.': (app) => app.getState().stepForward() }),
-  row('time', 'back', { '←': (app) => app.getState().stepBack(), ',': (app) => app.getState().stepBack() }),
-  row('time', 'stops', {
-    'Shift →': (app) => app.getState().jumpBeat(1),
-    'Shift ←': (app) => app.getState().jumpBeat(-1),
+  row('time', 'forward', { '→': forward, PageDown: forward }),
+  row('time', 'back', { '←': back, PageUp: back }),
+  row('time', 'event', {
+    'Shift →': (app) => app.getState().stepForward(),
+    'Shift ←': (app) => app.getState().stepBack(),
   }),
-  row('time', 'answer', { 1: answer(1), 2: answer(2), 3: answer(3) }),
-  row('time', 'toScene', { R: toScene }),
+  row('time', 'answer', { 'A … E': null, '1 … 5': null }),
+  row('time', 'toScene', { R: backToScene }),
+  row('time', 'branch', { O: switchToOtherBranch }),
   row('time', 'start', { Home: (app) => app.getState().seekStep(0) }),
   row('time', 'end', { End: (app) => app.getState().seekStep(Number.MAX_SAFE_INTEGER) }),
   row('time', 'speed', { '[': changeSpeed(-1), ']': changeSpeed(1) }),
-  row('time', 'choose', { N: () => (scheduling.getState() ? stopScheduling() : startScheduling()) }),
   row('time', 'breakpoint', { F8: runToBreakpoint(1), 'Shift F8': runToBreakpoint(-1) }),
   row('time', 'over', { F10: stepOver }),
   row('time', 'out', { 'Shift F11': stepOut }),
-  row('time', 'branch', { B: switchToOtherBranch }),
 
-  row('things', 'around', { Tab: null, '← ↑ → ↓': null }),
-  row('things', 'menu', { 'Shift F10': null }),
-  row('things', 'whyNot', {
+  row('page', 'present', { F: toggleRoom }),
+  row('page', 'blank', { B: toggleBlank, '.': toggleBlank }),
+  row('page', 'around', { Tab: null, '← ↑ → ↓': null }),
+  row('page', 'menu', { 'Shift F10': null }),
+  row('page', 'undo', { 'Ctrl Z': (app) => app.getState().undo(), 'Ctrl Y': redo, 'Ctrl Shift Z': redo }),
+  row('page', 'palette', { 'Ctrl K': () => openDialog({ kind: 'palette' }) }),
+  row('page', 'help', { '?': () => openDialog({ kind: 'help' }) }),
+  row('page', 'escape', { Esc: closeOrLeave }),
+
+  row('panels', 'panels', { P: () => togglePanels(DEBUGGER) }),
+  row('panels', 'summary', { S: () => togglePanels(['rules']) }),
+  row('panels', 'whyNot', {
     W: (app) => void loadMessages(app.getState().language).then(() => askAboutSelection(app.getState())),
   }),
-  row('things', 'searchEvents', { E: searchEvents }),
-  row('things', 'lightCones', { L: (app) => selectCurrentEvent(app.getState()) }),
-  row('things', 'compare', { '=': keepOrCompare }),
-  row('things', 'escape', { Esc: letGo }),
+  row('panels', 'searchEvents', { E: searchEvents }),
+  row('panels', 'choose', { N: () => (scheduling.getState() ? stopScheduling() : startScheduling()) }),
+  row('panels', 'lightCones', { L: (app) => selectCurrentEvent(app.getState()) }),
+  row('panels', 'compare', { '=': keepOrCompare }),
 
-  row('page', 'undo', { 'Ctrl Z': (app) => app.getState().undo(), 'Ctrl Y': (app) => app.getState().redo() }),
-  row('page', 'summary', { S: toggleSummary }),
-  row('page', 'picture', { P: (app) => togglePicture(app.getState().scenario) }),
-  row('page', 'palette', { 'Ctrl K': () => openDialog({ kind: 'palette' }) }),
-  row('page', 'present', { F: () => present('stage') }),
-  row('page', 'help', { '?': () => openDialog({ kind: 'help' }) }),
+  row('room', 'clicker', { Enter: forward, Backspace: back }),
+  row('room', 'pen', { I: () => setHand('pen'), L: () => setHand('pointer') }),
+  row('room', 'leave', { Q: leaveRoom }),
 ];
 
-/** Keys that do the same as one in the list: a clicker's, a fourth answer, redo as on a Mac. */
-const OTHER_KEYS: KeyRow['keys'] = {
-  PageDown: turnPage(1),
-  PageUp: turnPage(-1),
-  'Ctrl Shift Z': (app) => app.getState().redo(),
-  ...Object.fromEntries([4, 5, 6, 7, 8, 9].map((number) => [number, answer(number)])),
-  ...Object.fromEntries(
-    Object.entries(MARKS_BY_KEY).flatMap(([key, mark]) => [
-      [key.toUpperCase(), (app: App) => app.getState().jump([mark], 1)],
-      [`Shift ${key.toUpperCase()}`, (app: App) => app.getState().jump([mark], -1)],
-    ]),
-  ),
-};
-
-const KEYS = new Map(
-  Object.entries(Object.assign({}, OTHER_KEYS, ...KEY_ROWS.map(({ keys }) => keys)) as KeyRow['keys']),
-);
+/**
+ * A view that uses a key itself (arrows in the cluster, in the logs, on the timeline) calls preventDefault, and the page
+ * leaves the key alone. Returns how to stop listening.
+ */
+export function listenToKeys(app: App): () => void {
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const key = nameOf(event);
+    const handle = event.defaultPrevented || event.altKey || isTaken(key, event.target) ? null : handlerOf(key, app);
+    if (handle === null) return;
+    event.preventDefault();
+    // The key of a clicker that is held down counts once.
+    if (!event.repeat || !isInRoom(app.getState())) handle(app);
+  };
+  document.addEventListener('keydown', onKeyDown);
+  return () => document.removeEventListener('keydown', onKeyDown);
+}
 
 const WRITTEN: { readonly [key: string]: string } = { ' ': 'Space', ArrowRight: '→', ArrowLeft: '←', Escape: 'Esc' };
 
-/** What a key does that no part of the page has taken for itself; null if it does nothing. */
-export function handlerOf(event: KeyboardEvent, singleKeys: boolean): ((app: App) => void) | null {
-  const isControl = event.ctrlKey || event.metaKey;
-  const isCharacter = event.key.length === 1 && event.key !== ' ';
-  if (event.altKey || (isCharacter && !isControl && !singleKeys)) return null;
-  const key = WRITTEN[event.key] ?? (isCharacter ? event.key.toUpperCase() : event.key);
+const isCharacter = (key: string): boolean => /^[!-~]$/.test(key);
+
+function nameOf({ key: pressed, ctrlKey, metaKey, shiftKey }: KeyboardEvent): string {
+  const key = WRITTEN[pressed] ?? (isCharacter(pressed) ? pressed.toUpperCase() : pressed);
   // Signs such as "?" need Shift on some keyboards, and not on others.
-  const isShifted = event.shiftKey && (!isCharacter || /[A-Z]/.test(key));
-  return KEYS.get(`${isControl ? 'Ctrl ' : ''}${isShifted ? 'Shift ' : ''}${key}`) ?? null;
+  const isShifted = shiftKey && (!isCharacter(key) || /[A-Z]/.test(key));
+  return `${ctrlKey || metaKey ? 'Ctrl ' : ''}${isShifted ? 'Shift ' : ''}${key}`;
 }
 
+/** Whether a key is meant for a window, also one that is still being loaded, for a field or for a button. */
+function isTaken(key: string, target: EventTarget | null): boolean {
+  const isIn = (what: string): boolean => target instanceof Element && target.closest(what) !== null;
+  if (isIn('dialog[open]')) return true;
+  if (key === 'Ctrl K') return false;
+  if (isIn('textarea, select, input:not([type="button"], [type="checkbox"], [type="radio"], [type="range"])'))
+    return true;
+  if ((isCharacter(key) || key === 'Space') && openedDialog.getState() !== null) return true;
+  return (key === 'Space' || key === 'Enter') && isIn('button, [role="button"], a, summary, input');
+}
+
+function handlerOf(key: string, app: App): Handler | null {
+  const state = app.getState();
+  const isRoom = isInRoom(state);
+  // Single characters can be switched off (WCAG 2.1.4).
+  if (isCharacter(key) && !state.preferences.singleKeys) return null;
+  if (openedPlace.getState() !== null && !['Ctrl K', '?', 'Esc'].includes(key)) return null;
+  // A clicker's start button must not throw the page away in the full screen.
+  if (key === 'F5' && isRoom && document.fullscreenElement !== null) return () => undefined;
+  if (isFollowing(state) && display.getState().frozen && key !== 'F') return null;
+  const answer = answerFor(app, isCharacter(key) ? 'ABCDEFGHI'.indexOf(key) + 1 || Number(key) : 0);
+  const found = KEY_ROWS.find(({ group, keys }) => group !== (isRoom ? 'panels' : 'room') && key in keys);
+  return answer ?? found?.keys[key] ?? null;
+}
+
+/** In a scene that stands still, it goes on as the arrow does: an answer is not passed over. */
 function togglePlay(app: App): void {
-  const { playing, play, pause } = app.getState();
-  if (playing) pause();
-  else play();
-}
-
-/** A clicker goes from stop to stop in a scene that has stops, and from event to event elsewhere. */
-function turnPage(direction: 1 | -1) {
-  return (app: App): void => {
-    const { scenario, jumpBeat, stepForward, stepBack } = app.getState();
-    if (scenario.beats !== undefined) jumpBeat(direction);
-    else if (direction === 1) stepForward();
-    else stepBack();
-  };
-}
-
-/** Gives the answer with that number to the open question. */
-function answer(number: number) {
-  return (app: App): void => answerFor(app, number)?.();
-}
-
-/** From a what-if to the scene that it left. Elsewhere the key jumps to the next role that changes. */
-function toScene(app: App): void {
-  if (planOf(app.getState()) !== null) backToScene(app);
-  else app.getState().jump(['roleChanged'], 1);
+  const state = app.getState();
+  if (state.playing) state.pause();
+  else if (isInRoom(state) ? state.scenario.beats === undefined : isAtEnd(state)) state.play();
+  else turn(app, 1);
 }
 
 function changeSpeed(direction: 1 | -1) {
@@ -157,7 +173,10 @@ export function keepOrCompare(app: App): void {
   setCompared(isKept ? null : { branchId, step: cursor.step });
 }
 
-function letGo(app: App): void {
-  app.getState().select(null);
+function closeOrLeave(app: App): void {
+  if (openedPlace.getState() !== null) closePlace();
+  else if (display.getState().blank) toggleBlank(app);
+  else if (isInRoom(app.getState())) leaveRoom(app);
+  else app.getState().select(null);
   if (asked.getState() !== null) closeAnswer();
 }

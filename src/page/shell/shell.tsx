@@ -1,131 +1,85 @@
 import './shell.css';
+import type { MouseEvent } from 'react';
+import { useStore } from 'zustand';
 import { leaderIn } from '../../engine/cluster/leader.ts';
 import { ClusterView } from '../../picture/cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
 import { later } from '../shared/later.ts';
-import { Part } from '../shared/part.tsx';
+import { Missing, Part, TROUBLES } from '../shared/part.tsx';
 import { ToolParts } from '../shared/tool-parts.tsx';
-import { planOf } from '../state/branching.ts';
+import { display, useDisplay } from '../state/display.ts';
 import { appStore, useApp, useMoment } from '../state/hooks.ts';
+import { type Thing, useMissing } from '../state/missing.ts';
+import { closeDialog, openedDialog } from '../state/open-dialog.ts';
+import { closeMenu, openedMenu } from '../state/open-menu.ts';
 import { usePlace } from '../state/place.ts';
-import { isEmbedded } from '../state/store.ts';
 import { useNames, useText } from '../state/text.ts';
+import type { AppState } from '../state/types.ts';
 import { TransportBar } from '../timeline-bar/timeline-bar.tsx';
-import { useShellLayout } from './page-size.ts';
 import { TopBar } from './top-bar.tsx';
-import { Troubles } from './troubles.tsx';
 
-const NarrationStrip = later(
-  async () => ({ default: (await import('../narration/narration-strip.tsx')).NarrationStrip }),
-  'part',
-  // Keeps the strip's row.
-  () => <div data-coming="" />,
-);
 const ContextMenu = later(async () => ({ default: (await import('../menus/context-menu.tsx')).ContextMenu }), 'menu');
 const Dialogs = later(async () => ({ default: (await import('../windows/dialogs.tsx')).Dialogs }), 'window');
 const PlacePage = later(() => import('./place-page.tsx'));
-const Work = later(() => import('./work.tsx'));
-const EmbedShell = later(() => import('../embed/embed-shell.tsx'));
-const StageShell = later(() => import('../room/presenting-shell.tsx'));
+const LivePicture = later(() => import('./live-picture.tsx'));
+const FrameBar = later(() => import('./frame-bar.tsx'));
+const Room = later(() => import('./room.tsx'));
 const FirstSteps = later(() => import('./first-steps.tsx'), 'rest', FirstHint);
-const BeatCard = later(() => import('../narration/beat-card.tsx'), 'story');
-const WhatIfCard = later(() => import('../narration/what-if-card.tsx'), 'story');
 
-/** The page: what is on the screen at which size, or in a frame of another page. Every panel finds its own size. */
+function kindOf({ view: { mode }, firstVisit }: AppState) {
+  if (mode === 'stage' || mode === 'speaker' || mode === 'embed') return mode;
+  return firstVisit ? 'first' : 'desk';
+}
+
+/** The page: the picture with what stands around it at a desk, in a room or in a frame; or one of the four places. */
 export function Shell() {
-  const firstVisit = useApp((state) => state.firstVisit);
-  const broken = useApp((state) => (state.scenario.broken ?? []).length > 0);
-  const embedded = useApp(isEmbedded);
-  const mode = useApp(({ view }) => view.mode);
-  const layout = useShellLayout();
-  if (usePlace() !== null) {
-    return (
-      <div className="shell-place">
-        <TopBar />
-        <PlacePage />
-        <ContextMenu />
-        <Dialogs />
-        <Troubles />
-      </div>
-    );
-  }
-  if (mode === 'stage' || mode === 'speaker') {
-    return (
-      <div className={`shell shell-${mode}`}>
-        {mode === 'stage' ? <StageShell /> : <ToolParts at="speaker" />}
-        <ContextMenu />
-        <Dialogs />
-        <Troubles />
-      </div>
-    );
-  }
-  const kind = embedded ? 'embed' : layout;
-  const className = ['shell', `shell-${kind}`, firstVisit && 'shell-first', broken && 'shell-not-raft'];
+  const ofPicture = useApp(kindOf);
+  const kind = usePlace() === null ? ofPicture : 'place';
   return (
-    <div className={className.filter(Boolean).join(' ')}>
-      {embedded ? <EmbedShell /> : <WholePage />}
-      <Part>
-        <TransportBar />
-      </Part>
-      <Progress />
+    <div
+      className={kind === 'place' ? 'shell-place' : `shell shell-${kind}`}
+      onClickCapture={kind === 'place' ? rememberCard : undefined}
+    >
+      <Part>{kind === 'embed' ? <FrameBar /> : kind !== 'stage' && kind !== 'speaker' && <TopBar />}</Part>
+      {kind === 'place' && <PlacePage />}
+      {kind === 'stage' && <Room />}
+      {kind === 'speaker' && <ToolParts at="speaker" />}
+      {(kind === 'first' || kind === 'desk' || kind === 'embed') && (
+        <>
+          <main className="work">{kind === 'first' ? <FirstVisit /> : <LivePicture />}</main>
+          <Part>
+            <TransportBar />
+          </Part>
+        </>
+      )}
+      {kind !== 'speaker' && <Blank />}
       <ContextMenu />
       <Dialogs />
-      <Troubles />
+      <div id={TROUBLES} className="troubles">
+        <Progress />
+        {kind !== 'place' && <Notice />}
+        <NotLoaded />
+      </div>
     </div>
   );
 }
 
-function WholePage() {
-  const firstVisit = useApp((state) => state.firstVisit);
-  const hasBeats = useApp((state) => (state.scenario.beats ?? []).length > 0);
-  const isWhatIf = useApp((state) => planOf(state) !== null);
-  return (
-    <>
-      <Part>
-        <TopBar />
-      </Part>
-      <main className="work">
-        {firstVisit ? <FirstVisit /> : <Work />}
-        {hasBeats && <BeatCard />}
-        {isWhatIf && <WhatIfCard />}
-        <ToolParts at="card" />
-      </main>
-      {firstVisit ? null : <NarrationStrip />}
-    </>
-  );
+function rememberCard({ target }: MouseEvent): void {
+  const card = target instanceof Element ? target.closest('main :is(a, button)') : null;
+  display.setState({ card: card?.getBoundingClientRect() ?? null });
 }
 
-/** A long way is being played: how far it is, and a way out. */
-function Progress() {
-  const text = useText().shell;
-  const progress = useApp((state) => state.progress);
-  if (progress === null) return null;
-  const percent = Math.floor(progress * 100);
-  return (
-    <div className="shell-progress" role="status">
-      <progress value={progress} aria-label={text.progress(percent)} />
-      <span>{text.progress(percent)}</span>
-      <Button onClick={() => appStore.getState().stopProgress()}>{text.stop}</Button>
-    </div>
-  );
-}
-
-/** The ring, and what to try. */
+/** The cluster, and what to try. */
 function FirstVisit() {
-  const text = useText();
-  const notice = useApp((state) => state.notice);
   return (
     <>
-      <section className="region region-cluster" aria-label={text.shell.cluster}>
-        <Part>
-          <ClusterView />
-        </Part>
+      <section className="region region-cluster" aria-label={useText().shell.cluster}>
+        <div className="region-content">
+          <Part>
+            <ClusterView />
+          </Part>
+        </div>
       </section>
-      {notice !== null && (
-        <p className="first-notice" role="alert">
-          {notice.text}
-        </p>
-      )}
       <FirstSteps />
     </>
   );
@@ -141,7 +95,59 @@ function FirstHint() {
       <p className="first-hint" role="status">
         {leader === undefined ? text.hintNoLeader : text.hint(name(leader))}
       </p>
-      <div className="first-ways" />
     </div>
   );
+}
+
+/** A black screen, so that the room looks at the speaker. */
+function Blank() {
+  const { blank } = useText().shell;
+  if (!useDisplay((state) => state.blank)) return null;
+  return <Button className="blank" aria-label={blank} onClick={() => display.setState({ blank: false })} />;
+}
+
+/** A long way is being played: how far it is, and a way out. */
+function Progress() {
+  const text = useText().shell;
+  const progress = useApp((state) => state.progress);
+  if (progress === null) return null;
+  const said = text.progress(Math.floor(progress * 100));
+  return (
+    <p className="trouble shell-progress" role="status">
+      <progress value={progress} aria-label={said} /> <span>{said}</span>
+      <Button onClick={() => appStore.getState().stopProgress()}>{text.stop}</Button>
+    </p>
+  );
+}
+
+function Notice() {
+  const { dismiss } = useText().shell;
+  const notice = useApp((state) => state.notice);
+  if (notice === null) return null;
+  return (
+    <p className="trouble">
+      <span className="notice" role={notice.kind === 'problem' ? 'alert' : 'status'}>
+        {notice.text}
+      </span>
+      <Button onClick={() => appStore.getState().setNotice(null)}>{dismiss}</Button>
+    </p>
+  );
+}
+
+/** What is missing and has no place of its own: a window or a menu when somebody asks for it, the simulator, a language. */
+function NotLoaded() {
+  const text = useText().missing;
+  const all = [...useMissing((state) => state.things).values()];
+  const isAsked: { readonly [T in Thing]?: boolean } = {
+    part: false,
+    window: useStore(openedDialog) !== null,
+    menu: useStore(openedMenu) !== null,
+  };
+  const thing = (Object.keys(text.things) as Thing[]).find((one) => all.includes(one) && isAsked[one] !== false);
+  const giveUp = (): void => {
+    closeDialog();
+    closeMenu();
+  };
+  if (thing === undefined) return null;
+  return <Missing thing={thing}>{isAsked[thing] === true && <Button onClick={giveUp}>{text.letBe}</Button>}</Missing>;
 }

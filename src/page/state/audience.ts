@@ -1,110 +1,99 @@
 import { type Display, display } from './display.ts';
 import { keyOf } from './kept.ts';
 import { prepareSession, restoreSession, type Session, sessionOf } from './session.ts';
-import type { App } from './store.ts';
+import { type App, currentTimeline, goTo } from './store.ts';
+import type { AppState } from './types.ts';
 
 /**
- * Between the presenter's window and the one that the room sees, in one browser, without a server. The presenter's window
- * says what is on show whenever that changes; the other one plays the same run, so it needs no pictures.
+ * The speaker's window and the one that the room sees act on one run, in one browser, without a server. The window that
+ * was used last says what is on show whenever that changes. The other one plays the same run, so it needs no pictures.
  */
 const CHANNEL = keyOf('audience');
 
-type Told =
-  | { readonly kind: 'hello' }
-  | {
-      readonly kind: 'show';
-      readonly session: Session;
-      readonly playing: boolean;
-      readonly speed: number;
-      readonly display: Display;
-    };
-
-/** While it is held, the room keeps what it sees, and the presenter goes on. */
-export interface Presenting {
-  readonly hold: (isHeld: boolean) => void;
-  readonly stop: () => void;
+interface Shown extends Pick<AppState, 'playing' | 'speed' | 'playUntil'> {
+  readonly kind: 'show';
+  readonly session: Session;
+  readonly display: Display;
 }
+
+type Told = Shown | { readonly kind: 'hello' | 'frozen' };
 
 /** Changes that come at once are told together. In real milliseconds. */
 const TOGETHER_MS = 40;
 
-export function present(app: App): Presenting {
+/** Whether this is the second window, which a speaker has opened for the room. */
+export function isFollowing({ view }: AppState): boolean {
+  return view.panels?.includes('follow') === true;
+}
+
+/** Keeps this window and the other one in step. While the room is frozen, only the speaker goes on. Returns how to stop. */
+export function joinWindows(app: App): () => void {
   const channel = new BroadcastChannel(CHANNEL);
-  let isHeld = false;
-  let timer: ReturnType<typeof setTimeout> | null = null;
+  const send = (told: Told): void => channel.postMessage(told);
+  const isSpeaker = !isFollowing(app.getState());
+  let leads = isSpeaker;
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const tell = (): void => {
-    timer = null;
-    if (isHeld) return;
-    const { playing, speed } = app.getState();
+    timer = undefined;
+    if (!leads) return;
+    const { playing, speed, playUntil } = app.getState();
     const session = sessionOf(app.getState(), app.playhead.position());
-    channel.postMessage({ kind: 'show', session, playing, speed, display: display.getState() } satisfies Told);
+    const shown = display.getState();
+    send(shown.frozen ? { kind: 'frozen' } : { kind: 'show', session, playing, speed, playUntil, display: shown });
   };
   const soon = (): void => {
     timer ??= setTimeout(tell, TOGETHER_MS);
   };
-  channel.onmessage = ({ data }: MessageEvent<Told>) => {
-    if (data.kind === 'hello') soon();
+  // A room's window that has heard nothing yet shows another scene, and must not bring that to the speaker.
+  let isInStep = isSpeaker;
+  const lead = (): void => {
+    leads = isSpeaker || (isInStep && !display.getState().frozen);
   };
+  channel.onmessage = ({ data }: MessageEvent<Told>) => {
+    leads = isSpeaker && data.kind === 'hello';
+    if (leads) soon();
+    if (data.kind === 'frozen') display.setState({ frozen: true });
+    if (data.kind !== 'show') return;
+    isInStep = true;
+    void prepareSession(data.session).then(() => show(app, data));
+  };
+  const listening = new AbortController();
+  for (const use of ['pointerdown', 'click', 'keydown'])
+    addEventListener(use, lead, { capture: true, signal: listening.signal });
   const stops = [
+    // While the run plays, it plays in both windows.
     app.subscribe((state, before) => {
-      // While it plays the other window plays, too.
-      if (!state.playing || !before.playing || state.speed !== before.speed) soon();
+      if (!state.playing || !before.playing || state.speed !== before.speed || state.branches !== before.branches)
+        soon();
     }),
     display.subscribe(soon),
   ];
-  soon();
-  return {
-    hold: (held) => {
-      isHeld = held;
-      if (!held) soon();
-    },
-    stop: () => {
-      for (const stop of stops) stop();
-      if (timer !== null) clearTimeout(timer);
-      channel.close();
-    },
+  if (isSpeaker) soon();
+  else send({ kind: 'hello' });
+  return () => {
+    for (const stop of stops) stop();
+    listening.abort();
+    clearTimeout(timer);
+    channel.close();
   };
 }
 
-/** Shows what the presenter's window shows. Returns how to stop. */
-export function follow(app: App): () => void {
-  const channel = new BroadcastChannel(CHANNEL);
-  let known = '';
-  channel.onmessage = ({ data }: MessageEvent<Told>) => {
-    if (data.kind !== 'show') return;
-    void prepareSession(data.session).then(() => {
-      known = showTold(app, data, known);
-    });
-  };
-  channel.postMessage({ kind: 'hello' } satisfies Told);
-  return () => channel.close();
+/** What tells one run from another. */
+function runIn({ scenario, branches, branchId }: Session): string {
+  return JSON.stringify([scenario, branches.map(({ id, actions }) => [id, actions]), branchId]);
 }
 
-/** Returns what tells this run from others, so that it is opened anew only when it is another one. */
-function showTold(app: App, told: Extract<Told, { readonly kind: 'show' }>, known: string): string {
-  const { session, playing, speed } = told;
-  const { scenario, branches, branchId, cursor, guesses = {}, told: read = null } = session;
-  const run = JSON.stringify([scenario, branches.map(({ id, actions }) => [id, actions]), branchId]);
-  const { view } = app.getState();
-  if (run !== known) {
+function show(app: App, { session, playing, speed, playUntil, display: shown }: Shown): void {
+  const { cursor, guesses = {}, told = null } = session;
+  const own = app.getState();
+  if (runIn(session) !== runIn(sessionOf(own, cursor))) {
     const restored = restoreSession(session);
-    if (restored === null) return known;
-    app.getState().openSession({ ...restored, firstVisit: false, view });
+    if (restored === null) return;
+    const { list } = restored.view;
+    own.openSession({ ...restored, firstVisit: false, view: { ...own.view, ...(list !== undefined && { list }) } });
   }
-  const { openAt, play, pause, setSpeed } = app.getState();
-  app.setState({ guesses, told: read });
-  setSpeed(speed);
-  if (!playing) {
-    const branch = app.getState().branches.find(({ id }) => id === branchId);
-    pause();
-    if (branch !== undefined) {
-      branch.timeline.extendTo({ steps: cursor.step });
-      openAt(
-        cursor.step,
-        Math.max(0, cursor.atUs - branch.timeline.index.atUs(Math.min(cursor.step, branch.timeline.steps))),
-      );
-    }
-  } else if (!app.getState().playing) play();
-  display.setState(told.display);
-  return run;
+  currentTimeline(app.getState()).extendTo({ steps: cursor.step });
+  goTo(app, cursor);
+  app.setState({ guesses, told, speed, playing, playUntil });
+  display.setState(shown);
 }

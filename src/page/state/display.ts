@@ -4,12 +4,14 @@ import { createStore } from 'zustand/vanilla';
 /** A place in the picture, in thousandths of its width and height, so that it is the same on every screen. */
 export type Spot = readonly [x: number, y: number];
 
-/** What lies over the picture that a room sees. */
+/** What lies over the picture. */
 export interface Display {
   /** Nothing is to be seen, so that the room looks at the speaker. */
   readonly blank: boolean;
-  /** The list of keys lies over the picture. */
-  readonly keys: boolean;
+  /** The room keeps what it sees and takes no clicks, while the speaker goes on. */
+  readonly frozen: boolean;
+  /** Where the card stood that was chosen in a place, until the headline has moved in from there. */
+  readonly card: { readonly x: number; readonly y: number } | null;
   /** What the hand with the pointer does: it shows a place, or draws. */
   readonly hand: 'none' | 'pointer' | 'pen';
   readonly pointer: Spot | null;
@@ -17,7 +19,7 @@ export interface Display {
   readonly strokes: readonly (readonly Spot[])[];
 }
 
-const CLEAR: Display = { blank: false, keys: false, hand: 'none', pointer: null, strokes: [] };
+const CLEAR: Display = { blank: false, frozen: false, card: null, hand: 'none', pointer: null, strokes: [] };
 
 export const display = createStore<Display>()(() => CLEAR);
 

@@ -5,7 +5,6 @@ import type { BeatFinder } from '../../run/timeline/beats.ts';
 import { StepIndex } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { firstMoment, type RecordedStart } from './first-moment.ts';
-import type { App } from './store.ts';
 import type { AppState } from './types.ts';
 
 /** What the store needs of the engine. It is loaded while the first picture is drawn. */
@@ -13,8 +12,6 @@ interface Engine {
   readonly runOf: (scenario: Scenario) => Timeline;
   /** The stops of the scenario on show, in its run. */
   readonly beatsOf: (state: AppState) => BeatFinder;
-  /** Goes to the next or the previous stop of a scene. */
-  readonly turnStop: (app: App, direction: 1 | -1) => void;
   /** Works out what the views want to know of every step. */
   readonly lookAtAll: (run: Timeline) => void;
 }
@@ -40,10 +37,6 @@ export function runOf(scenario: Scenario): Timeline {
 export function beatsIn(state: AppState): BeatFinder {
   assert(engine !== null, 'the engine is loaded before a scene is opened');
   return engine.beatsOf(state);
-}
-
-export function turnStop(app: App, direction: 1 | -1): void {
-  engine?.turnStop(app, direction);
 }
 
 /** To be called now and then on a long way: at its end all of it at once would take too long. */

@@ -58,6 +58,8 @@ export class Playhead {
   private work: LongWork | null = null;
   private readonly api: StoreApi<AppStore>;
   private wake: () => void = () => undefined;
+  /** When the run last came to a stop by itself, in real milliseconds. */
+  stoppedMs = -Infinity;
   reducedMotion: () => boolean = () => false;
 
   constructor(api: StoreApi<AppStore>) {
@@ -246,8 +248,9 @@ export class Playhead {
     return stop !== null && stop.atUs <= goalUs ? { step: stop.step, atUs: stop.atUs } : null;
   }
 
-  /** Playback stops at a broken promise, at a beat, and where the run has become too large. */
+  /** Playback stops at a broken safety rule, at a stop, and where the run has become too large. */
   private stopAt(cursor: Cursor): void {
+    this.stoppedMs = performance.now();
     this.atUs = cursor.atUs;
     this.api.setState((state) => ({ cursor, playing: false, playUntil: null, revision: state.revision + 1 }));
   }

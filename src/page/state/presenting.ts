@@ -1,11 +1,14 @@
 import type { SceneRef } from '../../run/scenario/playlist.ts';
 import type { Stop } from '../../run/timeline/beats.ts';
+import { isFollowing } from './audience.ts';
 import { beatsOf, stopOf } from './beats.ts';
 import { planOf } from './branching.ts';
+import { display } from './display.ts';
+import { appStore } from './hooks.ts';
 import { naming } from './not-loaded.ts';
-import { neighbourOf, openRef } from './playlist.ts';
+import { neighbourOf, openRef, withMode } from './playlist.ts';
 import { comparePlaces, type OnQuestion, questionAt, SHOWN, showWithoutGuess } from './quiz.ts';
-import { type App, goTo } from './store.ts';
+import { type App, goTo, isEmbedded, isInRoom } from './store.ts';
 import { nextOf } from './tool.ts';
 import type { AppState } from './types.ts';
 
@@ -25,22 +28,72 @@ export async function makeNext(app: App): Promise<void> {
   await naming('scene', make(app)).finally(() => loading.delete(app));
 }
 
+/** From the desk to the picture for a room, or to the speaker's window. The moment stays. */
+export function present(mode: 'stage' | 'speaker'): void {
+  appStore.getState().pause();
+  appStore.setState(({ view }) => ({ view: withMode(view, mode), firstVisit: false }));
+  if (mode === 'stage' && !document.fullscreenElement) toggleFullScreen();
+}
+
+export function leaveRoom(app: App): void {
+  if (document.fullscreenElement) toggleFullScreen();
+  if (isFollowing(app.getState())) return;
+  display.setState({ blank: false, frozen: false, hand: 'none' });
+  app.setState(({ view }) => ({ view: withMode(view) }));
+}
+
+/** The full screen was asked for, and the browser has not given it: not yet, or it never will. */
+let isFullScreenDue = false;
+
+export function toggleFullScreen(): void {
+  isFullScreenDue = !document.fullscreenElement;
+  if (!document.fullscreenEnabled) return;
+  const change = isFullScreenDue ? document.documentElement.requestFullscreen() : document.exitFullscreen();
+  const given = (): void => {
+    isFullScreenDue = false;
+  };
+  void change.then(given, () => undefined);
+}
+
+/** To the room and back. A room that was opened by a link, a second window and a frame fill the screen first. */
+export function toggleRoom(app: App): void {
+  const state = app.getState();
+  if (isEmbedded(state) || isFollowing(state) || state.view.mode === 'speaker') toggleFullScreen();
+  else if (!isInRoom(state)) present('stage');
+  else if (document.fullscreenElement || isFullScreenDue) leaveRoom(app);
+  else toggleFullScreen();
+}
+
+/** A press so soon after the run has come to a stop by itself was meant for the run: nobody has read the stop. In real ms. */
+const TOO_SOON_MS = 350;
+
+/** What the arrows do: they go from stop to stop, and from event to event where there is no stop to go to. */
+export function turn(app: App, direction: 1 | -1): void {
+  const state = app.getState();
+  const isRoom = isInRoom(state);
+  const hasStops = state.scenario.beats !== undefined;
+  if (display.getState().blank) display.setState({ blank: false });
+  else if (direction === -1 && !hasStops) state.stepBack();
+  else if (direction === -1 && !isRoom && isAtStart(app)) state.seekStep(0);
+  else if (direction === -1) void presentPrevious(app);
+  else if (!hasStops || (!isRoom && isAtEnd(state))) state.stepForward();
+  else if (!isRoom || performance.now() - app.playhead.stoppedMs > TOO_SOON_MS) void presentNext(app);
+}
+
 /**
- * What a presenter's one key does next: show the answer to the question that is on, play to the next stop, or, pressed
- * while it plays, be there at once. Done when the scene that may follow is loaded.
+ * What comes next in a scene: show the answer to the question that is on, play to the next stop, or, while the run plays,
+ * be there at once. Done when the scene that may follow is loaded.
  */
 export async function presentNext(app: App): Promise<void> {
   if (loading.has(app)) return;
   const state = app.getState();
-  if (state.playing) {
-    skip(app);
-    return;
-  }
+  if (state.playing) return skip(app);
+  if (isAtEnd(state)) return goOnWithLecture(app);
   const question = questionAt(state);
   if (question?.stage === 'asked' || question?.stage === 'running') showWithoutGuess(app, question.beat);
   else if (question?.stage === 'resolved' && hasOwnWords(state, question)) app.setState({ told: question.beat });
-  else if (isOver(app)) await goOnWithLecture(app);
   else state.play();
+  if (app.getState().playing && app.playhead.reducedMotion()) skip(app);
 }
 
 /** Whether a question is resolved at another stop, which still has to say what it has to say. */
@@ -49,11 +102,15 @@ function hasOwnWords(state: AppState, question: OnQuestion): boolean {
   return here !== null && here !== question.beat && state.told !== question.beat;
 }
 
-/** Whether all stops of the scene lie behind. */
-function isOver(app: App): boolean {
-  const finder = beatsOf(app.getState());
-  const beats = app.getState().scenario.beats ?? [];
-  return finder.all().length === beats.length && finder.nearest(app.playhead.position(), 1) === null;
+/** Whether the scene has nothing more to say. */
+export function isAtEnd(state: AppState): boolean {
+  const question = questionAt(state);
+  if (question !== null && (question.stage !== 'resolved' || hasOwnWords(state, question))) return false;
+  const stops = beatsOf(state).all();
+  return (
+    stops.length === (state.scenario.beats?.length ?? 0) &&
+    stops.every((stop) => comparePlaces(stop, state.cursor) <= 0)
+  );
 }
 
 /** From the last stop of a scene to the one that follows in its playlist; nowhere where none does. */
@@ -113,7 +170,7 @@ function reopenQuestion(app: App): void {
   const { guesses } = app.getState();
   if (question === null || guesses[question.beat] !== SHOWN) return;
   const { [question.beat]: _, ...others } = guesses;
-  app.setState({ guesses: others });
+  app.setState({ guesses: others, told: null });
 }
 
 /** The stop at or before the cursor, in the scene's own run: where one was before improvising. */
@@ -129,8 +186,8 @@ export function lastStop(app: App): Stop | null {
 /** From a what-if to the moment at which it left the scene; in the scene itself to its last stop. */
 export function backToScene(app: App): void {
   const plan = planOf(app.getState());
-  if (plan === null) goTo(app, lastStop(app) ?? { step: 0, atUs: 0 });
-  else app.getState().switchBranch(plan.id);
+  if (plan !== null) app.getState().switchBranch(plan.id);
+  else if (app.getState().scenario.beats !== undefined) goTo(app, lastStop(app) ?? { step: 0, atUs: 0 });
 }
 
 /** Goes to a stop by its number. */

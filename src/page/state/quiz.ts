@@ -49,6 +49,18 @@ export function questionAt(state: AppState): OnQuestion | null {
   return null;
 }
 
+export interface ShownQuestion extends OnQuestion {
+  readonly json: BeatJson;
+}
+
+/** The question on show, with the stop that asks it. Once its answer has been told, the stop where it was decided speaks. */
+export function shownQuestion(state: AppState): ShownQuestion | null {
+  const on = questionAt(state);
+  const json = on === null ? undefined : state.scenario.beats?.[on.beat];
+  if (on === null || json === undefined) return null;
+  return on.stage === 'resolved' && (state.told === on.beat || state.playing) ? null : { ...on, json };
+}
+
 /** Whether a question waits for its answer. The picture then leaves out the marks that would give it away. */
 export function isAsking(state: AppState): boolean {
   return questionAt(state)?.stage === 'asked';
@@ -142,7 +154,7 @@ export function askAgain(app: App, beat: number): void {
   const state = app.getState();
   const { [beat]: _, ...guesses } = state.guesses;
   const asked = stopOf(beatsOf(state), beat);
-  app.setState({ guesses });
+  app.setState({ guesses, told: null });
   if (asked !== null) goTo(app, asked);
 }
 

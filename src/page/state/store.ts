@@ -8,7 +8,7 @@ import type { MarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language, Messages } from '../../texts/index.ts';
 import { afterActions, branchOf, onBranch, type Snapshot, withBranch, without } from './branching.ts';
-import { beatsIn, runOf, turnStop } from './engine.ts';
+import { beatsIn, runOf } from './engine.ts';
 import { Playhead, within } from './playhead.ts';
 import { keptPreferences, languageAtStart } from './preferences.ts';
 import type { AppActions, AppState, AppStore, Branch, Cursor, Preferences, Selection, Source } from './types.ts';
@@ -47,12 +47,12 @@ export function goTo(app: App, { step, atUs }: Cursor): void {
 /** Goes on to the next stop or, in a run without stops, to the next event. */
 export function goForward(app: App): void {
   if (app.getState().scenario.beats === undefined) app.getState().stepForward();
-  else turnStop(app, 1);
+  else void import('./presenting.ts').then(({ turn }) => turn(app, 1));
 }
 
 export function goBack(app: App): void {
   if (app.getState().scenario.beats === undefined) app.getState().stepBack();
-  else turnStop(app, -1);
+  else void import('./presenting.ts').then(({ turn }) => turn(app, -1));
 }
 
 /** Whether the picture is shown to a room, or to its speaker. */

@@ -9,7 +9,6 @@ import './lesson-words.ts';
 provideEngine({
   runOf: (scenario) => Timeline.of(toSpec(scenario)),
   beatsOf,
-  turnStop: (app, direction) => app.getState().jumpBeat(direction),
   lookAtAll: (run) => {
     clocksOf(run).growTo(run.steps);
     laneTimesOf(run);

@@ -86,7 +86,7 @@ function reasonOf(conditions: readonly Condition[], text: Messages, name: NameOf
 }
 
 /** What comes of it if everybody waits. Null for votes and candidates. Repairs are looked for bit by bit. */
-function useOutlook(timeline: Timeline, step: number, question: WhyNotQuestion): Outlook | null {
+export function useOutlook(timeline: Timeline, step: number, question: WhyNotQuestion): Outlook | null {
   const isAsked = question.kind !== 'stand' && question.kind !== 'vote';
   const outlook = useMemo(
     () => (isAsked ? new Outlook(timeline.spec, timeline.worldAt(step), question) : null),

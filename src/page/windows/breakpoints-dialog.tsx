@@ -5,7 +5,7 @@ import { parseCondition } from '../../run/query/compile.ts';
 import { type Hit, hitScanOf } from '../../run/query/scan.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { toldBy } from '../events/event-list.ts';
-import { sentenceOf } from '../narration/narration-strip.tsx';
+import { sentenceOf } from '../headline/said.ts';
 import { Button } from '../shared/button.tsx';
 import { Looking } from '../shared/looking.tsx';
 import { useScans } from '../shared/use-scans.ts';

@@ -1,32 +1,49 @@
-import { type KeyRow, KeyTable } from '../shared/key-table.tsx';
+import '../shared/key-table.css';
 import { KEY_ROWS } from '../shell/keys.ts';
 import { appStore, useApp } from '../state/hooks.ts';
-import { MARKS_BY_KEY } from '../state/keys.ts';
 import { useText } from '../state/text.ts';
 import { CheckField } from './fields.tsx';
 import { Window } from './window.tsx';
 
+type Row = readonly [keys: readonly string[], what: string];
+
 /** What each key does. */
 export default function HelpDialog() {
-  const { dialogs, transport } = useText();
-  const { title, groups, rows, singleKeys } = dialogs.help;
+  const { title, groups, rows, singleKeys, changed, changes } = useText().dialogs.help;
   const areOn = useApp((state) => state.preferences.singleKeys);
-  const rowsOf = (group: string): readonly KeyRow[] =>
+  const rowsOf = (group: string): readonly Row[] =>
     KEY_ROWS.filter((row) => row.group === group).map(({ keys, what }) => [Object.keys(keys), rows[what]]);
-  const jumps = Object.entries(MARKS_BY_KEY).map(
-    ([key, mark]): KeyRow => [[key.toUpperCase()], transport.kinds[mark as keyof typeof transport.kinds]],
-  );
   return (
     <Window title={title}>
-      <KeyTable title={groups.time} rows={rowsOf('time')} />
-      <KeyTable title={groups.jump} rows={jumps} />
-      <KeyTable title={groups.things} rows={rowsOf('things')} />
-      <KeyTable title={groups.page} rows={rowsOf('page')} />
+      {Object.entries(groups).map(([group, name]) => (
+        <KeyTable key={group} title={name} rows={rowsOf(group)} />
+      ))}
+      <KeyTable title={changed} rows={Object.entries(changes).map(([keys, what]) => [keys.split(' '), what])} />
       <CheckField
         label={singleKeys}
         checked={areOn}
         onChange={(checked) => appStore.getState().setPreferences({ singleKeys: checked })}
       />
     </Window>
+  );
+}
+
+function KeyTable({ title, rows }: { readonly title: string; readonly rows: readonly Row[] }) {
+  return (
+    <table className="keys">
+      <caption>{title}</caption>
+      <tbody>
+        {rows.map(([keys, what]) => (
+          <tr key={what}>
+            <td>
+              {keys.map((key) => (
+                <kbd key={key}>{key}</kbd>
+              ))}
+            </td>
+            <th scope="row">{what}</th>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

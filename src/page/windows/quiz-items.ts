@@ -3,7 +3,7 @@ import type { QuizItem, QuizKey, RightAnswer } from '../../run/questions/answer.
 import { runLink } from '../../run/scenario/link.ts';
 import { sceneLink } from '../../run/scenario/scene-link.ts';
 import { textOfChoice } from '../../run/scenario/types.ts';
-import { guessText, rightGuess, type Words } from '../narration/said.ts';
+import { guessText, rightGuess, type Words } from '../headline/said.ts';
 import { pageAddress } from '../shared/page-address.ts';
 import { beatsOf, revealsOf, stopOf } from '../state/beats.ts';
 import { compression } from '../state/compression.ts';

@@ -38,32 +38,42 @@ export function standstillAt(timeline: Timeline, step: number): Standstill | nul
   return { question, sinceUs: atUs, cause: (hasLeader ? LEADER_FAILS : LASTS).includes(cause.key) ? cause : null };
 }
 
-/** Whether somebody leads at a moment, and what keeps that from being of use however long everybody waits. */
+/** Who leads at a moment, and what keeps that from being of use however long everybody waits. */
 export interface LeadershipNow {
-  /** The leader of the newest term. */
-  readonly leader: ServerId | null;
-  /** It exchanges messages with a majority, and so can commit. */
-  readonly isFollowed: boolean;
+  /** Every server with the role of leader, the newest term first. */
+  readonly leaders: readonly LeaderNow[];
+  readonly candidates: readonly ServerId[];
   readonly cause: StandstillCause | null;
 }
 
+interface LeaderNow {
+  readonly server: ServerId;
+  readonly term: number;
+  /** The other servers that run, get its messages, and whose answers reach it. */
+  readonly answers: readonly ServerId[];
+  /** A leader that is `followed` exchanges messages with a majority, and no other one has a newer term. */
+  readonly state: 'followed' | 'replaced' | 'minority' | 'alone' | 'frozen' | 'hanging';
+}
+
 export function leadershipIn(spec: ClusterSpec, world: World): LeadershipNow {
-  const leader = leaderIn(world)?.raft ?? null;
   const sight = new Sight(spec, world);
   const works = (id: ServerId) => sight.runs(id) && sight.host(id)?.diskSpeed !== 'hangs';
-  const isFollowed =
-    leader !== null &&
-    works(leader.id) &&
-    isQuorum(
-      leader.configuration,
-      sight.serverIds.filter((id) => works(id) && (id === leader.id || connects(sight, leader.id, id))),
-    );
-  const cause = isFollowed ? null : causeIn(spec, world);
-  const lasting = leader === null ? LASTS : LEADER_FAILS;
+  const servers = world.hosts.flatMap(({ state, up }) => (up && state.kind === 'server' ? [state.raft] : []));
+  const leading = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm);
+  const stateOf = ({ id, configuration, currentTerm }: Server, answers: readonly ServerId[]): LeaderNow['state'] => {
+    if (!works(id)) return sight.runs(id) ? 'hanging' : 'frozen';
+    if (!isQuorum(configuration, [id, ...answers])) return answers.length === 0 ? 'alone' : 'minority';
+    return currentTerm === leading[0]?.currentTerm ? 'followed' : 'replaced';
+  };
+  const leaders = leading.map((leader) => {
+    const answers = sight.serverIds.filter((id) => works(id) && connects(sight, leader.id, id));
+    return { server: leader.id, term: leader.currentTerm, answers, state: stateOf(leader, answers) };
+  });
+  const cause = leaders.some(({ state }) => state === 'followed') ? null : causeIn(spec, world);
   return {
-    leader: leader?.id ?? null,
-    isFollowed,
-    cause: cause !== null && lasting.includes(cause.key) ? cause : null,
+    leaders,
+    candidates: servers.filter(({ id, role }) => role === 'candidate' && sight.runs(id)).map(({ id }) => id),
+    cause: cause !== null && (leaders.length === 0 ? LASTS : LEADER_FAILS).includes(cause.key) ? cause : null,
   };
 }
 

@@ -23,10 +23,9 @@ export const firstSteps = {
     cutOff: 'Cut {who} off from the others',
     reconnect: 'Connect {who} again',
   },
-  /** Where panels cannot open one at a time, and where they can. */
-  more: 'Show logs and details',
-  everything: 'Show everything',
   whatFor: 'What is Raft for?',
   purpose:
     'A service runs on several servers, so that it goes on and loses nothing when some of them fail. For that, all of them must do the same commands in the same order. Raft is how they agree on that order: they elect a leader, and the leader copies its log to the others.',
+  more: 'Look closer',
+  seeVote: 'See the vote step by step',
 };

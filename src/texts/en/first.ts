@@ -76,7 +76,6 @@ export const shell = {
   spaceTime: 'Space and time',
   time: 'Time',
   story: 'What happened',
-  panels: 'Panels beside the cluster',
   details: 'Details',
   inspector: 'Inspector',
   why: 'Why',
@@ -90,6 +89,10 @@ export const shell = {
   branchName: (count: number) => `what if ${count - 1}`,
   progress: (percent: number) => `Playing the run: ${percent} %`,
   stop: 'Stop here',
+  panels: 'Beside the picture:',
+  all: 'All',
+  dismiss: 'Close',
+  blank: 'The picture is off. Click, or press B or the full stop, to bring it back.',
 };
 
 /** The bar at the head of the page. */

@@ -217,6 +217,14 @@ const repairs = {
 
 export const whyNotTexts = {
   leadsAlone: '{server} still has the role of leader, but it can commit nothing.',
+  leaders: {
+    followed: '{server} leads term {term} and reaches a majority.',
+    replaced: '{server} has not yet heard that its term {term} is over.',
+    minority: '{server} leads term {term} but cannot commit: only {answers} can answer it.',
+    alone: '{server} leads term {term} but cannot commit: no server can answer it.',
+    frozen: '{server}, the leader of term {term}, is frozen.',
+    hanging: '{server} leads term {term}, but its disk hangs.',
+  },
   futures,
   causes,
   repairs,

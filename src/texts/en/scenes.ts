@@ -1,3 +1,6 @@
+const LIST = new Intl.ListFormat('en-GB');
+const listed = (things: readonly string[]): string => LIST.format(things);
+
 /** The place Learn. */
 export const learn = {
   title: 'Learn Raft in ten scenes',
@@ -128,7 +131,7 @@ export const author = {
   save: 'Save the scene',
 };
 
-/** The strip above the transport bar. */
+/** What the headline says about a run. */
 export const narration = {
   region: 'What happens',
   start: 'The cluster starts: every server is a follower, and waits to hear from a leader.',
@@ -136,22 +139,23 @@ export const narration = {
   /** Where the run stands that has too many messages under way, or too many events. */
   full: 'The run stops here: it has become too large for this page. Use longer heartbeats or a faster network.',
   holds: (count: number) => `All ${count} safety rules hold`,
-  holdsShort: (count: number) => `${count} hold`,
   broken: (count: number, all: number) => `${count} of ${all} safety rules broken`,
-  allPromises: 'Safety rules',
+  safetyRules: 'Safety rules',
   guarantees: 'What clients may rely on',
   brokenAt: (name: string, step: number) => `“${name}” is broken at event ${step}`,
   atStart: (name: string) => `“${name}” is broken from the start`,
-  notRaft: (rules: readonly string[]) => `This is not Raft. Broken on purpose: ${rules.join(', ')}.`,
-  goThere: 'Go there',
   /** Of actions that a run has recorded, and that come after the moment on show. */
   ahead: (count: number) => (count === 1 ? '1 recorded action follows.' : `${count} recorded actions follow.`),
-  dismiss: 'Close this message',
   standstill: {
-    leader: (seconds: string) => `No server has led for ${seconds} s.`,
+    leader: (seconds: string) => `The cluster has waited ${seconds} s for a leader.`,
     answer: (client: string, seconds: string) => `${client} has waited ${seconds} s for an answer.`,
+    why: 'Why does it wait?',
     help: 'What helps?',
   },
+  leads: (server: string, term: number) => `${server} leads term ${term}.`,
+  candidates: (servers: readonly string[]) => `${listed(servers)} ${servers.length === 1 ? 'asks' : 'ask'} for votes.`,
+  event: (step: number) => `Event ${step}`,
+  goThere: 'Show why',
 };
 
 /** Questions of scenes: asked before it is shown. */
@@ -189,46 +193,24 @@ export const quiz = {
 /** The ways between the stops of a scene. */
 export const beat = {
   start: 'Start',
-  previous: 'Previous stop',
-  goOn: 'Go on',
-  next: 'Next stop',
-  /** Before the last stop of a scene, whose text says it. */
-  learnt: 'What this scene showed',
   nextScene: (title: string) => `Next scene: ${title}`,
   whatIf: 'What if',
   toScene: 'Back to the scene',
+  goOn: 'Go on',
+  skip: 'Skip the question',
+  /** Follows the words "What if". */
+  changes: (actions: readonly string[]) => `you ${listed(actions)}?`,
+  stopWatching: 'Pause here',
+  send: 'Send this moment',
 };
 
 /** For a room: the stage, and what only the speaker sees. */
 export const stage = {
   startHere: 'Present to a room',
-  term: (term: number) => `term ${term}`,
-  down: 'crashed',
-  waits: (client: string, operation: string) => `${client} waits for ${operation}`,
-  told: (client: string, operation: string, answer: string) => `${client}, ${operation}: ${answer}`,
-  clients: 'Clients',
   answers: 'Answers',
   letter: (place: number) => String.fromCharCode(65 + place),
-  tapIndex: 'Which index?',
-  tapServers: 'Which servers?',
   fullScreen: 'F: full screen, ?: all keys',
   leave: 'Leave',
-  blank: 'The picture is off. Press B or . to bring it back.',
-  keys: 'Keys of the stage',
-  keyRows: [
-    [['→', 'Space', 'PageDown'], 'Go on'],
-    [['←', 'PageUp'], 'Go back'],
-    [['A', 'B', 'C', '1', '2', '3'], 'Choose an answer while a question is open'],
-    [['B', '.'], 'Turn the picture off and on (B only where no question is open)'],
-    [['P', 'L'], 'Draw with the pen, or point'],
-    [['R'], 'Return to the last stop'],
-    [['F'], 'Fill the screen'],
-    [['Esc', 'Q'], 'Leave the stage'],
-    [['?'], 'Show or hide these keys'],
-  ] as readonly (readonly [keys: readonly string[], what: string])[],
-  picture: (server: readonly string[]) => server.join('; '),
-  server: (name: string, role: string, term: string, log: string) => `${name}, ${role}, ${term}, ${log}`,
-  log: (terms: string) => (terms === '' ? 'empty log' : `log ${terms}`),
 
   speaker: {
     title: 'Speaker',

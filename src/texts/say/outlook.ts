@@ -71,15 +71,16 @@ function lastingText(lasting: readonly Condition[], scene: Speaker): string {
 }
 
 /** Who leads, and whether that is of any use. */
-export function leadershipText({ leader, isFollowed, cause }: LeadershipNow, scene: Speaker): string {
-  const { whyNotTexts: words, betweenSentences } = scene.texts;
-  // This cause names the leader, and says itself that it leads.
-  if (cause?.key === 'heldBack') return causeText(cause, scene);
-  const said =
-    leader === null
-      ? words.notHappened.anyLeader
-      : fill(isFollowed ? words.futures.leads : words.leadsAlone, { server: scene.name(leader) });
-  return [said, ...(cause === null ? [] : [causeText(cause, scene)])].join(betweenSentences);
+export function leadershipText({ leaders, candidates, cause }: LeadershipNow, scene: Speaker): string {
+  const { whyNotTexts: words, narration, betweenSentences } = scene.texts;
+  const said = leaders.map(({ server, term, answers, state }) =>
+    fill(words.leaders[state], { server: scene.name(server), term, answers: namesText(answers, scene) }),
+  );
+  if (leaders.length === 0) said.push(words.notHappened.anyLeader);
+  // Whom the leaders reach has been said.
+  if (cause !== null && (leaders.length === 0 || cause.key === 'tooFewRun')) said.push(causeText(cause, scene));
+  else if (candidates.length > 0) said.push(narration.candidates(candidates.map(scene.name)));
+  return said.join(betweenSentences);
 }
 
 export function causeText(cause: StandstillCause, scene: Speaker): string {

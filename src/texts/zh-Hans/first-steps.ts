@@ -24,9 +24,9 @@ export const firstSteps: Messages['firstSteps'] = {
     cutOff: '把 {who} 与其他服务器隔离',
     reconnect: '重新连接 {who}',
   },
-  more: '显示日志和详情',
-  everything: '显示全部',
   whatFor: 'Raft 有什么用？',
   purpose:
     '一个服务运行在多台服务器上，这样其中几台出故障时，服务能继续运行，也不会丢失数据。为此，所有服务器必须以相同的顺序执行相同的命令。Raft 让它们就这个顺序达成一致：它们选出一个领导者，领导者把自己的日志复制给其他服务器。',
+  more: '仔细看看',
+  seeVote: '逐步查看投票',
 };

@@ -66,7 +66,6 @@ export const shell: Messages['shell'] = {
   spaceTime: '时空图',
   time: '时空',
   story: '经过',
-  panels: '集群旁边的面板',
   details: '详情',
   inspector: '检视',
   why: '原因',
@@ -80,6 +79,10 @@ export const shell: Messages['shell'] = {
   branchName: (count) => `假如 ${count - 1}`,
   progress: (percent) => `前往途中：${percent} %`,
   stop: '停在这里',
+  panels: '图旁显示：',
+  all: '全部',
+  dismiss: '关闭',
+  blank: '画面已关闭。点击，或按 B 或句点键恢复。',
 };
 
 /** The bar at the head of the page. */

@@ -213,6 +213,14 @@ const repairs = {
 
 export const whyNotTexts = {
   leadsAlone: '{server} 仍是领导者角色，但什么都不能提交。',
+  leaders: {
+    followed: '{server} 是任期 {term} 的领导者，能联系到多数派。',
+    replaced: '{server} 还不知道自己的任期 {term} 已经结束。',
+    minority: '{server} 是任期 {term} 的领导者，但无法提交：只有 {answers} 能应答它。',
+    alone: '{server} 是任期 {term} 的领导者，但无法提交：没有服务器能应答它。',
+    frozen: '任期 {term} 的领导者 {server} 已冻结。',
+    hanging: '{server} 是任期 {term} 的领导者，但它的磁盘卡住了。',
+  },
   futures,
   causes,
   repairs,

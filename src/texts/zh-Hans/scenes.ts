@@ -132,21 +132,22 @@ export const narration: Messages['narration'] = {
   startExplicit: '运行从这里开始。',
   full: '运行停在这里：它对本页来说已经太大。请加长心跳间隔，或让网络更快。',
   holds: (count) => `全部 ${count} 条安全规则成立`,
-  holdsShort: (count) => `${count} 项成立`,
   broken: (count, all) => `${all} 条安全规则中 ${count} 条被违反`,
-  allPromises: '安全规则',
+  safetyRules: '安全规则',
   guarantees: '客户端可以信赖的保证',
   brokenAt: (name, step) => `事件 ${step} 违反了“${name}”`,
   atStart: (name) => `从一开始就违反了“${name}”`,
-  notRaft: (rules) => `这不是 Raft。故意违反的规则：${rules.join('、')}。`,
-  goThere: '转到那里',
   ahead: (count) => `之后还有 ${count} 个已记录的操作。`,
-  dismiss: '关闭这条消息',
   standstill: {
     leader: (seconds) => `已有 ${seconds} 秒没有领导者。`,
     answer: (client, seconds) => `${client} 等待应答已有 ${seconds} 秒。`,
+    why: '为什么在等待？',
     help: '怎样解决？',
   },
+  leads: (server, term) => `${server} 是任期 ${term} 的领导者。`,
+  candidates: (servers) => `${servers.join('、')} 正在请求投票。`,
+  event: (step) => `事件 ${step}`,
+  goThere: '查看原因',
 };
 
 /** Questions of scenes: asked before it is shown. */
@@ -183,45 +184,23 @@ export const quiz: Messages['quiz'] = {
 /** The ways between the stops of a scene. */
 export const beat: Messages['beat'] = {
   start: '开始',
-  previous: '上一站',
-  goOn: '继续',
-  next: '下一站',
-  learnt: '这个场景说明了什么',
   nextScene: (title) => `下一个场景：${title}`,
   whatIf: '假如',
   toScene: '回到场景',
+  goOn: '继续',
+  skip: '跳过问题',
+  changes: (actions) => `${actions.join('，')}，会怎样？`,
+  stopWatching: '在这里暂停',
+  send: '发送这一时刻',
 };
 
 /** For a room: the stage, and what only the speaker sees. */
 export const stage: Messages['stage'] = {
   startHere: '向全场演示',
-  term: (term) => `任期 ${term}`,
-  down: '已停机',
-  waits: (client, operation) => `${client} 等待 ${operation}`,
-  told: (client, operation, answer) => `${client}，${operation}：${answer}`,
-  clients: '客户端',
   answers: '答案',
   letter: (place) => String.fromCharCode(65 + place),
-  tapIndex: '哪个索引？',
-  tapServers: '哪些服务器？',
   fullScreen: 'F：全屏，?：全部按键',
   leave: '离开',
-  blank: '画面已关闭。按 B 或 . 恢复。',
-  keys: '舞台按键',
-  keyRows: [
-    [['→', 'Space', 'PageDown'], '继续'],
-    [['←', 'PageUp'], '后退'],
-    [['A', 'B', 'C', '1', '2', '3'], '有问题时选择答案'],
-    [['B', '.'], '关闭或恢复画面（B 只在没有问题时）'],
-    [['P', 'L'], '用画笔画，或指示'],
-    [['R'], '回到上一站'],
-    [['F'], '全屏'],
-    [['Esc', 'Q'], '离开舞台'],
-    [['?'], '显示或隐藏这些按键'],
-  ],
-  picture: (server) => server.join('；'),
-  server: (name, role, term, log) => `${name}，${role}，${term}，${log}`,
-  log: (terms) => (terms === '' ? '空日志' : `日志 ${terms}`),
 
   speaker: {
     title: '讲者',

@@ -1,11 +1,11 @@
 import { useSyncExternalStore } from 'react';
-import { present } from '../../page/room/present.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { planOf, useSceneTitle } from '../../page/shared/playlist-plan.ts';
 import { copyLink } from '../../page/shell/place-page.tsx';
 import { PlaceLink } from '../../page/shell/top-bar.tsx';
 import { appStore, useApp } from '../../page/state/hooks.ts';
 import { leavePlaylist, openPlaylist, openRef, ownPlaylist, placeOf, playlistLink } from '../../page/state/playlist.ts';
+import { present } from '../../page/state/presenting.ts';
 import { useText } from '../../page/state/text.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import {

@@ -1,18 +1,14 @@
-import '../../page/room/presenting.css';
 import './speaker.css';
-import { useEffect, useMemo, useRef, useState } from 'react';
-import { rightGuess } from '../../page/narration/said.ts';
-import { useGuessText } from '../../page/narration/use-question.ts';
-import { InkLayer } from '../../page/room/ink-layer.tsx';
-import { back, forward, leaveStage, listenToStageKeys } from '../../page/room/keys.ts';
-import { StageContent } from '../../page/room/presented-picture.tsx';
+import { useEffect, useMemo, useState } from 'react';
+import { guessText, rightGuess, useWords } from '../../page/headline/said.ts';
 import { pageAddress } from '../../page/shared/page-address.ts';
 import { planOf, useSceneTitle } from '../../page/shared/playlist-plan.ts';
-import { type Presenting, present } from '../../page/state/audience.ts';
+import { RoomPicture } from '../../page/shell/room.tsx';
+import { joinWindows } from '../../page/state/audience.ts';
 import { display, setHand, useDisplay, wipeStrokes } from '../../page/state/display.ts';
 import { appStore, useApp } from '../../page/state/hooks.ts';
 import { neighbourOf, openRef, presentedIn } from '../../page/state/playlist.ts';
-import { backToScene, goToBeat, lastStop } from '../../page/state/presenting.ts';
+import { backToScene, goToBeat, lastStop, leaveRoom, turn } from '../../page/state/presenting.ts';
 import { rightAnswer } from '../../page/state/quiz.ts';
 import { useSay, useText } from '../../page/state/text.ts';
 import { sceneRefText } from '../../run/scenario/playlist.ts';
@@ -21,34 +17,21 @@ import type { BeatJson } from '../../run/scenario/types.ts';
 /** What only the speaker sees: the room's picture, small, notes, the expected answer, what comes next, and the clock. */
 export default function SpeakerShell() {
   const { leave, speaker } = useText().stage;
-  const presenting = useRef<Presenting | null>(null);
-  const [isHeld, setHeld] = useState(false);
-  useEffect(() => {
-    presenting.current = present(appStore);
-    const stopKeys = listenToStageKeys(appStore, false);
-    return () => {
-      stopKeys();
-      presenting.current?.stop();
-    };
-  }, []);
-  const hold = (): void => {
-    presenting.current?.hold(!isHeld);
-    setHeld(!isHeld);
-  };
+  const isHeld = useDisplay((state) => state.frozen);
+  useEffect(() => joinWindows(appStore), []);
   return (
     <main className="speaker" aria-label={speaker.title}>
       <header className="speaker-head">
         <h1>{speaker.title}</h1>
-        <button type="button" onClick={() => leaveStage(appStore)}>
+        <button type="button" onClick={() => leaveRoom(appStore)}>
           {leave}
         </button>
       </header>
       <section className="speaker-picture">
         <div className={isHeld ? 'speaker-frame held' : 'speaker-frame'}>
-          <StageContent />
-          <InkLayer />
+          <RoomPicture />
         </div>
-        <Controls isHeld={isHeld} onHold={hold} />
+        <Controls isHeld={isHeld} />
         <Overview />
       </section>
       <section className="speaker-side">
@@ -60,7 +43,7 @@ export default function SpeakerShell() {
   );
 }
 
-function Controls({ isHeld, onHold }: { readonly isHeld: boolean; readonly onHold: () => void }) {
+function Controls({ isHeld }: { readonly isHeld: boolean }) {
   const { stage } = useText();
   const { speaker } = stage;
   const isBlank = useDisplay((state) => state.blank);
@@ -72,10 +55,10 @@ function Controls({ isHeld, onHold }: { readonly isHeld: boolean; readonly onHol
     setTold(opened === null ? speaker.refused : speaker.opened);
   };
   const controls: readonly (readonly [words: string, deed: () => void, isPressed?: boolean])[] = [
-    [speaker.previous, () => back(appStore)],
-    [speaker.next, () => forward(appStore)],
+    [speaker.previous, () => turn(appStore, -1)],
+    [speaker.next, () => turn(appStore, 1)],
     [isBlank ? speaker.unblank : speaker.blank, () => display.setState({ blank: !isBlank }), isBlank],
-    [isHeld ? speaker.unhold : speaker.hold, onHold, isHeld],
+    [isHeld ? speaker.unhold : speaker.hold, () => display.setState({ frozen: !isHeld }), isHeld],
     [speaker.pointer, () => setHand('pointer'), hand === 'pointer'],
     [speaker.pen, () => setHand('pen'), hand === 'pen'],
     [speaker.wipe, wipeStrokes],
@@ -253,7 +236,7 @@ function useAfterwards(): string {
 function Expected({ beat, json }: { readonly beat: number; readonly json: BeatJson }) {
   const { stage, quiz } = useText();
   const say = useSay();
-  const told = useGuessText(json);
+  const words = useWords();
   const branch = useApp((state) => state.branchId);
   const scenario = useApp((state) => state.scenario);
   const answer = useMemo(() => {
@@ -265,7 +248,7 @@ function Expected({ beat, json }: { readonly beat: number; readonly json: BeatJs
     <>
       <h2>{say(json.question ?? '')}</h2>
       <p>
-        <b>{stage.speaker.expected}:</b> {right === null ? quiz.undecided : told(right)}
+        <b>{stage.speaker.expected}:</b> {right === null ? quiz.undecided : guessText(words, json, right)}
       </p>
       {json.because !== undefined && <p>{say(json.because)}</p>}
     </>

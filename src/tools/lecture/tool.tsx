@@ -16,7 +16,7 @@ export const lecture: Tool = {
   commands: ({ kind }, { text }) => {
     if (kind !== 'cluster') return [];
     const speak = async (): Promise<void> => {
-      const { present } = await import('../../page/room/present.ts');
+      const { present } = await import('../../page/state/presenting.ts');
       present('speaker');
     };
     return [

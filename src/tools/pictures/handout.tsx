@@ -1,7 +1,7 @@
 import './pictures.css';
 import { useEffect, useState } from 'react';
 import { formatMs } from '../../base/time.ts';
-import type { Words } from '../../page/narration/said.ts';
+import type { Words } from '../../page/headline/said.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { opensOnlyHere, pageAddress } from '../../page/shared/page-address.ts';
 import { Paper, printPaper } from '../../page/shared/paper.tsx';

@@ -1,9 +1,10 @@
-import { act, cleanup, render, screen } from '@testing-library/react';
+import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import FirstSteps from '../../../src/page/shell/first-steps.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { app, openRun } from '../page.tsx';
+import { keptPanels } from '../../../src/page/state/panels.ts';
+import { app, factsNow, leader, openRun } from '../page.tsx';
 
 beforeEach(() => {
   localStorage.clear();
@@ -42,7 +43,7 @@ it('leads through a crash, a restart, a command and a cut, and says what each on
   await press(/^Connect S\d again$/);
   until(/^All servers follow S\d, because its term 3 is the newest\.$/);
   expect(app().firstVisit).toBe(true);
-  await press(/^Show everything$/);
+  await press(/^Look closer$/);
   expect(app().firstVisit).toBe(false);
 });
 
@@ -56,22 +57,11 @@ it('says that no server can win when a majority is down, and offers to restart o
   until(/^S1 got a heartbeat of term 3, so it follows S\d/);
 });
 
-it('opens one panel at a time, the logs by itself when they matter, and remembers what was chosen', async () => {
-  const open = () => screen.queryAllByRole('button', { pressed: true }).map((button) => button.textContent);
+it('leads from an election back to its first event, with the details beside it', async () => {
   openFirst();
   act(() => app().act({ do: 'crash', server: 1 }));
-  expect(open()).toEqual([]);
-  until(/^S\d won with/);
-  await press(/^Restart S1$/);
-  until(/^S1 got a heartbeat of term/);
-  await press(/^Send a command from C1$/);
-  until(/servers have the command in their logs/);
-  expect(open()).toEqual(['Logs']);
-  await press(/^Details$/);
-  expect(open()).toEqual(['Details']);
-  cleanup();
-  render(<FirstSteps />);
-  expect(open()).toEqual(['Details']);
-  await press(/^Details$/);
-  expect(open()).toEqual([]);
+  until(/won with/);
+  await press(/^See the vote step by step$/);
+  expect(factsNow()).toContain('RoleChanged');
+  expect([leader(), app().firstVisit, keptPanels.get()]).toEqual([0, false, ['details']]);
 });

@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { listenToKeys } from '../../../src/page/start/keyboard.ts';
+import { listenToKeys } from '../../../src/page/shell/keys.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { closeDialog, openedDialog } from '../../../src/page/state/open-dialog.ts';
 import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';

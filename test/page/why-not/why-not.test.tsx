@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
 import Inspector from '../../../src/page/details/inspector.tsx';
-import { listenToKeys } from '../../../src/page/start/keyboard.ts';
+import { listenToKeys } from '../../../src/page/shell/keys.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { closeAnswer } from '../../../src/page/why-not/questions.ts';
 import { en } from '../../../src/texts/en/index.ts';

@@ -1,7 +1,7 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { choosePicture, pictureOf, togglePicture } from '../../../src/page/state/picture.ts';
+import { choosePicture } from '../../../src/page/state/picture.ts';
 import PicturePanel from '../../../src/picture/protocols/picture-panel.tsx';
 import { everythingMeasures } from '../../page/measured.ts';
 import { app, openSceneAt, toNextStop } from '../../page/page.tsx';
@@ -47,17 +47,4 @@ it('counts anew for another timeout and another latency, stops and goes on', asy
   fireEvent.change(slider, { target: { value: '11' } });
   expect(slider).toHaveAttribute('aria-valuetext', '600 to 1200 ms');
   expect(await screen.findByText(/^Half of 200 runs/)).toBeInTheDocument();
-});
-
-it('comes and goes with a key: the picture of the scene, or the one that every scenario of Raft has', async () => {
-  await openSceneAt('first-election');
-  const { scenario } = app();
-  expect(pictureOf(scenario)).toBe('none');
-  togglePicture(scenario);
-  expect(pictureOf(scenario)).toBe('elections');
-  togglePicture(scenario);
-  expect(pictureOf(scenario)).toBe('none');
-  await openSceneAt('bully');
-  togglePicture(app().scenario);
-  expect(pictureOf(app().scenario)).toBe('none');
 });

@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import BeatCard from '../../../src/page/narration/beat-card.tsx';
+import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { questionAt } from '../../../src/page/state/quiz.ts';
 import { openHash } from '../../../src/page/state/share.ts';
@@ -110,7 +110,7 @@ it('prints the sheet or the key, also where the browser draws the paper later', 
 it('lists what was answered, and gives the questions with the key that the run computed', async () => {
   await openSceneAt('old-term-trap');
   toNextStop(7);
-  render(<BeatCard />);
+  render(<LivePicture />);
   await userEvent.click(screen.getByRole('button', { name: /^No, because x is from an older term/ }));
   const { container } = render(<SceneQuestions />);
   await userEvent.click(await screen.findByRole('button', { name: 'Save as GIFT' }));

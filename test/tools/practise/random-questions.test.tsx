@@ -1,7 +1,7 @@
 import { render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import BeatCard from '../../../src/page/narration/beat-card.tsx';
+import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { presentNext } from '../../../src/page/state/presenting.ts';
 import { questionAt, rightAnswer } from '../../../src/page/state/quiz.ts';
@@ -24,15 +24,15 @@ async function ask(kind: string): Promise<void> {
 
 it('asks at once, says what is wrong about a wrong answer, and goes on with another question', async () => {
   await ask(words.legalLog.title);
-  render(<BeatCard />);
+  render(<LivePicture />);
   expect(questionAt(app())).toEqual({ beat: 0, stage: 'asked' });
   const [beat] = app().scenario.beats ?? [];
   const wrong = (beat?.choices ?? []).filter(isClaim).find(({ reply }) => reply !== undefined);
   await userEvent.click(screen.getByRole('button', { name: wrong?.says.en ?? '' }));
   watch();
-  const card = within(screen.getByRole('complementary'));
+  const card = within(document.body);
   expect(card.getByText(quiz.wrong)).toBeInTheDocument();
-  expect(card.getByText(wrong?.reply?.en ?? '')).toBeInTheDocument();
+  expect(card.getByText(wrong?.reply?.en ?? '', { exact: false })).toBeInTheDocument();
   expect(await card.findByText(quiz.score(0, 1))).toBeInTheDocument();
   const { scenario } = app();
   await userEvent.click(card.getByRole('button', { name: words.next }));

@@ -1,14 +1,14 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, onTestFinished } from 'vitest';
-import { NarrationStrip } from '../../../src/page/narration/narration-strip.tsx';
+import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { stopDeciding } from '../../../src/tools/search/view/parts.tsx';
 import { app, openSceneAt, timeline } from '../../page/page.tsx';
 
 it('tells since when a broken rule could hardly be avoided, and leads there', async () => {
   onTestFinished(stopDeciding);
   await openSceneAt('figure-3-8', 'off', 240);
-  render(<NarrationStrip />);
+  render(<LivePicture />);
   const { step } = app().cursor;
   await userEvent.click(await screen.findByRole('button', { name: 'When was this decided?' }));
   const decided = await screen.findByRole('button', { name: /^Decided at event \d+$/ });

@@ -22,9 +22,8 @@ test('a broken rule: its run is found beside the page, and opens right before th
   await page.keyboard.press('Enter');
   const next = page.getByRole('button', { name: words.showEvent });
   await expect(next).toBeFocused();
-  const stop = page.getByRole('complementary').filter({ hasText: en.beat.previous });
+  const stop = page.locator('.headline');
   await expect(stop).toContainText(words.next.rules([invariants.termsAndVotes.title]));
-  await expect(stop).not.toContainText(en.beat.learnt);
   const strip = page.getByRole('region', { name: en.narration.region });
   const before = await stepOf(page);
   await page.keyboard.press('Enter');

@@ -1,5 +1,4 @@
 import '../../../page/windows/dialogs.css';
-import '../../../page/narration/beats.css';
 import { useEffect, useState } from 'react';
 import { type BrokenRuleName, brokenRule } from '../../../engine/broken-rules/broken-rules.ts';
 import { openSummary } from '../../../page/rules/shown.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Words } from '../../../page/narration/said.ts';
+import type { Words } from '../../../page/headline/said.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { appStore, useApp } from '../../../page/state/hooks.ts';
 import { naming } from '../../../page/state/not-loaded.ts';

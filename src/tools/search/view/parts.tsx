@@ -66,7 +66,7 @@ export function DecisionButton({ timeline, rule, step }: Slots['violation']) {
   return (
     <button
       type="button"
-      className="narration-go"
+      className="quiet"
       aria-busy={isAsked && !now.isOver}
       title={decision === null ? words.decidedAbout : decisionText(decision, rule, text)}
       onClick={() => {
@@ -149,7 +149,7 @@ export function AnnouncedEvent({ timeline, step }: Slots['event']) {
   return (
     <button
       type="button"
-      className="narration-go"
+      className="quiet"
       // The page with the search is gone, and this is what its user wants to press next.
       ref={(button) => button?.focus()}
       onClick={show}

@@ -1,17 +1,31 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { NarrationStrip } from '../../../src/page/narration/narration-strip.tsx';
+import LivePicture from '../../../src/page/shell/live-picture.tsx';
+import { Shell } from '../../../src/page/shell/shell.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { app, openRun, seek, seekStep } from '../page.tsx';
 
 beforeEach(() => openRun());
 
 it('says the current event in one sentence', () => {
-  render(<NarrationStrip />);
+  render(<LivePicture />);
   act(() => app().jump(['roleChanged'], 1));
-  expect(screen.getByRole('log')).toHaveTextContent(/starts an election for term 1\.$/);
+  expect(screen.getByRole('status')).toHaveTextContent(/starts an election for term 1\.$/);
   expect(screen.getByText('All 20 safety rules hold')).toBeInTheDocument();
+});
+
+it('says who leads while the run plays, as events pass too fast to be read', () => {
+  render(<LivePicture />);
+  seek(300);
+  act(() => app().play());
+  expect(screen.getByRole('heading', { name: 'S1 leads term 1 and reaches a majority.' })).toBeInTheDocument();
+});
+
+it('does not call every server a follower where a run starts with a leader', () => {
+  openRun(twoLeaders);
+  render(<LivePicture />);
+  expect(screen.getByRole('heading', { name: 'The run starts here.' })).toBeInTheDocument();
 });
 
 it('says that recorded actions follow, until they have happened', () => {
@@ -21,7 +35,7 @@ it('says that recorded actions follow, until they have happened', () => {
       { at: 300, do: 'restart', server: 'S1' },
     ],
   });
-  render(<NarrationStrip />);
+  render(<LivePicture />);
   expect(screen.getByText('2 recorded actions follow.')).toBeInTheDocument();
   seek(250);
   expect(screen.getByText('1 recorded action follows.')).toBeInTheDocument();
@@ -30,17 +44,17 @@ it('says that recorded actions follow, until they have happened', () => {
 });
 
 it('shows a notice until it is closed', async () => {
-  render(<NarrationStrip />);
+  render(<Shell />);
   act(() => app().setNotice({ kind: 'problem', text: 'The link is damaged.' }));
   expect(screen.getByRole('alert')).toHaveTextContent('The link is damaged.');
-  await userEvent.click(screen.getByRole('button', { name: 'Close this message' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Close' }));
   expect(screen.queryByRole('alert')).not.toBeInTheDocument();
 });
 
 it('says why a run goes no further that has become too large', () => {
   const scenario: Scenario = { raftlight: 1, servers: 9, raft: { heartbeatMs: 0.001 }, network: { latencyMs: 5000 } };
   app().openScenario(scenario, { kind: 'custom' });
-  render(<NarrationStrip />);
+  render(<LivePicture />);
   seekStep(4_000);
   expect(screen.getByRole('status')).toHaveTextContent(/^The run stops here: it has become too large/);
   act(() => app().stepForward());
@@ -59,16 +73,15 @@ const twoLeaders: Scenario = {
   messages: [{ type: 'RequestVoteResponse', from: 'S2', to: 'S3', term: 2, voteGranted: true }],
 };
 
-it('turns loud on a broken promise, and leads there', async () => {
+it('turns loud on a broken safety rule, and leads there', async () => {
   app().openScenario(twoLeaders, { kind: 'custom' });
-  render(<NarrationStrip />);
+  render(<LivePicture />);
   act(() => app().jump(['violation'], 1));
   const { step } = app().cursor;
   seekStep(step + 5);
   const alert = screen.getByRole('alert');
   expect(alert).toHaveTextContent(`“Election Safety” is broken at event ${step}`);
-  expect(alert).toHaveTextContent('This is not Raft. Broken on purpose: one vote per term.');
-  await userEvent.click(screen.getByRole('button', { name: 'Go there' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Show why' }));
   expect(app().cursor.step).toBe(step);
   seekStep(step - 1);
   expect(screen.queryByRole('alert')).not.toBeInTheDocument();

@@ -1,8 +1,7 @@
-import { act, render, screen } from '@testing-library/react';
+import { act, render } from '@testing-library/react';
 import { beforeEach, describe, expect, it } from 'vitest';
-import EmbedShell from '../../../src/page/embed/embed-shell.tsx';
-import BeatCard from '../../../src/page/narration/beat-card.tsx';
-import StageShell from '../../../src/page/room/presenting-shell.tsx';
+import LivePicture from '../../../src/page/shell/live-picture.tsx';
+import Room from '../../../src/page/shell/room.tsx';
 import { currentBeat } from '../../../src/page/state/beats.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { presentNext } from '../../../src/page/state/presenting.ts';
@@ -44,9 +43,8 @@ beforeEach(() => {
 });
 
 const MODES = [
-  ['the page', undefined, BeatCard],
-  ['a frame', 'embed', EmbedShell],
-  ['the stage', 'stage', StageShell],
+  ['the page', undefined, LivePicture],
+  ['the stage', 'stage', Room],
 ] as const;
 
 describe.each(MODES)('on %s', (_, mode, View) => {
@@ -55,11 +53,6 @@ describe.each(MODES)('on %s', (_, mode, View) => {
     const { heard, stop } = listen();
     render(<View />);
     await settle();
-    // Only the page introduces a scene; elsewhere its first stop is told at once.
-    if (mode === undefined && currentBeat(app()) !== null) {
-      act(() => screen.getByRole('button', { name: 'Start' }).click());
-      await settle();
-    }
     const passed = new Set<BeatJson>();
     for (let nth = 0; nth <= beats.length; nth++) {
       const beat = currentBeat(app());
@@ -108,7 +101,7 @@ describe.each(MODES)('on %s', (_, mode, View) => {
 it('in a room, the answer is told although nobody has given one here', async () => {
   await load('old-term-trap', 'stage');
   const { heard, stop } = listen();
-  render(<StageShell />);
+  render(<Room />);
   toNextStop(7);
   await settle();
   expect(heard.at(-1)).toContain('B: No, because x is from an older term');
@@ -116,6 +109,6 @@ it('in a room, the answer is told although nobody has given one here', async () 
   await settle();
   stop();
   expect(heard.at(-1)).toMatch(
-    /^The right answer is: No, because x is from an older term.*S5 could still win an election/,
+    /^The right answer is: No, because x is from an older term.*\s+.*S5 could still win an election/,
   );
 });

@@ -1,19 +1,21 @@
-import { act, render, screen, within } from '@testing-library/react';
+import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import BeatCard from '../../../src/page/narration/beat-card.tsx';
+import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { answers } from '../../../src/page/state/answers.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { restoreSession, sessionOf } from '../../../src/page/state/session.ts';
-import { app, openSceneAt, select, toNextStop, watch } from '../page.tsx';
+import { clickThing } from '../../../src/picture/gestures/pointing.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, deeds, openSceneAt, toNextStop, watch } from '../page.tsx';
 
-/** What is seen of a stop; what is said of it stands beside it. */
-const card = () => within(screen.getByRole('complementary'));
+const headline = () => screen.getByRole('region', { name: en.narration.region });
+const right = () => document.querySelector('.answer.right');
 
 async function openAt(id: string, stops: number): Promise<void> {
   await openSceneAt(id);
   toNextStop(stops);
-  render(<BeatCard />);
+  render(<LivePicture />);
 }
 
 beforeEach(() => {
@@ -22,25 +24,30 @@ beforeEach(() => {
 
 it('says at the start of a scene what it shows, and goes to the first stop', async () => {
   await openAt('figure-3-4', 0);
-  expect(card().getByRole('heading', { name: 'Figure 3.4: terms' })).toBeInTheDocument();
-  expect(card().getByText(/^Time is divided into terms/)).toBeInTheDocument();
+  expect(headline()).toHaveTextContent(/^Time is divided into terms/);
   await userEvent.click(screen.getByRole('button', { name: 'Start' }));
   watch();
   expect(app().cursor.atUs).toBeGreaterThan(0);
-  expect(await screen.findByRole('button', { name: 'Next stop' })).toBeInTheDocument();
+  expect(await screen.findByRole('button', { name: en.beat.goOn })).toBeInTheDocument();
 });
 
-it('shows a first stop at the very start only after the scene was started, also by a key', async () => {
-  await openAt('figure-3-5', 0);
-  expect(card().queryByText('What is the last committed entry?')).toBeNull();
-  await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
-  expect(card().getByText('What is the last committed entry?')).toBeInTheDocument();
+it('tells the truth about a what-if, offers what helps, and returns to the open question', async () => {
+  await openAt('two-leaders', 5);
+  const asked = headline().textContent;
+  deeds({ do: 'crash', server: 4 });
+  expect(headline()).toHaveTextContent(
+    /^What if you crash S4.S3 leads term 2 but cannot commit: only S5 can answer it/,
+  );
+  await screen.findByRole('button', { name: en.menus.healAll });
+  await userEvent.click(screen.getByRole('button', { name: 'Restart S4' }));
+  expect(headline()).toHaveTextContent('S3 leads term 2 and reaches a majority.');
+  await userEvent.click(screen.getByRole('button', { name: en.beat.toScene }));
+  expect(headline().textContent).toBe(asked);
 });
 
 it('ends with what the scene showed and the way to the next one', async () => {
   await openAt('old-term-trap', 12);
-  expect(card().getByRole('heading', { name: 'What this scene showed' })).toBeInTheDocument();
-  expect(card().getByText(/can still be overwritten/)).toBeInTheDocument();
+  expect(headline()).toHaveTextContent(/can still be overwritten/);
   await userEvent.click(screen.getByRole('button', { name: /^Next scene: Which entries are safe/ }));
   await expect.poll(() => app().source).toMatchObject({ id: 'safe-to-apply' });
 });
@@ -67,16 +74,14 @@ it('takes an answer, plays to where the run decides, and says what is so and why
   expect(document.documentElement).toHaveAttribute('data-asking');
   await userEvent.click(screen.getByRole('button', { name: /^9, because C2 wrote/ }));
   expect(document.documentElement).not.toHaveAttribute('data-asking');
-  expect(card().getByText(/^You said: 9/)).toBeInTheDocument();
-  expect(card().queryByText(/^The right answer is/)).toBeNull();
+  expect(screen.getByRole('button', { name: /^9, because/, pressed: true })).toBeInTheDocument();
+  expect(right()).toBeNull();
   watch();
-  await userEvent.click(screen.getByRole('button', { name: 'Watch what happens' }));
+  await userEvent.click(screen.getByRole('button', { name: en.beat.goOn }));
   watch();
-  expect(card().getByText('Not right.')).toBeInTheDocument();
-  expect(
-    card().getByText('The right answer is: 7, because it is the last value that S1 has applied'),
-  ).toBeInTheDocument();
-  expect(card().getByText(/So S1 answers with 7/)).toBeInTheDocument();
+  expect(headline()).toHaveTextContent('Not right.');
+  expect(right()).toHaveTextContent('7, because it is the last value that S1 has applied');
+  expect(headline()).toHaveTextContent(/So S1 answers with 7/);
   expect(answers.get()).toEqual({ 'stale-read': { 4: false } });
 });
 
@@ -93,30 +98,28 @@ it('asks again where it was asked', async () => {
   await openAt('old-term-trap', 7);
   const { cursor } = app();
   await userEvent.click(screen.getByRole('button', { name: 'Yes, because it is on a majority' }));
-  expect(card().getByText(/Your answer would be right if this rule were broken:/)).toBeInTheDocument();
+  expect(screen.getByText(/Your answer would be right if this rule were broken:/)).toBeInTheDocument();
   await userEvent.click(screen.getByRole('button', { name: 'Ask again' }));
   expect(app().cursor).toEqual(cursor);
   await userEvent.click(screen.getByRole('button', { name: /^No, because x is from an older term/ }));
-  expect(card().getByText('Right.')).toBeInTheDocument();
+  expect(headline()).toHaveTextContent('Right.');
   expect(answers.get()).toEqual({ 'old-term-trap': { 6: true } });
 });
 
 it('takes an index that is chosen in the logs or by its number', async () => {
   await openAt('figure-3-5', 0);
-  await userEvent.click(screen.getByRole('button', { name: 'Start' }));
   const commit = screen.getByRole('button', { name: 'This is my answer' });
   expect(commit).toBeDisabled();
-  select({ kind: 'entry', index: 8, term: 3 });
+  act(() => clickThing({ kind: 'entry', index: 8, term: 3 }, document.body));
   expect(screen.getByRole('button', { name: 'index 8', pressed: true })).toBeInTheDocument();
   await userEvent.click(screen.getByRole('button', { name: 'index 7' }));
   await userEvent.click(commit);
-  expect(card().getByText('Right.')).toBeInTheDocument();
-  expect(card().getByText('The right answer is: index 7')).toBeInTheDocument();
+  expect(headline()).toHaveTextContent('Right.');
+  expect(right()).toHaveTextContent('index 7');
 });
 
 it('keeps what was said over a reload', async () => {
   await openAt('figure-3-5', 0);
-  await userEvent.click(screen.getByRole('button', { name: 'Start' }));
   await userEvent.click(screen.getByRole('button', { name: 'index 5' }));
   await userEvent.click(screen.getByRole('button', { name: 'This is my answer' }));
   const kept: unknown = JSON.parse(JSON.stringify(sessionOf(app(), appStore.playhead.position())));

@@ -1,0 +1,129 @@
+import { useEffect, useState } from 'react';
+import { takeClicks } from '../../picture/gestures/pointing.ts';
+import { type Guess, isRight } from '../../run/questions/answer.ts';
+import { textOfChoice } from '../../run/scenario/types.ts';
+import { Button } from '../shared/button.tsx';
+import { appStore, useApp, useAppObject, useMoment } from '../state/hooks.ts';
+import {
+  askAgain,
+  guess,
+  rightAnswer,
+  SHOWN,
+  type ShownQuestion,
+  shownQuestion,
+  showWithoutGuess,
+} from '../state/quiz.ts';
+import { guessText, repliesTo, rightGuess, useWords } from './said.ts';
+
+/** The answers to the question of the headline. One click answers; then the run shows who is right. */
+export function Answers() {
+  const question = useAppObject(shownQuestion);
+  return question === null ? null : <AnswersTo key={question.beat} {...question} />;
+}
+
+function AnswersTo(question: ShownQuestion) {
+  const { beat, json, stage } = question;
+  const words = useWords();
+  const { quiz } = words.text;
+  const guessed = useApp((state) => state.guesses[beat] ?? SHOWN);
+  const answer = stage === 'resolved' ? rightAnswer(appStore.getState(), beat) : null;
+  const right = rightGuess(answer);
+  const isWrong = answer !== null && guessed !== SHOWN && !isRight(answer, guessed);
+  const { choices, tap } = json;
+  if (choices === undefined && tap === undefined) {
+    if (stage !== 'asked') return null;
+    return (
+      <Button className="way primary" onClick={() => showWithoutGuess(appStore, beat)}>
+        {quiz.show}
+      </Button>
+    );
+  }
+  return (
+    <fieldset className="answers" aria-label={words.text.stage.answers}>
+      <Choices {...question} guessed={guessed} right={right} />
+      {tap !== undefined && stage === 'asked' && <Taps beat={beat} isIndex={'index' in tap} />}
+      {tap !== undefined && guessed !== SHOWN && <p>{quiz.running(guessText(words, json, guessed))}</p>}
+      {tap !== undefined && right !== null && (
+        <p className="answer right">{quiz.rightIs(guessText(words, json, right))}</p>
+      )}
+      {stage === 'resolved' && right === null && <p>{quiz.undecided}</p>}
+      {stage === 'resolved' && (
+        <p className="answers-reply">
+          {isWrong && repliesTo(words, json, guessed).join(' ')}{' '}
+          <Button className="quiet" onClick={() => askAgain(appStore, beat)}>
+            {quiz.again}
+          </Button>
+        </p>
+      )}
+    </fieldset>
+  );
+}
+
+/** The buttons stay when one was pressed, and so does the focus. */
+function Choices({
+  beat,
+  json,
+  stage,
+  guessed,
+  right,
+}: ShownQuestion & { readonly guessed: Guess; readonly right: Guess | null }) {
+  const { text, say } = useWords();
+  return json.choices?.map((choice, place) => (
+    <Button
+      key={textOfChoice(choice).en}
+      className={right === place ? 'answer right' : 'answer'}
+      aria-pressed={guessed === place}
+      aria-disabled={stage !== 'asked'}
+      aria-keyshortcuts={`${text.stage.letter(place)} ${place + 1}`}
+      onClick={() => stage === 'asked' && guess(appStore, beat, place)}
+    >
+      <b aria-hidden="true">{right === place ? '✓' : text.stage.letter(place)}</b>
+      <span>{say(textOfChoice(choice))}</span>
+    </Button>
+  ));
+}
+
+/** One index of the logs, or any number of servers: chosen in the picture, or here. */
+function Taps({ beat, isIndex }: { readonly beat: number; readonly isIndex: boolean }) {
+  const { text, name } = useWords();
+  const { quiz } = text;
+  const servers = useMoment().world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
+  const last = Math.max(0, ...servers.map(({ log }) => log.lastIndex));
+  const all = isIndex ? Array.from({ length: last + 1 }, (_, index) => index) : servers.map(({ id }) => id);
+  const [chosen, setChosen] = useState<readonly number[]>([]);
+  const choose = (one: number): true => {
+    setChosen(isIndex ? [one] : all.filter((other) => chosen.includes(other) !== (other === one)));
+    return true;
+  };
+  useEffect(() =>
+    takeClicks((thing) =>
+      isIndex ? thing.kind === 'entry' && choose(thing.index) : thing.kind === 'server' && choose(thing.id),
+    ),
+  );
+  const guessed = isIndex ? chosen[0] : chosen;
+  return (
+    <>
+      <p>{isIndex ? quiz.tapIndex : quiz.tapServers}</p>
+      <div className="ways answers-taps">
+        {all.map((one) => (
+          <Button
+            key={one}
+            className="way"
+            aria-label={isIndex ? quiz.index(one) : undefined}
+            aria-pressed={chosen.includes(one)}
+            onClick={() => choose(one)}
+          >
+            {isIndex ? one || '–' : name(one)}
+          </Button>
+        ))}
+        <Button
+          className="way primary"
+          disabled={guessed === undefined}
+          onClick={() => guessed !== undefined && guess(appStore, beat, guessed)}
+        >
+          {quiz.commit}
+        </Button>
+      </div>
+    </>
+  );
+}

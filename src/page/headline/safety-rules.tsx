@@ -1,0 +1,56 @@
+import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
+import { closeAround, Popover } from '../menus/popover.tsx';
+import { Button } from '../shared/button.tsx';
+import { ToolParts } from '../shared/tool-parts.tsx';
+import { appStore, useApp, useAppObject } from '../state/hooks.ts';
+import { currentTimeline } from '../state/store.ts';
+import { useText } from '../state/text.ts';
+import type { AppState } from '../state/types.ts';
+
+const RULES = Object.keys(INVARIANTS) as InvariantName[];
+
+/** The first event that broke each safety rule, up to the moment on show. */
+function brokenAt(state: AppState): { readonly [R in InvariantName]?: number } {
+  const past = currentTimeline(state).violations.filter(({ step }) => step <= state.cursor.step);
+  return Object.fromEntries(past.reverse().map(({ invariant, step }) => [invariant, step]));
+}
+
+/** Whether all safety rules hold, and on request the list of them. Small protocols have none. */
+export function SafetyRules() {
+  const { narration, invariants } = useText();
+  const broken = useAppObject(brokenAt);
+  const count = Object.keys(broken).length;
+  const label = count === 0 ? narration.holds(RULES.length) : narration.broken(count, RULES.length);
+  const item = (rule: InvariantName) => {
+    const step = broken[rule];
+    const { title, statement } = invariants[rule];
+    const goThere = (button: Element): void => {
+      appStore.getState().seekStep(step ?? 0);
+      closeAround(button);
+    };
+    return (
+      <li key={rule} className={step === undefined ? undefined : 'broken'}>
+        <span>
+          <b>{title}</b> {statement}
+        </span>
+        {step !== undefined && (
+          <Button className="quiet" onClick={({ currentTarget }) => goThere(currentTarget)}>
+            {narration.event(step)}
+          </Button>
+        )}
+        <ToolParts at="rule" goal={{ kind: 'rule', rule }} what={title} isShort />
+      </li>
+    );
+  };
+  if (useApp(({ scenario }) => scenario.lesson !== undefined)) return null;
+  // What clients may rely on is checked when they get an answer.
+  const guarantees = RULES.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);
+  return (
+    <Popover name={label} className={count === 0 ? 'safety' : 'safety broken'} panelClass="safety-list" button={label}>
+      <h2>{narration.guarantees}</h2>
+      <ul>{guarantees.map(item)}</ul>
+      <h2>{narration.safetyRules}</h2>
+      <ul>{RULES.filter((rule) => !guarantees.includes(rule)).map(item)}</ul>
+    </Popover>
+  );
+}

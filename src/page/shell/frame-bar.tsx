@@ -1,0 +1,92 @@
+import { type MouseEvent, useEffect, useState, useSyncExternalStore } from 'react';
+import { Icon } from '../../picture/marks/icons.tsx';
+import { pageAddress } from '../shared/page-address.ts';
+import { isSandboxed, submitForms } from '../shared/sandbox.ts';
+import { appStore, useApp } from '../state/hooks.ts';
+import { openDialog } from '../state/open-dialog.ts';
+import { toggleFullScreen } from '../state/presenting.ts';
+import { shareAddress } from '../state/share.ts';
+import { useText, useTitle } from '../state/text.ts';
+import NotRaft from './not-raft.tsx';
+
+/** In a frame of another page (docs/embedding.md), one low line stands for the bar: the title, and a way to the whole page. */
+export default function FrameBar() {
+  const { embed } = useText();
+  const hasFocus = useSyncExternalStore(subscribeFocus, () => document.hasFocus());
+  useEffect(submitForms, []);
+  return (
+    <header className="frame-bar">
+      <div>
+        <h1>{useTitle()}</h1>
+        <NotRaft />
+        {!hasFocus && <p className="frame-hint">{embed.clickForKeys}</p>}
+      </div>
+      <OpenWhole />
+      <FullScreen />
+    </header>
+  );
+}
+
+function subscribeFocus(onChange: () => void): () => void {
+  // Where a gesture takes the press for itself, the browser would leave the keys with the page around this one.
+  const take = (): void => window.focus();
+  addEventListener('pointerdown', take);
+  addEventListener('focus', onChange);
+  addEventListener('blur', onChange);
+  return () => {
+    removeEventListener('pointerdown', take);
+    removeEventListener('focus', onChange);
+    removeEventListener('blur', onChange);
+  };
+}
+
+/** A link to the same moment in the whole page; where the frame may not open it, the link to copy. */
+function OpenWhole() {
+  const { embed } = useText();
+  const [url, setUrl] = useState(() => pageAddress().url);
+  const cursor = useApp((state) => (state.playing ? null : state.cursor));
+  const branch = useApp((state) => state.branchId);
+  const refresh = (): void => void shareAddress(appStore, pageAddress().url).then((made) => setUrl(made.url));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the address is that of the moment on show.
+  useEffect(refresh, [cursor, branch]);
+  const open = (event: MouseEvent): void => {
+    if (!isSandboxed()) return;
+    event.preventDefault();
+    if (window.open(url, '_blank') === null) openDialog({ kind: 'share' });
+  };
+  return (
+    <a
+      className="quiet"
+      href={url}
+      target="_blank"
+      rel="noopener"
+      onPointerEnter={refresh}
+      onFocus={refresh}
+      onClick={open}
+    >
+      {embed.openWhole}
+    </a>
+  );
+}
+
+/** Fills the screen with the frame, where the page around it allows that. */
+function FullScreen() {
+  const { embed } = useText();
+  const isFull = useSyncExternalStore(subscribe, () => document.fullscreenElement !== null);
+  if (!document.fullscreenEnabled) return null;
+  return (
+    <button
+      type="button"
+      className="quiet"
+      aria-label={isFull ? embed.leaveFullScreen : embed.fullScreen}
+      onClick={toggleFullScreen}
+    >
+      <Icon name={isFull ? 'notFull' : 'full'} />
+    </button>
+  );
+}
+
+function subscribe(onChange: () => void): () => void {
+  document.addEventListener('fullscreenchange', onChange);
+  return () => document.removeEventListener('fullscreenchange', onChange);
+}

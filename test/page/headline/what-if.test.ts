@@ -1,0 +1,146 @@
+import { SCENES } from 'virtual:scenes';
+import { expect, it } from 'vitest';
+import { nameOf } from '../../../src/engine/cluster/names.ts';
+import { type ClusterAction, ELECTION_TIMER, type World } from '../../../src/engine/cluster/types.ts';
+import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
+import { headlineOf, sentenceOf, type Words } from '../../../src/page/headline/said.ts';
+import { isCut, serversOf } from '../../../src/page/menus/who.ts';
+import { appStore } from '../../../src/page/state/hooks.ts';
+import { backToScene } from '../../../src/page/state/presenting.ts';
+import { stopsOf } from '../../../src/page/state/quiz.ts';
+import { goTo } from '../../../src/page/state/store.ts';
+import { messagesOf } from '../../../src/texts/index.ts';
+import { many } from '../../whole.ts';
+import { app, openSceneAt, raftOf, timeline, world } from '../page.tsx';
+
+/** What a person may do in front of a room. */
+function drawAct(dice: Dice, now: World): ClusterAction {
+  const servers = serversOf(now);
+  const server = dice.pick(servers);
+  const others = servers.filter((other) => other !== server);
+  return dice.pick<ClusterAction>([
+    { do: hostOf(server)?.up === true ? 'crash' : 'restart', server },
+    { do: 'pause', server },
+    ...others.slice(0, 1).flatMap((): ClusterAction[] => [
+      { do: 'cut', from: server, to: dice.pick(others) },
+      { do: 'partition', groups: [[server], others] },
+    ]),
+    ...messagesInFlight(now)
+      .slice(0, 1)
+      .map(({ from, to, ordinal, copy }): ClusterAction => ({ do: 'drop', message: { from, to, ordinal, copy } })),
+  ]);
+}
+
+// What follows is counted from the servers themselves, without the code that writes the headline.
+const hostOf = (id: number) => world().hosts[id - 1];
+const isUp = (id: number) => hostOf(id)?.up === true;
+const works = (id: number) => isUp(id) && hostOf(id)?.paused === false && hostOf(id)?.diskSpeed !== 'hangs';
+const all = () => serversOf(world());
+const leaders = () => all().filter((id) => isUp(id) && raftOf(id).role === 'leader');
+const leads = (id: number, term: number) => leaders().includes(id) && raftOf(id).currentTerm === term;
+const near = (id: number) =>
+  all().filter((one) => one !== id && works(one) && !isCut(world(), id, one) && !isCut(world(), one, id));
+
+function isMajorityFor(id: number, group = [id, ...near(id)]): boolean {
+  const { voters, old } = raftOf(id).configuration;
+  return [voters, old ?? voters].every((set) => 2 * set.filter((one) => group.includes(one)).length > set.length);
+}
+
+function hasNewerLog(id: number, than: number): boolean {
+  const [one, other] = [raftOf(id).log, raftOf(than).log];
+  return (one.lastTerm - other.lastTerm || one.lastIndex - other.lastIndex) > 0;
+}
+
+/** A sentence names a server, perhaps others, and perhaps a term. */
+type Check = (id: number, others: number[], term: number) => boolean;
+const each =
+  (holds: (id: number) => boolean): Check =>
+  (id, others) =>
+    [id, ...others].every(holds);
+
+/** Every sentence that the headline may say about a what-if, and when it is true. */
+const CLAIMS: readonly (readonly [RegExp, Check])[] = [
+  [/and reaches a majority/, (id, _, term) => leads(id, term) && works(id) && isMajorityFor(id)],
+  [
+    /but cannot commit/,
+    (id, others, term) => leads(id, term) && !isMajorityFor(id) && others.join() === near(id).join(),
+  ],
+  [/has not yet heard/, (id, _, term) => leads(id, term) && leaders().some((one) => raftOf(one).currentTerm > term)],
+  [/^No server leads/, () => leaders().length === 0],
+  [/asks? for votes/, each((id) => isUp(id) && raftOf(id).role === 'candidate')],
+  [/(has|have) crashed|never started/, each((id) => !isUp(id))],
+  [/(is|are) frozen/, each((id) => hostOf(id)?.paused === true)],
+  [/disks? .*hangs?/, each((id) => hostOf(id)?.diskSpeed === 'hangs')],
+  [/^There is no majority|^No server reaches a majority/, () => !all().some((id) => works(id) && isMajorityFor(id))],
+  [
+    /reaches (only|no other)/,
+    (id, others) =>
+      others.join() ===
+      near(id)
+        .filter((one) => others.includes(one) || raftOf(id).configuration.voters.includes(one))
+        .join(),
+  ],
+  [/^Only .* a newer log/, (id, others) => isMajorityFor(id) && others.some((one) => hasNewerLog(one, id))],
+  [/^So .* not vote for/, (id, others) => others.some((one) => hasNewerLog(id, one))],
+  [/^No election begins/, each((id) => hostOf(id)?.frozen[ELECTION_TIMER] === true)],
+];
+
+function falseSentences(text: string): string[] {
+  const untold = leaders()
+    .filter((id) => !text.includes(nameOf(id)))
+    .map((id) => `${nameOf(id)} leads, and is not named`);
+  const wrong = text.split(/(?<=\.) /).filter((sentence) => {
+    const [id = 0, ...others] = [...sentence.matchAll(/S(\d)/g)].map(([, one]) => Number(one));
+    const [, holds] = CLAIMS.find(([words]) => words.test(sentence)) ?? [];
+    return holds?.(id, others, Number(/term (\d+)/.exec(sentence)?.[1])) !== true;
+  });
+  return [...untold, ...wrong];
+}
+
+/** What is false in the headline of the moment on show. It has no way to say a text of the scene. */
+function falseHere(): string[] {
+  const words: Words = {
+    text: messagesOf('en'),
+    name: nameOf,
+    say: () => expect.unreachable('a planned text is said'),
+  };
+  const here = { timeline: timeline(), step: app().cursor.step };
+  const { kind, main, above = '' } = headlineOf(app(), words, here);
+  if (app().scenario.lesson !== undefined) return main === sentenceOf(here, words.text, nameOf) ? [] : [main];
+  return falseSentences(kind === 'broken' ? above : main);
+}
+
+/** The moments of the next ten seconds at which something may change that the headline speaks of, and each full second. */
+function momentsAfter(step: number, atUs: number): number[] {
+  const run = timeline();
+  run.extendTo({ atUs: atUs + 10_000_000 });
+  const seconds = Array.from({ length: 10 }, (_, second) => run.index.stepAt(atUs + (second + 1) * 1_000_000));
+  return [step, ...run.laneChanges.map((change) => change.step).filter((one) => one > step), ...seconds];
+}
+
+const SEED = Number(process.env['SEED'] ?? 29);
+
+it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % many(11, 1) === 0))(
+  'after a what-if at each stop of $id the plan rests, the headline is true for ten seconds, and R leads back',
+  async ({ id, nth }) => {
+    const dice = new Dice(SEED * 1000 + nth);
+    const { beats } = await openSceneAt(id);
+    const wrong = new Set<string>();
+    for (const stop of stopsOf(app())) {
+      goTo(appStore, stop);
+      const { cursor } = app();
+      for (let acts = dice.between(1, 2); acts > 0; acts--) app().act(drawAct(dice, world()));
+      const { step, atUs } = app().cursor;
+      for (const later of momentsAfter(step, atUs)) {
+        app().seekStep(later);
+        for (const sentence of falseHere()) wrong.add(`stop ${stop.beat + 1}: ${sentence}`);
+      }
+      const planned = timeline().deeds.filter((deed) => deed.step > step && deed.action.do !== 'tell');
+      expect(planned, 'planned crashes and cuts').toEqual([]);
+      backToScene(appStore);
+      expect([app().scenario.beats, app().cursor]).toEqual([beats, cursor]);
+    }
+    expect([...wrong]).toEqual([]);
+  },
+);

@@ -1,0 +1,57 @@
+import { act, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it, onTestFinished } from 'vitest';
+import LivePicture from '../../../src/page/shell/live-picture.tsx';
+import { appStore } from '../../../src/page/state/hooks.ts';
+import { openPanel } from '../../../src/page/state/panels.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { openRun, openSceneAt } from '../page.tsx';
+
+const { cluster, logs, spaceTime, events, details, all } = en.shell;
+
+const shown = () => [...document.querySelectorAll('.region')].map((region) => region.getAttribute('aria-label'));
+const press = (name: string) => userEvent.click(screen.getByRole('button', { name }));
+
+it('shows the cluster alone, and beside it the logs where logs are the subject', async () => {
+  await openSceneAt('split-vote');
+  render(<LivePicture />);
+  expect(shown()).toEqual([cluster]);
+  await openSceneAt('two-leaders');
+  expect(shown()).toEqual([cluster, logs]);
+  await press(logs);
+  expect(shown()).toEqual([cluster]);
+});
+
+it('opens four panels with one press, keeps them for the next scene, and hides them from a room', async () => {
+  onTestFinished(() => appStore.setState({ view: {} }));
+  openRun();
+  render(<LivePicture />);
+  await press(all);
+  await openSceneAt('two-leaders');
+  act(() => appStore.setState({ view: { mode: 'stage' } }));
+  expect(shown()).toEqual([cluster, logs]);
+  act(() => appStore.setState({ view: {} }));
+  expect(shown()).toEqual([cluster, logs, details, spaceTime, events]);
+  await press(all);
+  expect(shown()).toEqual([cluster, logs]);
+});
+
+it('brings a panel to the front that shares its place with another one', async () => {
+  openRun();
+  render(<LivePicture layout="laptop" />);
+  await press(all);
+  expect(shown()).toEqual([cluster, logs, details, spaceTime]);
+  act(() => openPanel('events'));
+  expect(shown()).toEqual([cluster, logs, details, events]);
+});
+
+it.each([
+  [{ closed: ['spaceTime'] }, [logs, details]],
+  [{ closed: [], first: 'details' }, [details]],
+  [{ open: 7 }, []],
+])('reads what a browser has kept as %j', (kept, panels) => {
+  localStorage.setItem('raftlight.panels', JSON.stringify(kept));
+  openRun();
+  render(<LivePicture />);
+  expect(shown()).toEqual([cluster, ...panels]);
+});
