@@ -1,5 +1,7 @@
 import type { CDPSession, Locator, Page } from '@playwright/test';
+import { en } from '../../src/texts/en/index.ts';
 import { expect } from './fixture.ts';
+import { take } from './palette.ts';
 import { itemInMenu, nodeOf, type Subject, server, spotOn, type Thing } from './things.ts';
 
 export type HandName = 'pointer' | 'touch' | 'keys';
@@ -30,6 +32,23 @@ export function handOf(name: HandName, page: Page): Hand {
   }
 }
 
+/** What the menu of the empty ground has. All else that concerns the cluster as a whole is taken from Find or do. */
+const ON_GROUND = [en.menus.partition, en.menus.healAll, en.menus.sendCommand];
+
+/** Takes an item from the open menu, and looks into one group after the other until it is found. */
+async function takeFromMenu(page: Page, item: string, press: (entry: Locator) => Promise<void>): Promise<void> {
+  const wanted = itemInMenu(page, item);
+  const more = itemInMenu(page, en.menus.more);
+  await page.getByRole('menu').waitFor();
+  if (!(await wanted.isVisible()) && (await more.isVisible())) await press(more);
+  for (const group of await page.locator('.menu [aria-haspopup]').all()) {
+    if (await wanted.isVisible()) break;
+    await press(group);
+    if (!(await wanted.isVisible())) await press(page.getByRole('menuitem').first());
+  }
+  await press(wanted);
+}
+
 class PointerHand implements Hand {
   readonly name = 'pointer';
   readonly page: Page;
@@ -42,9 +61,10 @@ class PointerHand implements Hand {
   }
 
   async choose(thing: Subject, item: string): Promise<void> {
+    if (thing === 'cluster' && !ON_GROUND.includes(item)) return take(this.page, item);
     const { x, y } = await spotOn(this.page, thing);
     await this.page.mouse.click(x, y, { button: thing === 'cluster' ? 'left' : 'right' });
-    await itemInMenu(this.page, item).click();
+    await takeFromMenu(this.page, item, (entry) => entry.click());
   }
 
   async select(thing: Thing): Promise<void> {
@@ -79,6 +99,7 @@ class TouchHand implements Hand {
   }
 
   async choose(thing: Subject, item: string): Promise<void> {
+    if (thing === 'cluster' && !ON_GROUND.includes(item)) return take(this.page, item);
     const spot = await spotOn(this.page, thing);
     if (thing === 'cluster') await this.page.touchscreen.tap(spot.x, spot.y);
     else {
@@ -86,7 +107,7 @@ class TouchHand implements Hand {
       await this.page.getByRole('menu').waitFor();
       await this.finger('touchEnd');
     }
-    await itemInMenu(this.page, item).tap();
+    await takeFromMenu(this.page, item, (entry) => entry.tap());
   }
 
   async select(thing: Thing): Promise<void> {
@@ -141,19 +162,15 @@ class KeysHand implements Hand {
 
   /** A link has no place in the order of Tab: what can be done with it is in the palette. */
   async choose(thing: Subject, item: string): Promise<void> {
-    if (typeof thing !== 'string' && thing.kind === 'link') {
-      await this.find(`${thing.name} ${item}`, `the link ${thing.name}: ${item}`);
-      return;
-    }
-    if (thing === 'cluster') await this.press(nodeOf(this.page, thing));
-    else {
-      await this.reach(thing);
-      await this.page.keyboard.press('Shift+F10');
-    }
-    const wanted = itemInMenu(this.page, item);
-    await wanted.waitFor();
-    await this.repeat('ArrowDown', wanted);
-    await this.page.keyboard.press('Enter');
+    if (thing === 'cluster') return take(this.page, item);
+    if (thing.kind === 'link')
+      return take(this.page, en.palette.onThing(item, en.menus.link(`S${thing.from}`, `S${thing.to}`)));
+    await this.reach(thing);
+    await this.page.keyboard.press('Shift+F10');
+    await takeFromMenu(this.page, item, async (entry) => {
+      await this.repeat('ArrowDown', entry);
+      await this.page.keyboard.press('Enter');
+    });
   }
 
   async select(thing: Thing): Promise<void> {
@@ -169,15 +186,6 @@ class KeysHand implements Hand {
 
   drag(): Promise<void> {
     throw new Error('keys do not drag: they have the palette and the menus');
-  }
-
-  /** Takes the first thing that the palette finds. */
-  private async find(query: string, label: string): Promise<void> {
-    await this.page.keyboard.press('Control+k');
-    await expect(this.page.getByRole('dialog').getByRole('combobox')).toBeFocused();
-    await this.page.keyboard.type(query);
-    await expect(this.page.getByRole('option', { selected: true })).toContainText(label);
-    await this.page.keyboard.press('Enter');
   }
 
   /** Tab into the ring or the logs, arrows in them, Tab again to the messages of a server. */

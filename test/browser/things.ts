@@ -1,11 +1,10 @@
 import type { Locator, Page } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
 import { expect } from './fixture.ts';
 
 /** What a person can do something with, and where it is in the page. */
 export type Thing =
   | { readonly kind: 'server' | 'client'; readonly id: number }
-  | { readonly kind: 'link'; readonly from: number; readonly to: number; readonly name: string }
+  | { readonly kind: 'link'; readonly from: number; readonly to: number }
   /** The oldest message on its way from one to the other. */
   | { readonly kind: 'message'; readonly from: number; readonly to: number }
   /** An entry in a row of the logs, counted from 1. */
@@ -17,7 +16,7 @@ export function server(id: number): Thing {
 }
 
 export function link(from: number, to: number): Thing {
-  return { kind: 'link', from, to, name: `S${from}–S${to}` };
+  return { kind: 'link', from, to };
 }
 
 export function message(from: number, to: number): Thing {
@@ -33,7 +32,7 @@ export type Subject = Thing | 'cluster';
 
 /** The node of a thing; of what is drawn small, the one that takes the pointer. */
 export function nodeOf(page: Page, thing: Subject): Locator {
-  if (thing === 'cluster') return page.getByRole('button', { name: en.topbar.more });
+  if (thing === 'cluster') return page.locator('.cluster-drawing');
   switch (thing.kind) {
     case 'server':
       return page.locator(`.cluster-drawing [data-server="${thing.id}"]`);
@@ -58,6 +57,8 @@ interface Point {
 /** Where to put a pointer on a thing, once it is there, stands still and nothing covers it. */
 export async function spotOn(page: Page, thing: Subject): Promise<Point> {
   const node = nodeOf(page, thing);
+  const ground = thing === 'cluster' ? await node.boundingBox() : null;
+  if (ground !== null) return { x: ground.x + 12, y: ground.y + 12 };
   const seen: (Point | null)[] = [];
   const look = async () => seen[seen.push(await node.evaluate(freeMiddle)) - 1];
   await expect.poll(look, `a free spot on ${JSON.stringify(thing)}`).not.toBeNull();

@@ -5,7 +5,9 @@ import { eachHand } from './each-hand.ts';
 import { expect } from './fixture.ts';
 import type { Hand } from './hands.ts';
 import { cluster, momentAt, THREE_COMMANDS } from './moments.ts';
+import { take } from './palette.ts';
 import { eventsBetween, openMoment, positionOf, stepOf } from './raftlight.ts';
+import { itemInMenu } from './things.ts';
 
 const { transport } = en;
 
@@ -30,7 +32,7 @@ eachHand('one event forward and back', async (hand, page) => {
   await expectStep(page, moment.step - 1);
   await pressOr('ArrowRight', transport.stepForward, hand, page);
   await expectStep(page, moment.step);
-  await pressOr('.', transport.stepForward, hand, page);
+  await pressOr('Shift+ArrowRight', transport.stepForward, hand, page);
   await expectStep(page, moment.step + 1);
 });
 
@@ -44,38 +46,36 @@ eachHand('play and pause', async (hand, page) => {
   await pressOr('Space', transport.pause, hand, page);
   await expect.poll(async () => (await positionOf(page)).playing).toBe(false);
   const stopped = await positionOf(page);
-  await expect(page.getByText(`${transport.event} ${stopped.step}`, { exact: false }).first()).toBeVisible();
+  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', String(stopped.step));
   expect(await positionOf(page)).toEqual(stopped);
 });
 
-const JUMPS: readonly { kind: keyof typeof transport.kinds; key: string; type: FactType }[] = [
-  { kind: 'roleChanged', key: 'r', type: 'RoleChanged' },
-  { kind: 'delivered', key: 'm', type: 'MessageReceived' },
-  { kind: 'committed', key: 'c', type: 'CommitDecided' },
-  { kind: 'clientAnswered', key: 'a', type: 'OperationFinished' },
+const JUMPS: readonly { kind: keyof typeof transport.kinds; type: FactType }[] = [
+  { kind: 'roleChanged', type: 'RoleChanged' },
+  { kind: 'delivered', type: 'MessageReceived' },
+  { kind: 'committed', type: 'CommitDecided' },
+  { kind: 'clientAnswered', type: 'OperationFinished' },
 ];
 
 eachHand('jumps to the next and previous event of each kind', async (hand, page) => {
   await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 100));
-  const jump = async (name: string, key: string): Promise<number> => {
+  await take(page, en.menus.searchEvents);
+  const jump = async (name: string): Promise<number> => {
     const before = await stepOf(page);
-    if (hand.name === 'keys') await page.keyboard.press(key);
-    else {
-      if (!(await button(page, name).isVisible())) await hand.press(button(page, transport.jump));
-      await hand.press(button(page, name));
-    }
+    await hand.press(page.getByRole('button', { name, exact: true }));
     await expect.poll(() => stepOf(page), `whether “${name}” goes somewhere`).not.toBe(before);
     return stepOf(page);
   };
-  for (const { kind, key, type } of JUMPS) {
+  for (const { kind, type } of JUMPS) {
     const what = transport.kinds[kind];
-    const first = await jump(transport.jumpNext(what), key);
-    const second = await jump(transport.jumpNext(what), key);
+    await page.getByLabel(transport.jumpTo).selectOption(kind);
+    const first = await jump(transport.jumpNext(what));
+    const second = await jump(transport.jumpNext(what));
     expect(second).toBeGreaterThan(first);
     for (const step of [first, second]) {
       expect((await eventsBetween(page, step - 1, step)).map((event) => event.type)).toContain(type);
     }
-    expect(await jump(transport.jumpPrevious(what), `Shift+${key}`)).toBe(first);
+    expect(await jump(transport.jumpPrevious(what))).toBe(first);
   }
 });
 
@@ -107,31 +107,22 @@ eachHand('scrubbing', async (hand, page) => {
 
 eachHand('speed', async (hand, page) => {
   await openMoment(page, await momentAt(cluster(), 200));
-  await expect(page.locator('.transport-rate')).toHaveText('1/100×');
+  await expect(page.locator('.transport-speed b')).toHaveText('1/100×');
   if (hand.name === 'keys') {
     await page.keyboard.press(']');
-    await expect(page.locator('.transport-rate')).toHaveText('1/50×');
+    await expect(page.locator('.transport-speed b')).toHaveText('1/50×');
     await page.keyboard.press('[');
-    await expect(page.locator('.transport-rate')).toHaveText('1/100×');
+    await expect(page.locator('.transport-speed b')).toHaveText('1/100×');
     return;
   }
   await hand.press(page.locator('.transport-speed'));
-  const range = page.locator('.speed-panel').getByRole('slider');
-  const box = await range.boundingBox();
-  if (box === null) throw new Error('the speeds are not on the screen');
-  const position = { x: box.width - 2, y: box.height / 2 };
-  if (hand.name === 'touch') await range.tap({ position });
-  else await range.click({ position });
-  await expect(page.locator('.transport-rate')).toHaveText('1×');
+  await hand.press(itemInMenu(page, '1×'));
+  await expect(page.locator('.transport-speed b')).toHaveText('1×');
 });
 
-eachHand('a jump to a broken promise, which is shown', async (hand, page) => {
+eachHand('a jump to a broken safety rule, which is shown', async (hand, page) => {
   await openMoment(page, await momentAt(cluster([], { broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }), 10));
-  if (hand.name === 'keys') await page.keyboard.press('v');
-  else {
-    await hand.press(button(page, transport.jump));
-    await hand.press(button(page, transport.jumpNext(transport.kinds.violation)));
-  }
+  await hand.choose('cluster', transport.jumpNext(transport.kinds.violation));
   const alert = page.getByRole('alert');
   await expect(alert).toContainText('is broken at event');
   await expect(alert).toContainText(`is broken at event ${await stepOf(page)}`);

@@ -123,7 +123,7 @@ function Clock({ pair, atUs, parting, onTime }: ClockProps) {
         value={atUs}
         onChange={(event) => onTime(Number(event.target.value))}
       />
-      <span className="sides-time">{formatMs(atUs)} ms</span>
+      <span>{formatMs(atUs)} ms</span>
     </div>
   );
 }
@@ -159,14 +159,14 @@ function Side({ branch, step, atUs, twin, differing, onShow }: Props) {
   const hasEnded = step === timeline.steps && atUs > timeline.endUs;
   return (
     <section className="side" aria-label={branch.name}>
-      <header className="side-head">
+      <div className="text-buttons">
         <h3>{branch.name}</h3>
-        <span className="side-moment">{words.moment(step, formatMs(timeline.index.atUs(step)))}</span>
-        {hasEnded && <span className="side-moment">{words.ended}</span>}
+        <span className="insp-note">{words.moment(step, formatMs(timeline.index.atUs(step)))}</span>
+        {hasEnded && <span className="insp-note">{words.ended}</span>}
         <button type="button" aria-label={words.goThereName(branch.name)} onClick={onShow}>
           {words.goThere}
         </button>
-      </header>
+      </div>
       <p className="side-event">{sentenceOf({ timeline, step }, text, name)}</p>
       <SideRing world={world} atUs={atUs} differing={differing} />
       <SideLogs drawn={{ timeline, step, world }} twin={twin} differing={differing} />

@@ -1,4 +1,3 @@
-import './choices.css';
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react';
 import { formatMs } from '../../base/time.ts';
 import { ELECTION_TIMER, TIMER_NAMES, type World } from '../../engine/cluster/types.ts';
@@ -10,6 +9,7 @@ import { hoverProps } from '../../picture/gestures/pointing.ts';
 import { MessageGlyph } from '../../picture/marks/glyphs.tsx';
 import { previewOf } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
+import { Button } from '../shared/button.tsx';
 import { usePacedStep } from '../shared/paced.ts';
 import { appStore, useApp } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
@@ -46,14 +46,15 @@ export default function ChoicesPanel() {
   const hosts = world.hosts.map(({ address }) => address);
   return (
     <section ref={panel} className="choices" aria-label={words.region} onKeyDown={onKeyDown}>
-      <button type="button" className="insp-back" onClick={() => stopScheduling()}>
-        {words.leave}
-      </button>
-      <h2 className="insp-start" ref={heading} tabIndex={-1}>
-        {words.title}
-      </h2>
-      <p className="insp-note">{words.about(formatMs(world.nowUs))}</p>
-      <p className="insp-note choices-keys">{words.keys}</p>
+      <div className="text-buttons">
+        <h2 ref={heading} tabIndex={-1}>
+          {words.title}
+        </h2>
+        <Button onClick={() => stopScheduling()}>{words.leave}</Button>
+        <Button disabled={step === 0} onClick={takeBack}>
+          {words.takeBack}
+        </Button>
+      </div>
       {possible.length === 0 && <p>{words.nothing}</p>}
       {hosts.map((address) => {
         const here = possible.filter((choice) => hostOf(choice) === address);
@@ -61,7 +62,7 @@ export default function ChoicesPanel() {
         return (
           <section key={address} aria-label={name(address)}>
             <h3>{name(address)}</h3>
-            <ol>
+            <ol className="row-buttons">
               {here.map((choice) => {
                 const place = possible.indexOf(choice);
                 return (
@@ -80,9 +81,8 @@ export default function ChoicesPanel() {
           </section>
         );
       })}
-      <button type="button" className="insp-back choices-undo" disabled={step === 0} onClick={takeBack}>
-        {words.takeBack}
-      </button>
+      <p className="insp-note">{words.about(formatMs(world.nowUs))}</p>
+      <p className="insp-note choices-keys">{words.keys}</p>
     </section>
   );
 }
@@ -96,13 +96,9 @@ function Ask({ client }: { readonly client: Address }) {
   const { choices: words } = useText();
   return (
     <li>
-      <button
-        type="button"
-        className="choice choice-ask"
-        onClick={() => openDialog({ kind: 'command', client, server: null })}
-      >
+      <Button className="choice choice-ask" onClick={() => openDialog({ kind: 'command', client, server: null })}>
         {words.command}
-      </button>
+      </Button>
     </li>
   );
 }
@@ -173,8 +169,7 @@ function ChoiceItem({ choice, place, world, preview, onTake }: Props) {
     envelope === undefined ? ownEvent(choice, words) : words.from(nounOf(envelope.message), name(envelope.from));
   return (
     <li>
-      <button
-        type="button"
+      <Button
         className={isLit ? 'choice choice-lit' : 'choice'}
         onClick={onTake}
         onFocus={() => appStore.getState().setHover(thing)}
@@ -184,10 +179,10 @@ function ChoiceItem({ choice, place, world, preview, onTake }: Props) {
         <svg className="choice-mark" width="28" height="28" viewBox="-13 -15 30 30" aria-hidden="true">
           {envelope === undefined ? <OwnMark choice={choice} /> : <MessageGlyph look={lookOf(envelope.message)} />}
         </svg>
-        <span className="choice-what">{what}</span> <span className="choice-when">{whenOf(choice, world, words)}</span>{' '}
-        <span className="choice-would">{preview}</span>
+        <span className="choice-what">{what}</span> <span className="insp-note">{whenOf(choice, world, words)}</span>{' '}
+        <span className="choice-would insp-note">{preview}</span>
         {place < 9 && <kbd>{place + 1}</kbd>}
-      </button>
+      </Button>
     </li>
   );
 }

@@ -3,6 +3,7 @@ import type { Choice } from '../../engine/simulation/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { appStore } from '../state/hooks.ts';
 import { focusAgain } from '../state/open-menu.ts';
+import { openPanel } from '../state/panels.ts';
 import { currentTimeline } from '../state/store.ts';
 
 /** Whether a person chooses what happens next. The run knows nothing of it: a choice is an action like every other. */
@@ -13,11 +14,11 @@ let opener: Element | null = null;
 /** The runs as they were right after a choice: undo takes it back there, and nothing else. */
 const chosen = new WeakSet<Timeline>();
 
-/** Time stands still, and the panel with all possible next events takes the place of the inspector. */
+/** Time stands still, and Details lists all possible next events. */
 export function startScheduling(): void {
   const { playing, pause } = appStore.getState();
   if (playing) pause();
-  appStore.setState({ firstVisit: false });
+  openPanel('details');
   opener = document.activeElement;
   // Whoever lets the run play lets time choose.
   stop ??= appStore.subscribe((state) => {

@@ -8,7 +8,7 @@ import { type HistoryStrip, historyStrip } from '../../picture/layout/plot.ts';
 import { useApp, useMoment } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
 import { useNames, useText } from '../state/text.ts';
-import { Actions, Offers, Section } from './parts.tsx';
+import { Head, Section } from './parts.tsx';
 
 const SHOWN_OPERATIONS = 20;
 
@@ -19,7 +19,7 @@ export function ClientPanel({ client }: { readonly client: ClientMember }) {
   const finished = latest(client);
   return (
     <>
-      <h2 className="insp-start">{name(client.address)}</h2>
+      <Head title={name(client.address)} />
       {client.session > 0 && (
         <p className="insp-note">
           {client.sessionExpired ? inspector.sessionExpired(client.session) : inspector.session(client.session)}
@@ -56,9 +56,7 @@ export function ClientPanel({ client }: { readonly client: ClientMember }) {
           </ul>
         )}
       </Section>
-      <Offers target={{ kind: 'client', id: client.address }} />
       <HistorySection />
-      <Actions target={{ kind: 'client', id: client.address }} />
     </>
   );
 }
@@ -122,7 +120,7 @@ export function WrongAnswer({ found }: { readonly found: Violation }) {
   const { allowedBy } = found;
   return (
     <>
-      <p className={allowedBy === undefined ? 'insp-note history-broken' : 'insp-note'}>{findingOf(found, name)}</p>
+      <p className={allowedBy === undefined ? 'insp-broken' : 'insp-note'}>{findingOf(found, name)}</p>
       {allowedBy !== undefined && <p className="insp-note">{allowances[allowedBy]}</p>}
     </>
   );

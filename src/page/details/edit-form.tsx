@@ -1,8 +1,12 @@
+import './inspector.css';
 import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from 'react';
-import type { Edit } from '../../engine/cluster/edit.ts';
+import { type Edit, problemWith } from '../../engine/cluster/edit.ts';
+import { isKey, isValue, parseCommand } from '../../engine/cluster/read-command.ts';
 import type { ClusterHost, ServerMember } from '../../engine/cluster/types.ts';
 import { votersOf } from '../../raft/configuration.ts';
-import { followersOf, type Role } from '../../raft/server.ts';
+import { followersOf, type Role, type Server } from '../../raft/server.ts';
+import type { Messages } from '../../texts/index.ts';
+import type { NameOf } from '../../texts/types.ts';
 import { serversOf } from '../menus/who.ts';
 import { Button } from '../shared/button.tsx';
 import { appStore, useMoment } from '../state/hooks.ts';
@@ -10,8 +14,6 @@ import { closeDialog, type DialogRequest } from '../state/open-dialog.ts';
 import { useNames, useText } from '../state/text.ts';
 import { CheckField, ChoiceField, TextField } from '../windows/fields.tsx';
 import { Problems, Window } from '../windows/window.tsx';
-import { type EditPlace, editOf, type WrittenEdit, writtenFor } from './written-edit.ts';
-import './edit-form.css';
 
 interface Editor {
   /** The value as a button that opens the form; as plain text where nothing can be set. */
@@ -67,7 +69,9 @@ function EditForm({ member, place, onDone }: Props) {
   const [written, setWritten] = useState(() => writtenFor(member, place));
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
-    form.current?.querySelector<HTMLElement>('input, select')?.focus();
+    const first = form.current?.querySelector<HTMLElement>('input, select');
+    first?.focus();
+    if (first instanceof HTMLInputElement) first.select();
   }, []);
   // All of it is in sight, also when a sentence has made it longer.
   useEffect(() => {
@@ -103,14 +107,14 @@ function EditForm({ member, place, onDone }: Props) {
         onChange={(change) => setWritten((before) => ({ ...before, ...change }))}
       />
       <Problems problems={problem === null ? [] : [problem]} />
-      <footer>
+      <div className="share-row">
         <Button className="button" onClick={onDone}>
           {text.dialogs.cancel}
         </Button>
-        <button type="submit" className="button edit-unsafe">
+        <button type="submit" className="button primary">
           {text.edits.apply}
         </button>
-      </footer>
+      </div>
     </form>
   );
 }
@@ -196,7 +200,7 @@ export const SINGLE_VALUES = [
 ];
 const FIELDS: readonly Edit['field'][] = [...SINGLE_VALUES, 'votes', 'nextIndex', 'matchIndex', 'contents'];
 
-/** Any value of a server, chosen from a list: what the inspector offers on the value itself. */
+/** Any value of a server, chosen from a list: what Details offers on the value itself. */
 export default function EditDialog(props: { readonly request: Extract<DialogRequest, { readonly kind: 'edit' }> }) {
   const { edits } = useText();
   const name = useNames();
@@ -234,4 +238,112 @@ export default function EditDialog(props: { readonly request: Extract<DialogRequ
       <EditForm key={JSON.stringify(place)} member={member} place={place} onDone={closeDialog} />
     </Window>
   );
+}
+
+/** Which value of a server is to be set: the field, and where it has several places, which of them. */
+interface EditPlace {
+  readonly field: Edit['field'];
+  /** Of nextIndex and matchIndex: whose. */
+  readonly of?: number;
+  readonly key?: string;
+}
+
+/** What a person has written so far, all of it as text; each field uses what it needs. */
+interface WrittenEdit {
+  readonly value: string;
+  readonly index: string;
+  readonly term: string;
+  readonly key: string;
+  readonly removes: boolean;
+  readonly votes: readonly number[];
+}
+
+/** What stands there now: where writing starts. */
+function writtenFor({ raft, machine }: ServerMember, { field, of = 0, key = '' }: EditPlace): WrittenEdit {
+  const { log } = raft;
+  const last = log.entryAt(log.lastIndex);
+  const written: WrittenEdit = {
+    value: textOf(raft, field, of),
+    index: String(log.lastIndex + (last === undefined ? 1 : 0)),
+    term: String(last?.term ?? Math.max(1, raft.currentTerm)),
+    key,
+    removes: false,
+    votes: votesOf(raft),
+  };
+  if (field === 'log') return { ...written, value: 'no-op' };
+  return field === 'contents' ? { ...written, value: String(machine.contents.get(key) ?? '') } : written;
+}
+
+function textOf(raft: Server, field: Edit['field'], of: number): string {
+  switch (field) {
+    case 'nextIndex':
+    case 'matchIndex':
+      return raft.role === 'leader' ? String(raft[field][of] ?? 0) : '';
+    case 'votes':
+    case 'log':
+    case 'contents':
+      return '';
+    default:
+      return String(raft[field] ?? '');
+  }
+}
+
+function votesOf(raft: Server): readonly number[] {
+  if (raft.role === 'follower') return [];
+  return raft.role === 'pre-candidate' ? raft.preVotesGranted : raft.votesGranted;
+}
+
+/** The edit that was written, or a sentence that says why it is none. */
+function editOf(
+  member: ServerMember,
+  { field, of = 0 }: EditPlace,
+  written: WrittenEdit,
+  text: Messages,
+  name: NameOf,
+): { readonly edit: Edit } | { readonly problem: string } {
+  const read = readEdit(field, of, written, text);
+  if (typeof read === 'string') return { problem: read };
+  const problem = problemWith(member, read);
+  if (problem === null) return { edit: read };
+  return { problem: text.editProblem(read, problem, name(member.raft.id), name) };
+}
+
+function readEdit(field: Edit['field'], of: number, written: WrittenEdit, { edits }: Messages): Edit | string {
+  const { value } = written;
+  switch (field) {
+    case 'role':
+      return { field, value: value as Role };
+    case 'votedFor':
+    case 'leaderId':
+      return { field, value: value === '' ? null : Number(value) };
+    case 'votes':
+      return { field, value: written.votes };
+    case 'log':
+      return readEntry(written, edits.wrongNumber);
+    case 'contents': {
+      if (!isKey(written.key)) return edits.wrongKey;
+      const number = /^-?\d{1,15}$/.test(value.trim()) ? Number(value) : value.trim();
+      if (value.trim() === '') return { field, key: written.key, value: null };
+      return isValue(number) ? { field, key: written.key, value: number } : edits.wrongValue;
+    }
+    default: {
+      const number = wholeIn(value);
+      if (number === null) return edits.wrongNumber;
+      return field === 'nextIndex' || field === 'matchIndex' ? { field, of, value: number } : { field, value: number };
+    }
+  }
+}
+
+function readEntry({ index, term, value, removes }: WrittenEdit, wrongNumber: string): Edit | string {
+  const [place, of] = [wholeIn(index), wholeIn(term)];
+  if (place === null) return wrongNumber;
+  if (removes) return { field: 'log', index: place, value: null };
+  if (of === null || of < 1) return wrongNumber;
+  const command = parseCommand(value.trim());
+  return command.ok ? { field: 'log', index: place, value: { term: of, command: command.value } } : command.error;
+}
+
+/** Null when it is no whole number that a term or an index can be. */
+function wholeIn(text: string): number | null {
+  return /^\d{1,9}$/.test(text.trim()) ? Number(text) : null;
 }

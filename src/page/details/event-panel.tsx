@@ -1,121 +1,106 @@
 import { useMemo } from 'react';
 import { formatMs } from '../../base/time.ts';
 import { citedBy } from '../../engine/cluster/cited.ts';
-import type { TraceEvent, Wire, World } from '../../engine/cluster/types.ts';
+import { HEARTBEAT_TIMER, type TraceEvent, type World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
-import { TermBadge } from '../../picture/marks/server-mark.tsx';
+import { middleOf } from '../../picture/gestures/pointing.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { silencedBy } from '../../run/why-not/silenced.ts';
 import { principalOf } from '../../texts/principal.ts';
 import type { Ruling } from '../../texts/types.ts';
 import { openSummary } from '../rules/shown.ts';
 import { Button } from '../shared/button.tsx';
 import type { PacedStep } from '../shared/paced.ts';
+import { planOf } from '../state/branching.ts';
 import { appStore, useApp } from '../state/hooks.ts';
-import type { MenuTarget } from '../state/open-menu.ts';
+import { openMenu } from '../state/open-menu.ts';
+import { isAsking } from '../state/quiz.ts';
 import { useNames, useText } from '../state/text.ts';
-import { Chain } from './chain.tsx';
+import type { AppState } from '../state/types.ts';
 import { type ChangedValue, changesOf, diskValues, memoryValues } from './changes.ts';
 import { WrongAnswer } from './client-panel.tsx';
-import { MessageMark } from './message-panel.tsx';
-import { ConeSection, OrderSection } from './order-section.tsx';
-import { Actions, DiskAndMemory, Head, Offers, Section, Why } from './parts.tsx';
-import './event-panel.css';
+import { CompareButton, ComparedSection, ConeSection, OrderSection } from './order-section.tsx';
+import { DiskAndMemory, EventLinks, Head, Section, ValueSection } from './parts.tsx';
 
 /** An event: what it was, why, what was compared, what it changed, what led to it and what it leads to. */
 export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: number | null }) {
   const text = useText();
   const name = useNames();
-  // While the run plays, the event on show is the current one until the next one is shown.
-  const shownStep = i === null ? step : null;
-  const cursorStep = useApp((state) => (state.playing ? shownStep : state.cursor.step));
+  const isWithheld = useApp(isAsking);
+  const isHeadline = useApp((state) => (i === null || step === state.cursor.step) && headlineTellsEvent(state));
   const events = timeline.eventsOf(step);
   const event = (i === null ? principalOf(events) : events[i]) ?? null;
   const worlds = useMemo(
     () => ({ before: timeline.worldAt(Math.max(0, step - 1)), after: timeline.worldAt(step) }),
     [timeline, step],
   );
-  if (event === null || (step === 0 && i === null)) return <StartOfRun />;
-  const said = text.describe(event, name);
+  if (event === null || (step === 0 && i === null)) return <p className="insp-note">{text.inspector.startHint}</p>;
+  if (isWithheld) return <p className="insp-note">{text.inspector.withheld}</p>;
+  const { title, sentence, ruling } = text.describe(event, name);
+  const isTold = isHeadline && event === principalOf(events);
+  const why = ruling?.why ?? sentence;
+  const cited = ruling !== null || name.isLesson === true ? null : citedBy(event.fact);
   const stale = timeline.staleReads.find((answer) => answer.step === step);
   return (
     <>
-      <Head
-        mark={<FactMark event={event} others={events} />}
-        title={said.title}
-        about={text.inspector.eventNumber(step, formatMs(event.atUs))}
-      />
-      <Why>{said.ruling?.why ?? said.sentence}</Why>
-      {said.ruling !== null ? (
-        <RulingTable ruling={said.ruling} />
-      ) : (
-        <Cited rule={name.isLesson === true ? null : citedBy(event.fact)} />
-      )}
+      <div className={isTold ? 'visually-hidden' : undefined}>
+        <Head title={title} about={text.inspector.eventNumber(step, formatMs(event.atUs))} />
+      </div>
+      <ComparedSection timeline={timeline} step={step} />
+      {!(isTold && sentence.includes(why)) && <p className="insp-why">{why}</p>}
+      {ruling !== null && <RulingTable ruling={ruling} />}
+      {cited !== null && <RuleLink rule={cited} />}
       {stale !== undefined && (
         <Section title={text.inspector.stale}>
           <WrongAnswer found={stale} />
         </Section>
       )}
+      <p className="text-buttons">
+        <CompareButton step={step} />
+        <Button
+          aria-haspopup="menu"
+          onClick={({ currentTarget }) => openMenu({ kind: 'event', step, i: event.i }, middleOf(currentTarget))}
+        >
+          {text.inspector.more}
+        </Button>
+      </p>
       <Changed event={event} worlds={worlds} />
       <Chain event={event} timeline={timeline} />
       <ConeSection timeline={timeline} step={step} />
       <OrderSection timeline={timeline} step={step} />
       <AlsoInStep events={events} shown={event} />
-      <Offers target={{ kind: 'event', step: event.step, i: event.i }} />
-      <Actions target={targetOf(event, cursorStep)} />
     </>
   );
 }
 
-/** What can be done here: to the server while its event is the current one, else with the event. */
-function targetOf({ step, i, server }: TraceEvent, cursorStep: number | null): MenuTarget {
-  if (step !== cursorStep || server === null) return { kind: 'event', step, i };
-  return { kind: isClient(server) ? 'client' : 'server', id: server };
-}
-
-function StartOfRun() {
-  const { inspector, lessons, narration } = useText();
-  const isLesson = useApp((state) => state.scenario.lesson !== undefined);
-  return (
-    <>
-      <h2 className="insp-start">{inspector.startOfRun}</h2>
-      <Why>{isLesson ? lessons.start : narration.start}</Why>
-      <p className="insp-note">{inspector.startHint}</p>
-    </>
-  );
-}
-
-/** The rule that an event follows from without a decision of its own. */
-function Cited({ rule }: { readonly rule: RuleName | null }) {
-  if (rule === null) return null;
-  return (
-    <p className="insp-rule">
-      <RuleChip rule={rule} />
-    </p>
-  );
+/** In a scene and in its what-ifs the headline has other things to say. */
+function headlineTellsEvent(state: AppState): boolean {
+  return state.scenario.beats === undefined && planOf(state) === null;
 }
 
 /** The title of a rule, with its source. A click shows the rule on the page of all rules. */
-function RuleChip({ rule }: { readonly rule: RuleName }) {
+function RuleLink({ rule }: { readonly rule: RuleName }) {
   const { summary, ruleAndSource } = useText();
   return (
-    <Button className="insp-chip" title={summary.ruleOnPage} onClick={() => openSummary(rule)}>
-      {ruleAndSource(rule)}
-    </Button>
+    <span className="text-buttons">
+      <Button title={summary.ruleOnPage} onClick={() => openSummary(rule)}>
+        {ruleAndSource(rule)}
+      </Button>
+    </span>
   );
 }
 
 function RulingTable({ ruling }: { readonly ruling: Ruling }) {
-  const { inspector } = useText();
   return (
     <>
-      <p className="insp-rule">
-        <RuleChip rule={ruling.rule} />
-      </p>
       {ruling.broken !== null && <p className="insp-broken">{ruling.broken}</p>}
-      <table className="insp-compared">
+      <table className="value-table insp-compared">
         <thead>
           <tr>
-            <th scope="col">{inspector.compared}</th>
+            <th scope="col">
+              <RuleLink rule={ruling.rule} />
+            </th>
             <th scope="col">{ruling.theirs}</th>
             <th scope="col">{ruling.own}</th>
             <td />
@@ -125,8 +110,8 @@ function RulingTable({ ruling }: { readonly ruling: Ruling }) {
           {ruling.rows.map((row) => (
             <tr key={row.name} className={row.weight}>
               <th scope="row">{row.name}</th>
-              <td className="mono">{row.theirs}</td>
-              <td className="mono">{row.own}</td>
+              <td>{row.theirs}</td>
+              <td>{row.own}</td>
               <td>{row.verdict}</td>
             </tr>
           ))}
@@ -151,24 +136,19 @@ function Changed(props: {
   const { inspector } = text;
   return (
     <>
-      {changes.length > 0 && (
-        <Section title={inspector.changedOn(name(server))} end={inspector.values(changes.length)}>
-          <dl className="insp-changes">
-            {changes.map((change) => (
-              <div key={change.name}>
-                <dt>{change.name}</dt>
-                <dd>
-                  <del>{change.was}</del> <ins>{change.now}</ins>
-                </dd>
-              </div>
-            ))}
-          </dl>
-        </Section>
-      )}
+      <ValueSection
+        title={inspector.changedOn(name(server))}
+        rows={changes.map((change) => [
+          change.name,
+          <span key={change.name}>
+            <del>{change.was}</del> <ins>{change.now}</ins>
+          </span>,
+        ])}
+      />
       <DiskAndMemory
         disk={diskValues(state.raft, text, name)}
         memory={memoryValues(state.raft, text, name)}
-        changed={new Set(changes.map((change) => change.name))}
+        show={(field, value) => (changes.some((change) => change.name === field) ? <ins>{value}</ins> : value)}
       />
     </>
   );
@@ -181,7 +161,7 @@ function AlsoInStep({ events, shown }: { readonly events: readonly TraceEvent[];
   if (others.length === 0) return null;
   return (
     <Section title={text.inspector.alsoInStep}>
-      <ul className="insp-also">
+      <ul className="row-buttons">
         {others.map((event) => (
           <li key={event.i}>
             <Button onClick={() => appStore.getState().select({ kind: 'event', step: event.step, i: event.i })}>
@@ -194,31 +174,92 @@ function AlsoInStep({ events, shown }: { readonly events: readonly TraceEvent[];
   );
 }
 
-/** A picture of an event: the glyph of its message, or the term it brought. */
-function FactMark({ event, others }: { readonly event: TraceEvent; readonly others: readonly TraceEvent[] }) {
-  const { fact } = event;
-  const term = fact.type === 'RoleChanged' ? fact.term : fact.type === 'TermChanged' ? fact.to : null;
-  const message = messageOf(event, others);
-  if (term === null && message !== null) return <MessageMark message={message} />;
+/** How far ahead is looked for what an event leads to, steps. */
+const LOOK_AHEAD = 60;
+const SHOWN = 6;
+
+/** What led to an event, back to where it began, and what came of it so far. Each line jumps there. */
+function Chain({ event, timeline }: { readonly event: TraceEvent; readonly timeline: Timeline }) {
+  const { inspector } = useText();
+  const isPlaying = useApp((state) => state.playing);
+  // What is still to come grows with the run.
+  const steps = useApp((state) => (state.revision >= 0 ? Math.min(timeline.steps, event.step + LOOK_AHEAD) : 0));
+  // Explaining dozens of steps takes longer than a frame has.
+  const causes = useMemo(() => (isPlaying ? [] : causesOf(event, timeline)), [isPlaying, event, timeline]);
+  const effects = useMemo(
+    () => (isPlaying ? [] : effectsOf(event, timeline, steps)),
+    [isPlaying, event, timeline, steps],
+  );
   return (
     <>
-      <circle className="insp-mark-ground" r="20" />
-      {term === null ? (
-        <path className="insp-mark-plain" d="M-7 -7h14v14h-14z" />
-      ) : (
-        <TermBadge term={term} x={0} y={0} radius={13} fontSize={15} />
+      {causes.length > 0 && (
+        <Section title={inspector.because}>
+          <Links events={causes} />
+        </Section>
+      )}
+      {effects.length > 0 && (
+        <Section title={inspector.leadsTo}>
+          <Links events={effects} />
+        </Section>
       )}
     </>
   );
 }
 
-/** The message that an event is about: the one it was sent with or, for a decision, the one that brought it. */
-function messageOf(event: TraceEvent, others: readonly TraceEvent[]): Wire | null {
-  const { fact } = event;
-  if ('envelope' in fact) return fact.envelope.message;
-  if (fact.type === 'VoteDecided' || fact.type === 'PreVoteDecided') {
-    for (const other of others) if (other.fact.type === 'MessageSent') return other.fact.envelope.message;
+function Links({ events }: { readonly events: readonly TraceEvent[] }) {
+  const text = useText();
+  const name = useNames();
+  const links = events.map((event) => ({ ...event, title: text.describe(event, name).title }));
+  return <EventLinks links={links} />;
+}
+
+/**
+ * The causes of an event in other steps, followed back: the most telling one of each step, the first cause first. Where a
+ * server heard nothing, what silenced the other one is a cause, and the way ends there.
+ */
+function causesOf(event: TraceEvent, timeline: Timeline): TraceEvent[] {
+  const found = new Map<number, TraceEvent[]>();
+  const seen = new Set<string>();
+  const open = [event];
+  while (open.length > 0 && found.size <= 4 * SHOWN) {
+    const next = open.shift();
+    const silencer = next === undefined ? null : silencedBy(next, timeline);
+    if (silencer !== null) {
+      found.set(silencer.step, [silencer]);
+      continue;
+    }
+    for (const cause of next?.causes ?? []) {
+      const key = `${cause.step}.${cause.i}`;
+      const told = timeline.eventsOf(cause.step)[cause.i];
+      if (told === undefined || seen.has(key)) continue;
+      seen.add(key);
+      if (cause.step !== event.step && cause.step > 0) found.set(cause.step, [...(found.get(cause.step) ?? []), told]);
+      // Heartbeats lead back to the start of the term: the latest one is enough.
+      if (told.fact.type !== 'TimerFired' || told.fact.timer !== HEARTBEAT_TIMER) open.push(told);
+    }
   }
-  for (const other of others) if (other.fact.type === 'MessageReceived') return other.fact.envelope.message;
-  return null;
+  const steps = [...found.keys()].sort((a, b) => a - b);
+  // The first cause is worth more than what lies in between.
+  const shown = steps.length <= SHOWN ? steps : [...steps.slice(0, 1), ...steps.slice(1 - SHOWN)];
+  return shown
+    .map((step) => principalOf((found.get(step) ?? []).sort((a, b) => a.i - b.i)))
+    .filter((told) => told !== null);
+}
+
+/** The events in later steps that name this one, or one that followed from it in its own step, as a cause. */
+function effectsOf(event: TraceEvent, timeline: Timeline, untilStep: number): TraceEvent[] {
+  const own = new Set<number>([event.i]);
+  for (const other of timeline.eventsOf(event.step)) {
+    if (other.causes.some((cause) => cause.step === event.step && own.has(cause.i))) own.add(other.i);
+  }
+  const found: TraceEvent[] = [];
+  for (let step = event.step + 1; step <= untilStep && found.length < SHOWN; step++) {
+    for (const later of timeline.eventsOf(step)) {
+      if (later.causes.some((cause) => cause.step === event.step && own.has(cause.i))) {
+        found.push(later);
+        break;
+      }
+    }
+  }
+  return found;
 }

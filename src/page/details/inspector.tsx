@@ -1,20 +1,32 @@
-import type { ReactNode } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { assertNever } from '../../base/assert.ts';
+import { formatCommand } from '../../engine/cluster/command-text.ts';
+import type { ClusterHost } from '../../engine/cluster/types.ts';
+import { plotPath, plotX } from '../../picture/layout/plot.ts';
+import { ClaimState } from '../../picture/marks/claim-state.tsx';
+import { isQuorum } from '../../raft/configuration.ts';
+import type { Query } from '../../run/query/compile.ts';
+import { type Reading, watchOf } from '../../run/query/scan.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { Messages } from '../../texts/index.ts';
 import { scheduling } from '../choices/scheduling.ts';
 import { Button } from '../shared/button.tsx';
 import { later } from '../shared/later.ts';
+import { Looking } from '../shared/looking.tsx';
 import { usePacedStep } from '../shared/paced.ts';
+import { useScans } from '../shared/use-scans.ts';
 import { appStore, useApp, useMoment } from '../state/hooks.ts';
-import { useText } from '../state/text.ts';
+import { useClaims, useWatches } from '../state/questions.ts';
+import { isAsking } from '../state/quiz.ts';
+import { useNames, useText } from '../state/text.ts';
 import type { Selection } from '../state/types.ts';
 import { asked } from '../why-not/questions.ts';
 import { ClientPanel } from './client-panel.tsx';
-import { EntryPanel } from './entry-panel.tsx';
 import { EventPanel } from './event-panel.tsx';
 import { LinkPanel, MessagePanel } from './message-panel.tsx';
+import { Head, Section, ValueSection } from './parts.tsx';
 import { ProcessPanel, ServerPanel } from './server-panel.tsx';
-import { Claims, Watches } from './watches.tsx';
 
 const ChoicesPanel = later(() => import('../choices/choices-panel.tsx'));
 const WhyNotPanel = later(() => import('../why-not/why-not-panel.tsx'));
@@ -28,28 +40,34 @@ export default function Inspector() {
   const selection = useApp((state) => state.selection);
   const question = useStore(asked)?.question ?? null;
   const isScheduling = useStore(scheduling);
-  if (question !== null) return <Instead>{<WhyNotPanel key={JSON.stringify(question)} question={question} />}</Instead>;
-  if (isScheduling) return <Instead>{<ChoicesPanel />}</Instead>;
+  const instead =
+    question === null ? (
+      isScheduling && <ChoicesPanel />
+    ) : (
+      <WhyNotPanel key={JSON.stringify(question)} question={question} />
+    );
+  const box = useRef<HTMLElement>(null);
+  // Another thing is read from its beginning. Stepping keeps the place, so that one value can be followed.
+  const subject = question ?? (isScheduling || selection);
+  const shown = useRef(subject);
+  useLayoutEffect(() => {
+    if (box.current !== null && shown.current !== subject) box.current.scrollTop = 0;
+    shown.current = subject;
+  }, [subject]);
   return (
-    <aside className="inspector" aria-label={inspector.region}>
-      <Claims />
-      <Watches />
-      {selection !== null && (
-        <Button className="insp-back" onClick={() => appStore.getState().select(null)}>
-          {inspector.back}
-        </Button>
+    <aside ref={box} className="inspector" aria-label={inspector.region}>
+      {instead || (
+        <>
+          <Claims />
+          <Watches />
+          {selection !== null && (
+            <p className="text-buttons insp-back">
+              <Button onClick={() => appStore.getState().select(null)}>{inspector.back}</Button>
+            </p>
+          )}
+          {selection === null ? <CurrentEvent /> : <Selected selection={selection} />}
+        </>
       )}
-      {selection === null ? <CurrentEvent /> : <Selected selection={selection} />}
-    </aside>
-  );
-}
-
-/** What takes the place of the inspector. */
-function Instead({ children }: { readonly children: ReactNode }) {
-  const { inspector } = useText();
-  return (
-    <aside className="inspector" aria-label={inspector.region}>
-      {children}
     </aside>
   );
 }
@@ -85,4 +103,177 @@ function Selected({ selection }: { readonly selection: Selection }) {
     default:
       return assertNever(selection);
   }
+}
+
+/** An entry, the same on every server: what it says, who has it, whether it can still vanish. */
+function EntryPanel({ index, term }: { readonly index: number; readonly term: number }) {
+  const text = useText();
+  const name = useNames();
+  const { world } = useMoment();
+  const { inspector } = text;
+  const isWithheld = useApp(isAsking);
+  const servers = world.hosts.filter((host) => host.state.kind === 'server');
+  const holders = servers.filter((host) => termAt(host, index) === term);
+  const entry = holders.map((host) => entryAt(host, index)).find((found) => found !== undefined);
+  return (
+    <>
+      <Head
+        title={inspector.entry(index, term)}
+        about={entry === undefined ? text.common.none : formatCommand(entry.command)}
+      />
+      {!isWithheld && (
+        <p className="insp-why">{isCommitted(servers, index, term) ? inspector.committed : inspector.uncommitted}</p>
+      )}
+      <ValueSection
+        title={inspector.hasIt}
+        end={inspector.storedBy(holders.length, servers.length)}
+        rows={servers.map((host) => [name(host.address), standing(host, index, term, text)])}
+      />
+    </>
+  );
+}
+
+function termAt({ state }: ClusterHost, index: number): number | undefined {
+  return state.kind === 'server' ? state.raft.log.termAt(index) : undefined;
+}
+
+function entryAt({ state }: ClusterHost, index: number) {
+  return state.kind === 'server' ? state.raft.log.entryAt(index) : undefined;
+}
+
+/**
+ * Whether the entry is committed in fact: some server knows it, or a leader's own term has it on a majority of disks.
+ * What a majority holds only by counting copies of an older term is not.
+ */
+function isCommitted(servers: readonly ClusterHost[], index: number, term: number): boolean {
+  const known = servers.some(
+    ({ state }) => state.kind === 'server' && state.raft.commitIndex >= index && state.raft.log.termAt(index) === term,
+  );
+  if (known) return true;
+  return servers.some(({ state }) => {
+    if (state.kind !== 'server' || state.raft.role !== 'leader' || state.raft.currentTerm !== term) return false;
+    const holders = servers.filter(({ disk }) => disk?.log.termAt(index) === term).map(({ address }) => address);
+    return state.raft.log.termAt(index) === term && isQuorum(state.raft.configuration, holders);
+  });
+}
+
+function standing(host: ClusterHost, index: number, term: number, { inspector }: Messages): string {
+  if (host.state.kind !== 'server') return '';
+  const { raft } = host.state;
+  const own = raft.log.termAt(index);
+  if (own === undefined) return inspector.hasNone;
+  if (own !== term) return inspector.hasOther(own);
+  if (raft.lastApplied >= index) return inspector.applied;
+  if (raft.commitIndex >= index) return inspector.knows;
+  return host.disk?.log.termAt(index) === term ? inspector.onDisk : inspector.ahead;
+}
+
+const SIZE = { width: 240, height: 28 };
+
+/** The values that are watched, each with its way through the run; a click on a plot goes to that time. */
+function Watches() {
+  const words = useText().watches;
+  const queries = useWatches();
+  const { timeline, step } = usePacedStep();
+  if (queries.length === 0) return null;
+  return (
+    <Section title={words.title}>
+      <ul className="watches">
+        {queries.map((query) => (
+          <li key={query.source} className="text-buttons">
+            <WatchRow timeline={timeline} query={query} step={step} />
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function WatchRow({
+  timeline,
+  query,
+  step,
+}: {
+  readonly timeline: Timeline;
+  readonly query: Query;
+  readonly step: number;
+}) {
+  const words = useText().watches;
+  const watch = watchOf(timeline, query);
+  const scanning = useScans([watch], timeline.steps);
+  const all = watch.readings;
+  const past = all.filter((reading) => reading.step <= step);
+  const now = past.at(-1);
+  if (now === undefined) return null;
+  const { seekStep, seekTime } = appStore.getState();
+  return (
+    <>
+      <p className="watch-now">
+        <code>{query.source}</code> <output>{words.value(now.value)}</output>
+      </p>
+      <Plot
+        readings={all}
+        endUs={timeline.endUs}
+        atUs={timeline.index.atUs(step)}
+        label={words.history(query.source, past.length - 1, words.since(now.step))}
+        onSeek={seekTime}
+      />
+      {past.length > 1 && (
+        <Button
+          aria-label={words.toLast(query.source)}
+          onClick={() => seekStep(now.step === step ? (past.at(-2)?.step ?? 0) : now.step)}
+        >
+          {words.since(now.step)}
+        </Button>
+      )}
+      <Looking scanning={scanning} />
+    </>
+  );
+}
+
+function Plot(props: {
+  readonly readings: readonly Reading[];
+  readonly endUs: number;
+  readonly atUs: number;
+  readonly label: string;
+  readonly onSeek: (atUs: number) => void;
+}) {
+  const { readings, endUs, atUs, label, onSeek } = props;
+  const x = plotX(SIZE, endUs, atUs);
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the scrubber and the button beside it do the same by keys.
+    <svg
+      className="watch-plot"
+      viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
+      preserveAspectRatio="none"
+      role="img"
+      aria-label={label}
+      onClick={(event) => {
+        const box = event.currentTarget.getBoundingClientRect();
+        onSeek(Math.round(((event.clientX - box.left) / Math.max(1, box.width)) * endUs));
+      }}
+    >
+      <path d={plotPath(readings, SIZE, endUs)} />
+      <line x1={x} x2={x} y1="0" y2={SIZE.height} />
+    </svg>
+  );
+}
+
+/** What is claimed of the whole run, each with its verdict so far; nothing when nothing is. */
+function Claims() {
+  const words = useText().claims;
+  const claims = useClaims();
+  if (claims.length === 0) return null;
+  return (
+    <Section title={words.title}>
+      <ul className="claims">
+        {claims.map((claim) => (
+          <li key={claim.source}>
+            <code>{claim.source}</code>
+            <ClaimState claim={claim} />
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
 }

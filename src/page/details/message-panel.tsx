@@ -4,20 +4,15 @@ import { itemsOfPart } from '../../engine/cluster/machine.ts';
 import type { ClusterEnvelope, Wire, World } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import { messageName } from '../../engine/simulation/world.ts';
-import { glyphReach } from '../../picture/figure/message-glyph.ts';
-import { lookOf } from '../../picture/figure/message-look.ts';
-import { MessageGlyph } from '../../picture/marks/glyphs.tsx';
 import type { SnapshotPart } from '../../raft/extensions/state.ts';
 import { type EntryRange, entriesOf } from '../../raft/log.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
 import { findMessage } from '../menus/commands.ts';
 import { linkAt } from '../menus/who.ts';
-import { Button } from '../shared/button.tsx';
 import { useMoment } from '../state/hooks.ts';
-import { openDialog } from '../state/open-dialog.ts';
 import { useNames, useText } from '../state/text.ts';
-import { Actions, Head, ValueSection, Why } from './parts.tsx';
+import { Head, ValueSection } from './parts.tsx';
 
 type Field = readonly [name: string, value: string];
 
@@ -31,8 +26,8 @@ export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }
   if (envelope === null) {
     return (
       <>
-        <h2 className="insp-start">{messageName(messageRef, name)}</h2>
-        <Why>{inspector.outdated}</Why>
+        <Head title={messageName(messageRef, name)} />
+        <p className="insp-why">{inspector.outdated}</p>
       </>
     );
   }
@@ -40,26 +35,11 @@ export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }
   return (
     <>
       <Head
-        mark={<MessageMark message={message} />}
         title={text.menus.message(text.nounOf(message), name(from), name(to)).replace(/^the /, '')}
-        about={`${message.type}, ${messageName(envelope, name)}`}
+        about={messageName(envelope, name)}
       />
       <ValueSection title={message.type} rows={fieldsOf(message, text, name)} />
       <ValueSection title={inspector.progress} rows={roadOf(envelope, world, text)} />
-      <Actions target={{ kind: 'message', ref: messageRef }} />
-    </>
-  );
-}
-
-/** The glyph of a message on its lit ground. One with a long word in it is drawn smaller, so that it keeps to its place. */
-export function MessageMark({ message }: { readonly message: Wire }) {
-  const look = lookOf(message);
-  return (
-    <>
-      <circle className="insp-mark-ground" r="20" />
-      <g transform={`scale(${Math.min(1, 20 / glyphReach(look))})`}>
-        <MessageGlyph look={look} />
-      </g>
     </>
   );
 }
@@ -162,21 +142,15 @@ function entriesText(range: EntryRange, { common }: Messages): string {
     .join('\n');
 }
 
-/** A link: both directions, and the way to change each. */
+/** Both directions of a connection. */
 export function LinkPanel({ from, to }: { readonly from: Address; readonly to: Address }) {
   const { inspector } = useText();
   const name = useNames();
   return (
     <>
-      <h2 className="insp-start">{inspector.link(name(from), name(to))}</h2>
+      <Head title={inspector.link(name(from), name(to))} />
       <Direction from={from} to={to} />
       <Direction from={to} to={from} />
-      <p>
-        <Button className="insp-button" onClick={() => openDialog({ kind: 'link', from, to })}>
-          {inspector.editLink}
-        </Button>
-      </p>
-      <Actions target={{ kind: 'link', from, to }} />
     </>
   );
 }

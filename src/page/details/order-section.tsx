@@ -5,82 +5,67 @@ import { partingOf } from '../../run/timeline/edit.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { Button } from '../shared/button.tsx';
 import { conesIn } from '../shared/cones.ts';
-import { appStore, useApp } from '../state/hooks.ts';
+import { appStore, useApp, useAppObject } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
-import type { Branch, ComparedEvent } from '../state/types.ts';
-import { EventLinks } from './chain.tsx';
-import { DifferenceTable, Section } from './parts.tsx';
+import type { Branch } from '../state/types.ts';
+import { DifferenceTable, EventLinks, Section } from './parts.tsx';
 
 interface Props {
   readonly timeline: Timeline;
   readonly step: number;
 }
 
-/**
- * The clocks of an event and, when another is kept for it, how the two stand to each other and what differs between
- * their moments; also when they belong to different branches. Nothing while it plays.
- */
-export function OrderSection({ timeline, step }: Props) {
-  const isPlaying = useApp((state) => state.playing);
-  const compared = useApp((state) => state.compared);
-  const branches = useApp((state) => state.branches);
-  const here = useApp((state) => state.branchId);
-  if (isPlaying) return null;
-  const branch = branches.find(({ id }) => id === compared?.branchId);
-  const kept = compared !== null && branch !== undefined && compared.step <= branch.timeline.steps ? compared : null;
-  const isSame = kept?.step === step && kept.branchId === here;
+/** The event that others are compared with, and its run. Null if there is none, or if its run was undone. */
+function useKept(): { readonly step: number; readonly branch: Branch } | null {
+  return useAppObject(({ compared, branches }) => {
+    const branch = branches.find(({ id, timeline }) => id === compared?.branchId && compared.step <= timeline.steps);
+    return compared === null || branch === undefined ? null : { step: compared.step, branch };
+  });
+}
+
+/** Which of two events came first, and what differs between their moments, also in two what-ifs. Nothing while it plays. */
+export function ComparedSection({ timeline, step }: Props) {
+  const { order } = useText();
+  const kept = useKept();
+  if (useApp((state) => state.playing) || kept === null) return null;
+  const isSameRun = kept.branch.timeline === timeline;
+  if (isSameRun && kept.step === step) return <p className="insp-note">{order.kept(step)}</p>;
+  const stamp = clocksOf(timeline).stampOf(step);
+  const other = isSameRun ? clocksOf(timeline).stampOf(kept.step) : null;
   return (
     <>
-      <Order timeline={timeline} step={step} compared={!isSame && kept?.branchId === here ? kept.step : null} />
-      {kept !== null && branch !== undefined && !isSame && (
-        <Differences timeline={timeline} step={step} other={branch} otherStep={kept.step} />
+      {stamp !== null && other !== null && (
+        <Section title={order.title} end={order.lamport(stamp.lamport)}>
+          <Comparison timeline={timeline} step={step} stamp={stamp} otherStep={kept.step} other={other} />
+        </Section>
       )}
-      <Keep step={step} branchId={here} kept={kept} isSame={isSame} />
+      <Differences timeline={timeline} step={step} other={kept.branch} otherStep={kept.step} />
     </>
   );
 }
 
-function Order({ timeline, step, compared }: Props & { readonly compared: number | null }) {
+/** The clocks of an event, unless a comparison shows them. */
+export function OrderSection({ timeline, step }: Props) {
   const { order } = useText();
-  const clocks = clocksOf(timeline);
-  const stamp = clocks.stampOf(step);
+  const kept = useKept();
+  const isCompared = kept?.branch.timeline === timeline && kept.step !== step;
+  const stamp = useApp((state) => state.playing) || isCompared ? null : clocksOf(timeline).stampOf(step);
   if (stamp === null) return null;
-  const other = compared === null ? null : clocks.stampOf(compared);
   return (
     <Section title={order.title} end={order.lamport(stamp.lamport)}>
-      {other === null || compared === null ? (
-        <Vectors stamp={stamp} step={step} other={null} otherStep={0} />
-      ) : (
-        <Comparison timeline={timeline} step={step} stamp={stamp} otherStep={compared} other={other} />
-      )}
+      <Vectors stamp={stamp} step={step} other={null} otherStep={0} />
     </Section>
   );
 }
 
-function Keep(props: {
-  readonly step: number;
-  readonly branchId: number;
-  readonly kept: ComparedEvent | null;
-  readonly isSame: boolean;
-}) {
-  const { step, branchId, kept, isSame } = props;
+export function CompareButton({ step }: Pick<Props, 'step'>) {
   const { order } = useText();
-  const { setCompared } = appStore.getState();
+  const kept = useKept();
+  const { setCompared, branchId } = appStore.getState();
   return (
-    <>
-      {isSame && <p className="insp-note">{order.kept(step)}</p>}
-      <p className="insp-order">
-        {kept === null ? (
-          <Button className="insp-button" onClick={() => setCompared({ branchId, step })}>
-            {order.keep}
-          </Button>
-        ) : (
-          <Button className="insp-button" onClick={() => setCompared(null)}>
-            {order.stop(kept.step)}
-          </Button>
-        )}
-      </p>
-    </>
+    <Button onClick={() => setCompared(kept === null ? { branchId, step } : null)}>
+      {kept === null ? order.keep : order.stop(kept.step)}
+    </Button>
   );
 }
 
@@ -100,10 +85,8 @@ function Differences(props: Props & { readonly other: Branch; readonly otherStep
   return (
     <Section title={order.differs}>
       {parting !== null && (
-        <p className="insp-order">
-          <Button className="insp-button" onClick={() => seekStep(Math.min(parting, timeline.steps))}>
-            {order.part(parting)}
-          </Button>
+        <p className="text-buttons">
+          <Button onClick={() => seekStep(Math.min(parting, timeline.steps))}>{order.part(parting)}</Button>
         </p>
       )}
       {found.length === 0 ? (
@@ -129,9 +112,7 @@ function Comparison({ timeline, ...pair }: Pair & { readonly timeline: Timeline 
   const [first, second] = verdict === 'before' ? [otherStep, step] : [step, otherStep];
   return (
     <>
-      <p className="insp-verdict">
-        {verdict === 'concurrent' ? <Concurrent {...pair} /> : order.before(first, second)}
-      </p>
+      <p>{verdict === 'concurrent' ? <Concurrent {...pair} /> : order.before(first, second)}</p>
       <Vectors stamp={stamp} step={step} other={other} otherStep={otherStep} />
       {verdict !== 'concurrent' && (
         <Way timeline={timeline} links={shortestChain(timeline.index, first, second) ?? []} />
@@ -157,7 +138,7 @@ function Vectors(props: Omit<Pair, 'other'> & { readonly other: Stamp | null }) 
   const { order } = useText();
   const name = useNames();
   return (
-    <table className="insp-table">
+    <table className="value-table">
       <caption className="visually-hidden">{order.vector}</caption>
       <thead>
         <tr>
@@ -249,7 +230,7 @@ function Reach({ title, hosts, reach, say, none }: ReachProps) {
   return (
     <>
       <h4>{title}</h4>
-      <ul className="insp-reach">
+      <ul className="text-buttons">
         {hosts.map((host) => {
           const step = reach.get(host);
           if (step === undefined) return null;

@@ -1,29 +1,19 @@
+import '../windows/controls.css';
 import './inspector.css';
 import type { ReactNode } from 'react';
+import { formatMs } from '../../base/time.ts';
 import type { Difference } from '../../engine/cluster/differences.ts';
-import { Icon } from '../../picture/marks/icons.tsx';
-import { commandsFor, thingOf } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
-import { type CommandContext, contextOf } from '../state/command.ts';
-import { appStore, useApp } from '../state/hooks.ts';
-import { type MenuTarget, openMenu } from '../state/open-menu.ts';
-import { currentTimeline } from '../state/store.ts';
+import { appStore } from '../state/hooks.ts';
 import { useText } from '../state/text.ts';
-import type { AppStore } from '../state/types.ts';
-import { ask, questionsAbout } from '../why-not/questions.ts';
 import type { ValueTable } from './changes.ts';
 
-/** What it is: a picture of 48 by 48 around its middle, a name, a line about it. */
-export function Head(props: { readonly mark: ReactNode; readonly title: string; readonly about: string }) {
+/** The name of what Details is about, and a few words beside it. */
+export function Head({ title, about }: { readonly title: string; readonly about?: string | false }) {
   return (
     <div className="insp-head">
-      <svg className="insp-mark" width="48" height="48" viewBox="-24 -24 48 48" aria-hidden="true">
-        {props.mark}
-      </svg>
-      <div>
-        <h2>{props.title}</h2>
-        <p>{props.about}</p>
-      </div>
+      <h2>{title}</h2>
+      <span className="insp-note">{about}</span>
     </div>
   );
 }
@@ -75,7 +65,7 @@ export function Table(props: {
 }) {
   const { head, rows, className = '' } = props;
   return (
-    <table className={`insp-table ${className}`}>
+    <table className={`value-table ${className}`}>
       <thead>
         <tr>
           {head.map((title) => (
@@ -99,115 +89,52 @@ export function Table(props: {
   );
 }
 
-/** What survives a crash, apart from what does not. `changed` names the values to be lit. */
+/** What survives a crash, apart from what does not. */
 export function DiskAndMemory(props: {
   readonly disk: ValueTable;
   readonly memory: ValueTable;
-  readonly changed: ReadonlySet<string>;
-  readonly diskNote?: string | null;
-  /** How a value is shown that can be set; absent: as text. */
-  readonly show?: (name: string, value: string) => ReactNode;
+  readonly show: (name: string, value: string) => ReactNode;
 }) {
   const { inspector } = useText();
-  const { diskNote, changed, show } = props;
   return (
     <div className="insp-store">
       {(['disk', 'memory'] as const).map((store) => (
-        <section key={store} aria-label={inspector[store]}>
-          <h3>
-            <Icon name={store} size={15} /> {inspector[store]}
-          </h3>
-          <dl>
-            {[...props[store]].map(([name, value]) => (
-              <div key={name}>
-                <dt>{name}</dt>
-                <dd className={changed.has(name) ? 'changed' : ''}>{show?.(name, value) ?? value}</dd>
-              </div>
-            ))}
-          </dl>
-          {store === 'disk' && typeof diskNote === 'string' && <p className="insp-note">{diskNote}</p>}
-        </section>
+        <ValueSection
+          key={store}
+          title={inspector[store]}
+          rows={[...props[store]].map(([name, value]) => [name, props.show(name, value)])}
+        />
       ))}
     </div>
   );
 }
 
-const SHOWN_ACTIONS = 3;
-
-function contextNow(store: AppStore): CommandContext {
-  return contextOf(currentTimeline(store).worldAt(store.cursor.step), store);
+interface EventLink {
+  readonly step: number;
+  readonly i: number;
+  readonly title: string;
+  readonly atUs?: number;
 }
 
-/** What can be done changes with every step; while the run plays, it is looked up only when its panel is drawn. */
-function useContextNow(): CommandContext {
-  const standing = useApp((state) => (state.playing ? null : state));
-  return contextNow(standing ?? appStore.getState());
-}
-
-/** Gives a command at the cursor as it is when it is chosen: its button may have been drawn some steps ago. */
-function runNow(target: MenuTarget, id: string): void {
-  const command = commandsFor(target, contextNow(appStore.getState())).find((other) => other.id === id);
-  if (command?.enabled) command.run();
-}
-
-/** The first things that can be done with it now, and the way to all others. */
-export function Actions({ target }: { readonly target: MenuTarget }) {
-  const text = useText();
-  const context = useContextNow();
-  const commands = commandsFor(target, context);
-  const possible = commands.filter(({ enabled, asks }) => enabled && asks !== true);
-  if (commands.length === 0) return null;
-  const thing = thingOf(target, context);
+/** Events, one a line; a click goes there. */
+export function EventLinks({ links, current }: { readonly links: readonly EventLink[]; readonly current?: number }) {
+  const { seekStep, select } = appStore.getState();
   return (
-    <section className="insp-actions" aria-label={text.inspector.actions(thing)}>
-      {possible.slice(0, SHOWN_ACTIONS).map((command) => (
-        <Button key={command.id} onClick={() => runNow(target, command.id)}>
-          {command.label}
-        </Button>
+    <ol className="row-buttons">
+      {links.map(({ step, i, title, atUs }) => (
+        <li key={`${step}.${i}`}>
+          <Button
+            aria-current={step === current || undefined}
+            onClick={() => {
+              seekStep(step);
+              select({ kind: 'event', step, i });
+            }}
+          >
+            <b>#{step}</b> <span>{title}</span> {atUs !== undefined && <i>{formatMs(atUs)}</i>}
+          </Button>
+        </li>
       ))}
-      {commands.length > SHOWN_ACTIONS && (
-        <Button
-          onClick={(event) => {
-            const { left, top } = event.currentTarget.getBoundingClientRect();
-            openMenu(target, { x: left, y: top });
-          }}
-        >
-          {text.inspector.more}
-        </Button>
-      )}
-    </section>
-  );
-}
-
-/** A sentence with the terms and indexes in it lit. */
-export function Why({ children }: { readonly children: string }) {
-  const { emphasis } = useText();
-  const parts: ReactNode[] = [];
-  let last = 0;
-  for (const match of children.matchAll(emphasis)) {
-    parts.push(children.slice(last, match.index), <em key={match.index}>{match[0]}</em>);
-    last = match.index + match[0].length;
-  }
-  parts.push(children.slice(last));
-  return <p className="insp-why">{parts}</p>;
-}
-
-/** What has not happened to the thing on show, each as a question that can be asked. */
-export function Offers({ target }: { readonly target: MenuTarget }) {
-  const { whyNot } = useText();
-  const offers = questionsAbout(target, useContextNow());
-  if (offers.length === 0) return null;
-  return (
-    <section className="insp-section insp-offers" aria-label={whyNot.offers}>
-      <h3>{whyNot.offers}</h3>
-      <ul>
-        {offers.map(({ id, label, question }) => (
-          <li key={`${id} ${label}`}>
-            <Button onClick={() => ask(question)}>{label}</Button>
-          </li>
-        ))}
-      </ul>
-    </section>
+    </ol>
   );
 }
 

@@ -4,7 +4,6 @@ import { type ClusterHost, ELECTION_TIMER, HEARTBEAT_TIMER, type World } from '.
 import type { ProcessMember } from '../../engine/protocols/process.ts';
 import { type Clock, rateOf, readingAt } from '../../engine/simulation/clock.ts';
 import { pollOf } from '../../picture/figure/votes.ts';
-import { RoleBadge, TermBadge } from '../../picture/marks/server-mark.tsx';
 import { votersOf } from '../../raft/configuration.ts';
 import { type Durable, followersOf, peersOf, type Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -13,7 +12,7 @@ import { useMoment } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
 import { diskValues, memoryValues, snapshotValues, timerLeftUs, type ValueTable } from './changes.ts';
 import { SINGLE_VALUES, useEditor } from './edit-form.tsx';
-import { Actions, DiskAndMemory, Head, Offers, Section, Table, Values } from './parts.tsx';
+import { DiskAndMemory, Head, Section, Table, Values } from './parts.tsx';
 import {
   ConfigurationSection,
   DiskPart,
@@ -38,24 +37,12 @@ export function ServerPanel({ host }: { readonly host: ClusterHost }) {
   const paused = host.paused ? common.signs.part + common.paused : '';
   // The disk of a server that writes is behind its memory: what it holds is what a crash would leave.
   const written = host.disk ?? raft;
-  const behind = host.writes.length === 0 ? null : inspector.pendingWrite(host.writes.length);
   return (
     <>
-      <Head
-        mark={
-          <>
-            <TermBadge term={raft.currentTerm} x={2} y={2} radius={15} fontSize={16} />
-            <RoleBadge role={host.up ? raft.role : 'down'} x={-12} y={-12} scale={0.8} />
-          </>
-        }
-        title={name(host.address)}
-        about={`${inspector.roleIn(status, raft.currentTerm)}${paused}`}
-      />
+      <Head title={name(host.address)} about={`${inspector.roleIn(status, raft.currentTerm)}${paused}`} />
       <DiskAndMemory
         disk={written.snapshot === null ? diskValues(written, text, name) : withSnapshot(written, text, name)}
         memory={memoryValues(raft, text, name)}
-        changed={new Set()}
-        diskNote={behind}
         show={(name, value) => {
           const field = SINGLE_VALUES.find((single) => single === name);
           return field === undefined ? value : editor.value({ field }, field, value);
@@ -81,8 +68,6 @@ export function ServerPanel({ host }: { readonly host: ClusterHost }) {
       <FlowPart server={raft} />
       <KeyValues host={host} contents={member.machine.contents} />
       <SessionTable sessions={member.machine.sessions} />
-      <Offers target={{ kind: 'server', id: host.address }} />
-      <Actions target={{ kind: 'server', id: host.address }} />
     </>
   );
 }
@@ -175,7 +160,7 @@ function KeyValues(props: { readonly host: ClusterHost; readonly contents: Reado
   );
 }
 
-/** A process of a lesson: what it remembers, and what it can be told. */
+/** A process of a lesson: what it remembers. */
 export function ProcessPanel({ host, process }: { readonly host: ClusterHost; readonly process: ProcessMember }) {
   const { inspector, lessons, clockRate, fieldsOf } = useText();
   const name = useNames();
@@ -186,15 +171,13 @@ export function ProcessPanel({ host, process }: { readonly host: ClusterHost; re
   const reads = inspector.clockReads(clockRate(rateOf(clock)), formatMs(readingAt(clock, world.nowUs)));
   return (
     <>
-      <h2 className="insp-start">{name(host.address)}</h2>
-      {status !== '' && <p className="insp-note">{status}</p>}
+      <Head title={name(host.address)} about={status} />
       {host.up && (
         <Section title={lessons.remembers}>
           {fields.length === 0 && <p className="insp-note">{lessons.remembersNothing}</p>}
           <Values rows={clock === null ? fields : [...fields, [inspector.clock, reads]]} />
         </Section>
       )}
-      <Actions target={{ kind: 'server', id: host.address }} />
     </>
   );
 }

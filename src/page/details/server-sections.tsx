@@ -194,8 +194,8 @@ export function DiskPart({ host }: { readonly host: ClusterHost }) {
   const { inspector } = useText();
   if (!host.up || host.writes.length === 0) return null;
   return (
-    <Section title={inspector.diskQueue}>
-      <ol className="insp-writes">
+    <Section title={inspector.diskQueue} end={inspector.pendingWrite(host.writes.length)}>
+      <ol className="insp-operations">
         {host.writes.map((write) => (
           <WriteItem key={write.ordinal} write={write} />
         ))}
@@ -230,17 +230,13 @@ function WriteItem({ write }: { readonly write: Write }) {
 
 /** Filled by reference, once per frame. */
 function WriteFill({ write }: { readonly write: Write }) {
-  const bar = useRef<HTMLSpanElement>(null);
+  const bar = useRef<HTMLProgressElement>(null);
   useEffect(
     () =>
       subscribeFrame(({ displayUs }) => {
-        if (bar.current !== null) bar.current.style.width = `${Math.round(100 * writtenShare(write, displayUs))}%`;
+        if (bar.current !== null) bar.current.value = writtenShare(write, displayUs);
       }),
     [write],
   );
-  return (
-    <span className="insp-fill" aria-hidden="true">
-      <span ref={bar} />
-    </span>
-  );
+  return <progress ref={bar} aria-label={useText().inspector.write(write.ordinal)} />;
 }

@@ -1,5 +1,6 @@
-import { useEffect, useId, useRef, useState } from 'react';
+import { memo, useEffect, useId, useRef, useState } from 'react';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
+import { Icon } from '../../picture/marks/icons.tsx';
 import { parseCondition, type Query } from '../../run/query/compile.ts';
 import { completionsAt } from '../../run/query/complete.ts';
 import { hitScanOf, Scan } from '../../run/query/scan.ts';
@@ -8,9 +9,14 @@ import type { QueryProblem } from '../../run/query/syntax.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
+import { startScheduling } from '../choices/scheduling.ts';
+import { copyState, JUMPS } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
 import { Looking } from '../shared/looking.tsx';
 import type { Scanning } from '../shared/use-scans.ts';
+import { contextOf } from '../state/command.ts';
+import { appStore, useApp, worldOf } from '../state/hooks.ts';
+import { openDialog } from '../state/open-dialog.ts';
 import { useNames, useText } from '../state/text.ts';
 import type { FoundEvent, ListChoice } from './event-list.ts';
 import { takeWanted, wantsSearch } from './wanted.ts';
@@ -38,8 +44,7 @@ export function EventFilters({ choice, hosts, onChange }: Props) {
   const { events } = useText();
   const name = useNames();
   return (
-    <fieldset className="events-filters">
-      <legend className="visually-hidden">{events.filter}</legend>
+    <>
       <select
         aria-label={events.host}
         value={choice.host ?? ''}
@@ -63,12 +68,51 @@ export function EventFilters({ choice, hosts, onChange }: Props) {
           </option>
         ))}
       </select>
-      <Button aria-pressed={choice.folds} onClick={() => onChange({ ...choice, folds: !choice.folds })}>
+      <label>
+        <input type="checkbox" checked={choice.folds} onChange={() => onChange({ ...choice, folds: !choice.folds })} />
         {events.fold}
-      </Button>
-    </fieldset>
+      </label>
+    </>
   );
 }
+
+/** Ways through the run, event by event or to the next of a kind, and the other tools of a debugger. */
+export const EventTools = memo(function EventTools() {
+  const { events, menus, transport } = useText();
+  const [mark, setMark] = useState<(typeof JUMPS)[number] | null>(null);
+  const isLesson = useApp((state) => state.scenario.lesson !== undefined);
+  const { jump, stepBack, stepForward } = appStore.getState();
+  const what = mark === null ? events.anyEvent : transport.kinds[mark];
+  const copy = (): void => void copyState(contextOf(worldOf(appStore.getState()), appStore.getState()));
+  return (
+    <div className="text-buttons">
+      <span className="events-steps">
+        <Button aria-label={transport.jumpPrevious(what)} onClick={mark === null ? stepBack : () => jump([mark], -1)}>
+          <Icon name="back" size={16} />
+        </Button>
+        <Button aria-label={transport.jumpNext(what)} onClick={mark === null ? stepForward : () => jump([mark], 1)}>
+          <Icon name="forward" size={16} />
+        </Button>
+        <select
+          aria-label={transport.jumpTo}
+          value={mark ?? ''}
+          onChange={({ target }) => setMark(JUMPS.find((kind) => kind === target.value) ?? null)}
+        >
+          <option value="">{events.by(events.anyEvent)}</option>
+          {JUMPS.map((kind) => (
+            <option key={kind} value={kind}>
+              {events.by(transport.kinds[kind])}
+            </option>
+          ))}
+        </select>
+      </span>
+      <Button onClick={() => openDialog({ kind: 'breakpoints' })}>{menus.breakpoints}</Button>
+      {!isLesson && <Button onClick={() => openDialog({ kind: 'watches' })}>{menus.watches}</Button>}
+      <Button onClick={startScheduling}>{menus.choose}</Button>
+      <Button onClick={copy}>{events.copyState}</Button>
+    </div>
+  );
+});
 
 interface SearchProps {
   readonly written: string;
@@ -94,10 +138,11 @@ export function EventSearchField({ written, onWrite, problem, servers, count, sc
   const before = written.slice(0, from);
   const goesOn = before === '' && written === '' ? [] : words.slice(0, MOST_WORDS);
   return (
-    <search className="events-search">
+    <>
       <input
         ref={input}
         type="search"
+        className="text-input"
         list={`${id}-words`}
         aria-label={events.search}
         aria-invalid={problem !== null}
@@ -120,7 +165,7 @@ export function EventSearchField({ written, onWrite, problem, servers, count, sc
           <option key={word} value={before + word} />
         ))}
       </datalist>
-      <p id={`${id}-said`} role="status">
+      <p id={`${id}-said`} role="status" className="query-problem">
         {problem !== null && (
           <>
             <mark>{written.slice(problem.at, problem.at + Math.max(1, problem.length)) || '…'}</mark>{' '}
@@ -130,7 +175,7 @@ export function EventSearchField({ written, onWrite, problem, servers, count, sc
         {problem === null && count !== null && events.found(count)}
       </p>
       {count !== null && <Looking scanning={scanning} />}
-    </search>
+    </>
   );
 }
 

@@ -1,17 +1,22 @@
+import '../windows/controls.css';
 import './events.css';
-import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { memo, type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { formatMs } from '../../base/time.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
+import { openMenuHere } from '../../picture/gestures/pointing.ts';
 import { sideOf } from '../../run/timeline/cones.ts';
+import type { MarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
+import { sentenceOf } from '../headline/said.ts';
+import { Button } from '../shared/button.tsx';
 import { useSelectedCones } from '../shared/cones.ts';
 import { usePacedStep } from '../shared/paced.ts';
 import { useScans } from '../shared/use-scans.ts';
 import { useSize } from '../shared/use-size.ts';
 import { appStore } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
-import { EventList, type Line, type ListChoice, type OpenedList, toldBy, withOpen } from './event-list.ts';
-import { EventRow, type EventRowProps } from './event-row.tsx';
-import { EventFilters, EventSearchField, searchOf } from './event-search.tsx';
+import { EventList, type Line, type ListChoice, marksOf, type OpenedList, toldBy, withOpen } from './event-list.ts';
+import { EventFilters, EventSearchField, EventTools, searchOf } from './event-search.tsx';
 
 /** In CSS pixels, as in events.css: a finger needs more room. */
 const ROW_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 28;
@@ -46,7 +51,7 @@ export default function EventsView() {
   const move = useCallback((direction: 1 | -1) => moveFrom(latest.current, direction), []);
   return (
     <div className="events">
-      <div className="events-tools">
+      <search className="text-buttons">
         <EventSearchField
           written={written}
           onWrite={setWritten}
@@ -57,9 +62,10 @@ export default function EventsView() {
           onEnter={() => goTo(listed, 0)}
         />
         <EventFilters choice={choice} hosts={hostsOf(timeline, step)} onChange={setChoice} />
-      </div>
+      </search>
+      <EventTools />
       <div ref={measure} className="events-scroll" onScroll={(event) => onScroll(event.currentTarget.scrollTop)}>
-        <ul className="events-list" style={{ height: listed.count * ROW_HEIGHT }}>
+        <ul className="events-list row-buttons" style={{ height: listed.count * ROW_HEIGHT }}>
           {lines.map((line, offset) => (
             <EventRow
               key={`${line.from}.${line.i}.${line.isInner}`}
@@ -194,4 +200,84 @@ function useScrollToCursor(
     setSight((known) => (known.top === next ? known : { ...known, top: next }));
   };
   return [top, onScroll];
+}
+
+interface EventRowProps {
+  readonly timeline: Timeline;
+  readonly step: number;
+  /** The last step of a line that stands for several, else the same. */
+  readonly to: number;
+  /** Which event it shows; -1: what the step is told by. */
+  readonly i: number;
+  readonly event: TraceEvent | null;
+  readonly top: number;
+  readonly isInner: boolean;
+  /** The line above is about the same step. */
+  readonly isSameStep: boolean;
+  readonly isCurrent: boolean;
+  /** How it stands to the selected event: apart, where neither can have led to the other. Null where none is selected. */
+  readonly side: 'past' | 'future' | 'apart' | null;
+  /** How many steps it stands for. */
+  readonly count: number;
+  readonly isOpen: boolean;
+  readonly onToggle: (step: number) => void;
+  readonly onMove: (direction: 1 | -1) => void;
+}
+
+/** What a step did never changes, so a row is made once for as long as it stands where it stands. */
+const EventRow = memo(function EventRow(props: EventRowProps) {
+  const { timeline, step, to, i, event, top, side, isInner, isSameStep, isCurrent, isOpen, onToggle, onMove } = props;
+  const text = useText();
+  const name = useNames();
+  if (step > timeline.steps) return null;
+  const isFold = to > step;
+  const sentence = (): string => {
+    if (isFold) return text.events.heartbeats(props.count, to);
+    return i >= 0 && event !== null
+      ? text.describe(event, name).sentence
+      : sentenceOf({ timeline, step }, text, name, event);
+  };
+  const thing = event && ({ kind: 'event', step, i: event.i } as const);
+  const go = (): void => {
+    appStore.getState().seekStep(step);
+    // Whoever asks for the current one again wants to see what it has to do with others.
+    appStore.getState().select(i >= 0 || isCurrent ? thing : null);
+  };
+  return (
+    <li style={{ top }} className={isInner ? 'event-inner' : undefined}>
+      <Button
+        className={['event-row', side && `event-${side}`, isSameStep && 'event-repeated'].filter(Boolean).join(' ')}
+        aria-current={isCurrent && !isSameStep ? 'step' : undefined}
+        aria-expanded={isFold ? isOpen : undefined}
+        onKeyDown={(pressed) => {
+          if (pressed.key !== 'ArrowDown' && pressed.key !== 'ArrowUp') return;
+          pressed.preventDefault();
+          onMove(pressed.key === 'ArrowDown' ? 1 : -1);
+        }}
+        onClick={isFold ? () => onToggle(step) : go}
+        onContextMenu={(click) => openMenuHere(click, thing)}
+      >
+        <b className="event-step">#{step}</b> <i className="event-time">{formatMs(timeline.index.atUs(step))}</i>{' '}
+        <span className={weightOf(timeline.index.marks(step))}>{sentence()}</span>
+      </Button>
+      {!isFold && !isInner && i < 0 && (isCurrent || isOpen) && (
+        <Button
+          className="event-open"
+          aria-expanded={isOpen}
+          aria-label={text.events.eventsOf(step)}
+          onClick={() => onToggle(step)}
+        >
+          {isOpen ? '−' : '+'}
+        </Button>
+      )}
+    </li>
+  );
+});
+
+const WEIGHTY: readonly MarkName[] = ['roleChanged', 'committed', 'clientAnswered', 'action', 'violation', 'upOrDown'];
+const WEIGHTY_MARKS = marksOf(WEIGHTY);
+
+function weightOf(marks: number): string {
+  if ((marks & marksOf(['violation'])) !== 0) return 'event-sentence event-broken';
+  return (marks & WEIGHTY_MARKS) !== 0 ? 'event-sentence event-weighty' : 'event-sentence';
 }

@@ -5,61 +5,57 @@ import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
 import { type Address, isClient, type MessageRef } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { parseCondition } from '../../run/query/compile.ts';
+import { defaultScenario } from '../../run/scenario/defaults.ts';
 import { Mark } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { languages } from '../../texts/index.ts';
 import { loadLanguage } from '../../texts/lessons.ts';
 import { LANGUAGE_NAMES } from '../../texts/names.ts';
 import { principalOf } from '../../texts/principal.ts';
-import { startScheduling } from '../choices/scheduling.ts';
+import { startScheduling, stopScheduling } from '../choices/scheduling.ts';
 import { searchEvents } from '../events/wanted.ts';
 import { openSummary } from '../rules/shown.ts';
 import { breakpointOf } from '../state/breakpoints.ts';
 import { type Command, type CommandContext, command, type MenuText } from '../state/command.ts';
 import { appStore } from '../state/hooks.ts';
+import { SPEEDS } from '../state/keys.ts';
 import { naming } from '../state/not-loaded.ts';
 import { openDialog, type PlainDialog } from '../state/open-dialog.ts';
-import type { MenuTarget } from '../state/open-menu.ts';
+import { isSelection, type MenuTarget } from '../state/open-menu.ts';
+import { openPanel } from '../state/panels.ts';
 import { choosePicture, pictureOf } from '../state/picture.ts';
 import { leavePlaylist, neighbourOf, openRef, placeOf } from '../state/playlist.ts';
 import { present } from '../state/presenting.ts';
 import { runTo } from '../state/run-to.ts';
 import { chooseStamps, stampsOf } from '../state/stamps.ts';
 import { stepOut, stepOver } from '../state/stepping.ts';
-import { currentTimeline } from '../state/store.ts';
+import { currentTimeline, isInRoom } from '../state/store.ts';
 import { tools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
-import { ask, questionsAbout } from '../why-not/questions.ts';
+import { rateText } from '../timeline-bar/timeline-bar.tsx';
+import { ask, closeAnswer, questionsAbout } from '../why-not/questions.ts';
 import { newServerCommands, serverCommands, wireActions } from './server-commands.ts';
 import { isCut } from './who.ts';
 
 export type { Command } from '../state/command.ts';
 
-/** All that can be done to a thing at the cursor, in the order of its menu, and asked about it. What is not possible now says why. */
+/** All that can be done to a thing at the cursor, and asked about it. What is not possible now says why. */
 export function commandsFor(target: MenuTarget, context: CommandContext): readonly Command[] {
   if (target.kind === 'page') return commandsFor({ kind: 'cluster' }, context);
   const ofTools = tools().flatMap(({ commands }) => commands?.(target, context) ?? []);
-  const commands = [...deedsFor(target, context), ...ofTools, ...whyNotCommands(target, context)];
-  // The processes of a lesson begin with what only they can do.
-  return context.store.scenario.lesson === undefined ? usualFirst(target, commands) : commands;
+  return [...deedsFor(target, context), ...ofTools, ...whyNotCommands(target, context), ...detailsOf(target, context)];
 }
 
-/** What people mostly do with a thing. Of two that undo each other, the one that is possible. */
-const USUAL: { readonly [K in MenuTarget['kind']]?: readonly (readonly string[])[] } = {
-  server: [['crash', 'restart'], ['pause', 'resume'], ['cutOff', 'healServer'], ['sendCommand']],
-  link: [['cutBoth', 'healBoth'], ['cutThere'], ['cutBack'], ['editLink']],
-  cluster: [['sendCommand'], ['partition'], ['healAll'], ['startAgain']],
-};
-
-function usualFirst({ kind }: MenuTarget, commands: readonly Command[]): readonly Command[] {
-  const usual = (USUAL[kind] ?? []).flatMap((ids) => {
-    const some = commands.filter(({ id }) => ids.includes(id));
-    return some.find(({ enabled }) => enabled) ?? some[0] ?? [];
-  });
-  return [
-    ...usual.map((command) => ({ ...command, usual: true })),
-    ...commands.filter((command) => !usual.includes(command)),
-  ];
+function detailsOf(target: MenuTarget, { store, text }: CommandContext): readonly Command[] {
+  // The room has no panels. There a selected entry is lit in all logs that have it.
+  if (!isSelection(target) || (isInRoom(store) && target.kind !== 'entry')) return [];
+  const show = (): void => {
+    store.select(target);
+    closeAnswer(false);
+    stopScheduling(false);
+    openPanel(isInRoom(store) ? 'logs' : 'details');
+  };
+  return [command('details', target.kind === 'entry' ? text.menus.showEntry : text.menus.details, show)];
 }
 
 function deedsFor(target: MenuTarget, context: CommandContext): readonly Command[] {
@@ -79,11 +75,12 @@ function deedsFor(target: MenuTarget, context: CommandContext): readonly Command
     case 'event':
       return eventCommands(target.step, target.i, context);
     case 'messages':
-      return target.refs.map((ref, place) =>
-        command(`message.${place}`, thingOf({ kind: 'message', ref }, context), () =>
-          context.store.select({ kind: 'message', ref }),
-        ),
-      );
+      return [];
+    case 'speed':
+      return SPEEDS.toReversed().map((speed) => ({
+        ...command(`speed.${speed}`, rateText(speed), () => context.store.setSpeed(speed)),
+        isChosen: speed === context.store.speed,
+      }));
     case 'page':
     case 'cluster':
       return clusterCommands(context);
@@ -111,7 +108,10 @@ export function thingOf(target: MenuTarget, { world, text, name }: CommandContex
     case 'event':
       return menus.event(target.step);
     case 'messages':
+      return menus.messages(target.refs.length);
     case 'page':
+    case 'speed':
+      return menus[target.kind];
     case 'cluster':
       return menus.cluster;
     default:
@@ -152,12 +152,10 @@ function linkCommands(
     );
   });
   return [
-    item('cutBoth', () => store.act(...cuts), cuts.length === 0 ? why.cutAlready : null, 'Delete'),
+    item('cutBoth', () => store.act(...cuts), cuts.length === 0 ? why.cutAlready : null),
     ...oneWay,
     item('healBoth', () => store.act(...heals), heals.length === 0 ? why.notCut : null),
     item('editLink', () => openDialog({ kind: 'link', from: a, to: b })),
-    // By keys a link is reached from the palette, so showing it is something to choose.
-    item('showLink', () => store.select({ kind: 'link', from: a, to: b })),
   ];
 }
 
@@ -180,7 +178,6 @@ function messageCommands(ref: MessageRef, { world, store, item, why }: CommandCo
 
 function entryCommands(index: number, term: number, { store, item }: CommandContext): readonly Command[] {
   return [
-    item('showEntry', () => store.select({ kind: 'entry', index, term })),
     item('firstEvent', () => {
       const step = firstStepOf(index, term, currentTimeline(store));
       if (step === null) return;
@@ -257,7 +254,7 @@ function pictureCommands({ store, text }: CommandContext): readonly Command[] {
 }
 
 function clusterCommands(context: CommandContext): readonly Command[] {
-  const { world, store, text, item, why } = context;
+  const { world, store, item, why } = context;
   const servers = world.hosts.filter((host) => !isClient(host.address)).length;
   const stops = store.breakpoints.some(({ isOn }) => isOn) ? null : why.noBreakpoint;
   const open = (kind: PlainDialog & MenuText, reason: string | null = null, hint: string | null = null): Command =>
@@ -269,16 +266,21 @@ function clusterCommands(context: CommandContext): readonly Command[] {
     open('partition', servers < 2 ? why.alone : null),
     item('healAll', () => store.act({ do: 'healAll' }), world.links.some((link) => link.cut) ? null : why.notCut),
     ...newServerCommands(context),
-    item('startAgain', () => store.openScenario(store.scenario, store.source)),
+    open('branches'),
     item('undo', () => store.undo(), store.canUndo ? null : why.nothingToUndo, 'Ctrl Z'),
     item('redo', () => store.redo(), store.canRedo ? null : why.nothingToRedo, 'Ctrl Y'),
+    item('startAgain', () => store.openScenario(store.scenario, store.source)),
     // What there is to be set is Raft's, and so are the words of conditions and watched values.
     ...(isLesson ? [] : [open('settings')]),
-    command('present', text.stage.startHere, () => present('stage'), null, 'F'),
+    item('present', () => present('stage'), null, 'F'),
     item('summary', () => openSummary(), null, 'S'),
     ...playlistCommands(context),
     open('share'),
-    open('branches', null, 'B'),
+    open('palette', null, 'Ctrl K'),
+    item('newCluster', () => {
+      store.openScenario(defaultScenario, { kind: 'custom' });
+      store.play();
+    }),
     item('lightCones', () => selectCurrentEvent(store), null, 'L'),
     item('searchEvents', searchEvents, null, 'E'),
     item('choose', startScheduling, null, 'N'),
@@ -287,6 +289,7 @@ function clusterCommands(context: CommandContext): readonly Command[] {
     ...(isLesson ? [] : [open('properties')]),
     ...stampCommands(context),
     ...pictureCommands(context),
+    ...jumpCommands(context),
     item('copyState', () => void copyState(context)),
     item('runOn', () => runTo(appStore, 1), stops, 'F8'),
     item('runBack', () => runTo(appStore, -1), stops, 'Shift F8'),
@@ -298,6 +301,16 @@ function clusterCommands(context: CommandContext): readonly Command[] {
     ),
     ...languageCommands(context),
   ];
+}
+
+/** The kinds of events to jump to. */
+export const JUMPS = ['roleChanged', 'delivered', 'committed', 'clientAnswered', 'violation'] as const;
+
+function jumpCommands({ store, text: { transport } }: CommandContext): readonly Command[] {
+  return JUMPS.flatMap((mark) => [
+    command(`jump.${mark}.1`, transport.jumpNext(transport.kinds[mark]), () => store.jump([mark], 1)),
+    command(`jump.${mark}.-1`, transport.jumpPrevious(transport.kinds[mark]), () => store.jump([mark], -1)),
+  ]);
 }
 
 /** The ways along a playlist. */
@@ -334,10 +347,11 @@ function languageCommands({ store, text }: CommandContext): readonly Command[] {
 
 /** What can be asked about a thing: what has not happened to it. Nothing of what has. */
 function whyNotCommands(target: MenuTarget, context: CommandContext): readonly Command[] {
-  return questionsAbout(target, context).map(({ id, label, question }, place) => ({
-    ...command(id, label, () => ask(question), null, place === 0 ? 'W' : null),
-    asks: true,
-  }));
+  // The answer stands in Details, which the room does not show.
+  const offers = isInRoom(context.store) ? [] : questionsAbout(target, context);
+  return offers.map(({ id, label, question }, place) =>
+    command(id, label, () => ask(question), null, place === 0 ? 'W' : null),
+  );
 }
 
 /** The state on show as text for elsewhere: what `stateHash` is made of (docs/traces.md), indented. */

@@ -1,43 +1,177 @@
-import { Fragment, type KeyboardEvent, useEffect, useRef } from 'react';
-import { useStore } from 'zustand';
-import { contextOf } from '../state/command.ts';
-import { useApp, useMoment } from '../state/hooks.ts';
-import { closeMenu, type MenuRequest, openedMenu } from '../state/open-menu.ts';
-import { useText } from '../state/text.ts';
-import { type Command, commandsFor, thingOf } from './commands.ts';
 import './context-menu.css';
+import { Fragment, type KeyboardEvent, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { POINTABLE } from '../../picture/gestures/pointing.ts';
+import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../shared/button.tsx';
+import { contextOf } from '../state/command.ts';
+import { appStore, useApp, worldOf } from '../state/hooks.ts';
+import { openedDialog } from '../state/open-dialog.ts';
+import { closeMenu, dismissMenu, type MenuRequest, openedMenu } from '../state/open-menu.ts';
+import { currentTimeline } from '../state/store.ts';
+import { useText } from '../state/text.ts';
+import { thingOf } from './commands.ts';
+import { type Entry, entriesFor, FULL, type Group } from './entries.ts';
 
-const MARGIN = 8;
+/** Up to this width of the window, in px, the bar has no room for the four places. */
+const PHONE_WIDTH = 700;
 
 /** The menu of the thing that `openMenu` was asked for. Stands once in the page. */
 export function ContextMenu() {
   const request = useStore(openedMenu);
-  return request === null ? null : <Menu request={request} />;
+  return request && <Menu key={JSON.stringify([request.target, request.at, request.isSmall])} request={request} />;
 }
 
 function Menu({ request }: { readonly request: MenuRequest }) {
-  const text = useText();
-  const { world } = useMoment();
+  const { menus } = useText();
   // Undo, selection and the like decide what is possible.
   const store = useApp((state) => state);
-  const menu = useRef<HTMLDivElement>(null);
-  const { target, at, isSmall } = request;
-  const context = contextOf(world, store);
-  const all = commandsFor(target, context);
-  const usual = all.filter((command) => command.usual === true);
-  // A thing without usual commands has few.
-  const commands = isSmall && usual.length > 0 ? usual : all;
+  const [isSmall, setSmall] = useState(request.isSmall);
+  // The ids of the groups that are open, from the outside in.
+  const [path, setPath] = useState<readonly string[]>([]);
+  const menu = usePlaced(request, isSmall, path);
+  const { target } = request;
+  const context = contextOf(worldOf(store), store);
   const thing = thingOf(target, context);
-  useEffect(() => {
+  const all = entriesFor(target, context, { isSmall, hasPlaces: innerWidth <= PHONE_WIDTH });
+  const { label, entries } = path.reduce(groupIn, { id: '', label: thing, entries: all });
+  const isInGroup = path.length > 0;
+  const isPage = target.kind === 'page';
+  const back = (): void => setPath(path.slice(0, -1));
+  const choose = (entry: Entry): void => {
+    if (entry.id === FULL) setSmall(false);
+    else if ('entries' in entry) setPath([...path, entry.id]);
+    else if (entry.enabled) carryOut(entry.run, request);
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
+    if (['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
+    const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
+    const hinted = entries.find((entry) => 'hint' in entry && entry.hint?.toLowerCase() === event.key.toLowerCase());
+    if (isPlain && hinted !== undefined) choose(hinted);
+    else if (isInGroup && event.key === 'ArrowLeft') back();
+    // The page gets the key: whoever has clicked a thing to look at it goes on stepping.
+    else if (!isPlain || !takeKey(event, isSmall && !isInGroup)) return closeMenu();
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <div
+      ref={menu}
+      className={store.view.mode === 'stage' ? 'menu menu-large' : 'menu'}
+      role="menu"
+      aria-label={isPage || target.kind === 'speed' ? thing : menus.title(thing)}
+      onKeyDown={onKeyDown}
+      tabIndex={-1}
+    >
+      {isInGroup && (
+        <Button role="menuitem" tabIndex={-1} className="menu-title" aria-label={menus.back(label)} onClick={back}>
+          <Icon name="previous" /> <span>{label}</span>
+        </Button>
+      )}
+      {entries.map((entry, place) => {
+        // A connection or a message is easily mistaken for its neighbour, so even its small menu names it.
+        const isNamed = !isInGroup && !isPage && (!isSmall || target.kind === 'link' || target.kind === 'message');
+        const heading = place === 0 && isNamed ? thing : entry.heading;
+        return (
+          <Fragment key={entry.id}>
+            {heading !== undefined && (
+              <div className="menu-title" aria-hidden="true">
+                {heading}
+              </div>
+            )}
+            <Item entry={entry} onChoose={() => choose(entry)} />
+          </Fragment>
+        );
+      })}
+    </div>
+  );
+}
+
+function groupIn(outer: Group, id: string): Group {
+  return outer.entries.filter((entry) => 'entries' in entry).find((group) => group.id === id) ?? outer;
+}
+
+/** A run that the click has paused plays on after a change to the cluster, so that one sees what comes of it. */
+function carryOut(run: () => void, { hasPaused }: MenuRequest): void {
+  const before = currentTimeline(appStore.getState());
+  closeMenu();
+  run();
+  const isChange = currentTimeline(appStore.getState()) !== before || openedDialog.getState() !== null;
+  if (hasPaused && isChange) appStore.getState().play();
+}
+
+function Item({ entry, onChoose }: { readonly entry: Entry; readonly onChoose: () => void }) {
+  const { menus } = useText();
+  const isGroup = 'entries' in entry;
+  const { reasonIfNot = null, hint = null, unsafe = false, isChosen } = isGroup ? {} : entry;
+  return (
+    <Button
+      role="menuitem"
+      tabIndex={-1}
+      className="menu-item"
+      aria-haspopup={isGroup ? 'menu' : undefined}
+      aria-disabled={reasonIfNot !== null}
+      aria-current={isChosen}
+      onClick={onChoose}
+    >
+      <span>{entry.label}</span> {unsafe && <small>{menus.unsafe}</small>}{' '}
+      {reasonIfNot !== null && <small className="menu-reason">{menus.notNow(reasonIfNot)}</small>}
+      {hint !== null && reasonIfNot === null && (
+        <small aria-hidden="true">
+          <kbd>{hint}</kbd>
+        </small>
+      )}
+      {isGroup && entry.label !== menus.more && <Icon name="next" />}
+    </Button>
+  );
+}
+
+/** Does what a key does in a menu. False if the key is for the page. */
+function takeKey({ key, currentTarget }: KeyboardEvent<HTMLElement>, isSmall: boolean): boolean {
+  const items = [...currentTarget.querySelectorAll('button')];
+  const place = items.findIndex((item) => item.matches(':focus'));
+  const item = items[place];
+  const opens = key === 'ArrowRight' && item?.hasAttribute('aria-haspopup') === true;
+  if (key === 'ArrowDown') items[(place + 1) % items.length]?.focus();
+  else if (key === 'ArrowUp') items.at(Math.max(0, place) - 1)?.focus();
+  else if (key === 'Escape' || key === 'Tab') closeMenu();
+  else if (item === undefined) return false;
+  else if (key === 'Enter' || key === ' ' || opens) item.click();
+  else if (key === 'Home' || key === 'End') items.at(key === 'Home' ? 0 : -1)?.focus();
+  else if (isSmall) return false;
+  else {
+    const order = [...items.slice(place + 1), ...items];
+    order.find(({ textContent }) => textContent.trim().charAt(0).toLowerCase() === key.toLowerCase())?.focus();
+  }
+  return true;
+}
+
+/** What stays free around a menu, in px. */
+const MARGIN = 8;
+const KEPT_FREE = `:is(${POINTABLE}):not([data-link]), svg text, h1, h2, p, button, .inspector, .transport`;
+
+/** Gives the menu its place and the focus, and closes it when somebody turns to something else. */
+function usePlaced(request: MenuRequest, isSmall: boolean, path: readonly string[]): RefObject<HTMLDivElement | null> {
+  const menu = useRef<HTMLDivElement>(null);
+  // A group opens where its menu stood, under the pointer.
+  const corner = useRef<MenuRequest['at'] | null>(null);
+  useLayoutEffect(() => {
     const element = menu.current;
     if (element === null) return;
-    const { offsetWidth, offsetHeight } = element;
-    element.style.left = `${Math.max(MARGIN, Math.min(at.x, window.innerWidth - offsetWidth - MARGIN))}px`;
-    element.style.top = `${Math.max(MARGIN, Math.min(at.y, window.innerHeight - offsetHeight - MARGIN))}px`;
-    element.querySelector<HTMLElement>('[role="menuitem"]')?.focus();
-    const away = (event: Event): void => {
-      if (event.target instanceof Node && !element.contains(event.target)) closeMenu();
+    const { offsetWidth: width, offsetHeight: height } = element;
+    const { at, target, opener } = request;
+    corner.current ??= isSmall ? freeCorner(element, request) : at;
+    const x = corner.current.x - (target.kind === 'page' || target.kind === 'speed' ? width : 0);
+    const y = corner.current.y - (target.kind === 'speed' ? height : 0);
+    element.style.left = `${Math.max(MARGIN, Math.min(x, innerWidth - width - MARGIN))}px`;
+    element.style.top = `${Math.max(MARGIN, Math.min(y, innerHeight - height - MARGIN))}px`;
+    const first = element.querySelector<HTMLElement>('[aria-current="true"]') ?? element.querySelector('.menu-item');
+    // After a click no command has the focus, or Space would crash a server instead of playing.
+    (isSmall && opener === null && path.length === 0 ? element : first)?.focus();
+  }, [request, isSmall, path]);
+  useEffect(() => {
+    const away = ({ target }: Event): void => {
+      if (target instanceof Node && menu.current?.contains(target) === false) dismissMenu();
     };
     document.addEventListener('pointerdown', away, true);
     window.addEventListener('blur', closeMenu);
@@ -45,70 +179,29 @@ function Menu({ request }: { readonly request: MenuRequest }) {
       document.removeEventListener('pointerdown', away, true);
       window.removeEventListener('blur', closeMenu);
     };
-  }, [at]);
-  return (
-    <div ref={menu} className="menu" role="menu" aria-label={text.menus.title(thing)} onKeyDown={onKey} tabIndex={-1}>
-      <div className="menu-title" aria-hidden="true">
-        {thing}
-      </div>
-      {commands.map((command, place) => (
-        <Fragment key={command.id}>
-          {command.usual !== true && commands[place - 1]?.usual === true && <hr />}
-          <Item command={command} />
-        </Fragment>
-      ))}
-    </div>
-  );
+  }, []);
+  return menu;
 }
 
-function Item({ command }: { readonly command: Command }) {
-  const { menus } = useText();
-  const { label, enabled, reasonIfNot, hint, run, unsafe } = command;
-  return (
-    <Button
-      role="menuitem"
-      tabIndex={-1}
-      className="menu-item"
-      aria-disabled={!enabled}
-      onClick={() => {
-        if (!enabled) return;
-        closeMenu();
-        run();
-      }}
-    >
-      <span>
-        {label}
-        {unsafe === true && ' '}
-        {unsafe === true && <span className="menu-unsafe">{menus.unsafe}</span>}
-      </span>
-      {reasonIfNot !== null && ' '}
-      {reasonIfNot !== null && <span className="menu-reason">{menus.notNow(reasonIfNot)}</span>}
-      {hint !== null && reasonIfNot === null && (
-        <span className="menu-hint" aria-hidden="true">
-          {hint}
-        </span>
-      )}
-    </Button>
-  );
-}
-
-function onKey(event: KeyboardEvent<HTMLElement>): void {
-  const items = [...event.currentTarget.querySelectorAll<HTMLElement>('[role="menuitem"]')];
-  const place = items.indexOf(document.activeElement as HTMLElement);
-  const focus = (next: number): void => items[(next + items.length) % items.length]?.focus();
-  const letter = event.key.length === 1 && !event.ctrlKey && !event.metaKey ? event.key.toLowerCase() : null;
-  if (event.key === 'ArrowDown') focus(place + 1);
-  else if (event.key === 'ArrowUp') focus(place - 1);
-  else if (event.key === 'Home') focus(0);
-  else if (event.key === 'End') focus(items.length - 1);
-  else if (event.key === 'Escape' || event.key === 'Tab') closeMenu();
-  else if (letter !== null && letter !== ' ') focusByLetter(items, place, letter);
-  else return;
-  event.preventDefault();
-  event.stopPropagation();
-}
-
-function focusByLetter(items: readonly HTMLElement[], place: number, letter: string): void {
-  const order = [...items.slice(place + 1), ...items.slice(0, place + 1)];
-  order.find((item) => item.textContent.trim().toLowerCase().startsWith(letter))?.focus();
+/** The place near the thing at which its menu covers least. To cover something costs as much as a long way. */
+function freeCorner(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest['at'] {
+  const { offsetWidth: width, offsetHeight: height } = menu;
+  const thing = beside?.getBoundingClientRect() ?? new DOMRect(at.x, at.y, 1, 1);
+  const others = [...document.querySelectorAll(KEPT_FREE)]
+    .filter((other) => !menu.contains(other))
+    .map((other) => other.getBoundingClientRect())
+    .filter((box) => box.width > 1);
+  let best = { ...at, cost: Infinity };
+  for (let x = MARGIN; x + width + MARGIN <= innerWidth; x += MARGIN) {
+    for (let y = MARGIN; y + height + MARGIN <= innerHeight; y += MARGIN) {
+      const gapTo = (box: DOMRect): number =>
+        Math.max(box.left - x - width, x - box.right, box.top - y - height, y - box.bottom);
+      const offCentre = Math.hypot(x + width / 2 - at.x, y + height / 2 - at.y);
+      let cost = gapTo(thing) < MARGIN ? Infinity : gapTo(thing) + offCentre / 4;
+      if (cost >= best.cost) continue;
+      for (const box of others) if (gapTo(box) < 0) cost += width - gapTo(box);
+      if (cost < best.cost) best = { x, y, cost };
+    }
+  }
+  return best;
 }

@@ -7,12 +7,14 @@ import {
   type World,
 } from '../../engine/cluster/types.ts';
 import { rateOf, TRUE_RATE_PPM } from '../../engine/simulation/clock.ts';
-import type { Address, DiskSpeed } from '../../engine/simulation/types.ts';
+import { type Address, type DiskSpeed, isClient } from '../../engine/simulation/types.ts';
 import { type ConfigurationChange, isVoter } from '../../raft/configuration.ts';
+import { planOf } from '../state/branching.ts';
 import { type Command, type CommandContext, command, whyStopped } from '../state/command.ts';
 import { openDialog } from '../state/open-dialog.ts';
+import { withAnotherServer } from '../state/settings-form.ts';
+import { currentTimeline } from '../state/store.ts';
 import type { AppStore } from '../state/types.ts';
-import { lessonCommands } from './lesson-commands.ts';
 import { clientsOf, isCut, serversOf } from './who.ts';
 
 /** Cuts or restores connections, each from one address to another; not those that are so already. */
@@ -225,16 +227,99 @@ function membershipCommands(host: ClusterHost, context: CommandContext): readonl
   return [ask('addServer', menus.addServer), ask('addLearner', menus.addLearner)];
 }
 
-/** A server that was not there before starts, and the leader is asked to add it. */
+/** A server that was not there before starts, and the leader is asked to add it. Without membership changes the cluster starts again. */
 export function newServerCommands(context: CommandContext): readonly Command[] {
-  if (!changesAt(context)) return [];
-  const { world, store, item, why } = context;
+  if (context.store.scenario.lesson !== undefined) return [];
+  const { world, store, text, item, why } = context;
   const next: Address = serversOf(world).length + 1;
   const full = next > MOST_SERVERS ? why.noMoreServers : null;
+  if (!changesAt(context)) {
+    const startLarger = (): void => {
+      store.changeScenario(withAnotherServer);
+      store.play();
+    };
+    const isScene = store.scenario.beats !== undefined || planOf(store) !== null;
+    return [command('newServer', text.menus.startLarger, startLarger, isScene ? why.fixedServers : full)];
+  }
   const joins: ClusterAction = { do: 'join', server: next };
   const change: ConfigurationChange = { kind: 'addServer', server: next };
   return [
     item('newServer', () => store.act(joins, ...asks(context, change)), full ?? reasonAgainst(context)),
     item('newWaitingServer', () => store.act(joins), full),
   ];
+}
+
+/** What a process of a lesson can be told to do: its protocol knows it by `what`, and some of it needs a second process. */
+interface Deed {
+  readonly what: string;
+  readonly toOthers?: boolean;
+  /** Only this process does it. */
+  readonly only?: Address;
+}
+
+type Protocol = NonNullable<CommandContext['store']['scenario']['lesson']>['protocol'];
+
+/** Of protocols that do not say it themselves. */
+const DEEDS: { readonly [P in Protocol]?: readonly Deed[] } = {
+  events: [{ what: 'event' }, { what: 'event', toOthers: true }],
+  'drifting-clocks': [{ what: 'event' }, { what: 'event', toOthers: true }],
+  'averaging-clocks': [{ what: 'poll', only: 1 }, { what: 'lie' }],
+  bully: [{ what: 'notice' }],
+  ring: [{ what: 'notice' }],
+  'lock-server': [{ what: 'enter' }, { what: 'leave' }],
+  accounts: [{ what: 'pay', toOthers: true }, { what: 'record' }, { what: 'snapshot' }],
+  replicas: [
+    { what: 'add 2', only: 1 },
+    { what: 'times 3', only: 1 },
+    { what: 'random', only: 1 },
+  ],
+  paxos: [{ what: 'propose x=1' }, { what: 'propose x=2' }, { what: 'lead' }, { what: 'forget' }],
+};
+
+/** What a process can be told to do now. Servers of Raft are told nothing like it. */
+function lessonCommands(host: ClusterHost, context: CommandContext): readonly Command[] {
+  const { world, store, text, name } = context;
+  const { lesson } = store.scenario;
+  if (lesson === undefined) return [];
+  const server = host.address;
+  const others = world.hosts.map(({ address }) => address).filter((other) => other !== server && !isClient(other));
+  const tell = (what: string, to: Address | null, label: string): Command => {
+    const run = (): void => {
+      const named = what === 'event' ? nextEvent(store) : what;
+      store.act({ do: 'tell', address: server, order: { type: 'Act', what: named, to } });
+    };
+    return command(`tell.${what}.${to ?? ''}`, label, run, whyStopped(host, context));
+  };
+  const running = world.hosts.flatMap(({ state, up }) => (up && state.kind === 'process' ? [state] : []));
+  const self = running.find(({ address }) => address === server);
+  const { offers } = currentTimeline(store).spec.lesson ?? {};
+  if (offers !== undefined) {
+    if (self === undefined) return [];
+    return offers(self, running).map(({ what, to = null }) =>
+      tell(what, to, text.actText(what, to === null ? null : name(to))),
+    );
+  }
+  return (DEEDS[lesson.protocol] ?? [])
+    .filter(({ only = server }) => only === server)
+    .flatMap(({ what, toOthers = false }) =>
+      toOthers
+        ? others.map((other) => tell(what, other, text.actText(what, name(other))))
+        : [tell(what, null, text.actText(what, null))],
+    );
+}
+
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+
+/** A letter that no event so far has: g after a to f. */
+function nextEvent(store: CommandContext['store']): string {
+  const timeline = currentTimeline(store);
+  const used = new Set<string>();
+  timeline.visitEvents(0, timeline.steps, (_, events) => {
+    for (const { fact } of events) if (fact.type === 'Did') used.add(fact.event);
+  });
+  for (let place = 0; place < LETTERS.length; place++) {
+    const letter = LETTERS.charAt(place);
+    if (!used.has(letter)) return letter;
+  }
+  return `e${used.size}`;
 }

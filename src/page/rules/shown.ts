@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { RuleName } from '../../raft/rules/catalog.ts';
-import { appStore } from '../state/hooks.ts';
 import { focusAgain } from '../state/open-menu.ts';
+import { openPanel } from '../state/panels.ts';
 
 /** What of the page of all rules is on show. */
 export interface ShownSummary {
@@ -15,7 +15,7 @@ export const shownSummary = createStore<ShownSummary | null>()(() => null);
 
 /** Opens the page of all rules, at a rule if one is named. */
 export function openSummary(rule: RuleName | null = null): void {
-  appStore.setState({ firstVisit: false });
+  openPanel('rules');
   shownSummary.setState({ rule, opener: shownSummary.getState()?.opener ?? document.activeElement }, true);
 }
 

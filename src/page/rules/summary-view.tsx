@@ -1,9 +1,8 @@
+import './summary.css';
+import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { onceFor } from '../../base/once.ts';
 import { brokenRule } from '../../engine/broken-rules/broken-rules.ts';
-import './summary.css';
-import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { formatMs } from '../../base/time.ts';
 import {
   boxesOf,
   CLAUSE_IDS,
@@ -13,16 +12,18 @@ import {
   clauseFor,
   clausesOf,
 } from '../../engine/cluster/clauses.ts';
-import { Icon } from '../../picture/marks/icons.tsx';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import { toldBroken } from '../../run/scenario/types.ts';
-import { type ClausePlace, ClauseTally } from '../../run/timeline/clause-tally.ts';
+import { ClauseTally } from '../../run/timeline/clause-tally.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { principalOf } from '../../texts/principal.ts';
+import { EventLinks } from '../details/parts.tsx';
+import { Button } from '../shared/button.tsx';
 import { usePacedStep } from '../shared/paced.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { useInSlices } from '../shared/use-in-slices.ts';
 import { appStore, useApp, useTimeline } from '../state/hooks.ts';
+import { openPanel } from '../state/panels.ts';
 import { useNames, useText } from '../state/text.ts';
 import { type ShownSummary, shownSummary } from './shown.ts';
 
@@ -67,11 +68,8 @@ export default function SummaryView() {
         setOpen(null);
       }}
     >
-      <header className="summary-head">
-        <h2>{words.title}</h2>
-        <p>{tally.isComplete ? words.about : words.counting(percent)}</p>
-      </header>
       <div className="summary-page" ref={page}>
+        <p>{tally.isComplete ? words.about : words.counting(percent)}</p>
         <div className="summary-columns">
           {boxes.map((box) => (
             <Box key={box.id} box={box}>
@@ -108,7 +106,6 @@ export default function SummaryView() {
             page.current?.querySelector<HTMLElement>(`[data-clause="${open}"] button`)?.focus();
             setOpen(null);
           }}
-          toInspector={null}
         />
       )}
     </section>
@@ -132,9 +129,9 @@ function Box({ box, children }: { readonly box: ClauseBox; readonly children: (i
   return (
     <section className="summary-box" aria-label={title}>
       <h3>
-        {title} {note !== '' && <span>{note}</span>}
+        {title} {note !== '' && <small>{note}</small>}
       </h3>
-      <ol>{box.clauses.map(children)}</ol>
+      <ol className="row-buttons">{box.clauses.map(children)}</ol>
     </section>
   );
 }
@@ -162,11 +159,7 @@ function useInView(page: RefObject<HTMLElement | null>, clause: ClauseId | null,
     const item = view?.querySelector(`[data-clause="${open ?? clause ?? ''}"]`);
     if (view === null || item === null || item === undefined) return;
     const [seen, place] = [view.getBoundingClientRect(), item.getBoundingClientRect()];
-    // On a phone a stop of the scene lies over the foot of the page.
-    const stop = document.querySelector('.beat')?.getBoundingClientRect();
-    const covers = stop !== undefined && stop.left < place.right && stop.right > place.left;
-    const bottom = covers ? Math.min(seen.bottom, stop.top) : seen.bottom;
-    if (place.bottom > bottom) view.scrollBy(0, place.bottom - bottom + EDGE_PX);
+    if (place.bottom > seen.bottom) view.scrollBy(0, place.bottom - seen.bottom + EDGE_PX);
     else if (place.top < seen.top) view.scrollBy(0, place.top - seen.top - EDGE_PX);
   }, [page, clause, open]);
 }
@@ -202,18 +195,18 @@ function ClauseItem({ id, state, count, isComplete, onToggle }: ItemProps) {
   const className = [isLit && 'lit', isFirst && 'first', isChosen && 'chosen', isOpen && 'open'].filter(Boolean);
   return (
     <li className={className.join(' ')} data-clause={id} aria-current={isLit ? 'true' : undefined}>
-      <button type="button" aria-expanded={isOpen} onClick={onToggle}>
+      <Button aria-expanded={isOpen} onClick={onToggle}>
         <span className="clause-text">
-          {words.clauses[id]} <span className="clause-rules">{ruleSource(CLAUSES[id].rules[0])}</span>
-          {brokenRule !== null && <em className="clause-broken"> {words.broken(ruleTitle(brokenRule))}</em>}
+          {words.clauses[id]} <small>{ruleSource(CLAUSES[id].rules[0])}</small>
+          {brokenRule !== null && <strong className="clause-broken"> {words.broken(ruleTitle(brokenRule))}</strong>}
           {isLit && <span className="visually-hidden">{signs.part + words.now}</span>}
           {isChosen && <span className="visually-hidden">{signs.part + words.chosen}</span>}
         </span>
-        <span className="clause-count" aria-hidden="true">
+        <small className="clause-count" aria-hidden="true">
           {count > 0 ? words.times(count) : isComplete ? words.never : words.unknown}
-        </span>
+        </small>
         {isComplete && <span className="visually-hidden">{signs.part + words.timesSpoken(count)}</span>}
-      </button>
+      </Button>
     </li>
   );
 }
@@ -223,20 +216,13 @@ interface PlacesProps {
   readonly timeline: Timeline;
   readonly tally: ClauseTally;
   readonly onClose: () => void;
-  readonly toInspector: (() => void) | null;
 }
 
 /** So many are listed at a time: to tell of one means to play the run up to it. */
 const PAGE = 24;
 
-function goTo({ step, i }: ClausePlace): void {
-  const { seekStep, select } = appStore.getState();
-  seekStep(step);
-  select({ kind: 'event', step, i });
-}
-
 /** Where in the run a clause was at work: first those around the moment on show, the others page by page. */
-function ClausePlaces({ clause, timeline, tally, onClose, toInspector }: PlacesProps) {
+function ClausePlaces({ clause, timeline, tally, onClose }: PlacesProps) {
   const text = useText();
   const { summary: words } = text;
   const broken = useApp(({ scenario }) =>
@@ -248,58 +234,24 @@ function ClausePlaces({ clause, timeline, tally, onClose, toInspector }: PlacesP
     return Math.max(0, Math.min(here - PAGE / 2, count - PAGE));
   });
   const to = Math.min(count, from + PAGE);
-  const places = useMemo(() => tally.slice(clause, from, to), [tally, clause, from, to]);
+  const name = useNames();
+  const links = useMemo(() => {
+    const events = tally.slice(clause, from, to).flatMap(({ step, i }) => timeline.eventsOf(step)[i] ?? []);
+    return events.map((event) => ({ ...event, title: text.describe(event, name).title }));
+  }, [timeline, tally, clause, from, to, text, name]);
   return (
     <section className="clause-places" aria-label={words.where}>
-      <header>
-        <h3>{words.clauses[clause]}</h3>
+      <div className="text-buttons">
         <p>{words.places(count, from + 1, to)}</p>
-        {from > 0 && (
-          <button type="button" onClick={() => setFrom(Math.max(0, from - PAGE))}>
-            {words.earlier}
-          </button>
-        )}
-        {to < count && (
-          <button type="button" onClick={() => setFrom(from + PAGE)}>
-            {words.later}
-          </button>
-        )}
+        {from > 0 && <Button onClick={() => setFrom(Math.max(0, from - PAGE))}>{words.earlier}</Button>}
+        {to < count && <Button onClick={() => setFrom(from + PAGE)}>{words.later}</Button>}
         {broken !== undefined && (
           <ToolParts at="rule" goal={{ kind: 'anyRule' }} what={text.ruleTitle(brokenRule(broken).breaks)} />
         )}
-        {toInspector !== null && (
-          <button type="button" onClick={toInspector}>
-            {words.toInspector}
-          </button>
-        )}
-        <button type="button" aria-label={words.closePlaces} onClick={onClose}>
-          <Icon name="close" size={16} />
-        </button>
-      </header>
-      <Places timeline={timeline} places={places} />
+        <Button onClick={() => openPanel('details')}>{words.toInspector}</Button>
+        <Button onClick={onClose}>{words.closePlaces}</Button>
+      </div>
+      <EventLinks links={links} current={useApp((state) => state.cursor.step)} />
     </section>
-  );
-}
-
-function Places({ timeline, places }: { readonly timeline: Timeline; readonly places: readonly ClausePlace[] }) {
-  const text = useText();
-  const name = useNames();
-  const cursorStep = useApp((state) => state.cursor.step);
-  const titles = useMemo(() => {
-    return places.map(({ step, i }) => {
-      const event = timeline.eventsOf(step)[i];
-      return event === undefined ? '' : text.describe(event, name).title;
-    });
-  }, [timeline, places, text, name]);
-  return (
-    <ol>
-      {places.map((place, nth) => (
-        <li key={`${place.step}.${place.i}`} aria-current={place.step === cursorStep ? 'true' : undefined}>
-          <button type="button" onClick={() => goTo(place)}>
-            <b>#{place.step}</b> <span>{titles[nth]}</span> <i>{formatMs(timeline.index.atUs(place.step))}</i>
-          </button>
-        </li>
-      ))}
-    </ol>
   );
 }

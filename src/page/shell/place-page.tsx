@@ -1,3 +1,4 @@
+import '../windows/controls.css';
 import '../windows/dialogs.css';
 import './places.css';
 import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';

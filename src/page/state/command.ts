@@ -17,10 +17,8 @@ export interface Command {
   readonly reasonIfNot: string | null;
   /** Raft does not promise anything afterwards. */
   readonly unsafe?: boolean;
-  /** It asks about the thing, and does nothing to it. */
-  readonly asks?: boolean;
-  /** It stands among the first in the menu, before the line. */
-  readonly usual?: boolean;
+  /** It is the one in force, among commands that exclude each other. */
+  readonly isChosen?: boolean;
   readonly run: () => void;
 }
 

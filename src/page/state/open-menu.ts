@@ -2,15 +2,16 @@ import { createStore } from 'zustand/vanilla';
 import type { MessageRef } from '../../engine/simulation/types.ts';
 import type { Selection } from './types.ts';
 
-/** What a menu can be about: a thing, the empty ground of the cluster, the page, or messages that share one mark. */
+/** What a menu can be about: a thing, the empty ground of the cluster, the page, its speed, or messages that share one mark. */
 export type MenuTarget =
   | Selection
   | { readonly kind: 'cluster' }
   | { readonly kind: 'page' }
+  | { readonly kind: 'speed' }
   | { readonly kind: 'messages'; readonly refs: readonly MessageRef[] };
 
 export function isSelection(target: MenuTarget): target is Selection {
-  return target.kind !== 'cluster' && target.kind !== 'page' && target.kind !== 'messages';
+  return !['cluster', 'page', 'speed', 'messages'].includes(target.kind);
 }
 
 export interface MenuRequest {
@@ -21,20 +22,42 @@ export interface MenuRequest {
   readonly isSmall: boolean;
   /** The drawn thing that the menu stands beside, instead of at a point. */
   readonly beside: Element | null;
+  /** The click has paused the run. */
+  readonly hasPaused: boolean;
   /** What gets the focus back. */
   readonly opener: Element | null;
 }
 
 export const openedMenu = createStore<MenuRequest | null>()(() => null);
 
+/** The menu that the latest press of a pointer has closed. */
+let dismissed: MenuTarget | null = null;
+
 /** Opens the menu of a thing. One menu at a time. */
 export function openMenu(
   target: MenuTarget,
   at: MenuRequest['at'],
   isSmall = false,
-  beside: Element | null = null,
+  more: Partial<MenuRequest> = {},
 ): void {
-  openedMenu.setState({ target, at, isSmall, beside, opener: document.activeElement }, true);
+  // A click on the empty ground, or on the button of the open menu, only closes it.
+  const isButton = target.kind === 'page' || target.kind === 'speed';
+  if (dismissed !== null && (isButton ? dismissed.kind === target.kind : isSmall && target.kind === 'cluster')) return;
+  openedMenu.setState(
+    { target, at, isSmall, beside: null, hasPaused: false, opener: document.activeElement, ...more },
+    true,
+  );
+}
+
+/** Closes the menu because somebody has pressed beside it. */
+export function dismissMenu(): void {
+  dismissed = openedMenu.getState()?.target ?? null;
+  closeMenu();
+  for (const type of ['pointerdown', 'keydown']) addEventListener(type, forgetDismissed, { capture: true, once: true });
+}
+
+function forgetDismissed(): void {
+  dismissed = null;
 }
 
 /** Closes the menu; the focus goes back to where it was. */

@@ -1,69 +1,137 @@
-import { type KeyboardEvent, memo, type PointerEvent, useEffect, useId, useMemo, useRef } from 'react';
-import { formatMs, msToUs } from '../../base/time.ts';
+import { type KeyboardEvent, type PointerEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { formatMs, US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
 import { patternFill, termStyle } from '../../picture/figure/term-pattern.ts';
-import { lettersOf } from '../../picture/layout/letters.ts';
-import type { StepIndex } from '../../run/timeline/step-index.ts';
-import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
+import type { BeatJson } from '../../run/scenario/types.ts';
+import type { Stop } from '../../run/timeline/beats.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
 import { usePacedStep } from '../shared/paced.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { useSize } from '../shared/use-size.ts';
+import { planOf } from '../state/branching.ts';
+import { beatsIn } from '../state/engine.ts';
 import { subscribeFrame } from '../state/frame.ts';
-import { appStore, useApp } from '../state/hooks.ts';
-import { currentTimeline } from '../state/store.ts';
+import { appStore, useApp, useAppObject } from '../state/hooks.ts';
+import { currentBranch, currentTimeline, goBack, goForward, goTo, playUntil } from '../state/store.ts';
 import { useText } from '../state/text.ts';
-import type { Branch } from '../state/types.ts';
 
-const BIN_PX = 4.5;
-const BAND = 13;
+/** The heights of the drawing, in px: all of it, the middle of the stops, and the middle of the terms. */
+const HEIGHT = 44;
+const STOPS_Y = 11;
+const TERMS_Y = 30;
+const STOP_WIDTH = 16;
 const PAGE_STEPS = 20;
-const LABEL_PX = 7.2;
 
-/** Where in the run: what happened when, in which term, what else there is; and the one handle that moves in it. */
-export function Scrubber() {
-  const text = useText();
-  const [frame, { width, height }] = useSize<HTMLDivElement>({ width: 600, height: 52 });
-  // While it plays, bars and terms grow a few times in a second; only the thumb moves with every frame.
+/** The stops of a scene, and how far it has come. */
+export interface Plan {
+  /** A copy of the scene's run that has been played to its last stop. */
+  readonly run: Timeline;
+  readonly stops: readonly Stop[];
+  readonly branchId: number;
+  /** A what-if is on show. */
+  readonly isLeft: boolean;
+  /** How many stops were reached, at the moment on show or where the what-if began. */
+  readonly passed: number;
+  readonly isAtStop: boolean;
+  /** The time of the next question without an answer. What follows it would give the answer away. */
+  readonly shownUs: number;
+}
+
+/** The plan of the scene on show, or of the one that a what-if has left. Null in a run without stops. */
+export function usePlan(): Plan | null {
+  const left = useApp(planOf);
+  const current = useApp(currentBranch);
+  const { id: branchId, timeline } = left ?? current;
+  const beats = useApp((state) => left?.beats ?? state.scenario.beats);
+  const ahead = useMemo(() => beats && playAhead(timeline, beats), [timeline, beats]);
+  return useAppObject(({ cursor, guesses }) => {
+    if (ahead === undefined || ahead.stops.length === 0) return null;
+    const { step, atUs } = left?.cursor ?? cursor;
+    const passed = ahead.stops.filter((stop) => (stop.fromStep ?? stop.step) <= step && stop.atUs <= atUs).length;
+    const last = ahead.stops[passed - 1];
+    const isAtStop = last?.atUs === atUs && last.step >= step;
+    const coming = left === null ? ahead.stops.slice(isAtStop ? passed - 1 : passed) : [];
+    const open = coming.find(({ beat }) => beats?.[beat]?.question !== undefined && guesses[beat] === undefined);
+    return { ...ahead, branchId, isLeft: left !== null, passed, isAtStop, shownUs: open?.atUs ?? Infinity };
+  });
+}
+
+/** Plays a copy, because the panels show all that was played of the run itself. */
+function playAhead(timeline: Timeline, beats: readonly BeatJson[]): Pick<Plan, 'run' | 'stops'> {
+  const state = appStore.getState();
+  const run = timeline.follow(timeline.steps, timeline.spec.actions);
+  const branches = [{ ...currentBranch(state), timeline: run }];
+  const finder = beatsIn({ ...state, scenario: { ...state.scenario, beats }, branches });
+  playUntil(run, 60 * US_PER_SECOND, () => finder.all()[beats.length - 1] ?? null);
+  return { run, stops: finder.all() };
+}
+
+/** How many microseconds the timeline spans. It doubles when the run outgrows it, so that marks stand still in between. */
+function useSpan(timeline: Timeline, plan: Plan | null): number {
+  const run = plan?.run ?? timeline;
+  const [widest, setWidest] = useState({ run, span: 0 });
+  const last = plan?.stops.at(-1);
+  let span = last === undefined ? US_PER_SECOND : Math.round(last.atUs * 1.06) + 10 * US_PER_MS;
+  // A scene is played further than anybody has gone, in search of its next stop.
+  const endUs = Math.max(plan?.isLeft === false ? 0 : timeline.endUs, appStore.getState().cursor.atUs);
+  while (span < endUs) span *= 2;
+  if (plan?.isLeft !== false) return span;
+  if (widest.run === run && widest.span >= span) return widest.span;
+  setWidest({ run, span });
+  return span;
+}
+
+/** The terms and stops of the run over time, and the one handle that moves in it. */
+export function Scrubber({ plan }: { readonly plan: Plan | null }) {
+  const { transport } = useText();
+  const [frame, { width }] = useSize<HTMLDivElement>({ width: 600, height: HEIGHT });
+  // While it plays, the terms grow a few times in a second; only the handle moves with every frame.
   const { timeline, step } = usePacedStep();
   // The timeline grows in place; its revision says when.
   useApp((state) => (state.playing ? -1 : state.revision));
-  const span = spanOf(Math.max(timeline.endUs, appStore.playhead.displayUs));
-  const base = height - 18;
-  const toUs = (clientX: number): number => {
-    const left = frame.current?.getBoundingClientRect().left ?? 0;
-    return Math.round((Math.max(0, Math.min(width, clientX - left)) / Math.max(1, width)) * span);
+  const span = useSpan(timeline, plan);
+  const xOf = (us: number): number => Math.round(Math.min(1, us / span) * width * 10) / 10;
+  const move = ({ clientX, currentTarget }: PointerEvent): void => {
+    const box = currentTarget.getBoundingClientRect();
+    appStore.getState().seekTime(Math.round(Math.max(0, Math.min(1, (clientX - box.left) / box.width)) * span));
   };
-  const move = (event: PointerEvent): void => {
-    if (event.buttons !== 1 && event.pointerType === 'mouse') return;
-    appStore.getState().seekTime(toUs(event.clientX));
-  };
+  const shownUs = Math.min(span, plan?.shownUs ?? span);
+  const broken = timeline.violations.filter(({ atUs }) => atUs <= shownUs);
+  const run = plan?.isLeft === false && plan.run.endUs > timeline.endUs ? plan.run : timeline;
   return (
     <div
       ref={frame}
       className="scrubber"
       role="slider"
       tabIndex={0}
-      aria-label={text.transport.scrubber}
+      aria-label={transport.scrubber}
       aria-valuemin={0}
       aria-valuemax={timeline.steps}
       aria-valuenow={step}
-      aria-valuetext={text.transport.position(step, timeline.steps, formatMs(timeline.index.atUs(step)))}
+      aria-valuetext={transport.position(step, timeline.steps, formatMs(timeline.index.atUs(step)))}
       onKeyDown={onKey}
       onPointerDown={(event) => {
+        if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
-        appStore.getState().pause();
         move(event);
       }}
       onPointerMove={(event) => {
         if (event.currentTarget.hasPointerCapture(event.pointerId)) move(event);
       }}
     >
-      <svg width={width} height={height} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
-        <BarsAndTerms timeline={timeline} steps={timeline.steps} width={width} height={height} span={span} />
-        {timeline.violations.length > 0 && (
-          <ToolParts at="timeline" timeline={timeline} width={width} base={base} span={span} />
+      <svg width="100%" height={HEIGHT} aria-hidden="true">
+        {broken.length > 0 && (
+          <ToolParts at="timeline" timeline={timeline} width={width} base={TERMS_Y - 6} span={span} />
         )}
-        <Marks timeline={timeline} width={width} base={base} span={span} />
-        <Thumb width={width} height={height} span={span} />
+        <path className="scrub-violation" d={broken.map(({ atUs }) => `M${xOf(atUs)} 2V${HEIGHT - 2}`).join('')} />
+        <Forks xOf={xOf} />
+        <Terms
+          run={run}
+          endUs={Math.min(shownUs, Math.max(run.endUs, appStore.getState().cursor.atUs))}
+          span={span}
+          width={width}
+          xOf={xOf}
+        />
+        {plan !== null && <Stops plan={plan} width={width} xOf={xOf} />}
       </svg>
     </div>
   );
@@ -73,215 +141,133 @@ function onKey(event: KeyboardEvent): void {
   const store = appStore.getState();
   const { step } = store.cursor;
   const moves: { readonly [key: string]: () => void } = {
-    ArrowRight: () => store.stepForward(),
-    ArrowUp: () => store.stepForward(),
-    ArrowLeft: () => store.stepBack(),
-    ArrowDown: () => store.stepBack(),
-    PageUp: () => store.seekStep(step + PAGE_STEPS),
-    PageDown: () => store.seekStep(Math.max(0, step - PAGE_STEPS)),
+    ArrowRight: event.shiftKey ? store.stepForward : () => goForward(appStore),
+    ArrowLeft: event.shiftKey ? store.stepBack : () => goBack(appStore),
+    ArrowUp: store.stepForward,
+    ArrowDown: store.stepBack,
     Home: () => store.seekStep(0),
     End: () => store.seekStep(currentTimeline(store).steps),
+    // In a scene these are the keys of a clicker.
+    ...(store.scenario.beats === undefined && {
+      PageUp: () => store.seekStep(step + PAGE_STEPS),
+      PageDown: () => store.seekStep(Math.max(0, step - PAGE_STEPS)),
+    }),
   };
   const take = moves[event.key];
-  if (take === undefined || event.ctrlKey || event.altKey || event.metaKey) return;
+  if (take === undefined || event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey) return;
   event.preventDefault();
   take();
 }
 
-interface Geometry {
-  readonly timeline: Timeline;
+interface Scale {
   readonly width: number;
-  readonly span: number;
+  readonly xOf: (us: number) => number;
 }
 
-/** Bars and terms of the steps played so far, twice: pale as what is to come, and solid up to the cursor. */
-const BarsAndTerms = memo(function BarsAndTerms(props: Geometry & { readonly height: number; readonly steps: number }) {
-  const { timeline, width, height, span, steps } = props;
+/** The terms, twice: pale as what is to come, and solid up to the handle, which moves by reference. */
+function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; readonly span: number }) {
+  const { run, endUs, span, width, xOf } = props;
   const clip = useId();
   const past = useRef<SVGRectElement>(null);
-  const base = height - 18;
-  const bars = useMemo(() => {
-    const bins = binsOf(timeline.index, steps, span, Math.max(1, Math.floor(width / BIN_PX)));
-    return barsPath(bins, width, base, Math.max(6, base - 16));
-  }, [timeline.index, steps, width, base, span]);
-  useEffect(() => followCursor(span, width, (x) => past.current?.setAttribute('width', String(x))), [span, width]);
-  const spans = termSpans(timeline.termChanges, timeline.endUs, span, width);
-  const content = (
-    <>
-      <path className="scrub-bars" d={bars} />
-      {spans.map(({ term, x, wide }) => (
-        <g key={`${term}-${x}`} style={termStyle(term)}>
-          <rect className="scrub-term" x={x} y={base + 3} width={wide} height={BAND} rx="2" />
-          {patternFill(term) !== null && (
-            <rect x={x} y={base + 3} width={wide} height={BAND} rx="2" fill={patternFill(term) ?? undefined} />
-          )}
-          {wide > 22 && (
-            <text x={x + 6} y={base + 13.6}>
-              {term}
-            </text>
-          )}
-        </g>
-      ))}
-    </>
-  );
+  const thumb = useRef<SVGGElement>(null);
+  useEffect(() => {
+    let last = -1;
+    return subscribeFrame(({ displayUs }) => {
+      const x = Math.round(Math.min(1, displayUs / span) * width * 2) / 2;
+      if (x === last) return;
+      last = x;
+      past.current?.setAttribute('width', String(x));
+      thumb.current?.setAttribute('transform', `translate(${x} 0)`);
+    });
+  }, [span, width]);
+  const terms = run.termChanges.map(({ term, atUs }, place, all) => {
+    const x = xOf(atUs);
+    const band = { x, y: TERMS_Y - 7, width: xOf(Math.min(endUs, all[place + 1]?.atUs ?? endUs)) - x, height: 14 };
+    if (term === 0 || band.width < 1) return null;
+    const pattern = patternFill(term);
+    return (
+      <g key={`${term} ${atUs}`} style={termStyle(term)}>
+        <rect className="scrub-term" {...band} />
+        {pattern !== null && <rect {...band} fill={pattern} />}
+        {band.width > 14 + 8 * String(term).length && (
+          <text x={x + 6} y={TERMS_Y + 4.3}>
+            {term}
+          </text>
+        )}
+      </g>
+    );
+  });
   return (
     <>
-      <line className="scrub-road" x1="0" x2={width} y1={base + 9.5} y2={base + 9.5} />
-      <g className="scrub-future">{content}</g>
+      <path className="scrub-road" d={`M0 ${TERMS_Y}H${width}`} />
+      <g className="scrub-future">{terms}</g>
       <clipPath id={clip}>
-        <rect ref={past} x="0" y="0" width="0" height={height} />
+        <rect ref={past} height={HEIGHT} />
       </clipPath>
       <g className="scrub-past" clipPath={`url(#${clip})`}>
-        {content}
+        {terms}
+      </g>
+      <g ref={thumb} className="scrub-thumb">
+        <path d={`M0 ${TERMS_Y - 13}v26`} />
+        <circle cy={TERMS_Y} r="8" />
       </g>
     </>
   );
-});
-
-function termSpans(changes: readonly TermChange[], endUs: number, span: number, width: number) {
-  return changes
-    .map(({ term, atUs }, place) => {
-      const until = changes[place + 1]?.atUs ?? endUs;
-      const x = Math.round((atUs / span) * width * 10) / 10;
-      return { term, x, wide: Math.max(0, Math.round(((until - atUs) / span) * width * 10) / 10 - 1.5) };
-    })
-    .filter(({ term, wide }) => term > 0 && wide > 0);
 }
 
-/** What is worth finding again: forks, broken promises, stops of a scene. */
-function Marks({ timeline, width, base, span }: Geometry & { readonly base: number }) {
-  const branches = useApp((state) => state.branches);
-  const branchId = useApp((state) => state.branchId);
-  const beats = useApp((state) => state.scenario.beats);
-  const xOf = (us: number): number => Math.round((us / span) * width * 10) / 10;
-  const forks = forksOf(branches, branchId, timeline).map((fork) => ({ ...fork, x: xOf(fork.atUs) }));
-  const beatTimes = (beats ?? []).map((beat) => beatAtUs(beat, timeline)).filter((us) => us !== null);
-  return (
-    <>
-      {forks.map((fork, place) => (
-        <ForkMark key={fork.id} {...fork} base={base} room={(forks[place + 1]?.x ?? width) - fork.x} />
-      ))}
-      <path className="scrub-beat" d={beatTimes.map((us) => `M${xOf(us) - 4.5} ${base - 2}h9l-4.5 5z`).join('')} />
-      {timeline.violations.map(({ invariant, step, atUs, servers }) => (
-        <path
-          key={`${invariant}-${step}-${servers.join('-')}`}
-          className="scrub-violation"
-          d={`M${xOf(atUs)} 0V${base + 2}`}
-        />
-      ))}
-    </>
-  );
-}
-
-function beatAtUs(beat: { readonly at?: number; readonly afterStep?: number }, timeline: Timeline): number | null {
-  if (beat.at !== undefined) return msToUs(beat.at);
-  if (beat.afterStep === undefined || beat.afterStep > timeline.steps) return null;
-  return timeline.index.atUs(beat.afterStep);
-}
-
-interface Fork {
-  readonly id: number;
-  readonly name: string;
-  readonly atUs: number;
-}
-
-/** Where other branches leave this one, and where this one left its parent; in the order of time. */
-function forksOf(branches: readonly Branch[], branchId: number, timeline: Timeline): Fork[] {
-  const forks: Fork[] = [];
-  for (const { id, name, parent, forkStep } of branches) {
-    const own = id === branchId && parent !== null;
-    const other = parent === branchId;
-    if (!own && !other) continue;
-    const label = own ? (branches.find((branch) => branch.id === parent)?.name ?? name) : name;
-    forks.push({ id, name: label, atUs: timeline.index.atUs(Math.min(forkStep, timeline.steps)) });
-  }
-  return forks.sort((a, b) => a.atUs - b.atUs || a.id - b.id);
-}
-
-interface ForkProps extends Fork {
-  readonly x: number;
-  readonly base: number;
-  readonly room: number;
-}
-
-function ForkMark({ x, name, base, room }: ForkProps) {
+/** A dot for each stop. Dots that would touch move apart, so that each can be clicked. */
+function Stops({ plan, width, xOf }: Scale & { readonly plan: Plan }) {
   const { transport } = useText();
-  return (
-    <g className="scrub-fork">
-      <title>{transport.branchHere(name)}</title>
-      <path d={`M${x} ${base + 1}V12q0 -5 6 -5h14`} />
-      <circle cx={x} cy={base} r="3.5" />
-      {room > 34 + lettersOf(name) * LABEL_PX && (
-        <text x={x + 26} y="11.5">
-          {name}
-        </text>
-      )}
-    </g>
-  );
-}
-
-/** Calls `move` with the cursor's place, px in steps of a half, when it has changed: a frame that moves nothing is free. */
-function followCursor(span: number, width: number, move: (x: number) => void): () => void {
-  let last = -1;
-  return subscribeFrame(({ displayUs }) => {
-    const x = Math.round(Math.min(1, displayUs / span) * width * 2) / 2;
-    if (x === last) return;
-    last = x;
-    move(x);
-  });
-}
-
-/** Moves with every frame, by reference. */
-function Thumb({ width, height, span }: { readonly width: number; readonly height: number; readonly span: number }) {
-  const thumb = useRef<SVGGElement>(null);
-  useEffect(
-    () => followCursor(span, width, (x) => thumb.current?.setAttribute('transform', `translate(${x} 0)`)),
-    [span, width],
-  );
-  return (
-    <g ref={thumb} className="scrub-thumb">
-      <line x1="0" x2="0" y1="0" y2={height} />
-      <circle cx="0" cy={height - 8.5} r="8" />
-    </g>
-  );
-}
-
-/** The shortest stretch of virtual time that the scrubber shows, microseconds. */
-const SHORTEST_US = 1_000_000;
-
-/**
- * How much virtual time the scrubber spans: doubles when the run outgrows it, so that marks stand still in between.
- * Microseconds.
- */
-export function spanOf(endUs: number): number {
-  let span = SHORTEST_US;
-  while (span < endUs) span *= 2;
-  return span;
-}
-
-/** How many of the first `steps` steps fall into each of `count` equal bins of 0 .. `spanUs`. */
-export function binsOf(index: StepIndex, steps: number, spanUs: number, count: number): number[] {
-  const bins: number[] = [];
-  let before = 0;
-  for (let bin = 1; bin <= count; bin++) {
-    const until = Math.min(steps, index.stepAt(Math.floor((spanUs * bin) / count)));
-    bins.push(until - before);
-    before = until;
+  const { stops, passed, isLeft } = plan;
+  const pitch = Math.min(STOP_WIDTH, width / stops.length);
+  const xs: number[] = [];
+  for (const { atUs } of stops) {
+    const most = width - (stops.length - 1 - xs.length) * pitch;
+    xs.push(Math.min(most, Math.max(xOf(atUs), (xs.at(-1) ?? -pitch) + pitch)));
   }
-  return bins;
+  const go = (event: PointerEvent, stop: Stop): void => {
+    event.stopPropagation();
+    appStore.getState().switchBranch(plan.branchId);
+    currentTimeline(appStore.getState()).extendTo({ steps: stop.step });
+    goTo(appStore, stop);
+  };
+  return (
+    <g className="scrub-stops">
+      {isLeft && <path className="scrub-plan" d={`M${xs[passed - 1] ?? 0} ${STOPS_Y}H${xs.at(-1)}`} />}
+      {stops.map((stop, place) => {
+        const isHere = place === passed - 1 && plan.isAtStop;
+        const className = `scrub-stop ${isHere ? 'here' : place < passed ? 'passed' : ''}`;
+        return (
+          <g
+            key={stop.beat}
+            className={className}
+            transform={`translate(${xs[place]} 0)`}
+            onPointerDown={(event) => go(event, stop)}
+          >
+            <title>{transport.stop(place + 1, stops.length, true)}</title>
+            <rect x={-pitch / 2} width={pitch} height={2 * STOPS_Y} fill="transparent" />
+            <circle cy={STOPS_Y} r={isHere ? 7 : 5} />
+          </g>
+        );
+      })}
+    </g>
+  );
 }
 
-/** The bars as one path: `base` is the y of their feet, `height` that of the tallest. */
-export function barsPath(bins: readonly number[], width: number, base: number, height: number): string {
-  const most = Math.max(1, ...bins);
-  const pitch = width / bins.length;
-  let d = '';
-  bins.forEach((steps, bin) => {
-    if (steps === 0) return;
-    const tall = Math.round((3 + (height - 3) * (steps / most)) * 10) / 10;
-    const x = Math.round(bin * pitch * 10) / 10;
-    const wide = Math.round((pitch - 1.4) * 10) / 10;
-    d += `M${x} ${base}v${-tall}h${wide}v${tall}z`;
-  });
-  return d;
+/** Where what-ifs leave the run on show, and where it has left another. */
+function Forks({ xOf }: Pick<Scale, 'xOf'>) {
+  const { transport } = useText();
+  const branches = useApp((state) => state.branches);
+  const { id: shown, timeline } = useApp(currentBranch);
+  return branches
+    .filter(({ id, parent }) => parent === shown || (id === shown && parent !== null))
+    .map(({ id, name, forkStep }) => (
+      <path
+        key={id}
+        className="scrub-fork"
+        d={`M${xOf(timeline.index.atUs(Math.min(forkStep, timeline.steps)))} ${TERMS_Y}v7q0 5 5 5h8`}
+      >
+        <title>{transport.branchHere(name)}</title>
+      </path>
+    ));
 }

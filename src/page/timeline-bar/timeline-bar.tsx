@@ -1,70 +1,69 @@
+import './timeline-bar.css';
 import { useEffect, useRef } from 'react';
-import { formatMs } from '../../base/time.ts';
+import { US_PER_MS } from '../../base/time.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
-import { Popover } from '../menus/popover.tsx';
+import { Button } from '../shared/button.tsx';
 import { useDrawnLogs } from '../shared/drawn.ts';
-import { later } from '../shared/later.ts';
 import { subscribeFrame } from '../state/frame.ts';
 import { appStore, useApp } from '../state/hooks.ts';
+import { openMenu } from '../state/open-menu.ts';
+import { currentBranch, goBack, goForward, isEmbedded } from '../state/store.ts';
 import { useText } from '../state/text.ts';
-import { Scrubber } from './scrubber.tsx';
-// After the styles of popovers, some of which it changes.
-import './timeline-bar.css';
-
-const JumpPanel = later(async () => ({ default: (await import('./bar-panels.tsx')).JumpPanel }));
-const SpeedPanel = later(async () => ({ default: (await import('./bar-panels.tsx')).SpeedPanel }));
+import { type Plan, Scrubber, usePlan } from './scrubber.tsx';
 
 /** While playing the clock changes so often (real milliseconds): nobody reads faster, and each change is a layout. */
 const CLOCK_MS = 60;
 
-/** The bar at the foot of the page. Nothing in it ever moves or changes its width, whatever the run does. */
+/** The timeline at the foot of the page. Nothing in it ever moves or changes its width, whatever the run does. */
 export function TransportBar() {
-  const text = useText();
+  const { transport } = useText();
+  const plan = usePlan();
+  const playing = useApp((state) => state.playing);
+  const rate = rateText(useApp((state) => state.speed));
+  const hasStops = plan?.isLeft === false;
+  const atStart = useApp((state) => state.cursor.step === 0 && !state.playing) && !hasStops;
+  const { play, pause } = appStore.getState();
   return (
-    <section className="transport" aria-label={text.transport.region}>
-      <Buttons />
-      <Position />
-      <Scrubber />
-      <SpeedMenu />
+    <section className={useApp(isEmbedded) ? 'transport transport-low' : 'transport'} aria-label={transport.region}>
+      <Button
+        aria-label={hasStops ? transport.previousStop : transport.stepBack}
+        aria-disabled={atStart}
+        onClick={() => goBack(appStore)}
+      >
+        <Icon name="back" />
+      </Button>
+      <Button
+        className="transport-play"
+        aria-label={playing ? transport.pause : transport.play}
+        onClick={playing ? pause : play}
+      >
+        <Icon name={playing ? 'pause' : 'play'} />
+      </Button>
+      <Button aria-label={hasStops ? transport.nextStop : transport.stepForward} onClick={() => goForward(appStore)}>
+        <Icon name="forward" />
+      </Button>
+      <Position plan={plan} />
+      <Scrubber plan={plan} />
+      <Button
+        className="transport-speed"
+        aria-haspopup="menu"
+        onClick={({ currentTarget }) => {
+          const { right, top } = currentTarget.getBoundingClientRect();
+          openMenu({ kind: 'speed' }, { x: right, y: top });
+        }}
+      >
+        <b>{rate}</b> {transport.speed}
+      </Button>
     </section>
   );
 }
 
-function Buttons() {
-  const { transport } = useText();
-  const playing = useApp((state) => state.playing);
-  const atStart = useApp((state) => state.cursor.step === 0 && !state.playing);
-  const store = appStore.getState();
-  return (
-    <div className="transport-buttons">
-      <button type="button" aria-label={transport.stepBack} aria-disabled={atStart} onClick={() => store.stepBack()}>
-        <Icon name="back" />
-      </button>
-      <button
-        type="button"
-        className="transport-play"
-        aria-label={playing ? transport.pause : transport.play}
-        onClick={() => (playing ? store.pause() : store.play())}
-      >
-        <Icon name={playing ? 'pause' : 'play'} />
-      </button>
-      <button type="button" aria-label={transport.stepForward} onClick={() => store.stepForward()}>
-        <Icon name="forward" />
-      </button>
-      <JumpMenu />
-    </div>
-  );
-}
-
-/** Stands there until the first frame says better; React never changes it, frames do. */
-const TIME_AT_FIRST = '0.000 ms';
-
-function Position() {
+function Position({ plan }: { readonly plan: Plan | null }) {
   const { transport } = useText();
   const { step, timeline } = useDrawnLogs();
   // The timeline grows in place; its revision says when. While it plays, both are at its end.
   useApp((state) => (state.playing ? -1 : state.revision));
-  const { steps } = timeline;
+  const { name, parent } = useApp(currentBranch);
   const time = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     let shownAt = -Infinity;
@@ -73,17 +72,19 @@ function Position() {
       if (appStore.getState().playing && now - shownAt < CLOCK_MS) return;
       shownAt = now;
       // The same text node again and again: a new one would cost style and layout anew.
-      if (time.current?.firstChild instanceof Text) time.current.firstChild.data = `${formatMs(displayUs)} ms`;
+      if (time.current?.firstChild instanceof Text)
+        time.current.firstChild.data = `${Math.round(displayUs / US_PER_MS)} ms`;
     });
   }, []);
+  const whatIf = parent === null ? null : name;
+  const title = plan?.isLeft === false ? transport.stop(plan.passed, plan.stops.length, plan.isAtStop) : whatIf;
   return (
     <div className="transport-position">
-      <div className="transport-event">
-        {transport.event} {step} <span className="transport-of">{transport.of(steps)}</span>
+      <b>{title ?? transport.eventOf(step, timeline.steps)}</b>
+      <div className="transport-time">
+        {title !== null && <span className="transport-event">{transport.event(step)}</span>}
+        <span ref={time}>0 ms</span>
       </div>
-      <span className="transport-time" ref={time}>
-        {TIME_AT_FIRST}
-      </span>
     </div>
   );
 }
@@ -91,36 +92,4 @@ function Position() {
 /** `1×`, `1/100×`. */
 export function rateText(speed: number): string {
   return speed >= 1 ? `${speed}×` : `1/${Math.round(1 / speed)}×`;
-}
-
-function SpeedMenu() {
-  const { transport } = useText();
-  const speed = useApp((state) => state.speed);
-  const playing = useApp((state) => state.playing);
-  const how = playing ? transport.playing : transport.byEvent;
-  return (
-    <Popover
-      name={transport.speedLabel(rateText(speed), how)}
-      className="transport-speed"
-      panelClass="speed-panel"
-      button={
-        <>
-          <span className="transport-rate">{rateText(speed)}</span>
-          <span className="transport-how">{how}</span>
-        </>
-      }
-    >
-      <SpeedPanel />
-    </Popover>
-  );
-}
-
-/** To the next or previous event of a kind. */
-function JumpMenu() {
-  const { transport } = useText();
-  return (
-    <Popover name={transport.jump} className="transport-jump" panelClass="jump-panel" button={<Icon name="jump" />}>
-      <JumpPanel />
-    </Popover>
-  );
 }

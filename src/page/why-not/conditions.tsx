@@ -99,10 +99,10 @@ function partsShown(condition: Condition): readonly Condition[] {
 
 function SinceLine({ step, timeline }: { readonly step: number | null; readonly timeline: Timeline }) {
   const { whyNot, inspector } = useText();
-  if (step === null) return <span className="whynot-since">{whyNot.searching}</span>;
+  if (step === null) return <span className="whynot-since insp-note">{whyNot.searching}</span>;
   const where = step === 0 ? whyNot.start : inspector.eventNumber(step, formatMs(timeline.index.atUs(step)));
   return (
-    <span className="whynot-since">
+    <span className="whynot-since insp-note">
       {whyNot.since} <Button onClick={() => appStore.getState().seekStep(step)}>{where}</Button>
     </span>
   );

@@ -8,6 +8,7 @@ import { principalOf } from '../../texts/principal.ts';
 import { type CommandContext, contextOf } from '../state/command.ts';
 import { appStore } from '../state/hooks.ts';
 import { focusAgain, type MenuTarget } from '../state/open-menu.ts';
+import { openPanel } from '../state/panels.ts';
 import { currentTimeline } from '../state/store.ts';
 import type { AppStore, Selection } from '../state/types.ts';
 
@@ -23,11 +24,11 @@ interface Asked {
 export const asked = createStore<Asked | null>()(() => null);
 let stop: (() => void) | null = null;
 
-/** Asks why something has not happened: the answer takes the place of the inspector, and the run stands still for it. */
+/** Asks why something has not happened: the answer stands in Details, and the run stands still for it. */
 export function ask(question: WhyNotQuestion): void {
   const { selection, playing, pause } = appStore.getState();
   if (playing) pause();
-  appStore.setState({ firstVisit: false });
+  openPanel('details');
   stop ??= appStore.subscribe((state) => {
     const current = asked.getState();
     if (current !== null && state.selection !== current.selection) closeAnswer(false);

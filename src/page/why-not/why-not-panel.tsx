@@ -1,21 +1,20 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { formatMs } from '../../base/time.ts';
 import { leaderIn } from '../../engine/cluster/leader.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
 import { type Condition, missingOf, type Next } from '../../run/why-not/condition.ts';
+import { Outlook } from '../../run/why-not/outlook.ts';
+import { SinceWhen } from '../../run/why-not/since.ts';
 import { whyNot as answerTo, type WhyNot, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
-import { Why } from '../details/parts.tsx';
+import { Section } from '../details/parts.tsx';
+import { Button } from '../shared/button.tsx';
 import { usePacedStep } from '../shared/paced.ts';
+import { appStore } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
 import { Act, ConditionItem, type Since } from './conditions.tsx';
 import { closeAnswer } from './questions.ts';
-import './why-not.css';
-import { formatMs } from '../../base/time.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
-import { Outlook } from '../../run/why-not/outlook.ts';
-import { SinceWhen } from '../../run/why-not/since.ts';
-import { Button } from '../shared/button.tsx';
-import { appStore } from '../state/hooks.ts';
 
 /** Why something has not happened: one sentence, then the conditions, at the moment on show. */
 export default function WhyNotPanel({ question }: { readonly question: WhyNotQuestion }) {
@@ -52,28 +51,25 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
   const holding = conditions.filter(({ holds }) => holds).length;
   return (
     <section className="whynot" aria-label={whyNot.region}>
-      <Button className="insp-back" onClick={() => closeAnswer()}>
-        {whyNot.close}
-      </Button>
-      <h2 className="insp-start" ref={heading} tabIndex={-1}>
+      <p className="text-buttons insp-back">
+        <Button onClick={() => closeAnswer()}>{whyNot.close}</Button>
+      </p>
+      <h2 className="visually-hidden" ref={heading} tabIndex={-1}>
         {whyNot.title}
       </h2>
-      <Why>{sentence()}</Why>
+      <p className="insp-why">{sentence()}</p>
       {!happened && outlook !== null && (
         <OutlookPart outlook={outlook} nowUs={world.nowUs} isSo={asksForLeader && outlook.waiting?.server === leader} />
       )}
       {!happened && conditions.length > 0 && (
-        <>
-          <h3 className="whynot-count">
-            {whyNot.conditions} <span>{whyNot.count(holding, conditions.length)}</span>
-          </h3>
+        <Section title={whyNot.conditions} end={whyNot.count(holding, conditions.length)}>
           <ol className="whynot-list">
             {conditions.map((condition, place) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: the order of the conditions is that in which they come about
               <ConditionItem key={place} condition={condition} since={since} timeline={timeline} comes={comes} />
             ))}
           </ol>
-        </>
+        </Section>
       )}
     </section>
   );
@@ -124,14 +120,14 @@ function OutlookPart({ outlook, nowUs, isSo }: OutlookProps) {
     const { atUs } = waiting;
     if (isSo || atUs <= nowUs) return null;
     return (
-      <p className="whynot-outlook">
+      <p className="text-buttons">
         <Button onClick={() => appStore.getState().seekTime(atUs)}>{words.goThere(formatMs(atUs))}</Button>
       </p>
     );
   }
   return (
     <>
-      <p className="whynot-outlook">{repairs.length > 0 ? words.repairs : isDone ? words.noRepair : words.searching}</p>
+      <p>{repairs.length > 0 ? words.repairs : isDone ? words.noRepair : words.searching}</p>
       {repairs.length > 0 && (
         <ul className="whynot-next">
           {repairs.map(({ actions }) => (

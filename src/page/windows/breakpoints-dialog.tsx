@@ -71,7 +71,7 @@ export default function BreakpointsDialog() {
       <Looking scanning={scanning} />
       {breakpoints.some(({ isOn }) => isOn) && (
         <>
-          <div className="question-ways">
+          <div className="share-row">
             <Button className="button" onClick={() => run(-1)}>
               {words.back}
             </Button>
@@ -101,10 +101,11 @@ function FromHit(props: { readonly breakpoint: Breakpoint; readonly onChange: (f
   const [written, setWritten] = useState(String(breakpoint.fromHit));
   const words = useText().dialogs.breakpoints;
   return (
-    <label className="question-count">
+    <label>
       {words.fromHit}{' '}
       <input
         type="number"
+        className="text-input"
         min="1"
         max={MOST_HITS}
         aria-label={words.fromHitOf(breakpoint.query.source)}
@@ -142,7 +143,7 @@ function BreakpointHits({ timeline, breakpoints, hits }: Props) {
   return (
     <>
       <h3>{words.hits(all.length)}</h3>
-      <ol className="question-hits">
+      <ol className="row-buttons">
         {all.slice(0, shown).map(({ step, i, nth, place }) => (
           <li key={`${step}.${i}.${place}`}>
             <Button
@@ -151,9 +152,9 @@ function BreakpointHits({ timeline, breakpoints, hits }: Props) {
                 appStore.getState().seekStep(step);
               }}
             >
-              <span>#{step}</span> <span>{formatMs(timeline.index.atUs(step))}</span>{' '}
+              <b>#{step}</b> <i>{formatMs(timeline.index.atUs(step))}</i>{' '}
               <span>{sentenceOf({ timeline, step }, text, name, events.get(step) ?? null)}</span>{' '}
-              <small>{words.hitNumber(nth, place + 1)}</small>
+              {words.hitNumber(nth, place + 1)}
             </Button>
           </li>
         ))}

@@ -13,7 +13,7 @@ const windows: Tool['windows'] = {
   link: windowOf(() => import('./network-dialogs.tsx')),
   delay: windowOf(async () => ({ default: (await import('./network-dialogs.tsx')).DelayDialog })),
   edit: windowOf(() => import('../details/edit-form.tsx')),
-  partition: windowOf(() => import('./partition-dialog.tsx')),
+  partition: windowOf(async () => ({ default: (await import('./network-dialogs.tsx')).PartitionDialog })),
   settings: windowOf(() => import('./settings-dialog.tsx')),
   share: windowOf(() => import('./share-dialog.tsx')),
   code: windowOf(() => import('./qr-code.tsx')),
@@ -26,17 +26,20 @@ const windows: Tool['windows'] = {
   palette: windowOf(() => import('./palette-dialog.tsx')),
 };
 
-/** Windows in which somebody changes the cluster at the moment on show. */
-const HOLDING: readonly (keyof Windows)[] = ['command', 'link', 'delay', 'edit', 'partition'];
+/** Windows about the moment on show. */
+const HOLDING: readonly (keyof Windows)[] = ['command', 'link', 'delay', 'edit', 'partition', 'share', 'branches'];
 
-/** The run stands still while such a window is open, so that the change comes at the moment that was meant. */
+/** The run stands still while such a window is open, so that a change or a link has the moment that was meant. */
 function useHeldMoment(kind: keyof Windows | undefined): void {
   const isHolding = kind !== undefined && HOLDING.includes(kind);
   useEffect(() => {
-    const { playing, pause } = appStore.getState();
+    const { playing, pause, source } = appStore.getState();
     if (!isHolding || !playing) return;
     pause();
-    return () => appStore.getState().play();
+    return () => {
+      // Not under a window that follows, such as the one that saves a picture, nor in a file that was opened.
+      if (openedDialog.getState() === null && appStore.getState().source === source) appStore.getState().play();
+    };
   }, [isHolding]);
 }
 

@@ -1,4 +1,3 @@
-import './questions.css';
 import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useRef, useState } from 'react';
 import { ClaimState } from '../../picture/marks/claim-state.tsx';
 import { parseClaim, parseQuery, type Query } from '../../run/query/compile.ts';
@@ -8,6 +7,7 @@ import { Button } from '../shared/button.tsx';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { useTimeline } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
+import { openPanel } from '../state/panels.ts';
 import { setClaims, setWatches, useClaims, useWatches } from '../state/questions.ts';
 import { useText } from '../state/text.ts';
 import { Window } from './window.tsx';
@@ -39,7 +39,7 @@ export function QuestionWindow({ words, queries, onChange, before, beneath, chil
       <ul className="window-list">
         {queries.map((query, place) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two questions may read the same; their places tell them apart.
-          <li key={place} className="question">
+          <li key={place} className="query">
             {before?.(query, place)}
             <code>{query.source}</code>
             <Button
@@ -49,7 +49,7 @@ export function QuestionWindow({ words, queries, onChange, before, beneath, chil
             >
               {remove}
             </Button>
-            {beneath !== undefined && <div className="question-beneath">{beneath(query, place)}</div>}
+            {beneath !== undefined && <div className="query-beneath text-buttons">{beneath(query, place)}</div>}
           </li>
         ))}
       </ul>
@@ -99,7 +99,7 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
     input.current?.focus();
   };
   return (
-    <form className="question-new" onSubmit={add}>
+    <form className="query-new" onSubmit={add}>
       <label htmlFor={id}>{label}</label>
       <div className="field">
         <input
@@ -122,7 +122,7 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
           {words.add}
         </button>
       </div>
-      <p id={`${id}-problem`} className="question-problem" role="status">
+      <p id={`${id}-problem`} className="query-problem" role="status">
         {problem !== null && (
           <>
             <code>
@@ -135,7 +135,7 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
         )}
         {refusal}
       </p>
-      <ul className="question-words" aria-label={words.goesOn}>
+      <ul className="text-buttons" aria-label={words.goesOn}>
         {completion.words.slice(0, MOST_WORDS).map((word) => (
           <li key={word}>
             <Button onClick={() => take(word)}>{word}</Button>
@@ -146,7 +146,7 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
   );
 }
 
-/** Which values the inspector shows at every moment. */
+/** Which values Details shows at every moment. */
 export function WatchesDialog() {
   const words = useText().watches;
   return (
@@ -155,7 +155,10 @@ export function WatchesDialog() {
       parse={parseQuery}
       refuse={({ usesEvents }) => (usesEvents ? words.noEvents : null)}
       queries={useWatches()}
-      onChange={setWatches}
+      onChange={(queries) => {
+        setWatches(queries);
+        openPanel('details');
+      }}
     />
   );
 }

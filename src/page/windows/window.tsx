@@ -2,6 +2,7 @@ import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { isSandboxed } from '../shared/sandbox.ts';
 import { useText } from '../state/text.ts';
+import './controls.css';
 import './dialogs.css';
 import { Button } from '../shared/button.tsx';
 import { closeDialog } from '../state/open-dialog.ts';

@@ -27,7 +27,7 @@ export function selectionAt(target: EventTarget | null): Selection | null {
   return { kind: 'message', ref: { from, to, ordinal, copy } };
 }
 
-const POINTABLE = '[data-server],[data-client],[data-link],[data-message],[data-entry]';
+export const POINTABLE = '[data-server],[data-client],[data-link],[data-message],[data-entry]';
 
 /** The middle of an element in page coordinates: where a menu opens that was asked for by a key. */
 export function middleOf(element: Element): { x: number; y: number } {
@@ -50,11 +50,16 @@ export function takeClicks(taker: ClickTaker): () => void {
 export function clickThing(thing: MenuTarget | null, element: Element, point = middleOf(element)): void {
   const selection = thing !== null && isSelection(thing) ? thing : null;
   if (selection !== null && [...takers].some((take) => take(selection))) return;
-  const { pause, select } = appStore.getState();
+  const { playing, pause, select } = appStore.getState();
   pause();
   select(selection);
   const isWide = thing === null || thing.kind === 'link';
-  openMenu(thing ?? { kind: 'cluster' }, point, true, isWide ? null : (element.closest(POINTABLE) ?? element));
+  openMenu(thing ?? { kind: 'cluster' }, point, true, {
+    beside: isWide ? null : (element.closest(POINTABLE) ?? element),
+    hasPaused: playing,
+    // After a click the focus does not return to the thing, where the arrows would not step through the events.
+    opener: element.closest(':focus-visible'),
+  });
 }
 
 /** Opens the menu of what a person has clicked with the right button; on the ground the browser's own stays. */

@@ -41,20 +41,20 @@ export const actionTexts = {
 
 /** The tree of what-ifs, what was done in each, and two of them side by side. */
 export const branches = {
-  title: 'Branches',
+  title: 'What-ifs',
   about:
-    'What is done in the past opens a branch; the old future is kept. Every action of a run can be done otherwise.',
-  map: (count: number) => `${count === 1 ? '1 branch' : `${count} branches`} over virtual time`,
-  name: (name: string) => `Name of branch ${name}`,
+    'When you change the past, a what-if begins and the old run is kept. Below you can also change or leave out anything that was done.',
+  map: (count: number) => `${count === 1 ? '1 run' : `${count} runs`} over time`,
+  name: (name: string) => `Name of ${name}`,
   switchTo: 'Show',
   switchToName: (name: string) => `Show ${name}`,
-  current: 'on show',
+  current: 'shown',
   root: (steps: number) => `from the start, ${steps} events`,
   fork: (parent: string, step: number, steps: number) => `leaves ${parent} after event ${step}, ${steps} events`,
   compare: 'Side by side',
   compareName: (name: string) => `Side by side with ${name}`,
   remove: 'Delete',
-  removeName: (name: string) => `Delete branch ${name}`,
+  removeName: (name: string) => `Delete ${name}`,
 
   deeds: (branch: string) => `What was done in ${branch}`,
   noDeeds: 'Nothing was done yet.',
@@ -69,20 +69,20 @@ export const branches = {
   editThis: (deed: string) => `Edit “${deed}”`,
   leaveOut: 'Leave out',
   leaveOutThis: (deed: string) => `Leave out “${deed}”`,
-  moveHere: 'Move to the cursor',
+  moveHere: 'Move to the current moment',
   written: 'As in a scenario file',
   apply: 'Run it this way',
-  notJson: 'This is no JSON object. It should look like { "at": 812.5, "do": "crash", "server": "S1" }.',
+  notJson: 'This is not a JSON object. It should look like { "at": 812.5, "do": "crash", "server": "S1" }.',
   without: (deed: string) => `without: ${deed}`,
   with: (deed: string) => `with: ${deed}`,
   changed: (deed: string) => `changed: ${deed}`,
   opened: (branch: string, step: number, old: string) =>
-    `New branch “${branch}”: as ${old} up to event ${step}, and played again from there.`,
+    `The what-if “${branch}” is the same as ${old} up to event ${step}, and was played again from there.`,
 
   side: {
     title: 'Side by side',
-    part: (step: number, time: string) => `They part at event ${step}, ${time} ms`,
-    together: 'They do not part in what was played.',
+    part: (step: number, time: string) => `They first differ at event ${step}, ${time} ms`,
+    together: 'They are the same so far.',
     time: 'Virtual time',
     previous: 'One event back',
     next: 'One event forward',

@@ -20,7 +20,7 @@ export const dialogs = {
     aboutModes: {
       log: 'The read becomes an entry of the log and is answered when that entry is applied.',
       readIndex: 'The leader asks a majority whether it still leads. Nothing is appended.',
-      lease: 'While its lease runs, the leader answers without asking anybody. Otherwise it does as with ReadIndex.',
+      lease: 'While its lease runs, the leader answers without asking anybody. Otherwise it uses ReadIndex.',
       local: 'The server answers with what it has, which may be old.',
     } satisfies Record<ReadMode, string>,
     often: 'How often',
@@ -31,7 +31,7 @@ export const dialogs = {
 
   delay: {
     title: (message: string) => `Delay ${message}`,
-    by: 'Longer by',
+    by: 'Delay by',
     apply: 'Delay',
   },
 
@@ -54,9 +54,9 @@ export const dialogs = {
       `${names}: ${count} of ${all}, enough to elect a leader and to commit.`,
     cannotLead: (names: string, count: number, all: number) =>
       `${names}: ${count} of ${all}, not enough to elect a leader or to commit anything new.`,
-    whole: 'All servers are in one group: this heals the network.',
+    whole: 'All servers are in one group: this restores all connections.',
     apply: 'Split',
-    heal: 'Heal',
+    heal: 'Restore',
   },
 
   settings: {
@@ -139,7 +139,7 @@ export const dialogs = {
     to: 'to',
     ms: 'ms',
     percent: '%',
-    apply: 'Start with these',
+    apply: 'Start with these settings',
     whole: (label: string, low: number, high: number) => `${label}: write a whole number from ${low} to ${high}.`,
     number: (label: string, low: number, high: number) => `${label}: write a number from ${low} to ${high}.`,
     order: (label: string) => `${label}: the first number must not be larger than the second.`,
@@ -151,7 +151,7 @@ export const dialogs = {
       'The run stops when one of these conditions becomes true. Breakpoints stay in this browser and are not part of links.',
     condition: 'Stop when',
     example: 'leader(S3) && S3.commitIndex >= 5',
-    goesOn: 'How it could go on',
+    goesOn: 'Suggestions',
     add: 'Add',
     remove: 'Remove',
     removeThis: (source: string) => `Remove ${source}`,
@@ -167,7 +167,7 @@ export const dialogs = {
     more: (count: number) => `Show ${count} more`,
     looking: (percent: number) => `Looking through the run: ${percent} %`,
     stopLooking: 'Stop looking',
-    goOnLooking: 'Go on looking',
+    goOnLooking: 'Keep looking',
     noneOn: 'No breakpoint is on. Set one, and the run stops where it is hit.',
     noneAhead: 'No breakpoint is hit in the next 60 virtual seconds.',
     noneBefore: 'No breakpoint was hit before.',
@@ -187,7 +187,7 @@ export const dialogs = {
     save: 'Save as a file',
     open: 'Open a file',
     failed: 'The link could not be made. Save a file instead.',
-    inLanguage: 'Opens in English for everybody, else in the reader’s own language',
+    inLanguage: 'Open in English, whatever the reader’s language is',
   },
 
   help: {

@@ -113,17 +113,11 @@ export const transport = {
   stepForward: 'Step forward',
   play: 'Play',
   pause: 'Pause',
-  event: 'Event',
-  of: (steps: number) => `of ${steps}`,
+  event: (step: number) => `event ${step}, `,
   position: (step: number, steps: number, ms: string) => `Event ${step} of ${steps}, ${ms} ms`,
   scrubber: 'Position in time',
-  branchHere: (name: string) => `Branch “${name}” begins here`,
-  speed: 'Speed',
-  speedLabel: (rate: string, how: string) => `Speed ${rate}, ${how}. Change`,
-  playing: 'playing',
-  byEvent: 'by event',
-  speedHint: 'virtual time per real time',
-  jump: 'Jump',
+  branchHere: (name: string) => `“${name}” begins here`,
+  speed: 'speed',
   jumpTo: 'Jump to',
   jumpPrevious: (what: string) => `Previous ${what}`,
   jumpNext: (what: string) => `Next ${what}`,
@@ -134,7 +128,11 @@ export const transport = {
     clientAnswered: 'client’s answer',
     violation: 'broken safety rule',
   },
-  jumpHint: 'Shift jumps back',
+  eventOf: (step: number, steps: number) => `Event ${step} of ${steps}`,
+  previousStop: 'Previous stop',
+  nextStop: 'Next stop',
+  stop: (passed: number, all: number, isThere: boolean) =>
+    passed === 0 ? 'Before stop 1' : `${isThere ? 'Stop' : 'After stop'} ${passed} of ${all}`,
 };
 
 /** What is said where a part of the page does not come, or cannot be drawn. */

@@ -4,23 +4,19 @@ import { eventWords } from './event-words.ts';
 
 /** Everything about the thing that is selected, or about the current event. */
 export const inspector = {
-  region: 'Inspector',
+  region: 'Details',
   message: 'message',
   eventNumber: (step: number, ms: string) => `event ${step}, ${ms} ms`,
-  startOfRun: 'Start of the run',
-  startHint: 'Step forward or press play, and the explanation of each event appears here.',
-  compared: 'compared',
+  startHint: 'Step forward or press play to see why each event happens.',
   changedOn: (name: string) => `Changed on ${name}`,
-  values: (count: number) => (count === 1 ? '1 value' : `${count} values`),
   disk: 'Disk',
   memory: 'Memory',
-  because: 'How it came to this',
-  leadsTo: 'Leads to',
+  because: 'What led to this',
+  leadsTo: 'What came of it',
   alsoInStep: 'Also in this event',
-  actions: (thing: string) => `What can be done with ${thing}`,
   more: 'More…',
-  back: 'To the current event',
-  outdated: 'It is not on its way any more.',
+  back: 'Back to the current event',
+  outdated: 'This message is not on its way at this moment.',
   entries: (first: number, last: number) => (last < first ? 'empty' : first === last ? `${first}` : `${first}–${last}`),
   roleIn: (role: string, term: number) => `${role} in term ${term}`,
   pendingWrite: (count: number) => (count === 1 ? '1 write under way' : `${count} writes under way`),
@@ -29,7 +25,7 @@ export const inspector = {
   writeOf: (ordinal: number, term: number, lastIndex: number) =>
     `write ${ordinal}: term ${term}, log ${lastIndex === 0 ? 'empty' : `up to ${lastIndex}`}`,
   waitsForDisk: (message: string, to: string) => `${message} to ${to} waits for the disk`,
-  flows: 'How it sends to them',
+  flows: 'How it sends to its followers',
   durableAt: (ms: string) => `durable at ${ms} ms`,
   ahead: 'not on disk yet',
   electionTimer: 'election timer',
@@ -39,9 +35,9 @@ export const inspector = {
   left: (ms: string) => `${ms} ms left`,
   frozen: 'frozen',
   stopped: 'not running',
-  keyValue: 'Key-value contents',
+  keyValue: 'State machine',
   noKeys: 'No key is set.',
-  followers: 'What it knows of the others',
+  followers: 'What it knows about its followers',
   transfer: 'Leadership transfer',
   transferTo: 'to',
   transferTarget: 'target',
@@ -76,8 +72,8 @@ export const inspector = {
   sent: 'sent',
   arrives: 'arrives',
   latency: 'latency',
-  progress: 'progress',
-  fate: 'fate',
+  progress: 'On the network',
+  fate: 'status',
   fates: {
     moving: 'will arrive',
     working: 'waits until its sender has done its work',
@@ -92,7 +88,6 @@ export const inspector = {
   open: 'open',
   loss: 'loss',
   duplicates: 'duplicates',
-  editLink: 'Change…',
 
   entry: (index: number, term: number) => `Entry ${index}, term ${term}`,
   committed: 'Committed: no election can remove it.',
@@ -112,13 +107,13 @@ export const inspector = {
   sendingSnapshot: (follower: string) => `on its way to ${follower}`,
   logGauge: 'applied entries in the log',
   logGaugeValue: (applied: number, limit: number) => `${applied} of ${limit}, then a snapshot`,
-  pending: 'Under way',
+  pending: 'Waiting for an answer',
   finished: 'Finished',
-  nothingPending: 'Nothing is under way.',
+  nothingPending: 'The client is not waiting for anything.',
   nothingFinished: 'Nothing is finished yet.',
   asks: (server: string) => `asks ${server}`,
   attempt: (retries: number) => `attempt ${retries + 1}`,
-  rests: 'rests, then asks again',
+  rests: 'waits, then asks again',
   waitsForSession: 'waits for a session',
   session: (id: number) => `session ${id}`,
   sessionExpired: (id: number) => `session ${id}, expired`,
@@ -149,11 +144,11 @@ export const inspector = {
     apply: (index: number) => `waits until index ${index} is applied`,
   },
   took: (ms: string) => `${ms} ms`,
+  withheld: 'The details of this event would give the answer away. They appear when you have answered.',
 };
 
 /** The list of all events. */
 export const events = {
-  filter: 'Show',
   kinds: {
     all: 'all events',
     roleChanged: 'role changes',
@@ -167,18 +162,21 @@ export const events = {
   },
   kind: 'Which events',
   host: 'Whose events',
-  anyHost: 'anybody',
+  anyHost: 'everybody',
   fold: 'fold heartbeats',
   heartbeats: (count: number, to: number) => `${count} heartbeats, up to #${to}`,
   eventsOf: (step: number) => `Events of #${step}`,
   search: 'Search the events',
-  searchExample: 'vote S3, or event.term > 2',
+  searchExample: 'Search: vote S3, or event.term > 2',
   found: (count: number) => (count === 0 ? 'Nothing found' : `${count} found`),
+  anyEvent: 'event',
+  by: (what: string) => `by ${what}`,
+  copyState: 'Copy the state',
 };
 
 /** Happens-before: clocks of events, and how two events stand to each other. */
 export const order = {
-  title: 'Order among events',
+  title: 'Order of events',
   lamport: (time: number) => `Lamport ${time}`,
   vector: 'How many events of each it knows of',
   host: 'host',
@@ -188,11 +186,11 @@ export const order = {
   future: 'Possible effects so far',
   upTo: (host: string, step: number) => `${host} up to #${step}`,
   from: (host: string, step: number) => `${host} from #${step}`,
-  nothingOf: (hosts: string) => `nothing of ${hosts}`,
+  nothingOf: (hosts: string) => `none on ${hosts}`,
   notYetAt: (hosts: string) => `${hosts}: not yet`,
-  keep: 'Compare another event with this one',
-  kept: (step: number) => `Select another event to compare it with #${step}.`,
-  stop: (step: number) => `Compare with #${step} no more`,
+  keep: 'Compare with another event',
+  kept: (step: number) => `Go to another event to compare it with #${step}.`,
+  stop: (step: number) => `Stop comparing with #${step}`,
   before: (one: number, other: number) =>
     `#${one} happened before #${other}: #${other} knew of everything that #${one} knew of, so #${one} may have caused it.`,
   concurrent: (one: number, other: number, knowsMore: string, otherKnowsMore: string) =>
@@ -203,16 +201,16 @@ export const order = {
   same: 'as many',
   more: 'more',
   differs: 'What differs between the two moments',
-  nothingDiffers: 'Nothing but the time.',
+  nothingDiffers: 'Only the time differs.',
   difference: 'value',
   moment: (step: number, branch: string) => `#${step} (${branch})`,
   moreDifferences: (count: number) => (count === 1 ? 'and 1 more' : `and ${count} more`),
   network: 'network',
-  part: (step: number) => `The two runs part at #${step}.`,
+  part: (step: number) => `The two runs first differ at #${step}.`,
   chain: (messages: number) =>
     messages === 0
-      ? 'The way: no message, it is the same host'
-      : `The shortest way: ${messages === 1 ? '1 message' : `${messages} messages`}`,
+      ? 'Both happened on the same host'
+      : `The shortest chain: ${messages === 1 ? '1 message' : `${messages} messages`}`,
   goesOn: (host: string) => `${host} goes on`,
   arrives: (from: string, to: string) => `from ${from} to ${to}`,
 };
@@ -251,12 +249,12 @@ export const watches = {
     'A watch shows a value at this moment and how it changed in the run. Watches stay in this browser and are not part of links.',
   condition: 'Watch',
   example: 'S3.commitIndex',
-  noEvents: 'Between events there is none to look at: a watch can only ask about the state.',
+  noEvents: 'A watch can only ask about the state, not about an event.',
   value: (value: PlainValue) => (value === null ? 'none' : String(value)),
   /** Read aloud in place of the plot. */
   history: (source: string, changes: number, last: string) =>
     changes === 0
-      ? `${source} has been so from the start`
+      ? `${source} has not changed`
       : `${source} changed ${changes === 1 ? 'once' : `${changes} times`}, ${last}`,
   since: (step: number) => `since event ${step}`,
   toLast: (source: string) => `To the last change of ${source}`,

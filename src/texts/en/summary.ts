@@ -115,8 +115,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
 export const summary = {
   title: 'Raft on one page',
   tab: 'Rules',
-  about: 'The rules that this event used are highlighted. Beside each rule stands how often this run used it.',
-  close: 'Close',
+  about: 'The rules that this event used are highlighted. The numbers say how often this run used each rule.',
   counting: (percent: number) => `counting, ${percent} % of the run`,
   boxes,
   clauses,
@@ -133,7 +132,7 @@ export const summary = {
   where: 'Where it was used',
   earlier: 'Earlier',
   later: 'Later',
-  toInspector: 'Why, in the inspector',
+  toInspector: 'Show details',
   closePlaces: 'Close the list',
   ruleOnPage: 'Show it on the page of all rules',
 };

@@ -44,10 +44,10 @@ export const actionTexts = {
 
 /** The tree of what-ifs, what was done in each, and two of them side by side. */
 export const branches: Messages['branches'] = {
-  title: '分支',
-  about: '在过去做的操作会开出一个分支，原来的未来仍然保留。运行中的每个操作都可以改。',
-  map: (count) => `${count} 个分支，按虚拟时间排列`,
-  name: (name) => spaced(`分支${name}的名字`),
+  title: '假设',
+  about: '在过去做的操作会开出一个假设，原来的未来仍然保留。运行中的每个操作都可以改。',
+  map: (count) => `${count} 个假设，按虚拟时间排列`,
+  name: (name) => spaced(`假设${name}的名字`),
   switchTo: '显示',
   switchToName: (name) => spaced(`显示${name}`),
   current: '正在显示',
@@ -56,7 +56,7 @@ export const branches: Messages['branches'] = {
   compare: '并排',
   compareName: (name) => spaced(`与${name}并排`),
   remove: '删除',
-  removeName: (name) => spaced(`删除分支${name}`),
+  removeName: (name) => spaced(`删除假设${name}`),
 
   deeds: (branch) => spaced(`${branch}中的操作`),
   noDeeds: '还没有做过任何操作。',
@@ -78,7 +78,7 @@ export const branches: Messages['branches'] = {
   without: (deed) => `去掉：${deed}`,
   with: (deed) => `加上：${deed}`,
   changed: (deed) => `改为：${deed}`,
-  opened: (branch, step, old) => spaced(`新分支“${branch}”：到事件 ${step} 为止与${old}相同，之后重新推演。`),
+  opened: (branch, step, old) => spaced(`新假设“${branch}”：到事件 ${step} 为止与${old}相同，之后重新推演。`),
 
   side: {
     title: '并排',

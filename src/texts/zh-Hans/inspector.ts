@@ -4,20 +4,16 @@ import { eventWords } from './event-words.ts';
 
 /** Everything about the thing that is selected, or about the current event. */
 export const inspector: Messages['inspector'] = {
-  region: '检视',
+  region: '详情',
   message: '消息',
   eventNumber: (step, ms) => `事件 ${step}，${ms} ms`,
-  startOfRun: '运行开始',
   startHint: '前进一步或按播放，每个事件都会在这里说明自己。',
-  compared: '比较',
   changedOn: (name) => `${name} 上的变化`,
-  values: (count) => `${count} 个值`,
   disk: '磁盘',
   memory: '内存',
   because: '事情的经过',
   leadsTo: '导致',
   alsoInStep: '同一事件中还有',
-  actions: (thing) => spaced(`可对${thing}做的操作`),
   more: '更多…',
   back: '回到当前事件',
   outdated: '它已不在途中。',
@@ -39,7 +35,7 @@ export const inspector: Messages['inspector'] = {
   left: (ms) => `还剩 ${ms} ms`,
   frozen: '已冻结',
   stopped: '未运行',
-  keyValue: '键值内容',
+  keyValue: '状态机',
   noKeys: '没有设置任何键。',
   followers: '它对其他服务器的了解',
   transfer: '领导权移交',
@@ -91,7 +87,6 @@ export const inspector: Messages['inspector'] = {
   open: '畅通',
   loss: '丢包率',
   duplicates: '重复率',
-  editLink: '更改…',
 
   entry: (index, term) => `条目 ${index}，任期 ${term}`,
   committed: '已提交：不会再消失。',
@@ -147,11 +142,11 @@ export const inspector: Messages['inspector'] = {
     apply: (index) => `等到索引 ${index} 应用为止`,
   },
   took: (ms) => `${ms} ms`,
+  withheld: '这个事件的详情会泄露答案，作答之后才会显示。',
 };
 
 /** The list of all events. */
 export const events: Messages['events'] = {
-  filter: '显示',
   kinds: {
     all: '全部事件',
     roleChanged: '角色变化',
@@ -170,8 +165,11 @@ export const events: Messages['events'] = {
   heartbeats: (count, to) => `${count} 次心跳，到 #${to} 为止`,
   eventsOf: (step) => `#${step} 的事件`,
   search: '搜索事件',
-  searchExample: '投票 S3，或 event.term > 2',
+  searchExample: '搜索：投票 S3，或 event.term > 2',
   found: (count) => (count === 0 ? '没有找到' : `找到 ${count} 个`),
+  anyEvent: '事件',
+  by: (what) => `按${what}`,
+  copyState: '复制状态',
 };
 
 /** Happens-before: clocks of events, and how two events stand to each other. */

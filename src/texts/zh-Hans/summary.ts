@@ -107,7 +107,6 @@ export const summary: Messages['summary'] = {
   title: '一页看懂 Raft',
   tab: '规则',
   about: '此事件用到的规则会突出显示。每条规则旁边是它在本次运行中用到的次数。',
-  close: '关闭',
   counting: (percent) => `统计中，已到运行的 ${percent} %`,
   boxes,
   clauses,
@@ -123,7 +122,7 @@ export const summary: Messages['summary'] = {
   where: '在哪里用到',
   earlier: '更早',
   later: '更晚',
-  toInspector: '原因，见检视',
+  toInspector: '显示详情',
   closePlaces: '关闭列表',
   ruleOnPage: '在全部规则的页面上显示',
 };

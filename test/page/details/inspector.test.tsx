@@ -61,7 +61,6 @@ it('shows every field of a message', () => {
   expect(value(fields, 'candidateId')).toBe('S1');
   expect(value(fields, 'lastLogIndex')).toBe('0');
   expect(value(fields, 'lastLogTerm')).toBe('0');
-  expect(screen.getByRole('button', { name: en.menus.drop })).toBeInTheDocument();
 });
 
 it('says that a message waits until its sender has done its work', () => {
@@ -71,7 +70,7 @@ it('says that a message waits until its sender has done its work', () => {
   deeds({ do: 'tell', address: 101, order: { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } });
   seek(360);
   select({ kind: 'message', ref: { from: 1, to: 101, ordinal: 1, copy: 0 } });
-  expect(value(screen.getByRole('region', { name: en.inspector.progress }), 'fate')).toBe(
+  expect(value(screen.getByRole('region', { name: en.inspector.progress }), en.inspector.fate)).toBe(
     'waits until its sender has done its work',
   );
 });

@@ -160,7 +160,8 @@ describe('what can be done to a message', () => {
   it('is over when it has arrived', () => {
     const message = messageTarget();
     find(message, 'deliver').run();
-    for (const command of commands(message)) expect(command.reasonIfNot).toBe(en.menus.why.arrived);
+    for (const command of commands(message).filter(({ id }) => id !== 'details'))
+      expect(command.reasonIfNot).toBe(en.menus.why.arrived);
   });
 });
 
@@ -190,7 +191,7 @@ describe('what can be done to an entry and to the cluster', () => {
 describe('a link', () => {
   it('can be shown from its menu, so that the palette reaches it by keys', () => {
     const target: MenuTarget = { kind: 'link', from: 1, to: 3 };
-    find(target, 'showLink').run();
+    find(target, 'details').run();
     expect(app().selection).toEqual(target);
   });
 });

@@ -3,8 +3,9 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
 import { openMenu } from '../../../src/page/state/open-menu.ts';
+import { clickThing } from '../../../src/picture/gestures/pointing.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, openRun, running } from '../page.tsx';
+import { app, factsNow, openRun, running } from '../page.tsx';
 
 beforeEach(() => openRun({}, 300));
 
@@ -22,42 +23,33 @@ it('is a menu that the keyboard moves in, and gives the focus back', async () =>
   await userEvent.keyboard('{ArrowDown}');
   expect(screen.getByRole('menuitem', { name: en.menus.pause })).toHaveFocus();
   await userEvent.keyboard('{End}');
-  expect(screen.getByRole('menuitem', { name: en.whyNot.questions.stand })).toHaveFocus();
+  expect(screen.getByRole('menuitem', { name: en.menus.details })).toHaveFocus();
   await userEvent.keyboard('{Escape}');
   expect(screen.queryByRole('menu')).not.toBeInTheDocument();
   expect(screen.getByRole('button', { name: 'opener' })).toHaveFocus();
 });
 
-it('begins with what people mostly do, and a line', () => {
-  render(<ContextMenu />);
-  const first = (): (string | null)[] => {
-    const parts = [...screen.getByRole('menu').children].slice(1);
-    return parts
-      .slice(
-        0,
-        parts.findIndex((part) => part.matches('hr')),
-      )
-      .map((part) => part.textContent);
-  };
-  act(() => openMenu({ kind: 'server', id: 3 }, { x: 10, y: 10 }));
-  expect(first()).toEqual(['Crash', 'Freeze', 'Cut off from the others', 'Send command…']);
-  act(() => app().act({ do: 'crash', server: 3 }, { do: 'partition', groups: [[3], [1, 2, 4, 5]] }));
-  expect(first()[0]).toBe('Restart');
-  expect(first()[2]).toBe(en.menus.healServer);
-  act(() => openMenu({ kind: 'link', from: 1, to: 3 }, { x: 10, y: 10 }));
-  expect(first()).toHaveLength(4);
-  expect(first()[0]).toBe('Restore');
-  act(() => openMenu({ kind: 'cluster' }, { x: 10, y: 10 }));
-  expect(first()).toHaveLength(4);
+it('pauses at a click, and plays on when the cluster was changed', async () => {
+  const { container } = render(<ContextMenu />);
+  act(() => app().play());
+  act(() => clickThing({ kind: 'server', id: 3 }, container));
+  expect(app()).toMatchObject({ playing: false, selection: { kind: 'server', id: 3 } });
+  await userEvent.click(screen.getByRole('menuitem', { name: en.menus.more }));
+  await userEvent.click(screen.getByRole('menuitem', { name: en.menus.groups.clock }));
+  await userEvent.click(screen.getByRole('menuitem', { name: en.menus.clockFast }));
+  expect(factsNow()).toContain('ClockSet');
+  expect(app().playing).toBe(true);
 });
 
 it('does what was chosen, and not what is not possible now', async () => {
   render(<ContextMenu />);
   act(() => openMenu({ kind: 'server', id: 3 }, { x: 10, y: 10 }));
+  await userEvent.click(screen.getByRole('menuitem', { name: en.menus.groups.connections }));
   const heal = screen.getByRole('menuitem', { name: 'Restore its connections not now: nothing is cut' });
   expect(heal).toHaveAttribute('aria-disabled', 'true');
   await userEvent.click(heal);
   expect(screen.getByRole('menu')).toBeInTheDocument();
+  await userEvent.keyboard('{ArrowLeft}');
   await userEvent.click(screen.getByRole('menuitem', { name: en.menus.crash }));
   expect(screen.queryByRole('menu')).not.toBeInTheDocument();
   expect(running()[2]).toBe(false);

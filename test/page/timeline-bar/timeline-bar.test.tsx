@@ -1,11 +1,12 @@
-import { render, screen } from '@testing-library/react';
+import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { barsPath, binsOf, spanOf } from '../../../src/page/timeline-bar/scrubber.tsx';
+import { at } from '../../../src/base/assert.ts';
+import { currentBeat } from '../../../src/page/state/beats.ts';
+import { appStore } from '../../../src/page/state/hooks.ts';
 import { TransportBar } from '../../../src/page/timeline-bar/timeline-bar.tsx';
-import { StepIndex } from '../../../src/run/timeline/step-index.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, openRun, seek } from '../page.tsx';
+import { app, deeds, openRun, openSceneAt, seek, timeline } from '../page.tsx';
 
 beforeEach(() => openRun());
 
@@ -44,29 +45,37 @@ it('is a slider that arrows, pages, Home and End move', async () => {
   expect(slider).toHaveAttribute('aria-valuetext', expect.stringMatching(/^Event \d+ of \d+, [\d.]+ ms$/));
 });
 
-it('jumps to the next role change', async () => {
+const all = (selector: string) => [...document.querySelectorAll(selector)];
+const clickStop = (place: number) => userEvent.click(at(all('.scrub-stop'), place));
+
+it('shows all stops of a scene without playing its run, and goes to each by a click', async () => {
+  const { beats = [] } = await openSceneAt('old-term-trap');
   render(<TransportBar />);
-  await userEvent.click(screen.getByRole('button', { name: 'Next role change', hidden: true }));
-  const { cursor, branches } = app();
-  const events = branches[0]?.timeline.eventsOf(cursor.step) ?? [];
-  expect(events.map(({ fact }) => fact.type)).toContain('RoleChanged');
+  expect(timeline().steps).toBe(0);
+  for (const place of [...beats.keys()].reverse()) {
+    await clickStop(place);
+    expect(currentBeat(app())).toBe(beats[place]);
+    expect(screen.getByText(en.transport.stop(place + 1, beats.length, true), { selector: 'b' })).toBeVisible();
+  }
 });
 
-it('doubles the span only when the run outgrows it', () => {
-  expect(spanOf(0)).toBe(1_000_000);
-  expect(spanOf(1_000_000)).toBe(1_000_000);
-  expect(spanOf(1_000_001)).toBe(2_000_000);
-  expect(spanOf(7_900_000)).toBe(8_000_000);
+it('shows no term that comes after an open question', async () => {
+  const { beats = [] } = await openSceneAt('old-term-trap');
+  const asked = beats.findLastIndex(({ question }) => question !== undefined);
+  render(<TransportBar />);
+  await clickStop(asked);
+  const shown = all('.scrub-term').length;
+  act(() => appStore.setState({ guesses: { [asked]: 0 } }));
+  expect(all('.scrub-term').length).toBeGreaterThan(shown);
 });
 
-it('counts every step once, in the bin of its time', () => {
-  const index = StepIndex.empty();
-  index.push(0, null, 0, 0);
-  for (const atUs of [10, 240, 260, 500, 990]) index.push(atUs, 1, 1, 0);
-  expect(binsOf(index, 5, 1000, 4)).toEqual([2, 2, 0, 1]);
-  expect(binsOf(index, 3, 1000, 4)).toEqual([2, 1, 0, 0]);
-});
-
-it('draws no bar where nothing happened', () => {
-  expect(barsPath([0, 2, 0, 1], 40, 30, 23)).toBe('M10 30v-23h8.6v23zM30 30v-13h8.6v13z');
+it('keeps the plan in a what-if, and its stops lead back to the scene', async () => {
+  const { beats = [] } = await openSceneAt('old-term-trap');
+  render(<TransportBar />);
+  await clickStop(1);
+  deeds({ do: 'crash', server: 2 });
+  expect(all('.scrub-plan')).toHaveLength(1);
+  await clickStop(3);
+  expect(currentBeat(app())).toBe(beats[3]);
+  expect(all('.scrub-plan')).toHaveLength(0);
 });

@@ -1,3 +1,4 @@
+import '../../../page/windows/controls.css';
 import '../../../page/windows/dialogs.css';
 import { useEffect, useState } from 'react';
 import { type BrokenRuleName, brokenRule } from '../../../engine/broken-rules/broken-rules.ts';

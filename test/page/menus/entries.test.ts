@@ -1,0 +1,86 @@
+import { LIBRARY } from 'virtual:library';
+import { expect, it } from 'vitest';
+import { isClient } from '../../../src/engine/simulation/types.ts';
+import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
+import { commandsFor } from '../../../src/page/menus/commands.ts';
+import { type Entry, entriesFor } from '../../../src/page/menus/entries.ts';
+import { serversOf } from '../../../src/page/menus/who.ts';
+import { contextOf } from '../../../src/page/state/command.ts';
+import { isSelection, type MenuTarget } from '../../../src/page/state/open-menu.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, deeds, openRun, openSceneAt, seek, toNextStop, world } from '../page.tsx';
+
+const { menus } = en;
+const context = () => contextOf(world(), app());
+const small = (target: MenuTarget) => entriesFor(target, context(), { isSmall: true });
+const labels = (target: MenuTarget) => small(target).map(({ label }) => label);
+
+/** The ids of all commands, in whatever group. An open group has one more entry, for the way back. */
+function idsIn(entries: readonly Entry[], most = 12): string[] {
+  expect(entries.length).toBeLessThanOrEqual(most);
+  return entries.flatMap((entry) => ('entries' in entry ? idsIn(entry.entries, 11) : entry.id));
+}
+
+function expectShortAndWhole(): void {
+  const refs = messagesInFlight(world());
+  const targets: MenuTarget[] = [
+    ...(['page', 'cluster', 'speed'] as const).map((kind) => ({ kind })),
+    ...world().hosts.map(({ address: id }) => ({ kind: isClient(id) ? 'client' : 'server', id }) as const),
+    ...refs.map((ref) => ({ kind: 'message', ref }) as const),
+    { kind: 'messages', refs },
+    { kind: 'link', from: 1, to: 2 },
+    { kind: 'entry', index: 1, term: 1 },
+    { kind: 'event', step: app().cursor.step, i: 0 },
+  ];
+  for (const target of targets) {
+    const ids = idsIn(entriesFor(target, context(), { hasPlaces: true }));
+    if (isSelection(target) || target.kind === 'cluster') expect(small(target).length).toBeLessThanOrEqual(5);
+    if (isSelection(target)) for (const { id } of commandsFor(target, context())) expect(ids).toContain(id);
+  }
+}
+
+it('has at most twelve entries in a menu and five in a small one, and loses no command, with all extensions on', () => {
+  const raft = {
+    membership: 'joint',
+    leadershipTransfer: true,
+    snapshotEntries: 2,
+    reads: 'readIndex',
+    preVote: true,
+    pipelining: true,
+  } as const;
+  openRun({ servers: 9, raft }, 400);
+  const order = { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } as const;
+  deeds({ do: 'cut', from: 1, to: 2 }, { do: 'crash', server: 4 }, { do: 'fireTimer', server: 3, timer: 0 });
+  for (let nth = 0; nth < 30; nth++) deeds({ do: 'tell', address: 101, order });
+  for (const atMs of [401, 420, 700]) {
+    seek(atMs);
+    expectShortAndWhole();
+  }
+});
+
+it('keeps to that at the second stop of every scene, also of the small protocols', async () => {
+  for (const { id } of LIBRARY) {
+    await openSceneAt(id);
+    toNextStop(2);
+    expectShortAndWhole();
+  }
+});
+
+it('offers what undoes a change in the place of that change', () => {
+  openRun({}, 300);
+  const server = { kind: 'server', id: 3 } as const;
+  const link = { kind: 'link', from: 1, to: 3 } as const;
+  expect(labels(server)).toEqual([menus.crash, menus.pause, menus.cutOff, menus.timeOut, menus.more]);
+  expect(labels(link)).toEqual([menus.cutBoth, menus.groups.oneWay, menus.editLink, menus.more]);
+  deeds({ do: 'crash', server: 3 }, { do: 'partition', groups: [[3], [1, 2, 4, 5]] });
+  expect(labels(server)).toEqual([menus.restart, menus.pause, menus.healServer, menus.timeOut, menus.more]);
+  expect(labels(link).slice(0, 2)).toEqual([menus.healBoth, menus.healAll]);
+});
+
+it.each(['off', 'single'] as const)('adds a server from the empty ground, with membership changes %s', (membership) => {
+  openRun({ raft: { membership } }, 300);
+  const add = small({ kind: 'cluster' })[2];
+  if (add !== undefined && 'run' in add) add.run();
+  expect(serversOf(world())).toHaveLength(6);
+  expect(app().cursor.step === 0).toBe(membership === 'off');
+});
