@@ -1,28 +1,41 @@
 import { SCENES } from 'virtual:scenes';
 import type { Page } from '@playwright/test';
 import { stateHash } from '../../src/engine/cluster/encode.ts';
+import type { World } from '../../src/engine/cluster/types.ts';
+import { messagesInFlight } from '../../src/engine/simulation/world.ts';
 import { sceneLink } from '../../src/run/scenario/scene-link.ts';
+import { toSpec } from '../../src/run/scenario/spec.ts';
 import type { PlacedActionJson } from '../../src/run/scenario/types.ts';
-import { isWhole } from '../whole.ts';
+import { Timeline } from '../../src/run/timeline/timeline.ts';
 import { coveredOn } from './covered.ts';
 import { expect, test } from './fixture.ts';
-import { cluster, type Moment, momentAt } from './moments.ts';
+import { cluster, momentAt } from './moments.ts';
 import { hashOf, open } from './raftlight.ts';
 import { playToStops } from './stops.ts';
 
-/** Nothing in the cluster covers anything else, at stops of scenes and at random moments of random clusters. */
+/** Nothing in the cluster covers anything else. The suite takes a sample; `npm run more -- covered` looks at everything. */
 
-const SIZES = [
-  { width: 390, height: 844 },
-  { width: 1366, height: 768 },
-  { width: 1920, height: 1080 },
+type View = { readonly mode?: 'stage' };
+
+const SCREENS: readonly (readonly [name: string, width: number, height: number, view: View])[] = [
+  ['390x844', 390, 844, {}],
+  ['844x390', 844, 390, {}],
+  ['1366x768', 1366, 768, {}],
+  ['1920x1080', 1920, 1080, {}],
+  ['the room', 1920, 1080, { mode: 'stage' }],
 ];
-const MODES = [undefined, 'stage'] as const;
 
-const isAll = isWhole && process.env['EVERY_WAY'] !== undefined;
-/** Without WHOLE and EVERY_WAY, every so many stops are looked at; at each size others. */
+const isAll = process.env['EVERY_STOP'] !== undefined;
+const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 0);
+/** The sample has every so many scenes, and others on each screen. */
 const EVERY = isAll ? 1 : 43;
-const RANDOM = isAll ? 70 : 5;
+const RANDOM = isAll ? 200 : 7;
+
+interface Moment {
+  readonly said: string;
+  readonly hash: string;
+  readonly world: World;
+}
 
 /** Numbers from 0 to 1 that depend on nothing but the seed. */
 function drawer(seed: number): () => number {
@@ -33,8 +46,8 @@ function drawer(seed: number): () => number {
   };
 }
 
-/** A cluster of 3 to 9 servers to which something happens, at a moment in which messages are likely to be under way. */
-function randomMoment(seed: number, mode: (typeof MODES)[number]): Promise<Moment> {
+/** A cluster of 3 to 9 servers to which something happens, at a moment in which messages are under way. */
+async function randomMoment(seed: number, view: View): Promise<Moment> {
   const draw = drawer(seed);
   const count = 3 + (seed % 7);
   const names = Array.from({ length: count }, (_, nth) => `S${nth + 1}`);
@@ -45,70 +58,70 @@ function randomMoment(seed: number, mode: (typeof MODES)[number]): Promise<Momen
     { at: 210 + Math.round(draw() * 60), do: 'submit', client: 'C1', command: 'set y 2' },
     ...(draw() < 0.5 ? [{ at: 260, do: 'partition', groups: [names.slice(0, half), names.slice(half)] } as const] : []),
     ...(draw() < 0.5 ? [{ at: 300, do: 'crash', server: some() } as const] : []),
+    ...(draw() < 0.3 ? [{ at: 100, do: 'cut', from: 'S1', to: names[half] ?? 'S2' } as const] : []),
   ];
-  const scenario = cluster(actions, { servers: names.map((id) => ({ id })), seed });
-  return momentAt(scenario, 150 + Math.round(draw() * 500), mode === undefined ? {} : { mode });
-}
-
-async function troublesAt(
-  page: Page,
-  { hash, stateHash: fingerprint }: Moment,
-  said: string,
-): Promise<string[] | null> {
-  await page.evaluate((to) => location.assign(to), hash);
-  await expect.poll(() => hashOf(page), said).toBe(fingerprint);
-  let found = await coveredOn(page);
-  // What is drawn late gets a second look.
-  for (let look = 0; look < 4 && found?.length !== 0; look++) {
-    await page.waitForTimeout(50);
-    found = await coveredOn(page);
+  // Timeouts that lie close together make many candidates, and crowds of messages.
+  const raft = { electionTimeoutMs: [150, draw() < 0.4 ? 175 : 300] } as const;
+  const scenario = cluster(actions, { servers: count, seed, raft });
+  const timeline = Timeline.of(toSpec(scenario));
+  for (let atMs = 150 + Math.round(draw() * 500); ; atMs += 7) {
+    timeline.extendTo({ atUs: atMs * 1000 });
+    const world = timeline.worldAt(timeline.steps);
+    if (messagesInFlight(world).length === 0) continue;
+    return { said: `seed ${seed}`, hash: (await momentAt(scenario, atMs, view)).hash, world };
   }
-  return found?.map((trouble) => `${said}: ${trouble}`) ?? null;
 }
 
-async function momentsOfScene(id: string, mode: (typeof MODES)[number]): Promise<Moment[]> {
-  const { timeline, stops } = await playToStops(id);
-  return stops.map((stop) => {
-    const position = { step: stop.step, offsetUs: stop.atUs - timeline.index.atUs(stop.step) };
-    const fingerprint = stateHash(timeline.worldAt(stop.step));
-    const view = mode === undefined ? {} : { mode };
-    return {
-      hash: sceneLink({ scene: id, variant: null, position, fingerprint, view }),
-      step: stop.step,
-      stateHash: fingerprint,
-    };
+async function stopsOf(scene: string, view: View): Promise<Moment[]> {
+  const { timeline, stops } = await playToStops(scene);
+  return stops.map(({ step, atUs }, nth) => {
+    const position = { step, offsetUs: atUs - timeline.index.atUs(step) };
+    const world = timeline.worldAt(step);
+    const hash = sceneLink({ scene, variant: null, position, fingerprint: stateHash(world), view });
+    return { said: `${scene}, stop ${nth + 1}`, hash, world };
   });
 }
 
-for (const [nth, viewport] of SIZES.entries()) {
-  for (const mode of MODES) {
-    const place = nth * MODES.length + MODES.indexOf(mode);
-    test.describe(`${viewport.width}x${viewport.height}${mode === undefined ? '' : ' in the room'}`, () => {
-      test.use({ viewport });
-      test('nothing covers anything else in the cluster', async ({ page }) => {
-        test.setTimeout(isAll ? 3_600_000 : 180_000);
-        const troubles: string[] = [];
-        let looked = 0;
-        const look = async (moment: Moment, said: string): Promise<void> => {
-          const found = await troublesAt(page, moment, said);
-          troubles.push(...(found ?? []));
-          if (found !== null) looked++;
-        };
-        await open(page, '');
-        for (let seed = place * RANDOM; seed < (place + 1) * RANDOM; seed++) {
-          await look(await randomMoment(seed, mode), `random ${seed}`);
-        }
-        const scenes = SCENES.filter((_, scene) => scene % EVERY === place % EVERY);
-        for (const { id } of scenes) {
-          for (const [stop, moment] of (await momentsOfScene(id, mode)).entries()) {
-            await look(moment, `${id}, stop ${stop + 1}`);
-          }
-        }
-        // The room shows no cluster on a phone.
-        if (mode === undefined) expect(looked, 'moments with a cluster on show').toBeGreaterThanOrEqual(RANDOM);
-        test.info().annotations.push({ type: 'moments', description: String(looked) });
-        expect(troubles).toEqual([]);
-      });
-    });
+/** Goes from moment to moment in one page. */
+async function troublesAt(page: Page, moments: readonly Moment[]): Promise<string[]> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, moments[0]?.hash ?? '');
+  const troubles: string[] = [];
+  for (const { said, hash, world } of moments) {
+    await page.evaluate((to) => location.assign(to), hash);
+    await expect.poll(() => hashOf(page), { message: said, intervals: [10] }).toBe(stateHash(world));
+    await page.evaluate(settled);
+    troubles.push(...(await coveredOn(page, world)).map((trouble) => `${said}: ${trouble}`));
   }
+  return troubles;
+}
+
+/** Runs in the page: waits until all its parts have come, and the cluster has taken the size of its box. */
+async function settled(): Promise<void> {
+  for (let calm = 0; calm < 2; ) {
+    await new Promise(requestAnimationFrame);
+    const svg = document.querySelector('.cluster-drawing');
+    const lag = (side: 'clientWidth' | 'clientHeight') =>
+      Math.abs((svg?.[side] ?? 0) - (svg?.parentElement?.[side] ?? 0));
+    calm = document.querySelector('[data-coming]') || lag('clientWidth') + lag('clientHeight') > 2 ? 0 : calm + 1;
+  }
+}
+
+for (const [nth, [screen, width, height, view]] of SCREENS.entries()) {
+  test.describe(`${screen}: nothing in the cluster is covered`, () => {
+    test.use({ viewport: { width, height } });
+    if (isAll) test.describe.configure({ timeout: 900_000 });
+
+    test('at the stops of scenes', async ({ page }) => {
+      const scenes = SCENES.filter((_, scene) => scene % EVERY === nth % EVERY);
+      const stops = (await Promise.all(scenes.map(({ id }) => stopsOf(id, view)))).flat();
+      expect(stops.length).toBeGreaterThan(0);
+      expect(await troublesAt(page, stops)).toEqual([]);
+    });
+
+    test('at random moments', async ({ page }) => {
+      const moments = Array.from({ length: RANDOM }, (_, one) => randomMoment(FIRST_SEED + nth * RANDOM + one, view));
+      expect(await troublesAt(page, await Promise.all(moments))).toEqual([]);
+    });
+  });
 }

@@ -1,4 +1,6 @@
 import type { Page } from '@playwright/test';
+import type { World } from '../../src/engine/cluster/types.ts';
+import { messagesInFlight } from '../../src/engine/simulation/world.ts';
 
 interface Box {
   readonly left: number;
@@ -24,8 +26,7 @@ interface Disc {
 
 interface Arrow {
   readonly from: string;
-  readonly to: string;
-  readonly count: number;
+  readonly to: readonly string[];
   /** Where it is, and in which direction it points. */
   readonly x: number;
   readonly y: number;
@@ -33,7 +34,7 @@ interface Arrow {
   readonly dy: number;
 }
 
-/** The cluster as it is drawn, in px of the window. */
+/** The cluster as it is drawn, in its own px: the room enlarges them. */
 interface Drawn {
   readonly room: Box;
   readonly parts: readonly Part[];
@@ -43,18 +44,54 @@ interface Drawn {
   readonly discs: readonly Disc[];
   readonly letters: readonly Part[];
   readonly arrows: readonly Arrow[];
+  /** How many messages all marks stand for. */
+  readonly messages: number;
+  /** The addresses of servers with votes beside them. */
+  readonly tallies: readonly string[];
   /** The middle of each server and client, by address. */
   readonly hosts: { readonly [address: string]: { readonly x: number; readonly y: number } };
 }
 
-/**
- * What is wrong with the cluster as it is drawn now, in few words: covered, cut off, or pointing the wrong way. Null where no
- * cluster is on show.
- */
-export async function coveredOn(page: Page): Promise<string[] | null> {
+/** What is wrong with the cluster of a world as it is drawn now: missing, covered, cut off, or pointing the wrong way. */
+export async function coveredOn(page: Page, world: World): Promise<string[]> {
   const drawn = await page.evaluate(drawnNow);
-  if (drawn === null) return null;
-  return [...new Set([...touching(drawn), ...cutOff(drawn), ...astray(drawn), ...innerLetters(drawn)])];
+  if (drawn === null) return ['no cluster is on show'];
+  const hidden = await page.evaluate(hiddenByPage);
+  return [
+    ...new Set([
+      ...missing(drawn, world),
+      ...touching(drawn),
+      ...cutOff(drawn),
+      ...astray(drawn),
+      ...innerLetters(drawn),
+      ...hidden,
+    ]),
+  ];
+}
+
+/** To leave something out is no way to keep it from being covered. */
+function missing({ messages, tallies }: Drawn, world: World): string[] {
+  const sent = messagesInFlight(world).length;
+  const candidates = world.hosts.filter(
+    ({ up, state }) => up && state.kind === 'server' && state.raft.role.endsWith('candidate'),
+  );
+  return [
+    ...(messages === sent ? [] : [`${messages} of ${sent} messages are drawn`]),
+    ...candidates
+      .filter(({ address }) => !tallies.includes(String(address)))
+      .map(({ address }) => `S${address} has no votes`),
+  ];
+}
+
+/** Runs in the page: the texts and messages that lie outside of the window, or under another part of the page. */
+function hiddenByPage(): string[] {
+  return [...document.querySelectorAll('.cluster-drawing :is(text, .message-body)')].flatMap((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    const over = document.elementFromPoint(x + width / 2, y + height / 2);
+    return over?.closest('.cluster-view')
+      ? []
+      : [`the cluster is hidden by ${over?.getAttribute('class') ?? 'the edge'}`];
+  });
 }
 
 /** Strokes and letters are a little smaller than their boxes. */
@@ -103,12 +140,12 @@ function cutOff({ room, parts, texts }: Drawn): string[] {
 /** The arrows that point past their receivers; that of several messages points to the middle of these. */
 function astray({ arrows, hosts }: Drawn): string[] {
   return arrows
-    .filter(({ to, count, x, y, dx, dy }) => {
-      const receiver = hosts[to];
-      if (receiver === undefined) return false;
-      const [wishX, wishY] = [receiver.x - x, receiver.y - y];
-      const turn = (dx * wishX + dy * wishY) / (Math.hypot(dx, dy) * Math.hypot(wishX, wishY));
-      return turn < Math.cos(((count === 1 ? 60 : 100) * Math.PI) / 180);
+    .filter(({ from, to, x, y, dx, dy }) => {
+      const middle = (axis: 'x' | 'y') => to.reduce((sum, one) => sum + (hosts[one]?.[axis] ?? 0), 0) / to.length;
+      const cosine = (start = { x, y }): number =>
+        Math.cos(Math.atan2(middle('y') - start.y, middle('x') - start.x) - Math.atan2(dy, dx));
+      // Within 20 degrees of the receiver, and never back towards the sender.
+      return cosine() < 0.94 || cosine(hosts[from]) < 0;
     })
     .map(({ from, to }) => `the arrow of ${from}>${to} points past its receiver`);
 }
@@ -131,47 +168,58 @@ function innerLetters({ discs, letters }: Drawn): string[] {
 
 /** Runs in the page. */
 function drawnNow(): Drawn | null {
-  const svg = document.querySelector('.server-node')?.closest('svg');
-  if (!svg || svg.getBoundingClientRect().width === 0) return null;
-  const things = [...svg.querySelectorAll<SVGElement>('.server-node, .client-node, .message, .tally, .client-waits')];
+  const svg = document.querySelector<SVGSVGElement>('.cluster-drawing');
+  if (!svg?.querySelector('.server-node') || svg.querySelector('[data-coming]')) return null;
+  const zoom = svg.getScreenCTM()?.a ?? 1;
+  const boxOf = (element: Element): DOMRect => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return new DOMRect(x / zoom, y / zoom, width / zoom, height / zoom);
+  };
+  const things = [
+    ...svg.querySelectorAll<SVGElement>(
+      '.server-node, .client-node, .message, .ring-note, .state-badge, .cut-mark, .lost',
+    ),
+  ];
   const thingOf = (element: Element): number => things.findIndex((thing) => thing.contains(element));
   const partsOf = (selector: string, what: string): Part[] =>
     [...svg.querySelectorAll(selector)].flatMap((element) => {
-      const { left, right, top, bottom } = element.getBoundingClientRect();
+      const { left, right, top, bottom } = boxOf(element);
       const thing = thingOf(element);
       const said = `${what} ${things[thing]?.dataset['message'] ?? element.textContent}`;
       return right > left ? [{ said, thing, box: { left, right, top, bottom } }] : [];
     });
   const letters = partsOf('.role-badge', 'letter');
   const discs = [...svg.querySelectorAll('.server-node')].map((node): Disc => {
-    const circle = node.querySelector('.timer-track') ?? node.querySelector('.server-mark circle') ?? node;
-    const { left, top, width } = circle.getBoundingClientRect();
+    const circle = node.querySelector('.timer-track') ?? node.querySelector('.server-disc circle') ?? node;
+    const { left, top, width } = boxOf(circle);
     const name = node.querySelector('.server-name')?.textContent ?? '';
     return { thing: thingOf(node), name, x: left + width / 2, y: top + width / 2, radius: width / 2 };
   });
   const hosts = things.flatMap((node, thing) => {
     const address = node.dataset['server'] ?? node.dataset['client'];
-    const { left, right, top, bottom } = (node.querySelector('.client-box') ?? node).getBoundingClientRect();
+    const { left, right, top, bottom } = boxOf(node.querySelector('.client-box') ?? node);
     const place = discs.find((disc) => disc.thing === thing) ?? { x: (left + right) / 2, y: (top + bottom) / 2 };
     return address === undefined ? [] : [[address, { x: place.x, y: place.y }] as const];
   });
   const arrows = [...svg.querySelectorAll<SVGGElement>('.message-pointer')].flatMap((pointer): Arrow[] => {
-    const { message = '', count = '1' } = things[thingOf(pointer)]?.dataset ?? {};
-    const [from = '', to = ''] = message.split(' ');
+    const { message = '', receivers = '' } = things[thingOf(pointer)]?.dataset ?? {};
+    const [from = ''] = message.split(' ');
     const matrix = pointer.getScreenCTM();
-    return matrix ? [{ from, to, count: Number(count), x: matrix.e, y: matrix.f, dx: matrix.a, dy: matrix.b }] : [];
+    return matrix
+      ? [{ from, to: receivers.split(' '), x: matrix.e / zoom, y: matrix.f / zoom, dx: matrix.a, dy: matrix.b }]
+      : [];
   });
-  const { left, right, top, bottom } = svg.getBoundingClientRect();
+  const { left, right, top, bottom } = boxOf(svg);
   return {
     room: { left, right, top, bottom },
     parts: [
       ...letters,
-      ...partsOf('.message-body > :not(.message-count)', 'message'),
+      ...partsOf('.message-body', 'message'),
       ...partsOf('.message-count', 'count of'),
       ...partsOf('.message-pointer', 'arrow of'),
-      ...partsOf('.state-disc, .disk-badge > circle, .transfer-badge circle, .membership-badge', 'badge'),
+      ...partsOf('.cut-mark circle, .lost', 'sign'),
       ...partsOf('.client-box', 'client'),
-      ...partsOf('.client-waits, .process-word, .tally-title, .pip', 'words'),
+      ...partsOf('.ring-note > *', 'words'),
     ],
     // Letters are lower than their boxes.
     names: partsOf('.server-name, .server-term, .client-name', 'name').map(({ box, ...name }) => {
@@ -182,6 +230,8 @@ function drawnNow(): Drawn | null {
     discs,
     letters,
     arrows,
+    messages: things.reduce((sum, { dataset }) => sum + Number(dataset['count'] ?? 0), 0),
+    tallies: things.filter((thing) => thing.matches('.tally')).map(({ dataset }) => dataset['of'] ?? ''),
     hosts: Object.fromEntries(hosts),
   };
 }

@@ -6,8 +6,8 @@ import { nameOf } from '../../engine/cluster/names.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { MovingParts, useScene } from '../../picture/cluster/moving-parts.ts';
-import { Ring } from '../../picture/cluster/ring.tsx';
+import { MovingParts } from '../../picture/cluster/moving-parts.ts';
+import { Ring, useScene } from '../../picture/cluster/ring.tsx';
 import { logsPicture, stillMarks } from '../../picture/figure/logs.ts';
 import { roleProps } from '../../picture/gestures/pointing.ts';
 import { grown } from '../../picture/layout/point.ts';
@@ -168,26 +168,25 @@ function Side({ branch, step, atUs, twin, differing, onShow }: Props) {
         </button>
       </div>
       <p className="side-event">{sentenceOf({ timeline, step }, text, name)}</p>
-      <SideRing world={world} atUs={atUs} differing={differing} />
+      <SideRing drawn={{ timeline, step, world }} atUs={atUs} differing={differing} />
       <SideLogs drawn={{ timeline, step, world }} twin={twin} differing={differing} />
     </section>
   );
 }
 
 /** The ring of one side at a moment, with circles around what differs from the other side. */
-function SideRing({ world, atUs, differing }: Pick<Props, 'atUs' | 'differing'> & { readonly world: World }) {
+function SideRing({ drawn, atUs, differing }: Pick<Props, 'atUs' | 'differing'> & { readonly drawn: Drawn }) {
+  const { world } = drawn;
   const text = useText();
   const names = useNames();
   const [box, size] = useSize<HTMLDivElement>();
-  const scene = useScene(world, size);
-  const [parts] = useState(() => new MovingParts(appStore, true));
+  const scene = useScene(drawn, size);
+  const [parts] = useState(() => new MovingParts());
   const isShown = size.width > 0;
   useEffect(() => {
     if (!isShown) return;
-    parts.setScene(scene, 1);
-    parts.show({ world, displayUs: atUs });
-    parts.mark(differing.messages);
-  }, [parts, isShown, scene, world, atUs, differing]);
+    parts.show({ world, displayUs: atUs }, differing.messages);
+  }, [parts, isShown, world, atUs, differing]);
   const messages = messagesInFlight(world).filter(({ from, to }) => !isClient(from) && !isClient(to));
   const told = world.hosts.flatMap(({ address, up, state }) => {
     if (state.kind !== 'server') return [];
@@ -200,7 +199,7 @@ function SideRing({ world, atUs, differing }: Pick<Props, 'atUs' | 'differing'> 
       {isShown && (
         <div inert>
           <Drawing {...size}>
-            <Ring world={world} scene={scene} parts={parts} />
+            <Ring drawn={drawn} scene={scene} parts={parts} />
             {[...scene.places]
               .filter(([address]) => differing.hosts.has(nameOf(address)))
               .map(([address, { x, y }]) => (

@@ -1,47 +1,46 @@
 import { type KeyboardEvent, type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { refOf } from '../../engine/simulation/world.ts';
 import { useDrawnCluster } from '../../page/shared/drawn.ts';
 import { later } from '../../page/shared/later.ts';
 import { useSize } from '../../page/shared/use-size.ts';
-import { appStore, useApp, useEvents, worldOf } from '../../page/state/hooks.ts';
+import { appStore, worldOf } from '../../page/state/hooks.ts';
 import { keepTrying } from '../../page/state/missing.ts';
-import { openMenu } from '../../page/state/open-menu.ts';
+import { type MenuTarget, openMenu } from '../../page/state/open-menu.ts';
 import { useText } from '../../page/state/text.ts';
 import type { Selection } from '../../page/state/types.ts';
 import type { ServerDrag } from '../gestures/drag-server.ts';
-import { isMenuKey, middleOf, openMenuHere, roleProps, selectionAt } from '../gestures/pointing.ts';
+import { clickThing, isMenuKey, middleOf, openMenuHere, roleProps, selectionAt } from '../gestures/pointing.ts';
 import type { Zooming } from '../gestures/zoom.ts';
 import type { ClusterScene } from '../layout/cluster-scene.ts';
+import type { Point } from '../layout/point.ts';
 import { Drawing } from '../marks/drawing.tsx';
 import { usePatterns } from '../marks/patterns.ts';
-import { actOnMessage, moveInRing } from './keys.ts';
-import type { Listed } from './message-list.tsx';
-import type { MovingParts } from './moving-parts.ts';
-import { sceneWhileDragging, useMovingParts, useScene } from './moving-parts.ts';
-import { Ring } from './ring.tsx';
+import { MovingParts } from './moving-parts.ts';
+import { Ring, useScene } from './ring.tsx';
 import { tryOn, tryOut } from './try-on.ts';
 
-const AnotherServer = later(() => import('./another-server.tsx'), 'rest');
-const BrokenServers = later(() => import('./broken-servers.tsx'), 'picture');
 const Dragging = later(() => import('./dragging.tsx'), 'picture');
-const MessageList = later(() => import('./message-list.tsx'), 'picture');
-const RolesCorner = later(() => import('./roles-corner.tsx'), 'rest');
-const Traces = later(() => import('./traces.tsx'), 'picture');
-const Votes = later(() => import('./votes.tsx'), 'picture');
 
-/** The ring: every server, client and message at the cursor, in the space that its container gives. */
+/** In a box that is larger than this, the whole picture grows, with its words and messages. */
+const ROOMY = { width: 640, height: 540 };
+
+/** Every server, client and message at the moment on show, in the box that the page gives. */
 export function ClusterView() {
   const text = useText();
   const [box, size] = useSize<HTMLDivElement>();
-  const { world } = useDrawnCluster();
-  const atRest = useScene(world, size);
+  const zoom = Math.max(1, Math.min(size.width / ROOMY.width, size.height / ROOMY.height));
+  const drawn = useDrawnCluster();
+  const atRest = useScene(drawn, { width: size.width / zoom, height: size.height / zoom });
   const svg = useRef<SVGSVGElement>(null);
   const drawing = useRef<SVGGElement>(null);
   const [drag, setDrag] = useState<ServerDrag | null>(null);
-  const scene = useMemo(() => sceneWhileDragging(atRest, drag), [atRest, drag]);
-  const parts = useMovingParts(scene);
-  const { isAway, reset } = useFingers(svg, drawing, parts);
-  const firstVisit = useApp((state) => state.firstVisit);
-  const [listed, setListed] = useState<Listed | null>(null);
+  const scene = useMemo(
+    () => (drag === null ? atRest : { ...atRest, places: new Map(atRest.places).set(drag.server, drag.point) }),
+    [atRest, drag],
+  );
+  const [parts] = useState(() => new MovingParts());
+  useEffect(() => parts.start(), [parts]);
+  const { isAway, reset } = useFingers(svg, drawing);
   usePatterns();
   return (
     <div className="cluster-view" ref={box}>
@@ -49,27 +48,21 @@ export function ClusterView() {
         ref={svg}
         className="cluster-drawing"
         {...size}
+        viewBox={`0 0 ${scene.ring.width} ${scene.ring.height}`}
         {...roleProps('group', text.cluster.ring)}
         aria-description={text.cluster.keys}
         onMouseDown={leaveFocus}
-        onClick={({ target }) => setListed(choose(target as Element, parts))}
-        onContextMenu={(event) => openMenuHere(event, selectionAt(event.target))}
-        onKeyDown={(event) => onKeyDown(event, scene, parts, setListed)}
+        onClick={({ target, clientX, clientY }) => choose(target as Element, parts, { x: clientX, y: clientY })}
+        onContextMenu={(event) => openMenuHere(event, thingAt(event.target, parts) ?? { kind: 'cluster' })}
+        onKeyDown={(event) => onKeyDown(event, scene, parts)}
       >
         {size.width > 0 && (
           <g ref={drawing}>
-            <Dragging svg={svg} drawing={drawing} scene={atRest} drag={drag} onDrag={setDrag} />
-            <Ring world={world} scene={scene} parts={parts} hasSurfaces={drag === null}>
-              <StepTraces scene={scene} />
-            </Ring>
-            <Votes world={world} scene={scene} parts={parts} />
-            <BrokenServers scene={scene} />
+            <Dragging svg={svg} drawing={drawing} scene={atRest} moved={scene} drag={drag} onDrag={setDrag} />
+            <Ring drawn={drawn} scene={scene} parts={parts} isDragging={drag !== null} />
           </g>
         )}
       </Drawing>
-      {listed !== null && <MessageList {...listed} onClose={() => setListed(null)} />}
-      {!isAway && !firstVisit && <RolesCorner scene={atRest} />}
-      {!firstVisit && <AnotherServer />}
       {isAway && (
         <button type="button" className="zoom-reset" onClick={reset}>
           {text.cluster.resetZoom}
@@ -79,22 +72,8 @@ export function ClusterView() {
   );
 }
 
-/** Only while the run stands still: in play they would flicker. */
-function StepTraces({ scene }: { readonly scene: ClusterScene }) {
-  const playing = useApp((state) => state.playing);
-  return playing ? null : <CurrentTraces scene={scene} />;
-}
-
-function CurrentTraces({ scene }: { readonly scene: ClusterScene }) {
-  return <Traces events={useEvents()} scene={scene} />;
-}
-
 /** Zoom and long presses come after the first picture: nobody needs them in the first second. */
-function useFingers(
-  svg: React.RefObject<SVGSVGElement | null>,
-  drawing: React.RefObject<SVGGElement | null>,
-  parts: MovingParts,
-) {
+function useFingers(svg: React.RefObject<SVGSVGElement | null>, drawing: React.RefObject<SVGGElement | null>) {
   const [isAway, setAway] = useState(false);
   const zooming = useRef<Zooming | null>(null);
   useEffect(() => {
@@ -105,7 +84,6 @@ function useFingers(
       stopPresses = watchLongPress(svg.current);
       zooming.current = watchZoom(svg.current, (transform, away) => {
         drawing.current?.setAttribute('transform', transform);
-        parts.redraw();
         setAway(away);
       });
     });
@@ -114,50 +92,72 @@ function useFingers(
       stopPresses();
       zooming.current?.destroy();
     };
-  }, [svg, drawing, parts]);
+  }, [svg, drawing]);
   return { isAway, reset: () => zooming.current?.reset() };
 }
 
-/**
- * Selects what was clicked. On a first visit, a click on a server or client tries something out. The list of all messages
- * that share a mark opens instead.
- */
-function choose(target: Element, parts: MovingParts): Listed | null {
-  const selection = selectionAt(target);
+/** What an element stands for. A mark with a count stands for all its messages. */
+function thingAt(target: EventTarget, parts: MovingParts): MenuTarget | null {
+  const thing = selectionAt(target);
+  const messages = thing?.kind === 'message' ? parts.messagesIn(thing.ref) : [];
+  return messages.length > 1 ? { kind: 'messages', refs: messages.map(refOf) } : thing;
+}
+
+/** Answers a click. On a first visit, a click on a server or client tries something out. */
+function choose(target: Element, parts: MovingParts, point?: Point): void {
+  const thing = thingAt(target, parts);
   const state = appStore.getState();
-  const messages = selection?.kind === 'message' ? parts.messagesIn(selection.ref) : [];
-  if (messages.length > 1) return { messages, at: middleOf(target) };
-  const isHost = selection?.kind === 'server' || selection?.kind === 'client';
-  const chosen = state.firstVisit && isHost ? tryOn(worldOf(state), selection.id) : null;
-  if (chosen === null) state.select(selection);
+  const isHost = thing?.kind === 'server' || thing?.kind === 'client';
+  const chosen = state.firstVisit && isHost ? tryOn(worldOf(state), thing.id) : null;
+  if (chosen === null) clickThing(thing, target, point);
   else tryOut(chosen);
-  return null;
 }
 
-function onKeyDown(
-  event: KeyboardEvent<SVGSVGElement>,
-  scene: ClusterScene,
-  parts: MovingParts,
-  onList: (listed: Listed | null) => void,
-): void {
-  const target = event.target as SVGElement;
-  const selection = selectionAt(target);
-  if (selection === null) return;
-  if (isMenuKey(event)) openMenu(selection, middleOf(target));
-  else if (event.key === 'Enter' || event.key === ' ') onList(choose(target, parts));
-  else if (!actsOn(event.key, selection) && !moveInRing(event, target, selection, scene, parts)) return;
-  event.preventDefault();
-  event.stopPropagation();
-}
-
-/** A click on a server or client leaves the focus to the page, so that the arrows go on stepping through the events. */
+/** A click on a server, client or connection leaves the focus to the page, so that the arrows go on stepping through the events. */
 function leaveFocus(event: MouseEvent<SVGSVGElement>): void {
   const kind = selectionAt(event.target)?.kind;
-  if (kind !== 'server' && kind !== 'client') return;
+  if (kind !== 'server' && kind !== 'client' && kind !== 'link') return;
   event.preventDefault();
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
 }
 
-function actsOn(key: string, selection: Selection): boolean {
-  return selection.kind === 'message' && actOnMessage(key, selection.ref, appStore);
+function onKeyDown(event: KeyboardEvent<SVGSVGElement>, scene: ClusterScene, parts: MovingParts): void {
+  const target = event.target as SVGElement;
+  const thing = selectionAt(target);
+  if (thing === null) return;
+  if (thing.kind === 'server') parts.focusedServer = thing.id;
+  const { key } = event;
+  const { act } = appStore.getState();
+  const [message] = thing.kind === 'message' ? parts.messagesIn(thing.ref) : [];
+  const next = nextInFocus(event, thing, scene, parts);
+  if (isMenuKey(event)) openMenu(thingAt(target, parts) ?? thing, middleOf(target));
+  else if (key === 'Enter' || key === ' ') choose(target, parts);
+  else if (message && (key === 'Delete' || key === 'Backspace')) act({ do: 'drop', message: refOf(message) });
+  else if (message && key.toLowerCase() === 'h')
+    act({ do: message.held ? 'release' : 'hold', message: refOf(message) });
+  else if (next) next.focus();
+  else return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+const TURNS: { readonly [key: string]: number } = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+/** Arrows go around the ring, or around the messages of a server. Tab goes from a server through its messages. */
+function nextInFocus(
+  { key, shiftKey, target }: KeyboardEvent,
+  thing: Selection,
+  scene: ClusterScene,
+  parts: MovingParts,
+) {
+  const messages = parts.messagesAt(parts.focusedServer);
+  if (key === 'Tab' && (thing.kind === 'server' || thing.kind === 'message')) {
+    const row = [parts.hostElement(parts.focusedServer), ...messages];
+    return row[row.indexOf(target as SVGElement) + (shiftKey ? -1 : 1)];
+  }
+  const turn = TURNS[key];
+  if (turn === undefined) return null;
+  const around =
+    thing.kind === 'message' ? messages : [...scene.order, ...scene.clients].map((one) => parts.hostElement(one));
+  return around.at((around.indexOf(target as SVGElement) + turn) % around.length);
 }

@@ -2,14 +2,15 @@ import { type RefObject, useEffect } from 'react';
 import type { Address } from '../../engine/simulation/types.ts';
 import { appStore } from '../../page/state/hooks.ts';
 import { useNames, useText } from '../../page/state/text.ts';
+import { surfaceMark } from '../figure/connections.ts';
+import { labelAt } from '../figure/mark.ts';
 import { type ServerDrag, watchServerDrag } from '../gestures/drag-server.ts';
 import { type ClusterScene, placeOf } from '../layout/cluster-scene.ts';
-import { lettersOf } from '../layout/letters.ts';
-import type { Point } from '../layout/point.ts';
+import { textWidth } from '../layout/letters.ts';
+import { keptInside, type Point } from '../layout/point.ts';
 import { OUTER_RADIUS } from '../layout/ring.ts';
 import { groupUnder } from '../layout/surface.ts';
-import { Surface } from './links.tsx';
-import { sceneWhileDragging } from './moving-parts.ts';
+import { Marks } from '../marks/drawing.tsx';
 
 type Groups = readonly (readonly Address[])[];
 
@@ -40,14 +41,17 @@ export default function Dragging(props: {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly drawing: RefObject<SVGGElement | null>;
   readonly scene: ClusterScene;
+  /** The scene with the dragged server under the pointer. */
+  readonly moved: ClusterScene;
   readonly drag: ServerDrag | null;
   readonly onDrag: (drag: ServerDrag | null) => void;
 }) {
-  const { svg, drawing, scene, drag, onDrag } = props;
+  const { svg, drawing, scene, moved, drag, onDrag } = props;
   useEffect(() => {
     if (svg.current === null || scene.servers.length < 2) return;
+    const reach = OUTER_RADIUS * scene.ring.scale;
     const placeAt = (clientX: number, clientY: number): Point =>
-      inside(toDrawing(drawing.current, clientX, clientY), scene);
+      keptInside(toDrawing(drawing.current, clientX, clientY), { width: reach, height: reach }, scene.ring);
     return watchServerDrag(svg.current, placeAt, onDrag, (dropped) => {
       const groups = groupsAfter(scene, dropped);
       if (sameGroups(groups, scene.groups)) return;
@@ -55,14 +59,7 @@ export default function Dragging(props: {
       appStore.getState().act(groups.length === 1 ? { do: 'healAll' } : { do: 'partition', groups });
     });
   }, [svg, drawing, scene, onDrag]);
-  return drag && <DragPreview drag={drag} scene={sceneWhileDragging(scene, drag)} />;
-}
-
-/** A dragged server stays in sight. */
-function inside({ x, y }: Point, { ring }: ClusterScene): Point {
-  const reach = OUTER_RADIUS * ring.scale;
-  const clamp = (value: number, most: number): number => Math.max(reach, Math.min(most - reach, value));
-  return { x: clamp(x, ring.width), y: clamp(y, ring.height) };
+  return drag && <DragPreview drag={drag} scene={moved} />;
 }
 
 function toDrawing(drawing: SVGGElement | null, clientX: number, clientY: number): Point {
@@ -70,16 +67,6 @@ function toDrawing(drawing: SVGGElement | null, clientX: number, clientY: number
   if (matrix === undefined) return { x: clientX, y: clientY };
   const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(matrix);
   return { x, y };
-}
-
-/** Below the dragged server, or above it at the lower edge. */
-function wordsPlace({ x, y }: Point, { ring }: ClusterScene, words: string): Point {
-  const half = lettersOf(words) * 3.6;
-  const below = y + 68 * ring.scale;
-  return {
-    x: Math.max(half, Math.min(ring.width - half, x)),
-    y: below < ring.height - 4 ? below : y - 58 * ring.scale,
-  };
 }
 
 /** The surfaces as they would be after the drop, and the words for it. */
@@ -94,21 +81,12 @@ function DragPreview({ drag, scene }: { readonly drag: ServerDrag; readonly scen
     others.length === 0
       ? text.dropToCutOff(name(drag.server))
       : text.dropToJoin(name(drag.server), others.join(common.signs.name));
-  return (
-    <g>
-      {groups.map((group) => (
-        <Surface
-          key={group.join(' ')}
-          points={group.map((server) => placeOf(scene, server))}
-          scale={scene.ring.scale}
-          className={group.includes(drag.server) && changes ? 'target' : ''}
-        />
-      ))}
-      {changes && (
-        <text className="drag-words" {...wordsPlace(drag.point, scene, words)}>
-          {words}
-        </text>
-      )}
-    </g>
-  );
+  const { ring } = scene;
+  const { x, y } = drag.point;
+  // The words stand below the dragged server, or above it at the lower edge.
+  const away = (y + 80 * ring.scale < ring.height ? 68 : -68) * ring.scale;
+  const place = keptInside({ x, y: y + away }, { width: textWidth(words, 13) / 2, height: 8 }, ring);
+  const marks = groups.map((group) => surfaceMark(scene, group, group === own && changes ? 'lit' : 'region'));
+  if (changes) marks.push(labelAt(place, words, 13, { ink: 'accent-text', hasHalo: true }));
+  return <Marks marks={marks} />;
 }

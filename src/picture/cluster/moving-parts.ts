@@ -1,204 +1,177 @@
-import { useEffect, useMemo, useState } from 'react';
-import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
+import { nameOf } from '../../engine/cluster/names.ts';
+import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
+import { messageName } from '../../engine/simulation/world.ts';
 import { subscribeFrame } from '../../page/state/frame.ts';
-import { appStore, useTimeline } from '../../page/state/hooks.ts';
-import type { App } from '../../page/state/store.ts';
-import { namesOf } from '../../page/state/text.ts';
-import type { Moment } from '../../page/state/types.ts';
-import { messagesOf as textsOf } from '../../texts/index.ts';
-import type { ServerDrag } from '../gestures/drag-server.ts';
-import { selectionAt } from '../gestures/pointing.ts';
-import { type ClusterScene, type RingLayout, sceneOf } from '../layout/cluster-scene.ts';
-import type { Box, Size } from '../layout/point.ts';
-import { ringFor } from '../layout/ring.ts';
-import { MessageLayer } from './message-layer.ts';
+import { appStore } from '../../page/state/hooks.ts';
+import type { Moment, Selection } from '../../page/state/types.ts';
+import { dashOf, type Gauge, type Setting } from '../figure/hosts.ts';
+import { tenth } from '../figure/mark.ts';
+import { glyphHalf } from '../figure/message-glyph.ts';
+import { type MessageMark, messageMarks, messageParts, roadMarks } from '../figure/traffic.ts';
+import { type Taken, takenByHosts } from '../layout/cluster-scene.ts';
+import { angleTo, boxAround, grown, ORIGIN } from '../layout/point.ts';
+import { elementsOf, svgElement } from '../marks/drawing.tsx';
 
-/** Everything in the ring that moves per frame: arcs of timers and leases, disks that fill, and messages. */
+function messageId({ from, to, ordinal, copy }: MessageRef): string {
+  return `${from} ${to} ${ordinal} ${copy}`;
+}
+
+/** A screen reader names so many of the messages that share a mark; its menu lists all. */
+const MOST_NAMED = 12;
+
+/** The elements of one mark. Its road lies in a layer of its own, under all servers and messages. */
+class MessageNode {
+  readonly root = svgElement('g', { class: 'message', role: 'button', tabindex: -1 });
+  readonly road = svgElement('g', { class: 'road' });
+  envelopes: readonly ClusterEnvelope[] = [];
+  /** Stays while the rest is drawn again, so that a click that has begun on it is not lost. */
+  private readonly hit = this.root.appendChild(svgElement('rect', { class: 'halo message-hit', rx: 18 }));
+  private readonly glyph = this.root.appendChild(svgElement('g', { class: 'glyph' }));
+  private looks = '';
+
+  show(mark: MessageMark, setting: Setting): void {
+    const { at, target, look, pointer, envelopes } = mark;
+    const roads = roadMarks(mark);
+    // An arrow turns in steps of some degrees, so that most frames only move it.
+    const turn = Math.round(8 * angleTo(at, target));
+    const looks = [look.label, look.kind, pointer, turn, roads.length, setting.text.cluster.ring].join();
+    const isSame =
+      envelopes.length === this.envelopes.length && envelopes.every((one, nth) => one === this.envelopes[nth]);
+    if (looks !== this.looks || !isSame) {
+      this.dress(mark, setting);
+      this.road.replaceChildren(...elementsOf(roads));
+    }
+    this.looks = looks;
+    this.envelopes = envelopes;
+    for (const [nth, { d }] of roads.entries()) this.road.children[nth]?.setAttribute('d', d);
+    this.root.setAttribute('transform', `translate(${tenth(at.x)} ${tenth(at.y)})`);
+  }
+
+  private dress(mark: MessageMark, { name, text }: Setting): void {
+    const { envelopes } = mark;
+    const names = envelopes
+      .slice(0, MOST_NAMED)
+      .map(({ from, to, message, held }) => text.cluster.message(name(from), name(to), text.thingOf(message), held));
+    const receivers = [...new Set(envelopes.map(({ to }) => to))].join(' ');
+    this.root.setAttribute('aria-label', names.join(text.common.signs.saying));
+    Object.assign(this.root.dataset, { message: messageId(envelopes[0]), count: envelopes.length, receivers });
+    const box = grown(boxAround(ORIGIN, glyphHalf(mark.look)), 7);
+    for (const [side, length] of Object.entries(box)) this.hit.setAttribute(side, String(length));
+    this.glyph.replaceChildren(...elementsOf(messageParts(mark)));
+  }
+}
+
+/** Everything in the cluster that moves in every frame, without React: messages, timers, leases, and disks that fill. */
 export class MovingParts {
-  readonly paths = new FilledPaths();
   /** The server whose messages Tab goes through. */
   focusedServer: Address = 0;
-  private readonly app: App;
-  /** Nothing in a picture can be pointed at. */
-  private readonly isPicture: boolean;
-  private scene: ClusterScene | null = null;
-  private layer: MessageLayer | null = null;
+  readonly roads: { current: SVGGElement | null } = { current: null };
+  readonly messages: { current: SVGGElement | null } = { current: null };
+  private readonly nodes = new Map<string, MessageNode>();
+  private readonly gauges = new Map<SVGElement, Gauge>();
+  private setting: Setting | null = null;
+  private taken: Taken | null = null;
   private moment: Moment | null = null;
-  private taken: readonly Box[] = [];
+  private marked: ReadonlySet<string> | undefined;
+  /** Messages in a crowd stand still until the next event. */
+  private isStill = false;
 
-  constructor(app: App, isPicture = false) {
-    this.app = app;
-    this.isPicture = isPicture;
-  }
-
-  /** Puts the message nodes into `host`; returns how to take them out again. */
-  attachMessages(host: SVGGElement | null): () => void {
-    if (host === null) return () => undefined;
-    const listening = new AbortController();
-    const { signal } = listening;
-    if (!this.isPicture) {
-      host.addEventListener('pointerover', this.onOver, { signal });
-      host.addEventListener('pointerout', this.onOut, { signal });
-    }
-    this.layer = new MessageLayer(host, this.nameOf);
-    this.layer.onFocusLost = ({ to }) =>
-      host.ownerSVGElement?.querySelector<SVGElement>(`[data-server="${to}"]`)?.focus();
-    this.light();
-    this.redraw();
-    return () => {
-      listening.abort();
-      host.replaceChildren();
-      this.layer = null;
-    };
-  }
-
-  private readonly onOver = (event: Event): void => {
-    if (event instanceof PointerEvent && event.pointerType === 'touch') return;
-    this.app.getState().setHover(selectionAt(event.target));
-  };
-
-  private readonly onOut = (): void => {
-    this.app.getState().setHover(null);
-  };
-
-  private readonly nameOf = (envelopes: readonly ClusterEnvelope[]): string => {
-    if (this.isPicture) return '';
-    const { language, scenario } = this.app.getState();
-    const name = namesOf(scenario);
-    const { cluster, common, thingOf } = textsOf(language);
-    return envelopes
-      .map(({ from, to, message, held }) => cluster.message(name(from), name(to), thingOf(message), held))
-      .join(common.signs.saying);
-  };
-
-  /** `fullUs`: how long a whole turn of a timer arc is. */
-  setScene(scene: ClusterScene, fullUs: number): void {
-    this.scene = scene;
-    this.paths.fullUs = fullUs;
-    this.redraw();
-  }
-
-  /** Begins to follow frames and lights; returns how to stop. */
+  /** Follows the frames of the page, and what is selected on it. Returns how to stop. */
   start(): () => void {
     const stopFrames = subscribeFrame((moment) => this.show(moment));
-    const stopLights = this.app.subscribe((state, before) => {
+    const stopLights = appStore.subscribe((state, before) => {
       if (state.selection !== before.selection || state.hover !== before.hover) this.light();
     });
-    const onFocus = (event: Event): void => {
-      const focus = selectionAt(event.target);
-      if (focus?.kind === 'server' && focus.id !== this.focusedServer) {
-        this.focusedServer = focus.id;
-        this.redraw();
-      }
-    };
-    document.addEventListener('focusin', onFocus);
     return () => {
       stopFrames();
       stopLights();
-      document.removeEventListener('focusin', onFocus);
     };
   }
 
-  show(moment: Moment): void {
+  /** Says where things stand, and what messages must keep off. */
+  arrange(setting: Setting, taken?: Taken): void {
+    if (taken === undefined && setting === this.setting) return;
+    this.setting = setting;
+    this.taken = taken ?? takenByHosts(setting.scene);
+    this.showMessages();
+  }
+
+  /** `marked`: the names of messages that get an outline. */
+  show(moment: Moment, marked?: ReadonlySet<string>): void {
+    const isSame = this.isStill && moment.world === this.moment?.world && marked === this.marked;
     this.moment = moment;
-    this.redraw();
+    this.marked = marked;
+    for (const [element, gauge] of this.gauges) this.fill(element, gauge);
+    if (!isSame) this.showMessages();
   }
 
-  /** Messages do not pass over these places. */
-  keepFree(taken: readonly Box[]): void {
-    if (taken.length === 0 && this.taken.length === 0) return;
-    this.taken = taken;
-    this.redraw();
+  /** Keeps the element of a gauge up to date. Returns how to stop. */
+  follow(element: SVGElement, gauge: Gauge): () => void {
+    this.gauges.set(element, gauge);
+    // While the run is paused, no other frame follows.
+    this.fill(element, gauge);
+    return () => this.gauges.delete(element);
   }
 
-  /** Puts a circle around these messages. */
-  mark(marked: ReadonlySet<string>): void {
-    this.layer?.setLights({ marked });
+  private fill(element: SVGElement, gauge: Gauge): void {
+    const dash = this.moment === null ? '0 1' : dashOf(gauge, this.moment.world, this.moment.displayUs).join(' ');
+    if (dash !== element.getAttribute('stroke-dasharray')) element.setAttribute('stroke-dasharray', dash);
+  }
+
+  private showMessages(): void {
+    const { moment, setting, taken } = this;
+    const layer = this.messages.current;
+    if (moment === null || setting === null || taken === null || layer === null) return;
+    const marks = messageMarks(moment.world, setting.scene, moment.displayUs, taken);
+    this.isStill = marks.every(({ way }) => way === null);
+    const gone = new Map(this.nodes);
+    for (const mark of marks) {
+      const id = messageId(mark.envelopes[0]);
+      const node = this.nodes.get(id) ?? new MessageNode();
+      node.show(mark, setting);
+      gone.delete(id);
+      if (node.root.parentNode === layer) continue;
+      this.nodes.set(id, node);
+      layer.append(node.root);
+      this.roads.current?.append(node.road);
+    }
+    for (const [id, { root, road, envelopes }] of gone) {
+      if (document.activeElement === root) this.hostElement(envelopes[0]?.to ?? 0)?.focus();
+      root.remove();
+      road.remove();
+      this.nodes.delete(id);
+    }
+    this.light();
   }
 
   private light(): void {
-    const { selection, hover } = this.app.getState();
-    this.layer?.setLights({ selection, hover });
+    const { selection, hover } = appStore.getState();
+    for (const { root, road, envelopes } of this.nodes.values()) {
+      const isMeant = (thing: Selection | null): boolean =>
+        thing?.kind === 'message' && envelopes.some((one) => messageId(one) === messageId(thing.ref));
+      for (const element of [root, road]) element.classList.toggle('selected', isMeant(selection));
+      root.classList.toggle('hovered', isMeant(hover));
+      root.classList.toggle(
+        'marked',
+        envelopes.some((one) => this.marked?.has(messageName(one, nameOf))),
+      );
+    }
   }
 
-  redraw(): void {
-    const { moment, scene } = this;
-    if (moment === null || scene === null) return;
-    this.paths.show(moment);
-    this.layer?.show(moment, scene, this.taken);
+  hostElement(address: Address): SVGElement | null | undefined {
+    const drawing = this.messages.current?.ownerSVGElement;
+    return drawing?.querySelector<SVGElement>(`[data-server="${address}"],[data-client="${address}"]`);
   }
 
+  /** The elements of the messages from or to a server. */
   messagesAt(server: Address): SVGElement[] {
-    return this.layer?.nodesAt(server) ?? [];
+    const isHere = ({ from, to }: ClusterEnvelope): boolean => from === server || to === server;
+    return [...this.nodes.values()].filter(({ envelopes }) => envelopes.some(isHere)).map(({ root }) => root);
   }
 
   /** All messages that share the mark of one. */
   messagesIn(ref: MessageRef): readonly ClusterEnvelope[] {
-    return this.layer?.messagesIn(ref) ?? [];
+    return this.nodes.get(messageId(ref))?.envelopes ?? [];
   }
-}
-
-/** How much of a path is drawn at a moment, from 0 to 1. */
-type ShareAt = (moment: Moment) => number;
-
-interface FilledPath {
-  readonly node: SVGElement;
-  readonly shareAt: ShareAt;
-  shown: number;
-}
-
-/** In how many places a path can end: about half a pixel apart, so that a slow run does not draw it in every frame. */
-const STOPS = 500;
-
-/** Timers, leases and disks: paths that are filled as time passes. They change once per frame, by reference. */
-export class FilledPaths {
-  /** The time that fills the circle of a timer: the longest election timeout, for all servers. */
-  fullUs = 1;
-  private moment: Moment | null = null;
-  private readonly paths = new Set<FilledPath>();
-
-  /** Keeps a path up to date. Returns how to stop. */
-  follow(node: SVGElement, shareAt: ShareAt): () => void {
-    const path = { node, shareAt, shown: -1 };
-    this.paths.add(path);
-    // While the run stands still, no other frame follows.
-    if (this.moment !== null) fill(path, this.moment);
-    return () => this.paths.delete(path);
-  }
-
-  show(moment: Moment): void {
-    this.moment = moment;
-    for (const path of this.paths) fill(path, moment);
-  }
-}
-
-function fill(path: FilledPath, moment: Moment): void {
-  const shown = Math.round(Math.min(1, path.shareAt(moment)) * STOPS);
-  if (shown === path.shown) return;
-  path.shown = shown;
-  path.node.setAttribute('stroke-dasharray', `${(shown * 1000) / STOPS} 1001`);
-}
-
-/** The messages and timers of a ring, which move with every frame. */
-export function useMovingParts(scene: ClusterScene, isPicture = false): MovingParts {
-  const [parts] = useState(() => new MovingParts(appStore, isPicture));
-  const fullUs = useTimeline().spec.electionTimeout.highUs;
-  useEffect(() => {
-    parts.setScene(scene, fullUs);
-  }, [parts, scene, fullUs]);
-  useEffect(() => parts.start(), [parts]);
-  return parts;
-}
-
-export function useScene(world: World, size: Size, layout: RingLayout = ringFor): ClusterScene {
-  const names = world.hosts.map((host) => host.address).join(' ');
-  const { links } = world;
-  return useMemo(() => sceneOf(names.split(' ').map(Number), links, size, layout), [names, links, size, layout]);
-}
-
-/** The scene with the dragged server under the pointer. */
-export function sceneWhileDragging(scene: ClusterScene, drag: ServerDrag | null): ClusterScene {
-  if (drag === null) return scene;
-  return { ...scene, places: new Map(scene.places).set(drag.server, drag.point) };
 }

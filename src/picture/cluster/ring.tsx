@@ -1,59 +1,60 @@
-import { type ReactNode, useEffect, useRef } from 'react';
-import type { World } from '../../engine/cluster/types.ts';
-import { later } from '../../page/shared/later.ts';
-import { useApp } from '../../page/state/hooks.ts';
-import { ClientNode } from './clients.tsx';
 import './cluster.css';
-import { type ClusterScene, hostOf } from '../layout/cluster-scene.ts';
+import { useLayoutEffect, useMemo, useState } from 'react';
+import type { Drawn } from '../../page/shared/drawn.ts';
+import { later } from '../../page/shared/later.ts';
+import { appStore } from '../../page/state/hooks.ts';
+import { useNames, useText } from '../../page/state/text.ts';
+import { hostFigure, type Setting } from '../figure/hosts.ts';
+import { selectionAt } from '../gestures/pointing.ts';
+import { type ClusterScene, hostOf, sceneOf } from '../layout/cluster-scene.ts';
+import type { Size } from '../layout/point.ts';
+import { HostNode } from './host-node.tsx';
 import type { MovingParts } from './moving-parts.ts';
-import { ServerNode } from './server-node.tsx';
 
-const Links = later(() => import('./links.tsx'), 'picture');
-const ProcessNode = later(() => import('../protocols/process-node.tsx'), 'picture');
+const Surroundings = later(() => import('./surroundings.tsx'), 'picture');
 
-interface Props {
-  readonly world: World;
-  readonly scene: ClusterScene;
-  readonly parts: MovingParts;
-  readonly hasSurfaces?: boolean;
-  /** What lies between the servers and the messages. */
-  readonly children?: ReactNode;
-}
-
-/** All servers, clients and messages of a world, where the scene has their places. */
-export function Ring({ world, scene, parts, hasSurfaces = true, children }: Props) {
-  const messages = useRef<SVGGElement>(null);
-  useEffect(() => parts.attachMessages(messages.current), [parts]);
-  return (
-    <g>
-      <Links world={world} scene={scene} hasSurfaces={hasSurfaces} />
-      <Hosts world={world} scene={scene} parts={parts} />
-      {children}
-      {/* Filled and moved by reference. */}
-      <g ref={messages} />
-    </g>
+export function useScene({ world }: Drawn, { width, height }: Size): ClusterScene {
+  const addresses = world.hosts.map((host) => host.address).join();
+  const { links } = world;
+  return useMemo(
+    () => sceneOf(addresses.split(',').map(Number), links, { width, height }),
+    [addresses, links, width, height],
   );
 }
 
-/** Clients first, so that servers lie over their lines. */
-function Hosts({ world, scene, parts }: Pick<Props, 'world' | 'scene' | 'parts'>) {
-  const selected = useApp((state) => (state.selection?.kind === 'server' ? state.selection.id : null));
-  const tabStop = selected !== null && scene.order.includes(selected) ? selected : scene.order[0];
+interface Props {
+  readonly drawn: Drawn;
+  readonly scene: ClusterScene;
+  readonly parts: MovingParts;
+  /** While a server is dragged, the partition that it would make is shown instead of the present one. */
+  readonly isDragging?: boolean;
+}
+
+/** The layers of the cluster, from the lowest up. The first picture needs only servers, clients and messages. */
+export function Ring({ drawn, scene, parts, isDragging = false }: Props) {
+  const text = useText();
+  const name = useNames();
+  const { spec } = drawn.timeline;
+  const setting = useMemo((): Setting => ({ scene, spec, name, text }), [scene, spec, name, text]);
+  const [above, setAbove] = useState<SVGGElement | null>(null);
+  useLayoutEffect(() => parts.arrange(setting), [parts, setting]);
+  const hosts = [...scene.clients, ...scene.order].flatMap((address) => hostOf(drawn.world, scene, address) ?? []);
+  const { setHover } = appStore.getState();
   return (
-    <>
-      {scene.clients.map((address) => {
-        const host = hostOf(world, scene, address);
-        return host && <ClientNode key={address} host={host} scene={scene} />;
-      })}
-      {scene.order.map((address) => {
-        const host = hostOf(world, scene, address);
-        const place = scene.places.get(address);
-        if (!host || !place) return null;
-        const props = { host, place, isTabStop: address === tabStop };
-        if (host.state.kind === 'process') return <ProcessNode key={address} {...props} scene={scene} />;
-        const hostIndex = scene.hostIndex.get(address) ?? 0;
-        return <ServerNode key={address} {...props} ring={scene.ring} hostIndex={hostIndex} paths={parts.paths} />;
-      })}
-    </>
+    <g>
+      {above && <Surroundings {...{ drawn, setting, parts, above, isDragging }} />}
+      <g ref={parts.roads} />
+      {hosts
+        .filter(({ state }) => state.kind !== 'process')
+        .map((host) => (
+          <HostNode key={host.address} host={host} setting={setting} draw={hostFigure} parts={parts} />
+        ))}
+      <g ref={setAbove} />
+      <g
+        ref={parts.messages}
+        onPointerOver={({ pointerType, target }) => setHover(pointerType === 'touch' ? null : selectionAt(target))}
+        onPointerOut={() => setHover(null)}
+      />
+    </g>
   );
 }

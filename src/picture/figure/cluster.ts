@@ -1,196 +1,160 @@
 import { formatMs } from '../../base/time.ts';
-import type { World } from '../../engine/cluster/types.ts';
-import { type ClusterScene, linkBetween, roadIn, sceneOf } from '../layout/cluster-scene.ts';
-import type { Box } from '../layout/point.ts';
-import { ringFor } from '../layout/ring.ts';
-import { aheadPath, degreesOn, pointOn, travelledPath } from '../layout/road.ts';
-import { cutsBetween } from '../layout/surface.ts';
-import { clientWordsIn } from './client-words.ts';
-import { hostMarks } from './hosts.ts';
-import type { Figure, Look, Mark, Shape, TextMark } from './mark.ts';
-import { chevronShape, glyphEdge, glyphShapes } from './message-glyph.ts';
-import { pointersPath } from './pointers.ts';
+import type { ClusterHost, TraceEvent, World } from '../../engine/cluster/types.ts';
+import { isFreePlace } from '../../engine/protocols/remembered.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import { placeOf, sceneOf, type Taken, takenByHosts } from '../layout/cluster-scene.ts';
+import type { Size } from '../layout/point.ts';
+import { SERVER_RADIUS } from '../layout/ring.ts';
+import { identifierRing, linesFrom, type Network, networkOf, traceMarks } from './connections.ts';
+import {
+  type Disc,
+  dashOf,
+  fitsBelowName,
+  type Gauge,
+  type HostFigure,
+  hostFigure,
+  nameSize,
+  type Setting,
+  serverMarks,
+} from './hosts.ts';
+import { type Figure, groupAt, type Mark } from './mark.ts';
+import { addDisk, addFrozen, addLeading, clientWords, configurationNote, Notes, OCTAGON, wordForms } from './notes.ts';
 import type { Subject } from './subject.ts';
-import { countPlace, type MessageMark, messageMarks } from './traffic.ts';
-import { type Count, countsIn, PIP_RADIUS } from './votes.ts';
+import { messageMarks, messageParts, roadMarks } from './traffic.ts';
+import { addVotes } from './votes.ts';
 
-const SIZE = { width: 520, height: 420 };
-/** Above and below the ring, for the words of the servers there. */
-const MARGIN = 28;
+const SIZE = { width: 520, height: 476 };
 
-/** The servers as a ring, their clients, and the messages on their way. */
-export function clusterFigure(subject: Subject): Figure {
-  const { timeline, step, atUs, text } = subject;
+/** The cluster at a moment. The page draws the same parts in the same order, each as often as it changes. */
+export function clusterFigure({ timeline, step, atUs, name, text }: Subject, size: Size = SIZE): Figure {
   const world = timeline.worldAt(step);
+  const { spec } = timeline;
   const addresses = world.hosts.map(({ address }) => address);
-  const scene = sceneOf(addresses, world.links, SIZE, ringFor);
-  const clients = clientWordsIn(world, scene, text.cluster);
-  const words = clients.map(({ box }) => box);
-  const counts = countsIn(world, scene, text.cluster, words);
-  const taken = [...words, ...counts.map(({ tally }) => tally.box)];
+  const scene = sceneOf(addresses, world.links, size);
+  const setting = { scene, spec, name, text };
+  const network = networkOf(world.links, setting);
+  const { lines, notes } = surroundingsOf(world, network, setting, { atFault: atFaultIn({ timeline, step }) });
+  const messages = messageMarks(world, scene, atUs, notes.taken);
+  const filled = (gauge: Gauge): Mark => ({ ...gauge.mark, dash: dashOf(gauge, world, atUs) });
+  const hosts = world.hosts.map((host) => {
+    const { timer, marks } = (host.state.kind === 'process' ? processFigure : hostFigure)(host, setting);
+    return groupAt(placeOf(scene, host.address), [...(timer ? [timer.track, filled(timer.gauge)] : []), ...marks]);
+  });
   const marks = [
-    ...cutMarks(world, scene),
-    ...pointerMarks(world, scene),
-    ...trafficMarks(world, scene, atUs, taken),
-    ...world.hosts.flatMap((host) => hostMarks(host, scene, subject)),
-    ...clients.map(({ text: words, box }): Mark => {
-      const place = { x: box.x, y: box.y + 12 };
-      return { kind: 'text', ...place, text: words, size: 13, ink: 'text-2', hasHalo: true };
-    }),
-    ...counts.flatMap((count) => countMarks(count, subject)),
+    ...network.partition,
+    ...network.connections.flatMap((connection) => connection.marks),
+    ...lines,
+    ...notes.gauges.map(filled),
+    ...messages.flatMap(roadMarks),
+    ...hosts,
+    ...notes.marks,
+    ...messages.map((message) => groupAt(message.at, messageParts(message))),
   ];
-  const title = `${text.cluster.ring}${text.common.signs.part}${text.spacetime.now(formatMs(atUs))}`;
   return {
-    title,
-    width: SIZE.width,
-    height: SIZE.height + 2 * MARGIN,
-    marks: [{ kind: 'group', x: 0, y: MARGIN, marks }],
+    title: `${text.cluster.ring}${text.common.signs.part}${text.spacetime.now(formatMs(atUs))}`,
+    ...size,
+    marks,
   };
 }
 
-/** A dotted line between groups that cannot talk, and a bar across every other connection that is cut. */
-function cutMarks(world: World, scene: ClusterScene): Mark[] {
-  const { ring, servers, groups, order } = scene;
-  const dots = { stroke: 'text', dash: [0.1, 6], isRound: true } as const;
-  const between = cutsBetween(ring, order, groups).map((d): Mark => ({ kind: 'path', d, thickness: 2, ...dots }));
-  const groupOf = (server: number): number => groups.findIndex((group) => group.includes(server));
-  const single = servers.flatMap((from) =>
-    servers.flatMap((to): Mark[] => {
-      const isCut = linkBetween(world, scene, from, to)?.cut === true;
-      const isBothWays = linkBetween(world, scene, to, from)?.cut === true;
-      if (!isCut || groupOf(from) !== groupOf(to) || (isBothWays && from > to)) return [];
-      const road = roadIn(scene, from, to);
-      const sign = isBothWays ? 'M-2.5 -9v18m5 -18v18' : 'M6 -8v16M-9 0h11m-4.5 -4.5l4.5 4.5l-4.5 4.5';
-      const marks: Mark[] = [
-        { kind: 'circle', x: 0, y: 0, radius: 13, fill: 'paper' },
-        { kind: 'path', d: sign, stroke: 'text', thickness: 2.2, isRound: true },
-      ];
-      return [
-        { kind: 'line', points: [road.start, road.end], thickness: 1.5, ...dots },
-        { kind: 'group', ...pointOn(road, 0.5), turn: degreesOn(road, 0), marks },
-      ];
-    }),
-  );
-  return [...between, ...single];
+/** The servers with which an event broke a safety rule. */
+export function atFaultIn({ timeline, step }: Pick<Subject, 'timeline' | 'step'>): Address[] {
+  return timeline.violations.flatMap((violation) => (violation.step === step ? violation.servers : []));
 }
 
-/** The votes of a candidate. What is only on its way is dashed, and what was refused is struck. */
-function countMarks({ title, votes, tally }: Count, { name }: Subject): Mark[] {
-  const { box, pips, majorityX } = tally;
-  const heading: Mark = { kind: 'text', x: box.x, y: box.y + 12, text: title, size: 13, isStrong: true, hasHalo: true };
-  const voters = pips.flatMap(({ x, y }, nth): Mark[] => {
-    const { voter = 0, state = 'silent' } = votes[nth] ?? {};
-    const isGranted = state === 'granted';
-    const disc = isGranted ? ({ fill: 'text' } as const) : ({ fill: 'paper', stroke: 'line-strong' } as const);
-    const dash = state === 'coming' ? { dash: [4, 2.6] } : {};
-    const text = /^S\d$/.test(name(voter)) ? String(voter) : name(voter);
-    return [
-      { kind: 'circle', x, y, radius: PIP_RADIUS, thickness: 1.5, ...disc, ...dash },
-      {
-        kind: 'text',
-        x,
-        y: y + 4.4,
-        text,
-        size: 12,
-        anchor: 'middle',
-        isStrong: true,
-        ink: isGranted ? 'paper' : 'text-2',
-        isStruck: state === 'refused',
-      },
-    ];
-  });
-  const y = pips[0]?.y ?? 0;
-  const points = [-13, 13].map((away) => ({ x: majorityX ?? 0, y: y + away }));
-  return [
-    heading,
-    ...voters,
-    ...(majorityX === null ? [] : [{ kind: 'line', points, stroke: 'text', thickness: 2 } as const]),
+/** What a picture points out besides the state of the cluster. */
+interface Accents {
+  readonly atFault: readonly Address[];
+  /** Their messages leave a trace. */
+  readonly events?: readonly TraceEvent[];
+  readonly selected?: Address | null;
+}
+
+/** The lines under servers and clients, and the notes beside them. Messages keep away from the notes. */
+export function surroundingsOf(
+  world: World,
+  network: Network,
+  setting: Setting,
+  accents: Accents,
+): { readonly lines: readonly Mark[]; readonly notes: Notes } {
+  const { scene, spec, name, text } = setting;
+  const notes = new Notes(scene, takenIn(world, network, setting));
+  const servers = world.hosts.flatMap(({ up, state }) => (state.kind === 'server' ? [{ up, raft: state.raft }] : []));
+  for (const host of world.hosts) addFrozen(notes, host, scene);
+  // What is always there comes first, so that it keeps its place while other notes come and go.
+  for (const server of scene.servers.filter((one) => nameSize(name(one), scene.ring.scale) === null)) {
+    notes.add(server, 'long-name', wordForms(name(server), { ink: 'text', isStrong: true }));
+  }
+  if (spec.raft.membership !== 'off') {
+    for (const { raft } of servers) notes.add(raft.id, 'membership-badge', [configurationNote(raft)]);
+  }
+  for (const server of scene.servers.filter((one) => accents.atFault.includes(one)))
+    notes.add(server, 'octagon', [OCTAGON]);
+  for (const { raft } of servers.filter(({ up }) => up)) {
+    addVotes(notes, raft, world, setting);
+    addLeading(notes, raft, setting);
+  }
+  for (const host of world.hosts) {
+    const { address, state } = host;
+    addDisk(notes, host);
+    if (state.kind === 'client') notes.add(address, 'client-words', wordForms(clientWords(state, text)));
+    if (state.kind === 'process') notes.add(address, 'process-word', wordForms(processFigure(host, setting).beside));
+  }
+  const isChord = world.hosts.some(({ state }) => state.kind === 'process' && 'successors' in state.values);
+  const lines = [
+    ...(isChord ? [identifierRing(scene)] : []),
+    ...world.hosts.flatMap((host) => linesFrom(host, scene, host.address === accents.selected)),
+    ...(accents.events ?? []).flatMap((event) => traceMarks(event, notes, setting)),
   ];
+  for (const { points, isCircle } of network.cuts) {
+    const ends = [points[0], points.at(isCircle ? points.length / 2 : -1)].filter((point) => point !== undefined);
+    const outer = (end: { readonly x: number }): number => Math.abs(end.x - scene.ring.center.x);
+    const forms = wordForms(isCircle ? text.notes.cutOff : text.cluster.linkCut).slice(0, 1);
+    ends.sort((a, b) => outer(b) - outer(a)).some((end) => notes.add(end, 'cut-word', forms));
+  }
+  return { lines, notes };
 }
 
-/** Whom the processes of a small protocol know. */
-function pointerMarks(world: World, scene: ClusterScene): Mark[] {
-  return world.hosts.flatMap(({ address, up, state }): Mark[] => {
-    const d = up && state.kind === 'process' ? pointersPath(state.values, address, scene) : '';
-    return d === '' ? [] : [{ kind: 'path', d, stroke: 'line-strong', thickness: 1.5 }];
-  });
+function takenIn(world: World, { boxes, cuts }: Network, { scene, spec }: Setting): Taken {
+  const taken = { ...takenByHosts(scene), boxes: [...boxes], cuts: cuts.flatMap(({ points }) => points) };
+  if (spec.lesson === undefined) return taken;
+  // A process has no timer and no letter around it.
+  const circles = world.hosts.map((host) => ({
+    ...placeOf(scene, host.address),
+    radius: SERVER_RADIUS * (isVacant(host) ? VACANT_SCALE : scene.ring.scale) + 3,
+  }));
+  return { ...taken, circles };
 }
 
-/** What `marks.css` says of the shapes of messages; `term` stands for the colour of the term. */
-const LOOKS: { readonly [name: string]: Omit<Look, 'fill' | 'stroke'> & { fill?: GlyphInk; stroke?: GlyphInk } } = {
-  'glyph-request': { fill: 'term', stroke: 'text', thickness: 1.6 },
-  'glyph-casing': { fill: 'paper', stroke: 'text', thickness: 5 },
-  'glyph-reply': { fill: 'paper', stroke: 'term', thickness: 3 },
-  'glyph-dotted': { fill: 'paper', stroke: 'text', thickness: 4.6 },
-  'glyph-dots': { stroke: 'term', thickness: 3, dash: [0.1, 4.6], isRound: true },
-  'glyph-core': { fill: 'term' },
-  'glyph-answer': { stroke: 'text', thickness: 2.2 },
-  'glyph-snapshot': { fill: 'paper', pattern: 'hatch', stroke: 'term', thickness: 3 },
-  'glyph-gauge': { fill: 'paper' },
-  'glyph-gauge-full': { fill: 'term' },
-  'glyph-chevron': { stroke: 'text', thickness: 2.2, isRound: true },
-  'glyph-tray': { fill: 'paper', stroke: 'text', thickness: 1.6 },
-  'glyph-cell': { fill: 'term' },
-  'glyph-client': { fill: 'paper', stroke: 'text', thickness: 1.6 },
-};
+/** A place on the ring of identifiers where no node is has just room for its name. */
+const VACANT_SCALE = 0.42;
 
-type GlyphInk = 'term' | 'text' | 'paper';
-
-const DOTS = { dash: [0.1, 5], isRound: true } as const;
-
-/** The messages on their way: their roads, and over them what stands there. */
-function trafficMarks(world: World, scene: ClusterScene, atUs: number, taken: readonly Box[]): Mark[] {
-  const messages = messageMarks(world, scene, atUs, taken);
-  const roads = messages.flatMap(({ way, at }): Mark[] =>
-    way === null
-      ? []
-      : [
-          { kind: 'path', d: aheadPath(way.road, way.progress, at), stroke: 'line-strong', thickness: 1.5, ...DOTS },
-          { kind: 'path', d: travelledPath(way.road, way.progress, at), stroke: 'text-2', thickness: 2 },
-        ],
-  );
-  return [...roads, ...messages.map((message): Mark => ({ kind: 'group', ...message.at, marks: glyphMarks(message) }))];
+function isVacant({ up, state }: ClusterHost): boolean {
+  return up && state.kind === 'process' && isFreePlace(state.values);
 }
 
-/** A message around (0, 0), the chevron that shows where it goes, and how many there are. */
-function glyphMarks({ look, degrees, envelopes, isStopped }: MessageMark): Mark[] {
-  const isHeld = envelopes[0]?.held === true;
-  const edge = glyphEdge(look, degrees) + 5;
-  const d = `M${edge} -8v16${isHeld ? 'm7 -16v16' : ''}`;
-  const bars: Mark = { kind: 'path', d, stroke: 'text', thickness: 2.4 };
-  const pointer = isHeld || isStopped ? bars : markOf(chevronShape(look, degrees), look.term);
-  const body = glyphShapes(look).flatMap((shape) => (shape.text === '' ? [] : [markOf(shape, look.term)]));
-  const { x, y } = countPlace(look, degrees);
-  const text = `${envelopes.length}×`;
-  const count: Mark = { kind: 'text', x, y: y + 4.5, text, size: 12, anchor: 'middle', isStrong: true, hasHalo: true };
-  return [
-    { kind: 'group', x: 0, y: 0, turn: degrees, marks: [pointer] },
-    ...body,
-    ...(envelopes.length > 1 ? [count] : []),
-  ];
-}
-
-function markOf(shape: Shape, term: number): Mark {
-  const { tag, className, attributes } = shape;
-  const number = (name: string): number => Number(attributes[name] ?? 0);
-  if (tag === 'text') return wordOf(shape, number('x'), number('y'));
-  const { fill, stroke, ...rest } = LOOKS[className] ?? {};
-  const own = className === 'glyph-cell' ? termOf(shape) : term;
-  const ink = (name: GlyphInk) => (name === 'term' ? (`term-${own}` as const) : name);
-  const look: Look = { ...rest, ...(fill && { fill: ink(fill) }), ...(stroke && { stroke: ink(stroke) }) };
-  if (tag === 'circle') return { kind: 'circle', x: 0, y: 0, radius: number('r'), ...look };
-  if (tag === 'path') return { kind: 'path', d: String(attributes['d']), ...look };
-  const [x, y, width, height] = [number('x'), number('y'), number('width'), number('height')];
-  return { kind: 'rect', x, y, width, height, radius: number('rx'), ...look };
-}
-
-function wordOf(shape: Shape, x: number, y: number): TextMark {
-  const word = { kind: 'text', x, y, text: shape.text ?? '', size: 12, anchor: 'middle' } as const;
-  if (shape.className === 'glyph-command') return { ...word, isCode: true };
-  return { ...word, isStrong: true, ...(shape.className === 'glyph-term' && { ink: `on-term-${termOf(shape)}` }) };
-}
-
-/** The entries that a message carries have terms of their own, which their style names. */
-function termOf({ style }: Shape): number {
-  return Number(/\d+/.exec(style?.['--t'] ?? '')?.[0] ?? 0);
+/** A process of a small protocol. What it remembers stands in its disc if it fits there, else `beside` it. */
+export function processFigure(
+  host: ClusterHost,
+  { scene, name, text }: Setting,
+): HostFigure & { readonly beside: string } {
+  const { address, up, paused, state } = host;
+  const { common, lessons } = text;
+  const { values, leads } = state.kind === 'process' ? state : { values: {}, leads: false };
+  const { promised = 0, phase = 'idle' } = values as { readonly promised?: number; readonly phase?: string };
+  const words = up ? text.headlineOf(values, leads, name) : lessons.down;
+  const status = [words, paused ? lessons.paused : ''].filter(Boolean).join(common.signs.part);
+  // In Paxos, the attempt that a server has promised takes the place of the term.
+  const following: Disc = promised === 0 ? 'plain' : phase === 'idle' ? 'follower' : 'candidate';
+  const disc = !up ? 'down' : isVacant(host) ? 'outside' : leads ? 'leader' : following;
+  const scale = isVacant(host) ? VACANT_SCALE : scene.ring.scale;
+  const hasAttempt = up && promised > 0;
+  const isInside = !hasAttempt && words !== '' && fitsBelowName(words, scale);
+  const below = hasAttempt ? [text.notes.attempt(promised), String(promised)] : isInside ? [words] : [];
+  return {
+    label: [name(address), status].filter(Boolean).join(common.signs.colon),
+    disc,
+    marks: serverMarks({ disc, term: promised, name: name(address), below }, scale),
+    beside: isInside ? '' : words,
+  };
 }

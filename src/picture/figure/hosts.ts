@@ -1,175 +1,246 @@
-import type { ClusterHost, Member, ServerMember } from '../../engine/cluster/types.ts';
-import { isFreePlace } from '../../engine/protocols/remembered.ts';
-import type { Address } from '../../engine/simulation/types.ts';
+import { labelOf } from '../../engine/cluster/command-text.ts';
+import {
+  type ClientMember,
+  type ClusterHost,
+  ELECTION_TIMER,
+  HEARTBEAT_TIMER,
+  type PendingOperation,
+  TIMER_NAMES,
+  type World,
+} from '../../engine/cluster/types.ts';
+import { isVoter } from '../../raft/configuration.ts';
+import type { Server } from '../../raft/server.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { Messages } from '../../texts/index.ts';
+import type { NameOf } from '../../texts/types.ts';
 import { type ClusterScene, placeOf } from '../layout/cluster-scene.ts';
-import { boxAround, type Point } from '../layout/point.ts';
-import { badgePlace, badgeReach, clientHalf, outwards, type Ring, SERVER_RADIUS } from '../layout/ring.ts';
-import type { Ink, Mark, TextMark } from './mark.ts';
-import { type Subject, widthOf } from './subject.ts';
+import { textWidth } from '../layout/letters.ts';
+import { boxAround, ORIGIN, type Point } from '../layout/point.ts';
+import { badgePlace, badgeRadius, clientBox, outwards, SERVER_RADIUS } from '../layout/ring.ts';
+import { circleOf, groupAt, type Ink, type Look, labelAt, type Mark, type PathMark, tenth } from './mark.ts';
 import { patternOver, ROLE_LETTERS, type RoleLook } from './term-pattern.ts';
 
-/** A server, process or client at its place in the ring. */
-export function hostMarks(host: ClusterHost, scene: ClusterScene, subject: Subject): Mark[] {
-  const { state, address } = host;
-  if (state.kind === 'client') return clientMarks(address, scene, subject);
-  const name = subject.name(address);
-  const looks = state.kind === 'server' ? serverLooks(host, state, subject) : processLooks(host, state, subject);
-  const place = placeOf(scene, address);
-  return [
-    ...discMarks(looks.role, looks.term, place, scene.ring.scale),
-    ...(state.kind === 'server' && looks.role !== 'free' ? letterMarks(looks.role, place, scene.ring) : []),
-    ...wordMarks(name, looks, place, scene.ring),
-  ];
+/** What all pictures of a cluster have in common from one event to the next. */
+export interface Setting {
+  readonly scene: ClusterScene;
+  readonly spec: Timeline['spec'];
+  readonly name: NameOf;
+  readonly text: Messages;
 }
 
-interface Looks {
-  readonly role: Disc;
+/** A line of which more or less is drawn as time passes: a timer, a lease, a write to disk. */
+export interface Gauge {
+  readonly mark: PathMark;
+  readonly length: number;
+  readonly shareAt: (world: World, atUs: number) => number;
+}
+
+/** The dash that draws as much of a gauge as is right at a moment. Half pixels spare a slow run most changes. */
+export function dashOf({ length, shareAt }: Gauge, world: World, atUs: number): number[] {
+  return [Math.round(2 * length * Math.min(1, shareAt(world, atUs))) / 2, Math.ceil(length) + 1];
+}
+
+/** A gauge that goes clockwise around a point, from the top. */
+export function arcGauge({ x, y }: Point, radius: number, look: Look, shareAt: Gauge['shareAt']): Gauge {
+  const round = tenth(radius);
+  const half = `a${round} ${round} 0 0 1 0`;
+  const d = `M${tenth(x)} ${tenth(y - round)}${half} ${2 * round}${half} ${-2 * round}`;
+  return { mark: { kind: 'path', d, ...look }, length: 2 * Math.PI * round, shareAt };
+}
+
+/** A server, process or client around (0, 0). */
+export interface HostFigure {
+  /** What a screen reader says. */
+  readonly label: string;
+  readonly disc: Disc | null;
+  readonly marks: readonly Mark[];
+  /** Lies under the marks. */
+  readonly timer?: { readonly track: Mark; readonly gauge: Gauge };
+}
+
+const TRACK = 45.5;
+
+/** A server of Raft, or a client. */
+export function hostFigure(host: ClusterHost, setting: Setting): HostFigure {
+  const { scene, spec, text } = setting;
+  const { address, state, up } = host;
+  const { scale } = scene.ring;
+  const name = setting.name(address);
+  if (state.kind !== 'server') {
+    const box = { ...clientBox(ORIGIN, scene.ring), radius: 6, className: 'client-box' };
+    const marks: Mark[] = [
+      { kind: 'rect', ...box, fill: 'paper', stroke: 'text', thickness: 1.6 },
+      labelAt(ORIGIN, name, Math.max(13, 15 * scale), { className: 'client-name' }),
+    ];
+    const waits = state.kind === 'client' ? waitingWords(state, text.cluster) : '';
+    return { label: text.cluster.client(name, waits), disc: null, marks };
+  }
+  const { role, currentTerm: term } = state.raft;
+  const disc = up ? discOf(state.raft) : 'down';
+  const below = up ? [text.cluster.term(term), String(term)] : [text.common.down];
+  const letter = badgePlace(outwards(scene.ring, placeOf(scene, address)), scale);
+  const marks = [...serverMarks({ disc, term, name, below }, scale), roleBadge(up ? role : 'down', letter, scale)];
+  const figure = { label: serverLabel(host, state.raft, setting), disc, marks };
+  if (!up) return figure;
+  const thickness = (role === 'leader' ? 1.6 : 3) * scale;
+  const index = scene.hostIndex.get(address) ?? 0;
+  // All timers have one scale: a full circle is the longest election timeout.
+  const shareAt = (world: World, atUs: number) => timerLeftUs(world, index, atUs) / spec.electionTimeout.highUs;
+  const gauge = arcGauge(ORIGIN, TRACK * scale, { stroke: host.paused ? 'line-strong' : 'text-2', thickness }, shareAt);
+  const track = circleOf(TRACK * scale, { stroke: 'line', thickness: 3 * scale, className: 'timer-track' });
+  return { ...figure, timer: { track, gauge } };
+}
+
+function serverLabel(
+  { address, up, paused, frozen, writes }: ClusterHost,
+  raft: Server,
+  { name, text }: Setting,
+): string {
+  const { cluster, common } = text;
+  const sends = writes.reduce((sum, write) => sum + write.sends.length, 0);
+  const more = [
+    paused && cluster.paused,
+    frozen[ELECTION_TIMER] && cluster.frozen,
+    up && raft.role === 'leader' && raft.transfer !== null && cluster.handsOver(name(raft.transfer.to)),
+    writes.length > 0 && cluster.writes(writes.length, sends),
+  ].map((words) => (words ? common.signs.part + words : ''));
+  return cluster.server(name(address), up ? common.roles[raft.role] : common.down, raft.currentTerm, more.join(''));
+}
+
+/** `outside` is not part of the configuration that it uses; `plain` is a process without terms. */
+export type Disc = RoleLook | 'learner' | 'outside' | 'plain';
+
+function discOf({ role, configuration, id }: Server): Disc {
+  if (role !== 'follower' || isVoter(configuration, id)) return role;
+  return configuration.learners.includes(id) ? 'learner' : 'outside';
+}
+
+interface ServerLook {
+  readonly disc: Disc;
   readonly term: number;
-  /** Below the name; null where nothing is. */
-  readonly inside: string | null;
-  /** Lines that stand beside the disc. */
-  readonly words: readonly string[];
+  readonly name: string;
+  /** The first of these that fits stands below the name. */
+  readonly below: readonly string[];
 }
 
-function serverLooks({ up, paused }: ClusterHost, { raft }: ServerMember, subject: Subject): Looks {
-  const { common, cluster } = subject.text;
-  return {
-    role: up ? raft.role : 'down',
-    term: raft.currentTerm,
-    inside: up ? cluster.term(raft.currentTerm) : common.down,
-    words: [up && paused ? common.paused : ''],
-  };
+const INNER_RADIUS = 34;
+
+/** The size at which a name fits into its disc; null if it has to stand beside it. */
+export function nameSize(name: string, scale: number): number | null {
+  const size = Math.min(Math.max(14, 20 * scale), (1.75 * INNER_RADIUS * scale) / textWidth(name, 1));
+  return size < 12 ? null : size;
 }
 
-function processLooks(
-  { up, paused }: ClusterHost,
-  { values, leads }: Extract<Member, { kind: 'process' }>,
-  { text, name }: Subject,
-): Looks {
-  const { common, headlineOf } = text;
-  const words = [up ? headlineOf(values, leads, name) : common.down, ...(paused ? [common.paused] : [])];
-  const role = !up ? 'down' : isFreePlace(values) ? 'free' : leads ? 'leader' : 'follower';
-  return { role, term: 0, inside: null, words: [words.filter((word) => word !== '').join(common.signs.part)] };
+/** A disc is narrower below its middle. */
+export function fitsBelowName(words: string, scale: number, radius = INNER_RADIUS): boolean {
+  return Math.hypot(textWidth(words, Math.max(12, 13 * scale)) / 2, Math.max(10, 15 * scale)) <= radius * scale;
 }
 
-/** The letter of the role on the outer side of its server, where no message passes. */
-function letterMarks(role: RoleLook, place: Point, ring: Ring): Mark[] {
-  const { x, y } = badgePlace(outwards(ring, place), ring.scale);
-  const isSolid = role === 'leader' || role === 'candidate';
-  const disc = isSolid ? ({ fill: 'text', stroke: 'paper' } as const) : ({ fill: 'paper', stroke: 'text-2' } as const);
-  const marks: Mark[] = [
-    { kind: 'circle', x: 0, y: 0, radius: Math.max(9.5, 11.5 * ring.scale), thickness: 1.8, ...disc },
-    {
-      kind: 'text',
-      x: 0,
-      y: 4.5,
-      text: ROLE_LETTERS[role],
-      size: 13,
-      anchor: 'middle',
-      isStrong: true,
-      ink: isSolid ? 'paper' : 'text-2',
-    },
-  ];
-  return [{ kind: 'group', x: place.x + x, y: place.y + y, marks }];
-}
-
-const LINE = 15;
-/** Words end so far from the edge of the picture. */
-const EDGE = 4;
-
-/** The name and the term in the disc, and all else outside of the ring, where no messages are. */
-function wordMarks(name: string, { role, term, inside, words }: Looks, { x, y }: Point, ring: Ring): Mark[] {
-  const { scale, center } = ring;
-  const own = nameMark(name, scale);
-  const ink: Ink = role === 'leader' ? `on-term-${term}` : 'text';
-  const middle = { kind: 'text', x, anchor: 'middle' } as const;
-  const marks: Mark[] = [];
-  if (own.isInside) {
-    const nameY = inside === null ? y + own.size * 0.36 : y;
-    marks.push({ ...middle, ...own, y: nameY, isStrong: true, ink, hasHalo: role === 'down' });
+/** A disc around (0, 0) with its words. */
+export function serverMarks({ disc, term, name, below }: ServerLook, scale: number): Mark[] {
+  const hasHalo = disc === 'down';
+  const ink: Ink = disc === 'leader' ? `on-term-${term}` : 'text';
+  const second = below.find((words) => fitsBelowName(words, scale, hasHalo ? SERVER_RADIUS : INNER_RADIUS));
+  const size = nameSize(name, scale);
+  const marks: Mark[] = [groupAt(ORIGIN, discMarks(disc, term, scale), { key: disc, className: 'server-disc' })];
+  if (size !== null) {
+    const y = second === undefined ? 0 : -0.45 * size;
+    marks.push(labelAt({ x: 0, y }, name, size, { ink, hasHalo, className: 'server-name' }));
   }
-  if (inside !== null) {
-    marks.push({
-      ...middle,
-      y: y + 16 * scale,
-      text: inside,
-      size: Math.max(11, 12.5 * scale),
-      ink,
-      hasHalo: role === 'down',
-    });
+  if (second !== undefined) {
+    const look = { ink, hasHalo, isStrong: false, className: 'server-term' };
+    marks.push(
+      labelAt({ x: 0, y: size === null ? 0 : Math.max(7, 10.5 * scale) }, second, Math.max(12, 13 * scale), look),
+    );
   }
-  const lines = [
-    ...(own.isInside ? [] : [{ text: name, size: own.size, isStrong: true }]),
-    ...words.filter((word) => word !== '').map((word) => ({ text: word, size: 13 })),
-  ];
-  const reach = badgeReach(scale);
-  const firstY = y < center.y - 1 ? y - reach - 4 - (lines.length - 1) * LINE : y + reach + 12;
-  const wide = Math.max(0, ...lines.map((line) => widthOf(line.text, line.size)));
-  const place = { ...middle, ...sideways(x, wide, ring) };
-  return [...marks, ...lines.map((line, nth) => ({ ...place, ...line, y: firstY + nth * LINE, hasHalo: true }))];
+  return marks;
 }
 
-/** Wide words at the sides of the ring go outwards from their disc, because messages are inside. */
-function sideways(x: number, wide: number, { center, radius, scale, width }: Ring): Pick<TextMark, 'x' | 'anchor'> {
-  const inner = 26 * scale;
-  if (Math.abs(x - center.x) <= radius.x / 2 || wide <= 2 * inner) return { x, anchor: 'middle' };
-  if (x > center.x) return { x: Math.min(x - inner, width - EDGE - wide), anchor: 'start' };
-  return { x: Math.max(x + inner, EDGE + wide), anchor: 'end' };
-}
-
-/** The widest that stands between two neighbours. */
-const BETWEEN = 160;
-
-/** A name stands in the disc if it can be read there, else below it. */
-function nameMark(
-  text: string,
-  scale: number,
-): { readonly text: string; readonly size: number; readonly isInside: boolean } {
-  const wide = widthOf(text, 1);
-  const fitting = (1.6 * SERVER_RADIUS * scale) / wide;
-  if (fitting >= 11) return { text, size: Math.min(20 * scale, fitting), isInside: true };
-  return { text, size: Math.min(14, BETWEEN / wide), isInside: false };
-}
-
-type Disc = 'leader' | 'candidate' | 'pre-candidate' | 'follower' | 'down' | 'free';
-
-/** The role as a disc: filled leads, a broken ring asks for votes, a ring follows, hatched has crashed, dotted is no node. */
-function discMarks(role: Disc, term: number, place: Point, scale: number): Mark[] {
+/** The role as a shape: filled leads, a broken ring asks for votes, a ring follows, a square has no vote, hatched has crashed. */
+function discMarks(disc: Disc, term: number, scale: number): Mark[] {
   const hue: Ink = `term-${term}`;
-  const disc = { kind: 'circle', ...place, radius: SERVER_RADIUS * scale } as const;
-  const ring = { ...disc, radius: (SERVER_RADIUS - 2.5) * scale } as const;
-  switch (role) {
-    case 'free':
-      return [{ ...disc, fill: 'paper', stroke: 'line-strong', thickness: 1.2, dash: [2, 4] }];
+  const circle = (radius: number, thickness: number, look: Look): Mark =>
+    circleOf(radius * scale, { thickness: thickness * scale, ...look });
+  const filled = { fill: hue, ...patternOver(term), stroke: 'casing' } as const;
+  const hollow = { fill: 'paper', stroke: 'casing' } as const;
+  // The dashes go around a whole number of times.
+  const part = (2 * Math.PI * 37 * scale) / 24;
+  switch (disc) {
+    case 'plain':
+      return [circle(SERVER_RADIUS, 2.4, { fill: 'paper', stroke: 'text' })];
+    case 'outside':
+      return [circle(SERVER_RADIUS, 1.5, { fill: 'paper', stroke: 'line-strong', dash: [3, 4] })];
     case 'down':
-      return [{ ...disc, fill: 'paper', pattern: 'hatch', stroke: 'line-strong', thickness: 2 }];
+      return [circle(SERVER_RADIUS, 2, { fill: 'paper', pattern: 'hatch', stroke: 'line-strong' })];
     case 'leader':
       return [
-        { ...disc, fill: hue, ...patternOver(term), stroke: 'text', thickness: 3 * scale },
-        { ...disc, radius: (SERVER_RADIUS - 6) * scale, fill: hue, stroke: `on-term-${term}`, thickness: 1.8 * scale },
+        circle(SERVER_RADIUS, 2.6, { ...filled, stroke: 'text' }),
+        circle(INNER_RADIUS + 0.5, 1.6, { fill: hue, stroke: `on-term-${term}` }),
       ];
-    case 'candidate':
-    case 'pre-candidate': {
-      const [dash, gap] = role === 'candidate' ? [10.7, 7.1] : [4, 5];
-      return [
-        { ...disc, fill: role === 'candidate' ? `tint-${term}` : 'paper' },
-        { ...ring, stroke: 'text', thickness: 8 * scale, dash: [dash * scale, gap * scale] },
-        { ...ring, stroke: hue, thickness: 5 * scale, dash: [0.1, scale, (dash - 2) * scale, (gap + 1) * scale] },
-      ];
-    }
     case 'follower':
+      return [circle(SERVER_RADIUS, 1.3, filled), circle(INNER_RADIUS, 1.3, hollow)];
+    case 'learner':
+      return [filled, hollow].map((look, nth) => {
+        const half = (35 - 5 * nth) * scale;
+        return {
+          kind: 'rect',
+          ...boxAround(ORIGIN, { width: half, height: half }),
+          radius: half - 20 * scale,
+          ...look,
+        };
+      });
+    case 'candidate':
       return [
-        { ...ring, fill: 'paper', stroke: 'text', thickness: 8 * scale },
-        { ...ring, stroke: hue, thickness: 5.5 * scale },
+        circle(SERVER_RADIUS, 0, { fill: `tint-${term}` }),
+        circle(37, 7, { stroke: 'casing', dash: [1.25 * part, 0.75 * part] }),
+        circle(37, 4.8, { stroke: hue, dash: [0, 0.1 * part, 1.05 * part, 0.85 * part] }),
+      ];
+    case 'pre-candidate':
+      return [
+        circle(37, 7, { ...hollow, dash: [0, part], isRound: true }),
+        circle(37, 4.8, { stroke: hue, dash: [0, part], isRound: true }),
       ];
   }
 }
 
-function clientMarks(address: Address, scene: ClusterScene, { name }: Subject): Mark[] {
-  const place = placeOf(scene, address);
-  const box = { ...boxAround(place, clientHalf(scene.ring)), radius: 6 };
-  return [
-    { kind: 'rect', ...box, fill: 'paper', stroke: 'text', thickness: 1.6 },
-    { kind: 'text', x: place.x, y: place.y + 5.5, text: name(address), size: 16, anchor: 'middle', isStrong: true },
+/** The letter of a role: solid for a server that asks or leads, open for one that follows. */
+export function roleBadge(role: RoleLook, place: Point, scale: number): Mark {
+  const [fill, ink] =
+    role === 'leader' || role === 'candidate' ? (['text', 'paper'] as const) : (['paper', 'text-2'] as const);
+  const marks = [
+    circleOf(badgeRadius(scale), { fill, stroke: ink, thickness: 1.6 }),
+    labelAt(ORIGIN, ROLE_LETTERS[role], Math.max(12, 13 * scale), { ink }),
   ];
+  return groupAt(place, marks, { className: 'role-badge' });
+}
+
+/** What is left of the timer that a server waits for, in virtual microseconds; 0 when none runs. */
+export function timerLeftUs(world: World, hostIndex: number, atUs: number): number {
+  const host = world.hosts[hostIndex];
+  if (host === undefined || !host.up || host.state.kind !== 'server') return 0;
+  const timer = host.state.raft.role === 'leader' ? HEARTBEAT_TIMER : ELECTION_TIMER;
+  const index = hostIndex * TIMER_NAMES.length + timer;
+  const due = world.timerDueUs[index] ?? Infinity;
+  if (due !== Infinity) return Math.max(0, due - atUs);
+  const parked = world.timerParkedUs[index] ?? -1;
+  if (parked < 0) return 0;
+  // Of a frozen timer it is what is left; of a paused host the due time: its timers run on, unseen by it.
+  return host.frozen[timer] === true ? parked : Math.max(0, parked - atUs);
+}
+
+const SHOWN = 2;
+
+function waitsFor(pending: readonly PendingOperation[]): string {
+  const shown = pending.slice(0, SHOWN).map(({ operation }) => labelOf({ kind: 'client', operation }));
+  const hidden = pending.length - shown.length;
+  return [...shown, ...(hidden > 0 ? [`+${hidden}`] : [])].join(', ');
+}
+
+/** What a client waits for and, if it had to ask again, how often. */
+export function waitingWords({ pending, errand }: ClientMember, text: Messages['cluster']): string {
+  const [first] = pending;
+  if (first === undefined) return errand?.kind === 'register' ? text.asksForSession : '';
+  return first.retries === 0
+    ? text.waitsFor(waitsFor([...pending]))
+    : text.retry(waitsFor([...pending]), first.retries);
 }

@@ -84,7 +84,7 @@ interface LineMark extends Look {
 }
 
 /** Anything else, as the path of an SVG. */
-interface PathMark extends Look {
+export interface PathMark extends Look {
   readonly kind: 'path';
   readonly d: string;
 }
@@ -111,14 +111,22 @@ export function tenth(value: number): number {
   return Math.round(value * 10) / 10 || 0;
 }
 
-/** One SVG element as data: geometry only, its looks come from the class. Both React and the pooled nodes draw it. */
-export interface Shape {
-  readonly tag: 'path' | 'circle' | 'rect' | 'text' | 'g';
-  readonly className: string;
-  readonly attributes: { readonly [name: string]: string | number };
-  readonly text?: string;
-  /** The term whose hue it wears, where that is not the term of the whole mark. */
-  readonly style?: { readonly [property: string]: string };
+export function groupAt({ x, y }: Point, marks: readonly Mark[], more: Partial<GroupMark> = {}): GroupMark {
+  return { kind: 'group', x, y, marks, ...more };
+}
+
+/** Strong letters with their middle at a point. */
+export function labelAt({ x, y }: Point, text: string, size: number, more: Partial<TextMark> = {}): TextMark {
+  return { kind: 'text', x, y: y + size * 0.36, text, size, anchor: 'middle', isStrong: true, ...more };
+}
+
+export function circleOf(radius: number, look: Look): Mark {
+  return { kind: 'circle', x: 0, y: 0, radius, ...look };
+}
+
+/** A sign such as a tick or an arrow, as the path of an SVG. */
+export function signOf(d: string, look: Look = {}): PathMark {
+  return { kind: 'path', d, stroke: 'text', thickness: 2.2, isRound: true, ...look };
 }
 
 export type Theme = 'light' | 'dark';

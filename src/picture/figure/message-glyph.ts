@@ -1,182 +1,100 @@
-import { assertNever } from '../../base/assert.ts';
-import type { Shape } from './mark.ts';
+import { lettersOf } from '../layout/letters.ts';
+import { boxAround, ORIGIN, type Size } from '../layout/point.ts';
+import { circleOf, groupAt, type Look, labelAt, type Mark, signOf } from './mark.ts';
 import type { MessageLook } from './message-look.ts';
 
 const CELL = 17;
 const LETTER = 7.3;
 
-/** Half the width of a glyph, without its chevron. */
-export function glyphReach(look: MessageLook): number {
-  switch (look.kind) {
-    case 'vote':
-    case 'prevote':
-      return 12;
-    case 'heartbeat':
-      return 6;
-    case 'snapshot':
-      return look.reply ? 12 : 15;
-    case 'timeoutNow':
-      return 9;
-    case 'append':
-      return look.reply ? 12 : cellsWidth(look) / 2;
-    case 'client':
-      return clientWidth(look) / 2;
-    default:
-      return assertNever(look.kind);
+/** Half the size of a glyph, without its arrow. */
+export function glyphHalf({ kind, reply, label, entries, entryCount }: MessageLook): Size {
+  if (kind === 'heartbeat') return { width: 6, height: 6 };
+  if (kind === 'client') {
+    if (label === '') return reply ? { width: 12, height: 10 } : { width: 7, height: 7 };
+    return { width: (lettersOf(label) * LETTER) / 2 + (reply ? 15 : 6), height: 10 };
   }
+  if (kind !== 'append' || reply) return { width: 12, height: 12 };
+  const hidden = entryCount - entries.length;
+  return { width: (entries.length * CELL + 3 + (hidden > 0 ? 8 * `+${hidden}`.length + 4 : 0)) / 2, height: 11 };
 }
 
-/** Half the height of a wide glyph, which has words or several entries. All others are about as high as wide. */
-export const WIDE_HEIGHT = 11;
-
-export function isWide(look: MessageLook): boolean {
-  return glyphReach(look) > 15;
+/** How far from the middle of a glyph its edge is, in a direction in radians. */
+export function glyphEdge(look: MessageLook, angle: number): number {
+  const { width, height } = glyphHalf(look);
+  if (width === height) return width;
+  // A slanting arrow needs some more, or one of its wings would lie on the glyph.
+  const [across, down] = [Math.abs(Math.cos(angle)), Math.abs(Math.sin(angle))];
+  return Math.min((width + 4 * down) / across, (height + 4 * across) / down);
 }
 
-/** How far from the middle of a glyph its edge is in a direction. */
-export function glyphEdge(look: MessageLook, degrees: number): number {
-  const reach = glyphReach(look);
-  if (!isWide(look)) return reach;
-  const radians = (degrees * Math.PI) / 180;
-  return Math.min(reach / Math.abs(Math.cos(radians)), WIDE_HEIGHT / Math.abs(Math.sin(radians)));
+const ANSWERS = {
+  yes: signOf('M-4 0.3l2.8 3l5 -6'),
+  no: signOf('M-3 -3l6 6m0 -6l-6 6'),
+  elsewhere: signOf('M-5 0h9m-3.5 -3.5l3.5 3.5l-3.5 3.5'),
+  unknown: labelAt(ORIGIN, '?', 12),
+};
+
+export const OUTLINE = { fill: 'paper', stroke: 'text', thickness: 1.6 } as const;
+
+/** The shape that tells the kind of a message. */
+export function glyphShape(look: MessageLook, paint: Look): Mark {
+  const { kind, reply } = look;
+  if (kind === 'heartbeat') return circleOf(reply ? 4.5 : 5.5, paint);
+  if (kind === 'vote' || kind === 'prevote') return { kind: 'path', d: 'M0 -11L11 0L0 11L-11 0Z', ...paint };
+  if (kind === 'timeoutNow') return { kind: 'path', d: 'M-8 -10.5H8L1.8 0L8 10.5H-8L-1.8 0Z', ...paint };
+  const half = reply && kind !== 'client' ? { width: 9.5, height: 9.5 } : glyphHalf(look);
+  return { kind: 'rect', ...boxAround(ORIGIN, half), radius: kind === 'client' ? half.height : 3, ...paint };
 }
 
-function cellsWidth(look: MessageLook): number {
-  const more = look.entryCount > look.entries.length ? 22 : 0;
-  return Math.max(1, look.entries.length) * CELL + 3 + more;
-}
-
-/** Another message nearby has the same word. */
-const WORDLESS = 12;
-
-function clientWidth(look: MessageLook): number {
-  const letters = look.label.length * LETTER;
-  if (look.reply) return letters === 0 ? 24 : letters + 34;
-  if (letters === 0) return WORDLESS;
-  return Math.max(26, letters + 12);
-}
-
-/** The glyph around (0, 0): shape = kind, filled = request, outlined = response, ✓ or ✕ = its answer. */
-export function glyphShapes(look: MessageLook): Shape[] {
-  switch (look.kind) {
-    case 'vote':
-      return [...outlined('path', { d: DIAMOND }, look.reply), ...answerShapes(look)];
-    case 'prevote':
-      return [...dotted(look.reply), ...answerShapes(look)];
-    case 'heartbeat':
-      return outlined('circle', { r: 5.5 }, look.reply);
-    case 'snapshot':
-      return snapshotShapes(look);
-    case 'timeoutNow':
-      return outlined('path', { d: 'M-8 -10.5H8L1.8 0L8 10.5H-8L-1.8 0Z' }, look.reply);
-    case 'append':
-      if (!look.reply) return cellShapes(look);
-      return [...outlined('rect', { x: -11, y: -10, width: 22, height: 20, rx: 3 }, true), ...answerShapes(look)];
-    case 'client':
-      return clientShapes(look);
-    default:
-      return assertNever(look.kind);
+/** A message around (0, 0). A request is filled; a response is outlined, with its answer inside. */
+export function glyphMarks(look: MessageLook): Mark[] {
+  const { kind, reply, term, label } = look;
+  const hue = `term-${term}` as const;
+  const answer = look.answer === null ? [] : [ANSWERS[look.answer]];
+  if (kind === 'client') {
+    const shape = glyphShape(look, term === 0 ? OUTLINE : { ...OUTLINE, fill: `tint-${term}` });
+    if (label === '') return [shape, ...answer];
+    const words = labelAt({ x: reply ? 8 : 0, y: 0 }, label, 12, { isCode: true, isStrong: false });
+    return [shape, words, ...answer.map((sign) => groupAt({ x: 11 - glyphHalf(look).width, y: 0 }, [sign]))];
   }
-}
-
-/** The chevron that leads a glyph; to be turned into the direction of travel. */
-export function chevronShape(look: MessageLook, degrees: number): Shape {
-  const d = `M${Math.round(glyphEdge(look, degrees)) + 3} -5l5.5 5l-5.5 5`;
-  return { tag: 'path', className: 'glyph-chevron', attributes: { d } };
-}
-
-function outlined(tag: Shape['tag'], attributes: Shape['attributes'], reply: boolean): Shape[] {
-  if (!reply) return [{ tag, className: 'glyph-request', attributes }];
+  if (reply || kind === 'prevote') {
+    const dots = kind === 'prevote' && { dash: [0, 4.4], isRound: true };
+    return [
+      glyphShape(look, { stroke: 'casing', thickness: 4.4 }),
+      glyphShape(look, { fill: 'paper', stroke: hue, thickness: 2.6, ...dots }),
+      ...(reply ? answer : [circleOf(3.5, { fill: hue })]),
+    ];
+  }
+  if (kind === 'append') return [glyphShape(look, OUTLINE), ...cellMarks(look)];
+  if (kind !== 'snapshot') return [glyphShape(look, { fill: hue, stroke: 'casing', thickness: 1.6 })];
+  // The bar shows how much of the snapshot has arrived with this chunk.
+  const bar = { kind: 'rect', x: -11, y: 6, height: 5 } as const;
   return [
-    { tag, className: 'glyph-casing', attributes },
-    { tag, className: 'glyph-reply', attributes },
+    glyphShape(look, { fill: 'paper', pattern: 'hatch' }),
+    { ...bar, width: 22, fill: 'paper' },
+    { ...bar, width: 22 * look.progress, fill: hue },
+    glyphShape(look, { stroke: hue, thickness: 2.4 }),
   ];
 }
 
-const DIAMOND = 'M0 -11.5L11.5 0L0 11.5L-11.5 0Z';
-
-/** What is only asked, or only promised: its outline is dotted. */
-function dotted(reply: boolean): Shape[] {
-  return [
-    { tag: 'path', className: 'glyph-dotted', attributes: { d: DIAMOND } },
-    { tag: 'path', className: 'glyph-dots', attributes: { d: DIAMOND } },
-    ...(reply ? [] : [{ tag: 'path', className: 'glyph-core', attributes: { d: 'M0 -5L5 0L0 5L-5 0Z' } } as const]),
-  ];
-}
-
-function answerShapes(look: MessageLook): Shape[] {
-  switch (look.answer) {
-    case 'yes':
-      return [{ tag: 'path', className: 'glyph-answer', attributes: { d: 'M-4 .3l2.8 3l5 -6' } }];
-    case 'no':
-      return [{ tag: 'path', className: 'glyph-answer', attributes: { d: 'M-3.2 -3.2l6.4 6.4m0 -6.4l-6.4 6.4' } }];
-    case 'elsewhere':
-      return [{ tag: 'path', className: 'glyph-answer', attributes: { d: 'M-5 0h9m-3.5 -3.5l3.5 3.5l-3.5 3.5' } }];
-    case 'unknown':
-      return [{ tag: 'text', className: 'glyph-word', attributes: { y: 4.5 }, text: '?' }];
-    case null:
-      return [];
-    default:
-      return assertNever(look.answer);
-  }
-}
-
-function cellShapes(look: MessageLook): Shape[] {
-  const width = cellsWidth(look);
-  const left = -width / 2;
-  const shapes: Shape[] = [
-    { tag: 'rect', className: 'glyph-tray', attributes: { x: left, y: -11, width, height: 22, rx: 3 } },
-  ];
-  look.entries.forEach((term, place) => {
-    const style = { '--t': `var(--term-${term % 8})`, '--on': `var(--on-term-${term % 8})` };
-    const x = left + 2 + place * CELL;
-    shapes.push(
-      { tag: 'rect', className: 'glyph-cell', attributes: { x, y: -9, width: 16, height: 18, rx: 1.5 }, style },
-      { tag: 'text', className: 'glyph-term', attributes: { x: x + 8, y: 4.5 }, text: String(term), style },
-    );
-  });
+function cellMarks(look: MessageLook): Mark[] {
+  const { width } = glyphHalf(look);
   const hidden = look.entryCount - look.entries.length;
-  if (hidden > 0) {
-    shapes.push({
-      tag: 'text',
-      className: 'glyph-word',
-      attributes: { x: width / 2 - 12, y: 4.5 },
-      text: `+${hidden}`,
-    });
-  }
-  return shapes;
+  const cells = look.entries.flatMap((term, nth): Mark[] => {
+    const x = 2 - width + nth * CELL;
+    return [
+      { kind: 'rect', x, y: -9, width: 16, height: 18, radius: 1.5, fill: `term-${term}` },
+      labelAt({ x: x + 8, y: 0 }, String(term), 12, { ink: `on-term-${term}` }),
+    ];
+  });
+  return hidden === 0 ? cells : [...cells, labelAt({ x: width - 3, y: 0 }, `+${hidden}`, 12, { anchor: 'end' })];
 }
 
-/** A hatched box as in the logs, and below in it how much of the snapshot has arrived with this chunk. */
-function snapshotShapes(look: MessageLook): Shape[] {
-  const box = { x: -11, y: -10, width: 22, height: 20, rx: 3 };
-  if (look.reply) return [...outlined('rect', box, true), ...answerShapes(look)];
-  const width = Math.round(26 * look.progress * 10) / 10;
-  return [
-    { tag: 'rect', className: 'glyph-snapshot', attributes: { x: -14, y: -12, width: 28, height: 24, rx: 3 } },
-    { tag: 'rect', className: 'glyph-gauge', attributes: { x: -13, y: 6, width: 26, height: 5 } },
-    { tag: 'rect', className: 'glyph-gauge-full', attributes: { x: -13, y: 6, width, height: 5 } },
-  ];
-}
+/** What goes ahead of a message: an arrow, two bars while it is held, and an arrow at a bar if a cut will stop it. */
+const POINTERS = { moves: 'l5 4.5l-5 4.5', held: 'v9m5 -9v9', stopped: 'l4 4.5l-4 4.5m6.5 -10v11' };
+export type Pointer = keyof typeof POINTERS;
 
-function clientShapes(look: MessageLook): Shape[] {
-  const width = clientWidth(look);
-  const height = Math.min(20, width);
-  const box: Shape = {
-    tag: 'rect',
-    className: 'glyph-client',
-    attributes: { x: -width / 2, y: -height / 2, width, height, rx: height / 2 },
-  };
-  if (look.reply) return look.label === '' ? [box, ...answerShapes(look)] : [box, ...badgeShapes(look, width)];
-  return [box, { tag: 'text', className: 'glyph-command', attributes: { y: 4 }, text: look.label }];
-}
-
-/** The answer to a direct read says how it was served. */
-function badgeShapes(look: MessageLook, width: number): Shape[] {
-  const left = -width / 2;
-  const check = `M${left + 7} .3l2.8 3l5 -6`;
-  return [
-    { tag: 'path', className: 'glyph-answer', attributes: { d: check } },
-    { tag: 'text', className: 'glyph-command', attributes: { x: 9, y: 4 }, text: look.label },
-  ];
+export function pointerMark(look: MessageLook, angle: number, pointer: Pointer): Mark {
+  const sign = signOf(`M${Math.round(glyphEdge(look, angle)) + 3} -4.5${POINTERS[pointer]}`, { thickness: 2 });
+  return groupAt(ORIGIN, [sign], { turn: (angle * 180) / Math.PI, className: 'message-pointer' });
 }

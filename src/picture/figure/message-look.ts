@@ -25,8 +25,9 @@ export interface MessageLook {
 }
 
 const MAX_CELLS = 4;
+const ATTEMPT = /^(?:PREPARE|PROMISE|ACCEPT|ACCEPTED|REFUSED) (\d+)$/;
 
-const PLAIN: MessageLook = {
+export const PLAIN: MessageLook = {
   kind: 'client',
   reply: false,
   answer: null,
@@ -84,7 +85,9 @@ export function lookOf(message: Wire): MessageLook {
     case 'ClientResponse':
       return { ...PLAIN, reply: true, answer: clientAnswer(message.status), label: servedBy(message) };
     case 'Telling':
-      return message.isQuiet ? { ...PLAIN, kind: 'heartbeat', reply: true } : { ...PLAIN, label: message.name };
+      if (message.isQuiet) return { ...PLAIN, kind: 'heartbeat', reply: true };
+      // The number of an attempt of Paxos has a colour, as a term has.
+      return { ...PLAIN, label: message.name, term: Number(ATTEMPT.exec(message.name)?.[1] ?? 0) };
     default:
       return assertNever(message);
   }

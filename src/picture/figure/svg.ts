@@ -41,7 +41,7 @@ function patternText(name: Fill, theme: Theme): string {
   const shade = { fill: '#14171d', 'fill-opacity': 0.3 };
   const line = { ...shade, height: 7 };
   const insides: { readonly [F in Fill]: string } = {
-    hatch: element('rect', { width: 2.4, height: 7, fill: inkIn(theme, 'line-strong') }),
+    hatch: element('rect', { width: 1.3, height: 7, fill: inkIn(theme, 'line-strong') }),
     stripe: element('rect', { ...line, width: 3 }),
     dots: element('circle', { cx: 2, cy: 2, r: 1.5, ...shade }),
     grid: element('rect', { ...line, width: 1.6 }) + element('rect', { ...shade, x: 1.6, width: 5.4, height: 1.6 }),

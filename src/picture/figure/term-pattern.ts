@@ -29,12 +29,6 @@ export function termStyle(term: number): object {
   return { '--t': `var(--term-${hue})`, '--on': `var(--on-term-${hue})` };
 }
 
-/** The same as text, for nodes that are not React's. */
-export function termStyleText(term: number): string {
-  const hue = term % 8;
-  return `--t:var(--term-${hue});--on:var(--on-term-${hue})`;
-}
-
 /** The fill of the pattern over a term's hue; null where there is none. Needs `usePatterns`. */
 export function patternFill(term: number): string | null {
   const name = patternOf(term);

@@ -1,26 +1,17 @@
 import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
-import type { Address } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { majorityOf, type ServerId } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
-import type { Messages } from '../../texts/index.ts';
-import { type ClusterScene, obstaclesIn, placeOf } from '../layout/cluster-scene.ts';
-import { lettersOf } from '../layout/letters.ts';
-import {
-  type Box,
-  boxAround,
-  distanceToLine,
-  isInside,
-  overlaps,
-  type Point,
-  polar,
-  type Size,
-} from '../layout/point.ts';
-import { OUTER_RADIUS, outwards } from '../layout/ring.ts';
+import { textWidth } from '../layout/letters.ts';
+import { ORIGIN } from '../layout/point.ts';
+import { MANY } from '../layout/ring.ts';
+import type { Setting } from './hosts.ts';
+import { circleOf, groupAt, type Ink, type Look, labelAt, type Mark, signOf, tenth } from './mark.ts';
+import { type Note, type Notes, wordForms } from './notes.ts';
 
 type VoteState = 'granted' | 'coming' | 'refused' | 'silent';
 
-export interface Vote {
+interface Vote {
   readonly voter: number;
   readonly state: VoteState;
 }
@@ -52,53 +43,6 @@ export function votesOf(
   return votes.sort((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state) || a.voter - b.voter);
 }
 
-/** The votes of one candidate, or of one half of a joint configuration, and where they stand. */
-export interface Count {
-  readonly key: string;
-  readonly candidate: number;
-  readonly title: string;
-  readonly votes: readonly Vote[];
-  readonly tally: Tally;
-}
-
-/** Of a letter of a heading, px. */
-const LETTER = 6.9;
-
-/** The votes beside each candidate and pre-candidate: none covers another, nor what stands there already. */
-export function countsIn(
-  world: World,
-  scene: ClusterScene,
-  text: Pick<Messages['cluster'], 'preVotes' | 'votesOf'>,
-  others: readonly Box[],
-): Count[] {
-  const inFlight = messagesInFlight(world);
-  const candidates = world.hosts.flatMap(({ up, state }) =>
-    up && state.kind === 'server' && pollOf(state.raft) !== null ? [state.raft] : [],
-  );
-  if (candidates.length === 0) return [];
-  const taken = [...others];
-  return candidates.flatMap((candidate) => {
-    const { id, configuration } = candidate;
-    // While a configuration is joint, each half has its own majority.
-    const { voters, old } = configuration;
-    const halves = { all: old === null ? voters : null, old, new: old === null ? null : voters };
-    return (['all', 'old', 'new'] as const).flatMap((half): Count[] => {
-      const members = halves[half];
-      if (members === null) return [];
-      const votes = votesOf(candidate, inFlight, members);
-      const granted = votes.filter(({ state }) => state === 'granted').length;
-      const needed = majorityOf(members.length);
-      const isPre = pollOf(candidate)?.isPre === true;
-      const title = isPre ? text.preVotes(granted, needed) : text.votesOf[half](granted, needed);
-      const size = { voters: members.length, needed, headingWidth: lettersOf(title) * LETTER };
-      const tally = tallyFor(scene, id, size, taken);
-      if (tally === null) return [];
-      taken.push(tally.box);
-      return [{ key: `${id}.${half}`, candidate: id, title, votes, tally }];
-    });
-  });
-}
-
 /** What a server has been answered that asks all others: for their votes, or whether they would vote for it. */
 export interface Poll {
   readonly isPre: boolean;
@@ -115,92 +59,62 @@ export function pollOf(server: Server): Poll | null {
   return { isPre: true, granted: server.preVotesGranted, refused: server.preVotesRefused };
 }
 
-export const PIP_RADIUS = 9.5;
-const PIP_STEP = 20;
-const LINE_GAP = 10;
-const TITLE_HEIGHT = 16;
-/** From so many voters on, there are only as many places as a majority needs. */
-const MANY = 7;
-
-/** The votes beside a candidate: a heading, one pip per voter, and the line where the majority begins. */
-interface Tally {
-  readonly box: Box;
-  /** Centres of the pips, in the order in which they are filled; none where there is only room for the heading. */
-  readonly pips: readonly Point[];
-  /** Null where there is no place behind it. */
-  readonly majorityX: number | null;
-}
-
-/**
- * How far votes stay from the middle of each connection, px: off the messages of both directions, off their roads, or, where
- * there is no such place, anywhere beside the server. Messages then make way.
- */
-const OFF_ROADS = [25, 12, 0];
-const TURNS = Array.from({ length: 23 }, (_, nth) => Math.ceil(nth / 2) * (nth % 2 === 0 ? 1 : -1) * 8);
-
-/** A free place for a box beside a server, as far outside as there is one; null when there is none. */
-function besideServer(
-  scene: ClusterScene,
-  server: Address,
-  size: Size,
-  taken: readonly Box[],
-  offRoads: number,
-): Box | null {
-  const { ring, servers } = scene;
-  const place = placeOf(scene, server);
-  const isFree = obstaclesIn(scene);
-  const half = { width: size.width / 2, height: size.height / 2 };
-  const paper = { x: 0, y: 0, width: ring.width, height: ring.height };
-  const roads = servers.flatMap((from, nth) =>
-    servers.slice(nth + 1).map((to) => [placeOf(scene, from), placeOf(scene, to)]),
-  );
-  const isOffRoads = ({ x, y, width, height }: Box): boolean =>
-    [0, 0.25, 0.5, 0.75, 1].every((across) =>
-      [0, 0.5, 1].every((down) => {
-        const point = { x: x + across * width, y: y + down * height };
-        return roads.every(([a, b]) => distanceToLine(a ?? point, b ?? point, point) >= offRoads);
-      }),
+/** The votes beside a candidate. With little room there are fewer dots, then only the heading, then only the numbers. */
+export function addVotes(notes: Notes, candidate: Server, world: World, setting: Setting): void {
+  const poll = pollOf(candidate);
+  if (poll === null) return;
+  const { name, text } = setting;
+  const { cluster, common } = text;
+  // While a configuration is joint, each half has its own majority.
+  const { voters, old } = candidate.configuration;
+  for (const half of old === null ? (['all'] as const) : (['old', 'new'] as const)) {
+    const votes = votesOf(candidate, messagesInFlight(world), (half === 'old' && old) || voters);
+    const granted = votes.filter(({ state }) => state === 'granted').length;
+    const needed = majorityOf(votes.length);
+    const title = (poll.isPre ? cluster.preVotes : cluster.votesOf[half])(granted, needed);
+    const strong = { ink: 'text', isStrong: true } as const;
+    const forms = [
+      ...(votes.length < MANY ? [tally(title, votes, needed, setting)] : []),
+      tally(title, votes.slice(0, needed), needed, setting),
+      ...wordForms(title, strong).slice(0, -2),
+      ...wordForms(`${granted}/${needed}`, strong).slice(0, 1),
+    ];
+    const spoken = votes.map(({ voter, state }) => cluster.voter(name(voter), cluster.pips[state]));
+    notes.add(
+      candidate.id,
+      'tally',
+      forms,
+      name(candidate.id) + common.signs.colon + [title, ...spoken].join(common.signs.saying),
     );
-  for (const further of [4, 16, 30, 50, 80]) {
-    for (const turn of TURNS) {
-      const angle = outwards(ring, place) + (turn * Math.PI) / 180;
-      // It touches the circle in this direction.
-      const reach = Math.min(half.width / Math.abs(Math.cos(angle)), half.height / Math.abs(Math.sin(angle)));
-      const box = boxAround(polar(place, OUTER_RADIUS * ring.scale + further + reach, angle), half);
-      const isAlone = isInside(box, paper) && isFree(box) && !taken.some((other) => overlaps(box, other));
-      if (isAlone && (offRoads === 0 || isOffRoads(box))) return box;
-    }
   }
-  return null;
 }
 
-/** The votes beside a candidate; where there is too little room, only the heading, or nothing. */
-function tallyFor(
-  scene: ClusterScene,
-  candidate: Address,
-  { voters, needed, headingWidth }: { readonly voters: number; readonly needed: number; readonly headingWidth: number },
-  taken: readonly Box[],
-): Tally | null {
-  const places = voters >= MANY ? needed : voters;
-  const hasLine = places > needed;
-  const row = 2 * PIP_RADIUS + (places - 1) * PIP_STEP + (hasLine ? LINE_GAP : 0);
-  const size = { width: Math.max(row, headingWidth), height: TITLE_HEIGHT + 2 * PIP_RADIUS + 4 };
-  const bare = { width: headingWidth, height: TITLE_HEIGHT };
-  const placeFor = (wish: Size, offRoads: readonly number[]): Box | null => {
-    for (const off of offRoads) {
-      const box = besideServer(scene, candidate, wish, taken, off);
-      if (box !== null) return box;
-    }
-    return null;
-  };
-  const whole = placeFor(size, OFF_ROADS.slice(0, 2));
-  if (whole === null) {
-    const box = placeFor(bare, OFF_ROADS);
-    return box && { box, pips: [], majorityX: null };
-  }
-  const xOf = (nth: number): number =>
-    whole.x + PIP_RADIUS + nth * PIP_STEP + (hasLine && nth >= needed ? LINE_GAP : 0);
-  const y = whole.y + TITLE_HEIGHT + PIP_RADIUS + 2;
-  const pips = Array.from({ length: places }, (_, nth) => ({ x: xOf(nth), y }));
-  return { box: whole, pips, majorityX: hasLine ? (xOf(needed - 1) + xOf(needed)) / 2 : null };
+const PIP_STEP = 20;
+const LINE_GAP = 8;
+
+const PIPS: { readonly [state in VoteState]: Look & { readonly ink: Ink } } = {
+  granted: { fill: 'text', stroke: 'text', ink: 'paper' },
+  coming: { fill: 'lit', stroke: 'accent', dash: [4.3, 2.6], ink: 'accent-text' },
+  silent: { fill: 'paper', stroke: 'line-strong', ink: 'text-2' },
+  refused: { fill: 'paper', stroke: 'line-strong', ink: 'text-2' },
+};
+
+/** A heading, a dot for each vote, and a line where the majority begins. */
+function tally(title: string, votes: readonly Vote[], needed: number, { name }: Setting): Note {
+  const hasLine = votes.length > needed;
+  const width = Math.max(votes.length * PIP_STEP + (hasLine ? LINE_GAP : 0), textWidth(title, 13));
+  const left = -width / 2;
+  const pips = votes.map(({ voter, state }, nth) => {
+    const { ink, ...look } = PIPS[state];
+    const short = /^S\d$|.../.test(name(voter)) ? String(voter) : name(voter);
+    const marks: Mark[] = [circleOf(8.7, { ...look, thickness: 1.4 })];
+    // Where not every voter has a dot, an empty one is anybody's.
+    if (hasLine || state !== 'silent') marks.push(labelAt(ORIGIN, short, 12, { ink }));
+    if (state === 'refused') marks.push(signOf('M-6 6L6 -6', { stroke: ink, thickness: 1.4 }));
+    const x = left + (nth + 0.5) * PIP_STEP + (nth < needed ? 0 : LINE_GAP);
+    return groupAt({ x, y: 8 }, marks, { className: `pip ${state}` });
+  });
+  const line = signOf(`M${tenth(left + needed * PIP_STEP + LINE_GAP / 2)} -2v20`, { className: 'majority-line' });
+  const heading = labelAt({ x: left, y: -11 }, title, 13, { anchor: 'start', hasHalo: true });
+  return { width, height: 38, marks: [heading, ...pips, ...(hasLine ? [line] : [])] };
 }

@@ -17,6 +17,8 @@ export function watchZoom(svg: SVGSVGElement, onChange: (transform: string, isAw
   let scale = 1;
   const behaviour = zoom<SVGSVGElement, unknown>()
     .scaleExtent([1, MOST])
+    // The drawing cannot be moved beyond its own edges, whatever size it has by then.
+    .constrain((transform, extent) => zoom().constrain()(transform, extent, extent))
     .filter((event: Event) => {
       if (event instanceof WheelEvent) return true;
       if (typeof TouchEvent !== 'undefined' && event instanceof TouchEvent)
@@ -29,27 +31,10 @@ export function watchZoom(svg: SVGSVGElement, onChange: (transform: string, isAw
       onChange(transform.toString(), transform.k > 1.001);
     });
   const root = select(svg);
-  const bound = (): void => {
-    const { width, height } = svg.getBoundingClientRect();
-    behaviour
-      .extent([
-        [0, 0],
-        [width, height],
-      ])
-      .translateExtent([
-        [0, 0],
-        [width, height],
-      ]);
-  };
-  bound();
-  svg.addEventListener('pointerenter', bound);
   root.call(behaviour).on('dblclick.zoom', null);
   return {
     reset: () => root.call(behaviour.transform.bind(behaviour), zoomIdentity),
-    destroy: () => {
-      svg.removeEventListener('pointerenter', bound);
-      root.on('.zoom', null);
-    },
+    destroy: () => root.on('.zoom', null),
   };
 }
 

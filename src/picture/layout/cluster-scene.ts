@@ -1,7 +1,16 @@
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { type Address, isClient, type Link } from '../../engine/simulation/types.ts';
-import { type Box, between, boxAround, overlaps, type Point, polar, type Size } from './point.ts';
-import { badgeAway, badgeReach, clientHalf, clientPlaces, OUTER_RADIUS, outwards, type Ring } from './ring.ts';
+import { type Box, between, distanceToBox, isInside, overlaps, type Point, type Size } from './point.ts';
+import {
+  badgePlace,
+  badgeRadius,
+  clientBox,
+  clientPlaces,
+  OUTER_RADIUS,
+  outwards,
+  type Ring,
+  ringFor,
+} from './ring.ts';
 import { isBlocked, type Road, roadBetween } from './road.ts';
 
 /** Where everything of the cluster stands at this size, as long as nobody joins, leaves or is cut off. */
@@ -18,10 +27,15 @@ export interface ClusterScene {
   readonly hostIndex: ReadonlyMap<Address, number>;
 }
 
-export function linkBetween(world: World, scene: ClusterScene, from: Address, to: Address): Link | undefined {
+export function linkBetween(
+  world: Pick<World, 'links'>,
+  scene: ClusterScene,
+  from: Address,
+  to: Address,
+): Link | undefined {
   const fromIndex = scene.hostIndex.get(from) ?? 0;
   const toIndex = scene.hostIndex.get(to) ?? 0;
-  return world.links[fromIndex * world.hosts.length + toIndex];
+  return world.links[fromIndex * scene.hostIndex.size + toIndex];
 }
 
 export function placeOf(scene: ClusterScene, address: Address): Point {
@@ -34,7 +48,7 @@ export function hostOf(world: World, scene: ClusterScene, address: Address): Clu
 
 /** How far from the middle of a server or client nothing may be that passes it. */
 export function reachOf(address: Address, { scale }: Ring): number {
-  return (isClient(address) ? 34 * Math.max(0.75, scale) : OUTER_RADIUS * scale) + 2;
+  return (isClient(address) ? 26 * Math.max(0.75, scale) : OUTER_RADIUS * scale) + 2;
 }
 
 /** What a message needs of its road: half its own length, the arrow ahead of it, and whether it has a lane of its own. */
@@ -68,46 +82,44 @@ export function roadIn(
   return roadBetween(a, b, { ...wish, via });
 }
 
-/** The boxes of servers and clients, for what must not cover them. */
-export function boxesIn(scene: ClusterScene): Box[] {
-  const { scale } = scene.ring;
-  return [...scene.places].map(([address, place]) => {
-    const half = isClient(address) ? 30 * Math.max(0.75, scale) : badgeReach(scale);
-    return boxAround(place, { width: half, height: half });
-  });
+interface Circle extends Point {
+  readonly radius: number;
 }
 
-/** Tells whether a box covers no server, no letter of a role, and no client. */
-export function obstaclesIn(scene: ClusterScene): (box: Box) => boolean {
+/** What stands in a picture already. Whatever is placed next keeps off it. */
+export interface Taken {
+  readonly paper: Box;
+  readonly circles: Circle[];
+  readonly boxes: Box[];
+  /** Points along the cuts, close to each other. */
+  readonly cuts: readonly Point[];
+}
+
+/** The servers with the letters of their roles, and the clients. */
+export function takenByHosts(scene: ClusterScene): Taken {
   const { ring } = scene;
   const circles = scene.servers.flatMap((server) => {
     const place = placeOf(scene, server);
-    const badge = polar(place, badgeAway(ring.scale), outwards(ring, place));
+    const { x, y } = badgePlace(outwards(ring, place), ring.scale);
     return [
-      { place, radius: OUTER_RADIUS * ring.scale + 1 },
-      { place: badge, radius: Math.max(10, 12 * ring.scale) },
+      { ...place, radius: OUTER_RADIUS * ring.scale + 1 },
+      { x: place.x + x, y: place.y + y, radius: badgeRadius(ring.scale) + 2 },
     ];
   });
-  const half = clientHalf(ring);
-  const clients = scene.clients.map((client) => boxAround(placeOf(scene, client), half));
-  return (box) => {
-    const beyond = (at: number, from: number, length: number): number => Math.max(0, from - at, at - from - length);
-    const isOff = ({ place: { x, y }, radius }: (typeof circles)[number]): boolean =>
-      Math.hypot(beyond(x, box.x, box.width), beyond(y, box.y, box.height)) >= radius;
-    return circles.every(isOff) && !clients.some((client) => overlaps(box, client));
-  };
+  const boxes = scene.clients.map((client) => clientBox(placeOf(scene, client), ring));
+  return { paper: { x: 0, y: 0, width: ring.width, height: ring.height }, circles, boxes, cuts: [] };
 }
 
-/** Where servers stand in a space of this size. */
-export type RingLayout = (size: Size, servers: number, clients: number) => Ring;
+export function isFree(box: Box, { paper, circles, boxes }: Taken): boolean {
+  return (
+    isInside(box, paper) &&
+    !boxes.some((other) => overlaps(box, other)) &&
+    circles.every((circle) => distanceToBox(circle, box) >= circle.radius)
+  );
+}
 
 /** The scene of a world in a space of this size. */
-export function sceneOf(
-  addresses: readonly Address[],
-  links: World['links'],
-  size: Size,
-  layout: RingLayout,
-): ClusterScene {
+export function sceneOf(addresses: readonly Address[], links: World['links'], size: Size): ClusterScene {
   const servers = addresses.filter((address) => !isClient(address));
   const clients = addresses.filter(isClient);
   const hostIndex = new Map(addresses.map((address, index) => [address, index]));
@@ -115,12 +127,12 @@ export function sceneOf(
     links[(hostIndex.get(from) ?? 0) * addresses.length + (hostIndex.get(to) ?? 0)]?.cut === false;
   const groups = groupsOf(servers, connects);
   const order = slotOrder(servers, groups);
-  const ring = layout(size, servers.length, clients.length);
+  const ring = ringFor(size, servers.length);
   const places = new Map<Address, Point>();
   order.forEach((server, slot) => {
     places.set(server, ring.places[slot] ?? ring.center);
   });
-  clientPlaces(ring, servers.length, clients.length).forEach((place, index) => {
+  clientPlaces(ring, clients.length).forEach((place, index) => {
     places.set(clients[index] ?? 0, place);
   });
   return { ring, servers, clients, groups, order, places, hostIndex };

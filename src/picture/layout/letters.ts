@@ -8,3 +8,10 @@ export function fitted(text: string, letters: number): string {
   const most = Math.max(1, Math.floor(letters));
   return text.length <= most ? text : `${text.slice(0, Math.max(1, most - 1))}…`;
 }
+
+/** How wide a line is in the font of the page, or a little wider. */
+export function textWidth(text: string, size: number): number {
+  const count = (letters: RegExp): number => text.match(letters)?.length ?? 0;
+  const narrow = count(/[ fijlrt.,:|]/g);
+  return size * (0.59 * lettersOf(text) - 0.25 * narrow + 0.1 * count(/[A-Z]/g) + 0.27 * count(/[mwMW…→]/g));
+}

@@ -58,3 +58,31 @@ export function isInside(inner: Box, outer: Box): boolean {
     inner.y + inner.height <= outer.y + outer.height
   );
 }
+
+export const ORIGIN: Point = { x: 0, y: 0 };
+
+/** The direction from one point to another, in radians clockwise from the right. */
+export function angleTo(from: Point, to: Point): number {
+  return Math.atan2(to.y - from.y, to.x - from.x);
+}
+
+/** 0 for a point inside the box. */
+export function distanceToBox({ x, y }: Point, box: Box): number {
+  const aside = Math.max(0, box.x - x, x - box.x - box.width);
+  const upright = Math.max(0, box.y - y, y - box.y - box.height);
+  return Math.sqrt(aside * aside + upright * upright);
+}
+
+/** The nearest place at which a thing of twice the size `half` is inside a drawing. */
+export function keptInside({ x, y }: Point, half: Size, { width, height }: Size): Point {
+  return {
+    x: Math.max(half.width, Math.min(width - half.width, x)),
+    y: Math.max(half.height, Math.min(height - half.height, y)),
+  };
+}
+
+/** The first of the things that cost least. */
+export function cheapest<T>(things: readonly T[], costOf: (thing: T) => number): T | undefined {
+  const costs = things.map(costOf);
+  return things[costs.indexOf(Math.min(...costs))];
+}

@@ -1,6 +1,7 @@
 import { polygonContains, polygonHull } from 'd3';
-import { between, distanceToLine, type Point } from './point.ts';
-import type { Ring } from './ring.ts';
+import { type ClusterScene, placeOf } from './cluster-scene.ts';
+import { angleTo, between, cheapest, distance, distanceToLine, keptInside, type Point, polar } from './point.ts';
+import { badgeReach, OUTER_RADIUS, outwards } from './ring.ts';
 
 /** Half the width of the surface under a group, at scale 1. */
 export const SURFACE_RADIUS = 55;
@@ -13,40 +14,54 @@ export function surfacePath(points: readonly Point[]): string {
   return rest.length === 0 ? `M${first.join(' ')}h.01` : `M${outline.map((corner) => corner.join(' ')).join('L')}Z`;
 }
 
-/**
- * The lines between groups that stand side by side on a ring, as paths of an SVG: a circle around a server on its own, a
- * straight line between two groups, and rays from the middle between more.
- */
-export function cutsBetween(ring: Ring, order: readonly number[], groups: readonly (readonly number[])[]): string[] {
-  if (groups.length < 2) return [];
-  const groupOf = (slot: number): number =>
-    groups.findIndex((group) => group.includes(order[slot % order.length] ?? -1));
-  const placeOf = (slot: number): Point => ring.places[slot % order.length] ?? ring.center;
-  if (groups.filter((group) => group.length > 1).length < 2) {
-    const alone = groups
-      .filter((group) => group.length === 1)
-      .slice(0, groups.length === order.length ? -1 : undefined);
-    return alone.map(([server = 0]) => circlePath(placeOf(order.indexOf(server)), CIRCLE * ring.scale));
-  }
-  const gaps = order.flatMap((_, slot) => (groupOf(slot) === groupOf(slot + 1) ? [] : [slot]));
-  const middles = gaps.map((slot) => between(placeOf(slot), placeOf(slot + 1), 0.5));
-  const [first, second, ...more] = middles;
-  if (first === undefined || second === undefined) return [];
-  // A line goes on a little beyond the ring.
-  if (more.length === 0) return [linePath(between(first, second, -0.15), between(first, second, 1.15))];
-  return middles.map((middle) => linePath(ring.center, between(ring.center, middle, 1.2)));
+/** The places along a cut at which it has points, from 0 to 1. */
+const SHARES = Array.from({ length: 49 }, (_, nth) => nth / 48);
+
+/** A line for each group but the largest, which parts it from the others. Around a server on its own it is a circle. */
+export function cutsIn(scene: ClusterScene): { readonly isCircle: boolean; readonly points: readonly Point[] }[] {
+  const largest = cheapest([...scene.groups].reverse(), (group) => -group.length);
+  return scene.groups
+    .filter((group) => group !== largest)
+    .map((group) => {
+      const isCircle = group.length === 1;
+      return { isCircle, points: isCircle ? circleAround(scene, group[0] ?? 0) : lineAround(scene, group) };
+    });
 }
 
-/** Around a server, outside of the letter of its role, at scale 1. */
-const CIRCLE = 61;
-
-function linePath(from: Point, to: Point): string {
-  return `M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`;
+/** Where there is room, the circle reaches further into the ring, so that messages fit inside it. */
+function circleAround(scene: ClusterScene, server: number): Point[] {
+  const { ring } = scene;
+  const place = placeOf(scene, server);
+  const others = [...scene.places.values()].filter((other) => other !== place);
+  const gap = Math.min(...others.map((other) => distance(other, place))) - 2 * badgeReach(ring.scale);
+  const more = Math.max(0, Math.min(24, gap / 4));
+  const radius = badgeReach(ring.scale) + 2 + more;
+  const middle = keptInside(
+    polar(place, -more, outwards(ring, place)),
+    { width: radius + 1, height: radius + 1 },
+    ring,
+  );
+  return SHARES.map((share) => polar(middle, radius, 2 * Math.PI * share));
 }
 
-function circlePath({ x, y }: Point, radius: number): string {
-  const [left, reach, round] = [(x - radius).toFixed(1), radius.toFixed(1), (2 * radius).toFixed(1)];
-  return `M${left} ${y.toFixed(1)}a${reach} ${reach} 0 1 1 ${round} 0a${reach} ${reach} 0 1 1 -${round} 0`;
+/** From the gap before a group to the gap after it. The line bends towards the middle as far as it must to pass the servers. */
+function lineAround({ ring, order }: ClusterScene, group: readonly number[]): Point[] {
+  const isMember = (slot: number): boolean => group.includes(order[slot % order.length] ?? -1);
+  const [from = ring.center, to = ring.center] = ring.places.flatMap((place, slot) =>
+    isMember(slot) === isMember(slot + 1) ? [] : [between(place, ring.places[(slot + 1) % order.length] ?? place, 0.5)],
+  );
+  const lines = [0, 0.3, 0.6, 0.9, 1.2].map((bend) => {
+    const via = between(between(from, to, 0.5), ring.center, bend);
+    const beyond = (end: Point) =>
+      keptInside(polar(end, 40 * ring.scale, angleTo(via, end)), { width: 2, height: 2 }, ring);
+    return SHARES.map((share) => between(between(beyond(from), via, share), between(via, beyond(to), share), share));
+  });
+  const clearance = (line: readonly Point[]): number =>
+    Math.min(
+      1.7 * OUTER_RADIUS * ring.scale,
+      ...line.flatMap((point) => ring.places.map((place) => distance(point, place))),
+    );
+  return cheapest(lines, (line) => -clearance(line)) ?? [];
 }
 
 /**

@@ -1,5 +1,13 @@
 import { type ComponentProps, createElement, type ReactNode } from 'react';
-import { type Ink, type Mark, nodesOf, type Paint, type Shape, type SvgNode } from '../figure/mark.ts';
+import {
+  type Attributes,
+  attributeName,
+  type Ink,
+  type Mark,
+  nodesOf,
+  type Paint,
+  type SvgNode,
+} from '../figure/mark.ts';
 
 /** An SVG whose parts have names of their own. A title would pop up as a tooltip over all of it. */
 export function Drawing(props: ComponentProps<'svg'>) {
@@ -29,23 +37,21 @@ function rendered({ tag, looks, onPage, inside }: SvgNode, nth: number): ReactNo
   return createElement(tag, props, typeof inside === 'string' ? inside : inside?.map(rendered));
 }
 
-const SVG = 'http://www.w3.org/2000/svg';
-
-export function shapeNode(shape: Shape): SVGElement {
-  const node = document.createElementNS(SVG, shape.tag);
-  node.setAttribute('class', shape.className);
-  for (const [name, value] of Object.entries(shape.attributes)) node.setAttribute(name, String(value));
-  for (const [property, value] of Object.entries(shape.style ?? {})) node.style.setProperty(property, value);
-  if (shape.text !== undefined) node.textContent = shape.text;
-  return node;
+/** The same marks as elements, for what moves in every frame without React. */
+export function elementsOf(marks: readonly Mark[]): SVGElement[] {
+  return marks.flatMap((mark) => nodesOf(mark, PAGE)).map(elementOf);
 }
 
-export function renderShapes(shapes: readonly Shape[]): ReactNode[] {
-  return shapes.map((shape, index) =>
-    createElement(
-      shape.tag,
-      { key: index, className: shape.className, style: shape.style, ...shape.attributes },
-      shape.text,
-    ),
-  );
+function elementOf({ tag, looks, onPage, inside = [] }: SvgNode): SVGElement {
+  const element = svgElement(tag, { class: onPage.className, ...looks });
+  element.append(...(typeof inside === 'string' ? [inside] : inside.map(elementOf)));
+  return element;
+}
+
+export function svgElement(tag: string, attributes: Attributes): SVGElement {
+  const element = document.createElementNS('http://www.w3.org/2000/svg', tag);
+  for (const [name, value] of Object.entries(attributes)) {
+    if (value !== undefined) element.setAttribute(attributeName(name), String(value));
+  }
+  return element;
 }

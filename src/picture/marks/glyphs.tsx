@@ -1,30 +1,29 @@
-import './marks.css';
-import { chevronShape, glyphShapes } from '../figure/message-glyph.ts';
+import { roleBadge } from '../figure/hosts.ts';
+import { circleOf, groupAt, labelAt } from '../figure/mark.ts';
+import { glyphMarks, pointerMark } from '../figure/message-glyph.ts';
 import type { MessageLook } from '../figure/message-look.ts';
-import { termStyle } from '../figure/term-pattern.ts';
-import { renderShapes } from './drawing.tsx';
+import { patternOver, type RoleLook } from '../figure/term-pattern.ts';
+import { ORIGIN, type Point } from '../layout/point.ts';
+import { Marks } from './drawing.tsx';
 
-/** The mark of a broken promise, around (x, y). */
-export function Octagon({ x, y }: { readonly x: number; readonly y: number }) {
-  return (
-    <g className="octagon" transform={`translate(${x} ${y})`}>
-      <path
-        className="octagon-body"
-        d="M-4.100 -10h8.200l5.900 5.900v8.200l-5.900 5.900h-8.200l-5.900 -5.900v-8.200z"
-      />
-      <text className="octagon-sign" y={4.8}>
-        !
-      </text>
-    </g>
-  );
+/** A message around (0, 0), for lists and panels. */
+export function MessageGlyph({ look }: { readonly look: MessageLook }) {
+  return <Marks marks={[...glyphMarks(look), pointerMark(look, 0, 'moves')]} />;
 }
 
-/** A message's glyph around (0, 0) as a React node: for plates, lists and inspectors. Moving ones are pooled nodes. */
-export function MessageGlyph({ look, degrees = 0 }: { readonly look: MessageLook; readonly degrees?: number }) {
-  return (
-    <g className="glyph" style={termStyle(look.term)}>
-      {renderShapes(glyphShapes(look))}
-      <g transform={`rotate(${degrees})`}>{renderShapes([chevronShape(look, degrees)])}</g>
-    </g>
-  );
+export function RoleBadge({ role, scale, ...place }: Point & { readonly role: RoleLook; readonly scale: number }) {
+  return <Marks marks={[roleBadge(role, place, scale)]} />;
+}
+
+/** A term as a coloured disc with its number. */
+export function TermBadge(
+  props: Point & { readonly term: number; readonly radius: number; readonly fontSize: number },
+) {
+  const { term, radius, fontSize } = props;
+  const marks = [
+    circleOf(radius, { fill: `term-${term}`, ...patternOver(term), stroke: 'casing', thickness: 1.4 }),
+    circleOf(radius * 0.68, { fill: `term-${term}` }),
+    labelAt(ORIGIN, String(term), fontSize, { ink: `on-term-${term}` }),
+  ];
+  return <Marks marks={[groupAt(props, marks)]} />;
 }

@@ -16,6 +16,7 @@ const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<Pi
   elections: later(() => import('./elections.tsx')),
   vote: later(() => import('./vote-code.tsx')),
   clocks: later(() => import('./two-clocks.tsx')),
+  roles: later(() => import('./roles.tsx')),
 };
 
 /** The picture that a scene has of its own. */
@@ -27,7 +28,9 @@ export default function PicturePanel() {
   const Picture = PICTURES[picture];
   return (
     <Fitted key={picture} className="picture">
-      {isAsking && picture !== 'clocks' && <p className="picture-withheld">{pictures.withheld[picture]}</p>}
+      {isAsking && (picture === 'elections' || picture === 'vote') && (
+        <p className="picture-withheld">{pictures.withheld[picture]}</p>
+      )}
       <Picture isAsking={isAsking} />
     </Fitted>
   );

@@ -378,7 +378,7 @@ export const scenarioSchema = object({
       /** The stamps on the events of the space-time diagram. Default none. */
       stamps: maybe(oneOf('none', 'lamport', 'vector')),
       /** What stands where the logs are. Default none: the logs. */
-      picture: maybe(oneOf('none', 'elections', 'vote', 'clocks')),
+      picture: maybe(oneOf('none', 'elections', 'vote', 'clocks', 'roles')),
       /** How much virtual time the space-time diagram shows at first, in ms. */
       spanMs: maybe(ms(1)),
       /** Virtual seconds per second of watching. */

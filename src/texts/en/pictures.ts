@@ -7,13 +7,15 @@ export const pictures = {
     elections: 'How long until somebody leads',
     vote: 'RequestVote, line by line',
     clocks: 'Lamport’s clock and terms',
+    roles: 'Roles and how they change',
   },
   notes: {
     elections: '200 runs of this cluster, a seed each',
     vote: 'as on a slide, and as Raft has it',
     clocks: 'event by event',
+    roles: 'the change at this event is lit',
   },
-  tabs: { elections: 'Elections', vote: 'Code', clocks: 'Clocks' },
+  tabs: { elections: 'Elections', vote: 'Code', clocks: 'Clocks', roles: 'Roles' },
   show: (name: string) => `Show: ${name}`,
   toLogs: 'Show the logs',
   toPicture: 'Show the picture',
@@ -165,9 +167,6 @@ export const spacetime = {
 
 /** The roles and the ways between them, as a drawing. */
 export const roles = {
-  title: 'Roles and how they change',
-  show: 'Show roles',
-  hide: 'Hide roles',
   rest: 'no change of role in this event',
   edges: {
     timesOut: (name: string) => `${name} times out`,
@@ -180,4 +179,12 @@ export const roles = {
     discoversNewTerm: (name: string) => `${name} finds a newer term`,
     stepsDown: (name: string) => `${name} steps down`,
   },
+};
+
+/** Words beside servers, clients and cuts. */
+export const notes = {
+  cutOff: 'cut off',
+  attempt: (number: number) => `attempt ${number}`,
+  /** What a client was told about its last command. */
+  told: { ok: 'done', empty: 'no value', failed: 'failed', unknown: 'result unknown' },
 };

@@ -7,13 +7,15 @@ export const pictures: Messages['pictures'] = {
     elections: '多久才有领导者',
     vote: '逐行看 RequestVote',
     clocks: 'Lamport 时钟与任期',
+    roles: '角色及其变化',
   },
   notes: {
     elections: '这个集群运行 200 次，每次一个种子',
     vote: '幻灯片上的写法与 Raft 的写法',
     clocks: '逐个事件',
+    roles: '本事件中的变化已高亮',
   },
-  tabs: { elections: '选举', vote: '代码', clocks: '时钟' },
+  tabs: { elections: '选举', vote: '代码', clocks: '时钟', roles: '角色' },
   show: (name) => `显示：${name}`,
   toLogs: '显示日志',
   toPicture: '显示图解',
@@ -149,9 +151,6 @@ export const spacetime: Messages['spacetime'] = {
 
 /** The roles and the ways between them, as a drawing. */
 export const roles: Messages['roles'] = {
-  title: '角色及其变化',
-  show: '显示角色',
-  hide: '隐藏角色',
   rest: '此事件中没有角色变化',
   edges: {
     timesOut: (name) => `${name} 超时`,
@@ -164,4 +163,10 @@ export const roles: Messages['roles'] = {
     discoversNewTerm: (name) => `${name} 发现更新的任期`,
     stepsDown: (name) => `${name} 退位`,
   },
+};
+
+export const notes: Messages['notes'] = {
+  cutOff: '已隔离',
+  attempt: (number) => `第 ${number} 轮`,
+  told: { ok: '完成', empty: '没有值', failed: '失败', unknown: '结果未知' },
 };

@@ -4,7 +4,9 @@ import { beforeEach, expect, it } from 'vitest';
 import { showMoment } from '../../../src/page/state/frame.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
+import Roles from '../../../src/picture/protocols/roles.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { en } from '../../../src/texts/en/index.ts';
 import { everythingMeasures } from '../../page/measured.ts';
 import { app, deeds, factsNow, openRun, seek, world } from '../../page/page.tsx';
 
@@ -35,7 +37,7 @@ it('moves a message with virtual time, on the same node', () => {
   render(<ClusterView />);
   seek(188);
   const heartbeat = screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1' });
-  const place = () => heartbeat.querySelector('.glyph')?.getAttribute('transform');
+  const place = () => heartbeat.getAttribute('transform');
   const before = place();
   act(() => showMoment({ world: world(), displayUs: 190_000 }));
   expect(place()).not.toBe(before);
@@ -104,38 +106,55 @@ it('cuts a server off that is dragged out of its group, and joins it again', () 
 });
 
 it('lights the arrow of the role change of this event', () => {
-  render(<ClusterView />);
+  render(<Roles />);
   act(() => app().jump(['roleChanged'], 1));
   expect(screen.getByRole('img', { name: 'Roles and how they change: S1 times out' })).toBeInTheDocument();
   act(() => app().jump(['roleChanged'], 1));
   expect(screen.getByRole('img', { name: 'Roles and how they change: S1 wins' })).toBeInTheDocument();
 });
 
+it('moves only the disc of a server whose role has changed', () => {
+  seek(100);
+  render(<ClusterView />);
+  expect(document.querySelector('.role-changed')).toBeNull();
+  seek(200);
+  expect([...document.querySelectorAll('.role-changed')]).toEqual([server('S1')]);
+});
+
+it('says beside a client what it waits for, and then what it was told', async () => {
+  openRun({ actions: [{ at: 200, do: 'submit', client: 'C1', command: 'get x' }] });
+  render(<ClusterView />);
+  seek(205);
+  expect(await screen.findByText(en.cluster.waitsFor('x?'))).toBeInTheDocument();
+  seek(400);
+  expect(document.querySelector('.client-words')).toHaveTextContent(`get x: ${en.notes.told.empty}`);
+});
+
 it('shows to whom a leader hands over', async () => {
   openRun({ raft: { leadershipTransfer: true } });
   render(<ClusterView />);
   seek(200);
-  expect(server('S1')).not.toHaveTextContent('S3');
+  expect(document.querySelector('.transfer-badge')).toBeNull();
   deeds({ do: 'tell', address: 1, order: { type: 'TransferLeadership', to: 3 } });
   expect(server('S1')).toHaveAccessibleName('S1, leader, term 1, hands over to S3');
-  await waitFor(() => expect(server('S1')).toHaveTextContent('S3'));
+  await waitFor(() => expect(document.querySelector('.transfer-badge')).toHaveTextContent('S3'));
 });
 
-it('draws a lease inside of the leader’s timer, and takes it along with time', async () => {
+it('draws a lease around the leader’s timer, and takes it along with time', async () => {
   const raft = { reads: 'lease', stickiness: true } as const;
   render(<ClusterView />);
   seek(300);
   expect(document.querySelector('.lease-arc')).toBeNull();
   openRun({ raft });
   seek(300);
-  await waitFor(() => expect(server('S1').querySelector('.lease-arc')).not.toBeNull());
-  const arc = server('S1').querySelector('.lease-arc');
-  const shown = () => Number.parseInt(arc?.getAttribute('stroke-dasharray') ?? '', 10);
+  await waitFor(() => expect(document.querySelector('.lease-arc')).not.toBeNull());
+  const arc = document.querySelector('.lease-arc');
+  const shown = () => Number.parseInt(arc?.parentElement?.getAttribute('stroke-dasharray') ?? '', 10);
   const before = shown();
   expect(before).toBeGreaterThan(0);
   act(() => showMoment({ world: world(), displayUs: 330_000 }));
   expect(shown()).toBeLessThan(before);
-  expect(server('S2').querySelector('.lease-arc')).toBeNull();
+  expect(document.querySelectorAll('.lease-arc')).toHaveLength(1);
 });
 
 it('makes nodes for some of very many messages only', () => {

@@ -24,10 +24,10 @@ const scenario: Scenario = {
 };
 
 const server = (name: string) => screen.getByRole('button', { name: new RegExp(`^${name}, `) });
-const badge = (name: string) => server(name).querySelector('.disk-badge');
-/** How full the disk is drawn, of 1000. */
-const filled = (name: string) =>
-  Number(server(name).querySelector('.disk-fill')?.getAttribute('stroke-dasharray')?.split(' ')[0]);
+const badge = (name: string) => document.querySelector(`.disk-badge[data-of="${name.slice(1)}"]`);
+/** How many of its 12 px the first disk is filled. */
+const filled = () =>
+  Number(document.querySelector('.disk-fill')?.parentElement?.getAttribute('stroke-dasharray')?.split(' ')[0]);
 
 /** The disk comes later than the first picture. */
 beforeEach(async () => {
@@ -50,13 +50,13 @@ it('shows a disk while something is on its way to it, and none else', () => {
 
 it('fills with virtual time, frame by frame, on the same node', () => {
   seek(320);
-  const node = server('S1').querySelector('.disk-fill');
+  const node = document.querySelector('.disk-fill');
   const shown = [315, 330, 345].map((ms) => {
     act(() => showMoment({ world: world(), displayUs: ms * 1000 }));
-    return filled('S1');
+    return filled();
   });
-  expect(shown).toEqual([0, 500, 1000]);
-  expect(server('S1').querySelector('.disk-fill')).toBe(node);
+  expect(shown).toEqual([0, 6, 12]);
+  expect(document.querySelector('.disk-fill')).toBe(node);
 });
 
 it('is as full as it should be when it comes after the frame that it belongs to, and no other follows', () => {
@@ -65,7 +65,7 @@ it('is as full as it should be when it comes after the frame that it belongs to,
   act(() => showMoment({ world: timeline().worldAt(timeline().steps), displayUs: 330_000 }));
   expect(badge('S1')).toBeNull();
   seek(330);
-  expect(filled('S1')).toBe(500);
+  expect(filled()).toBe(6);
 });
 
 it('has a bar for each write that waits its turn, and the messages that wait for the disk', () => {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import { leaseLeftUs } from '../../../src/picture/cluster/lease-arc.tsx';
-import { timerLeftUs } from '../../../src/picture/cluster/server-node.tsx';
+import { timerLeftUs } from '../../../src/picture/figure/hosts.ts';
+import { leaseLeftUs } from '../../../src/picture/figure/notes.ts';
 import { votesOf } from '../../../src/picture/figure/votes.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';

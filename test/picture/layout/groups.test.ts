@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
-import { groupsOf, slotOrder } from '../../../src/picture/layout/cluster-scene.ts';
-import { ringFor } from '../../../src/picture/layout/ring.ts';
-import { cutsBetween, groupUnder, surfacePath } from '../../../src/picture/layout/surface.ts';
+import { groupsOf, sceneOf, slotOrder } from '../../../src/picture/layout/cluster-scene.ts';
+import { distance } from '../../../src/picture/layout/point.ts';
+import { OUTER_RADIUS } from '../../../src/picture/layout/ring.ts';
+import { cutsIn, groupUnder, surfacePath } from '../../../src/picture/layout/surface.ts';
+import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
+import { toSpec } from '../../../src/run/scenario/spec.ts';
 
 const SERVERS = [1, 2, 3, 4, 5];
 const apart = (groups: readonly (readonly number[])[]) => (from: number, to: number) =>
@@ -51,42 +54,39 @@ it('moves servers only where their groups lie crosswise', () => {
   ).toEqual([1, 3, 2, 4, 5]);
 });
 
+/** The scene of a partition such as `12|345`. */
+function parted(partition: string) {
+  const groups = partition.split('|').map((group) => [...group].map(Number));
+  const servers = groups.flat().sort();
+  const link = at(toSpec(defaultScenario).links, 0);
+  const links = servers.flatMap((from) => servers.map((to) => ({ ...link, cut: !apart(groups)(from, to) })));
+  return sceneOf(servers, links, { width: 620, height: 460 });
+}
+
 it.each([
-  [
-    [
-      [1, 2],
-      [3, 4, 5],
-    ],
-  ],
-  [
-    [
-      [1, 5],
-      [2, 3, 4],
-    ],
-  ],
-])('separates two groups by a straight line: %j', (groups) => {
-  const ring = ringFor({ width: 620, height: 460 }, 5);
-  const [cut, ...more] = cutsBetween(ring, SERVERS, groups);
-  expect(more).toEqual([]);
-  const side = (server: number): number => {
-    const { x, y } = at(ring.places, server - 1);
-    const [fromX = 0, fromY = 0, toX = 0, toY = 0] = (cut?.match(/[\d.]+/g) ?? []).map(Number);
-    return Math.sign((toX - fromX) * (y - fromY) - (toY - fromY) * (x - fromX));
-  };
-  for (const group of groups) expect(new Set(group.map(side)).size).toBe(1);
-  expect(side(at(at(groups, 0), 0))).toBe(-side(at(at(groups, 1), 0)));
+  ['12345', []],
+  ['12|345', ['line']],
+  ['15|234', ['line']],
+  ['1|2345', ['circle']],
+  ['1|245|3', ['circle', 'circle']],
+  ['12|3|45', ['line', 'circle']],
+  ['12|3456789', ['line']],
+])('parts %s by cuts that cross no server: %j', (partition, shapes) => {
+  const scene = parted(partition);
+  const cuts = cutsIn(scene);
+  expect(cuts.map(({ isCircle }) => (isCircle ? 'circle' : 'line'))).toEqual(shapes);
+  const gaps = cuts
+    .flatMap(({ points }) => points)
+    .flatMap((point) => scene.ring.places.map((place) => distance(place, point)));
+  expect(Math.min(...gaps)).toBeGreaterThan(OUTER_RADIUS * scene.ring.scale);
 });
 
-it('draws a circle around a server on its own', () => {
-  const ring = ringFor({ width: 620, height: 460 }, 5);
-  expect(cutsBetween(ring, SERVERS, [[1], [2, 3, 4, 5]])).toEqual([expect.stringMatching(/^M.*a/)]);
-  expect(cutsBetween(ring, SERVERS, [[1], [2, 4, 5], [3]])).toHaveLength(2);
-});
-
-it('separates three groups by three rays, and draws nothing for one', () => {
-  const ring = ringFor({ width: 620, height: 460 }, 5);
-  expect(cutsBetween(ring, SERVERS, [[1, 2], [3], [4, 5]])).toHaveLength(3);
-  expect(cutsBetween(ring, SERVERS, [SERVERS])).toEqual([]);
+it('has each group on its own side of the line', () => {
+  const scene = parted('15|234');
+  const { points } = at(cutsIn(scene), 0);
+  const [from, to] = [at(points, 0), at(points, points.length - 1)];
+  const sides = scene.ring.places.map(({ x, y }) => (to.x - from.x) * (y - from.y) > (to.y - from.y) * (x - from.x));
+  expect(sides.map((side) => side === sides[0])).toEqual([true, false, false, false, true]);
 });
 
 it('tells which group lies under a dropped server', () => {

@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { boxAround, isInside, overlaps } from '../../../src/picture/layout/point.ts';
-import {
-  clientPlaces,
-  OUTER_RADIUS,
-  type Ring,
-  ringFor,
-  SERVER_RADIUS,
-  wordPlace,
-} from '../../../src/picture/layout/ring.ts';
+import { distanceToBox, isInside } from '../../../src/picture/layout/point.ts';
+import { clientBox, clientPlaces, OUTER_RADIUS, type Ring, ringFor } from '../../../src/picture/layout/ring.ts';
 
 const SIZES = [
   { width: 620, height: 460 },
@@ -37,26 +30,10 @@ describe.each(SIZES)('a ring in $width x $height', (size) => {
 
   it.each([3, 5, 7, 9])('keeps three clients inside and off %i servers', (count) => {
     const ring = ringFor(size, count);
-    const half = { width: 22, height: 14 };
-    for (const place of clientPlaces(ring, count, 3)) {
-      const box = { x: place.x - half.width, y: place.y - half.height, width: 2 * half.width, height: 2 * half.height };
+    for (const place of clientPlaces(ring, 3)) {
+      const box = clientBox(place, ring);
       expect(isInside(box, { x: 0, y: 0, ...size })).toBe(true);
-      for (const server of boxes(ring)) expect(overlaps(box, server)).toBe(false);
-    }
-  });
-
-  it.each([3, 8])('sets a word about each of %i processes inside, and on no disc', (count) => {
-    const ring = ringFor(size, count);
-    const half = { width: 35, height: 6 };
-    for (const place of ring.places) {
-      const { x, y } = wordPlace(ring, place, { width: 70, height: 12 });
-      const middle = { x: place.x + x, y: place.y + y };
-      expect(isInside(boxAround(middle, half), { x: 0, y: 0, ...size })).toBe(true);
-      const distances = ring.places.map((disc) => {
-        const beyond = (a: number, b: number, reach: number): number => Math.max(0, Math.abs(a - b) - reach);
-        return Math.hypot(beyond(disc.x, middle.x, half.width), beyond(disc.y, middle.y, half.height));
-      });
-      expect(Math.min(...distances)).toBeGreaterThan(SERVER_RADIUS * ring.scale);
+      for (const server of ring.places) expect(distanceToBox(server, box)).toBeGreaterThan(OUTER_RADIUS * ring.scale);
     }
   });
 });
@@ -66,4 +43,14 @@ it('puts the first server at the top and the others clockwise', () => {
   expect(places[0]?.x).toBeCloseTo(center.x);
   expect(places[1]?.x).toBeGreaterThan(center.x);
   expect(places[4]?.x).toBeLessThan(center.x);
+});
+
+it.each([
+  ['beside the logs', 740, 500, 5, 115],
+  ['with all panels', 580, 520, 9, 90],
+  ['on a phone', 374, 340, 5, 80],
+  ['on a phone', 374, 340, 9, 60],
+  ['beside the logs in a room, which enlarges it 2.7 times', 370, 290, 5, 75],
+])('makes servers large %s (%i x %i, %i servers)', (_, width, height, count, least) => {
+  expect(2 * OUTER_RADIUS * ringFor({ width, height }, count).scale).toBeGreaterThanOrEqual(least);
 });

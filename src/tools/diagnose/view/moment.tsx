@@ -1,8 +1,10 @@
 import { useSize } from '../../../page/shared/use-size.ts';
 import { useText } from '../../../page/state/text.ts';
+import { roleBadge, serverMarks } from '../../../picture/figure/hosts.ts';
+import { frozenBadge } from '../../../picture/figure/notes.ts';
 import { roleProps } from '../../../picture/gestures/pointing.ts';
-import { Drawing } from '../../../picture/marks/drawing.tsx';
-import { ServerMark } from '../../../picture/marks/server-mark.tsx';
+import { badgePlace, SERVER_RADIUS } from '../../../picture/layout/ring.ts';
+import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
 import type { LaneChange } from '../../../run/timeline/changes.ts';
 import type { LogReport } from '../model/conclusions/report.ts';
 import { type ClusterLanes, cutAt, standingsAt } from '../state/lanes.ts';
@@ -47,14 +49,13 @@ export function MomentPicture({ report, lanes, atUs }: Props) {
             const said = [label, ...saidOf(standing), words].filter((word) => word !== '').join(common.signs.name);
             return (
               <g key={key} transform={`translate(${place.x} ${place.y})`} {...roleProps('img', said)}>
-                <ServerMark
-                  name={isShort ? label : ''}
-                  term={term}
-                  termText={term === 0 ? '?' : cluster.term(term)}
-                  role={standing === undefined || standing.state === 'down' ? 'down' : standing.role}
-                  isPaused={standing?.state === 'paused'}
-                  isFrozen={false}
-                  scale={scale}
+                <Marks
+                  marks={marksOf(
+                    standing,
+                    isShort ? label : '',
+                    term === 0 ? ['?'] : [cluster.term(term), String(term)],
+                    scale,
+                  )}
                 />
                 <text className="diagnose-name" y={SERVER * scale + NAME}>
                   {!isShort && name}
@@ -69,6 +70,16 @@ export function MomentPicture({ report, lanes, atUs }: Props) {
       )}
     </div>
   );
+}
+
+function marksOf(standing: LaneChange | undefined, name: string, terms: readonly string[], size: number) {
+  const scale = (size * SERVER) / SERVER_RADIUS;
+  const disc = standing === undefined || standing.state === 'down' ? 'down' : standing.role;
+  return [
+    ...serverMarks({ disc, term: standing?.term ?? 0, name, below: disc === 'down' ? [] : terms }, scale),
+    roleBadge(disc, badgePlace(-0.75 * Math.PI, scale), scale),
+    ...(standing?.state === 'paused' ? [frozenBadge(true, badgePlace(-0.25 * Math.PI, scale), scale)] : []),
+  ];
 }
 
 /** So many letters of a name fit into a disc. */

@@ -1,0 +1,65 @@
+import { memo, useState } from 'react';
+import type { ClusterHost } from '../../engine/cluster/types.ts';
+import { useConeClass } from '../../page/shared/cones.ts';
+import { useApp } from '../../page/state/hooks.ts';
+import { currentTimeline } from '../../page/state/store.ts';
+import type { Gauge, HostFigure, Setting } from '../figure/hosts.ts';
+import { useThing } from '../gestures/pointing.ts';
+import { placeOf } from '../layout/cluster-scene.ts';
+import { grown, ORIGIN } from '../layout/point.ts';
+import { clientBox, OUTER_RADIUS } from '../layout/ring.ts';
+import { Marks } from '../marks/drawing.tsx';
+import type { MovingParts } from './moving-parts.ts';
+
+interface Props {
+  readonly host: ClusterHost;
+  readonly setting: Setting;
+  readonly draw: (host: ClusterHost, setting: Setting) => HostFigure;
+  readonly parts: MovingParts;
+}
+
+/** A server, process or client as a button, with the lights of selection, hover and focus. */
+export const HostNode = memo(function HostNode({ host, setting, draw, parts }: Props) {
+  const { address } = host;
+  const { ring, order } = setting.scene;
+  const { label, disc, marks, timer } = draw(host, setting);
+  const kind = disc === null ? 'client' : 'server';
+  // The role with which a server first appears is no change, and does not move.
+  const [firstDisc, setFirstDisc] = useState<typeof disc | 'changed'>(disc);
+  if (firstDisc !== disc && firstDisc !== 'changed') setFirstDisc('changed');
+  const isInviting = useApp(
+    (state) => disc === 'leader' && state.firstVisit && currentTimeline(state).spec.actions.length === 0,
+  );
+  const isTabStop = useApp(
+    ({ selection }) =>
+      address === (selection?.kind === 'server' && order.includes(selection.id) ? selection.id : order[0]),
+  );
+  const classes = [
+    `${kind}-node`,
+    useConeClass(address),
+    isInviting && 'inviting',
+    firstDisc === 'changed' && 'role-changed',
+  ];
+  const thing = useThing({ thing: { kind, id: address }, label, classes, isTabStop });
+  const { x, y } = placeOf(setting.scene, address);
+  return (
+    <g {...thing} {...{ [`data-${kind}`]: address }} transform={`translate(${x} ${y})`}>
+      {disc === null ? (
+        <rect className="halo" {...grown(clientBox(ORIGIN, ring), 5)} rx={10} />
+      ) : (
+        <circle className="halo" r={(OUTER_RADIUS + 4) * ring.scale} />
+      )}
+      {timer && <Marks marks={[timer.track]} />}
+      {timer && <GaugeNode gauge={timer.gauge} parts={parts} />}
+      <Marks marks={marks} />
+    </g>
+  );
+});
+
+export function GaugeNode({ gauge, parts }: { readonly gauge: Gauge; readonly parts: MovingParts }) {
+  return (
+    <g ref={(element: SVGGElement) => parts.follow(element, gauge)}>
+      <Marks marks={[gauge.mark]} />
+    </g>
+  );
+}

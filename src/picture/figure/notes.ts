@@ -1,0 +1,245 @@
+import { formatOperation, labelOf, labelOfConfiguration } from '../../engine/cluster/command-text.ts';
+import { type ClientMember, type ClusterHost, ELECTION_TIMER, type World } from '../../engine/cluster/types.ts';
+import { readingAt } from '../../engine/simulation/clock.ts';
+import { type Address, isClient } from '../../engine/simulation/types.ts';
+import { mayBeReplacedByOrder } from '../../raft/extensions/transfer.ts';
+import type { Server } from '../../raft/server.ts';
+import type { Messages } from '../../texts/index.ts';
+import { type ClusterScene, isFree, placeOf, type Taken } from '../layout/cluster-scene.ts';
+import { fitted, textWidth } from '../layout/letters.ts';
+import {
+  type Box,
+  boxAround,
+  distanceToBox,
+  grown,
+  keptInside,
+  ORIGIN,
+  type Point,
+  polar,
+  type Size,
+} from '../layout/point.ts';
+import { badgePlace, badgeRadius, clientBox, outwards } from '../layout/ring.ts';
+import { arcGauge, type Gauge, type Setting, waitingWords } from './hosts.ts';
+import { circleOf, groupAt, labelAt, type Mark, signOf, type TextMark, tenth } from './mark.ts';
+import { glyphHalf, glyphMarks, OUTLINE } from './message-glyph.ts';
+import { lookOf } from './message-look.ts';
+
+/** Something that stands beside a server, a client or a cut, drawn around (0, 0). */
+export interface Note extends Size {
+  readonly marks: readonly Mark[];
+}
+
+/** The places around a thing, the best first: near to it, and little turned from the outer side. */
+const PLACES = [3, 9, 17, 28, 42]
+  .flatMap((further) => Array.from({ length: 24 }, (_, nth) => ({ further, turn: ((nth - 12) * Math.PI) / 12 })))
+  .sort((a, b) => a.further + 16 * Math.abs(a.turn) - b.further - 16 * Math.abs(b.turn));
+
+/** Collects the notes of a picture, each at a free place. What is added first gets the best one. */
+export class Notes {
+  readonly marks: Mark[] = [];
+  readonly gauges: Gauge[] = [];
+  readonly taken: Taken;
+  private readonly scene: ClusterScene;
+
+  constructor(scene: ClusterScene, taken: Taken) {
+    this.scene = scene;
+    this.taken = taken;
+  }
+
+  /** Adds the first form of a note that has room beside a host or a point. Returns its middle; null if no form has room. */
+  add(owner: Address | Point, className: string, forms: readonly Note[], label?: string): Point | null {
+    // A note lies on a cut only if there is no other place.
+    for (const cuts of [this.taken.cuts, []]) {
+      for (const form of forms) {
+        const box = this.placeFor(owner, form, cuts);
+        if (box === null) continue;
+        const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+        const attributes = {
+          'data-of': typeof owner === 'number' ? owner : undefined,
+          role: label && 'img',
+          'aria-label': label,
+        };
+        this.taken.boxes.push(grown(box, 2, 1));
+        this.marks.push(groupAt(middle, form.marks, { className: `ring-note ${className}`, attributes }));
+        return middle;
+      }
+    }
+    return null;
+  }
+
+  private placeFor(owner: Address | Point, { width, height }: Size, cuts: readonly Point[]): Box | null {
+    const { scene, taken } = this;
+    const isHost = typeof owner === 'number';
+    const place = isHost ? placeOf(scene, owner) : owner;
+    const radius = taken.circles.find(({ x, y }) => x === place.x && y === place.y)?.radius ?? 4;
+    const own = isHost && isClient(owner) ? clientBox(place, scene.ring) : { width: 0, height: 0 };
+    const rivals = isHost ? (isClient(owner) ? scene.clients : scene.servers).map((one) => placeOf(scene, one)) : [];
+    const half = { width: width / 2, height: height / 2 };
+    // Words look best straight beside, above or below their owner.
+    const outward = (Math.round(outwards(scene.ring, place) / (Math.PI / 2)) * Math.PI) / 2;
+    const side = (share: number): number => Math.max(-1, Math.min(1, 2 * share));
+    for (const { further, turn } of PLACES) {
+      const { x, y } = polar(ORIGIN, 1, outward + turn);
+      const wish = {
+        x: place.x + x * (radius + further) + side(x) * (half.width + own.width / 2),
+        y: place.y + y * (radius + further) + side(y) * (half.height + own.height / 2),
+      };
+      const box = boxAround(keptInside(wish, { width: half.width + 2, height: half.height + 2 }, scene.ring), half);
+      if (!isFree(box, taken) || cuts.some((point) => distanceToBox(point, box) < 5)) continue;
+      // Nobody may take it for the note of a neighbour.
+      const away = distanceToBox(place, box);
+      if (rivals.every((rival) => rival === place || distanceToBox(rival, box) > away + 4)) return box;
+    }
+    return null;
+  }
+}
+
+const WORDS = 13;
+const LINE = 15;
+
+/** The forms of some words: in long lines, in shorter ones, and at last only their beginning. */
+export function wordForms(words: string, look: Partial<TextMark> = {}): Note[] {
+  if (words === '') return [];
+  const wrapped = [170, 110, 70, 44].map((most) => linesOf(words, most)).filter((lines) => lines.length <= 4);
+  return [...wrapped, [fitted(words, 14)], [fitted(words, 7)]].map((lines) => ({
+    width: Math.max(...lines.map((line) => textWidth(line.trim(), WORDS))),
+    height: lines.length * LINE,
+    marks: lines.map((line, nth) => {
+      const place = { x: 0, y: (nth - (lines.length - 1) / 2) * LINE };
+      return labelAt(place, line, WORDS, { ink: 'text-2', isStrong: false, hasHalo: true, ...look });
+    }),
+  }));
+}
+
+function linesOf(words: string, most: number): string[] {
+  const lines: string[] = [];
+  for (const word of words.split(/(?<=[ ，：、])/)) {
+    const longer = `${lines.at(-1)}${word}`;
+    if (lines.length > 0 && textWidth(longer.trim(), WORDS) <= most) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+/** What a client waits for, or else what it was told last. */
+export function clientWords(client: ClientMember, text: Messages): string {
+  const waits = waitingWords(client, text.cluster);
+  const last = client.finished.get(client.finished.length - 1);
+  if (waits !== '' || last === undefined) return waits;
+  const { operation, outcome, result } = last;
+  const isSet = operation.kind === 'set';
+  const command = isSet ? labelOf({ kind: 'client', operation }) : formatOperation(operation);
+  const hasResult = outcome === 'ok' && result !== null && !(isSet && result.ok);
+  const isEmpty = operation.kind === 'get' && result?.ok === true && result.value === null;
+  const answer = hasResult && !isEmpty ? text.resultOf(result) : text.notes.told[isEmpty ? 'empty' : outcome];
+  return command + text.common.signs.colon + answer;
+}
+
+/** The mark of a broken safety rule. */
+export const OCTAGON: Note = {
+  width: 22,
+  height: 22,
+  marks: [
+    { kind: 'path', d: 'M-4.1 -10h8.2l5.9 5.9v8.2l-5.9 5.9h-8.2l-5.9 -5.9v-8.2z', fill: 'violation-surface' },
+    labelAt(ORIGIN, '!', 14, { ink: 'on-violation' }),
+  ],
+};
+
+/** Two bars for a frozen server; for a timer that stands still, a dial that is struck out. */
+export function frozenBadge(isWhole: boolean, place: Point, scale: number): Mark {
+  const [fill, stroke] = isWhole ? (['text', 'paper'] as const) : (['paper', 'text-2'] as const);
+  const sign = signOf(isWhole ? 'M-2.5 -4v8m5 -8v8' : 'M0 -6v6h4.5M-6 6l12 -12', { stroke, thickness: 2 });
+  return groupAt(place, [circleOf(badgeRadius(scale), { fill, stroke, thickness: 1.6 }), sign], {
+    className: 'state-badge',
+  });
+}
+
+/** This badge has its place on the ring of its server, beside the letter of the role. */
+export function addFrozen(
+  notes: Notes,
+  { address, up, paused, frozen, state }: ClusterHost,
+  scene: ClusterScene,
+): void {
+  if (!up || !(paused || (state.kind === 'server' && frozen[ELECTION_TIMER]))) return;
+  const { ring } = scene;
+  const server = placeOf(scene, address);
+  const { x, y } = badgePlace(outwards(ring, server) + 0.8, ring.scale);
+  const place = { x: server.x + x, y: server.y + y };
+  notes.marks.push(frozenBadge(paused, place, ring.scale));
+  notes.taken.circles.push({ ...place, radius: badgeRadius(ring.scale) + 2 });
+}
+
+/** The configuration that a server uses: `123`, joint `123|345`, with learners `123+4`. Dashed until it is known as committed. */
+export function configurationNote({ configuration, configurationIndex, commitIndex }: Server): Note {
+  const label = configuration.voters.length === 0 ? '–' : labelOfConfiguration(configuration).replace('C ', '');
+  const box = boxAround(ORIGIN, { width: textWidth(label, 12) / 2 + 6, height: 9 });
+  const line = configurationIndex > commitIndex ? { dash: [3, 2.5] } : ({ stroke: 'line-strong' } as const);
+  return { ...box, marks: [{ kind: 'rect', ...box, radius: 9, ...OUTLINE, ...line }, labelAt(ORIGIN, label, 12)] };
+}
+
+/** A leader's lease as a second arc, and an hourglass with the server that it hands over to. */
+export function addLeading(notes: Notes, raft: Server, { scene, spec, name }: Setting): void {
+  if (raft.role !== 'leader') return;
+  if (raft.rounds.leaseUntilUs > 0) {
+    const index = scene.hostIndex.get(raft.id) ?? 0;
+    const look = { stroke: 'accent', thickness: 3 * scene.ring.scale, className: 'lease-arc' } as const;
+    const shareAt = (world: World, atUs: number) => leaseLeftUs(world, index, atUs) / spec.electionTimeout.highUs;
+    notes.gauges.push(arcGauge(placeOf(scene, raft.id), 49 * scene.ring.scale, look, shareAt));
+  }
+  if (raft.transfer === null) return;
+  const target = name(raft.transfer.to);
+  const width = textWidth(target, 13) + 16;
+  const hourglass = signOf(`M${tenth(1 - width / 2)} -7h10l-10 14h10z`, { thickness: 1.5 });
+  const marks = [hourglass, labelAt({ x: 8, y: 0 }, target, 13, { hasHalo: true })];
+  notes.add(raft.id, 'transfer-badge', [{ width, height: 18, marks }]);
+}
+
+/** What is left of a leader's lease; 0 where it has none, or may be replaced at its own word. */
+export function leaseLeftUs(world: World, hostIndex: number, atUs: number): number {
+  const host = world.hosts[hostIndex];
+  if (host === undefined || !host.up || host.state.kind !== 'server' || host.state.raft.role !== 'leader') return 0;
+  const { raft } = host.state;
+  // The lease runs by the leader's own clock.
+  return mayBeReplacedByOrder(raft) ? 0 : Math.max(0, raft.rounds.leaseUntilUs - readingAt(host.clock, atUs));
+}
+
+/** More writes than these are not told apart. */
+const MOST_BARS = 4;
+const DISK = 'M-7 -6a7 3 0 0 0 14 0a7 3 0 0 0 -14 0v12a7 3 0 0 0 14 0v-12';
+
+/** The writes under way: a disk that fills, a bar for each write that waits its turn, and the messages that may not leave yet. */
+export function addDisk(notes: Notes, { address, writes }: ClusterHost): void {
+  const [write, ...queued] = writes;
+  if (write === undefined) return;
+  const bars = queued.slice(0, MOST_BARS).map((_, nth) => signOf(`M11 ${7 - 4 * nth}h4`, { className: 'disk-queued' }));
+  const disk = [signOf(DISK, { thickness: 1.5 }), ...bars];
+  const forms: Note[] = [{ width: 32, height: 22, marks: disk }];
+  const sends = writes.flatMap((one) => one.sends);
+  if (sends[0] !== undefined) {
+    const look = lookOf(sends[0].message);
+    const half = glyphHalf(look).width;
+    const count = sends.length > 1 ? [labelAt({ x: -half - 3, y: 0 }, `${sends.length}×`, 12, { anchor: 'end' })] : [];
+    const more = 2 * half + 24 * count.length;
+    const waiting = groupAt({ x: -13 - half, y: 0 }, [...glyphMarks(look), ...count]);
+    forms.unshift({ width: 32 + more, height: 28, marks: [groupAt({ x: more / 2, y: 0 }, [...disk, waiting])] });
+  }
+  for (const form of forms) {
+    const middle = notes.add(address, 'disk-badge', [form]);
+    if (middle === null) continue;
+    const d = `M${tenth(middle.x + form.width / 2 - 16)} ${tenth(middle.y + 8)}v-12`;
+    const mark = { kind: 'path', d, stroke: 'text-3', thickness: 12, className: 'disk-fill' } as const;
+    notes.gauges.push({ mark, length: 12, shareAt: (_, atUs) => writtenShare(write, atUs) });
+    return;
+  }
+}
+
+interface Span {
+  readonly startedAtUs: number;
+  readonly dueAtUs: number;
+}
+
+/** How much of the wait for a write is over, from 0 to 1. */
+export function writtenShare({ startedAtUs, dueAtUs }: Span, atUs: number): number {
+  if (dueAtUs <= startedAtUs) return 1;
+  return Math.max(0, Math.min(1, (atUs - startedAtUs) / (dueAtUs - startedAtUs)));
+}
