@@ -33,7 +33,7 @@ const WRITTEN =
 /** Names of values, of messages and of fields of Raft; units, and servers that a test puts in. */
 const NOT_ENGLISH = /\{[^}]*\}|\b\w*[a-z][A-Z]\w*\b|\bms\b|undefined|S[12]/g;
 /** These choose among the sentences of `texts`; they are tested with runs. */
-const SPEECH = new Set([...Object.keys(speechOf(texts)), 'emphasis', 'sayings']);
+const SPEECH = new Set([...Object.keys(speechOf(texts)), 'sayings']);
 
 /** Every text of a table by its path; of a function, what it says of some values. */
 function textsOf(table: Table, path = ''): ReadonlyMap<string, string> {

@@ -9,15 +9,14 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import { silencedBy } from '../../run/why-not/silenced.ts';
 import { principalOf } from '../../texts/principal.ts';
 import type { Ruling } from '../../texts/types.ts';
-import { openSummary } from '../rules/shown.ts';
+import { headlineOf, useWords } from '../headline/said.ts';
 import { Button } from '../shared/button.tsx';
 import type { PacedStep } from '../shared/paced.ts';
-import { planOf } from '../state/branching.ts';
 import { appStore, useApp } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
+import { showRule } from '../state/panels.ts';
 import { isAsking } from '../state/quiz.ts';
 import { useNames, useText } from '../state/text.ts';
-import type { AppState } from '../state/types.ts';
 import { type ChangedValue, changesOf, diskValues, memoryValues } from './changes.ts';
 import { WrongAnswer } from './client-panel.tsx';
 import { CompareButton, ComparedSection, ConeSection, OrderSection } from './order-section.tsx';
@@ -25,10 +24,12 @@ import { DiskAndMemory, EventLinks, Head, Section, ValueSection } from './parts.
 
 /** An event: what it was, why, what was compared, what it changed, what led to it and what it leads to. */
 export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: number | null }) {
-  const text = useText();
-  const name = useNames();
+  const words = useWords();
+  const { text, name } = words;
   const isWithheld = useApp(isAsking);
-  const isHeadline = useApp((state) => (i === null || step === state.cursor.step) && headlineTellsEvent(state));
+  const headline = useApp((state) =>
+    state.playing ? '' : Object.values(headlineOf(state, words, { timeline, step })).join(' '),
+  );
   const events = timeline.eventsOf(step);
   const event = (i === null ? principalOf(events) : events[i]) ?? null;
   const worlds = useMemo(
@@ -38,7 +39,7 @@ export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: numb
   if (event === null || (step === 0 && i === null)) return <p className="insp-note">{text.inspector.startHint}</p>;
   if (isWithheld) return <p className="insp-note">{text.inspector.withheld}</p>;
   const { title, sentence, ruling } = text.describe(event, name);
-  const isTold = isHeadline && event === principalOf(events);
+  const isTold = headline.includes(sentence);
   const why = ruling?.why ?? sentence;
   const cited = ruling !== null || name.isLesson === true ? null : citedBy(event.fact);
   const stale = timeline.staleReads.find((answer) => answer.step === step);
@@ -48,7 +49,7 @@ export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: numb
         <Head title={title} about={text.inspector.eventNumber(step, formatMs(event.atUs))} />
       </div>
       <ComparedSection timeline={timeline} step={step} />
-      {!(isTold && sentence.includes(why)) && <p className="insp-why">{why}</p>}
+      {!headline.includes(why) && <p className="insp-why">{why}</p>}
       {ruling !== null && <RulingTable ruling={ruling} />}
       {cited !== null && <RuleLink rule={cited} />}
       {stale !== undefined && (
@@ -74,17 +75,12 @@ export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: numb
   );
 }
 
-/** In a scene and in its what-ifs the headline has other things to say. */
-function headlineTellsEvent(state: AppState): boolean {
-  return state.scenario.beats === undefined && planOf(state) === null;
-}
-
 /** The title of a rule, with its source. A click shows the rule on the page of all rules. */
 function RuleLink({ rule }: { readonly rule: RuleName }) {
   const { summary, ruleAndSource } = useText();
   return (
     <span className="text-buttons">
-      <Button title={summary.ruleOnPage} onClick={() => openSummary(rule)}>
+      <Button title={summary.ruleOnPage} onClick={() => showRule(rule)}>
         {ruleAndSource(rule)}
       </Button>
     </span>

@@ -17,9 +17,9 @@ import type { Scanning } from '../shared/use-scans.ts';
 import { contextOf } from '../state/command.ts';
 import { appStore, useApp, worldOf } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
+import { wantsSearch } from '../state/panels.ts';
 import { useNames, useText } from '../state/text.ts';
 import type { FoundEvent, ListChoice } from './event-list.ts';
-import { takeWanted, wantsSearch } from './wanted.ts';
 
 const KINDS = [
   'all',
@@ -182,7 +182,8 @@ export function EventSearchField({ written, onWrite, problem, servers, count, sc
 function useFocusWhenWanted(input: { readonly current: HTMLInputElement | null }): void {
   useEffect(() => {
     const focus = (): void => {
-      if (!takeWanted()) return;
+      if (!wantsSearch.getState()) return;
+      wantsSearch.setState(false, true);
       input.current?.focus();
       input.current?.select();
     };

@@ -1,5 +1,5 @@
+import { useId } from 'react';
 import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
-import { closeAround, Popover } from '../menus/popover.tsx';
 import { Button } from '../shared/button.tsx';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { appStore, useApp, useAppObject } from '../state/hooks.ts';
@@ -19,22 +19,19 @@ function brokenAt(state: AppState): { readonly [R in InvariantName]?: number } {
 export function SafetyRules() {
   const { narration, invariants } = useText();
   const broken = useAppObject(brokenAt);
+  const list = useId();
   const count = Object.keys(broken).length;
   const label = count === 0 ? narration.holds(RULES.length) : narration.broken(count, RULES.length);
   const item = (rule: InvariantName) => {
     const step = broken[rule];
     const { title, statement } = invariants[rule];
-    const goThere = (button: Element): void => {
-      appStore.getState().seekStep(step ?? 0);
-      closeAround(button);
-    };
     return (
       <li key={rule} className={step === undefined ? undefined : 'broken'}>
         <span>
           <b>{title}</b> {statement}
         </span>
         {step !== undefined && (
-          <Button className="quiet" onClick={({ currentTarget }) => goThere(currentTarget)}>
+          <Button className="quiet" popoverTarget={list} onClick={() => appStore.getState().seekStep(step)}>
             {narration.event(step)}
           </Button>
         )}
@@ -46,11 +43,16 @@ export function SafetyRules() {
   // What clients may rely on is checked when they get an answer.
   const guarantees = RULES.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);
   return (
-    <Popover name={label} className={count === 0 ? 'safety' : 'safety broken'} panelClass="safety-list" button={label}>
-      <h2>{narration.guarantees}</h2>
-      <ul>{guarantees.map(item)}</ul>
-      <h2>{narration.safetyRules}</h2>
-      <ul>{RULES.filter((rule) => !guarantees.includes(rule)).map(item)}</ul>
-    </Popover>
+    <>
+      <Button className={count === 0 ? 'safety' : 'safety broken'} aria-label={label} popoverTarget={list}>
+        {label}
+      </Button>
+      <div id={list} popover="auto" role="dialog" aria-label={label} className="safety-list">
+        <h2>{narration.guarantees}</h2>
+        <ul>{guarantees.map(item)}</ul>
+        <h2>{narration.safetyRules}</h2>
+        <ul>{RULES.filter((rule) => !guarantees.includes(rule)).map(item)}</ul>
+      </div>
+    </>
   );
 }

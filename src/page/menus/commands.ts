@@ -13,16 +13,13 @@ import { loadLanguage } from '../../texts/lessons.ts';
 import { LANGUAGE_NAMES } from '../../texts/names.ts';
 import { principalOf } from '../../texts/principal.ts';
 import { startScheduling, stopScheduling } from '../choices/scheduling.ts';
-import { searchEvents } from '../events/wanted.ts';
-import { openSummary } from '../rules/shown.ts';
 import { breakpointOf } from '../state/breakpoints.ts';
 import { type Command, type CommandContext, command, type MenuText } from '../state/command.ts';
 import { appStore } from '../state/hooks.ts';
-import { SPEEDS } from '../state/keys.ts';
 import { naming } from '../state/not-loaded.ts';
 import { openDialog, type PlainDialog } from '../state/open-dialog.ts';
 import { isSelection, type MenuTarget } from '../state/open-menu.ts';
-import { openPanel } from '../state/panels.ts';
+import { openPanel, searchEvents } from '../state/panels.ts';
 import { choosePicture, pictureOf } from '../state/picture.ts';
 import { leavePlaylist, neighbourOf, openRef, placeOf } from '../state/playlist.ts';
 import { present } from '../state/presenting.ts';
@@ -32,7 +29,7 @@ import { stepOut, stepOver } from '../state/stepping.ts';
 import { currentTimeline, isInRoom } from '../state/store.ts';
 import { tools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
-import { rateText } from '../timeline-bar/timeline-bar.tsx';
+import { rateText, SPEEDS } from '../timeline-bar/timeline-bar.tsx';
 import { ask, closeAnswer, questionsAbout } from '../why-not/questions.ts';
 import { newServerCommands, serverCommands, wireActions } from './server-commands.ts';
 import { isCut } from './who.ts';
@@ -273,7 +270,7 @@ function clusterCommands(context: CommandContext): readonly Command[] {
     // What there is to be set is Raft's, and so are the words of conditions and watched values.
     ...(isLesson ? [] : [open('settings')]),
     item('present', () => present('stage'), null, 'F'),
-    item('summary', () => openSummary(), null, 'S'),
+    item('summary', () => openPanel('rules'), null, 'S'),
     ...playlistCommands(context),
     open('share'),
     open('palette', null, 'Ctrl K'),

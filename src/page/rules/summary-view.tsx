@@ -23,9 +23,8 @@ import { usePacedStep } from '../shared/paced.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { useInSlices } from '../shared/use-in-slices.ts';
 import { appStore, useApp, useTimeline } from '../state/hooks.ts';
-import { openPanel } from '../state/panels.ts';
+import { askedRule, openPanel } from '../state/panels.ts';
 import { useNames, useText } from '../state/text.ts';
-import { type ShownSummary, shownSummary } from './shown.ts';
 
 /** Raft on one page: what the event on show did is lit, and every clause knows where in the run it was at work. */
 export default function SummaryView() {
@@ -33,9 +32,9 @@ export default function SummaryView() {
   const { summary: words } = text;
   const { timeline, step } = usePacedStep();
   const tally = useTally();
-  const asked = useStore(shownSummary);
+  const asked = useStore(askedRule);
   const page = useRef<HTMLDivElement>(null);
-  const [answered, setAnswered] = useState<ShownSummary | null>(null);
+  const [answered, setAnswered] = useState<typeof asked>(null);
   const [open, setOpen] = useState<ClauseId | null>(null);
   const [chosen, setChosen] = useState<ClauseId | null>(null);
   const { raft } = timeline.spec;
@@ -45,7 +44,7 @@ export default function SummaryView() {
   if (asked !== answered) {
     setAnswered(asked);
     const clause =
-      asked === null || asked.rule === null
+      asked === null
         ? null
         : clauseFor(
             asked.rule,

@@ -1,19 +1,18 @@
 import { loadMessages } from '../../texts/index.ts';
 import type { Messages } from '../../texts/table.ts';
 import { scheduling, startScheduling, stopScheduling } from '../choices/scheduling.ts';
-import { searchEvents } from '../events/wanted.ts';
 import { selectCurrentEvent } from '../menus/commands.ts';
 import { isFollowing } from '../state/audience.ts';
 import { display, setHand } from '../state/display.ts';
-import { SPEEDS } from '../state/keys.ts';
 import { openDialog, openedDialog } from '../state/open-dialog.ts';
-import { DEBUGGER } from '../state/panels.ts';
+import { DEBUGGER, searchEvents } from '../state/panels.ts';
 import { closePlace, openedPlace } from '../state/place.ts';
 import { backToScene, isAtEnd, leaveRoom, toggleRoom, turn } from '../state/presenting.ts';
 import { answerFor } from '../state/quiz.ts';
 import { runTo } from '../state/run-to.ts';
 import { stepOut, stepOver } from '../state/stepping.ts';
 import { type App, isInRoom } from '../state/store.ts';
+import { SPEEDS } from '../timeline-bar/timeline-bar.tsx';
 import { askAboutSelection, asked, closeAnswer } from '../why-not/questions.ts';
 import { togglePanels } from './panels.tsx';
 

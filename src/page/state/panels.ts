@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import type { RuleName } from '../../raft/rules/catalog.ts';
 import { appStore } from './hooks.ts';
 import { keptValue } from './kept.ts';
 import { isEmbedded } from './store.ts';
@@ -57,4 +58,22 @@ export function openPanel(panel: Panel): void {
 
 export function bringToFront(view: Panel | 'cluster'): void {
   chosenPanels.setState(({ latest }) => ({ latest: [view, ...latest.filter((other) => other !== view)] }));
+}
+
+/** The rule to which somebody has followed a link. Each time it is another object, so that it is shown again. */
+export const askedRule = createStore<{ readonly rule: RuleName } | null>()(() => null);
+
+/** Opens the page of all rules at a rule. */
+export function showRule(rule: RuleName): void {
+  openPanel('rules');
+  askedRule.setState({ rule }, true);
+}
+
+/** Whether somebody has asked for the field that searches events, until it has been given to them. */
+export const wantsSearch = createStore<boolean>()(() => false);
+
+/** Shows the events, with the search field ready to be written in. */
+export function searchEvents(): void {
+  openPanel('events');
+  wantsSearch.setState(true, true);
 }

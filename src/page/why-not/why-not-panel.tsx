@@ -1,19 +1,22 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { assertNever } from '../../base/assert.ts';
 import { formatMs } from '../../base/time.ts';
 import { leaderIn } from '../../engine/cluster/leader.ts';
+import { type ClusterAction, HEARTBEAT_TIMER, type World } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { type Condition, missingOf, type Next } from '../../run/why-not/condition.ts';
+import { type ClaimKey, type Condition, idOf, missingOf, type Next } from '../../run/why-not/condition.ts';
 import { Outlook } from '../../run/why-not/outlook.ts';
 import { SinceWhen } from '../../run/why-not/since.ts';
 import { whyNot as answerTo, type WhyNot, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
 import { Section } from '../details/parts.tsx';
+import { findMessage } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
 import { usePacedStep } from '../shared/paced.ts';
-import { appStore } from '../state/hooks.ts';
+import { appStore, useMoment } from '../state/hooks.ts';
+import { openDialog } from '../state/open-dialog.ts';
 import { useNames, useText } from '../state/text.ts';
-import { Act, ConditionItem, type Since } from './conditions.tsx';
 import { closeAnswer } from './questions.ts';
 
 /** Why something has not happened: one sentence, then the conditions, at the moment on show. */
@@ -161,4 +164,210 @@ function useSince(timeline: Timeline, step: number, answer: WhyNot): Since {
     };
   }, [timeline, step, answer]);
   return found?.answer === answer ? found.since : NONE;
+}
+
+/** The steps since when the conditions of an answer have been as they are, as far as they were found. */
+type Since = ReadonlyMap<string, number>;
+
+const EXCHANGES: readonly ClaimKey[] = ['voteArrived', 'arrived'];
+
+interface Props {
+  readonly condition: Condition;
+  readonly since: Since;
+  readonly timeline: Timeline;
+  /** Whether this comes by itself, if everybody waits. */
+  readonly comes: (next: Next) => boolean;
+}
+
+/** One condition: whether it holds, what it says, since when, what would make it true, and what it comes down to. */
+function ConditionItem({ condition, since, timeline, comes }: Props) {
+  const { holds, parts } = condition;
+  const shown = partsShown(condition);
+  const state = stateOf(condition);
+  const next = isSaid(condition) ? (missingOf(parts)[0]?.next ?? []) : condition.next;
+  return (
+    <li className={`whynot-condition whynot-${state}`}>
+      <Mark state={state} />
+      <div>
+        <p>
+          <Sentence condition={condition} /> <SinceLine step={since.get(idOf(condition)) ?? null} timeline={timeline} />
+        </p>
+        {!holds && <NextSteps steps={next.filter(comes)} />}
+        {shown.length > 0 && (
+          <ol>
+            {shown.map((part) => (
+              <ConditionItem key={idOf(part)} condition={part} since={since} timeline={timeline} comes={comes} />
+            ))}
+          </ol>
+        )}
+      </div>
+    </li>
+  );
+}
+
+type ConditionState = 'holds' | 'missing' | 'notYet';
+
+function stateOf(condition: Condition): ConditionState {
+  if (condition.holds) return 'holds';
+  return isSaid(condition) || isExchange(condition) ? 'notYet' : 'missing';
+}
+
+/** What it says, who would be enough, and the rule that asks for it. */
+function Sentence({ condition }: { readonly condition: Condition }) {
+  const { whyNot, claimText, namesText, ruleAndSource } = useText();
+  const name = useNames();
+  const { claim, rule, holds } = condition;
+  const chosen = 'chosen' in claim && !holds ? (claim.chosen ?? []) : [];
+  return (
+    <>
+      <span className="visually-hidden">{whyNot[stateOf(condition)]} </span>
+      {claimText(claim, holds, name)}
+      {chosen.length > 0 && ` ${whyNot.enough(namesText(chosen, name))}`}{' '}
+      {rule !== null && <span className="whynot-rule">{ruleAndSource(rule)}</span>}
+    </>
+  );
+}
+
+function isExchange({ claim }: Condition): boolean {
+  return EXCHANGES.includes(claim.key);
+}
+
+/** Whether nothing is missing but that an exchange takes its time: the condition itself says so much. */
+function isSaid({ claim, parts }: Condition): boolean {
+  const missing = missingOf(parts);
+  const [first] = missing;
+  const isClose = missing.length === 1 && first !== undefined && isExchange(first);
+  return isClose && (claim.key === 'ballot' || claim.key === 'acknowledged' || claim.key === 'told');
+}
+
+/** Of a majority every voter counts; of everything else only what is missing is of interest. */
+function partsShown(condition: Condition): readonly Condition[] {
+  const { claim, parts } = condition;
+  if (isSaid(condition)) return [];
+  const isCount = claim.key === 'majority' || claim.key === 'stored';
+  if (isCount) return parts;
+  const missing = missingOf(parts);
+  // Where something else is missing, that nothing has arrived goes without saying.
+  const telling = missing.filter((part) => !isExchange(part));
+  return telling.length > 0 ? telling : missing;
+}
+
+function SinceLine({ step, timeline }: { readonly step: number | null; readonly timeline: Timeline }) {
+  const { whyNot, inspector } = useText();
+  if (step === null) return <span className="whynot-since insp-note">{whyNot.searching}</span>;
+  const where = step === 0 ? whyNot.start : inspector.eventNumber(step, formatMs(timeline.index.atUs(step)));
+  return (
+    <span className="whynot-since insp-note">
+      {whyNot.since} <Button onClick={() => appStore.getState().seekStep(step)}>{where}</Button>
+    </span>
+  );
+}
+
+const SHAPES = {
+  holds: 'M4.5 10.5l3.800 4L15.500 6',
+  missing: 'M5 5l10 10M15 5L5 15',
+  notYet: 'M10 5.500a4.5 4.5 0 1 1 0 9a4.5 4.5 0 0 1 0-9',
+} as const;
+
+/** A tick, a cross or an open ring: the shape tells, whatever the colour. */
+function Mark({ state }: { readonly state: ConditionState }) {
+  return (
+    <svg className="whynot-mark" width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
+      <path d={SHAPES[state]} />
+    </svg>
+  );
+}
+
+/** What would make a condition true: a button where the page can do it, a time where it comes by itself. */
+function NextSteps({ steps }: { readonly steps: readonly Next[] }) {
+  const { whyNot } = useText();
+  if (steps.length === 0) return null;
+  return (
+    <ul className="whynot-next" aria-label={whyNot.next}>
+      {steps.map((step) => (
+        <li key={JSON.stringify(step)}>
+          <NextStep step={step} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function NextStep({ step }: { readonly step: Next }) {
+  const { whyNot } = useText();
+  switch (step.kind) {
+    case 'act':
+      return <Act actions={step.actions} />;
+    case 'message':
+      return <MessageStep step={step} />;
+    case 'write':
+      return <TimeButton text={whyNot.durable(formatMs(step.dueAtUs))} atUs={step.dueAtUs} />;
+    case 'timer':
+      return <TimeButton text={whyNot.fires(formatMs(step.dueAtUs))} atUs={step.dueAtUs} />;
+    case 'wait':
+      return <TimeButton text={whyNot.waits(formatMs(step.untilUs))} atUs={step.untilUs} />;
+    case 'command':
+      return (
+        <Button onClick={() => openDialog({ kind: 'command', client: null, server: step.server })}>
+          {whyNot.acts.command}
+        </Button>
+      );
+    default:
+      return assertNever(step);
+  }
+}
+
+/** What comes by itself, at a time; the button goes there. */
+function TimeButton({ text, atUs }: { readonly text: string; readonly atUs: number }) {
+  return <Button onClick={() => appStore.getState().seekTime(atUs)}>{text}</Button>;
+}
+
+function MessageStep({ step }: { readonly step: Extract<Next, { kind: 'message' }> }) {
+  const text = useText();
+  const { world } = useMoment();
+  const { whyNot } = text;
+  const envelope = findMessage(world, step.ref);
+  const noun = envelope === null ? text.inspector.message : text.nounOf(envelope.message);
+  const fate = step.held ? whyNot.isHeld : step.doomed ? whyNot.isDoomed : whyNot.arrives(formatMs(step.arriveAtUs));
+  const isWaiting = world.hosts.some(({ inbox }) => inbox.some((item) => item === envelope));
+  return (
+    <>
+      <span>
+        {noun} {fate}
+      </span>{' '}
+      {!isWaiting && (
+        <Button onClick={() => appStore.getState().act({ do: 'deliver', message: step.ref })}>
+          {whyNot.acts.deliver(noun)}
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** A button that does this to the cluster. */
+function Act({ actions }: { readonly actions: readonly ClusterAction[] }) {
+  const text = useText();
+  const name = useNames();
+  const { world } = useMoment();
+  const label = actions.map((action) => ownLabelOf(action, text, name, world));
+  return (
+    <Button onClick={() => appStore.getState().act(...actions)}>{label[0] ?? text.repairText(actions, name)}</Button>
+  );
+}
+
+/** What only conditions propose: to let a timer run out, or to go on leading. */
+function ownLabelOf(
+  action: ClusterAction,
+  { whyNot: { acts } }: Messages,
+  name: NameOf,
+  { hosts }: World,
+): string | null {
+  if (action.do === 'tell' && 'type' in action.order && action.order.type === 'TransferLeadership') {
+    return acts.keepLeading(name(action.address));
+  }
+  if (action.do !== 'fireTimer') return null;
+  const who = name(action.server);
+  if (action.timer !== HEARTBEAT_TIMER) return acts.timeOut(who);
+  const { state } = hosts[action.server - 1] ?? {};
+  return state?.kind === 'server' && state.raft.role === 'leader' ? acts.heartbeat(who) : acts.askAgain(who);
 }

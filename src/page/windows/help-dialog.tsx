@@ -1,4 +1,3 @@
-import '../shared/key-table.css';
 import { KEY_ROWS } from '../shell/keys.ts';
 import { appStore, useApp } from '../state/hooks.ts';
 import { useText } from '../state/text.ts';
@@ -30,7 +29,7 @@ export default function HelpDialog() {
 
 function KeyTable({ title, rows }: { readonly title: string; readonly rows: readonly Row[] }) {
   return (
-    <table className="keys">
+    <table className="value-table keys">
       <caption>{title}</caption>
       <tbody>
         {rows.map(([keys, what]) => (

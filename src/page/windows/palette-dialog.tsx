@@ -10,7 +10,6 @@ import { type Findable, find, findableScene } from '../shared/find.ts';
 import { keepOrCompare } from '../shell/keys.ts';
 import { contextOf } from '../state/command.ts';
 import { appStore, useMoment } from '../state/hooks.ts';
-import { MARKS_BY_KEY, SPEEDS } from '../state/keys.ts';
 import { closeDialog } from '../state/open-dialog.ts';
 import type { MenuTarget } from '../state/open-menu.ts';
 import { closePlace } from '../state/place.ts';
@@ -18,7 +17,7 @@ import { openRef } from '../state/playlist.ts';
 import { useText } from '../state/text.ts';
 import { tools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
-import { rateText } from '../timeline-bar/timeline-bar.tsx';
+import { rateText, SPEEDS } from '../timeline-bar/timeline-bar.tsx';
 import { Window } from './window.tsx';
 
 const SHOWN = 60;
@@ -113,13 +112,7 @@ function item(id: string, label: string, about: string, run: () => void, also = 
 
 /** Everything that can be done now, every scene, every jump. */
 function paletteItems(world: World, store: AppStore): readonly PaletteItem[] {
-  return [
-    ...commandItems(world, store),
-    ...viewItems(store),
-    ...jumpItems(store),
-    ...sceneItems(store),
-    ...toolItems(world, store),
-  ];
+  return [...commandItems(world, store), ...viewItems(store), ...sceneItems(store), ...toolItems(world, store)];
 }
 
 /** What only the tools know by name. */
@@ -199,16 +192,6 @@ function sceneItems(store: AppStore): PaletteItem[] {
       { ...scene(null, title), ...findableScene(listed, say) },
       ...variants.map((variant) => scene(variant.id, palette.variant(say(title), say(variant.title)))),
     ];
-  });
-}
-
-function jumpItems(store: AppStore): PaletteItem[] {
-  const { palette, transport } = messagesOf(store.language);
-  return Object.values(MARKS_BY_KEY).flatMap((mark) => {
-    const kind = transport.kinds[mark as keyof typeof transport.kinds];
-    const jump = (label: string, direction: 1 | -1): PaletteItem =>
-      item(`jump.${mark}.${direction}`, label, palette.groups.jump, () => store.jump([mark], direction));
-    return [jump(transport.jumpNext(kind), 1), jump(transport.jumpPrevious(kind), -1)];
   });
 }
 

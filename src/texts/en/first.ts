@@ -25,9 +25,6 @@ export const common = {
     state === 'replicate' ? `${underWay}/${window}` : state,
 };
 
-/** What stands out in a sentence. */
-export const emphasis = /\b(?:terms? \d+(?: to \d+)?|index(?:es)? \d+(?: to \d+)?)\b/g;
-
 /** The ring: servers, links, messages on their way, votes. */
 export const cluster = {
   ring: 'Cluster',

@@ -238,7 +238,6 @@ export const whyNotTexts = {
 /** Why something has not happened: the questions, and the panel with the answer. */
 export const whyNot = {
   title: 'Why not?',
-  offers: 'Why not…',
   region: 'Why it has not happened',
   close: 'Close the answer',
   holds: 'holds:',

@@ -88,7 +88,7 @@ export const sceneProblems = {
 export const author = {
   title: 'Write a scene',
   about:
-    'Play, and where something is to be said, add a stop. The scene is this branch with all that was done in it; save it as a file when it is ready.',
+    'Play, and where something is to be said, add a stop. The scene is this run with all that was done in it; save it as a file when it is ready.',
   sceneTitle: 'Title of the scene',
   stops: 'Stops',
   stop: (number: number) => `Stop ${number}`,

@@ -19,9 +19,6 @@ export const common: Messages['common'] = {
   flowShort: (state, underWay, window) => (state === 'replicate' ? `${underWay}/${window}` : state),
 };
 
-/** What stands out in a sentence. */
-export const emphasis = /(?:任期|索引) \d+(?: 至 \d+)?/g;
-
 /** The ring: servers, links, messages on their way, votes. */
 export const cluster: Messages['cluster'] = {
   ring: '集群',

@@ -168,7 +168,7 @@ export const events: Messages['events'] = {
   searchExample: '搜索：投票 S3，或 event.term > 2',
   found: (count) => (count === 0 ? '没有找到' : `找到 ${count} 个`),
   anyEvent: '事件',
-  by: (what) => `按${what}`,
+  by: (what) => `逐个：${what}`,
   copyState: '复制状态',
 };
 

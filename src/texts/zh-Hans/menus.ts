@@ -147,7 +147,7 @@ export const palette: Messages['palette'] = {
   near: '没有完全匹配的。以下是相近的结果。',
   noMatch: '没有匹配项。试试更少的字，或服务器的名字。',
   found: (count) => `${count} 项匹配`,
-  groups: { action: '操作', scene: '场景', jump: '跳转', event: '事件', broken: '违反的规则' },
+  groups: { action: '操作', scene: '场景', event: '事件', broken: '违反的规则' },
   variant: (scene, variant) => `${scene}：${variant}`,
   onThing: (label, thing) => `${thing}：${label}`,
   goToEvent: (step) => `转到事件 ${step}`,

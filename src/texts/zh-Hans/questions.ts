@@ -234,7 +234,6 @@ export const whyNotTexts = {
 /** Why something has not happened: the questions, and the panel with the answer. */
 export const whyNot: Messages['whyNot'] = {
   title: '为什么没有？',
-  offers: '为什么没有…',
   region: '为什么没有发生',
   close: '关闭答案',
   holds: '成立：',

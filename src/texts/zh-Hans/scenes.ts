@@ -82,7 +82,7 @@ export const sceneProblems = {
 /** A scene is written by playing it. */
 export const author: Messages['author'] = {
   title: '编写场景',
-  about: '播放运行，在要说话之处加一站。场景就是这个分支以及其中所做的一切；写好后存为文件。',
+  about: '播放运行，在要说话之处加一站。场景就是这次运行以及其中所做的一切；写好后存为文件。',
   sceneTitle: '场景标题',
   stops: '各站',
   stop: (number) => `第 ${number} 站`,

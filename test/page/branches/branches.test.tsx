@@ -19,26 +19,28 @@ const servers = () => running().slice(0, 2);
 
 describe('what was done', () => {
   it('is turned off and on again, each time as a branch that says what it is', async () => {
-    const dialog = await openWindow({ kind: 'branches' }, 'Branches');
+    const dialog = await openWindow({ kind: 'branches' }, en.branches.title);
     await userEvent.click(within(dialog).getByRole('checkbox', { name: 'Do “crash S1”' }));
     expect(currentBranch(app()).name).toBe('without: crash S1');
     expect(servers()).toEqual([true, false]);
-    expect(within(dialog).getByRole('status')).toHaveTextContent('New branch “without: crash S1”: as main up to event');
+    expect(within(dialog).getByRole('status')).toHaveTextContent(
+      en.branches.opened('without: crash S1', currentBranch(app()).forkStep, en.shell.mainBranch),
+    );
     await userEvent.click(within(dialog).getByRole('checkbox', { name: 'Do “crash S1”' }));
     expect(servers()).toEqual([false, false]);
     expect(app().branches).toHaveLength(3);
-    expect(within(dialog).getByRole('img', { name: '3 branches over virtual time' })).toBeVisible();
+    expect(within(dialog).getByRole('img', { name: en.branches.map(3) })).toBeVisible();
   });
 
   it('is left out', async () => {
-    const dialog = await openWindow({ kind: 'branches' }, 'Branches');
+    const dialog = await openWindow({ kind: 'branches' }, en.branches.title);
     await userEvent.click(within(dialog).getByRole('button', { name: 'Leave out “crash S2”' }));
     expect(servers()).toEqual([false, true]);
     expect(within(dialog).queryByText('crash S2')).toBeNull();
   });
 
   it('is changed as it would stand in a file, and what cannot be read there is told at its place', async () => {
-    const dialog = await openWindow({ kind: 'branches' }, 'Branches');
+    const dialog = await openWindow({ kind: 'branches' }, en.branches.title);
     await userEvent.click(within(dialog).getByRole('button', { name: 'Edit “crash S1”' }));
     const field = within(dialog).getByRole('textbox', { name: en.branches.written });
     const runAs = async (text: string): Promise<void> => {
@@ -46,7 +48,7 @@ describe('what was done', () => {
       await userEvent.click(within(dialog).getByRole('button', { name: en.branches.apply }));
     };
     await runAs('crash S3');
-    expect(within(dialog).getByRole('alert')).toHaveTextContent('This is no JSON object');
+    expect(within(dialog).getByRole('alert')).toHaveTextContent(en.branches.notJson);
     await runAs('{ "at": 300, "do": "crash", "server": "S9" }');
     expect(within(dialog).getByRole('alert')).toHaveTextContent('there is no server S9');
     expect(app().branches).toHaveLength(1);
@@ -57,12 +59,12 @@ describe('what was done', () => {
 });
 
 it('puts two branches side by side: where they part, and every difference in words', async () => {
-  const windowOfBranches = await openWindow({ kind: 'branches' }, 'Branches');
+  const windowOfBranches = await openWindow({ kind: 'branches' }, en.branches.title);
   await userEvent.click(within(windowOfBranches).getByRole('checkbox', { name: 'Do “crash S1”' }));
   await userEvent.click(within(windowOfBranches).getByRole('button', { name: 'Side by side with main' }));
   const dialog = await screen.findByRole('dialog', { name: en.branches.side.title });
   expect(within(dialog).getByRole('region', { name: en.shell.mainBranch })).toHaveTextContent('event');
-  await userEvent.click(within(dialog).getByRole('button', { name: /^They part at event \d+, 30\d\.\d+ ms$/ }));
+  await userEvent.click(within(dialog).getByRole('button', { name: /^They first differ at event \d+, 30\d\.\d+ ms$/ }));
   const differences = within(dialog).getByRole('table');
   expect(within(differences).getByRole('row', { name: 'S1 up true false' })).toBeVisible();
   const before = within(dialog).getByRole('status').textContent;
@@ -74,11 +76,11 @@ it('puts two branches side by side: where they part, and every difference in wor
 });
 
 it('renames a branch, shows another one and deletes it', async () => {
-  const dialog = await openWindow({ kind: 'branches' }, 'Branches');
+  const dialog = await openWindow({ kind: 'branches' }, en.branches.title);
   await userEvent.click(within(dialog).getByRole('button', { name: 'Leave out “crash S2”' }));
   await userEvent.click(within(dialog).getByRole('button', { name: 'Show main' }));
   expect(currentBranch(app()).name).toBe('main');
-  expect(within(dialog).getByRole('textbox', { name: 'Name of branch main' })).toHaveFocus();
-  await userEvent.click(within(dialog).getByRole('button', { name: 'Delete branch without: crash S2' }));
+  expect(within(dialog).getByRole('textbox', { name: en.branches.name('main') })).toHaveFocus();
+  await userEvent.click(within(dialog).getByRole('button', { name: en.branches.removeName('without: crash S2') }));
   expect(app().branches.map(({ name }) => name)).toEqual(['main']);
 });

@@ -25,11 +25,11 @@ it('lists what is on its way to the disk, until when, and what waits for it', as
   expect(queue).toHaveTextContent('write 2: term 1, log up to 1durable at 345.000 ms');
   expect(within(queue).getByText('AppendEntries to S2 waits for the disk')).toBeInTheDocument();
   expect(within(queue).getByText('AppendEntries to S3 waits for the disk')).toBeInTheDocument();
-  const bar = queue.querySelector<HTMLElement>('.insp-fill > span');
+  const bar = queue.querySelector('progress');
   act(() => showMoment({ world: world(), displayUs: 330_000 }));
-  expect(bar?.style.width).toBe('50%');
+  expect(bar?.value).toBe(0.5);
   act(() => showMoment({ world: world(), displayUs: 345_000 }));
-  expect(bar?.style.width).toBe('100%');
+  expect(bar?.value).toBe(1);
   seek(400);
   expect(screen.queryByRole('region', { name: en.inspector.diskQueue })).toBeNull();
 });

@@ -51,7 +51,7 @@ it('says how two events stand to each other, with the way between them, each lin
   show(before);
   await userEvent.click(within(within(region()).getAllByRole('listitem').at(-1) as HTMLElement).getByRole('button'));
   expect(app().cursor.step).toBe(40);
-  await userEvent.click(screen.getByRole('button', { name: 'Compare with #40 no more' }));
+  await userEvent.click(screen.getByRole('button', { name: en.order.stop(40) }));
   expect(region()).not.toHaveTextContent('happened before');
 });
 
@@ -70,7 +70,7 @@ it('says what differs between two moments, also of two branches, and where their
       .getAllByRole('cell')
       .map((cell) => cell.textContent),
   ).toEqual(['true', 'false']);
-  await userEvent.click(within(differs()).getByRole('button', { name: 'The two runs part at #31.' }));
+  await userEvent.click(within(differs()).getByRole('button', { name: en.order.part(31) }));
   expect(app().cursor.step).toBe(31);
   const { branchId } = app();
   act(() => app().setCompared({ branchId, step: 31 }));

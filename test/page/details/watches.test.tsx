@@ -33,7 +33,7 @@ it('shows a value at every moment, how it went, and goes to its last change', as
   seekStep(0);
   expect(within(region()).getByText('0', { selector: 'output' })).toBeInTheDocument();
   expect(
-    within(region()).getByRole('img', { name: 'max(currentTerm) has been so from the start' }),
+    within(region()).getByRole('img', { name: en.watches.history('max(currentTerm)', 0, '') }),
   ).toBeInTheDocument();
   seekStep(60);
   const plot = within(region()).getByRole('img', { name: /^max\(currentTerm\) changed once, since event \d+$/ });
@@ -47,5 +47,5 @@ it('shows a value at every moment, how it went, and goes to its last change', as
 it('takes no question about events, and says why', async () => {
   await userEvent.type(screen.getByLabelText(en.watches.condition), 'event.type == "Crashed"');
   expect(screen.getByRole('button', { name: en.dialogs.breakpoints.add })).toBeDisabled();
-  expect(screen.getByText(/a watch can only ask about the state/)).toBeInTheDocument();
+  expect(screen.getByText(en.watches.noEvents)).toBeInTheDocument();
 });

@@ -43,7 +43,7 @@ it('shows heartbeats that follow each other as one line, which can be opened and
   expect(Number(count)).toBeGreaterThan(1);
   await userEvent.click(fold);
   expect(screen.getAllByRole('button', { name: new RegExp(`^#${first} `) })).toHaveLength(1);
-  await userEvent.click(screen.getByRole('button', { name: en.events.fold }));
+  await userEvent.click(screen.getByRole('checkbox', { name: en.events.fold }));
   expect(screen.queryByRole('button', { name: /heartbeats, up to/ })).not.toBeInTheDocument();
 });
 
@@ -81,7 +81,7 @@ it('finds events by words, and by a condition; says what is wrong with one', asy
 
 it('lists what happened to one host', async () => {
   render(<EventsView />);
-  await userEvent.click(screen.getByRole('button', { name: en.events.fold }));
+  await userEvent.click(screen.getByRole('checkbox', { name: en.events.fold }));
   await userEvent.selectOptions(screen.getByRole('combobox', { name: en.events.host }), 'S2');
   const { index } = timeline();
   for (const row of screen.getAllByRole('listitem')) {

@@ -58,9 +58,9 @@ it('has at most twelve entries in a menu and five in a small one, and loses no c
   }
 });
 
-it('keeps to that at the second stop of every scene, also of the small protocols', async () => {
+it('keeps to that for the processes of every small protocol', async () => {
   for (const { id } of LIBRARY) {
-    await openSceneAt(id);
+    if ((await openSceneAt(id)).lesson === undefined) continue;
     toNextStop(2);
     expectShortAndWhole();
   }

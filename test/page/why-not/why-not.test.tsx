@@ -1,13 +1,18 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { at } from '../../../src/base/assert.ts';
 import { CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
 import Inspector from '../../../src/page/details/inspector.tsx';
+import { commandsFor } from '../../../src/page/menus/commands.ts';
+import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
 import { listenToKeys } from '../../../src/page/shell/keys.ts';
+import { contextOf } from '../../../src/page/state/command.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
+import type { Selection } from '../../../src/page/state/types.ts';
 import { closeAnswer } from '../../../src/page/why-not/questions.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, deeds, leader, openRun, openSceneAt, seek, seekStep, select } from '../page.tsx';
+import { app, deeds, leader, openRun, openSceneAt, seek, seekStep, select, world } from '../page.tsx';
 
 const CLIENT = CLIENT_BASE + 1;
 
@@ -22,6 +27,11 @@ beforeEach(() => {
 
 const answer = () => screen.findByRole('region', { name: en.whyNot.region });
 
+function askAbout(thing: Selection, question: string): void {
+  const asking = commandsFor(thing, contextOf(world(), app())).filter(({ label }) => label === question);
+  act(at(asking, 0).run);
+}
+
 /** The conditions as they are read aloud, without those that they come down to. */
 async function conditions(): Promise<readonly string[]> {
   const [list] = within(await answer()).getAllByRole('list');
@@ -30,8 +40,7 @@ async function conditions(): Promise<readonly string[]> {
 
 it('says in one sentence why a server does not lead, and then what it takes, in order', async () => {
   const other = leader() === 1 ? 2 : 1;
-  select({ kind: 'server', id: other });
-  await userEvent.click(screen.getByRole('button', { name: en.whyNot.questions.lead }));
+  askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
   const region = await answer();
   expect(within(region).getByRole('heading', { name: en.whyNot.title })).toHaveFocus();
   expect(region).toHaveTextContent(`S${other} does not lead. S${leader()} leads, and a majority follows.`);
@@ -44,8 +53,7 @@ it('says in one sentence why a server does not lead, and then what it takes, in 
 it('does what would make a condition true, and answers anew', async () => {
   const other = leader() === 1 ? 2 : 1;
   deeds({ do: 'crash', server: other });
-  select({ kind: 'server', id: other });
-  await userEvent.click(screen.getByRole('button', { name: en.whyNot.questions.lead }));
+  askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
   expect((await conditions())[0]).toMatch(new RegExp(`^missing: S${other} has crashed\\.`));
   await userEvent.click(within(await answer()).getByRole('button', { name: `Restart S${other}` }));
   expect((await conditions())[0]).toMatch(/^holds: /);
@@ -58,8 +66,7 @@ it('says since when, and goes there', async () => {
   deeds({ do: 'crash', server: other });
   const { step } = app().cursor;
   seek(330);
-  select({ kind: 'server', id: other });
-  await userEvent.click(screen.getByRole('button', { name: en.whyNot.questions.lead }));
+  askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
   const [link] = await within(await answer()).findAllByRole('button', { name: new RegExp(`^event ${step}, `) });
   await userEvent.click(link as HTMLElement);
   expect(app().cursor.step).toBe(step);
@@ -73,8 +80,7 @@ it('names the voters without which an entry is not committed, and tells when it 
   deeds({ do: 'pause', server: others[2] ?? 0 });
   deeds({ do: 'tell', address: CLIENT, order: { operation: { kind: 'set', key: 'x', value: 1 }, server: id } });
   seek(350);
-  select({ kind: 'entry', index: 1, term: 1 });
-  await userEvent.click(screen.getByRole('button', { name: en.whyNot.questions.commit }));
+  askAbout({ kind: 'entry', index: 1, term: 1 }, en.whyNot.questions.commit);
   expect(await answer()).toHaveTextContent(
     `The entry at index 1, term 1, is not committed. There is no majority: 3 of 5 servers are needed.`,
   );
@@ -89,8 +95,7 @@ it('tells a client what its answer waits for', async () => {
   deeds({ do: 'cut', from: id, to: CLIENT });
   deeds({ do: 'tell', address: CLIENT, order: { operation: { kind: 'set', key: 'x', value: 1 }, server: id } });
   seek(340);
-  select({ kind: 'client', id: CLIENT });
-  await userEvent.click(screen.getByRole('button', { name: 'Why is there no answer to set x 1?' }));
+  askAbout({ kind: 'client', id: CLIENT }, 'Why is there no answer to set x 1?');
   expect(await answer()).toHaveTextContent(/C1 has no answer to its request 1\./);
   expect(
     (await conditions()).some((said) => said.startsWith(`missing: The connection from S${id} to C1 is cut.`)),
@@ -100,7 +105,9 @@ it('tells a client what its answer waits for', async () => {
 it('explains a refused vote where it was refused', async () => {
   await openSceneAt('old-term-trap');
   seekStep(32);
-  await userEvent.click(screen.getByRole('button', { name: 'Why has it not voted for S5?' }));
+  render(<ContextMenu />);
+  await userEvent.click(screen.getByRole('button', { name: en.inspector.more }));
+  await userEvent.click(screen.getByRole('menuitem', { name: 'Why has it not voted for S5?' }));
   expect(await answer()).toHaveTextContent(
     'S5 does not have the vote of S2. The last entry of S5 is index 1 of term 1, that of S2 is index 2 of term 2. So S5 lacks something.',
   );

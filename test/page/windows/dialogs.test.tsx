@@ -30,6 +30,14 @@ it('holds the moment while a command is written in place of the example, and pla
   expect(app().playing).toBe(true);
 });
 
+it('holds the moment that is being shared', async () => {
+  act(() => app().play());
+  await openWindow({ kind: 'share' }, en.dialogs.share.title);
+  expect(app().playing).toBe(false);
+  await userEvent.click(screen.getByRole('button', { name: en.dialogs.close }));
+  expect(app().playing).toBe(true);
+});
+
 it('splits the network, and says before who can still elect a leader', async () => {
   const dialog = await openWindow({ kind: 'partition' }, 'Split the network');
   expect(dialog).toHaveTextContent('S1, S2: 2 of 5, not enough to elect a leader');
@@ -106,9 +114,9 @@ it('finds a scene by its title, and an event by its number', async () => {
 it.each([
   ['why no leader', /Why/],
   ['prevote', /^Cluster settings/],
-  ['diff', /compare|^Branches/],
-  ['compare', /compare|^Branches/],
-  ['add server', /^Cluster settings/],
+  ['diff', /compare|what-ifs/],
+  ['compare', /compare|what-ifs/],
+  ['add server', /^Add a server/],
   ['speed', /^Speed 1\//],
   ['figure 8', /old-term trap/],
   ['shortcuts', /^Keys/],
@@ -137,9 +145,9 @@ it('lists branches, renames them and goes back to the old future', async () => {
   const { seekTime, act: doNow } = app();
   seekTime(200_000);
   doNow({ do: 'crash', server: 1 });
-  const dialog = await openWindow({ kind: 'branches' }, 'Branches');
+  const dialog = await openWindow({ kind: 'branches' }, en.branches.title);
   expect(dialog).toHaveTextContent(/leaves main after event \d+/);
-  const name = screen.getByRole('textbox', { name: 'Name of branch main' });
+  const name = screen.getByRole('textbox', { name: en.branches.name('main') });
   await userEvent.type(name, '!');
   await userEvent.click(screen.getByRole('button', { name: 'Show main!' }));
   expect(app().branchId).toBe(1);

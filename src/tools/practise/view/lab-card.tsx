@@ -2,8 +2,8 @@ import '../../../page/windows/controls.css';
 import '../../../page/windows/dialogs.css';
 import { useEffect, useState } from 'react';
 import { type BrokenRuleName, brokenRule } from '../../../engine/broken-rules/broken-rules.ts';
-import { openSummary } from '../../../page/rules/shown.ts';
 import { appStore, useApp } from '../../../page/state/hooks.ts';
+import { showRule } from '../../../page/state/panels.ts';
 import { restoreSession, sessionOf } from '../../../page/state/session.ts';
 import { type App, currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
@@ -78,7 +78,7 @@ function Told({ end }: { readonly end: LabEnd }) {
       ))}
       <div className="beat-ways">
         {first !== undefined && (
-          <button type="button" onClick={() => openSummary(brokenRule(first).breaks)}>
+          <button type="button" onClick={() => showRule(brokenRule(first).breaks)}>
             {lab.rule}
           </button>
         )}
