@@ -63,7 +63,7 @@ test('in a frame of 320 px without storage or origin it plays, takes keys after 
     await page.keyboard.press('ArrowRight');
     await expect.poll(() => eventIn(frame)).toMatch(/^Event 1\b/);
     await page.keyboard.press('PageDown');
-    await expect(frame.locator('.beat')).toBeVisible();
+    await expect(frame.locator('.live')).toBeVisible();
   });
   await test.step('nothing is wider than the frame', async () => {
     const overflow = await frame.locator('html').evaluate((root) => root.scrollWidth - root.clientWidth);
@@ -174,7 +174,7 @@ test('the steps for a reveal.js deck, followed with reveal.js, lead to a frame t
     await frame.locator('.cluster-drawing').click({ position: { x: 8, y: 150 } });
     await expect(frame.getByText(en.embed.clickForKeys)).toHaveCount(0);
     await lecture.keyboard.press('PageDown');
-    await expect(frame.locator('.beat')).toBeVisible();
+    await expect(frame.locator('.live')).toBeVisible();
     await expect(slide('Only a server that has every committed entry.')).toBeHidden();
   });
   await test.step('after a click beside it, they are the deck’s', async () => {
@@ -215,7 +215,7 @@ test('a frame of the one file, in a deck that lies on a disk', async ({ browser 
   await expect(frame.getByRole('heading', { name: 'Figure 3.8: elections keep committed entries' })).toBeVisible();
   await frame.locator('.cluster-drawing').click({ position: { x: 8, y: 150 } });
   await page.keyboard.press('PageDown');
-  await expect(frame.locator('.beat')).toBeVisible();
+  await expect(frame.locator('.live')).toBeVisible();
   expect(errors).toEqual([]);
   await page.close();
 });

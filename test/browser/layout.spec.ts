@@ -4,7 +4,7 @@ import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { handOf } from './hands.ts';
 import { cluster, momentAt, THREE_COMMANDS } from './moments.ts';
-import { open, openFirst, openMoment, openScene, scenarioOf, stepOf } from './raftlight.ts';
+import { open, openFirst, openMoment, openScene, scenarioOf, stepOf, toQuestion } from './raftlight.ts';
 import { server } from './things.ts';
 
 const SIZES = [
@@ -12,6 +12,7 @@ const SIZES = [
   { width: 1366, height: 768, touch: false },
   { width: 1024, height: 768, touch: true },
   { width: 390, height: 844, touch: true },
+  { width: 844, height: 390, touch: true },
 ] as const;
 
 /** In the page: what does not fit, in words. */
@@ -35,7 +36,7 @@ function whatDoesNotFit(): string[] {
     if (left < -1 || top < -1 || right > innerWidth + 2 || bottom > innerHeight + 1)
       found.push(`outside of the window: ${nameOf(element)} ${[left, top, right, bottom].map(Math.round).join(' ')}`);
   }
-  const bars = ['.topbar', '.work', '.narration', '.transport']
+  const bars = ['.topbar', '.work', '.transport']
     .map((name) => document.querySelector(name))
     .filter((bar) => bar !== null);
   for (const [nth, bar] of bars.entries()) {
@@ -103,20 +104,23 @@ for (const { width, height, touch } of SIZES) {
       await expectGood(page, touch, 'the first visit');
       await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
       await expectGood(page, touch, 'the page');
+      if (width > 1000) await page.getByRole('button', { name: en.shell.all, exact: true }).click();
+      await expect(page.locator('[data-coming]')).toHaveCount(0);
       for (const tab of await page.getByRole('tab').all()) {
         await (touch ? tab.tap() : tab.click());
         await expectGood(page, touch, `the tab ${(await tab.textContent()) ?? ''}`);
       }
-      if (width < 700) await page.getByRole('tab').nth(1).tap();
+      if (width < 1000) await page.getByRole('tab').first().tap();
       await handOf(touch ? 'touch' : 'pointer', page).select(server(1));
       await expectGood(page, touch, 'a server selected');
+      await page.keyboard.press('Escape');
       await openMoment(page, await momentAt(cluster([], { servers: 9, clients: 3 }), 250));
       await expectGood(page, touch, 'nine servers and three clients');
       await openMoment(
         page,
         await momentAt(cluster([], { broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }), 200),
       );
-      await expectGood(page, touch, 'a broken promise');
+      await expectGood(page, touch, 'a broken safety rule');
     });
   });
 }
@@ -141,12 +145,12 @@ for (const { width, height, touch } of SIZES) {
       const released = new Promise<void>((resolve) => {
         release = resolve;
       });
-      const panels = /\/(why|logs-view|inspector|space-time-view|events-view|narration-strip|context-menu)-[^/]*\.js$/;
+      const panels = /\/(logs-view|context-menu)-[^/]*\.js$/;
       await page.route(panels, async (route) => {
         await released;
         await route.continue();
       });
-      const { hash } = await momentAt(cluster(), 300);
+      const { hash } = await momentAt(cluster(THREE_COMMANDS), 300);
       await page.goto(`./${hash}`);
       // A machine that is slow to read the link shows the first visit meanwhile.
       await expect(page.locator('.shell:not(.shell-first) .cluster-drawing [data-server]')).toHaveCount(5);
@@ -154,7 +158,7 @@ for (const { width, height, touch } of SIZES) {
       const before = await places(page);
       release();
       await expect(page.locator('[data-coming]')).toHaveCount(0);
-      await expect(page.locator('.narration')).toBeVisible();
+      await expect(page.locator('.headline')).toBeVisible();
       expect(await places(page)).toEqual(before);
     });
   });
@@ -165,8 +169,8 @@ test.describe('on a phone', () => {
 
   test('the question of a stop covers no server', async ({ page }) => {
     await openScene(page, '#/scene/lease');
-    for (let stop = 0; stop < 2; stop++) await page.keyboard.press('Shift+ArrowRight');
-    const card = page.locator('.beat', { has: page.getByRole('group') });
+    await toQuestion(page);
+    const card = page.locator('.answers');
     await expect(card).toBeVisible();
     const lowest = async (): Promise<number> => {
       const boxes = await Promise.all(
@@ -198,7 +202,7 @@ test.describe('scenes', () => {
         await expect.poll(async () => JSON.stringify(await scenarioOf(page)), 'another scenario').not.toBe(before);
         before = JSON.stringify(await scenarioOf(page));
         await expect(page.getByRole('alert')).toHaveCount(0);
-        await page.keyboard.press('ArrowRight');
+        await page.keyboard.press('Shift+ArrowRight');
         await expect.poll(() => isUnderWay(page), 'a first event, or a word that a hand is needed').toBe(true);
       });
     }

@@ -8,7 +8,7 @@ const { stage } = en;
 
 async function openStage(page: Page, scene: string): Promise<void> {
   await page.goto(`/#/scene/${scene}?m=stage`);
-  await expect(page.locator('.stage-heading')).toBeVisible();
+  await expect(page.locator('.stage-box .headline-main')).toBeVisible();
   await expect(page.locator('[data-coming]')).toHaveCount(0);
 }
 
@@ -24,12 +24,12 @@ test('from the first page to the first prediction in two clicks', async ({ page 
   await page.goto('/');
   await page.getByRole('link', { name: en.topbar.places.practise }).click();
   await page.getByRole('button', { name: 'How many servers may crash?' }).click();
-  await expect(page.locator('.beat')).toContainText(
+  await expect(page.locator('.live')).toContainText(
     'How many of the four servers can crash without stopping the writes?',
   );
   expect(await asking(page)).toBe(true);
   await page.getByRole('button', { name: 'One', exact: true }).click();
-  await expect(page.locator('.beat')).toContainText(en.quiz.running('One'));
+  await expect(page.locator('.live')).toContainText(en.quiz.running('One'));
 });
 
 for (const [width, height] of [
@@ -41,7 +41,7 @@ for (const [width, height] of [
     await openStage(page, 'old-term-trap');
     for (let nth = 0; nth < 12 && !(await asking(page)); nth++) await next(page);
     const sizes = await page.evaluate(() =>
-      [...document.querySelectorAll('.stage-content *')]
+      [...document.querySelectorAll('.stage-enlarged *')]
         .filter((node) =>
           [...node.childNodes].some((child) => child.nodeType === 3 && child.textContent?.trim() !== ''),
         )
@@ -65,7 +65,7 @@ test('the speaker’s window leads, the room’s follows, and can be frozen', as
   const opening = context.waitForEvent('page');
   await page.getByRole('button', { name: speaker.open }).click();
   const room = await opening;
-  await expect(room.locator('.stage-heading')).toBeVisible();
+  await expect(room.locator('.stage-box .headline-main')).toBeVisible();
   await room.waitForFunction(() => 'raftlight' in window);
   const go = page.getByRole('button', { name: speaker.next, exact: true });
   await go.click();
@@ -99,7 +99,7 @@ test('on a phone, without keys and without a full screen, one can go on and leav
     await page.goto('about:blank');
     await page.goto(`${baseURL ?? ''}#/scene/old-term-trap?m=${mode}`);
     await page.getByRole('button', { name: stage.speaker.next, exact: true }).tap();
-    await expect(page.locator('.stage-heading')).toHaveText(/^All five logs/);
+    await expect(page.locator('.stage-box .headline-main')).toHaveText(/^All five logs/);
     await expect(page.getByText(stage.fullScreen)).toHaveCount(0);
     const leave = page.getByRole('button', { name: stage.leave });
     await expect(leave).toBeInViewport({ ratio: 1 });
@@ -136,13 +136,13 @@ test('a random question is answered by a key, and the next one follows', async (
   await page.getByRole('button', { name: words.window }).click();
   await page.getByLabel(words.kind, { exact: true }).selectOption(words.legalLog.title);
   await page.getByRole('button', { name: words.start }).click();
-  await expect(page.locator('.beat')).toContainText('Which of these logs');
+  await expect(page.locator('.live')).toContainText('Which of these logs');
   expect(await complaints(page)).toEqual([]);
   await page.keyboard.press('2');
-  await expect(page.locator('.beat')).toContainText(en.quiz.rightIs(''), { timeout: 20_000 });
+  await expect(page.locator('.live')).toContainText(en.quiz.rightIs(''), { timeout: 20_000 });
   const before = page.url();
   await page.getByRole('button', { name: words.next }).click();
-  await expect(page.locator('.beat-choice').first()).toBeVisible();
+  await expect(page.locator('.answer').first()).toBeVisible();
   await expect(page).not.toHaveURL(before);
 });
 

@@ -56,6 +56,7 @@ test('a server crashes, a command is sent, the network is cut, and a step back u
 test('an event says why it came out so, and a server why it does not lead', async ({ page }) => {
   await openMoment(page, await momentAt(cluster(), ELECTED_MS));
   const panel = page.getByRole('complementary', { name: inspector.region });
+  await page.keyboard.press('p');
   await page.getByRole('tab', { name: en.shell.events }).click();
   await handOf('pointer', page).select({ kind: 'event', step: 7 });
   await expect(panel).toContainText(inspector.because);
@@ -79,19 +80,19 @@ test('a link that is shared opens the same state in another window', async ({ pa
 
 test('a scene asks, takes an answer, and says what the run says', async ({ page }) => {
   await openScene(page, '#/scene/old-term-trap');
-  const card = page.locator('.beat');
-  for (let stop = 0; stop < 7; stop++) await page.keyboard.press('Shift+ArrowRight');
+  const card = page.locator('.live');
+  await page.getByRole('button', { name: /^Stop 7/ }).click();
   await expect(card).toContainText('Is x committed?');
-  await expect(card.locator('.beat-truth')).toHaveCount(0);
-  await card.locator('.beat-choice').first().click();
-  await expect(card.locator('.beat-truth')).toContainText('No, because x is from an older term');
+  await expect(card.locator('.answer.right')).toHaveCount(0);
+  await card.locator('.answer').first().click();
+  await expect(card.locator('.answer.right')).toContainText('No, because x is from an older term');
 });
 
 test('the stage asks the room and shows the answer, by the key of a clicker', async ({ page }) => {
   await openScene(page, '#/scene/old-term-trap?m=stage');
   for (let press = 0; press < 14; press++) await page.keyboard.press('PageDown');
-  await expect(page.locator('.stage-heading')).toHaveText('Is x committed?');
-  await expect(page.locator('.stage-answer.right')).toHaveCount(0);
+  await expect(page.locator('.stage-box .headline-main')).toHaveText('Is x committed?');
+  await expect(page.locator('.answer.right')).toHaveCount(0);
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.stage-answer.right')).toContainText('No, because x is from an older term');
+  await expect(page.locator('.answer.right')).toContainText('No, because x is from an older term');
 });

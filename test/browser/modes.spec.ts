@@ -16,22 +16,20 @@ interface State {
 }
 
 const times = (key: string, count: number): string[] => Array.from({ length: count }, () => key);
-/** Each stop of a lecture takes two presses: one to play on, one to be there. */
-const STAGE_QUESTION = times('PageDown', 14);
+const TO_QUESTION = times('PageDown', 7);
 const TRAP = '#/scene/old-term-trap?';
 
-const QUESTION: State = { what: 'a question', hash: TRAP, keys: times('Shift+ArrowRight', 7), shows: '.beat-choice' };
+const QUESTION: State = { what: 'a question', hash: TRAP, keys: TO_QUESTION, shows: '.answer' };
 const SERVERS: State = {
   what: 'a question about servers',
   hash: '#/scene/who-could-win?',
-  keys: ['Space'],
-  shows: '.beat-taps',
+  shows: '.answers-taps',
 };
 const ON_STAGE: State = {
   what: 'a question on the stage',
   hash: `${TRAP}m=stage`,
-  keys: STAGE_QUESTION,
-  shows: '.stage-answer',
+  keys: TO_QUESTION,
+  shows: '.answer',
 };
 
 /**
@@ -40,10 +38,10 @@ const ON_STAGE: State = {
  */
 const STATES: { readonly [language in 'en' | 'zh-Hans']: readonly State[] } = {
   en: [
-    { ...ON_STAGE, what: 'an answer on the stage', keys: [...STAGE_QUESTION, '2'], shows: '.right' },
-    { what: 'a lesson on the stage', hash: '#/scene/vector-clocks?m=stage', shows: '.stage-heading' },
-    { what: 'a picture of a scene', hash: '#/scene/election-timeout?', shows: '.narration' },
-    { ...QUESTION, what: 'an answer', keys: [...times('Shift+ArrowRight', 7), '1'], shows: '.beat-truth' },
+    { ...ON_STAGE, what: 'an answer on the stage', keys: [...TO_QUESTION, '2'], shows: '.right' },
+    { what: 'a lesson on the stage', hash: '#/scene/vector-clocks?m=stage', shows: '.stage-box .headline-main' },
+    { what: 'a picture of a scene', hash: '#/scene/election-timeout?', shows: '.headline' },
+    { ...QUESTION, what: 'an answer', keys: [...TO_QUESTION, '1'], shows: '.answer.right' },
   ],
   'zh-Hans': [
     ON_STAGE,

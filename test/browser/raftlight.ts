@@ -105,3 +105,12 @@ export async function dress(page: Page, theme: 'light' | 'dark'): Promise<void> 
     document.documentElement.dataset['theme'] = name;
   }, theme);
 }
+
+/** Goes on as a clicker does, until a question is open. With reduced motion each press is one stop. */
+export async function toQuestion(page: Page): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');
+  const asking = page.locator('html[data-asking]');
+  for (let press = 0; press < 20 && (await asking.count()) === 0; press++) await page.keyboard.press('PageDown');
+  await expect(asking).toBeAttached();
+}

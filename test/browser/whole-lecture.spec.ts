@@ -50,14 +50,12 @@ function shown(page: Page): Promise<Shown> {
       };
     };
     const { step, atUs, playing } = raftlight.position();
-    const heading = document.querySelector('.stage-heading')?.textContent ?? '';
+    const heading = document.querySelector('.stage-box .headline-main')?.textContent ?? '';
     const cut = [
-      '.stage-heading',
-      '.stage-answers',
-      '.stage-answer',
-      '.stage-list',
-      '.stage-processes table',
-      '.stage-picture',
+      '.stage-box .headline-main',
+      '.answers',
+      '.answer',
+      '.region',
     ]
       .flatMap((part) => [...document.querySelectorAll(part)])
       .filter((part) => {
@@ -73,7 +71,7 @@ function shown(page: Page): Promise<Shown> {
 async function watchArrival(context: BrowserContext): Promise<void> {
   await context.addInitScript(() => {
     const found = new MutationObserver(() => {
-      if (document.querySelector('.stage-heading') === null) return;
+      if (document.querySelector('.stage-box .headline-main') === null) return;
       found.disconnect();
       document.documentElement.dataset['arrivedMs'] = String(Math.round(performance.now()));
     });
@@ -138,7 +136,7 @@ class Lecture {
   async reload(): Promise<void> {
     const before = await this.look();
     await this.page.reload();
-    await this.page.waitForFunction(() => 'raftlight' in window && document.querySelector('.stage-heading') !== null);
+    await this.page.waitForFunction(() => 'raftlight' in window && document.querySelector('.stage-box .headline-main') !== null);
     const after = await this.look();
     expect(after.title).toBe(before.title);
     // While it plays it goes on until the page is gone; then it rests where it was.
@@ -169,9 +167,9 @@ class Lecture {
     await this.press('q', 0);
     const before = await shown(this.page);
     // Back: a step of one's own to the front could pass a stop, and that would be nobody's fault.
-    await this.page.keyboard.press('ArrowLeft');
+    await this.page.keyboard.press('Shift+ArrowLeft');
     await this.page.keyboard.press('f');
-    await this.page.locator('.stage-heading').waitFor();
+    await this.page.locator('.stage-box .headline-main').waitFor();
     await this.page.keyboard.press('r');
     const after = await this.look();
     expect(after.title).toBe(before.title);
@@ -188,7 +186,7 @@ async function give(browser: Browser, url: string, list: Playlist): Promise<Lect
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(error.message));
   await page.goto(`${url}#/scene/${list[0]?.id ?? ''}?m=stage&list=${playlistText(list)}`);
-  await page.waitForFunction(() => 'raftlight' in window && document.querySelector('.stage-heading') !== null);
+  await page.waitForFunction(() => 'raftlight' in window && document.querySelector('.stage-box .headline-main') !== null);
   if (url.startsWith('http')) await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
   const lecture = new Lecture(context, page);
   const draw = draws(SEED);

@@ -101,9 +101,10 @@ function storyOf(state: AppStore, words: Words): Said | null {
   if (beat !== null) return { kind: 'stop', main: say(beat.text) };
   if (scenario.beats === undefined || playing || cursor.step > 0 || cursor.atUs > 0) return null;
   const { title = text.topbar.untitled, about } = scenario;
-  // Outside of the room the bar has the title.
-  if (isInRoom(state)) return { kind: 'opening', main: say(title), below: say(about ?? '') };
-  return { kind: 'opening', main: say(about ?? text.narration.startExplicit) };
+  // A room has no bar with the title, and the summary of a scene may tell what its speaker wants to ask.
+  if (isInRoom(state)) return { kind: 'opening', main: say(title) };
+  const main = sentenceOf({ timeline: currentTimeline(state), step: 0 }, text, words.name);
+  return { kind: 'opening', main, ...(about !== undefined && { tag: text.beat.ahead, above: say(about) }) };
 }
 
 function aboutQuestion(state: AppState, { say, text }: Words, { beat, json, stage }: ShownQuestion): Said {
@@ -166,7 +167,7 @@ function whatIfOf(state: AppState, { text, name }: Words): Omit<Said, 'main'> | 
   };
 }
 
-function rolesIn({ hosts }: World, { text, name }: Words): string {
+function rolesIn({ hosts }: World, { text, name }: Omit<Words, 'say'>): string {
   const servers = hosts.flatMap(({ state, up }) => (up && state.kind === 'server' ? [state.raft] : []));
   const leaders = servers.filter(({ role }) => role === 'leader');
   const candidates = servers.filter(({ role }) => role === 'candidate').map(({ id }) => name(id));
@@ -198,5 +199,6 @@ export function sentenceOf(
   const areFollowers = timeline
     .worldAt(0)
     .hosts.every(({ state, up }) => state.kind !== 'server' || (up && state.raft.role === 'follower'));
-  return areFollowers ? text.narration.start : text.narration.startExplicit;
+  if (areFollowers) return text.narration.start;
+  return text.narration.startExplicit + text.betweenSentences + rolesIn(timeline.worldAt(0), { text, name });
 }

@@ -197,6 +197,7 @@ export const beat = {
   whatIf: 'What if',
   toScene: 'Back to the scene',
   goOn: 'Go on',
+  ahead: 'In this scene',
   skip: 'Skip the question',
   /** Follows the words "What if". */
   changes: (actions: readonly string[]) => `you ${listed(actions)}?`,

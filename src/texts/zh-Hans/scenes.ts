@@ -188,6 +188,7 @@ export const beat: Messages['beat'] = {
   whatIf: '假如',
   toScene: '回到场景',
   goOn: '继续',
+  ahead: '本场景',
   skip: '跳过问题',
   changes: (actions) => `${actions.join('，')}，会怎样？`,
   stopWatching: '在这里暂停',

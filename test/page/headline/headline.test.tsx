@@ -25,7 +25,7 @@ it('says who leads while the run plays, as events pass too fast to be read', () 
 it('does not call every server a follower where a run starts with a leader', () => {
   openRun(twoLeaders);
   render(<LivePicture />);
-  expect(screen.getByRole('heading', { name: 'The run starts here.' })).toBeInTheDocument();
+  expect(screen.getByRole('heading', { name: /^The run starts here. S1 leads term 2/ })).toBeInTheDocument();
 });
 
 it('says that recorded actions follow, until they have happened', () => {

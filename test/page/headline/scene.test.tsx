@@ -24,7 +24,7 @@ beforeEach(() => {
 
 it('says at the start of a scene what it shows, and goes to the first stop', async () => {
   await openAt('figure-3-4', 0);
-  expect(headline()).toHaveTextContent(/^Time is divided into terms/);
+  expect(headline()).toHaveTextContent(/^In this scene Time is divided into terms/);
   await userEvent.click(screen.getByRole('button', { name: 'Start' }));
   watch();
   expect(app().cursor.atUs).toBeGreaterThan(0);

@@ -1,0 +1,127 @@
+import type { Page } from '@playwright/test';
+import { en } from '../../src/texts/en/index.ts';
+import { makePicture } from './doc-picture.ts';
+import { expect, test } from './fixture.ts';
+import { handOf } from './hands.ts';
+import { hashOf, openScene, positionOf, scenarioOf, stepOf, toQuestion } from './raftlight.ts';
+import { itemInMenu, nodeOf, server } from './things.ts';
+
+/** The one picture: the same at a desk and in a room, and everything in it can be clicked. */
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const SCENE = '#/scene/two-leaders';
+const headline = (page: Page) => page.locator('.headline-main');
+
+/** The outer ring of each server, in whole px. */
+function servers(page: Page) {
+  return page.locator('.cluster-drawing [data-server]').evaluateAll((all) =>
+    all.map((one) => {
+      const rings = [...one.querySelectorAll('circle')].filter((ring) => getComputedStyle(ring).stroke !== 'none');
+      const [outer] = rings.map((ring) => ring.getBoundingClientRect()).sort((a, b) => b.width - a.width);
+      return { x: Math.round(outer?.x ?? 0), y: Math.round(outer?.y ?? 0), width: Math.round(outer?.width ?? 0) };
+    }),
+  );
+}
+
+async function openDebugger(page: Page): Promise<void> {
+  await page.keyboard.press('p');
+  await expect(page.locator('.region')).toHaveCount(4);
+  await expect(page.locator('[data-coming]')).toHaveCount(0);
+  await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+}
+
+test('F, twice: the same servers stand in the same places, and nothing was lost', async ({ page }) => {
+  await openScene(page, SCENE);
+  await toQuestion(page);
+  await openDebugger(page);
+  const shown = async () => [await servers(page), await hashOf(page), await headline(page).innerText()];
+  const before = await shown();
+  await page.keyboard.press('f');
+  await expect(page.locator('.stage .region')).toHaveCount(2);
+  await page.keyboard.press('f');
+  await expect(page.locator('.region')).toHaveCount(4);
+  await expect.poll(shown).toEqual(before);
+});
+
+test('with all panels open, servers are at least 90 px wide, and the panels are back after a reload', async ({ page }) => {
+  await openScene(page, SCENE);
+  await toQuestion(page);
+  await openDebugger(page);
+  expect(Math.min(...(await servers(page)).map(({ width }) => width))).toBeGreaterThanOrEqual(90);
+  await page.reload();
+  await expect(page.locator('.region')).toHaveCount(4);
+});
+
+test('"what if S3 crashes?" takes two clicks in the room, and until R no planned sentence appears', async ({ page }) => {
+  await openScene(page, `${SCENE}?m=stage`);
+  await toQuestion(page);
+  const { beats = [] } = await scenarioOf(page);
+  const question = await headline(page).innerText();
+  await nodeOf(page, server(3)).click();
+  await itemInMenu(page, en.menus.crash).click();
+  await expect(page.locator('.headline')).toContainText(en.beat.changes(['crash S3']));
+  for (const key of [']', ']', ']', 'Space']) await page.keyboard.press(key);
+  const seen: string[] = [];
+  while ((await positionOf(page)).atUs < 1_000_000) seen.push(await page.locator('.live').innerText());
+  expect(beats.filter(({ text }) => seen.join().includes(text.en.slice(0, 40)))).toEqual([]);
+  await expect(page.getByRole('button', { name: en.menus.healAll })).toBeVisible();
+  await page.keyboard.press('r');
+  await expect(headline(page)).toHaveText(question);
+  await expect(page.locator('.answer').first()).toBeEnabled();
+});
+
+test('without panels, an election is told once', async ({ page }) => {
+  await openScene(page, '#/scene/first-election');
+  for (const { text } of ((await scenarioOf(page)).beats ?? []).filter(({ question }) => question === undefined)) {
+    const here = page.locator('.headline', { hasText: text.en.slice(0, 30) });
+    for (let press = 0; press < 4 && (await here.count()) === 0; press++) await page.keyboard.press('ArrowRight');
+    await expect(here).toBeVisible();
+    const others = page.locator('.shell :is(p, h2, h3, li):not(.visually-hidden, .headline *, .answers *)');
+    expect(await others.filter({ visible: true, hasText: /vote|lead|elect(?!ion$)/ }).allInnerTexts()).toEqual([]);
+  }
+});
+
+test('a what-if offers its link, and the address has it, too', async ({ page }) => {
+  await openScene(page, SCENE);
+  await toQuestion(page);
+  await makePicture(page, 'docs/picture.webp');
+  await handOf('pointer', page).choose(server(4), en.menus.crash);
+  await expect(page).toHaveURL(/#\/run\//);
+  await page.getByRole('button', { name: en.beat.send }).click();
+  await expect(page.getByRole('textbox', { name: en.dialogs.share.link })).toHaveValue(page.url());
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('a swipe goes to the next stop', async ({ page, context }) => {
+    await openScene(page, SCENE);
+    const finger = await context.newCDPSession(page);
+    await finger.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 300, y: 120 }] });
+    await finger.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: 120, y: 125 }] });
+    await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await expect.poll(() => stepOf(page)).toBeGreaterThan(1);
+  });
+});
+
+/** `npm run more -- first-clicks` tries fifty moments. They lie closest together right after the first picture. */
+const CLICKS = Number(process.env['CLICKS'] ?? 2);
+
+for (let nth = 0; nth < CLICKS; nth++) {
+  const afterMs = Math.round(4000 * (nth / CLICKS) ** 2);
+  test(`on a slow processor, a click on the leader counts ${afterMs} ms after the first sentence`, async ({ page, context }) => {
+    await (await context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 6 });
+    await page.goto('./', { waitUntil: 'commit' });
+    // The hand aims at where the leader stands in the very first frame that offers the click.
+    const aim = await page.waitForFunction(() => {
+      const { x = 0, y = 0, width = 0, height = 0 } = document.querySelector('[data-server="1"]')?.getBoundingClientRect() ?? {};
+      return document.querySelector('.first-hint') && { x: x + width / 2, y: y + height / 2, ms: performance.now() };
+    });
+    const { x = 0, y = 0, ms = 0 } = (await aim.jsonValue()) ?? {};
+    await page.waitForFunction((untilMs) => performance.now() >= untilMs, ms + afterMs);
+    await page.mouse.click(x, y, { delay: 80 });
+    await expect(nodeOf(page, server(1))).toHaveAccessibleName(new RegExp(en.common.down));
+    expect(await page.waitForFunction(() => 'raftlight' in window).then(() => scenarioOf(page))).toMatchObject({ actions: [{ do: 'crash' }] });
+  });
+}
