@@ -54,7 +54,11 @@ HTMLDialogElement.prototype.close = function close() {
   queueMicrotask(() => this.dispatchEvent(new Event('close')));
 };
 Object.assign(Element.prototype, { scrollTo: () => undefined, scrollIntoView: () => undefined });
-Object.assign(SVGElement.prototype, { setPointerCapture: () => undefined, getScreenCTM: () => null });
+Object.assign(SVGElement.prototype, {
+  setPointerCapture: () => undefined,
+  getScreenCTM: () => null,
+  getBBox: () => new DOMRect(),
+});
 
 /** How the browser lays out an element by itself, which decides how its words are joined in its name. */
 const BLOCKS =

@@ -50,14 +50,14 @@ test.describe('a browser that asks for Chinese', () => {
   test('gets a scene in Chinese, and axe finds nothing serious', async ({ page }) => {
     await open(page, SCENE);
     await expect(page.getByText(zhHans.sayings[TITLE] ?? '')).toBeVisible();
-    await expect(page.locator('.beat')).toHaveCSS('opacity', '1'); // it fades in
+    await expect(page.locator('.headline-main')).toHaveCSS('opacity', '1'); // it fades in
     expect(await complaints(page)).toEqual([]);
   });
 
   test('reads no English sentence, whatever kind of scene is on show', async ({ page }) => {
     for (const scene of ['old-term-trap?s=75', 'state-transfer?s=7', 'snapshot?s=1']) {
       await open(page, `#/scene/${scene}`);
-      await expect(page.locator('.beat')).toBeVisible();
+      await expect(page.locator('.headline-main')).toBeVisible();
       expect(await sentences(page)).toEqual([]);
     }
     await learnLink(page, zhHans).click();

@@ -65,10 +65,10 @@ test('a link whose state today’s engine computes otherwise says so, and opens'
 /** All that must survive: branches and what was done on each, and the moment. */
 async function sessionOf(page: Page): Promise<unknown> {
   const here = { ...(await positionOf(page)), hash: await hashOf(page), scenario: await scenarioOf(page) };
-  await page.keyboard.press('b');
+  await page.keyboard.press('o');
   const { branch } = await positionOf(page);
   const there = { branch, hash: await hashOf(page), scenario: await scenarioOf(page) };
-  await page.keyboard.press('b');
+  await page.keyboard.press('o');
   await expect.poll(async () => (await positionOf(page)).branch).toBe(here.branch);
   return { here, there };
 }

@@ -47,7 +47,7 @@ test('once opened, the whole page is there without a network', async ({ page, co
   await page.goto('about:blank'); // another link alone would not load the page anew
   await test.step('a scene that was never opened', async () => {
     await openScene(page, `${baseURL ?? ''}#/scene/lease`, 'Figure 6.3: a lease');
-    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Shift+ArrowRight');
     await expect.poll(() => stepOf(page)).toBe(1);
   });
   await test.step('a window that was never opened', async () => {
@@ -120,10 +120,10 @@ test('one file holds everything, and plays from a disk', async ({ browser }) => 
     if (![file, 'data:', 'blob:'].some((own) => url.startsWith(own))) complaints.push(`request: ${url}`);
   });
   await openScene(page, `${file}#/scene/figure-3-8`, 'Figure 3.8: elections keep committed entries');
-  const text = page.locator('.beat-text');
-  await page.keyboard.press('Shift+ArrowRight');
+  const text = page.locator('.headline-main');
+  await page.keyboard.press('ArrowRight');
   const first = await text.innerText();
-  await page.keyboard.press('Shift+ArrowRight');
+  await page.keyboard.press('ArrowRight');
   await expect(text).not.toHaveText(first);
   const beat = { step: await stepOf(page), hash: await hashOf(page), text: await text.innerText() };
   expect(beat.step).toBeGreaterThan(0);

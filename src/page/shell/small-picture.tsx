@@ -1,9 +1,12 @@
 import { useEffect, useState } from 'react';
 import { US_PER_SECOND } from '../../base/time.ts';
-import type { Figure } from '../../picture/figure/mark.ts';
-import { FIGURES } from '../../picture/figure/picture.ts';
-import { subjectOf } from '../../picture/figure/subject.ts';
+import { clusterFigure } from '../../picture/figure/cluster.ts';
+import { diagramFigure } from '../../picture/figure/diagram.ts';
+import { logsPicture, stillMarks } from '../../picture/figure/logs.ts';
+import type { Mark } from '../../picture/figure/mark.ts';
+import { type Subject, subjectOf } from '../../picture/figure/subject.ts';
 import { Drawing, Marks } from '../../picture/marks/drawing.tsx';
+import { usePatterns } from '../../picture/marks/patterns.ts';
 import { placeFromJson } from '../../run/scenario/action-json.ts';
 import { openScene } from '../../run/scenario/scene.ts';
 import { toSpec } from '../../run/scenario/spec.ts';
@@ -18,21 +21,22 @@ let last: Promise<unknown> = Promise.resolve();
 /** A scene at its first question. It only adorns the title beside it, so it stays empty if the scene does not come. */
 export default function SmallPicture({ scene }: { readonly scene: string }) {
   const text = useText();
-  const [figure, setFigure] = useState<Figure | null>(null);
+  const [marks, setMarks] = useState<readonly Mark[] | null>(null);
+  usePatterns();
   useEffect(() => {
     let isWanted = true;
     last = last
       .then(() => new Promise((resolve) => setTimeout(resolve)))
-      .then(() => (isWanted ? figureOf(scene, text) : null))
-      .then(setFigure, () => undefined);
+      .then(() => (isWanted ? marksOf(scene, text) : null))
+      .then(setMarks, () => undefined);
     return () => {
       isWanted = false;
     };
   }, [scene, text]);
-  if (figure === null) return null;
+  if (marks === null) return null;
   return (
-    <Drawing width="100%" height="100%" viewBox={`0 0 ${figure.width} ${figure.height}`}>
-      <Marks marks={figure.marks} />
+    <Drawing width="100%" height="100%" ref={(svg) => crop(svg)}>
+      <Marks marks={marks} />
     </Drawing>
   );
 }
@@ -40,7 +44,7 @@ export default function SmallPicture({ scene }: { readonly scene: string }) {
 /** Every scene asks its first question within this time. */
 const LONGEST_US = 60 * US_PER_SECOND;
 
-async function figureOf(scene: string, text: Messages): Promise<Figure | null> {
+async function marksOf(scene: string, text: Messages): Promise<Mark[] | null> {
   const opened = await openScene(scene);
   if (!opened.ok) return null;
   const { beats = [] } = opened.value;
@@ -50,7 +54,34 @@ async function figureOf(scene: string, text: Messages): Promise<Figure | null> {
   for (let atUs = US_PER_SECOND / 4; atUs < LONGEST_US; atUs *= 2) {
     timeline.extendTo({ atUs });
     const [stop] = finder.all();
-    if (stop !== undefined) return FIGURES.cluster(subjectOf(opened.value, timeline, stop, 0, text));
+    if (stop !== undefined) return drawn(subjectOf(opened.value, timeline, stop, 0, text));
   }
   return null;
+}
+
+/** The logs where they have something to tell, else the cluster. Nothing in them gives the answer away. */
+function drawn(subject: Subject): Mark[] {
+  const world = subject.timeline.worldAt(subject.step);
+  const isText = ({ kind }: Mark): boolean => kind === 'text';
+  // A few processes look alike in every small protocol, but what they have sent does not.
+  if (subject.name.isLesson && world.hosts.length <= 5 && subject.step > 2)
+    return without(diagramFigure({ ...subject, room: 380 }).marks, isText);
+  const hasLogs = world.hosts.some(({ state }) => state.kind === 'server' && state.raft.log.lastIndex >= 3);
+  if (!hasLogs) return without(clusterFigure(subject, { width: 520, height: 290 }).marks, isText);
+  const logs = logsPicture({ ...subject, world, isWhole: true, isAsking: true }, { width: 380, height: 220 });
+  const cells = stillMarks({ ...logs, marks: [], rows: logs.rows.map((row) => ({ ...row, head: [] })) });
+  return without(cells, (mark) => mark.kind === 'text' && !/^\d+$/.test(mark.text));
+}
+
+/** Leaves out what would be too small to read. */
+function without(marks: readonly Mark[], isSmall: (mark: Mark) => boolean): Mark[] {
+  return marks
+    .filter((mark) => !isSmall(mark) && !/ring-note|role-badge/.test(mark.className ?? ''))
+    .map((mark) => (mark.kind === 'group' ? { ...mark, marks: without(mark.marks, isSmall) } : mark));
+}
+
+/** What is drawn fills the picture. */
+function crop(svg: SVGSVGElement | null): void {
+  const box = svg?.getBBox();
+  if (box) svg?.setAttribute('viewBox', `${box.x - 6} ${box.y - 6} ${box.width + 12} ${box.height + 12}`);
 }

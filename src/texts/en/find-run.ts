@@ -21,7 +21,7 @@ export const findRun = {
   buttonShowFor: (what: string) => `Find a run that shows this: ${what}`,
 
   heading: 'Find a run in which…',
-  alone: 'Find a run',
+  alone: 'Search many runs',
   aims: {
     twoLeaders: 'Two servers lead at the same time',
     lostEntry: 'A committed entry is lost',
@@ -67,6 +67,7 @@ export const findRun = {
 
   found: (events: number, what: string) => `Found a run of ${count(events, 'event', 'events')}. ${what}`,
   last: {
+    twoLeaders: 'At its end, two servers both think that they lead.',
     standstill:
       'After its last event the cluster stands still: all servers run and reach each other, but nothing is committed within 20 election timeouts.',
     rules: (titles: readonly string[]) => `Its last event breaks ${rulesNamed(titles)}.`,
@@ -92,7 +93,7 @@ export const findRun = {
   },
   already: {
     always: 'There is nothing to search for: the property is broken at this moment already.',
-    sometimes: 'There is nothing to search for: this is so at this moment already.',
+    sometimes: 'There is nothing to search for: this is already true at this moment.',
   },
   recovers:
     'There is nothing to search for. No safety rule falls without this rule, and the cluster never stops for good: when all servers run and reach each other, a leader commits again.',
@@ -125,6 +126,7 @@ export const findRun = {
   noProof: 'This is no proof. A rare run can take longer to find.',
 
   next: {
+    twoLeaders: 'After the next event, two servers both think that they lead.',
     standstill: 'After the next event the cluster stands still: nothing is committed within 20 election timeouts.',
     rules: (titles: readonly string[]) => `The next event breaks ${rulesNamed(titles)}.`,
     always: (source: string) => `After the next event this does not hold: ${source}`,

@@ -24,7 +24,7 @@ export const practise = {
   title: (questions: number) => `Practise with ${questions} questions`,
   about: (right: number) =>
     right === 0 ? 'Say what will happen, then watch the cluster do it.' : `You got ${right} of them right so far.`,
-  next: 'Answer this question',
+  next: 'Answer its question',
   count: (right: number, all: number) =>
     right > 0 ? `${right} of ${all} right` : all === 1 ? '1 question' : `${all} questions`,
   lab: { about: 'All servers break the same rule of Raft. Find out which.', start: 'Start the servers' },

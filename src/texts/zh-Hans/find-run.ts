@@ -58,6 +58,7 @@ export const findRun: Messages['findRun'] = {
 
   found: (events, what) => spaced(`找到一个有 ${events} 个事件的运行。${what}`),
   last: {
+    twoLeaders: '运行结束时，两台服务器都认为自己是领导者。',
     standstill: '最后一个事件之后集群停滞：所有服务器都在运行并能互相通信，但 20 个选举超时内没有提交任何条目。',
     rules: (titles) => `它的最后一个事件违反安全规则${quoted(titles)}。`,
     always: (source) => `最后一个事件之后，这不再成立：${source}`,
@@ -110,6 +111,7 @@ export const findRun: Messages['findRun'] = {
   noProof: '这不是证明。罕见的运行可能需要更长时间才能找到。',
 
   next: {
+    twoLeaders: '下一个事件之后，两台服务器都认为自己是领导者。',
     standstill: '下一个事件之后集群停滞：20 个选举超时内没有提交任何条目。',
     rules: (titles) => `下一个事件违反安全规则${quoted(titles)}。`,
     always: (source) => `下一个事件之后，这不再成立：${source}`,

@@ -6,15 +6,20 @@ import { svgOf } from '../../picture/figure/svg.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { en } from '../../texts/en/index.ts';
 import { fill } from '../../texts/text.ts';
-import { experimentPlot } from './experiment-plot.ts';
 import { type Combination, combinationsOf, type Experiment, MOST_RUNS, play } from './model/experiment.ts';
 import { FIGURE_NAMES, FIGURES, type FigureName, type PublishedFigure } from './model/figures.ts';
 import { MEASURE_NAMES, MEASURES, type MeasureName } from './model/measures.ts';
-import { NETWORKS } from './model/networks.ts';
-import { type Recommendation, recommendationIn, timeoutExperiment } from './model/recommend.ts';
-import { columnsFor, csvOf, type Summary, summaryOf } from './model/results.ts';
-import { readValues, type Varied, valueText } from './model/settings.ts';
-import { plotFigure } from './plot.ts';
+import {
+  columnsFor,
+  csvOf,
+  type Recommendation,
+  recommendationIn,
+  type Summary,
+  summaryOf,
+  timeoutExperiment,
+} from './model/results.ts';
+import { NETWORKS, readValues, type Varied, valueText } from './model/settings.ts';
+import { experimentPlot, plotFigure } from './plot.ts';
 import { experimentProblemText, recommendationText } from './say.ts';
 
 const words = en.experiments;

@@ -1,6 +1,6 @@
 import { fill, fillAny } from '../../texts/text.ts';
 import type { Texts } from '../../texts/texts.ts';
-import { MARGIN, type Recommendation } from './model/recommend.ts';
+import { MARGIN, type Recommendation } from './model/results.ts';
 import { type ExperimentProblem, type SettingValue, valueText } from './model/settings.ts';
 
 /** Why an experiment cannot be played, and what to do about it. */

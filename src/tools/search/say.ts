@@ -12,6 +12,9 @@ import { type decisionIn, shareOf } from './model/chances.ts';
 import type { WhatStays } from './model/needed.ts';
 import type { AllRuns, Chance } from './model/search.ts';
 
+/** The page offers this property, and tells it in words. */
+export const TWO_LEADERS = 'sometimes count(up && role == "leader") >= 2';
+
 /**
  * What the event does for which a run was found: the last one of that run or, with `isNext`, the next one of the run on show.
  * `broken`: the safety rules that it breaks. A rule that breaks none can bring the cluster to a standstill.
@@ -23,7 +26,7 @@ export function decisiveText(
   isNext = false,
 ): string {
   const words = isNext ? findRun.next : findRun.last;
-  if ('source' in goal) return words[goal.kind](goal.source);
+  if ('source' in goal) return goal.source === TWO_LEADERS ? words.twoLeaders : words[goal.kind](goal.source);
   if (broken.length === 0) return words.standstill;
   return words.rules(broken.map((name) => invariants[name].title));
 }
@@ -35,6 +38,7 @@ export function branchText(
   { findRun, invariants }: Pick<Texts, 'findRun' | 'invariants'>,
 ): string {
   if (goal.kind === 'event' || goal.kind === 'state') return findRun.branchNeeded;
+  if ('source' in goal && goal.source === TWO_LEADERS) return findRun.aims.twoLeaders;
   if (goal.kind === 'sometimes') return findRun.branchShows(goal.source);
   if (goal.kind !== 'always' && broken.length === 0) return findRun.branchStill;
   return findRun.branch(goal.kind === 'always' ? goal.source : broken.map((name) => invariants[name].title).join(', '));

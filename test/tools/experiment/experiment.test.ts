@@ -12,10 +12,14 @@ import {
 } from '../../../src/tools/experiment/model/experiment.ts';
 import { FIGURES } from '../../../src/tools/experiment/model/figures.ts';
 import { MEASURE_NAMES } from '../../../src/tools/experiment/model/measures.ts';
-import { NETWORKS } from '../../../src/tools/experiment/model/networks.ts';
-import { recommendationIn, timeoutExperiment } from '../../../src/tools/experiment/model/recommend.ts';
-import { csvOf, quantile, summaryOf } from '../../../src/tools/experiment/model/results.ts';
-import { readValues } from '../../../src/tools/experiment/model/settings.ts';
+import {
+  csvOf,
+  quantile,
+  recommendationIn,
+  summaryOf,
+  timeoutExperiment,
+} from '../../../src/tools/experiment/model/results.ts';
+import { NETWORKS, readValues } from '../../../src/tools/experiment/model/settings.ts';
 import { advised, watchCluster } from './watch.ts';
 
 const base: Experiment = { scenario: defaultScenario, measure: 'newLeader', vary: [], runs: 20 };

@@ -1,7 +1,6 @@
 import { combinationsOf, play } from '../../../src/tools/experiment/model/experiment.ts';
-import { NETWORK_NAMES, NETWORKS } from '../../../src/tools/experiment/model/networks.ts';
-import { recommendationIn, timeoutExperiment } from '../../../src/tools/experiment/model/recommend.ts';
-import { summaryOf } from '../../../src/tools/experiment/model/results.ts';
+import { recommendationIn, summaryOf, timeoutExperiment } from '../../../src/tools/experiment/model/results.ts';
+import { NETWORK_NAMES, NETWORKS } from '../../../src/tools/experiment/model/settings.ts';
 import { advised, watchCluster } from './watch.ts';
 
 /**

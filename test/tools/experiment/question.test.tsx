@@ -3,8 +3,7 @@ import { compression } from '../../../src/page/state/compression.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { readLink } from '../../../src/run/scenario/link.ts';
 import { combinationsOf } from '../../../src/tools/experiment/model/experiment.ts';
-import { NETWORKS } from '../../../src/tools/experiment/model/networks.ts';
-import { SETTING_NAMES } from '../../../src/tools/experiment/model/settings.ts';
+import { NETWORKS, SETTING_NAMES } from '../../../src/tools/experiment/model/settings.ts';
 import {
   experimentHash,
   experimentOf,

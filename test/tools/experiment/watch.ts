@@ -5,7 +5,7 @@ import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { carryOut } from '../../../src/engine/simulation/actions.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import type { Recommendation } from '../../../src/tools/experiment/model/recommend.ts';
+import type { Recommendation } from '../../../src/tools/experiment/model/results.ts';
 
 /** What happened to a cluster while somebody watched it. */
 export interface Watched {

@@ -18,8 +18,8 @@ import {
   RANDOM_KINDS,
   type RandomKind,
   type RandomQuestion,
+  scenarioOf,
 } from '../../../src/tools/practise/model/random/question.ts';
-import { scenarioOf } from '../../../src/tools/practise/model/random/scenario.ts';
 import { randomTexts } from '../../../src/tools/practise/say.ts';
 import { answerIn } from '../../scenes/keys.ts';
 import { isWhole } from '../../whole.ts';

@@ -25,7 +25,7 @@ function showRunTo(app: App, term: number): Promise<FoundScenario> {
 /** A worker sends what it has found as a copy. */
 async function show(app: App, task: SearchTask): Promise<FoundScenario> {
   const found = await new Promise<FoundScenario>((resolve) => {
-    const work = searchInSlices('random', task, 5, (report) => {
+    const work = searchInSlices({ ...task, way: 'random' }, 5, (report) => {
       if (report.found === null || !report.isComplete) return;
       work.stop();
       resolve(structuredClone(report.found));

@@ -13,7 +13,7 @@ it('ends when somebody who hears of its progress stops it', () => {
     seed: 1,
   } as const;
   const tell = vi.fn(() => search.stop());
-  const search = searchInSlices('random', task, 0, tell);
+  const search = searchInSlices({ ...task, way: 'random' }, 0, tell);
   vi.advanceTimersToNextTimer();
   expect(tell).toHaveBeenCalledOnce();
   expect(vi.getTimerCount()).toBe(0);

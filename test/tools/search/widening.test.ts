@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ABSENT_SWITCHES } from '../../../src/raft/switches.ts';
-import { WideningSearch } from '../../../src/tools/search/model/widening.ts';
+import { WideningSearch } from '../../../src/tools/search/model/methods.ts';
 import { specOf } from '../../engine/safety/spec.ts';
 
 test('clusters that can change also change in the runs that are tried', () => {

@@ -1,3 +1,4 @@
+import type { Running } from '../../../page/shared/work.ts';
 import { investigate } from '../model/conclusions/investigate.ts';
 import type { LogReport } from '../model/conclusions/report.ts';
 import type { LogFormat } from '../model/formats/described-format.ts';
@@ -171,4 +172,36 @@ export function* batchesOf(incident: Incident): Generator<Batch> {
 /** Puts a batch into the incident, which nobody else has seen yet. */
 export function addBatch(incident: Incident, { list, items }: Batch): void {
   (longListsOf(incident)[list] as unknown[]).push(...items);
+}
+
+/** What a worker tells while it reads logs, so that the page can answer meanwhile. */
+export type WorkerMessage =
+  | { readonly kind: 'progress'; readonly share: number }
+  /** Without its long lists, which follow. */
+  | { readonly kind: 'incident'; readonly incident: Incident }
+  | { readonly kind: 'batch'; readonly batch: Batch }
+  | { readonly kind: 'whole' }
+  | { readonly kind: 'quoted'; readonly quoted: QuotedLines }
+  | { readonly kind: 'failed'; readonly message: string };
+
+/** Progress is told at every hundredth. */
+const PARTS = 100;
+
+/** Needs no slices: between two parts of a file the browser draws and answers. */
+export function readAndTell(task: Task, _sliceMs: number, tell: (message: WorkerMessage) => void): Running {
+  let told = -1;
+  readFiles(task, (share) => {
+    if (Math.floor(share * PARTS) !== told) tell({ kind: 'progress', share });
+    told = Math.floor(share * PARTS);
+  })
+    .then(async (incident) => {
+      tell({ kind: 'incident', incident: withoutLists(incident) });
+      for (const batch of batchesOf(incident)) tell({ kind: 'batch', batch });
+      tell({ kind: 'whole' });
+      tell({ kind: 'quoted', quoted: await readQuotedLines(task.files, incident.report) });
+    })
+    .catch((error: unknown) =>
+      tell({ kind: 'failed', message: error instanceof Error ? error.message : String(error) }),
+    );
+  return { stop: () => undefined };
 }

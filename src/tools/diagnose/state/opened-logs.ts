@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { fail, ok, type Result } from '../../../base/result.ts';
+import { startWork } from '../../../page/shared/work.ts';
 import { appStore } from '../../../page/state/hooks.ts';
 import { readJsonFile } from '../../../run/scenario/json-text.ts';
 import { problemText } from '../../../run/scenario/problem.ts';
@@ -12,11 +13,11 @@ import {
   beginningOf,
   type Incident,
   type QuotedLines,
+  readAndTell,
   readFiles,
-  readQuotedLines,
   type Task,
+  type WorkerMessage,
 } from './incident.ts';
-import type { WorkerMessage } from './worker.ts';
 
 /** The logs of a real cluster that somebody opened, from the first byte to the report. */
 export type OpenedLogs =
@@ -65,32 +66,20 @@ export async function openLogs(files: readonly File[]): Promise<void> {
   }
   const { logs, format } = sorted.value;
   opened = { files: logs.length > 0 ? logs : opened.files, format: format ?? opened.format };
-  if (opened.files.length > 0) await read(opened);
+  if (opened.files.length > 0) read(opened);
   else openedLogs.setState({ now: { kind: 'described' } });
 }
 
 /** Reads the logs that were opened last once more, by this description. */
-export async function readDescribed(format: LogFormat): Promise<void> {
+export function readDescribed(format: LogFormat): void {
   opened = { ...opened, format };
-  await read(opened);
+  read(opened);
 }
 
-async function read(task: Task): Promise<void> {
+function read(task: Task): void {
   stop();
   openedLogs.setState({ now: { kind: 'reading', names: task.files.map(({ name }) => name), share: 0 } });
-  const worker = await newWorker();
-  if (worker === null) return readHere(task);
-  stop = () => worker.terminate();
-  worker.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
-    take(data);
-    if (data.kind === 'quoted' || data.kind === 'failed') worker.terminate();
-  };
-  // A policy of the host may forbid it to start: then the page reads by itself.
-  worker.onerror = () => {
-    worker.terminate();
-    void readHere(task);
-  };
-  worker.postMessage(task);
+  stop = startWork(import('./worker.ts?worker&inline'), () => Promise.resolve(readAndTell), task, take).stop;
 }
 
 /** Whether a file calls itself a log, describes logs, or has a line at its beginning that a Raft server wrote. */
@@ -102,38 +91,11 @@ export async function looksLikeLog(file: File): Promise<boolean> {
   return report.files.some(({ telling }) => telling > 0);
 }
 
-async function newWorker(): Promise<Worker | null> {
-  try {
-    const { default: LogWorker } = await import('./worker.ts?worker&inline');
-    return new LogWorker();
-  } catch {
-    return null;
-  }
-}
-
-/** Between two parts of a file the browser draws and answers. */
-async function readHere(task: Task): Promise<void> {
-  let isWanted = true;
-  stop = () => {
-    isWanted = false;
-  };
-  const tell = (message: WorkerMessage): void => {
-    if (isWanted) take(message);
-  };
-  try {
-    const incident = await readFiles(task, (share) => tell({ kind: 'progress', share }));
-    tell({ kind: 'incident', incident });
-    tell({ kind: 'whole' });
-    tell({ kind: 'quoted', quoted: await readQuotedLines(task.files, incident.report) });
-  } catch (error) {
-    tell({ kind: 'failed', message: error instanceof Error ? error.message : String(error) });
-  }
-}
-
 /** What has come of an incident that is not whole yet. */
 let coming: Incident | null = null;
 
 function take(message: WorkerMessage): void {
+  if (message.kind === 'quoted' || message.kind === 'failed') stop();
   openedLogs.setState(({ now }) => {
     switch (message.kind) {
       case 'progress':

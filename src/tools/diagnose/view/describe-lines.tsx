@@ -81,7 +81,7 @@ export function DescribeLines(props: {
           </Button>
         )}
         {(all.length > 0 || hasReport) && (
-          <Button className="button" onClick={() => void readDescribed({ timeUnit, lines: all })}>
+          <Button className="button" onClick={() => readDescribed({ timeUnit, lines: all })}>
             {words.read}
           </Button>
         )}

@@ -42,7 +42,7 @@ export function Findings({ report, findings, quoted, chosen, onChoose }: Props) 
   useEffect(() => {
     const { current } = list;
     if (chosen === null || current === null) return;
-    // On a phone the whole window scrolls, and it opens with the answer on top of it.
+    // On a phone the whole page scrolls, and it opens with the answer on top of it.
     const scrollsAlone = current.scrollHeight > current.clientHeight;
     if (hasOpened.current || scrollsAlone) {
       current.querySelector('[aria-current=true]')?.scrollIntoView({ block: 'nearest' });

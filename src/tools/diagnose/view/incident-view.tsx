@@ -75,7 +75,7 @@ export function IncidentView({ incident, quoted, children }: Props) {
       </div>
       <div className="diagnose-summary" tabIndex={-1} ref={summary}>
         <h1>{told.summary}</h1>
-        <p>{told.about}</p>
+        <small>{told.about}</small>
       </div>
       <div className="diagnose-parts">
         <Findings
@@ -86,7 +86,7 @@ export function IncidentView({ incident, quoted, children }: Props) {
           onChoose={chooseClaim}
         />
         <section className="diagnose-moment" aria-label={words.moment}>
-          <p>
+          <p className="place-row">
             <strong>
               {words.moment} {clock}
             </strong>

@@ -45,15 +45,15 @@ export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow }: 
     <section className="diagnose-lanes" aria-label={logsWindow.lanes}>
       <div className="place-row">
         <p>{logsWindow.legend}</p>
-        <span>
-          <Button aria-label={spacetime.zoomOut} onClick={() => zoomBy(1 / ZOOM_STEP)}>
-            −
-          </Button>
-          <Button aria-label={spacetime.zoomIn} onClick={() => zoomBy(ZOOM_STEP)}>
-            +
-          </Button>
-          <Button onClick={() => onWindow(wholeWindow(lanes.endUs))}>{logsWindow.wholeTime}</Button>
-        </span>
+        <Button className="place-link" aria-label={spacetime.zoomOut} onClick={() => zoomBy(1 / ZOOM_STEP)}>
+          −
+        </Button>
+        <Button className="place-link" aria-label={spacetime.zoomIn} onClick={() => zoomBy(ZOOM_STEP)}>
+          +
+        </Button>
+        <Button className="place-link" onClick={() => onWindow(wholeWindow(lanes.endUs))}>
+          {logsWindow.wholeTime}
+        </Button>
       </div>
       <div ref={box}>
         <Drawing ref={svg} {...size} {...roleProps('img', logsWindow.lanesAbout)} onClick={choose}>

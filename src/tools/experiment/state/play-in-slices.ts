@@ -1,3 +1,4 @@
+import type { Running } from '../../../page/shared/work.ts';
 import { combinationsOf, type Experiment, play } from '../model/experiment.ts';
 
 /** Which of the runs to play: every so many, from one on. So several workers share them without asking each other. */
@@ -12,11 +13,8 @@ export type MeasuredRuns = Float64Array;
 
 const TOLD_EVERY_MS = 200;
 
-/**
- * Plays the runs of a share, all combinations in turn, so that the whole picture is there early. It works in slices of so many
- * milliseconds, between which whoever shares the thread has its turn. Returns how to stop.
- */
-export function playInSlices(share: WorkerShare, sliceMs: number, tell: (results: MeasuredRuns) => void): () => void {
+/** Plays the runs of a share, all combinations in turn, so that the whole picture is there early. */
+export function playInSlices(share: WorkerShare, sliceMs: number, tell: (results: MeasuredRuns) => void): Running {
   const { experiment, first, every } = share;
   const combinations = combinationsOf(experiment);
   let run = first;
@@ -47,5 +45,5 @@ export function playInSlices(share: WorkerShare, sliceMs: number, tell: (results
     }
   };
   timer = setTimeout(slice) as unknown as number;
-  return () => clearTimeout(timer);
+  return { stop: () => clearTimeout(timer) };
 }

@@ -1,8 +1,9 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { type Running, startWork } from '../../../page/shared/work.ts';
 import { combinationsOf, type Experiment } from '../model/experiment.ts';
 import type { ExperimentProblem } from '../model/settings.ts';
-import type { MeasuredRuns, WorkerShare } from './play-in-slices.ts';
+import type { MeasuredRuns } from './play-in-slices.ts';
 
 /** An experiment of the page, from its first run to its last. */
 export interface Playing {
@@ -26,12 +27,8 @@ export function usePlaying(): State {
 
 /** The page needs a part of the machine, too. */
 const MOST_WORKERS = 8;
-/** In the page itself nothing takes longer than this in one go, so that frames come in time. */
-const SLICE_MS = 6;
 
-let stops: (() => void)[] = [];
-/** Whatever begins counts up: what was begun before has nothing to say any more. */
-let begun = 0;
+let works: readonly Running[] = [];
 
 /** Plays an experiment beside the page. One that was under way ends. */
 export function beginExperiment(experiment: Experiment): void {
@@ -44,12 +41,10 @@ export function beginExperiment(experiment: Experiment): void {
   const numbers = combinations.value.map(() => new Float64Array(experiment.runs).fill(Number.NaN));
   playing.setState({ now: { experiment, numbers, done: 0, isOver: false }, problem: null });
   const every = Math.max(1, Math.min(MOST_WORKERS, navigator.hardwareConcurrency || 1));
-  const own = begun;
-  for (let first = 0; first < every; first++) {
-    void beginShare({ experiment, first, every }, (results) => {
-      if (own === begun) take(results);
-    });
-  }
+  const load = async () => (await import('./play-in-slices.ts')).playInSlices;
+  works = Array.from({ length: every }, (_, first) =>
+    startWork(import('./worker.ts?worker&inline'), load, { experiment, first, every }, take),
+  );
 }
 
 function take(results: MeasuredRuns): void {
@@ -61,7 +56,8 @@ function take(results: MeasuredRuns): void {
     if (own !== undefined) own[run] = number;
   }
   const done = now.done + results.length / 3;
-  playing.setState({ now: { ...now, done, isOver: done >= now.numbers.length * now.experiment.runs } });
+  playing.setState({ now: { ...now, done } });
+  if (done >= now.numbers.length * now.experiment.runs) endExperiment();
 }
 
 /** What was found stays to be seen. */
@@ -76,31 +72,5 @@ export function forgetExperiment(): void {
 }
 
 function stopWorkers(): void {
-  begun++;
-  for (const stop of stops) stop();
-  stops = [];
-}
-
-/** In a worker or, where the browser starts none, between the frames of the page. */
-async function beginShare(share: WorkerShare, tell: (results: MeasuredRuns) => void): Promise<void> {
-  const own = begun;
-  const here = async (): Promise<void> => {
-    const { playInSlices } = await import('./play-in-slices.ts');
-    if (own === begun) stops.push(playInSlices(share, SLICE_MS, tell));
-  };
-  try {
-    const { default: ExperimentWorker } = await import('./worker.ts?worker&inline');
-    if (own !== begun) return;
-    const worker = new ExperimentWorker();
-    stops.push(() => worker.terminate());
-    worker.onmessage = ({ data }: MessageEvent<MeasuredRuns>) => tell(data);
-    // A policy of the host may forbid it to start.
-    worker.onerror = () => {
-      worker.terminate();
-      void here();
-    };
-    worker.postMessage(share);
-  } catch {
-    await here();
-  }
+  for (const { stop } of works) stop();
 }

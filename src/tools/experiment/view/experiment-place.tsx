@@ -12,8 +12,7 @@ import { fill } from '../../../texts/text.ts';
 import { MOST_RUNS } from '../model/experiment.ts';
 import { FIGURE_NAMES } from '../model/figures.ts';
 import { MEASURE_NAMES } from '../model/measures.ts';
-import { NETWORK_NAMES } from '../model/networks.ts';
-import { connectionNames, type ExperimentProblem, SETTING_NAMES } from '../model/settings.ts';
+import { connectionNames, type ExperimentProblem, NETWORK_NAMES, SETTING_NAMES } from '../model/settings.ts';
 import { experimentProblemText, settingText } from '../say.ts';
 import { beginExperiment, forgetExperiment, usePlaying } from '../state/playing.ts';
 import {

@@ -9,9 +9,8 @@ import type { Scenario } from '../../../run/scenario/types.ts';
 import type { Experiment } from '../model/experiment.ts';
 import { FIGURE_NAMES, FIGURES, type FigureName } from '../model/figures.ts';
 import { MEASURE_NAMES, type MeasureName } from '../model/measures.ts';
-import { NETWORK_NAMES, NETWORKS, type NetworkName } from '../model/networks.ts';
-import { timeoutExperiment } from '../model/recommend.ts';
-import { readValues } from '../model/settings.ts';
+import { timeoutExperiment } from '../model/results.ts';
+import { NETWORK_NAMES, NETWORKS, type NetworkName, readValues } from '../model/settings.ts';
 
 /** What stands in the form of an experiment. */
 export interface WrittenQuestion {

@@ -1,3 +1,4 @@
+import { Button } from '../../../page/shared/button.tsx';
 import '../../../page/windows/controls.css';
 import '../../../page/windows/dialogs.css';
 import { useEffect, useState } from 'react';
@@ -20,7 +21,7 @@ export default function LabCard() {
   const isSecret = useApp(({ scenario }) => scenario.secret === true);
   const end = useApp(({ source }) => (source.kind === 'lab' ? source.end : null));
   return (
-    <aside className="beat" aria-label={lab.title}>
+    <aside className="lab" aria-label={lab.title}>
       <div role="status">{!isSecret && end !== null && <Told end={end} />}</div>
       {isSecret && <Guessing />}
     </aside>
@@ -41,7 +42,7 @@ function Guessing() {
   };
   return (
     <>
-      <p className="beat-text">{lab.about}</p>
+      <p className="window-note">{lab.about}</p>
       <ChoiceField
         label={lab.guess}
         value={guess}
@@ -49,13 +50,13 @@ function Guessing() {
         onChange={(value) => setGuess(LAB_RULES.find((name) => name === value) ?? guess)}
       />
       <p role="status">{wrong !== null && lab.wrong(brokenRules[wrong])}</p>
-      <div className="beat-ways">
-        <button type="button" className="beat-commit" onClick={commit}>
+      <div className="ways">
+        <Button className="way primary" onClick={commit}>
           {lab.commit}
-        </button>
-        <button type="button" onClick={() => tellSecret(appStore, 'gaveUp')}>
+        </Button>
+        <Button className="way" onClick={() => tellSecret(appStore, 'gaveUp')}>
           {lab.giveUp}
-        </button>
+        </Button>
       </div>
     </>
   );
@@ -69,22 +70,22 @@ function Told({ end }: { readonly end: LabEnd }) {
   const instead: Record<LabRule, string> & Partial<Record<BrokenRuleName, string>> = lab.instead;
   return (
     <>
-      <h2 className="beat-title">{lab.ends[end]}</h2>
+      <h2>{lab.ends[end]}</h2>
       {broken.map((name) => (
         <div key={name}>
-          <p>{lab.here(ruleTitle(brokenRule(name).breaks), brokenRules[name])}</p>
-          {instead[name] !== undefined && <p>{lab.raft(instead[name])}</p>}
+          <p className="window-note">{lab.here(ruleTitle(brokenRule(name).breaks), brokenRules[name])}</p>
+          {instead[name] !== undefined && <p className="window-note">{lab.raft(instead[name])}</p>}
         </div>
       ))}
-      <div className="beat-ways">
+      <div className="ways">
         {first !== undefined && (
-          <button type="button" onClick={() => showRule(brokenRule(first).breaks)}>
+          <Button className="way" onClick={() => showRule(brokenRule(first).breaks)}>
             {lab.rule}
-          </button>
+          </Button>
         )}
-        <button type="button" className="beat-commit" onClick={() => openLab(appStore)}>
+        <Button className="way primary" onClick={() => openLab(appStore)}>
           {lab.next}
-        </button>
+        </Button>
       </div>
     </>
   );

@@ -26,7 +26,7 @@ async function ask({ id, questions }: ListedScene): Promise<void> {
 }
 
 function AllWays() {
-  const { practise: words, quiz, lab, drawnLogs } = useText();
+  const { practise: words, learn, quiz, lab, drawnLogs } = useText();
   const say = useSay();
   const given = useSyncExternalStore(answers.subscribe, answers.get);
   const rightIn = ({ id, questions }: ListedScene) => questions.filter((beat) => given[id]?.[beat] === true);
@@ -37,6 +37,10 @@ function AllWays() {
     { title: drawnLogs.title, ...words.logs, open: () => openPlace('practise', 'logs') },
     ...(hasQuestions ? [{ title: quiz.window, ...words.scene, open: () => openPlace('practise', 'questions') }] : []),
   ];
+  const subjects = [
+    ...CHAPTERS.map(({ title, scenes }) => ({ title, scenes: scenes.filter(({ isLesson }) => !isLesson) })),
+    { title: learn.others, scenes: LIBRARY.filter(({ isLesson }) => isLesson) },
+  ].filter(({ scenes }) => scenes.length > 0);
   const all = LIBRARY.flatMap(({ questions }) => questions).length;
   return (
     <>
@@ -64,7 +68,7 @@ function AllWays() {
           ))}
         </section>
       </div>
-      {CHAPTERS.map(({ title, scenes }) => (
+      {subjects.map(({ title, scenes }) => (
         <section key={title}>
           <h2>{say(title)}</h2>
           <ul className="place-grid place-list">

@@ -23,9 +23,9 @@ import {
   RANDOM_KINDS,
   type RandomKind,
   type RandomOrder,
+  scenarioOf,
   type TextsByLanguage,
 } from '../model/random/question.ts';
-import { scenarioOf } from '../model/random/scenario.ts';
 import { randomTexts } from '../say.ts';
 import { type Listed, Ways } from './questions.tsx';
 
@@ -117,7 +117,7 @@ export default function NextRandom() {
     <>
       {all > 0 && <p>{quiz.score(right, all)}</p>}
       {isAnswered && (
-        <Button className="beat-commit" onClick={() => void makeNext(appStore)}>
+        <Button className="way primary" onClick={() => void makeNext(appStore)}>
           {randomQuestions.next}
         </Button>
       )}

@@ -1,10 +1,13 @@
+import { at } from '../../../base/assert.ts';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
+import type { ClusterSpec } from '../../../engine/cluster/types.ts';
+import type { ConfigurationChange } from '../../../raft/configuration.ts';
 import { Chances } from './chances.ts';
+import { type Bounds, ExhaustiveSearch } from './exhaustive/exhaustive.ts';
 import type { Start, Wanted } from './moves.ts';
 import { randomSearch, searchForHarm } from './random.ts';
-import type { Search } from './search.ts';
+import type { AllRuns, Progress, Search } from './search.ts';
 import { startsWith } from './starts.ts';
-import { WideningSearch } from './widening.ts';
 
 interface Sought extends Start {
   readonly wanted: Wanted;
@@ -33,3 +36,80 @@ export const METHODS = {
   chances: ({ wanted, seed, ...run }: Sought): Search => new Chances(run, wanted, seed),
 } as const;
 export type MethodName = keyof typeof METHODS;
+
+const NARROW: Bounds = {
+  elections: 1,
+  commands: 1,
+  restarts: 0,
+  heartbeats: 0,
+  changes: [],
+  changesInARun: 0,
+  lateMessages: true,
+};
+
+/** Each has so many more runs than the one before that it costs little to try those of the first ones again. */
+const WIDER: readonly Bounds[] = [
+  { ...NARROW, lateMessages: false },
+  NARROW,
+  { ...NARROW, elections: 2, restarts: 1, lateMessages: false },
+  { ...NARROW, elections: 2, commands: 2, restarts: 1, lateMessages: false },
+  { ...NARROW, elections: 2, commands: 2, restarts: 1, heartbeats: 1, lateMessages: false },
+  { ...NARROW, elections: 3, commands: 2, restarts: 1, heartbeats: 1, lateMessages: false },
+  { ...NARROW, elections: 3, commands: 3, restarts: 2, heartbeats: 2, lateMessages: false },
+];
+
+/** With more servers, late messages lead to too many states. */
+const MOST_SERVERS_WITH_LATE_MESSAGES = 3;
+
+/** Some hundred megabytes. */
+const MOST_STATES = 4_000_000;
+
+/** Each server is removed or, if it does not vote yet, added. */
+function changesIn({ servers, configuration, raft }: ClusterSpec): readonly ConfigurationChange[] {
+  if (raft.membership === 'off') return [];
+  return Array.from({ length: servers }, (_, place) => ({
+    kind: configuration.includes(place + 1) ? 'removeServer' : 'addServer',
+    server: place + 1,
+  }));
+}
+
+/** Tries all runs in which little may happen, then all in which more may. */
+export class WideningSearch implements Search {
+  private readonly start: Start;
+  private readonly wanted: Wanted;
+  private search: ExhaustiveSearch;
+  private readonly bounds: readonly Bounds[];
+  private nth = 0;
+  private eventsBefore = 0;
+  private all: AllRuns | null = null;
+
+  constructor(start: Start, wanted: Wanted) {
+    this.start = start;
+    this.wanted = wanted;
+    const isSmall = start.spec.servers <= MOST_SERVERS_WITH_LATE_MESSAGES;
+    const changes = changesIn(start.spec);
+    this.bounds = WIDER.filter(({ lateMessages }) => isSmall || !lateMessages).map((bounds, nth) =>
+      nth === 0 || changes.length === 0 ? bounds : { ...bounds, changes, changesInARun: 1 },
+    );
+    this.search = new ExhaustiveSearch(start, wanted, at(this.bounds, 0));
+  }
+
+  get progress(): Progress {
+    const { progress } = this.search;
+    const isLast = this.nth === this.bounds.length - 1;
+    const isComplete = progress.foundRun !== null || progress.states > MOST_STATES || (progress.isComplete && isLast);
+    return { ...progress, events: this.eventsBefore + progress.events, isComplete, all: this.all };
+  }
+
+  advance(events: number): void {
+    if (this.progress.isComplete) return;
+    this.search.advance(events);
+    const { isComplete, foundRun, states, events: tried } = this.search.progress;
+    if (!isComplete || foundRun !== null) return;
+    const { elections, commands, restarts, changesInARun: changes, lateMessages } = at(this.bounds, this.nth);
+    this.all = { servers: this.start.spec.servers, elections, commands, restarts, changes, lateMessages, states };
+    if (this.nth === this.bounds.length - 1) return;
+    this.eventsBefore += tried;
+    this.search = new ExhaustiveSearch(this.start, this.wanted, at(this.bounds, ++this.nth));
+  }
+}

@@ -1,3 +1,4 @@
+import type { Running } from '../../../page/shared/work.ts';
 import { judgeOf } from '../../../run/query/goal.ts';
 import { scenarioOfRun, toSpec } from '../../../run/scenario/spec.ts';
 import { METHODS } from '../model/methods.ts';
@@ -11,22 +12,11 @@ const EVENTS_BETWEEN_LOOKS = 100;
 /** Progress is told so often, in milliseconds. */
 const TOLD_EVERY_MS = 100;
 
-/** A search in progress that can rest. */
-export interface RunningSearch {
-  readonly rest: (isResting: boolean) => void;
-  readonly stop: () => void;
-}
-
-/**
- * Searches in slices of so many milliseconds. Between two of them whoever shares the thread has its turn: the page, or the
- * messages of a worker.
- */
 export function searchInSlices(
-  way: Way,
-  task: SearchTask,
+  { way, ...task }: SearchTask & { readonly way: Way },
   sliceMs: number,
   tell: (report: SearchReport) => void,
-): RunningSearch {
+): Required<Running> {
   const search = searchFor(way, task);
   let spentMs = 0;
   let toldMs = -Infinity;

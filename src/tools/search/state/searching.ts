@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { type BrokenRuleName, brokenRule } from '../../../engine/broken-rules/broken-rules.ts';
+import { type Running, startWork } from '../../../page/shared/work.ts';
 import { closeDialog } from '../../../page/state/open-dialog.ts';
 import { openedPlace, openPlace } from '../../../page/state/place.ts';
 import { scenarioOf } from '../../../page/state/session.ts';
@@ -9,9 +10,7 @@ import type { AppState } from '../../../page/state/types.ts';
 import { judgeOf } from '../../../run/query/goal.ts';
 import { emptyCluster } from '../../../run/scenario/defaults.ts';
 import { isSettled } from '../model/search.ts';
-import type { RunningSearch } from './search-in-slices.ts';
 import { type Aim, type FoundScenario, isShortening, type SearchReport, type SearchTask, type Way } from './task.ts';
-import type { WorkerOrder } from './worker.ts';
 
 /** For how many seconds a search can go on. */
 export const LENGTHS = [5, 30, 120] as const;
@@ -76,19 +75,16 @@ function waysTo({ aim, scenario, breaking }: SearchTask): readonly Way[] {
 
 const RANDOM_WAYS: readonly Way[] = ['random', 'otherRandom'];
 
-/** What searches at the moment. Whatever begins counts up: what was begun before has nothing to say any more. */
-let works: readonly Promise<RunningSearch>[] = [];
-let begun = 0;
+let works: readonly Running[] = [];
 
 /** All ways to search at the same time, beside the page. */
 export function beginSearch(task: SearchTask, seconds: Seconds): void {
   stopWorks();
-  const own = begun;
   const ways = waysTo(task);
   searching.setState({ now: { task, seconds, state: 'running', reports: {} } });
-  const start = (way: Way): Promise<RunningSearch> =>
-    startWork(way, task, (report) => {
-      if (own !== begun || !take(way, report, ways)) return;
+  const start = (way: Way): Running =>
+    startSearch(way, task, (report) => {
+      if (!take(way, report, ways)) return;
       // All runs were tried, and none has what is wanted. The processor is free for more random ones.
       if (way === 'exhaustive' && report.isComplete && report.found === null) works = [...works, start('otherRandom')];
     });
@@ -141,7 +137,7 @@ export function setLength(seconds: Seconds): void {
 export function restSearch(isResting: boolean): void {
   const { now } = searching.getState();
   if (now === null || now.state === 'ended') return;
-  for (const work of works) void work.then(({ rest }) => rest(isResting));
+  for (const { rest } of works) rest?.(isResting);
   searching.setState({ now: { ...now, state: isResting ? 'resting' : 'running' } });
 }
 
@@ -157,55 +153,10 @@ export function forgetSearch(): void {
 }
 
 function stopWorks(): void {
-  begun++;
-  for (const work of works) void work.then(({ stop }) => stop());
-  works = [];
+  for (const { stop } of works) stop();
 }
 
-/** In the page itself a search takes no longer than this in one go, so that frames come in time. */
-const SLICE_MS = 6;
-
-/** Begins a search beside the page or, where the browser starts no worker, between its frames. */
-export async function startWork(
-  way: Way,
-  task: SearchTask,
-  tell: (report: SearchReport) => void,
-): Promise<RunningSearch> {
-  const worker = await newWorker();
-  if (worker === null) return beginHere(way, task, tell);
-  const order = (message: WorkerOrder): void => worker.postMessage(message);
-  let here: Promise<RunningSearch> | null = null;
-  let isStopped = false;
-  worker.onmessage = ({ data }: MessageEvent<SearchReport>) => tell(data);
-  // A policy of the host may forbid it to start.
-  worker.onerror = () => {
-    worker.terminate();
-    if (!isStopped) here = beginHere(way, task, tell);
-  };
-  order({ kind: 'begin', way, task });
-  return {
-    rest: (isResting) => {
-      if (here === null) order({ kind: 'rest', isResting });
-      else void here.then((work) => work.rest(isResting));
-    },
-    stop: () => {
-      isStopped = true;
-      worker.terminate();
-      void here?.then((work) => work.stop());
-    },
-  };
-}
-
-async function beginHere(way: Way, task: SearchTask, tell: (report: SearchReport) => void): Promise<RunningSearch> {
-  const { searchInSlices } = await import('./search-in-slices.ts');
-  return searchInSlices(way, task, SLICE_MS, tell);
-}
-
-async function newWorker(): Promise<Worker | null> {
-  try {
-    const { default: SearchWorker } = await import('./worker.ts?worker&inline');
-    return new SearchWorker();
-  } catch {
-    return null;
-  }
+export function startSearch(way: Way, task: SearchTask, tell: (report: SearchReport) => void): Running {
+  const load = async () => (await import('./search-in-slices.ts')).searchInSlices;
+  return startWork(import('./worker.ts?worker&inline'), load, { ...task, way }, tell);
 }

@@ -1,8 +1,8 @@
-import './parts.css';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { HEALING_TIMEOUTS } from '../../../engine/safety/healing.ts';
 import { Button } from '../../../page/shared/button.tsx';
+import type { Running } from '../../../page/shared/work.ts';
 import { appStore } from '../../../page/state/hooks.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
@@ -15,8 +15,7 @@ import { fill } from '../../../texts/text.ts';
 import { decisionIn, shareOf } from '../model/chances.ts';
 import type { Chance } from '../model/search.ts';
 import { decisionText } from '../say.ts';
-import type { RunningSearch } from '../state/search-in-slices.ts';
-import { openSearch, startWork, taskFor } from '../state/searching.ts';
+import { openSearch, startSearch, taskFor } from '../state/searching.ts';
 
 /** The question at which event of a run its end was decided. */
 interface Deciding {
@@ -29,7 +28,7 @@ interface Deciding {
 
 const deciding = createStore<{ readonly now: Deciding | null }>()(() => ({ now: null }));
 
-let work: Promise<RunningSearch> | null = null;
+let work: Running | null = null;
 
 /** What is known for this run by now. */
 function useDeciding(timeline: Timeline): Deciding | null {
@@ -42,18 +41,15 @@ function beginDeciding(state: AppState, goal: Goal, step: number): void {
   const timeline = currentTimeline(state);
   const asked: Deciding = { timeline, step, chances: [], isOver: false };
   deciding.setState({ now: asked });
-  const own = startWork('chances', { ...taskFor(state, goal, null), step }, ({ chances = [], isComplete }) => {
-    if (work !== own) return;
+  work = startSearch('chances', { ...taskFor(state, goal, null), step }, ({ chances = [], isComplete }) => {
     deciding.setState({ now: { ...asked, chances, isOver: isComplete } });
     if (isComplete) stopDeciding();
   });
-  work = own;
 }
 
 /** What is known by now stays. */
 export function stopDeciding(): void {
-  void work?.then(({ stop }) => stop());
-  work = null;
+  work?.stop();
 }
 
 /** Beside a safety rule that has fallen: asks since when that could hardly be avoided, and leads to that event. */
@@ -64,8 +60,7 @@ export function DecisionButton({ timeline, rule, step }: Slots['violation']) {
   const isAsked = now?.step === step;
   const decision = isAsked ? decisionIn(now.chances) : null;
   return (
-    <button
-      type="button"
+    <Button
       className="quiet"
       aria-busy={isAsked && !now.isOver}
       title={decision === null ? words.decidedAbout : decisionText(decision, rule, text)}
@@ -76,7 +71,7 @@ export function DecisionButton({ timeline, rule, step }: Slots['violation']) {
       }}
     >
       {decision === null ? words.whenDecided : fill(words.decidedAt, { step: decision.after.step })}
-    </button>
+    </Button>
   );
 }
 
@@ -87,7 +82,7 @@ export function DecisionNote({ timeline, step }: Slots['sentence']) {
   const decision = now === null ? null : decisionIn(now.chances);
   const violation = timeline.violations.find((other) => other.step === now?.step);
   if (decision?.after.step !== step || violation === undefined) return null;
-  return <small className="narration-decision">{decisionText(decision, violation.invariant, text)}</small>;
+  return <small>{decisionText(decision, violation.invariant, text)}</small>;
 }
 
 /** How many of the random futures after each event break the rule, as a step line over the run. 0 is at `base`, 1 at the top. */
@@ -99,7 +94,14 @@ export function ChancesStrip({ timeline, span, width, base }: Slots['timeline'])
   const line = chances
     .map((chance) => `H${xOf(chance.step)}V${Math.round(base * (1 - shareOf(chance)) * 10) / 10}`)
     .join('');
-  return <path className="chances-strip" d={`M${xOf(first.step)} ${base}${line}V${base}Z`} />;
+  return (
+    <path
+      fill="var(--violation)"
+      fillOpacity={0.25}
+      stroke="var(--violation)"
+      d={`M${xOf(first.step)} ${base}${line}V${base}Z`}
+    />
+  );
 }
 
 /** Stands beside a rule or a property. `what`: its name, for those who hear the button alone. */
@@ -107,7 +109,7 @@ export function FindRunButton({ goal, breaking, what, isShort = false }: Slots['
   const { findRun: words } = useText();
   const { label, named } = wordsFor(goal, words);
   return (
-    <Button className="find-run" aria-label={named(what)} onClick={() => openSearch({ aim: goal, breaking })}>
+    <Button className="quiet" aria-label={named(what)} onClick={() => openSearch({ aim: goal, breaking })}>
       {isShort ? words.buttonShort : label}
     </Button>
   );
@@ -147,14 +149,13 @@ export function AnnouncedEvent({ timeline, step }: Slots['event']) {
     else stepForward();
   };
   return (
-    <button
-      type="button"
+    <Button
       className="quiet"
       // The page with the search is gone, and this is what its user wants to press next.
       ref={(button) => button?.focus()}
       onClick={show}
     >
       {isStandstill ? words.showStandstill : words.showEvent}
-    </button>
+    </Button>
   );
 }

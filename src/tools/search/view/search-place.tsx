@@ -13,7 +13,7 @@ import type { Slots } from '../../../page/state/tool.ts';
 import { ChoiceField } from '../../../page/windows/fields.tsx';
 import { judgeOf } from '../../../run/query/goal.ts';
 import type { Messages } from '../../../texts/index.ts';
-import { branchText, decisiveText, triedAllText } from '../say.ts';
+import { branchText, decisiveText, TWO_LEADERS, triedAllText } from '../say.ts';
 import {
   beginSearch,
   endSearch,
@@ -41,7 +41,6 @@ export default function SearchPlace({ part }: Slots['experiment']) {
   const search = request !== null && <Search key={JSON.stringify(request)} {...request} />;
   return part === '' ? (
     <section className="place-box">
-      <h2>{words.heading}</h2>
       <Aims />
       {search}
     </section>
@@ -51,7 +50,9 @@ export default function SearchPlace({ part }: Slots['experiment']) {
         <PlaceHead title={words.alone} />
         {search}
       </div>
-      <Aims />
+      <div className="place-box">
+        <Aims />
+      </div>{' '}
     </section>
   );
 }
@@ -63,7 +64,7 @@ function Aims() {
   const isRaft = useApp(({ scenario }) => scenario.lesson === undefined);
   const hasBegun = useApp(({ cursor }) => cursor.step > 0);
   const aims: readonly (readonly [string, Aim])[] = [
-    [words.aims.twoLeaders, { kind: 'sometimes', source: 'sometimes count(up && role == "leader") >= 2' }],
+    [words.aims.twoLeaders, { kind: 'sometimes', source: TWO_LEADERS }],
     [words.aims.lostEntry, { kind: 'rule', rule: 'committedStays' }],
     [words.aims.anyRule, { kind: 'anyRule' }],
     [words.aims.state, { kind: 'state' }],
@@ -74,6 +75,7 @@ function Aims() {
     wanted.setState(name === '' ? null : { aim: { kind: 'anyRule' }, breaking: name as BrokenRuleName }, true);
   return (
     <div>
+      <h2>{words.heading}</h2>
       <ul className="place-list" hidden={!isRaft}>
         {aims.map(([label, aim]) => (
           <li key={label} hidden={isShortening(aim) && !hasBegun}>
@@ -139,7 +141,7 @@ function usualLength({ breaking }: SearchTask): Seconds {
 
 /** The rule or property that a run is to break; null if the heading says it all. */
 function nameOfAim(aim: Aim, { invariants }: Messages): string | null {
-  if ('source' in aim) return aim.source;
+  if ('source' in aim) return aim.source === TWO_LEADERS ? null : aim.source;
   return aim.kind === 'rule' ? `${invariants[aim.rule].title}: ${invariants[aim.rule].statement}` : null;
 }
 

@@ -1,3 +1,9 @@
+import { openRun } from '../../../../engine/cluster/cluster.ts';
+import { nameOf } from '../../../../engine/cluster/names.ts';
+import { placedActionToJson } from '../../../../run/scenario/action-json.ts';
+import { toSpec } from '../../../../run/scenario/spec.ts';
+import type { BeatJson, Scenario, ServerJson, TextJson } from '../../../../run/scenario/types.ts';
+import { playPlan } from '../possible/play-plan.ts';
 import type { Contradiction, LogTerms } from '../possible/tree.ts';
 import type { ElectionOutcome } from './election.ts';
 
@@ -75,4 +81,96 @@ export type TextsByLanguage = { readonly en: RandomTexts } & { readonly [languag
 /** `1 1 3`. */
 export function logText(log: LogTerms): string {
   return log.join(' ');
+}
+
+/** By term: so entries of different terms also have different commands. */
+const LETTERS = ' abcdefgh';
+/** When it is asked. At the very start, the page would first introduce the scene. */
+const ASKED_MS = 1;
+/** Before the first heartbeat, and before any other server can start an election. */
+const ELECTION_MS = 20;
+/** How long somebody watches a run that leads to an answer, in seconds. */
+const WATCHED_S = 6;
+
+/** The question as a scene, whose answer is read off its run. */
+export function scenarioOf(question: RandomQuestion, title: string, texts: TextsByLanguage): Scenario {
+  const say = (textOf: (texts: RandomTexts) => string): TextJson =>
+    Object.fromEntries(Object.entries(texts).map(([language, text]) => [language, textOf(text)])) as TextJson;
+  const beat = {
+    at: ASKED_MS,
+    text: say(({ text }) => text),
+    question: say(({ question }) => question),
+    because: say(({ because }) => because),
+  };
+  const reply = (nth: number): TextJson => say(({ replies }) => replies[nth] ?? '');
+  const common = { raftlight: 1, title, network: { latencyMs: 15 } } as const;
+  if ('choices' in question) {
+    const { afterStep, ...run } = historyOf(question.moment);
+    const choices = question.choices.map(({ log, why }, nth) => ({
+      says: { en: logText(log) },
+      holds: hasLog(nameOf(question.server), log),
+      ...(why !== null && { reply: reply(nth) }),
+    }));
+    return { ...common, ...run, beats: [{ ...beat, choices, reveal: { afterStep } }] };
+  }
+  const server = nameOf(question.candidate);
+  const leads = { when: { type: 'RoleChanged', server, to: 'leader' }, text: say(({ after }) => after) };
+  return {
+    ...common,
+    servers: serversAt(question.moment, question.kind === 'safeIndex'),
+    actions: [{ at: ELECTION_MS, do: 'fireTimer', server, timer: 'election' }],
+    beats: [{ ...beat, tap: tapOf(question, reply) }, leads],
+    view: { speed: 0.02 },
+  };
+}
+
+function tapOf(
+  question: Extract<RandomQuestion, { readonly beliefs: unknown }>,
+  reply: (nth: number) => TextJson,
+): NonNullable<BeatJson['tap']> {
+  if (question.kind === 'winners') {
+    const replies = question.beliefs.map(({ answer }, nth) => ({ to: answer.map(nameOf), says: reply(nth) }));
+    return { servers: 'couldWin', replies };
+  }
+  const replies = question.beliefs.map(({ answer }, nth) => ({ to: answer, says: reply(nth) }));
+  return { index: `safeIndex(${nameOf(question.moment.leader)})`, replies };
+}
+
+/** The condition that a server has this log. */
+function hasLog(server: string, log: LogTerms): string {
+  const entries = log.map((term, place) => `${server}.log[${place + 1}].term == ${term}`);
+  return [`${server}.lastLogIndex == ${log.length}`, ...entries].join(' && ');
+}
+
+/** A run that begins with empty logs and leads to the moment, and the step at which it is there. */
+function historyOf(
+  moment: ElectionOutcome,
+): Pick<Scenario, 'servers' | 'raft' | 'actions' | 'view'> & { afterStep: number } {
+  const { logs, terms } = moment;
+  const start: Scenario = { raftlight: 1, servers: logs.length, network: { latencyMs: 15 } };
+  const { raft, actions, ...spec } = playPlan(toSpec(start), terms, { logs });
+  const run = openRun({ ...spec, raft, actions });
+  while (run.step < actions.length) run.advance();
+  const speed = Math.min(1, Math.ceil(run.nowUs / WATCHED_S / 10_000) / 100);
+  return {
+    servers: logs.length,
+    raft: { maxEntriesPerAppend: raft.maxEntriesPerAppend },
+    actions: actions.map(placedActionToJson),
+    view: { speed },
+    afterStep: run.step,
+  };
+}
+
+/** The servers as they are when all have restarted and know nothing but what is on disk. `leads`: and one of them was elected. */
+function serversAt({ logs, leader, term, terms }: ElectionOutcome, leads: boolean): ServerJson[] {
+  const voters = terms.at(-1)?.voters ?? [];
+  return logs.map((log, place) => {
+    const state = {
+      currentTerm: term,
+      ...(voters.includes(place + 1) && { votedFor: nameOf(leader) }),
+      log: log.map((entry, before) => ({ term: entry, command: `set x ${before + 1}${LETTERS[entry]}` })),
+    };
+    const role = { role: 'leader', votes: voters.map(nameOf) } as const;
+    return { id: nameOf(place + 1), state: leads && place === leader - 1 ? { ...state, ...role } : state };
+  });
 }
