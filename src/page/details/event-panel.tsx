@@ -26,6 +26,7 @@ import { DiskAndMemory, EventLinks, Head, Section, ValueSection } from './parts.
 export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: number | null }) {
   const words = useWords();
   const { text, name } = words;
+  const isComparing = useApp(({ compared }) => compared !== null);
   const isWithheld = useApp(isAsking);
   const headline = useApp((state) =>
     state.playing ? '' : Object.values(headlineOf(state, words, { timeline, step })).join(' '),
@@ -39,16 +40,13 @@ export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: numb
   if (event === null || (step === 0 && i === null)) return <p className="insp-note">{text.inspector.startHint}</p>;
   if (isWithheld) return <p className="insp-note">{text.inspector.withheld}</p>;
   const { title, sentence, ruling } = text.describe(event, name);
-  const isTold = headline.includes(sentence);
+  // The headline and the timeline say which event is the current one.
+  const isTold = i === null || headline.includes(sentence);
   const why = ruling?.why ?? sentence;
   const cited = ruling !== null || name.isLesson === true ? null : citedBy(event.fact);
   const stale = timeline.staleReads.find((answer) => answer.step === step);
-  return (
+  const reason = (
     <>
-      <div className={isTold ? 'visually-hidden' : undefined}>
-        <Head title={title} about={text.inspector.eventNumber(step, formatMs(event.atUs))} />
-      </div>
-      <ComparedSection timeline={timeline} step={step} />
       {!headline.includes(why) && <p className="insp-why">{why}</p>}
       {ruling !== null && <RulingTable ruling={ruling} />}
       {cited !== null && <RuleLink rule={cited} />}
@@ -57,6 +55,14 @@ export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: numb
           <WrongAnswer found={stale} />
         </Section>
       )}
+    </>
+  );
+  return (
+    <>
+      <div className={isTold ? 'visually-hidden' : undefined}>
+        <Head title={title} about={text.inspector.eventNumber(step, formatMs(event.atUs))} />
+      </div>
+      {!isComparing && reason}
       <p className="text-buttons">
         <CompareButton step={step} />
         <Button
@@ -66,6 +72,8 @@ export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: numb
           {text.inspector.more}
         </Button>
       </p>
+      <ComparedSection timeline={timeline} step={step} />
+      {isComparing && reason}
       <Changed event={event} worlds={worlds} />
       <Chain event={event} timeline={timeline} />
       <ConeSection timeline={timeline} step={step} />

@@ -48,7 +48,8 @@ export default function Inspector() {
     );
   const box = useRef<HTMLElement>(null);
   // Another thing is read from its beginning. Stepping keeps the place, so that one value can be followed.
-  const subject = question ?? (isScheduling || selection);
+  const compared = useApp((state) => state.compared);
+  const subject = question ?? (isScheduling || (selection ?? compared));
   const shown = useRef(subject);
   useLayoutEffect(() => {
     if (box.current !== null && shown.current !== subject) box.current.scrollTop = 0;

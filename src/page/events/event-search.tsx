@@ -85,7 +85,7 @@ export const EventTools = memo(function EventTools() {
   const what = mark === null ? events.anyEvent : transport.kinds[mark];
   const copy = (): void => void copyState(contextOf(worldOf(appStore.getState()), appStore.getState()));
   return (
-    <div className="text-buttons">
+    <>
       <span className="events-steps">
         <Button aria-label={transport.jumpPrevious(what)} onClick={mark === null ? stepBack : () => jump([mark], -1)}>
           <Icon name="back" size={16} />
@@ -110,7 +110,7 @@ export const EventTools = memo(function EventTools() {
       {!isLesson && <Button onClick={() => openDialog({ kind: 'watches' })}>{menus.watches}</Button>}
       <Button onClick={startScheduling}>{menus.choose}</Button>
       <Button onClick={copy}>{events.copyState}</Button>
-    </div>
+    </>
   );
 });
 

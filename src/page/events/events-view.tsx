@@ -51,7 +51,7 @@ export default function EventsView() {
   const move = useCallback((direction: 1 | -1) => moveFrom(latest.current, direction), []);
   return (
     <div className="events">
-      <search className="text-buttons">
+      <div className="text-buttons">
         <EventSearchField
           written={written}
           onWrite={setWritten}
@@ -62,8 +62,8 @@ export default function EventsView() {
           onEnter={() => goTo(listed, 0)}
         />
         <EventFilters choice={choice} hosts={hostsOf(timeline, step)} onChange={setChoice} />
-      </search>
-      <EventTools />
+        <EventTools />
+      </div>
       <div ref={measure} className="events-scroll" onScroll={(event) => onScroll(event.currentTarget.scrollTop)}>
         <ul className="events-list row-buttons" style={{ height: listed.count * ROW_HEIGHT }}>
           {lines.map((line, offset) => (

@@ -148,7 +148,7 @@ function takeKey({ key, currentTarget }: KeyboardEvent<HTMLElement>, isSmall: bo
 
 /** What stays free around a menu, in px. */
 const MARGIN = 8;
-const KEPT_FREE = `:is(${POINTABLE}):not([data-link]), svg text, h1, h2, p, button, .inspector, .transport`;
+const KEPT_FREE = `:is(${POINTABLE}):not([data-link]), svg text, h1, h2, p, button, .inspector, .scrubber`;
 
 /** Gives the menu its place and the focus, and closes it when somebody turns to something else. */
 function usePlaced(request: MenuRequest, isSmall: boolean, path: readonly string[]): RefObject<HTMLDivElement | null> {
@@ -189,8 +189,9 @@ function freeCorner(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest
   const thing = beside?.getBoundingClientRect() ?? new DOMRect(at.x, at.y, 1, 1);
   const others = [...document.querySelectorAll(KEPT_FREE)]
     .filter((other) => !menu.contains(other))
-    .map((other) => other.getBoundingClientRect())
-    .filter((box) => box.width > 1);
+    // Where something has to be covered, let it be the words around the picture.
+    .map((other) => ({ box: other.getBoundingClientRect(), weight: other instanceof SVGElement ? 1 : 0.3 }))
+    .filter(({ box }) => box.width > 1);
   let best = { ...at, cost: Infinity };
   for (let x = MARGIN; x + width + MARGIN <= innerWidth; x += MARGIN) {
     for (let y = MARGIN; y + height + MARGIN <= innerHeight; y += MARGIN) {
@@ -199,7 +200,7 @@ function freeCorner(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest
       const offCentre = Math.hypot(x + width / 2 - at.x, y + height / 2 - at.y);
       let cost = gapTo(thing) < MARGIN ? Infinity : gapTo(thing) + offCentre / 4;
       if (cost >= best.cost) continue;
-      for (const box of others) if (gapTo(box) < 0) cost += width - gapTo(box);
+      for (const { box, weight } of others) if (gapTo(box) < 0) cost += weight * (width - gapTo(box));
       if (cost < best.cost) best = { x, y, cost };
     }
   }

@@ -60,7 +60,7 @@ export default function SummaryView() {
   return (
     <section
       className="summary"
-      aria-label={words.title}
+      aria-label={words.tab}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || open === null) return;
         event.stopPropagation();

@@ -109,6 +109,11 @@ export function Scrubber({ plan }: { readonly plan: Plan | null }) {
       aria-valuenow={step}
       aria-valuetext={transport.position(step, timeline.steps, formatMs(timeline.index.atUs(step)))}
       onKeyDown={onKey}
+      // The next key would draw the ring of the focus, in front of a whole room. The page has the same keys.
+      onMouseDown={(event) => {
+        event.preventDefault();
+        if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+      }}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);

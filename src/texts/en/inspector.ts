@@ -15,7 +15,7 @@ export const inspector = {
   leadsTo: 'What came of it',
   alsoInStep: 'Also in this event',
   more: 'More…',
-  back: 'Back to the current event',
+  back: 'To the current event',
   outdated: 'This message is not on its way at this moment.',
   entries: (first: number, last: number) => (last < first ? 'empty' : first === last ? `${first}` : `${first}–${last}`),
   roleIn: (role: string, term: number) => `${role} in term ${term}`,

@@ -136,6 +136,8 @@ export const menus = {
     languages: 'Language',
     places: 'Learn, Practise and more',
   },
+  speaker: 'Speaker’s window',
+  author: 'Write a scene…',
 };
 
 /** The window that finds everything. */

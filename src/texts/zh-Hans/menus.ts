@@ -138,6 +138,8 @@ export const menus: Messages['menus'] = {
     languages: '语言',
     places: '学习、练习及其他',
   },
+  speaker: '讲者窗口',
+  author: '编写场景…',
 };
 
 /** The window that finds everything. */

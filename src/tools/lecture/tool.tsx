@@ -1,5 +1,4 @@
 import { later } from '../../page/shared/later.ts';
-import { command } from '../../page/state/command.ts';
 import { openDialog } from '../../page/state/open-dialog.ts';
 import type { Tool } from '../../page/state/tool.ts';
 
@@ -13,15 +12,12 @@ declare module '../../page/state/open-dialog.ts' {
 export const lecture: Tool = {
   windows: { author: later(() => import('./author-window.tsx'), 'window') },
   parts: { speaker: later(() => import('./speaker-shell.tsx')) },
-  commands: ({ kind }, { text }) => {
+  commands: ({ kind }, { item }) => {
     if (kind !== 'cluster') return [];
     const speak = async (): Promise<void> => {
       const { present } = await import('../../page/state/presenting.ts');
       present('speaker');
     };
-    return [
-      command('speaker', text.stage.speaker.title, () => void speak()),
-      command('author', text.author.title, () => openDialog({ kind: 'author' })),
-    ];
+    return [item('speaker', () => void speak()), item('author', () => openDialog({ kind: 'author' }))];
   },
 };
