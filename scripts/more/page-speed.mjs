@@ -55,12 +55,20 @@ async function openFile(page, scenario) {
     }
   }, JSON.stringify(scenario));
   await page.waitForFunction((title) => window.raftlight.scenario().title === title, scenario.title);
+  await page.keyboard.press('p'); // all panels
+}
+
+async function goTo(page, where) {
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill(where);
+  await page.keyboard.press('Enter');
 }
 
 /** At a moment when 40 entries are there. */
 async function open(page) {
   await openFile(page, scenario);
-  for (let nth = 0; nth < ENTRIES; nth++) await page.keyboard.press('a');
+  await goTo(page, '535 ms');
+  await page.waitForFunction(() => window.raftlight.position().step > 0);
   const entries = await page.evaluate(() => Object.values(window.raftlight.state().hosts)[0].disk.log.length);
   if (entries < ENTRIES) throw new Error(`the run has ${entries} entries at its start, not ${ENTRIES}`);
 }
@@ -190,9 +198,7 @@ async function benchDiagram(browser) {
     command: `set k${nth % 5} ${nth}`,
   }));
   await openFile(page, { raftlight: 1, title: 'Diagram', seed: 10, servers: 5, clients: 1, actions: busy });
-  await page.keyboard.press('Control+k');
-  await page.getByRole('dialog').getByRole('combobox').fill(String(DIAGRAM_EVENTS));
-  await page.keyboard.press('Enter');
+  await goTo(page, String(DIAGRAM_EVENTS));
   await page.waitForFunction((step) => window.raftlight.position().step === step, DIAGRAM_EVENTS, { timeout: 120_000 });
   const whole = page.getByRole('button', { name: 'The whole run' });
   const zoomIn = page.getByRole('button', { name: 'Zoom in' });

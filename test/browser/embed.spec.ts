@@ -13,8 +13,8 @@ test.use({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'allow' });
 const SCENE = '#/scene/figure-3-8?m=embed';
 
 /** What the page in a frame says of its step. */
-function eventIn(frame: FrameLocator): Promise<string> {
-  return frame.locator('.transport-event').innerText();
+function eventIn(frame: FrameLocator): Promise<number | undefined> {
+  return frame.locator('html').evaluate(() => window.raftlight?.position().step);
 }
 
 function hostPage(frame: string): string {
@@ -53,17 +53,17 @@ test('in a frame of 320 px without storage or origin it plays, takes keys after 
   const errors = await openHost(page, host.url);
   const frame = page.frameLocator('iframe');
   await expect(frame.getByRole('heading', { name: 'Figure 3.8: elections keep committed entries' })).toBeVisible();
-  await expect(frame.locator('[data-server]')).toHaveCount(5);
+  await expect(frame.locator('.server-node')).toHaveCount(5);
   await test.step('keys wait for a click', async () => {
     await expect(frame.getByText(en.embed.clickForKeys)).toBeVisible();
-    await page.keyboard.press('ArrowRight');
-    expect(await eventIn(frame)).toMatch(/^Event 0\b/);
-    await frame.locator('.cluster-drawing').click({ position: { x: 8, y: 150 } });
+    await page.keyboard.press('Shift+ArrowRight');
+    expect(await eventIn(frame)).toBe(0);
+    await frame.locator('.headline').click();
     await expect(frame.getByText(en.embed.clickForKeys)).toHaveCount(0);
-    await page.keyboard.press('ArrowRight');
-    await expect.poll(() => eventIn(frame)).toMatch(/^Event 1\b/);
+    await page.keyboard.press('Shift+ArrowRight');
+    await expect.poll(() => eventIn(frame)).toBe(1);
     await page.keyboard.press('PageDown');
-    await expect(frame.locator('.live')).toBeVisible();
+    await expect(frame.locator('.headline')).toHaveAttribute('data-kind', /stop|question/);
   });
   await test.step('nothing is wider than the frame', async () => {
     const overflow = await frame.locator('html').evaluate((root) => root.scrollWidth - root.clientWidth);
@@ -86,7 +86,7 @@ test('in a frame of 320 px without storage or origin it plays, takes keys after 
     const shown = await eventIn(frame);
     const [whole] = await Promise.all([context.waitForEvent('page'), link.click()]);
     await expect(whole.getByRole('button', { name: en.topbar.share, exact: true })).toBeVisible();
-    await expect(whole.locator('.transport-event')).toContainText(shown.replace(/ of.*/, ''));
+    await expect.poll(() => whole.evaluate(() => window.raftlight?.position().step)).toBe(shown);
     expect(whole.url()).not.toContain('embed');
   });
   expect(errors).toEqual([]);
@@ -171,10 +171,10 @@ test('the steps for a reveal.js deck, followed with reveal.js, lead to a frame t
     expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThanOrEqual(720);
   });
   await test.step('after a click, keys and clicker are the frame’s', async () => {
-    await frame.locator('.cluster-drawing').click({ position: { x: 8, y: 150 } });
+    await frame.locator('.headline').click();
     await expect(frame.getByText(en.embed.clickForKeys)).toHaveCount(0);
     await lecture.keyboard.press('PageDown');
-    await expect(frame.locator('.live')).toBeVisible();
+    await expect(frame.locator('.headline')).toHaveAttribute('data-kind', /stop|question/);
     await expect(slide('Only a server that has every committed entry.')).toBeHidden();
   });
   await test.step('after a click beside it, they are the deck’s', async () => {
@@ -195,7 +195,7 @@ test('two views that the link asks for: side by side, or as tabs', async ({ page
   await page.goto(`${baseURL ?? ''}${SCENE}&p=logs,spacetime,nonsense`);
   await expect(page.getByRole('region', { name: en.shell.logs })).toBeVisible();
   await expect(page.getByRole('region', { name: en.shell.spaceTime })).toBeVisible();
-  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Shift+ArrowRight');
   await expect.poll(() => page.url()).toMatch(/s=1&h=[0-9a-f]{8}&p=logs,spacetime,nonsense&m=embed/);
   await page.setViewportSize({ width: 360, height: 480 });
   await page.reload();
@@ -213,9 +213,9 @@ test('a frame of the one file, in a deck that lies on a disk', async ({ browser 
   );
   const frame = page.frameLocator('iframe');
   await expect(frame.getByRole('heading', { name: 'Figure 3.8: elections keep committed entries' })).toBeVisible();
-  await frame.locator('.cluster-drawing').click({ position: { x: 8, y: 150 } });
+  await frame.locator('.headline').click();
   await page.keyboard.press('PageDown');
-  await expect(frame.locator('.live')).toBeVisible();
+  await expect(frame.locator('.headline')).toHaveAttribute('data-kind', /stop|question/);
   expect(errors).toEqual([]);
   await page.close();
 });

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { complaints } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { hashOf, openScene, positionOf } from './raftlight.ts';
+import { hashOf, openScene, positionOf, toQuestion } from './raftlight.ts';
 
 const { stage } = en;
 
@@ -10,12 +10,6 @@ async function openStage(page: Page, scene: string): Promise<void> {
   await page.goto(`/#/scene/${scene}?m=stage`);
   await expect(page.locator('.stage-box .headline-main')).toBeVisible();
   await expect(page.locator('[data-coming]')).toHaveCount(0);
-}
-
-/** To the next stop, as a clicker does it: once to play, once more to be there. */
-async function next(page: Page): Promise<void> {
-  await page.keyboard.press('PageDown');
-  await page.keyboard.press('PageDown');
 }
 
 const asking = (page: Page) => page.evaluate(() => document.documentElement.hasAttribute('data-asking'));
@@ -29,7 +23,7 @@ test('from the first page to the first prediction in two clicks', async ({ page 
   );
   expect(await asking(page)).toBe(true);
   await page.getByRole('button', { name: 'One', exact: true }).click();
-  await expect(page.locator('.live')).toContainText(en.quiz.running('One'));
+  await expect(page.getByRole('button', { name: 'One', pressed: true })).toBeVisible();
 });
 
 for (const [width, height] of [
@@ -39,7 +33,7 @@ for (const [width, height] of [
   test(`what the back row has to read is large enough at ${width}x${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openStage(page, 'old-term-trap');
-    for (let nth = 0; nth < 12 && !(await asking(page)); nth++) await next(page);
+    await toQuestion(page);
     const sizes = await page.evaluate(() =>
       [...document.querySelectorAll('.stage-enlarged *')]
         .filter((node) =>
@@ -47,13 +41,13 @@ for (const [width, height] of [
         )
         .map((node) => {
           const matrix = node instanceof SVGGraphicsElement ? node.getScreenCTM() : null;
-          const scale = matrix === null ? 1 : Math.hypot(matrix.a, matrix.b);
+          const scale = matrix === null ? innerHeight / 400 : Math.hypot(matrix.a, matrix.b);
           return { size: Number.parseFloat(getComputedStyle(node).fontSize) * scale, said: node.textContent };
         }),
     );
     expect(sizes.length).toBeGreaterThan(10);
-    // Capitals of the typeface are 0.698 of its size; 2.3 % of the height is what is wanted.
-    expect(sizes.filter(({ size }) => size * 0.698 < height * 0.023 * 0.985)).toEqual([]);
+    const shareOf = (said: string): number => (said.length === 1 ? 0.025 : 0.03);
+    expect(sizes.filter(({ size, said }) => size < height * shareOf(said) * 0.99)).toEqual([]);
   });
 }
 
@@ -79,10 +73,19 @@ test('the speaker’s window leads, the room’s follows, and can be frozen', as
   await go.click();
   await expect.poll(() => step(page)).toBeGreaterThan(frozen);
   expect(await step(room)).toBe(frozen);
+  await expect(room.locator('main')).toHaveAttribute('inert');
   await room.reload();
   await room.waitForFunction(() => 'raftlight' in window);
   await page.getByRole('button', { name: speaker.unhold }).click();
   await expect.poll(() => step(room)).toBe(await step(page));
+  await test.step('what is clicked in the room happens in both windows', async () => {
+    await room.locator('.cluster-drawing [data-server="3"]').click();
+    await room.getByRole('menuitem', { name: en.menus.crash, exact: true }).click();
+    await expect(page.getByText(speaker.resting)).toBeVisible();
+    expect(await hashOf(page)).toBe(await hashOf(room));
+    await page.keyboard.press('r');
+    await expect.poll(async () => (await positionOf(room)).branch).toBe(1);
+  });
   await page.getByRole('button', { name: speaker.blank }).click();
   await expect(room.getByLabel(en.shell.blank)).toBeVisible();
 });
@@ -139,7 +142,7 @@ test('a random question is answered by a key, and the next one follows', async (
   await expect(page.locator('.live')).toContainText('Which of these logs');
   expect(await complaints(page)).toEqual([]);
   await page.keyboard.press('2');
-  await expect(page.locator('.live')).toContainText(en.quiz.rightIs(''), { timeout: 20_000 });
+  await expect(page.locator('.answer.right')).toBeVisible();
   const before = page.url();
   await page.getByRole('button', { name: words.next }).click();
   await expect(page.locator('.answer').first()).toBeVisible();

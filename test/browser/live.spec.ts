@@ -44,7 +44,9 @@ test('F, twice: the same servers stand in the same places, and nothing was lost'
   await expect.poll(shown).toEqual(before);
 });
 
-test('with all panels open, servers are at least 90 px wide, and the panels are back after a reload', async ({ page }) => {
+test('with all panels open, servers are at least 90 px wide, and the panels are back after a reload', async ({
+  page,
+}) => {
   await openScene(page, SCENE);
   await toQuestion(page);
   await openDebugger(page);
@@ -53,7 +55,9 @@ test('with all panels open, servers are at least 90 px wide, and the panels are 
   await expect(page.locator('.region')).toHaveCount(4);
 });
 
-test('"what if S3 crashes?" takes two clicks in the room, and until R no planned sentence appears', async ({ page }) => {
+test('"what if S3 crashes?" takes two clicks in the room, and until R no planned sentence appears', async ({
+  page,
+}) => {
   await openScene(page, `${SCENE}?m=stage`);
   await toQuestion(page);
   const { beats = [] } = await scenarioOf(page);
@@ -110,18 +114,28 @@ const CLICKS = Number(process.env['CLICKS'] ?? 2);
 
 for (let nth = 0; nth < CLICKS; nth++) {
   const afterMs = Math.round(4000 * (nth / CLICKS) ** 2);
-  test(`on a slow processor, a click on the leader counts ${afterMs} ms after the first sentence`, async ({ page, context }) => {
+  test(`on a slow processor, a click on the leader counts ${afterMs} ms after the first sentence`, async ({
+    page,
+    context,
+  }) => {
     await (await context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 6 });
     await page.goto('./', { waitUntil: 'commit' });
     // The hand aims at where the leader stands in the very first frame that offers the click.
     const aim = await page.waitForFunction(() => {
-      const { x = 0, y = 0, width = 0, height = 0 } = document.querySelector('[data-server="1"]')?.getBoundingClientRect() ?? {};
+      const {
+        x = 0,
+        y = 0,
+        width = 0,
+        height = 0,
+      } = document.querySelector('[data-server="1"]')?.getBoundingClientRect() ?? {};
       return document.querySelector('.first-hint') && { x: x + width / 2, y: y + height / 2, ms: performance.now() };
     });
     const { x = 0, y = 0, ms = 0 } = (await aim.jsonValue()) ?? {};
     await page.waitForFunction((untilMs) => performance.now() >= untilMs, ms + afterMs);
     await page.mouse.click(x, y, { delay: 80 });
     await expect(nodeOf(page, server(1))).toHaveAccessibleName(new RegExp(en.common.down));
-    expect(await page.waitForFunction(() => 'raftlight' in window).then(() => scenarioOf(page))).toMatchObject({ actions: [{ do: 'crash' }] });
+    expect(await page.waitForFunction(() => 'raftlight' in window).then(() => scenarioOf(page))).toMatchObject({
+      actions: [{ do: 'crash' }],
+    });
   });
 }

@@ -81,7 +81,7 @@ test('a link that is shared opens the same state in another window', async ({ pa
 test('a scene asks, takes an answer, and says what the run says', async ({ page }) => {
   await openScene(page, '#/scene/old-term-trap');
   const card = page.locator('.live');
-  await page.getByRole('button', { name: /^Stop 7/ }).click();
+  await page.locator('.scrub-stop').nth(6).click();
   await expect(card).toContainText('Is x committed?');
   await expect(card.locator('.answer.right')).toHaveCount(0);
   await card.locator('.answer').first().click();

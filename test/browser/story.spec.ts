@@ -1,8 +1,11 @@
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { handOf } from './hands.ts';
+import { take } from './palette.ts';
 import { eventsBetween, hashOf, openFirst, positionOf, stepOf } from './raftlight.ts';
 import { server } from './things.ts';
+
+const { jumpNext, jumpPrevious, kinds } = en.transport;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -17,7 +20,7 @@ test('a whole story without a pointer: crash the leader, see who follows, rewind
     // At once: a slow machine would see the election before it is looked for.
     await page.keyboard.press('k');
     await expect.poll(async () => (await positionOf(page)).playing).toBe(false);
-    await hand.press(page.getByRole('button', { name: en.firstSteps.more }));
+    await page.keyboard.press('p');
     await expect(page.getByRole('region', { name: en.shell.logs })).toBeVisible();
     const { step } = await positionOf(page);
     const types = (await eventsBetween(page, 0, step)).map(({ type }) => type);
@@ -27,26 +30,26 @@ test('a whole story without a pointer: crash the leader, see who follows, rewind
   await test.step('somebody else is elected', async () => {
     for (let tries = 0; tries < 10 && elected === 0; tries++) {
       const before = await stepOf(page);
-      await page.keyboard.press('r');
+      await take(page, jumpNext(kinds.roleChanged));
       await expect.poll(() => stepOf(page)).toBeGreaterThan(before);
       const step = await stepOf(page);
       const changes = await eventsBetween(page, step - 1, step);
       if (changes.some((event) => event.type === 'RoleChanged' && event['to'] === 'leader')) elected = step;
     }
     expect(elected).toBeGreaterThan(0);
-    await expect(page.getByRole('complementary', { name: en.inspector.region })).toContainText(/leads term \d|leader/);
+    await expect(page.locator('.headline')).toContainText(/leads term \d|leader/);
   });
   const oldFuture = await hashOf(page);
   await test.step('back to before, and another server fails instead', async () => {
-    await page.keyboard.press('Shift+R');
+    await take(page, jumpPrevious(kinds.roleChanged));
     await expect.poll(() => stepOf(page)).toBeLessThan(elected);
     await hand.choose(server(3), en.menus.crash);
     await expect.poll(async () => (await positionOf(page)).branch).toBe(2);
   });
   await test.step('the old future is one key away', async () => {
-    await page.keyboard.press('b');
+    await page.keyboard.press('o');
     await expect.poll(async () => (await positionOf(page)).branch).toBe(1);
-    await page.keyboard.press('r');
+    await take(page, jumpNext(kinds.roleChanged));
     await expect.poll(() => stepOf(page)).toBe(elected);
     expect(await hashOf(page)).toBe(oldFuture);
   });

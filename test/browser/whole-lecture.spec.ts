@@ -51,12 +51,7 @@ function shown(page: Page): Promise<Shown> {
     };
     const { step, atUs, playing } = raftlight.position();
     const heading = document.querySelector('.stage-box .headline-main')?.textContent ?? '';
-    const cut = [
-      '.stage-box .headline-main',
-      '.answers',
-      '.answer',
-      '.region',
-    ]
+    const cut = ['.stage-box .headline-main', '.answers', '.answer', '.region']
       .flatMap((part) => [...document.querySelectorAll(part)])
       .filter((part) => {
         const { left, top, right, bottom } = part.getBoundingClientRect();
@@ -136,7 +131,9 @@ class Lecture {
   async reload(): Promise<void> {
     const before = await this.look();
     await this.page.reload();
-    await this.page.waitForFunction(() => 'raftlight' in window && document.querySelector('.stage-box .headline-main') !== null);
+    await this.page.waitForFunction(
+      () => 'raftlight' in window && document.querySelector('.stage-box .headline-main') !== null,
+    );
     const after = await this.look();
     expect(after.title).toBe(before.title);
     // While it plays it goes on until the page is gone; then it rests where it was.
@@ -186,7 +183,9 @@ async function give(browser: Browser, url: string, list: Playlist): Promise<Lect
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(error.message));
   await page.goto(`${url}#/scene/${list[0]?.id ?? ''}?m=stage&list=${playlistText(list)}`);
-  await page.waitForFunction(() => 'raftlight' in window && document.querySelector('.stage-box .headline-main') !== null);
+  await page.waitForFunction(
+    () => 'raftlight' in window && document.querySelector('.stage-box .headline-main') !== null,
+  );
   if (url.startsWith('http')) await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
   const lecture = new Lecture(context, page);
   const draw = draws(SEED);

@@ -100,11 +100,17 @@ function Taps({ beat, isIndex }: { readonly beat: number; readonly isIndex: bool
       isIndex ? thing.kind === 'entry' && choose(thing.index) : thing.kind === 'server' && choose(thing.id),
     ),
   );
+  // The styles put the servers on a light ground, and this gives the chosen ones a ring.
+  useEffect(() => {
+    for (const server of document.querySelectorAll<SVGElement>('.cluster-drawing [data-server]')) {
+      server.toggleAttribute('data-chosen', chosen.includes(Number(server.dataset['server'])));
+    }
+  });
   const guessed = isIndex ? chosen[0] : chosen;
   return (
     <>
       <p>{isIndex ? quiz.tapIndex : quiz.tapServers}</p>
-      <div className="ways answers-taps">
+      <div className={isIndex ? 'ways answers-taps' : 'ways answers-taps answers-servers'}>
         {all.map((one) => (
           <Button
             key={one}

@@ -58,6 +58,7 @@ interface LeaderNow {
 export function leadershipIn(spec: ClusterSpec, world: World): LeadershipNow {
   const sight = new Sight(spec, world);
   const works = (id: ServerId) => sight.runs(id) && sight.host(id)?.diskSpeed !== 'hangs';
+  const answersOf = (server: ServerId) => sight.serverIds.filter((id) => works(id) && connects(sight, server, id));
   const servers = world.hosts.flatMap(({ state, up }) => (up && state.kind === 'server' ? [state.raft] : []));
   const leading = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm);
   const stateOf = ({ id, configuration, currentTerm }: Server, answers: readonly ServerId[]): LeaderNow['state'] => {
@@ -66,14 +67,20 @@ export function leadershipIn(spec: ClusterSpec, world: World): LeadershipNow {
     return currentTerm === leading[0]?.currentTerm ? 'followed' : 'replaced';
   };
   const leaders = leading.map((leader) => {
-    const answers = sight.serverIds.filter((id) => works(id) && connects(sight, leader.id, id));
+    const answers = answersOf(leader.id);
     return { server: leader.id, term: leader.currentTerm, answers, state: stateOf(leader, answers) };
   });
   const cause = leaders.some(({ state }) => state === 'followed') ? null : causeIn(spec, world);
+  // The cause counts the voters of the newest log. A server with another configuration may have a majority of its own.
+  const lacksMajority = cause?.key === 'tooFewRun' || cause?.key === 'split';
+  const isRefuted =
+    lacksMajority &&
+    servers.some(({ id, configuration }) => works(id) && isQuorum(configuration, [id, ...answersOf(id)]));
   return {
     leaders,
     candidates: servers.filter(({ id, role }) => role === 'candidate' && sight.runs(id)).map(({ id }) => id),
-    cause: cause !== null && (leaders.length === 0 ? LASTS : LEADER_FAILS).includes(cause.key) ? cause : null,
+    cause:
+      cause !== null && !isRefuted && (leaders.length === 0 ? LASTS : LEADER_FAILS).includes(cause.key) ? cause : null,
   };
 }
 
@@ -156,7 +163,7 @@ export function causeIn(spec: ClusterSpec, world: World): StandstillCause {
   }
   const reach = among(able).map((server) => ({
     server,
-    others: among(able).filter((id) => connects(sight, server, id)),
+    others: able.filter((id) => connects(sight, server, id)),
   }));
   const central = reach.filter(({ server, others }) => isQuorum(configuration, [server, ...others]));
   const held = heldBack(sight, able);

@@ -189,8 +189,8 @@ const causes = {
   neverStarted: '{names} {count:was|were} never started.',
   hanging: 'The {count:disk|disks} of {names} {count:hangs|hang}, and a server answers only when its disk has written.',
   split: 'No server reaches a majority.',
-  reaches: '{server} reaches only {others}.',
-  reachesNobody: '{server} reaches no other server.',
+  reaches: '{server} gets answers only from {others}.',
+  reachesNobody: '{server} gets no answer from any server.',
   outdated:
     'Only {able} {count:reaches|reach} a majority, and {newer} {others:has|have} a newer log. So {newer} {others:does|do} not vote for {able}.',
   heldBack:

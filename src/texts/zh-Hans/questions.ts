@@ -188,8 +188,8 @@ const causes = {
   neverStarted: '{names} 从未启动。',
   hanging: '{names} 的磁盘卡住了，而服务器要等磁盘写完才应答。',
   split: '没有服务器能联系到多数派。',
-  reaches: '{server} 只能联系到 {others}。',
-  reachesNobody: '{server} 联系不到任何其他服务器。',
+  reaches: '{server} 只能得到 {others} 的应答。',
+  reachesNobody: '{server} 得不到任何服务器的应答。',
   outdated: '只有 {able} 能联系到多数派，而 {newer} 的日志更新。所以 {newer} 不投票给 {able}。',
   heldBack:
     '{leader} 是领导者，但只有 {answers} 能应答它，这不是多数派。它的心跳仍能到达 {hears}，所以 {hears} 不会帮助选出另一个领导者。',

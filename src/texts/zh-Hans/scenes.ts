@@ -222,6 +222,7 @@ export const stage: Messages['stage'] = {
     beat: (number, all) => `第 ${number} 站，共 ${all} 站`,
     noBeat: '两站之间',
     notes: '讲稿',
+    resting: '“假如”期间场景暂停。按 R 回到离开的地方。',
     noNotes: '这里没有讲稿。',
     expected: '答案',
     nextUp: '接下来',

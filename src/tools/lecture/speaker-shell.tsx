@@ -1,29 +1,35 @@
 import './speaker.css';
 import { useEffect, useMemo, useState } from 'react';
+import type { ClusterAction } from '../../engine/cluster/types.ts';
 import { guessText, rightGuess, useWords } from '../../page/headline/said.ts';
+import { serversOf } from '../../page/menus/who.ts';
+import { Button } from '../../page/shared/button.tsx';
 import { pageAddress } from '../../page/shared/page-address.ts';
 import { planOf, useSceneTitle } from '../../page/shared/playlist-plan.ts';
 import { RoomPicture } from '../../page/shell/room.tsx';
 import { joinWindows } from '../../page/state/audience.ts';
+import { planOf as restingPlan } from '../../page/state/branching.ts';
 import { display, setHand, useDisplay, wipeStrokes } from '../../page/state/display.ts';
-import { appStore, useApp } from '../../page/state/hooks.ts';
+import { appStore, useApp, useMoment } from '../../page/state/hooks.ts';
 import { neighbourOf, openRef, presentedIn } from '../../page/state/playlist.ts';
 import { backToScene, goToBeat, lastStop, leaveRoom, turn } from '../../page/state/presenting.ts';
 import { rightAnswer } from '../../page/state/quiz.ts';
 import { useSay, useText } from '../../page/state/text.ts';
 import { sceneRefText } from '../../run/scenario/playlist.ts';
 import type { BeatJson } from '../../run/scenario/types.ts';
+import { fill } from '../../texts/text.ts';
 
 /** What only the speaker sees: the room's picture, small, notes, the expected answer, what comes next, and the clock. */
 export default function SpeakerShell() {
   const { leave, speaker } = useText().stage;
   const isHeld = useDisplay((state) => state.frozen);
+  const isWhatIf = useApp((state) => restingPlan(state) !== null);
   useEffect(() => joinWindows(appStore), []);
   return (
     <main className="speaker" aria-label={speaker.title}>
       <header className="speaker-head">
         <h1>{speaker.title}</h1>
-        <button type="button" onClick={() => leaveRoom(appStore)}>
+        <button type="button" className="quiet" onClick={() => leaveRoom(appStore)}>
           {leave}
         </button>
       </header>
@@ -37,7 +43,7 @@ export default function SpeakerShell() {
       <section className="speaker-side">
         <SpeakerClock />
         <SpeakerPlaylist />
-        <SpeakerNotes />
+        {isWhatIf ? <p>{speaker.resting}</p> : <SpeakerNotes />}
       </section>
     </main>
   );
@@ -67,13 +73,13 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
   ];
   return (
     <>
-      <div className="speaker-controls">
+      <div className="ways">
         {controls.map(([words, deed, isPressed], place) => (
           <button
             // biome-ignore lint/suspicious/noArrayIndexKey: a control keeps its place when its words change
             key={place}
             type="button"
-            className={words === speaker.next ? 'primary' : undefined}
+            className={words === speaker.next ? 'way primary' : 'way'}
             aria-pressed={isPressed}
             onClick={deed}
           >
@@ -158,7 +164,7 @@ function SpeakerClock() {
           <dd>{`${minutes}:${String(seconds).padStart(2, '0')}`}</dd>
         </div>
       </dl>
-      <button type="button" onClick={restart}>
+      <button type="button" className="quiet" onClick={restart}>
         {speaker.restart}
       </button>
     </div>
@@ -212,12 +218,41 @@ function SpeakerNotes() {
   return (
     <>
       <h2>{beat === undefined ? speaker.noBeat : speaker.beat(place + 1, beats.length)}</h2>
-      {beat !== undefined && <p className="speaker-text">{say(beat.text)}</p>}
       {beat?.question !== undefined && <Expected beat={place} json={beat} />}
+      {beat !== undefined && <WhatIfs beat={beat} />}
       <h2>{speaker.notes}</h2>
       <p>{beat?.notes === undefined ? speaker.noNotes : say(beat.notes)}</p>
       <h2>{speaker.nextUp}</h2>
       <p className="speaker-next">{next === undefined ? afterwards : say(next.question ?? next.text)}</p>
+    </>
+  );
+}
+
+/** What a room is likely to ask about the first two servers that a stop names, each ready for one click. */
+function WhatIfs({ beat }: { readonly beat: BeatJson }) {
+  const { text, name } = useWords();
+  const { world } = useMoment();
+  const said = `${beat.question?.en ?? ''} ${beat.text.en}`.split(/\W+/);
+  const named = world.hosts.filter(({ address, state }) => state.kind !== 'client' && said.includes(name(address)));
+  const offers = named.slice(0, 2).flatMap(({ address: server, up }): (readonly [string, ClusterAction])[] => {
+    const { crash, restart, cutOff } = text.firstSteps.next;
+    const who = { who: name(server) };
+    const groups = [[server], serversOf(world).filter((other) => other !== server)];
+    if (!up) return [[fill(restart, who), { do: 'restart', server }]];
+    const cuts = world.links.some(({ cut }) => cut) ? [] : [[fill(cutOff, who), { do: 'partition', groups }] as const];
+    return [[fill(crash, who), { do: 'crash', server }], ...cuts];
+  });
+  if (offers.length === 0) return null;
+  return (
+    <>
+      <h2>{text.beat.whatIf}</h2>
+      <div className="ways">
+        {offers.map(([label, action]) => (
+          <Button key={label} className="way" onClick={() => appStore.getState().act(action)}>
+            {label}
+          </Button>
+        ))}
+      </div>
     </>
   );
 }
@@ -246,7 +281,6 @@ function Expected({ beat, json }: { readonly beat: number; readonly json: BeatJs
   const right = rightGuess(answer);
   return (
     <>
-      <h2>{say(json.question ?? '')}</h2>
       <p>
         <b>{stage.speaker.expected}:</b> {right === null ? quiz.undecided : guessText(words, json, right)}
       </p>

@@ -73,14 +73,7 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [/(is|are) frozen/, each((id) => hostOf(id)?.paused === true)],
   [/disks? .*hangs?/, each((id) => hostOf(id)?.diskSpeed === 'hangs')],
   [/^There is no majority|^No server reaches a majority/, () => !all().some((id) => works(id) && isMajorityFor(id))],
-  [
-    /reaches (only|no other)/,
-    (id, others) =>
-      others.join() ===
-      near(id)
-        .filter((one) => others.includes(one) || raftOf(id).configuration.voters.includes(one))
-        .join(),
-  ],
+  [/gets (answers only|no answer)/, (id, others) => others.join() === near(id).join()],
   [/^Only .* a newer log/, (id, others) => isMajorityFor(id) && others.some((one) => hasNewerLog(one, id))],
   [/^So .* not vote for/, (id, others) => others.some((one) => hasNewerLog(id, one))],
   [/^No election begins/, each((id) => hostOf(id)?.frozen[ELECTION_TIMER] === true)],
