@@ -23,7 +23,7 @@ import { openPanel, searchEvents } from '../state/panels.ts';
 import { choosePicture, pictureOf } from '../state/picture.ts';
 import { leavePlaylist, neighbourOf, openRef, placeOf } from '../state/playlist.ts';
 import { present } from '../state/presenting.ts';
-import { runTo } from '../state/run-to.ts';
+import { runTo, runToDifferingLogs } from '../state/run-to.ts';
 import { chooseStamps, stampsOf } from '../state/stamps.ts';
 import { stepOut, stepOver } from '../state/stepping.ts';
 import { currentTimeline, isInRoom } from '../state/store.ts';
@@ -303,11 +303,13 @@ function clusterCommands(context: CommandContext): readonly Command[] {
 /** The kinds of events to jump to. */
 export const JUMPS = ['roleChanged', 'delivered', 'committed', 'clientAnswered', 'violation'] as const;
 
-function jumpCommands({ store, text: { transport } }: CommandContext): readonly Command[] {
-  return JUMPS.flatMap((mark) => [
+function jumpCommands({ store, text: { transport, logs } }: CommandContext): readonly Command[] {
+  const jumps = JUMPS.flatMap((mark) => [
     command(`jump.${mark}.1`, transport.jumpNext(transport.kinds[mark]), () => store.jump([mark], 1)),
     command(`jump.${mark}.-1`, transport.jumpPrevious(transport.kinds[mark]), () => store.jump([mark], -1)),
   ]);
+  if (store.scenario.lesson !== undefined) return jumps;
+  return [...jumps, command('jump.logsDiffer', logs.toDifference, () => runToDifferingLogs(appStore))];
 }
 
 /** The ways along a playlist. */

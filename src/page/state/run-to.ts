@@ -1,6 +1,9 @@
 import { US_PER_SECOND } from '../../base/time.ts';
+import { parseCondition } from '../../run/query/compile.ts';
+import { differingEntry } from '../../run/query/values.ts';
 import { messagesOf } from '../../texts/index.ts';
-import { StopSearch } from './breakpoints.ts';
+import { breakpointOf, StopSearch } from './breakpoints.ts';
+import { openPanel } from './panels.ts';
 import { type App, currentTimeline } from './store.ts';
 
 /** How far a run is played in search of a hit: so much virtual time, and so many steps. */
@@ -16,10 +19,34 @@ export function runTo(app: App, direction: 1 | -1): void {
   const say = (text: string): void => app.setState({ playing: false, notice: { kind: 'info', text } });
   if (!breakpoints.some(({ isOn }) => isOn)) return say(words.noneOn);
   const search = new StopSearch(currentTimeline(app.getState()), breakpoints, step, AHEAD);
-  const arrive = (found: number | null): void => {
+  follow(app, search, direction, (found) => {
     if (found !== null) app.getState().seekStep(found);
     else say(direction === 1 ? words.noneAhead : words.noneBefore);
+  });
+}
+
+/** To the first event after which two servers have different entries at one index. The newer entry is selected. */
+export function runToDifferingLogs(app: App): void {
+  app.playhead.settle();
+  const { language, seekStep, select, pause, setNotice } = app.getState();
+  const timeline = currentTimeline(app.getState());
+  const parsed = parseCondition('logsDiffer');
+  const words = messagesOf(language).logs;
+  const arrive = (step: number | null): void => {
+    const entry = step === null ? null : differingEntry(timeline.worldAt(step).hosts);
+    if (step === null || entry === null) return setNotice({ kind: 'info', text: words.neverDiffer });
+    seekStep(step);
+    select({ kind: 'entry', ...entry });
+    openPanel('logs');
+    setNotice({ kind: 'info', text: words.differSince(step, entry.index) });
   };
+  pause();
+  if ('problem' in parsed || differingEntry(timeline.worldAt(0).hosts) !== null) return arrive(0);
+  const played = { us: timeline.endUs, steps: timeline.steps };
+  follow(app, new StopSearch(timeline, [breakpointOf(parsed.query)], 0, played), 1, arrive);
+}
+
+function follow(app: App, search: StopSearch, direction: 1 | -1, arrive: (found: number | null) => void): void {
   for (let nth = 0; nth < SLICES_AT_ONCE; nth++) {
     const found = search.slice(direction);
     if (found !== undefined) return arrive(found);

@@ -45,7 +45,7 @@ export function spaceTimeFrame(
   top = 26,
 ): SpaceTimeFrame {
   const bottom = Math.max(top + 40, size.height - AXIS);
-  const laneGap = Math.min(WIDEST_GAP, (bottom - claims * CLAIM_ROW - top - 6) / addresses.length);
+  const laneGap = Math.min(WIDEST_GAP, Math.max(30, bottom - claims * CLAIM_ROW - top - 6) / addresses.length);
   return { window, left: GUTTER, right: Math.max(GUTTER + 40, size.width), top, bottom, addresses, laneGap };
 }
 

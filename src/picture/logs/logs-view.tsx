@@ -7,13 +7,16 @@ import { useBrokenHere } from '../../page/shared/broken-here.ts';
 import { useConeClass } from '../../page/shared/cones.ts';
 import { type Drawn, useDrawnLogs } from '../../page/shared/drawn.ts';
 import { useSize } from '../../page/shared/use-size.ts';
+import { passedBeat } from '../../page/state/beats.ts';
 import { appStore, useApp } from '../../page/state/hooks.ts';
 import { openMenu } from '../../page/state/open-menu.ts';
 import { chosenPanels, keptPanels } from '../../page/state/panels.ts';
 import { isAsking } from '../../page/state/quiz.ts';
+import { runToDifferingLogs } from '../../page/state/run-to.ts';
 import { isInRoom } from '../../page/state/store.ts';
 import { useNames, useText } from '../../page/state/text.ts';
-import type { Scenario } from '../../run/scenario/types.ts';
+import type { AppState } from '../../page/state/types.ts';
+import type { BeatJson } from '../../run/scenario/types.ts';
 import { cellMarks, type LogCell, type LogsPicture, type LogsWish, logsPicture, placedCell } from '../figure/logs.ts';
 import {
   clickThing,
@@ -41,19 +44,26 @@ export function LogsView() {
   useEffect(() => (box.current === null ? undefined : watchLongPress(box.current)), [box]);
   return (
     <div className="logs-view" ref={box}>
-      {size.width > 0 && <Logs {...size} />}
+      {size.width > 0 && size.height > 0 && <Logs {...size} />}
     </div>
   );
 }
 
-/** A scene shows the marks that its texts speak of. Every scene has them in English. */
-const spokenOf = onceFor(({ beats, raft }: Scenario) => {
-  const said = beats?.map(({ text, question, because }) => [text.en, question?.en, because?.en]).join() ?? '';
+/** The marks that a stop speaks of. Every scene has its texts in English. */
+const spokenAt = onceFor(({ text, question, because }: BeatJson) => {
+  const said = [text.en, question?.en, because?.en].join();
   return {
     hasState: /\bappl(y|ie)|commitIndex|state machine/.test(said),
-    hasProgress: /nextIndex|matchIndex/.test(said) || raft?.pipelining === true,
+    hasProgress: /nextIndex|matchIndex/.test(said),
   };
 });
+
+/** A scene shows such marks at the stop that speaks of them, and all the time if a third of its stops do. */
+function speaksOf(state: AppState, marks: 'hasState' | 'hasProgress'): boolean {
+  const { beats = [] } = state.scenario;
+  const speaking = beats.filter((beat) => spokenAt(beat)[marks]);
+  return speaking.some((beat) => 3 * speaking.length >= beats.length || beat === passedBeat(state));
+}
 
 /** Whether somebody looks into the run: at a desk, outside of a scene or with the details open. */
 function useIsDebugging(): boolean {
@@ -68,7 +78,8 @@ function useWish(isDebugging: boolean): LogsWish {
   const playing = useApp((state) => state.playing);
   return {
     ...drawn,
-    ...(isDebugging ? { hasState: true, hasProgress: true } : spokenOf(scenario)),
+    hasState: useApp((state) => isDebugging || speaksOf(state, 'hasState')),
+    hasProgress: useApp((state) => isDebugging || scenario.raft?.pipelining === true || speaksOf(state, 'hasProgress')),
     name: useNames(),
     text: useText(),
     events: useMemo(() => (playing ? [] : drawn.timeline.eventsOf(drawn.step)), [playing, drawn]),
@@ -101,7 +112,7 @@ function Logs({ width, height }: Size) {
   const picture = logsPicture({ ...wish, from, hasRoles }, { width, height: height - (hasTools ? TOOLS : 0) });
   const { grid, rows, lastIndex } = picture;
   const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
-  const { logs: text, common } = wish.text;
+  const text = wish.text.logs;
   const lastFrom = lastIndex - (grid.last - grid.first);
   const slide = (by: number): void => setFrom(Math.max(1, Math.min(lastFrom, (from ?? grid.first) + by)));
   return (
@@ -121,20 +132,9 @@ function Logs({ width, height }: Size) {
           <Head key={facts.address} facts={facts} grid={grid} row={row} />
         ))}
         <g {...roleProps('grid', text.grid, { 'aria-colcount': Math.max(lastIndex, grid.last) })}>
-          {rows.map(({ address, isUp, member: { raft }, cells }, row) => {
-            const role = isUp ? common.roles[raft.role] : common.down;
-            const said = [text.row(wish.name(address), role, raft.currentTerm, raft.log.lastIndex)];
-            if (!wish.isAsking) said.push(text.short(raft.commitIndex, raft.lastApplied));
-            return (
-              <g key={address} {...roleProps('row', said.join(common.signs.part))}>
-                {cells.map(({ x, y, ...cell }, nth) => (
-                  <g key={cell.index} transform={`translate(${x} ${y})`}>
-                    <Cell {...cell} row={row} isTabStop={cells[nth] === focus} />
-                  </g>
-                ))}
-              </g>
-            );
-          })}
+          {rows.map((facts, row) => (
+            <Row key={facts.address} facts={facts} row={row} focus={focus} wish={wish} />
+          ))}
         </g>
         <g pointerEvents="none">
           <Marks marks={picture.marks} />
@@ -143,6 +143,11 @@ function Logs({ width, height }: Size) {
       </Drawing>
       {hasTools && (
         <div className="log-tools">
+          {isDebugging && lastIndex > 0 && (
+            <button type="button" onClick={() => runToDifferingLogs(appStore)}>
+              {text.toDifference}
+            </button>
+          )}
           {lastFrom > 1 && (
             <input
               type="range"
@@ -159,6 +164,28 @@ function Logs({ width, height }: Size) {
   );
 }
 
+function Row({ facts, row, focus, wish }: InRow & { readonly focus: LogCell | undefined; readonly wish: LogsWish }) {
+  const { address, isUp, member, cells } = facts;
+  const { role, currentTerm, log, commitIndex, lastApplied } = member.raft;
+  const { logs: text, common } = wish.text;
+  const said = [text.row(wish.name(address), isUp ? common.roles[role] : common.down, currentTerm, log.lastIndex)];
+  if (!wish.isAsking) said.push(text.short(commitIndex, lastApplied));
+  return (
+    <g {...roleProps('row', said.join(common.signs.part))}>
+      {cells.map(({ x, y, ...cell }, nth) => (
+        <g key={cell.index} transform={`translate(${x} ${y})`}>
+          <Cell {...cell} row={row} isTabStop={cells[nth] === focus} />
+        </g>
+      ))}
+    </g>
+  );
+}
+
+interface InRow {
+  readonly facts: LogsPicture['rows'][number];
+  readonly row: number;
+}
+
 /** A click on a fold brings its entries into sight. */
 function onClick(event: MouseEvent<SVGSVGElement>, grid: LogGrid, slide: (by: number) => void): void {
   const thing = selectionAt(event.target);
@@ -171,7 +198,7 @@ function onClick(event: MouseEvent<SVGSVGElement>, grid: LogGrid, slide: (by: nu
   else if (x > cellBox(grid, 0, last + 1).x && x < grid.right) slide(last - first);
 }
 
-function Head(props: { readonly facts: LogsPicture['rows'][number]; readonly grid: LogGrid; readonly row: number }) {
+function Head(props: InRow & { readonly grid: LogGrid }) {
   const { address, member, isUp, head } = props.facts;
   const { common, cluster } = useText();
   const role = isUp ? common.roles[member.raft.role] : common.down;

@@ -108,8 +108,8 @@ export function serverOnly(host: ClusterHost | null): ClusterHost | null {
 }
 
 /**
- * An entry at whose index another server has one of an older term; null while logs differ only in length. By log matching it
- * is enough to look at the last index that both have.
+ * The newer of the two entries with which two logs part; null while logs differ only in length. By log matching, two logs
+ * that agree at the last index that both have agree before it, too.
  */
 export function differingEntry(
   hosts: readonly ClusterHost[],
@@ -117,9 +117,11 @@ export function differingEntry(
   const logs = hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft.log] : []));
   for (const one of logs) {
     for (const other of logs) {
-      const index = Math.min(one.lastIndex, other.lastIndex);
-      const term = one.termAt(index) ?? 0;
-      if (term > (other.termAt(index) ?? term)) return { index, term };
+      let index = Math.min(one.lastIndex, other.lastIndex);
+      const folded = Math.max(one.baseIndex, other.baseIndex);
+      if (index <= folded || one.termAt(index) === other.termAt(index)) continue;
+      while (index - 1 > folded && one.termAt(index - 1) !== other.termAt(index - 1)) index--;
+      return { index, term: Math.max(one.termAt(index) ?? 0, other.termAt(index) ?? 0) };
     }
   }
   return null;

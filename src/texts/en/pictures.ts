@@ -115,6 +115,10 @@ export const logs = {
   snapshot: (index: number, term: number) => `snapshot ≤ ${index}, term ${term}`,
   snapshotShort: (index: number) => `≤ ${index}`,
   folded: (last: number) => (last === 1 ? '1' : `1–${last}`),
+  toDifference: 'Go to where two logs first differ',
+  differSince: (event: number, index: number) =>
+    `${event === 0 ? 'From the start' : `From event ${event} on`}, two servers have different entries at index ${index}.`,
+  neverDiffer: 'So far, no two servers have had different entries at the same index.',
   firstInSight: 'First index in sight',
   verdicts: {
     grant: 'so it votes yes',

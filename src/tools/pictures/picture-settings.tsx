@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { appStore } from '../../page/state/hooks.ts';
+import { pictureOf } from '../../page/state/picture.ts';
 import { stampsOf } from '../../page/state/stamps.ts';
 import { currentTimeline } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
@@ -74,19 +75,10 @@ export function figureNames({ shell, lessons }: Messages, isLesson: boolean): { 
 
 function choicesNow(text: Messages): readonly Picturable[] {
   const names = figureNames(text, appStore.getState().scenario.lesson !== undefined);
-  const known = new Set([...Object.values(names), text.shell.time]);
-  const parts = [...document.querySelectorAll<HTMLElement>('.region')].flatMap((part): Picturable[] => {
-    const isDrawn = part.getBoundingClientRect().width > 0 && part.querySelector('svg') !== null;
-    const name = nameOf(part);
-    return !isDrawn || name === '' || known.has(name) ? [] : [{ name, source: part }];
-  });
+  const plot = document.querySelector<HTMLElement>('.picture:has(svg)');
+  const picture = pictureOf(appStore.getState().scenario);
+  const parts = plot === null || picture === 'none' ? [] : [{ name: text.pictures.names[picture], source: plot }];
   return [...(Object.keys(FIGURES) as FigureName[]).map((source) => ({ name: names[source], source })), ...parts];
-}
-
-/** The part with tabs is called by the one that is open. */
-function nameOf(part: HTMLElement): string {
-  const tab = part.querySelector('[role="tab"][aria-selected="true"]');
-  return part.getAttribute('aria-label') ?? tab?.textContent ?? '';
 }
 
 export function fileNameOf({ name }: PictureSettings): string {

@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { openedMenu } from '../../../src/page/state/open-menu.ts';
+import { openPanel } from '../../../src/page/state/panels.ts';
 import { LogsView } from '../../../src/picture/logs/logs-view.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -144,4 +145,16 @@ it('shows nothing without pipelining', async () => {
   await openSceneAt('pipelining', 'one-at-a-time', 232);
   expect(screen.getByRole('row', { name: /^S1, leader, term 1: 4 entries/ })).toBeInTheDocument();
   expect(badges()).toEqual([]);
+});
+
+it.each([
+  ['two-leaders', en.logs.differSince(88, 2), { kind: 'entry', index: 2, term: 2 }],
+  ['figure-3-6', en.logs.differSince(0, 6), { kind: 'entry', index: 6, term: 5 }],
+  ['pipelining', en.logs.neverDiffer, null],
+])('finds where two logs of %s first differ, also when they are equal again', async (scene, said, entry) => {
+  await openSceneAt(scene, null, 3000);
+  openPanel('details');
+  render(<LogsView />);
+  await userEvent.click(screen.getByRole('button', { name: en.logs.toDifference }));
+  expect([app().notice?.text, app().selection]).toEqual([said, entry]);
 });

@@ -40,6 +40,8 @@ function answer(source: string): unknown {
 describe('a question', () => {
   it.each([
     ['leader(S1)', true],
+    ['logsDiffer', true],
+    ['S1.log == S2.log && S1.log != S3.log', true],
     ['leader(S2) || S1.commitIndex >= 1', true],
     ['leader(S1) && !leader(S2) && S3.up == false', true],
     ['count(role == "leader")', 1],
