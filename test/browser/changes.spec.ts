@@ -6,6 +6,7 @@ import { eachHand } from './each-hand.ts';
 import { expect, test } from './fixture.ts';
 import type { Hand } from './hands.ts';
 import { cluster, ELECTED_MS, momentAt, THREE_COMMANDS } from './moments.ts';
+import { take } from './palette.ts';
 import { eventsBetween, hashOf, open, openMoment, positionOf, scenarioOf, stepOf } from './raftlight.ts';
 import { server } from './things.ts';
 
@@ -46,15 +47,15 @@ async function forkInThePast(hand: Hand, page: Page): Promise<void> {
 eachHand('an action in the past keeps the old future on a branch', async (hand, page) => {
   await forkInThePast(hand, page);
   const forked = await hashOf(page);
-  if (hand.name === 'keys') await page.keyboard.press('b');
+  if (hand.name === 'keys') await page.keyboard.press('o');
   else {
-    await hand.press(page.locator('.topbar-branch'));
+    await hand.choose('cluster', menus.branches);
     await hand.press(inDialog(page, en.branches.switchToName('main')));
     await page.keyboard.press('Escape');
   }
   await expect.poll(async () => (await positionOf(page)).branch).toBe(1);
   expect(await actionsOf(page)).toEqual([]);
-  if (hand.name === 'keys') await page.keyboard.press('b');
+  if (hand.name === 'keys') await page.keyboard.press('o');
   else await hand.choose('cluster', menus.undo);
   await expect.poll(async () => (await positionOf(page)).branch).toBe(hand.name === 'keys' ? 2 : 1);
   if (hand.name === 'keys') expect(await hashOf(page)).toBe(forked);
@@ -99,7 +100,7 @@ eachHand('number of servers, seed, timer ranges and switches', async (hand, page
     seed: 77,
     raft: { electionTimeoutMs: [200, 400], heartbeatMs: 60, noOpOnElection: true },
   });
-  await page.keyboard.press('r');
+  await take(page, en.transport.jumpNext(en.transport.kinds.roleChanged));
   const step = await stepOf(page);
   const [event] = (await eventsBetween(page, step - 1, step)).filter(({ type }) => type === 'RoleChanged');
   expect(event?.step).toBe(step);

@@ -1,5 +1,7 @@
+import { en } from '../../src/texts/en/index.ts';
 import { complaints } from './axe.ts';
 import { expect, test } from './fixture.ts';
+import { take } from './palette.ts';
 import { dress, openScene } from './raftlight.ts';
 
 /** A scene that has a picture of its own, what is to be seen in it after its question, and after how many presses. */
@@ -9,11 +11,11 @@ const PICTURES: readonly (readonly [hash: string, stops: number, seen: string])[
   ['#/scene/term-is-a-clock', 3, '.two-clocks tr[aria-current]'],
 ];
 
-test('the pictures of scenes stand in place of the logs, and are for everybody', async ({ page }) => {
+test('the pictures of scenes stand beside the cluster, and are for everybody', async ({ page }) => {
   for (const [hash, stops, seen] of PICTURES) {
     await page.setViewportSize({ width: 1366, height: 768 });
     await openScene(page, hash);
-    for (let nth = 0; nth < stops; nth++) await page.keyboard.press('Shift+ArrowRight');
+    for (let nth = 0; nth < stops; nth++) await page.keyboard.press('ArrowRight');
     await expect(page.locator(seen).first()).toBeVisible();
     expect.soft(await complaints(page), `${hash}, light`).toEqual([]);
     await page.setViewportSize({ width: 390, height: 844 });
@@ -23,20 +25,27 @@ test('the pictures of scenes stand in place of the logs, and are for everybody',
   }
 });
 
-test('a key brings a picture and puts it away, the focus stays, and its times are set by keys', async ({ page }) => {
+test('a picture opens in any scene, and its times are set by keys', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openScene(page, '#/scene/first-election');
-  await page.keyboard.press('p');
+  await take(page, en.pictures.names.elections);
   const slider = page.getByRole('slider', { name: 'Election timeout' });
   await slider.focus();
   await page.keyboard.press('Home');
   await expect(slider).toHaveAttribute('aria-valuetext', '15 to 30 ms');
   await expect(page.getByText(/^In none of 200 runs|^\d+ of 200 runs had|^Half of 200 runs/)).toBeVisible();
-  await page.keyboard.press('p');
-  await expect(page.getByRole('button', { name: 'Show the picture' })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: 'Show the logs' })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: 'Show the picture' })).toBeFocused();
-  await expect(page.getByRole('heading', { name: /^Logs/ })).toBeVisible();
+  await page.getByRole('button', { name: en.pictures.tabs.elections, pressed: true }).press('Enter');
+  await expect(slider).toHaveCount(0);
+});
+
+test('in the room, an entry, a name and a message of the diagram open their menus', async ({ page }) => {
+  await openScene(page, '#/scene/two-leaders?m=stage&s=60');
+  for (const thing of ['[data-entry]', '[data-server]']) {
+    await page.locator(`.log-table ${thing}`).first().click();
+    await expect(page.getByRole('menu')).toBeVisible();
+    await page.keyboard.press('Escape');
+  }
+  await openScene(page, '#/scene/vector-clocks?m=stage&s=5');
+  await page.locator('.st-words text', { hasText: 'm1' }).click();
+  await expect(page.getByRole('menuitem', { name: en.menus.drop })).toBeVisible();
 });

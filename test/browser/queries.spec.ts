@@ -4,7 +4,7 @@ import { complaintsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { cluster, momentAt, THREE_COMMANDS } from './moments.ts';
 import { take } from './palette.ts';
-import { eventsBetween, openMoment, stepOf } from './raftlight.ts';
+import { eventsBetween, openMoment, openScene, stepOf } from './raftlight.ts';
 
 const { claims, dialogs, events, inspector, menus, order } = en;
 const words = dialogs.breakpoints;
@@ -35,6 +35,7 @@ async function stepsOf(page: Page, type: string, last: number): Promise<number[]
 
 test('breakpoints and properties by keys, and axe', async ({ page }) => {
   await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
+  await page.keyboard.press('p');
   const last = await stepOf(page);
   const votes = await stepsOf(page, 'VoteDecided', last);
   expect(votes.length).toBeGreaterThan(2);
@@ -76,6 +77,7 @@ test('breakpoints and properties by keys, and axe', async ({ page }) => {
 
 test('events searched, folded and lit by keys, and axe', async ({ page }) => {
   await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 900));
+  await page.keyboard.press('p');
   const last = await stepOf(page);
   const votes = await stepsOf(page, 'VoteDecided', last);
   await page.keyboard.press('e');
@@ -124,4 +126,14 @@ test('events searched, folded and lit by keys, and axe', async ({ page }) => {
   await expect(page.getByRole('dialog')).toBeVisible();
   await expectAccessible(page, 'dialog');
   await close(page);
+});
+
+test('two acts lead to the first event at which two logs differ', async ({ page }) => {
+  await openScene(page, '#/scene/two-leaders');
+  await page.keyboard.press('p');
+  await page.getByRole('button', { name: en.logs.toDifference }).click();
+  await expect(page.locator('.log-cell.selected')).toHaveAttribute('data-entry', '2 2');
+  await expect(page.locator('.notice')).toContainText(en.logs.differSince(await stepOf(page), 2));
+  await page.keyboard.press('Shift+ArrowLeft');
+  await expect(page.locator('.log-table [data-entry="2 2"]')).toHaveCount(0);
 });

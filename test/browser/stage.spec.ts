@@ -17,8 +17,8 @@ import { playToStops } from './stops.ts';
 /** Every stop of every scene on the stage: what its text names is in the picture, large enough, and nothing covers it. */
 
 const HEIGHT = 720;
-/** Capitals of the typeface are 0.698 of its size; they are 2.3 % of the height. */
-const LEAST_SIZE = (HEIGHT * 0.023 * 0.985) / 0.698;
+/** In the room, words are 3 % of the height, and single letters 2.5 %. */
+const leastSize = (said: string): number => HEIGHT * (said.length > 1 ? 0.03 : 0.025) - 0.1;
 
 test.use({ viewport: { width: 1280, height: HEIGHT } });
 
@@ -51,7 +51,7 @@ function namedIn({ scenario, timeline, stop, beat }: Told): { readonly said: str
   const events = [...text.matchAll(/[Ee]vents? ([a-z])\b/g)].map(([, event = '']) => `${event} `);
   return [
     ...(scenario.view?.stamps === undefined ? [] : events.map((said) => ({ said, in: /^text/ }))),
-    ...servers.map((said) => ({ said, in: /server-name|row-name|st-head|stage-list/ })),
+    ...servers.map((said) => ({ said, in: /server-name|row-name|st-head|vote-request|^span\S* in button/ })),
     ...indexes.map((index) => ({ said: String(index), in: /column-head/ })),
     ...values.map((said) => ({ said, in: /entry-command/ })),
   ];
@@ -63,28 +63,26 @@ function logsIn(world: World) {
 
 /** What the picture owes to its text, or shows otherwise than it is. */
 async function troublesAt(page: Page, told: Told): Promise<string[]> {
-  const pieces = await piecesOn(page);
-  const picture = pieces.filter(({ where }) => !where.includes('stage-heading') && !where.includes('stage-foot'));
+  const picture = await piecesOn(page);
   const isThere = (said: string, place: RegExp): boolean =>
     picture.some((piece: Piece) => place.test(piece.where) && piece.said.includes(said));
   const missing = namedIn(told).filter((named) => !isThere(named.said, named.in));
-  const small = picture.filter(({ size, where }) => size < LEAST_SIZE && !where.includes('button'));
+  const small = picture.filter(({ said, size, where }) => where.startsWith('text') && size < leastSize(said));
   return [
     ...missing.map(({ said, in: place }) => `${said} is not in sight (${place.source})`),
     ...small.map(({ said, size }) => `"${said}" is only ${size.toFixed(1)} px high`),
     ...(await shownWrongly(page, told)),
-    ...(await page.locator('.stage-processes table').evaluateAll(cutTables)),
+    ...(await page.locator('.fitted, .logs-view').evaluateAll(cutTables)),
   ];
 }
 
 /** Runs in the page. */
-function cutTables(tables: readonly Element[]): string[] {
-  return tables.flatMap((table) => {
-    const { top, right, bottom } = table.getBoundingClientRect();
-    const room = table.closest('.stage-picture')?.getBoundingClientRect();
-    const fits = room !== undefined && top >= room.top - 1 && bottom <= room.bottom + 1 && right <= innerWidth;
-    return fits ? [] : ['the table of processes has no room'];
-  });
+function cutTables(boxes: readonly Element[]): string[] {
+  return boxes.flatMap(({ className, scrollWidth, scrollHeight, clientWidth, clientHeight }) =>
+    scrollWidth > clientWidth + 1 || scrollHeight > clientHeight + 1
+      ? `${className} needs ${scrollWidth}x${scrollHeight} px, and has ${clientWidth}x${clientHeight}`
+      : [],
+  );
 }
 
 /** No committed entry is drawn as one that can be lost, and no connection that is cut as one that is whole. */
@@ -105,9 +103,7 @@ async function shownWrongly(page: Page, { timeline, stop }: Told): Promise<strin
   );
   return page.evaluate(
     ([entries, isCut, messages, cards]) => {
-      const open = entries.filter(
-        (entry) => document.querySelector(`[data-entry="${entry}"] .entry-cell.open`) !== null,
-      );
+      const open = entries.filter((entry) => document.querySelector(`[data-entry="${entry}"].open`) !== null);
       const hasRing = document.querySelector('.stage-enlarged .server-node') !== null;
       const count = (parts: string): number => document.querySelectorAll(`.stage-enlarged ${parts}`).length;
       const marks = count(':is(.cut-line, .cut-mark)');

@@ -28,7 +28,7 @@ export function runTo(app: App, direction: 1 | -1): void {
 /** To the first event after which two servers have different entries at one index. The newer entry is selected. */
 export function runToDifferingLogs(app: App): void {
   app.playhead.settle();
-  const { language, seekStep, select, pause, setNotice } = app.getState();
+  const { scenario, language, seekStep, select, pause, setNotice } = app.getState();
   const timeline = currentTimeline(app.getState());
   const parsed = parseCondition('logsDiffer');
   const words = messagesOf(language).logs;
@@ -42,8 +42,10 @@ export function runToDifferingLogs(app: App): void {
   };
   pause();
   if ('problem' in parsed || differingEntry(timeline.worldAt(0).hosts) !== null) return arrive(0);
-  const played = { us: timeline.endUs, steps: timeline.steps };
-  follow(app, new StopSearch(timeline, [breakpointOf(parsed.query)], 0, played), 1, arrive);
+  // What is planned belongs to the run, with the second that follows it, also where it has not been played yet.
+  const plannedUs = (scenario.actions ?? []).reduce((last, { at = 0 }) => Math.max(last, at * 1000), 0) + US_PER_SECOND;
+  const whole = { us: Math.max(timeline.endUs, plannedUs), steps: timeline.steps + AHEAD.steps };
+  follow(app, new StopSearch(timeline, [breakpointOf(parsed.query)], 0, whole), 1, arrive);
 }
 
 function follow(app: App, search: StopSearch, direction: 1 | -1, arrive: (found: number | null) => void): void {

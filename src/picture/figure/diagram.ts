@@ -3,7 +3,7 @@ import { formatMs } from '../../base/time.ts';
 import { labelOf } from '../../engine/cluster/command-text.ts';
 import { laneTimesOf } from '../../run/timeline/lane-times.ts';
 import { type Passage, passagesBetween } from '../../run/timeline/passages.ts';
-import { type Box, between, boxAround, overlaps } from '../layout/point.ts';
+import { type Box, between, boxAround, ORIGIN, overlaps } from '../layout/point.ts';
 import {
   crowdPath,
   dotsPath,
@@ -19,7 +19,7 @@ import {
   xOf,
 } from '../layout/space-time.ts';
 import { laneMarks } from './lanes.ts';
-import { type Figure, type Look, type Mark, tenth } from './mark.ts';
+import { type Figure, groupAt, type Look, type Mark, tenth } from './mark.ts';
 import { lookOf } from './message-look.ts';
 import { type Station, stationsOf } from './stamps.ts';
 import { addressesIn, type Subject, uprightLine, widthOf, wordsAt } from './subject.ts';
@@ -30,6 +30,8 @@ type Shown = Pick<Subject, 'timeline' | 'step' | 'atUs' | 'name' | 'stamps' | 't
 /** The diagram as marks. The page also needs to know where messages and events lie, to light them and to answer clicks. */
 export interface DiagramPicture {
   readonly marks: readonly Mark[];
+  /** They lie on top, also of what the page lights. */
+  readonly labels: readonly Mark[];
   readonly slants: readonly Slant[];
   readonly stations: readonly Station[];
 }
@@ -48,19 +50,16 @@ export function diagramPicture(shown: Shown, frame: SpaceTimeFrame, stretch: Str
   const laneChanges = timeline.laneChanges.filter((change) => change.step <= step);
   const cutChanges = timeline.cutChanges.filter((change) => change.step <= step);
   const [lanes, signs] = laneMarks(frame, { laneChanges, cutChanges, endUs: atUs }, text.spacetime);
-  const layers = {
-    axis: axisMarks(frame, text),
-    lanes,
-    slants: stretch.passages === null ? crowdMarks(frame, shown) : slantMarks(slants),
-    commits: commitMarks(frame, stretch, shown),
-    signs,
-    words: [...commandMarks(frame, slants), ...tellingMarks(frame, slants, stations)],
-    stamps: stations.map(stationMark),
-  };
-  const marks = Object.entries(layers).map(
-    ([layer, inside]): Mark => ({ kind: 'group', x: 0, y: 0, marks: inside, className: `st-${layer}` }),
-  );
-  return { marks, slants, stations };
+  const layer = (className: string, inside: readonly Mark[]): Mark => groupAt(ORIGIN, inside, { className });
+  const marks = [
+    layer('st-axis', axisMarks(frame, text)),
+    layer('st-lanes', lanes),
+    layer('st-slants', stretch.passages === null ? crowdMarks(frame, shown) : slantMarks(slants)),
+    layer('st-commits', commitMarks(frame, stretch, shown)),
+  ];
+  const words = [...signs, ...commandMarks(frame, slants), ...tellingMarks(frame, slants, stations)];
+  const labels = [layer('st-words', words), layer('st-stamps', stations.map(stationMark))];
+  return { marks, labels, slants, stations };
 }
 
 /** Where the lanes begin, behind the longest name. */
@@ -97,8 +96,10 @@ export function diagramFigure(subject: Subject): Figure {
     name.isLesson === true ? text.spacetime.lessonLegend : text.spacetime.legend,
     ...(passages === null ? [text.figures.bars(step - fromStep)] : []),
   ].flatMap((note) => (widthOf(note, 12) <= room ? note : note.split(/(?<=[.;:，：。]) */)));
+  const picture = diagramPicture(subject, frame, { fromStep, toStep: step, passages });
   const marks = [
-    ...diagramPicture(subject, frame, { fromStep, toStep: step, passages }).marks,
+    ...picture.marks,
+    ...picture.labels,
     ...addresses.map((address) => laneName(frame, address, name(address))),
     ...notes.map((note, nth) => wordsAt(left, frame.bottom + 36 + nth * 17, note)),
   ];

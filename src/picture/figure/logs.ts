@@ -5,7 +5,7 @@ import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import type { Log } from '../../raft/log.ts';
 import type { Leader } from '../../raft/server.ts';
-import { fitted, lettersOf } from '../layout/letters.ts';
+import { fitted, lettersOf, textWidth } from '../layout/letters.ts';
 import {
   cellBox,
   endOf,
@@ -44,7 +44,8 @@ import {
   railMarks,
   tornMark,
 } from './log-row.ts';
-import type { Figure, Look, Mark } from './mark.ts';
+import { type Figure, groupAt, type Look, type Mark } from './mark.ts';
+import { OCTAGON } from './notes.ts';
 import { levelLine, type Subject, uprightLine, widthOf, wordsAt } from './subject.ts';
 
 /** The moment whose logs are drawn, and what is shown besides the entries. */
@@ -192,8 +193,7 @@ function numberMarks({ grid, committed }: Table, indexes: readonly number[]): Ma
 function committedMarks({ grid, rows, committed, text, width, hasState }: Table, hasOpen: boolean): Mark[] {
   const index = committed?.index ?? 0;
   const size = width < NARROW ? 12 : 14;
-  // These words are mostly narrow letters.
-  const wide = (words: string): number => widthOf(words, size) * 0.9;
+  const wide = (words: string): number => textWidth(words, size);
   const [x, y] = [endOf(grid, index), grid.bottom + NOTE / 2];
   const open = hasOpen ? text.logs.mayBeOverwritten : '';
   if (committed === null || index === 0) return hasOpen ? [wordsAt(x + 3, y, open, { size })] : [];
@@ -292,16 +292,12 @@ function legendMarks({ grid, leader, committed, text, hasState, hasProgress }: T
 
 /** The entries at fault, where the event broke a safety rule. The sign tells it to those who cannot see red. */
 function brokenMarks(table: Table): Mark[] {
-  const sign: Mark[] = [
-    { kind: 'path', d: 'M-3 -7h6l4 4v6l-4 4h-6l-4 -4v-6z', fill: 'violation-surface', stroke: 'paper' },
-    { kind: 'path', d: 'M0 -4v5M0 2.5v2', stroke: 'on-violation', thickness: 2 },
-  ];
   return (table.broken ?? []).flatMap(({ servers, index = 0 }) =>
     table.rows.flatMap(({ address, member }, row): Mark[] => {
       if (!servers.includes(address) || member.raft.log.entryAt(index) === undefined) return [];
       const { x, y, width } = cellBox(table.grid, row, index);
       const frame = framed(table, address, index, { stroke: 'violation', className: 'broken-cell' });
-      return [...frame, { kind: 'group', x: x + width - 3, y, marks: sign }];
+      return [...frame, groupAt({ x: x + width - 3, y }, OCTAGON.marks, { scale: 0.86 })];
     }),
   );
 }
@@ -311,7 +307,7 @@ export function cellMarks(cell: EntryLook): Mark[] {
 }
 
 export function placedCell(cell: LogCell): Mark {
-  return { kind: 'group', x: cell.x, y: cell.y, marks: cellMarks(cell) };
+  return groupAt(cell, cellMarks(cell));
 }
 
 /** All marks of the logs, where nothing can be clicked. */

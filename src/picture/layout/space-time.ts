@@ -71,7 +71,7 @@ export function laneY({ top, addresses, laneGap }: SpaceTimeFrame, address: numb
 export function timeTicks(frame: SpaceTimeFrame): readonly number[] {
   const { fromUs, spanUs } = frame.window;
   const scale = scaleLinear([fromUs, fromUs + spanUs], [frame.left, frame.right]);
-  return scale.ticks(Math.max(2, Math.floor((frame.right - frame.left) / 110))).filter((us) => us >= 0);
+  return scale.ticks(Math.max(2, Math.floor((frame.right - frame.left) / 90))).filter((us) => us >= 0);
 }
 
 /** A piece of a lane on which nothing changes. */

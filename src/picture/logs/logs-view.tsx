@@ -1,6 +1,15 @@
 import './logs.css';
 import { domAnimation, LazyMotion, m } from 'framer-motion';
-import { type KeyboardEvent, type MouseEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  memo,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react';
 import { useStore } from 'zustand';
 import { onceFor } from '../../base/once.ts';
 import { useBrokenHere } from '../../page/shared/broken-here.ts';
@@ -13,7 +22,7 @@ import { openMenu } from '../../page/state/open-menu.ts';
 import { chosenPanels, keptPanels } from '../../page/state/panels.ts';
 import { isAsking } from '../../page/state/quiz.ts';
 import { runToDifferingLogs } from '../../page/state/run-to.ts';
-import { isInRoom } from '../../page/state/store.ts';
+import { isEmbedded, isInRoom } from '../../page/state/store.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
 import type { BeatJson } from '../../run/scenario/types.ts';
@@ -40,11 +49,12 @@ const TOOLS = 24;
 /** All logs, aligned by index. They find their form from their box. */
 export function LogsView() {
   const [box, size] = useSize<HTMLDivElement>();
+  const isDebugging = useIsDebugging();
   usePatterns();
   useEffect(() => (box.current === null ? undefined : watchLongPress(box.current)), [box]);
   return (
     <div className="logs-view" ref={box}>
-      {size.width > 0 && size.height > 0 && <Logs {...size} />}
+      {size.width > 0 && size.height > 0 && <Logs {...size} isDebugging={isDebugging} />}
     </div>
   );
 }
@@ -68,8 +78,12 @@ function speaksOf(state: AppState, marks: 'hasState' | 'hasProgress'): boolean {
 /** Whether somebody looks into the run: at a desk, outside of a scene or with the details open. */
 function useIsDebugging(): boolean {
   const { details } = useStore(chosenPanels).chosen;
-  const hasDetails = useMemo(() => details ?? keptPanels.get().includes('details'), [details]);
-  return useApp((state) => !isInRoom(state) && (hasDetails || state.scenario.beats === undefined));
+  const kept = useSyncExternalStore(keptPanels.subscribe, keptPanels.get);
+  return useApp(
+    (state) =>
+      !isInRoom(state) &&
+      ((details ?? (!isEmbedded(state) && kept.includes('details'))) || state.scenario.beats === undefined),
+  );
 }
 
 function useWish(isDebugging: boolean): LogsWish {
@@ -103,8 +117,7 @@ function useFrom() {
   return [from, setFrom] as const;
 }
 
-function Logs({ width, height }: Size) {
-  const isDebugging = useIsDebugging();
+function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boolean }) {
   const wish = useWish(isDebugging);
   const [from, setFrom] = useFrom();
   const hasTools = !useApp(isInRoom);
@@ -143,7 +156,7 @@ function Logs({ width, height }: Size) {
       </Drawing>
       {hasTools && (
         <div className="log-tools">
-          {isDebugging && lastIndex > 0 && (
+          {isDebugging && (
             <button type="button" onClick={() => runToDifferingLogs(appStore)}>
               {text.toDifference}
             </button>

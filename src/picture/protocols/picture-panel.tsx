@@ -37,7 +37,7 @@ export default function PicturePanel() {
 }
 
 /** The forms of pictures.css, from the roomiest on. */
-const FORMS = ['', 'small', 'small brief', 'small brief tight'];
+const FORMS = ['', 'small', 'small brief', 'small brief low', 'small brief tight'];
 
 /** Sets words and tables in the roomiest form that fits the box. While a run plays they do not grow again, so that they stand still. */
 export function Fitted({ className, children }: { readonly className: string; readonly children: ReactNode }) {

@@ -92,13 +92,13 @@ function Accepted(props: {
   readonly said: string;
 }) {
   const { host, hosts, said } = props;
-  const asking = useApp(isAsking);
+  const [asking, height] = [useApp(isAsking), useApp(isInRoom) ? 20 : 30];
   const proposalOf = ({ state }: ClusterHost) => (state.kind === 'process' ? state.values['accepted'] : null);
   const own = proposalOf(host);
   if (typeof own !== 'object' || own === null) return said;
   const copies = hosts.filter((other) => String(proposalOf(other)) === String(own)).length;
   const [term, command] = [Number(own[0]), String(own[1])];
-  const size = { width: 32 + command.length * 9, height: 26 };
+  const size = { width: 48 + command.length * 9, height };
   const state = asking ? 'plain' : 2 * copies > hosts.length ? 'committed' : 'open';
   return (
     <Drawing {...size} {...roleProps('img', `${command} (${term})`)}>

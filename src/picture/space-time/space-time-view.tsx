@@ -109,6 +109,7 @@ function Diagram() {
           {hasEffects && <ConeArea frame={frame} timeline={timeline} cones={cones} side="future" />}
           <KeptMarks marks={picture.marks} />
           {!playing && <Lights {...{ frame, timeline, step, slants, kept }} cones={selected && cones} />}
+          <KeptMarks marks={picture.labels} />
           {!asking && <ClaimRows frame={frame} timeline={timeline} />}
           <g>
             {frame.addresses

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { svgOf } from '../../../src/picture/figure/svg.ts';
+import { en } from '../../../src/texts/en/index.ts';
 import { frameAt, stretchOf } from '../../../src/tools/pictures/recorder.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { sceneOf, subjectAt } from '../../picture/figure/moments.ts';
@@ -10,8 +11,8 @@ const timeOf = (frame: number): number => 85_000 + frame * 10_000;
 
 test.beforeEach(async ({ page }) => {
   await page.goto('/#/scene/figure-3-8/off?s=60');
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('button', { name: 'Save a picture or recording' }).click();
+  await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
+  await page.getByRole('button', { name: en.figures.open }).click();
 });
 
 test('a long recording says how far it is, and can be ended by the key that began it', async ({ page }) => {

@@ -1,12 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { FORMATS } from '../../../src/picture/figure/picture.ts';
+import { en } from '../../../src/texts/en/index.ts';
 import { expect, test } from '../../browser/fixture.ts';
+import { take } from '../../browser/palette.ts';
 import { sceneOf, subjectAt } from '../../picture/figure/moments.ts';
 
 async function openWindow(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('button', { name: 'Save a picture or recording' }).click();
+  await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
+  await page.getByRole('button', { name: en.figures.open }).click();
 }
 
 async function save(page: Page, kind: string): Promise<{ readonly name: string; readonly bytes: Buffer }> {
@@ -35,7 +37,7 @@ test('the page saves a moment with the same bytes as a program without a page, a
 test('a picture that only the page has is saved as it is on show', async ({ page }) => {
   await page.goto('/#/scene/figure-3-8');
   await expect(page.locator('.log-table')).toBeVisible();
-  await page.keyboard.press('p');
+  await take(page, en.pictures.names.elections);
   await expect(page.locator('.elections svg')).toBeVisible();
   await openWindow(page);
   await page.getByLabel('Picture of').selectOption('How long until somebody leads');
