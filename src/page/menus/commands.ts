@@ -16,7 +16,7 @@ import { startScheduling, stopScheduling } from '../choices/scheduling.ts';
 import { breakpointOf } from '../state/breakpoints.ts';
 import { type Command, type CommandContext, command, type MenuText } from '../state/command.ts';
 import { appStore } from '../state/hooks.ts';
-import { naming } from '../state/not-loaded.ts';
+import { naming } from '../state/missing.ts';
 import { openDialog, type PlainDialog } from '../state/open-dialog.ts';
 import { isSelection, type MenuTarget } from '../state/open-menu.ts';
 import { openPanel, searchEvents } from '../state/panels.ts';

@@ -3,12 +3,11 @@ import { loadMessages } from '../../texts/index.ts';
 import { loadEngine } from '../state/engine.ts';
 import { appStore } from '../state/hooks.ts';
 import { keepTrying, type Thing, useMissing } from '../state/missing.ts';
-import { Coming, ComingDrawn } from './coming.tsx';
-import { Missing, Part } from './part.tsx';
+import { Coming, ComingDrawn, Missing, Part } from './part.tsx';
 
 /**
  * A component that the first picture does without: it comes when it is first shown, together with its words. If it does
- * not come, a part says so in its own place. Every other thing has none, and src/page/shell/troubles.tsx speaks for it.
+ * not come, a part says so in its own place. Every other thing has none, and src/page/shell/shell.tsx speaks for it.
  *
  * `lazy` of React would do the same, but `Suspense` holds back for 300 ms what is already here.
  */

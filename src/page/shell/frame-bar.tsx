@@ -1,7 +1,6 @@
 import { type MouseEvent, useEffect, useState, useSyncExternalStore } from 'react';
 import { Icon } from '../../picture/marks/icons.tsx';
-import { pageAddress } from '../shared/page-address.ts';
-import { isSandboxed, submitForms } from '../shared/sandbox.ts';
+import { isSandboxed, pageAddress, submitForms } from '../shared/page-address.ts';
 import { appStore, useApp } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { toggleFullScreen } from '../state/presenting.ts';

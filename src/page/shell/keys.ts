@@ -87,7 +87,8 @@ export function listenToKeys(app: App): () => void {
     const key = nameOf(event);
     const handle = event.defaultPrevented || event.altKey || isTaken(key, event.target) ? null : handlerOf(key, app);
     if (handle === null) return;
-    event.preventDefault();
+    // With Esc the browser closes what it has opened itself.
+    if (key !== 'Esc') event.preventDefault();
     // The key of a clicker that is held down counts once.
     if (!event.repeat || !isInRoom(app.getState())) handle(app);
   };

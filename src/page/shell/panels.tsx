@@ -117,6 +117,8 @@ export function useSlots(layout: Layout): readonly (readonly View[])[] {
   const [main = 'cluster'] = given.includes('cluster') ? [] : given;
   const beside = open.filter((panel) => panel !== main);
   if (layout === 'phone' || layout === 'sideways') return [[main, ...(isPage ? offered : beside)]];
+  // Raft on one page needs the whole height.
+  if (beside.length === 2 && beside.includes('rules')) return [[main], beside];
   const sharing = (beside.length > 2 ? SHARING[layout] : undefined) ?? beside.map((panel) => [panel]);
   const slots = sharing.map((panels) => panels.filter((panel) => beside.includes(panel)));
   return [[main], ...slots.filter((panels) => panels.length > 0)];

@@ -57,8 +57,8 @@ export function Shell() {
       <Dialogs />
       <div id={TROUBLES} className="troubles">
         <Progress />
-        {kind !== 'place' && <Notice />}
         <NotLoaded />
+        {kind !== 'place' && <Notice />}
       </div>
     </div>
   );

@@ -1,4 +1,5 @@
 import { defaultScenario } from '../../run/scenario/defaults.ts';
+import { messagesOf } from '../../texts/index.ts';
 import { loadEngine } from '../state/engine.ts';
 import { FIRST_MOMENT_US } from '../state/first-moment.ts';
 import { keepTrying } from '../state/missing.ts';
@@ -34,9 +35,15 @@ export async function takeOver(app: App): Promise<void> {
     app.setState(Object.fromEntries(NEEDS_ENGINE.map((name) => [name, actions[name]])));
     goOn(app);
   });
+  let lastAct = '';
   const later = (name: (typeof NEEDS_ENGINE)[number]) => {
-    return (...given: unknown[]): void =>
+    return (...given: unknown[]): void => {
+      // Whoever sees no effect clicks again, and means the same crash.
+      if (name === 'act' && lastAct === JSON.stringify(given)) return;
+      lastAct = JSON.stringify(given);
+      actions.setNotice({ kind: 'info', text: messagesOf(app.getState().language).shell.kept });
       void ready.then(() => (app.getState()[name] as (...all: unknown[]) => void)(...given));
+    };
   };
   app.setState(Object.fromEntries(NEEDS_ENGINE.map((name) => [name, later(name)])));
   await ready;

@@ -1,10 +1,90 @@
+import { messagesOf } from '../../texts/index.ts';
+import { loadLanguage } from '../../texts/lessons.ts';
+import type { Thing } from '../state/missing.ts';
+import { keepTrying, NotLoaded } from '../state/missing.ts';
+import { keptPreferences } from '../state/preferences.ts';
+import { openFile } from '../state/share.ts';
+import { type App, isEmbedded } from '../state/store.ts';
+import { tools } from '../state/tool.ts';
+
 /** What the page loads after its first picture, in one piece. */
 
 export { listenToKeys } from '../shell/keys.ts';
 export { keepAddress } from './address.ts';
 export { offerConsole } from './console.ts';
-export { tellFailedDeeds } from './failed-deeds.ts';
-export { listenToDrops } from './file-drop.ts';
 export { listenToHost } from './host.ts';
-export { keepOffline } from './offline.ts';
-export { followOtherTabs } from './other-tabs.ts';
+
+/**
+ * What a person does may need files that come only then: a scene, a language, the protocol of a lesson. If they do not
+ * come, nothing has changed, and the page says so. This is for everything that nobody else waits for.
+ */
+export function tellFailedDeeds(app: App): void {
+  // Vite tells of each import that failed, and then throws the same error.
+  const failed = new WeakSet<Error>();
+  addEventListener('vite:preloadError', ({ payload }) => failed.add(payload));
+  addEventListener('unhandledrejection', (event) => {
+    const thing = thingOf(event.reason, failed);
+    if (thing === null) return;
+    event.preventDefault();
+    const { things, tryLater } = messagesOf(app.getState().language).missing;
+    app.getState().setNotice({ kind: 'problem', text: `${things[thing]} ${tryLater}` });
+  });
+}
+
+function thingOf(reason: unknown, failed: WeakSet<Error>): Thing | null {
+  if (reason instanceof NotLoaded) return reason.thing;
+  return reason instanceof Error && failed.has(reason) ? 'file' : null;
+}
+
+/** Files dropped anywhere on the page are opened: a scenario, or what a tool knows. */
+export function listenToDrops(app: App): void {
+  const carriesFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
+  document.addEventListener('dragover', (event) => {
+    if (carriesFile(event)) event.preventDefault();
+  });
+  document.addEventListener('drop', (event) => {
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length === 0) return;
+    event.preventDefault();
+    void open(app, files);
+  });
+}
+
+/** A single file may be a scenario; what cannot be read is answered with a sentence. */
+async function open(app: App, files: readonly File[]): Promise<void> {
+  const [file, ...more] = files;
+  const outcome = file === undefined || more.length > 0 ? null : await openFile(app, file);
+  if (outcome !== null && outcome.kind !== 'problem') return;
+  for (const { openFiles } of tools()) if ((await openFiles?.(files)) === true) return;
+  if (file === undefined || outcome === null) return;
+  app.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
+}
+
+/**
+ * Keeps all of the page for times without a network, where it is served with a service worker (scripts/vite): not by the
+ * development server, nor where the page is one file that needs nothing else. Without it the page is the same.
+ */
+export function keepOffline(): void {
+  if (document.querySelector('link[rel="manifest"]') === null) return;
+  try {
+    navigator.serviceWorker.register('./service-worker.js').catch(() => undefined);
+  } catch {
+    // Not over plain http, nor in a frame without an origin.
+  }
+}
+
+/** What a person chooses in one tab holds in all. Returns how to stop following. */
+export function followOtherTabs(app: App): () => void {
+  const follow = (): void => {
+    if (isEmbedded(app.getState())) return;
+    const { preferences: before, languageOfLink } = app.getState();
+    const preferences = keptPreferences.get();
+    if (preferences === before) return;
+    app.setState({ preferences });
+    const { language } = preferences;
+    if (language === null || language === before.language || languageOfLink) return;
+    void keepTrying('language', () => loadLanguage(language)).then(() => app.setState({ language }));
+  };
+  addEventListener('storage', follow);
+  return () => removeEventListener('storage', follow);
+}

@@ -1,3 +1,4 @@
+import { nextTry } from '../state/missing.ts';
 import type { App } from '../state/store.ts';
 
 /** Keeps the document's theme, motion and language as the person prefers, or else as the system says. */
@@ -20,4 +21,18 @@ export function followPreferences(app: App): void {
     if (!isSame || state.language !== before.language) apply();
   });
   apply();
+}
+
+/** A style sheet that did not come is asked for again: what Vite adds to `import()` asks for each only once. */
+export function keepStyled(): void {
+  addEventListener('error', ({ target }) => void askAgain(target), true);
+  // A module waits for the style sheets of the page itself: if they are not here by now, they have failed.
+  const isStyled = getComputedStyle(document.documentElement).getPropertyValue('--text') !== '';
+  if (!isStyled) for (const link of document.querySelectorAll('link')) void askAgain(link);
+}
+
+async function askAgain(failed: EventTarget | null): Promise<void> {
+  if (!(failed instanceof HTMLLinkElement) || failed.rel !== 'stylesheet') return;
+  await nextTry();
+  failed.replaceWith(failed.cloneNode());
 }

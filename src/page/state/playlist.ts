@@ -11,7 +11,7 @@ import {
 import { openScene } from '../../run/scenario/scene.ts';
 import { type LinkView, sceneLink } from '../../run/scenario/scene-link.ts';
 import { keptValue } from './kept.ts';
-import { naming } from './not-loaded.ts';
+import { naming } from './missing.ts';
 import { closePlace } from './place.ts';
 import type { App } from './store.ts';
 import type { AppState } from './types.ts';

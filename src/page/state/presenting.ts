@@ -5,7 +5,7 @@ import { beatsOf, stopOf } from './beats.ts';
 import { planOf } from './branching.ts';
 import { display } from './display.ts';
 import { appStore } from './hooks.ts';
-import { naming } from './not-loaded.ts';
+import { naming } from './missing.ts';
 import { neighbourOf, openRef, withMode } from './playlist.ts';
 import { comparePlaces, type OnQuestion, questionAt, SHOWN, showWithoutGuess } from './quiz.ts';
 import { type App, goTo, isEmbedded, isInRoom } from './store.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
 import { Icon } from '../../picture/marks/icons.tsx';
-import { isSandboxed } from '../shared/sandbox.ts';
+import { isSandboxed } from '../shared/page-address.ts';
 import { useText } from '../state/text.ts';
 import './controls.css';
 import './dialogs.css';

@@ -88,6 +88,7 @@ export const shell = {
   stop: 'Stop here',
   panels: 'Beside the picture:',
   all: 'All',
+  kept: 'One moment: this happens as soon as the simulator has loaded.',
   dismiss: 'Close',
   blank: 'The picture is off. Click, or press B or the full stop, to bring it back.',
 };

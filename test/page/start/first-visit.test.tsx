@@ -37,8 +37,10 @@ it('shows the recorded start exactly as the engine does, and goes on from there'
 it('does what was clicked before the engine was there as soon as it is', async () => {
   const { appStore, takeOver, drawn } = await firstVisit();
   const ready = takeOver();
-  act(() => appStore.getState().act({ do: 'crash', server: 1 }));
+  for (const _ of ['a click', 'an impatient one']) act(() => appStore.getState().act({ do: 'crash', server: 1 }));
+  expect(appStore.getState().notice?.text).toMatch(/^One moment/);
   expect(drawn()[1]).toContain('S1, leader');
   await act(() => ready);
+  expect(appStore.getState().branches[0]?.timeline.spec.actions).toHaveLength(1);
   expect(drawn()[1]).toContain('S1, crashed');
 });

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { followOtherTabs } from '../../../src/page/start/other-tabs.ts';
+import { followOtherTabs } from '../../../src/page/start/later.ts';
 import { createApp } from '../../../src/page/state/store.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { loadMessages } from '../../../src/texts/index.ts';

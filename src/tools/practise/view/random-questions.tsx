@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Words } from '../../../page/headline/said.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { appStore, useApp } from '../../../page/state/hooks.ts';
-import { naming } from '../../../page/state/not-loaded.ts';
+import { naming } from '../../../page/state/missing.ts';
 import { closePlace } from '../../../page/state/place.ts';
 import { goToBeat, makeNext } from '../../../page/state/presenting.ts';
 import { inPlaceOf } from '../../../page/state/quiz.ts';
