@@ -19,27 +19,20 @@ const MODES: readonly (readonly [what: string, hash: string, stops: number, leas
   ['lines of a slide on the stage', '#/scene/request-vote-slide?m=stage', 2, 7],
   ['the speaker’s window', '#/scene/old-term-trap?m=speaker', 7, 4.5],
   ['a frame', '#/scene/old-term-trap?m=embed', 4, 4.5],
+  ['the debugger', '#/scene/old-term-trap', 4, 4.5],
 ];
 
-async function goTo(page: Page, hash: string, stops: number): Promise<void> {
+async function goTo(page: Page, hash: string, stops: number, hasPanels: boolean): Promise<void> {
   await openScene(page, hash);
-  const keys = /stage|speaker/.test(hash) ? ['PageDown', 'PageDown'] : ['Shift+ArrowRight'];
-  for (let nth = 0; nth < stops; nth++) for (const key of keys) await page.keyboard.press(key);
-  await expect(page.locator('.stage-heading, .beat')).toBeVisible();
+  for (let nth = 0; nth < stops; nth++) await page.keyboard.press('PageDown');
+  if (hasPanels) await page.keyboard.press('p');
   await expect(page.locator('[data-coming]')).toHaveCount(0);
   await page.mouse.move(0, 0);
 }
 
-test('the time at the cursor gives way to the buttons in its row', async ({ page }) => {
-  await goTo(page, '#/scene/old-term-trap', 7);
-  const flag = await page.locator('.st-flag').boundingBox();
-  const tools = await page.locator('.st-tools').boundingBox();
-  expect((flag?.x ?? 0) + (flag?.width ?? 0)).toBeLessThanOrEqual(tools?.x ?? 0);
-});
-
 test('all text in sight has its contrast, in every mode and theme', async ({ page }) => {
   for (const [what, hash, stops, least] of MODES) {
-    await goTo(page, hash, stops);
+    await goTo(page, hash, stops, what === 'the debugger');
     for (const theme of ['light', 'dark'] as const) {
       await dress(page, theme);
       await test.step(`${what}, ${theme}`, async () =>

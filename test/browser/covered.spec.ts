@@ -7,6 +7,7 @@ import { sceneLink } from '../../src/run/scenario/scene-link.ts';
 import { toSpec } from '../../src/run/scenario/spec.ts';
 import type { PlacedActionJson } from '../../src/run/scenario/types.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
+import { en } from '../../src/texts/en/index.ts';
 import { coveredOn } from './covered.ts';
 import { expect, test } from './fixture.ts';
 import { cluster, momentAt } from './moments.ts';
@@ -87,12 +88,22 @@ async function troublesAt(page: Page, moments: readonly Moment[]): Promise<strin
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, moments[0]?.hash ?? '');
   const troubles: string[] = [];
+  let looked = 0;
   for (const { said, hash, world } of moments) {
     await page.evaluate((to) => location.assign(to), hash);
     await expect.poll(() => hashOf(page), { message: said, intervals: [10] }).toBe(stateHash(world));
     await page.evaluate(settled);
+    if (!(await page.locator('.cluster-drawing').isVisible())) {
+      // On a phone the cluster is behind a tab then. A room gives its whole width to some other pictures.
+      if (await page.locator('.shell-stage').isVisible()) continue;
+      await page.getByRole('tab', { name: en.shell.cluster }).click();
+      await page.evaluate(settled);
+    }
+    looked++;
     troubles.push(...(await coveredOn(page, world)).map((trouble) => `${said}: ${trouble}`));
   }
+  expect(looked, 'moments with a cluster on show').toBeGreaterThan(0);
+  if (isAll) process.stdout.write(`${looked} of ${moments.length} moments show a cluster\n`);
   return troubles;
 }
 
@@ -115,7 +126,6 @@ for (const [nth, [screen, width, height, view]] of SCREENS.entries()) {
     test('at the stops of scenes', async ({ page }) => {
       const scenes = SCENES.filter((_, scene) => scene % EVERY === nth % EVERY);
       const stops = (await Promise.all(scenes.map(({ id }) => stopsOf(id, view)))).flat();
-      expect(stops.length).toBeGreaterThan(0);
       expect(await troublesAt(page, stops)).toEqual([]);
     });
 

@@ -1,9 +1,10 @@
+import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { eachHand } from './each-hand.ts';
 import { expect, test } from './fixture.ts';
 import { cluster, ELECTED_MS, momentAt, THREE_COMMANDS } from './moments.ts';
 import { openMoment } from './raftlight.ts';
-import { entry, link, message, server, type Thing } from './things.ts';
+import { entry, link, message, server, spotOn, type Thing } from './things.ts';
 
 const { inspector } = en;
 
@@ -54,16 +55,22 @@ const SELECTIONS: readonly { what: string; atMs: number; thing: Thing; shows: re
   },
 ];
 
+/** Opens a panel, unless it is open already. */
+async function show(page: Page, name: string): Promise<void> {
+  const button = page.locator('.panel-row').getByRole('button', { name, exact: true });
+  if ((await button.getAttribute('aria-pressed')) === 'false') await button.click();
+}
+
 eachHand('whatever is selected shows every field in the inspector', async (hand, page) => {
   for (const { what, atMs, thing, shows, noKeys } of SELECTIONS) {
     if (noKeys === true && hand.name === 'keys') continue; // a link is changed from the palette
     await test.step(what, async () => {
       await openMoment(page, await momentAt(cluster(THREE_COMMANDS), atMs));
-      if (hand.name === 'touch') await hand.press(page.getByRole('tab', { name: en.shell.logs }));
+      await show(page, en.shell.details);
       await hand.select(thing);
-      const panel = page.getByRole('complementary', { name: inspector.region });
-      if (hand.name === 'touch') await hand.press(page.getByRole('tab', { name: en.shell.inspector }));
+      const panel = page.locator('.region-details');
       for (const words of shows) await expect(panel).toContainText(words);
+      await page.keyboard.press('Escape');
     });
   }
 });
@@ -71,15 +78,43 @@ eachHand('whatever is selected shows every field in the inspector', async (hand,
 eachHand('an event of the list explains itself', async (hand, page) => {
   const moment = await momentAt(cluster(THREE_COMMANDS), ELECTED_MS);
   await openMoment(page, moment);
-  if (hand.name === 'keys') {
-    // Of several tabs one is a tab stop; the arrows reach the others.
-    await hand.press(page.getByRole('tab', { name: en.shell.spaceTime }));
-    await page.keyboard.press('ArrowRight');
-  } else await hand.press(page.getByRole('tab', { name: en.shell.events }));
+  await show(page, en.shell.events);
   await hand.select({ kind: 'event', step: 7 });
-  if (hand.name === 'touch') await hand.press(page.getByRole('tab', { name: en.shell.inspector }));
-  const panel = page.getByRole('complementary', { name: inspector.region });
+  await show(page, en.shell.details);
+  const panel = page.locator('.region-details');
   await expect(panel).toContainText(inspector.eventNumber(7, '').split(',')[0] ?? '');
   await expect(panel).toContainText(en.ruleAndSource('electionRule'));
   await expect(panel).toContainText(inspector.because);
+});
+
+test('a click on a cut offers to restore it, and a click on a count lists its messages', async ({ page }) => {
+  const groups = [
+    ['S1', 'S2', 'S3'],
+    ['S4', 'S5', 'S6', 'S7', 'S8', 'S9'],
+  ];
+  const raft = { electionTimeoutMs: [150, 155] } as const;
+  await openMoment(page, await momentAt(cluster([{ at: 10, do: 'partition', groups }], { servers: 9, raft }), 156));
+  await page.locator('.message[data-count="5"] .message-body').first().click();
+  await expect(page.getByRole('menuitem')).toHaveCount(5);
+  await page.keyboard.press('Escape');
+  const { x, y } = await page.locator('.cut-line').evaluate((line: SVGPathElement) => {
+    const point = line.getPointAtLength(10).matrixTransform(line.getScreenCTM() ?? undefined);
+    return { x: point.x, y: point.y };
+  });
+  await page.mouse.click(x, y);
+  await page.getByRole('menuitem', { name: en.menus.healAll }).click();
+  await expect(page.locator('.cut-line')).toHaveCount(0);
+});
+
+test('the wheel enlarges the cluster around the pointer, also in the room', async ({ page }) => {
+  await openMoment(page, await momentAt(cluster(), ELECTED_MS, { mode: 'stage' }));
+  const before = await spotOn(page, server(3));
+  await page.mouse.move(before.x, before.y);
+  await page.mouse.wheel(0, -300);
+  const reset = page.getByRole('button', { name: en.cluster.resetZoom });
+  await expect(reset).toBeVisible();
+  const after = await spotOn(page, server(3));
+  expect(Math.hypot(after.x - before.x, after.y - before.y)).toBeLessThan(3);
+  await reset.click();
+  await expect(reset).toBeHidden();
 });

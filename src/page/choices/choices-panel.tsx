@@ -4,9 +4,10 @@ import { ELECTION_TIMER, TIMER_NAMES, type World } from '../../engine/cluster/ty
 import { choicesIn, isSameMessage } from '../../engine/simulation/choice.ts';
 import { type Address, type Choice, isClient } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
+import { glyphMarks } from '../../picture/figure/message-glyph.ts';
 import { lookOf } from '../../picture/figure/message-look.ts';
 import { hoverProps } from '../../picture/gestures/pointing.ts';
-import { MessageGlyph } from '../../picture/marks/glyphs.tsx';
+import { Marks } from '../../picture/marks/drawing.tsx';
 import { previewOf } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
 import { Button } from '../shared/button.tsx';
@@ -177,7 +178,11 @@ function ChoiceItem({ choice, place, world, preview, onTake }: Props) {
         {...hoverProps(thing)}
       >
         <svg className="choice-mark" width="28" height="28" viewBox="-13 -15 30 30" aria-hidden="true">
-          {envelope === undefined ? <OwnMark choice={choice} /> : <MessageGlyph look={lookOf(envelope.message)} />}
+          {envelope === undefined ? (
+            <OwnMark choice={choice} />
+          ) : (
+            <Marks marks={glyphMarks(lookOf(envelope.message))} />
+          )}
         </svg>
         <span className="choice-what">{what}</span> <span className="insp-note">{whenOf(choice, world, words)}</span>{' '}
         <span className="choice-would insp-note">{preview}</span>

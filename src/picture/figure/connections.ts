@@ -90,8 +90,8 @@ function takeShare(road: Road, wish: number, half: number, taken: Taken): number
 function cutSign(road: Road, isBothWays: boolean, taken: Taken): Mark {
   const share = takeShare(road, 0.5, 10, taken) ?? 0.5;
   const sign = signOf(isBothWays ? 'M-2.5 -8v16m5 -16v16' : 'M6 -7v14M-8 0h10m-4 -4l4 4l-4 4');
-  return groupAt(pointOn(road, share), [circleOf(10, { fill: 'paper' }), sign], {
-    turn: degreesOn(road, share),
+  const turned = groupAt(ORIGIN, [sign], { turn: degreesOn(road, share) });
+  return groupAt(pointOn(road, share), [circleOf(10, { fill: 'paper' }), turned], {
     className: 'cut-mark',
   });
 }

@@ -42,9 +42,14 @@ export function dashOf({ length, shareAt }: Gauge, world: World, atUs: number): 
 
 /** A gauge that goes clockwise around a point, from the top. */
 export function arcGauge({ x, y }: Point, radius: number, look: Look, shareAt: Gauge['shareAt']): Gauge {
-  const round = tenth(radius);
-  const half = `a${round} ${round} 0 0 1 0`;
-  const d = `M${tenth(x)} ${tenth(y - round)}${half} ${2 * round}${half} ${-2 * round}`;
+  // Four curves stand for the circle, because TikZ computes the arcs of an SVG inexactly.
+  const [round, near, far] = [tenth(radius), tenth(0.448 * radius), tenth(0.552 * radius)];
+  const half = [
+    [far, 0, round, near, round, round],
+    [0, far, -near, round, -round, round],
+  ];
+  const curves = [1, -1].flatMap((sign) => half.map((curve) => `c${curve.map((one) => sign * one).join(' ')}`));
+  const d = `M${tenth(x)} ${tenth(y - round)}${curves.join('')}`;
   return { mark: { kind: 'path', d, ...look }, length: 2 * Math.PI * round, shareAt };
 }
 

@@ -77,9 +77,11 @@ export class Notes {
     const half = { width: width / 2, height: height / 2 };
     // Words look best straight beside, above or below their owner.
     const outward = (Math.round(outwards(scene.ring, place) / (Math.PI / 2)) * Math.PI) / 2;
+    // The line and the messages of a client leave it towards the ring, so its words turn away from there first.
+    const sense = Math.sin(outwards(scene.ring, place) - outward) > 0.01 ? -1 : 1;
     const side = (share: number): number => Math.max(-1, Math.min(1, 2 * share));
     for (const { further, turn } of PLACES) {
-      const { x, y } = polar(ORIGIN, 1, outward + turn);
+      const { x, y } = polar(ORIGIN, 1, outward + sense * turn);
       const wish = {
         x: place.x + x * (radius + further) + side(x) * (half.width + own.width / 2),
         y: place.y + y * (radius + further) + side(y) * (half.height + own.height / 2),
@@ -205,7 +207,7 @@ export function leaseLeftUs(world: World, hostIndex: number, atUs: number): numb
 
 /** More writes than these are not told apart. */
 const MOST_BARS = 4;
-const DISK = 'M-7 -6a7 3 0 0 0 14 0a7 3 0 0 0 -14 0v12a7 3 0 0 0 14 0v-12';
+const DISK = 'M-7 -6c0 4 14 4 14 0c0 -4 -14 -4 -14 0v12c0 4 14 4 14 0v-12';
 
 /** The writes under way: a disk that fills, a bar for each write that waits its turn, and the messages that may not leave yet. */
 export function addDisk(notes: Notes, { address, writes }: ClusterHost): void {

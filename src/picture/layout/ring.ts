@@ -97,7 +97,8 @@ function ringAt({ width, height }: Size, count: number, scale: number): Ring {
 /** The ring with the largest servers between which messages still have room. */
 export function ringFor(size: Size, count: number): Ring {
   const apart = count >= MANY ? 1.45 : 1.75;
-  const largest = Math.min(count >= MANY ? 1 : LARGEST_SCALE, size.height / 310, size.width / 440);
+  const fitting = Math.min(size.height / 310, size.width / (count <= 3 ? 370 : 440));
+  const largest = Math.min(count >= MANY ? 1 : LARGEST_SCALE, fitting);
   for (let scale = largest; scale > SMALLEST_SCALE; scale *= 0.97) {
     const ring = ringAt(size, count, scale);
     const gaps = ring.places.slice(1).map((place, slot) => distance(place, ring.places[slot] ?? place));

@@ -58,7 +58,7 @@ function lineAround({ ring, order }: ClusterScene, group: readonly number[]): Po
   });
   const clearance = (line: readonly Point[]): number =>
     Math.min(
-      1.7 * OUTER_RADIUS * ring.scale,
+      1.25 * OUTER_RADIUS * ring.scale,
       ...line.flatMap((point) => ring.places.map((place) => distance(point, place))),
     );
   return cheapest(lines, (line) => -clearance(line)) ?? [];

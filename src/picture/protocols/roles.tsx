@@ -86,7 +86,13 @@ export default function Roles() {
   ];
   const label = pictures.names.roles + common.signs.colon + (sentence || text.rest);
   return (
-    <Drawing width="100%" height="100%" style={{ maxWidth: 420 }} viewBox="-24 0 200 100" {...roleProps('img', label)}>
+    <Drawing
+      width="100%"
+      height="100%"
+      style={{ maxWidth: 480, margin: 'auto' }}
+      viewBox="-24 0 200 100"
+      {...roleProps('img', label)}
+    >
       <Marks marks={marks} />
     </Drawing>
   );

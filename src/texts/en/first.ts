@@ -53,13 +53,11 @@ export const cluster = {
     new: (got: number, needed: number) => `new: ${got} of ${needed} votes`,
   },
   preVotes: (got: number, needed: number) => `${got} of ${needed} pre-votes`,
-  majority: 'majority',
   pips: { granted: 'granted', coming: 'on its way', refused: 'refused', silent: 'nothing yet' },
   voter: (name: string, state: string) => `${name}: ${state}`,
   dropToCutOff: (name: string) => `Drop to cut ${name} off`,
   dropToJoin: (name: string, others: string) => `Drop to put ${name} with ${others}`,
   resetZoom: 'Show all',
-  anotherServer: (servers: number) => `Start again with ${servers} servers`,
 };
 
 /** The names of the panels, and what a first visit says. */

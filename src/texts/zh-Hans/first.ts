@@ -44,13 +44,11 @@ export const cluster: Messages['cluster'] = {
     new: (got, needed) => `新：${got} / ${needed} 票`,
   },
   preVotes: (got, needed) => `${got} / ${needed} 张预投票`,
-  majority: '多数派',
   pips: { granted: '已投票', coming: '途中', refused: '已拒绝', silent: '尚无回音' },
   voter: (name, state) => `${name}：${state}`,
   dropToCutOff: (name) => `松开即隔离 ${name}`,
   dropToJoin: (name, others) => `松开即让 ${name} 与 ${others} 同组`,
   resetZoom: '显示全部',
-  anotherServer: (servers: number) => `用 ${servers} 台服务器重新开始`,
 };
 
 /** The names of the panels, and what a first visit says. */

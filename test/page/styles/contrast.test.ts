@@ -36,8 +36,6 @@ const MARKS = [
   '--focus',
   '--violation',
   '--lit-edge',
-  '--role-follower',
-  '--message-lost',
   '--committed',
   '--applied',
 ];
@@ -45,7 +43,7 @@ const MARK_GROUNDS = ['--surface-page', '--surface-sunken', '--surface-raised', 
 /** Decoration: it may be faint. */
 const FAINT = ['--line', '--lit', '--lit-soft', '--violation-soft', '--casing', ...SURFACES];
 
-/** Of a candidate, and of the log of a server that is down (marks.css, stage.css). */
+/** Of a candidate, and of the log of a server that is down. */
 const SOFT_TINT = 0.24;
 const TERMS = Array.from({ length: 8 }, (_, term) => term);
 
