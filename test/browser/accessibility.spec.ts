@@ -49,6 +49,9 @@ test.describe('the page', () => {
     await page.keyboard.press('Space');
     await expectAccessibleInDark(page, 'the first visit');
     await openMoment(page, await momentAt(cluster(THREE_COMMANDS), ELECTED_MS));
+    await page.keyboard.press('p');
+    await page.getByRole('tab', { name: en.shell.events }).click();
+    await page.getByRole('searchbox').waitFor();
     await expectAccessibleInDark(page, 'the current event');
     const hand = handOf('pointer', page);
     for (const [what, atMs, thing] of THINGS) {
@@ -56,7 +59,6 @@ test.describe('the page', () => {
       await hand.select(thing);
       await expectAccessibleInDark(page, what);
     }
-    await page.keyboard.press('Escape');
     await page.keyboard.press('n');
     await expect(page.getByRole('heading', { name: en.choices.title })).toBeFocused();
     await expectAccessibleInDark(page, 'choosing the next event');
@@ -93,7 +95,7 @@ test.describe('windows', () => {
 test.describe('phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('axe finds nothing serious on a phone, nor where a promise is broken', async ({ page }) => {
+  test('axe finds nothing serious on a phone, nor where a safety rule is broken', async ({ page }) => {
     await openFirst(page);
     await expectAccessible(page, 'the first visit');
     await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
@@ -102,6 +104,6 @@ test.describe('phone', () => {
       await expectAccessible(page, (await tab.textContent()) ?? '');
     }
     await openMoment(page, await momentAt(cluster([], { broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }), 200));
-    await expectAccessible(page, 'a broken promise');
+    await expectAccessible(page, 'a broken safety rule');
   });
 });

@@ -16,20 +16,20 @@ async function toQuestion(page: Page, key: string): Promise<void> {
   for (let nth = 0; nth < 30 && !(await isAsking()); nth++) await page.keyboard.press(key);
 }
 
-/** Whoever uses keys must never be thrown out of the card by what they press. */
-async function expectFocusInCard(page: Page): Promise<void> {
-  await expect(page.locator('.beat:focus, .beat :focus')).toHaveCount(1);
+/** Whoever uses keys must never be thrown out of the picture by what they press. */
+async function expectFocusInPicture(page: Page): Promise<void> {
+  await expect(page.locator('.live :focus')).toHaveCount(1);
 }
 
 test('a lecture is given by keys alone: answers, blank, pointer, pen, and on to the next scene', async ({ page }) => {
   const hand = handOf('keys', page);
-  const heading = page.locator('.stage-heading');
+  const heading = page.locator('.headline-main');
   const next = LECTURE_LIST[LECTURE_LIST.findIndex(({ id }) => id === 'old-term-trap') + 1];
   await openScene(page, '#/scene/old-term-trap?m=stage');
-  const answers = page.locator('.stage-answer');
-  await toQuestion(page, 'Space');
+  const answers = page.locator('.answer');
+  await toQuestion(page, 'ArrowRight');
   await expect(heading).toHaveText('Is x committed?');
-  for (const key of ['p', 'l']) {
+  for (const key of ['i', 'l']) {
     await page.keyboard.press(key);
     await expect(page.locator('.ink.active')).toHaveCount(1);
     await page.keyboard.press(key);
@@ -41,15 +41,15 @@ test('a lecture is given by keys alone: answers, blank, pointer, pen, and on to 
   await expect(page.getByLabel(en.shell.blank)).toHaveCount(0);
   await expect(heading).toHaveText('Is x committed?');
   await hand.press(answers.nth(1));
-  await expect(page.locator('.stage-answer.right')).toContainText('No, because x is from an older term');
-  const isLast = async () => (await heading.innerText()).includes('All servers will have y');
+  await expect(page.locator('.answer.right')).toContainText('No, because x is from an older term');
+  const isLast = async () => (await page.locator('.headline').innerText()).includes('All servers will have y');
   for (let nth = 0; nth < 20 && !(await isLast()); nth++) await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
   await expect.poll(() => page.url()).toContain(next?.id);
   await expect(heading).toHaveText(/What is the last index on S1 that can never be replaced/);
-  await expect(page.locator('.stage-tap')).toHaveText(quiz.tapIndex);
+  await expect(page.locator('.answers')).toContainText(quiz.tapIndex);
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.stage-tap')).toHaveText(quiz.index(2));
+  await expect(page.locator('.answers')).toContainText(quiz.index(2));
   await page.keyboard.press('q');
   await expect(page.getByRole('button', { name: en.topbar.share, exact: true })).toBeVisible();
 });
@@ -58,40 +58,40 @@ test('it is followed by keys alone: answers by number or Tab and Enter, and the 
   page,
 }) => {
   const hand = handOf('keys', page);
-  const card = page.locator('.beat');
+  const picture = page.locator('.live');
   await openScene(page, '#/scene/old-term-trap');
-  const answers = page.locator('.beat-choice');
-  await toQuestion(page, 'Shift+ArrowRight');
+  const answers = page.locator('.answer');
+  await toQuestion(page, 'ArrowRight');
   await page.keyboard.press('2');
-  await expect(card).toContainText(quiz.right);
-  await hand.press(card.getByRole('button', { name: quiz.again }));
+  await expect(picture).toContainText(quiz.right);
+  await hand.press(picture.getByRole('button', { name: quiz.again }));
   await expect(answers).toHaveCount(3);
-  await expectFocusInCard(page);
+  await expectFocusInPicture(page);
   await hand.press(answers.first());
-  await expect(card).toContainText(quiz.wrong);
-  await expectFocusInCard(page);
-  const way = card.getByRole('button', { name: en.beat.goOn });
+  await expect(picture).toContainText(quiz.wrong);
+  await expectFocusInPicture(page);
+  const way = picture.getByRole('button', { name: en.beat.goOn });
   await hand.press(way);
-  await expect(card).toContainText('S1 has crashed and S5 has restarted');
+  await expect(picture).toContainText('S1 has crashed and S5 has restarted');
   await expect(way).toBeFocused();
 });
 
 test('what a question asks for in the picture is chosen there by keys', async ({ page }) => {
   const hand = handOf('keys', page);
-  const card = page.locator('.beat');
+  const picture = page.locator('.live');
   await openScene(page, '#/scene/who-could-win');
-  await hand.press(card.getByRole('button', { name: en.beat.start }));
+  await toQuestion(page, 'ArrowRight');
   for (const id of [1, 3, 4]) {
     await hand.select(server(id));
-    await expect(card.getByRole('button', { name: `S${id}`, pressed: true })).toBeVisible();
+    await expect(picture.getByRole('button', { name: `S${id}`, exact: true, pressed: true })).toBeVisible();
   }
-  await hand.press(card.getByRole('button', { name: quiz.commit }));
-  await expect(card).toContainText(quiz.right);
-  await expectFocusInCard(page);
+  await hand.press(picture.getByRole('button', { name: quiz.commit }));
+  await expect(picture).toContainText(quiz.right);
+  await expectFocusInPicture(page);
   await openScene(page, '#/scene/safe-to-apply');
-  await hand.press(card.getByRole('button', { name: en.beat.start }));
+  await toQuestion(page, 'ArrowRight');
   await hand.select(entry(1, 2, 1));
-  await expect(card.getByRole('button', { name: quiz.index(2), pressed: true })).toBeVisible();
-  await hand.press(card.getByRole('button', { name: quiz.commit }));
-  await expect(card).toContainText(quiz.right);
+  await expect(picture.getByRole('button', { name: quiz.index(2), pressed: true })).toBeVisible();
+  await hand.press(picture.getByRole('button', { name: quiz.commit }));
+  await expect(picture).toContainText(quiz.right);
 });

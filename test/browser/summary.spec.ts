@@ -13,25 +13,29 @@ const commits = summary.clauses.leaderCommit;
 
 /** S1 commits an entry of an old term, as the rule against it is broken. */
 const COMMIT_STEP = 91;
-const AT_COMMIT = `#/scene/old-term-trap/off`;
 
 async function openCommit(page: Page): Promise<void> {
-  await open(page, AT_COMMIT);
-  for (let beat = 0; beat < 7; beat++) await page.keyboard.press('Shift+ArrowRight');
+  await open(page, '#/scene/old-term-trap/off');
+  for (const stop of [-1, 6]) await page.locator('.scrub-stop').nth(stop).dispatchEvent('pointerdown');
   await expect.poll(() => stepOf(page)).toBe(COMMIT_STEP);
 }
 
 test.describe('on a screen of 1366 by 768', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
-  test('all basic rules stand on one page without scrolling, and what ran last is lit', async ({ page }) => {
+  test('all basic rules stand on one page without scrolling, and the one that was used last is lit', async ({
+    page,
+  }) => {
     await openCommit(page);
     await page.keyboard.press('s');
     await expect(page1(page)).toBeVisible();
     const view = page1(page).locator('.summary-page');
-    expect(await view.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThanOrEqual(0);
+    await expect(clause(page, commits)).toBeInViewport({ ratio: 1 });
+    expect
+      .soft(await view.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight))
+      .toBeLessThanOrEqual(0);
     const sizes = await view.evaluate((element) =>
-      [...element.querySelectorAll('button, button span')].map((one) => parseFloat(getComputedStyle(one).fontSize)),
+      [...element.querySelectorAll('button, button *')].map((one) => parseFloat(getComputedStyle(one).fontSize)),
     );
     expect(Math.min(...sizes)).toBeGreaterThanOrEqual(12);
     const low = await view.evaluate(
@@ -45,14 +49,15 @@ test.describe('on a screen of 1366 by 768', () => {
     );
     await expect(clause(page, summary.clauses.appendNew)).not.toHaveAccessibleName(new RegExp(summary.now));
     await expect(clause(page, summary.clauses.allDisk)).toHaveAccessibleName(new RegExp(summary.timesSpoken(0)));
-    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('Shift+ArrowLeft');
     await expect(clause(page, commits)).not.toHaveAccessibleName(new RegExp(summary.now));
     await page.keyboard.press('s');
     await expect(page1(page)).toHaveCount(0);
   });
 
-  test('a rule lists where it was used, each a jump, and leads to the inspector and back', async ({ page }) => {
+  test('a rule lists where it was used, each a jump, and leads to Details', async ({ page }) => {
     await openCommit(page);
+    await page.keyboard.press('p');
     const chip = page.getByRole('button', { name: en.ruleAndSource('commitRule') });
     await chip.click();
     const places = page1(page).getByRole('region', { name: summary.where });
@@ -67,8 +72,7 @@ test.describe('on a screen of 1366 by 768', () => {
     await expect(page.getByRole('complementary', { name: inspector.region })).toContainText(
       en.ruleAndSource('commitRule'),
     );
-    await page.keyboard.press('s');
-    await clause(page, commits).focus();
+    await places.getByRole('button', { name: summary.closePlaces }).click();
     await page.keyboard.press('Enter');
     await expect(places).toBeVisible();
     await page.keyboard.press('Escape');
@@ -76,7 +80,7 @@ test.describe('on a screen of 1366 by 768', () => {
     await expect(clause(page, commits)).toBeFocused();
   });
 
-  test('the menu of the cluster opens it, and axe finds nothing serious', async ({ page }) => {
+  test('Find or do opens it, and axe finds nothing serious', async ({ page }) => {
     await openCommit(page);
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox').waitFor();
@@ -92,7 +96,7 @@ test.describe('on a screen of 1366 by 768', () => {
     await expect.poll(() => stepOf(page)).toBe(20_000);
     await page.keyboard.press('s');
     await expect(page1(page)).toContainText(/counting, \d+ %/);
-    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('Shift+ArrowLeft');
     await expect.poll(async () => (await positionOf(page)).step).toBe(19_999);
     await expect(page1(page)).toContainText(summary.about);
     await expect(clause(page, summary.clauses.leaderIdle)).toHaveAccessibleName(/used \d{4} times/);
@@ -106,13 +110,13 @@ test.describe('on a phone', () => {
     await openCommit(page);
     await page.getByRole('tab', { name: summary.tab }).click();
     await expect(page1(page)).toBeVisible();
-    await page.getByRole('tab', { name: en.shell.why }).click();
+    await page.getByRole('tab', { name: en.shell.details }).click();
     await page.getByRole('button', { name: en.ruleAndSource('commitRule') }).click();
     await expect(page.getByRole('tab', { name: summary.tab })).toHaveAttribute('aria-selected', 'true');
-    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Shift+ArrowRight');
     const places = page1(page).getByRole('region', { name: summary.where });
     await places.getByRole('button', { name: summary.toInspector }).click();
-    await expect(page.getByRole('tab', { name: en.shell.why })).toHaveAttribute('aria-selected', 'true');
+    await expect(page.getByRole('tab', { name: en.shell.details })).toHaveAttribute('aria-selected', 'true');
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   });
 });

@@ -38,18 +38,17 @@ export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: numb
     [timeline, step],
   );
   if (event === null || (step === 0 && i === null)) return <p className="insp-note">{text.inspector.startHint}</p>;
-  if (isWithheld) return <p className="insp-note">{text.inspector.withheld}</p>;
   const { title, sentence, ruling } = text.describe(event, name);
   // The headline and the timeline say which event is the current one.
   const isTold = i === null || headline.includes(sentence);
   const why = ruling?.why ?? sentence;
-  const cited = ruling !== null || name.isLesson === true ? null : citedBy(event.fact);
+  const cited = ruling?.rule ?? (name.isLesson === true ? null : citedBy(event.fact));
   const stale = timeline.staleReads.find((answer) => answer.step === step);
   const reason = (
     <>
-      {!headline.includes(why) && <p className="insp-why">{why}</p>}
-      {ruling !== null && <RulingTable ruling={ruling} />}
-      {cited !== null && <RuleLink rule={cited} />}
+      {isWithheld && <p className="insp-note">{text.inspector.withheld}</p>}
+      {!isWithheld && !headline.includes(why) && <p className="insp-why">{why}</p>}
+      {ruling !== null && !isWithheld ? <RulingTable ruling={ruling} /> : cited !== null && <RuleLink rule={cited} />}
       {stale !== undefined && (
         <Section title={text.inspector.stale}>
           <WrongAnswer found={stale} />
@@ -75,7 +74,7 @@ export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: numb
       <ComparedSection timeline={timeline} step={step} />
       {isComparing && reason}
       <Changed event={event} worlds={worlds} />
-      <Chain event={event} timeline={timeline} />
+      {!isWithheld && <Chain event={event} timeline={timeline} />}
       <ConeSection timeline={timeline} step={step} />
       <OrderSection timeline={timeline} step={step} />
       <AlsoInStep events={events} shown={event} />

@@ -1,4 +1,4 @@
-import { memo, useEffect, useId, useRef, useState } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { parseCondition, type Query } from '../../run/query/compile.ts';
@@ -40,7 +40,7 @@ interface Props {
 }
 
 /** Which events are listed: of a kind, of a host, with heartbeats one by one or in one line. */
-export function EventFilters({ choice, hosts, onChange }: Props) {
+function EventFilters({ choice, hosts, onChange }: Props) {
   const { events } = useText();
   const name = useNames();
   return (
@@ -77,7 +77,8 @@ export function EventFilters({ choice, hosts, onChange }: Props) {
 }
 
 /** Ways through the run, event by event or to the next of a kind, and the other tools of a debugger. */
-export const EventTools = memo(function EventTools() {
+export function EventTools(filters: Props) {
+  const [areAllShown, setAllShown] = useState(false);
   const { events, menus, transport } = useText();
   const [mark, setMark] = useState<(typeof JUMPS)[number] | null>(null);
   const isLesson = useApp((state) => state.scenario.lesson !== undefined);
@@ -106,13 +107,19 @@ export const EventTools = memo(function EventTools() {
           ))}
         </select>
       </span>
-      <Button onClick={() => openDialog({ kind: 'breakpoints' })}>{menus.breakpoints}</Button>
-      {!isLesson && <Button onClick={() => openDialog({ kind: 'watches' })}>{menus.watches}</Button>}
-      <Button onClick={startScheduling}>{menus.choose}</Button>
-      <Button onClick={copy}>{events.copyState}</Button>
+      <Button className="events-more" aria-expanded={areAllShown} onClick={() => setAllShown(!areAllShown)}>
+        {events.tools}
+      </Button>
+      <div className="events-rare">
+        <EventFilters {...filters} />
+        <Button onClick={() => openDialog({ kind: 'breakpoints' })}>{menus.breakpoints}</Button>
+        {!isLesson && <Button onClick={() => openDialog({ kind: 'watches' })}>{menus.watches}</Button>}
+        <Button onClick={startScheduling}>{menus.choose}</Button>
+        <Button onClick={copy}>{events.copyState}</Button>
+      </div>
     </>
   );
-});
+}
 
 interface SearchProps {
   readonly written: string;

@@ -16,7 +16,7 @@ import { useSize } from '../shared/use-size.ts';
 import { appStore } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
 import { EventList, type Line, type ListChoice, marksOf, type OpenedList, toldBy, withOpen } from './event-list.ts';
-import { EventFilters, EventSearchField, EventTools, searchOf } from './event-search.tsx';
+import { EventSearchField, EventTools, searchOf } from './event-search.tsx';
 
 /** In CSS pixels, as in events.css: a finger needs more room. */
 const ROW_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 28;
@@ -61,8 +61,7 @@ export default function EventsView() {
           scanning={scanning}
           onEnter={() => goTo(listed, 0)}
         />
-        <EventFilters choice={choice} hosts={hostsOf(timeline, step)} onChange={setChoice} />
-        <EventTools />
+        <EventTools choice={choice} hosts={hostsOf(timeline, step)} onChange={setChoice} />
       </div>
       <div ref={measure} className="events-scroll" onScroll={(event) => onScroll(event.currentTarget.scrollTop)}>
         <ul className="events-list row-buttons" style={{ height: listed.count * ROW_HEIGHT }}>

@@ -1,3 +1,4 @@
+import type { MouseEvent } from 'react';
 import { useEffect, useState } from 'react';
 import { takeClicks } from '../../picture/gestures/pointing.ts';
 import { type Guess, isRight } from '../../run/questions/answer.ts';
@@ -39,7 +40,7 @@ function AnswersTo(question: ShownQuestion) {
     );
   }
   return (
-    <fieldset className="answers" aria-label={words.text.stage.answers}>
+    <fieldset tabIndex={-1} onClickCapture={keepFocus} className="answers" aria-label={words.text.stage.answers}>
       <Choices {...question} guessed={guessed} right={right} />
       {tap !== undefined && stage === 'asked' && <Taps beat={beat} isIndex={'index' in tap} />}
       {tap !== undefined && guessed !== SHOWN && <p>{quiz.running(guessText(words, json, guessed))}</p>}
@@ -57,6 +58,11 @@ function AnswersTo(question: ShownQuestion) {
       )}
     </fieldset>
   );
+}
+
+/** The buttons that give or take back an answer vanish when they are pressed. The focus then stays with the answers. */
+function keepFocus({ target, currentTarget }: MouseEvent<HTMLElement>): void {
+  if (target instanceof Element && target.matches(':is(.quiet, .primary):focus-visible')) currentTarget.focus();
 }
 
 /** The buttons stay when one was pressed, and so does the focus. */

@@ -189,8 +189,8 @@ function freeCorner(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest
   const thing = beside?.getBoundingClientRect() ?? new DOMRect(at.x, at.y, 1, 1);
   const others = [...document.querySelectorAll(KEPT_FREE)]
     .filter((other) => !menu.contains(other))
-    // Where something has to be covered, let it be the words around the picture.
-    .map((other) => ({ box: other.getBoundingClientRect(), weight: other instanceof SVGElement ? 1 : 0.3 }))
+    // Where something has to be covered, let it be neither the picture nor its headline.
+    .map((other) => ({ box: other.getBoundingClientRect(), weight: other.matches('svg *, h2') ? 1 : 0.3 }))
     .filter(({ box }) => box.width > 1);
   let best = { ...at, cost: Infinity };
   for (let x = MARGIN; x + width + MARGIN <= innerWidth; x += MARGIN) {

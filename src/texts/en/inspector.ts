@@ -144,7 +144,7 @@ export const inspector = {
     apply: (index: number) => `waits until index ${index} is applied`,
   },
   took: (ms: string) => `${ms} ms`,
-  withheld: 'The details of this event would give the answer away. They appear when you have answered.',
+  withheld: 'The reason for this event could give the answer away. It appears when you have answered.',
 };
 
 /** The list of all events. */
@@ -172,6 +172,7 @@ export const events = {
   anyEvent: 'event',
   by: (what: string) => `by ${what}`,
   copyState: 'Copy the state',
+  tools: 'Tools',
 };
 
 /** Happens-before: clocks of events, and how two events stand to each other. */

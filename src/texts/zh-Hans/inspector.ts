@@ -142,7 +142,7 @@ export const inspector: Messages['inspector'] = {
     apply: (index) => `等到索引 ${index} 应用为止`,
   },
   took: (ms) => `${ms} ms`,
-  withheld: '这个事件的详情会泄露答案，作答之后才会显示。',
+  withheld: '这个事件的原因可能泄露答案，作答之后才会显示。',
 };
 
 /** The list of all events. */
@@ -170,6 +170,7 @@ export const events: Messages['events'] = {
   anyEvent: '事件',
   by: (what) => `逐个：${what}`,
   copyState: '复制状态',
+  tools: '工具',
 };
 
 /** Happens-before: clocks of events, and how two events stand to each other. */
