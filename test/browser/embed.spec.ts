@@ -200,7 +200,7 @@ test('two views that the link asks for: side by side, or as tabs', async ({ page
   await page.setViewportSize({ width: 360, height: 480 });
   await page.reload();
   await expect(page.getByRole('tab', { name: en.shell.logs })).toBeVisible();
-  await page.getByRole('tab', { name: en.shell.spaceTime }).click();
+  await page.getByRole('tab', { name: en.shell.time }).click();
   await expect(page.getByRole('tabpanel')).toBeVisible();
 });
 

@@ -1,7 +1,6 @@
 import { messagesOf } from '../../texts/index.ts';
 import { loadLanguage } from '../../texts/lessons.ts';
-import type { Thing } from '../state/missing.ts';
-import { keepTrying, NotLoaded } from '../state/missing.ts';
+import { keepTrying, NotLoaded, type Thing } from '../state/missing.ts';
 import { keptPreferences } from '../state/preferences.ts';
 import { openFile } from '../state/share.ts';
 import { type App, isEmbedded } from '../state/store.ts';
