@@ -73,7 +73,7 @@ function windowBy(words: string): Moment {
 }
 
 function titled(title: string): string {
-  return `:is(.topbar-title, .embed-title h1):text-is("${title}")`;
+  return `:is(.topbar-title, .shell-embed h1):text-is("${title}")`;
 }
 
 const pictureMoments = (['elections', 'vote', 'clocks'] as const).map((picture): Moment => {
@@ -99,8 +99,8 @@ const MOMENTS: readonly Moment[] = [
   },
   {
     name: 'a step',
-    deed: (person) => person.press('ArrowRight'),
-    shows: '.transport-event:text("Event 1 ")',
+    deed: (person) => person.press('Shift+ArrowRight'),
+    shows: '.transport :text("event 1,")',
     moves: true,
   },
   { name: 'play', deed: (person) => person.press('k'), shows: `[aria-label="${en.transport.pause}"]`, moves: true },
@@ -166,7 +166,7 @@ const MOMENTS: readonly Moment[] = [
     end: (person) => person.command(zhHans.menus.language('English')),
   },
   { name: 'another theme', deed: (person) => person.command(menus.theme), shows: 'html[data-theme="dark"]' },
-  { name: 'the stage', deed: (person) => person.press('f'), shows: '.stage-heading', end: leaveStage },
+  { name: 'the stage', deed: (person) => person.press('f'), shows: '.stage-enlarged .headline', end: leaveStage },
   {
     name: 'the speaker’s window',
     deed: (person) => person.command(stage.speaker.title),
@@ -183,13 +183,12 @@ const MOMENTS: readonly Moment[] = [
     name: 'the list of events',
     deed: (person) => person.press('e'),
     shows: '.events',
-    end: (person) => person.frame.getByRole('tab', { name: en.shell.spaceTime }).click(),
+    end: (person) => person.frame.locator(':focus').blur(),
   },
   {
     name: 'the rules',
     deed: (person) => person.command(menus.summary),
     shows: '.summary',
-    end: (person) => person.frame.locator('.summary-head button').click(),
   },
   ...pictureMoments,
   {
@@ -293,7 +292,7 @@ async function frameIn(page: Page): Promise<Frame> {
 async function branchedIn(page: Page, frame: Frame): Promise<Person> {
   const person = new Person(page, frame);
   await expectFirst(frame);
-  for (const key of ['End', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) await person.press(key);
+  for (const key of ['End', 'Shift+ArrowRight', 'Shift+ArrowRight', 'Shift+ArrowLeft']) await person.press(key);
   await person.command(`S3: ${menus.crash}`);
   await expect(frame.locator('[data-server="3"][aria-label*="crashed"]').first()).toBeVisible();
   expect(await person.kept()).toMatchObject([expect.anything(), { branch: 2 }, expect.anything()]);

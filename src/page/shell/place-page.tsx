@@ -19,7 +19,6 @@ export default function PlacePage() {
 
 function Page({ place, part }: OpenedPlace) {
   const { places } = useText().topbar;
-  const notice = useApp((state) => state.notice);
   const page = useRef<HTMLElement>(null);
   // Keys and screen readers go on in the page that has opened, unless a part of it has taken the focus.
   useEffect(() => {
@@ -28,9 +27,6 @@ function Page({ place, part }: OpenedPlace) {
   return (
     <main ref={page} className={`place place-${place}`} aria-label={places[place]} tabIndex={-1}>
       <ToolParts at={place} part={part} />
-      <p className="place-notice" role={notice?.kind === 'problem' ? 'alert' : 'status'}>
-        {notice?.text}
-      </p>
     </main>
   );
 }

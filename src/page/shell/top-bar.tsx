@@ -29,15 +29,15 @@ export function TopBar() {
           <h1 className="topbar-name">
             <Logo /> <span className="topbar-title">{name}</span>
           </h1>
-          <ToolParts at="title" />
           <NotRaft />
+          <ToolParts at="title" />
         </>
       ) : (
         <Button className="topbar-name" onClick={closePlace}>
           <Logo /> <span className="topbar-title">{topbar.toPicture}</span>
         </Button>
       )}
-      <nav className="topbar-actions" aria-label={topbar.region}>
+      <nav aria-label={topbar.region}>
         {places.map((place) => (
           <PlaceLink key={place} place={place} aria-current={place === here ? 'page' : undefined}>
             {topbar.places[place]}

@@ -2,7 +2,7 @@
 export const lab = {
   title: 'Which rule is missing?',
   about:
-    'One rule of Raft is broken in this cluster. Send commands, crash servers, cut connections, and ask why. When a safety rule falls, you have found it.',
+    'The servers ignore one rule of Raft. Send commands, crash servers, cut connections, and ask why. You have found it once you make the cluster break a safety rule.',
   guess: 'What do the servers do wrong?',
   commit: 'This is it',
   wrong: (guess: string) => `That is not it: “${guess}”. Look again.`,

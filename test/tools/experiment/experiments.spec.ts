@@ -30,7 +30,7 @@ test('an experiment is played beside the page, and can be taken along', async ({
   expect(rows).toHaveLength(1 + 2 * 40);
 
   await place.getByRole('button', { name: 'Copy link' }).click();
-  await expect(place).toContainText('The link is copied');
+  await expect(page.getByText(en.playlists.copied)).toBeVisible();
   const other = await context.newPage();
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
   const opened = other.getByRole('main');

@@ -35,7 +35,7 @@ test('a broken rule that stops the cluster: the run opens right before its stand
   await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
   await findHarmOf(page, en.brokenRules.candidateWaits);
   await page.getByRole('button', { name: words.show }).click();
-  await expect(page.getByRole('complementary').filter({ hasText: words.next.standstill })).toBeVisible();
+  await expect(page.locator('.headline').filter({ hasText: words.next.standstill })).toBeVisible();
   await page.getByRole('button', { name: words.showStandstill }).click();
   // Twenty election timeouts later the page says for how long the cluster has had no leader, and why.
   const strip = page.getByRole('region', { name: en.narration.region });
@@ -61,7 +61,7 @@ test('a property: the run that breaks it is a branch from the moment on show', a
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: words.buttonFor(source) }).click();
   await page.getByRole('button', { name: words.show }).click();
-  await expect(page.getByRole('complementary').filter({ hasText: words.next.always(source) })).toBeVisible();
+  await expect(page.locator('.headline').filter({ hasText: words.next.always(source) })).toBeVisible();
   const now = await positionOf(page);
   expect(now.branch).not.toBe(from.branch);
   expect(now.step).toBeGreaterThanOrEqual(from.step);

@@ -21,7 +21,7 @@ export default function LabCard() {
   const isSecret = useApp(({ scenario }) => scenario.secret === true);
   const end = useApp(({ source }) => (source.kind === 'lab' ? source.end : null));
   return (
-    <aside className="lab" aria-label={lab.title}>
+    <aside style={{ minWidth: 0 }} aria-label={lab.title}>
       <div role="status">{!isSecret && end !== null && <Told end={end} />}</div>
       {isSecret && <Guessing />}
     </aside>
