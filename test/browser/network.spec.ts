@@ -103,8 +103,6 @@ const MOMENTS: readonly Moment[] = [
     shows: '.transport :text("event 1,")',
     moves: true,
   },
-  { name: 'play', deed: (person) => person.press('k'), shows: `[aria-label="${en.transport.pause}"]`, moves: true },
-  { name: 'pause', deed: (person) => person.press('k'), shows: `[aria-label="${en.transport.play}"]`, moves: true },
   {
     name: 'the past is changed',
     deed: async (person) => {
@@ -126,6 +124,8 @@ const MOMENTS: readonly Moment[] = [
     shows: '[data-server="3"][aria-label*="crashed"]',
     moves: true,
   },
+  { name: 'play', deed: (person) => person.press('k'), shows: `[aria-label="${en.transport.pause}"]`, moves: true },
+  { name: 'pause', deed: (person) => person.press('k'), shows: `[aria-label="${en.transport.play}"]`, moves: true },
   {
     name: 'two branches side by side',
     deed: async (person) => {

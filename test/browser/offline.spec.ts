@@ -156,6 +156,7 @@ test('one file holds everything, and plays from a disk', async ({ browser }) => 
     await page.keyboard.press('Escape');
   });
   await test.step('it records', async () => {
+    await take(page, en.palette.goToTime('300'));
     await take(page, en.menus.picture);
     await page.getByLabel(en.figures.picture.stretch).selectOption('100 ms');
     await page.getByLabel(en.figures.recording.pace).selectOption('1 s');

@@ -2,7 +2,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { PLACES, type Place } from '../../src/page/state/tool.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { complaintsInBothThemes } from './axe.ts';
+import { complaints, complaintsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { hashOf, positionOf, stepOf } from './raftlight.ts';
 
@@ -98,4 +98,40 @@ test('on a phone no place is wider than the screen, and axe finds nothing seriou
     expect(Math.max(...widths), place + part).toBe(390);
     expect(await complaintsInBothThemes(page, '.shell-place')).toEqual([]);
   }
+});
+
+test('a random question is answered by a key, and the next one follows', async ({ page }) => {
+  const { randomQuestions: words } = en;
+  await page.goto('./#/practise');
+  await page.getByLabel(words.kind, { exact: true }).selectOption(words.legalLog.title);
+  await page.getByRole('button', { name: words.start }).click();
+  await expect(page.locator('.live')).toContainText('Which of these logs');
+  expect(await complaints(page)).toEqual([]);
+  await page.keyboard.press('2');
+  await expect(page.locator('.answer.right')).toBeVisible();
+  const before = page.url();
+  await page.getByRole('button', { name: words.next }).click();
+  await expect(page.locator('.answer').first()).toBeVisible();
+  await expect(page).not.toHaveURL(before);
+});
+
+test('on a laptop, the way to answer a long question is in sight as soon as an index is chosen', async ({ page }) => {
+  const { randomQuestions: words } = en;
+  await page.goto('./#/practise');
+  await page.getByLabel(words.kind, { exact: true }).selectOption(words.safeIndex.title);
+  await page.getByLabel(words.level, { exact: true }).selectOption(words.levels[3]);
+  await page.getByRole('button', { name: words.start }).click();
+  await page.getByRole('button', { name: en.quiz.index(1), exact: true }).click();
+  await expect(page.getByRole('button', { name: en.quiz.commit })).toBeInViewport({ ratio: 1 });
+});
+
+test('the lab does not say which rule is broken before somebody gives up', async ({ page }) => {
+  const { lab } = en;
+  await page.goto('./#/practise');
+  await page.getByRole('button', { name: en.practise.lab.start }).click();
+  await expect(page.getByText(lab.unknown)).toBeVisible();
+  expect(await complaints(page)).toEqual([]);
+  await page.getByRole('button', { name: lab.giveUp }).click();
+  await expect(page.getByRole('heading', { name: lab.ends.gaveUp })).toBeVisible();
+  await expect(page.getByText(lab.unknown)).toHaveCount(0);
 });

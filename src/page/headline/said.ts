@@ -9,7 +9,7 @@ import type { Messages } from '../../texts/index.ts';
 import { principalOf } from '../../texts/principal.ts';
 import type { NameOf } from '../../texts/types.ts';
 import type { PacedStep } from '../shared/paced.ts';
-import { currentBeat } from '../state/beats.ts';
+import { currentBeat, hasQuestions } from '../state/beats.ts';
 import { planOf } from '../state/branching.ts';
 import { worldOf } from '../state/hooks.ts';
 import { rightAnswer, SHOWN, type ShownQuestion, shownQuestion } from '../state/quiz.ts';
@@ -135,7 +135,10 @@ function runOf(state: AppStore, words: Words, paced: PacedStep): Said {
   if (scenario.lesson !== undefined) return { kind: 'event', ...whatIf, main: event() };
   // Whether a leader can commit may be what the scene is about to ask.
   if (scenario.beats !== undefined) {
-    return playing ? { kind: 'state', main: rolesIn(worldOf(state), words) } : { kind: 'event', main: event() };
+    const above = hasQuestions(state) ? '' : waitingAt({ timeline, step }, words);
+    return playing
+      ? { kind: 'state', above, main: rolesIn(worldOf(state), words) }
+      : { kind: 'event', above, main: event() };
   }
   const leadership = leadershipIn(timeline.spec, worldOf(state));
   const truth = text.leadershipText(leadership, name);

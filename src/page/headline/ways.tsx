@@ -5,6 +5,7 @@ import { Button } from '../shared/button.tsx';
 import { usePacedStep } from '../shared/paced.ts';
 import { useSceneTitle } from '../shared/playlist-plan.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
+import { hasQuestions } from '../state/beats.ts';
 import { planOf } from '../state/branching.ts';
 import { appStore, useApp, useAppObject, useTimeline, worldOf } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
@@ -25,7 +26,7 @@ export function Ways() {
   const { timeline, step } = usePacedStep();
   const broken = useApp(lastBroken);
   const isSurprise = useApp((state) => planOf(state) !== null || shownQuestion(state)?.stage === 'resolved');
-  const standstill = useApp(({ scenario }) => scenario.beats === undefined) ? standstillAt(timeline, step) : null;
+  const standstill = useApp(hasQuestions) ? null : standstillAt(timeline, step);
   const showBroken = (at: number): void => {
     appStore.getState().seekStep(at);
     appStore.getState().select({ kind: 'event', step: at, i: 0 });

@@ -58,7 +58,7 @@ export function Shell() {
       <div id={TROUBLES} className="troubles">
         <Progress />
         <NotLoaded />
-        {kind !== 'place' && <Notice />}
+        <Notice />
       </div>
     </div>
   );

@@ -56,3 +56,7 @@ export function passedBeat(state: AppState): BeatJson | null {
   const beat = finder.at(state.cursor) ?? finder.nearest(state.cursor, -1)?.beat;
   return beat === undefined ? null : (state.scenario.beats?.[beat] ?? null);
 }
+
+export function hasQuestions({ scenario }: AppState): boolean {
+  return (scenario.beats ?? NONE).some(({ question }) => question !== undefined);
+}

@@ -9,6 +9,7 @@ import { readScenarioFile } from '../../run/scenario/parse.ts';
 import { problemText } from '../../run/scenario/problem.ts';
 import { openScene } from '../../run/scenario/scene.ts';
 import { type LinkView, type SceneLink, sceneLink } from '../../run/scenario/scene-link.ts';
+import { toSpec } from '../../run/scenario/spec.ts';
 import { type Scenario, serversInTheEnd } from '../../run/scenario/types.ts';
 import { languageOf, loadMessages, messagesOf } from '../../texts/index.ts';
 import { loadLanguage } from '../../texts/lessons.ts';
@@ -44,8 +45,7 @@ export async function linkHash(app: App, view: LinkView = ownView(app.getState()
   const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
   const fingerprint = stateHash(timeline.worldAt(cursor.step));
   const { source } = state;
-  const isScene =
-    source.kind === 'scene' && parent === null && isUntouched(state.scenario, scenarioOf(state.scenario, timeline));
+  const isScene = source.kind === 'scene' && parent === null && isUntouched(state.scenario, timeline.spec.actions);
   if (isScene) {
     const atStart = position.step === 0 && position.offsetUs === 0;
     return sceneLink({
@@ -61,8 +61,9 @@ export async function linkHash(app: App, view: LinkView = ownView(app.getState()
   return runLink(link, compression, quietPauses());
 }
 
-function isUntouched(scenario: Scenario, now: Scenario): boolean {
-  return formatScenario(scenario) === formatScenario(now);
+/** Compares what the engine plays: a file can say the same in other words, such as one cut for both directions. */
+function isUntouched(scenario: Scenario, actions: readonly unknown[]): boolean {
+  return JSON.stringify(toSpec(scenario).actions) === JSON.stringify(actions);
 }
 
 export interface Address {

@@ -281,7 +281,8 @@ function changes(app: App, texts: () => StoreTexts) {
       remember();
       const { scenario, source } = app.getState();
       const changed = change(scenario);
-      const kind: Source = source.kind === 'scene' || source.kind === 'file' ? source : { kind: 'custom' };
+      // The short link of a scene would lead to the scene as it was.
+      const kind: Source = source.kind === 'file' ? source : { kind: 'custom' };
       show(opened(changed, kind, texts()), { playing: false, selection: null, firstVisit: false });
     },
     act: (...actions) => {

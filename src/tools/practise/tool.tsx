@@ -1,4 +1,5 @@
 import { later } from '../../page/shared/later.ts';
+import { hasQuestions } from '../../page/state/beats.ts';
 import { type Command, type CommandContext, command, placeCommand } from '../../page/state/command.ts';
 import { appStore, useApp } from '../../page/state/hooks.ts';
 import type { MenuTarget } from '../../page/state/open-menu.ts';
@@ -47,10 +48,9 @@ function AfterRandom() {
 function commands({ kind }: MenuTarget, { store, text }: CommandContext): readonly Command[] {
   if (kind !== 'cluster') return [];
   const { quiz } = text;
-  const hasQuestions = (store.scenario.beats ?? []).some(({ question }) => question !== undefined);
   return [
     placeCommand('practise', text),
-    command('questions', quiz.window, () => openPlace('practise', 'questions'), hasQuestions ? null : quiz.none),
+    command('questions', quiz.window, () => openPlace('practise', 'questions'), hasQuestions(store) ? null : quiz.none),
     command('randomQuestions', text.randomQuestions.window, () => openPlace('practise')),
     command('lab', text.lab.title, () => void import('./view/lab-card.tsx').then(({ openLab }) => openLab(appStore))),
     command('drawnLogs', text.drawnLogs.title, () => openPlace('practise', 'logs')),

@@ -12,7 +12,7 @@ test('an experiment is played beside the page, and can be taken along', async ({
   await take(page, en.topbar.places.experiment);
   const place = page.getByRole('main');
   await expect(place).toContainText(/Recommended: election timeouts from \d+ to \d+ ms/);
-  await place.getByRole('button', { name: en.experiments.measures.newLeader }).click();
+  await place.getByRole('button', { name: en.experiments.measures.newLeader, exact: true }).click();
   await place.getByLabel('Cluster').selectOption('Three regions');
   await place.getByLabel('Values').fill('500, 1000');
   await place.getByLabel('Runs for each value').fill('40');

@@ -2,7 +2,9 @@ import { render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { leavePlaylist, ownPlaylist } from '../../../src/page/state/playlist.ts';
+import { leavePlaylist, openPlaylist, ownPlaylist } from '../../../src/page/state/playlist.ts';
+import { linkHash } from '../../../src/page/state/share.ts';
+import { NAMED_LISTS } from '../../../src/run/scenario/playlist.ts';
 import PlaylistWay from '../../../src/tools/learn/playlists.tsx';
 import { app, openRun, showPlace } from '../../page/page.tsx';
 
@@ -55,4 +57,13 @@ it('leads from scene to scene in the bar at the head of the page', async () => {
   await userEvent.click(screen.getByRole('button', { name: 'Next scene: How many servers may crash?' }));
   expect(await screen.findByRole('button', { name: 'Previous scene: Same log, same state' })).toBeEnabled();
   expect(app().source).toMatchObject({ id: 'how-many-may-die' });
+});
+
+it('stays in the link of each of its scenes, until somebody changes the cluster', async () => {
+  for (const [place, { id }] of NAMED_LISTS.lecture.entries()) {
+    await openPlaylist(appStore, NAMED_LISTS.lecture, place);
+    expect(await linkHash(appStore)).toBe(`#/scene/${id}?list=lecture`);
+  }
+  app().changeScenario((scenario) => ({ ...scenario, seed: 99 }));
+  expect(await linkHash(appStore)).toMatch(/^#\/run\//);
 });

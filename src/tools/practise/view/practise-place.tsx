@@ -3,6 +3,7 @@ import { useSyncExternalStore } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { PlaceHead, PlacePicture } from '../../../page/shell/place-page.tsx';
 import { answers } from '../../../page/state/answers.ts';
+import { hasQuestions } from '../../../page/state/beats.ts';
 import { appStore, useApp } from '../../../page/state/hooks.ts';
 import { openPlace } from '../../../page/state/place.ts';
 import { openRef } from '../../../page/state/playlist.ts';
@@ -31,11 +32,11 @@ function AllWays() {
   const given = useSyncExternalStore(answers.subscribe, answers.get);
   const rightIn = ({ id, questions }: ListedScene) => questions.filter((beat) => given[id]?.[beat] === true);
   const next = LIBRARY.find((scene) => !scene.isLesson && rightIn(scene).length < scene.questions.length);
-  const hasQuestions = useApp(({ scenario }) => (scenario.beats ?? []).some(({ question }) => question !== undefined));
+  const isQuiz = useApp(hasQuestions);
   const ways = [
     { title: lab.title, ...words.lab, open: () => openLab(appStore) },
     { title: drawnLogs.title, ...words.logs, open: () => openPlace('practise', 'logs') },
-    ...(hasQuestions ? [{ title: quiz.window, ...words.scene, open: () => openPlace('practise', 'questions') }] : []),
+    ...(isQuiz ? [{ title: quiz.window, ...words.scene, open: () => openPlace('practise', 'questions') }] : []),
   ];
   const subjects = [
     ...CHAPTERS.map(({ title, scenes }) => ({ title, scenes: scenes.filter(({ isLesson }) => !isLesson) })),
