@@ -51,7 +51,7 @@ interface LeaderNow {
   readonly term: number;
   /** The other servers that run, get its messages, and whose answers reach it. */
   readonly answers: readonly ServerId[];
-  /** A leader that is `followed` exchanges messages with a majority, and no other one has a newer term. */
+  /** A leader that is `followed` exchanges messages with a majority that knows no newer term. */
   readonly state: 'followed' | 'replaced' | 'minority' | 'alone' | 'frozen' | 'hanging';
 }
 
@@ -64,18 +64,21 @@ export function leadershipIn(spec: ClusterSpec, world: World): LeadershipNow {
   const stateOf = ({ id, configuration, currentTerm }: Server, answers: readonly ServerId[]): LeaderNow['state'] => {
     if (!works(id)) return sight.runs(id) ? 'hanging' : 'frozen';
     if (!isQuorum(configuration, [id, ...answers])) return answers.length === 0 ? 'alone' : 'minority';
-    return currentTerm === leading[0]?.currentTerm ? 'followed' : 'replaced';
+    const willing = answers.filter((other) => (sight.server(other)?.currentTerm ?? 0) <= currentTerm);
+    return isQuorum(configuration, [id, ...willing]) ? 'followed' : 'replaced';
   };
   const leaders = leading.map((leader) => {
     const answers = answersOf(leader.id);
     return { server: leader.id, term: leader.currentTerm, answers, state: stateOf(leader, answers) };
   });
   const cause = leaders.some(({ state }) => state === 'followed') ? null : causeIn(spec, world);
-  // The cause counts the voters of the newest log. A server with another configuration may have a majority of its own.
-  const lacksMajority = cause?.key === 'tooFewRun' || cause?.key === 'split';
-  const isRefuted =
-    lacksMajority &&
-    servers.some(({ id, configuration }) => works(id) && isQuorum(configuration, [id, ...answersOf(id)]));
+  // The cause counts the voters of the newest log. Servers with another configuration may come to another result.
+  const central = servers.filter(
+    ({ id, configuration }) => works(id) && isQuorum(configuration, [id, ...answersOf(id)]),
+  );
+  const claimed =
+    cause?.key === 'outdated' ? cause.able : cause?.key === 'tooFewRun' || cause?.key === 'split' ? [] : null;
+  const isRefuted = claimed !== null && claimed.join() !== central.map(({ id }) => id).join();
   return {
     leaders,
     candidates: servers.filter(({ id, role }) => role === 'candidate' && sight.runs(id)).map(({ id }) => id),

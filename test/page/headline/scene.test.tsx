@@ -1,13 +1,19 @@
+import { SCENES } from 'virtual:scenes';
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
+import { nameOf } from '../../../src/engine/cluster/names.ts';
+import { headlineOf, type Words } from '../../../src/page/headline/said.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { answers } from '../../../src/page/state/answers.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
+import { isAtEnd, presentNext } from '../../../src/page/state/presenting.ts';
 import { restoreSession, sessionOf } from '../../../src/page/state/session.ts';
 import { clickThing } from '../../../src/picture/gestures/pointing.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, deeds, openSceneAt, toNextStop, watch } from '../page.tsx';
+import { messagesOf } from '../../../src/texts/index.ts';
+import { many } from '../../whole.ts';
+import { app, deeds, openSceneAt, timeline, toNextStop, watch } from '../page.tsx';
 
 const headline = () => screen.getByRole('region', { name: en.narration.region });
 const right = () => document.querySelector('.answer.right');
@@ -126,3 +132,25 @@ it('keeps what was said over a reload', async () => {
   const restored = restoreSession(kept);
   expect(restored?.guesses).toEqual({ 0: 5 });
 });
+
+it.each(SCENES.filter((_, nth) => nth % many(8, 1) === 0))(
+  'says every text of $id to somebody who only goes on',
+  async ({ id }) => {
+    const { beats = [] } = await openSceneAt(id);
+    const words: Words = {
+      text: messagesOf('en'),
+      name: nameOf,
+      say: (text) => (typeof text === 'string' ? text : text.en),
+    };
+    const said = (): unknown[] => Object.values(headlineOf(app(), words, { timeline: timeline(), step: 0 }));
+    const seen = said();
+    for (let press = 0; press < 60 && !isAtEnd(app()); press++) {
+      await presentNext(appStore);
+      seen.push(...said());
+    }
+    const texts = beats.flatMap(({ text, question, because }) =>
+      [text, question, because].flatMap((one) => one?.en ?? []),
+    );
+    expect(texts.filter((text) => !seen.includes(text))).toEqual([]);
+  },
+);

@@ -61,12 +61,21 @@ const each =
 
 /** Every sentence that the headline may say about a what-if, and when it is true. */
 const CLAIMS: readonly (readonly [RegExp, Check])[] = [
-  [/and reaches a majority/, (id, _, term) => leads(id, term) && works(id) && isMajorityFor(id)],
+  [
+    /and reaches a majority/,
+    (id, _, term) =>
+      leads(id, term) &&
+      works(id) &&
+      isMajorityFor(
+        id,
+        [id, ...near(id)].filter((one) => raftOf(one).currentTerm <= term),
+      ),
+  ],
   [
     /but cannot commit/,
     (id, others, term) => leads(id, term) && !isMajorityFor(id) && others.join() === near(id).join(),
   ],
-  [/has not yet heard/, (id, _, term) => leads(id, term) && leaders().some((one) => raftOf(one).currentTerm > term)],
+  [/has not yet heard/, (id, _, term) => leads(id, term) && near(id).some((one) => raftOf(one).currentTerm > term)],
   [/^No server leads/, () => leaders().length === 0],
   [/asks? for votes/, each((id) => isUp(id) && raftOf(id).role === 'candidate')],
   [/(has|have) crashed|never started/, each((id) => !isUp(id))],
