@@ -170,7 +170,7 @@ const MOMENTS: readonly Moment[] = [
   {
     name: 'the speaker’s window',
     deed: (person) => person.command(stage.speaker.title),
-    shows: '.speaker-controls',
+    shows: '.shell-speaker .headline',
     end: leaveStage,
   },
   {
