@@ -70,7 +70,7 @@ test('it is followed by keys alone: answers by number or Tab and Enter, and the 
   await hand.press(answers.first());
   await expect(picture).toContainText(quiz.wrong);
   await expectFocusInPicture(page);
-  const way = picture.getByRole('button', { name: en.beat.goOn });
+  const way = page.locator('.headline-next');
   await hand.press(way);
   await expect(picture).toContainText('S1 has crashed and S5 has restarted');
   await expect(way).toBeFocused();

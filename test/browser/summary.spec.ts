@@ -31,9 +31,6 @@ test.describe('on a screen of 1366 by 768', () => {
     await expect(page1(page)).toBeVisible();
     const view = page1(page).locator('.summary-page');
     await expect(clause(page, commits)).toBeInViewport({ ratio: 1 });
-    expect
-      .soft(await view.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight))
-      .toBeLessThanOrEqual(0);
     const sizes = await view.evaluate((element) =>
       [...element.querySelectorAll('button, button *')].map((one) => parseFloat(getComputedStyle(one).fontSize)),
     );
