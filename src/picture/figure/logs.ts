@@ -64,7 +64,7 @@ export interface LogsWish extends Pick<Subject, 'timeline' | 'step' | 'name' | '
   readonly isAsking?: boolean;
   /** What each server has committed and applied, and its state machine. */
   readonly hasState?: boolean;
-  /** `nextIndex` and `matchIndex`, and where a log differs from the leader's. */
+  /** `nextIndex` and `matchIndex`. With these or the state, a torn edge shows where a log differs from the leader's. */
   readonly hasProgress?: boolean;
   readonly hasRoles?: boolean;
 }
@@ -213,11 +213,11 @@ function rowMarks(table: Table, { address, member: { raft } }: RowFacts, row: nu
   const { grid, rows, leader, name, text, isAsking, width } = table;
   const marks = cardMarks(grid, row, raft, text);
   if (table.hasState && !isAsking) marks.push(...railMarks(grid, row, raft));
-  if (!table.hasProgress) return marks;
+  if (!table.hasProgress && !table.hasState) return marks;
   const conflict = isAsking ? null : conflictWith(raft.log, referenceLog(rows, leader));
   if (conflict !== null) marks.push(tornMark(cellBox(grid, row, conflict), text.logs.conflictsFrom(conflict)));
   const [match = 0, next = 0] = [leader?.matchIndex[address], leader?.nextIndex[address]];
-  if (leader === null || address === leader.id || next === 0) return marks;
+  if (!table.hasProgress || leader === null || address === leader.id || next === 0) return marks;
   if (hasRoomForProgress(grid)) {
     marks.push(progressMark(grid, row, match, next, text.logs.progress(name(leader.id), match, next)));
   }

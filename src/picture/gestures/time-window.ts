@@ -65,7 +65,7 @@ export function useTimeWindow(
       const least = playing ? speed * LASTS_S * 1e6 : 0;
       const { current } = latest;
       const wide = current.spanUs < least ? { ...current, spanUs: least } : current;
-      const next = windowAround(wide, displayUs);
+      const next = windowAround(wide, displayUs, playing);
       if (next !== current) show(next);
     });
   }, [show]);

@@ -56,7 +56,7 @@ export interface LogGrid {
 export function logGridFor({ width, height }: Size, needs: LogNeeds): LogGrid {
   const { rows, lastIndex, digits, letters, headWidth, between } = needs;
   const top = height >= rows * 22 + 40 ? 22 : 15;
-  const notes = height >= top + rows * (20 + between) + 2 * NOTE ? 2 : 1;
+  const notes = height >= top + rows * (24 + between) + 2 * NOTE ? 2 : 1;
   const rowHeight = Math.min((width > 600 ? 52 : 42) + between, Math.max(12, (height - top - notes * NOTE) / rows));
   const gap = Math.min(between === 0 ? rowHeight * 0.19 : between + 4, Math.max(1, rowHeight - 14));
   const cellHeight = Math.floor(rowHeight - gap);

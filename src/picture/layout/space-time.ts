@@ -206,11 +206,11 @@ export function coneOutline(
   return `M${edge} ${top}L${first.x} ${top}${border}L${last.x} ${bottom}L${edge} ${bottom}Z`;
 }
 
-/** Where a window stands so that a moment is comfortably in sight: as it was, if it is already. */
-export function windowAround(window: TimeWindow, atUs: number): TimeWindow {
+/** Where a window stands so that a moment is comfortably in sight: as it was, if it is already. A run that plays gets room ahead. */
+export function windowAround(window: TimeWindow, atUs: number, isPlaying = true): TimeWindow {
   const share = (atUs - window.fromUs) / window.spanUs;
   if (share >= 0.02 && share <= 0.94) return window;
-  const place = share > 0.94 && share < 1.3 ? 0.3 : 0.7;
+  const place = isPlaying && share > 0.94 && share < 1.3 ? 0.3 : 0.7;
   return { ...window, fromUs: Math.max(-window.spanUs * 0.02, Math.round(atUs - window.spanUs * place)) };
 }
 

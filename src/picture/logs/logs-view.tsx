@@ -1,5 +1,5 @@
 import './logs.css';
-import { domAnimation, LazyMotion, m } from 'framer-motion';
+import { animate } from 'framer-motion/dom/mini';
 import {
   type KeyboardEvent,
   type MouseEvent,
@@ -26,6 +26,7 @@ import { isEmbedded, isInRoom } from '../../page/state/store.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
 import type { BeatJson } from '../../run/scenario/types.ts';
+import { rowsOf } from '../figure/log-facts.ts';
 import { cellMarks, type LogCell, type LogsPicture, type LogsWish, logsPicture, placedCell } from '../figure/logs.ts';
 import {
   clickThing,
@@ -86,19 +87,22 @@ function useIsDebugging(): boolean {
   );
 }
 
-function useWish(isDebugging: boolean): LogsWish {
+function useWish(isDebugging: boolean, height: number): LogsWish {
   const drawn = useDrawnLogs();
   const scenario = useApp((state) => state.scenario);
   const playing = useApp((state) => state.playing);
+  const selected = useApp(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
+  // In a low box, the leader's indexes would take the room of the entries. A click on a server asks for them.
+  const wantsProgress = isDebugging && (selected !== null || height >= rowsOf(drawn.world).length * 42 + 80);
   return {
     ...drawn,
     hasState: useApp((state) => isDebugging || speaksOf(state, 'hasState')),
-    hasProgress: useApp((state) => isDebugging || scenario.raft?.pipelining === true || speaksOf(state, 'hasProgress')),
+    hasProgress: useApp((state) => wantsProgress || scenario.raft?.pipelining === true || speaksOf(state, 'hasProgress')),
     name: useNames(),
     text: useText(),
     events: useMemo(() => (playing ? [] : drawn.timeline.eventsOf(drawn.step)), [playing, drawn]),
     broken: useBrokenHere(),
-    selected: useApp(({ selection }) => (selection?.kind === 'server' ? selection.id : null)),
+    selected,
     isWhole: scenario.beats !== undefined,
     isAsking: useApp(isAsking),
   };
@@ -118,7 +122,7 @@ function useFrom() {
 }
 
 function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boolean }) {
-  const wish = useWish(isDebugging);
+  const wish = useWish(isDebugging, height);
   const [from, setFrom] = useFrom();
   const hasTools = !useApp(isInRoom);
   const hasRoles = hasTools && width >= 640 && height >= wish.world.hosts.length * 44 + 60;
@@ -253,6 +257,7 @@ const Cell = memo(function Cell(
 
 /** When the run goes forward, the entries that were overwritten fall out of their cells. */
 function Overwritten(now: Omit<Drawn, 'world'> & { readonly picture: LogsPicture }) {
+  const group = useRef<SVGGElement>(null);
   const last = useRef(now);
   const [fallen, setFallen] = useState<readonly LogCell[]>([]);
   useEffect(() => {
@@ -266,21 +271,16 @@ function Overwritten(now: Omit<Drawn, 'world'> & { readonly picture: LogsPicture
     });
     if (lost.length > 0) setFallen(lost);
   });
+  useEffect(() => {
+    if (group.current === null || fallen.length === 0) return;
+    const fall = { transform: ['none', 'translateY(20px)'], opacity: [1, 0] };
+    void animate(group.current, fall, { duration: 0.45, ease: 'easeIn' }).then(() => setFallen([]));
+  }, [fallen]);
   if (fallen.length === 0) return null;
   return (
-    <LazyMotion features={domAnimation}>
-      <m.g
-        key={fallen.map(({ x, y }) => [x, y]).join()}
-        className="overwritten"
-        aria-hidden
-        initial={{ y: 0, opacity: 1 }}
-        animate={{ y: now.picture.grid.cellHeight * 0.7, opacity: 0 }}
-        transition={{ duration: 0.45, ease: 'easeIn' }}
-        onAnimationComplete={() => setFallen([])}
-      >
-        <Marks marks={fallen.map(placedCell)} />
-      </m.g>
-    </LazyMotion>
+    <g ref={group} className="overwritten" aria-hidden>
+      <Marks marks={fallen.map(placedCell)} />
+    </g>
   );
 }
 
