@@ -74,7 +74,7 @@ test('a past action is turned off by keys, and the two runs are put side by side
   await page.getByRole('button', { name: en.branches.compareName('main') }).focus();
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog', { name: en.branches.side.title });
-  await dialog.getByRole('button', { name: /^They part at event/ }).focus();
+  await dialog.getByRole('button', { name: /^They first differ at event/ }).focus();
   await page.keyboard.press('Enter');
   await expect(dialog.getByRole('row', { name: 'S1 up true false' })).toBeVisible();
   expect(await complaints(page)).toEqual([]);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { MAKES_PICTURES, makePicture } from './doc-picture.ts';
+import { makePicture } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
 import { handOf } from './hands.ts';
 import { open, stepOf } from './raftlight.ts';
@@ -12,7 +12,8 @@ import { entry } from './things.ts';
  * the pictures of the document: `npm run more -- manual-pictures`.
  */
 
-const { branches, dialogs, inspector, order, summary, whyNot } = en;
+const { branches, dialogs, inspector, order, summary, transport, whyNot } = en;
+const NEXT_BROKEN = transport.jumpNext(transport.kinds.violation);
 const text = readFileSync('docs/debugging.md', 'utf8');
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -25,35 +26,33 @@ function written(words: string): string {
 
 async function picture(page: Page, name: string): Promise<void> {
   expect(text).toContain(`](debugging/${name}.webp)`);
-  // Nothing moves, and no stop of the scene lies over what the picture is about.
-  if (MAKES_PICTURES)
-    await page.addStyleTag({
-      content: '.beat { visibility: hidden } .shell-wide .work .region-story { margin-right: 0 !important }',
-    });
   await makePicture(page, `docs/debugging/${name}.webp`);
 }
 
 const panel = (page: Page) => page.getByRole('complementary', { name: inspector.region });
-const narration = (page: Page) => page.getByRole('region', { name: en.narration.region });
+const headline = (page: Page) => page.locator('.headline');
 const inWindow = (page: Page, name: string) => page.getByRole('dialog').getByRole('button', { name, exact: true });
 
 async function command(page: Page, words: string): Promise<void> {
   await page.keyboard.press('Control+k');
-  await page.getByRole('combobox').waitFor();
+  await page.getByRole('dialog').getByRole('combobox').waitFor();
   await page.keyboard.type(written(words));
   await page.keyboard.press('Enter');
 }
 
 async function symptom(page: Page): Promise<void> {
   await open(page, written('#/scene/old-term-trap/off'));
-  written('Press V four times');
+  await page.keyboard.press('p');
+  await page.getByRole('tab', { name: written(en.shell.events) }).click();
+  await page
+    .getByRole('combobox', { name: transport.jumpTo })
+    .selectOption({ label: written(en.events.by(transport.kinds.violation)) });
   for (const step of [91, 111, 120, 125]) {
-    await page.keyboard.press('v');
+    await page.getByRole('button', { name: NEXT_BROKEN }).click();
     await expect.poll(() => stepOf(page)).toBe(step);
   }
-  await expect(narration(page)).toContainText(written('“State Machine Safety” is broken at event 125'));
-  await expect(narration(page)).toContainText(written('S5 and S1 apply different entries at index 2.'));
-  await expect(panel(page)).toContainText(written('S5 commits indexes 1 to 2'));
+  await expect(headline(page)).toContainText(written('“State Machine Safety” is broken at event 125'));
+  await expect(headline(page)).toContainText(written('S5 applies y as entry 2, where S1 has applied x.'));
   await picture(page, '1-symptom');
   await panel(page)
     .getByRole('button', { name: written(order.keep) })
@@ -84,7 +83,7 @@ async function chain(page: Page): Promise<void> {
   await expect(panel(page)).toContainText(new RegExp(written('the shortest way: 1 message'), 'i'));
   await expect(panel(page)).toContainText(order.arrives('S3', 'S5'));
   await page.keyboard.press('Escape');
-  for (let step = 84; step < 91; step++) await page.keyboard.press('ArrowRight');
+  for (let step = 84; step < 91; step++) await page.keyboard.press('Shift+ArrowRight');
   await expect.poll(() => stepOf(page)).toBe(91);
 }
 
@@ -95,7 +94,7 @@ async function onePage(page: Page): Promise<void> {
   await panel(page)
     .getByRole('button', { name: written(en.ruleAndSource('commitRule')) })
     .click();
-  const view = page.getByRole('region', { name: written(summary.title) });
+  const view = page.getByRole('region', { name: written(summary.title) }).first();
   await expect(view.locator('.first')).toContainText(written(summary.broken(en.ruleTitle('commitRule'))));
   const places = view.getByRole('region', { name: summary.where });
   await expect(places.getByRole('listitem')).toHaveText([/#91/, /#125/]);
@@ -105,7 +104,7 @@ async function onePage(page: Page): Promise<void> {
 }
 
 async function whatIf(page: Page): Promise<void> {
-  await command(page, 'Branches');
+  await command(page, 'All what-ifs');
   const crash = page.getByRole('listitem').filter({ hasText: '330.000 ms' });
   await expect(crash).toContainText(written('crash S1'));
   await crash.getByRole('checkbox').uncheck();
@@ -120,7 +119,7 @@ async function sideBySide(page: Page): Promise<void> {
     .click();
   written(branches.compare);
   const side = page.getByRole('dialog', { name: branches.side.title });
-  await side.getByRole('button', { name: new RegExp(written('They part at event 94')) }).click();
+  await side.getByRole('button', { name: new RegExp(written('They first differ at event 94')) }).click();
   await picture(page, '5-side-by-side');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -130,9 +129,9 @@ async function sideBySide(page: Page): Promise<void> {
 async function noCrash(page: Page): Promise<void> {
   written('State Machine Safety holds, while the commit rule is still broken at event 91');
   await expect.poll(() => stepOf(page)).toBe(91);
-  await expect(narration(page)).toContainText(/broken at event 91/);
-  await page.keyboard.press('v');
-  await expect(narration(page)).toContainText(en.shell.noSuchEventAhead);
+  await expect(headline(page)).toContainText(/broken at event 91/);
+  await command(page, NEXT_BROKEN);
+  await expect(page.locator('.notice')).toContainText(en.shell.noSuchEventAhead);
 }
 
 async function ruleOn(page: Page): Promise<void> {
@@ -140,11 +139,11 @@ async function ruleOn(page: Page): Promise<void> {
   await page.getByRole('checkbox', { name: new RegExp(written(en.brokenRules.commitOldTerm)) }).uncheck();
   await inWindow(page, written(dialogs.settings.apply)).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await page.keyboard.press('v');
-  await expect(narration(page)).toContainText(en.shell.noSuchEventAhead);
+  await command(page, NEXT_BROKEN);
+  await expect(page.locator('.notice')).toContainText(en.shell.noSuchEventAhead);
   await command(page, '91');
   await expect.poll(() => stepOf(page)).toBe(91);
-  await expect(panel(page)).toContainText(written('S1 does not commit index 2'));
+  await expect(page.locator('.log-cell.committed[data-entry="2 2"]')).toHaveCount(0);
   await handOf('pointer', page).select(entry(1, 2, 2));
   await page.keyboard.press('w');
   const answer = page.getByRole('region', { name: whyNot.region });

@@ -83,7 +83,7 @@ test('events searched, folded and lit by keys, and axe', async ({ page }) => {
   await page.keyboard.press('e');
   const field = page.getByRole('combobox', { name: events.search });
   await expect(field).toBeFocused();
-  const fold = page.locator('.event-fold').last();
+  const fold = page.locator('.event-row[aria-expanded]').last();
   await tabTo(page, fold);
   const rows = await page.locator('.event-inner').count();
   await page.keyboard.press('Enter');

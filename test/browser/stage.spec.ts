@@ -3,7 +3,6 @@ import type { Page } from '@playwright/test';
 import { labelOf } from '../../src/engine/cluster/command-text.ts';
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import type { World } from '../../src/engine/cluster/types.ts';
-import { isClient } from '../../src/engine/simulation/types.ts';
 import { messagesInFlight } from '../../src/engine/simulation/world.ts';
 import { sceneLink } from '../../src/run/scenario/scene-link.ts';
 import { type BeatJson, labelOfAddress, type Scenario } from '../../src/run/scenario/types.ts';
@@ -63,7 +62,7 @@ function logsIn(world: World) {
 
 /** What the picture owes to its text, or shows otherwise than it is. */
 async function troublesAt(page: Page, told: Told): Promise<string[]> {
-  const picture = await piecesOn(page);
+  const picture = (await piecesOn(page)).filter(({ ink }) => ink[3] > 0);
   const isThere = (said: string, place: RegExp): boolean =>
     picture.some((piece: Piece) => place.test(piece.where) && piece.said.includes(said));
   const missing = namedIn(told).filter((named) => !isThere(named.said, named.in));
@@ -95,7 +94,7 @@ async function shownWrongly(page: Page, { timeline, stop }: Told): Promise<strin
   );
   const world = timeline.worldAt(stop.step);
   const { hosts, links } = world;
-  const between = messagesInFlight(world).filter(({ from, to }) => !isClient(from) && !isClient(to));
+  const between = messagesInFlight(world);
   const snapshots = logsIn(world).filter(({ baseIndex }) => baseIndex > 0);
   const isServer = hosts.map(({ state }) => state.kind !== 'client');
   const hasCut = links.some(
@@ -104,12 +103,15 @@ async function shownWrongly(page: Page, { timeline, stop }: Told): Promise<strin
   return page.evaluate(
     ([entries, isCut, messages, cards]) => {
       const open = entries.filter((entry) => document.querySelector(`[data-entry="${entry}"].open`) !== null);
-      const hasRing = document.querySelector('.stage-enlarged .server-node') !== null;
+      const hasRing = document.querySelector('.stage-enlarged .server-node')?.getClientRects().length === 1;
       const count = (parts: string): number => document.querySelectorAll(`.stage-enlarged ${parts}`).length;
       const marks = count(':is(.cut-line, .cut-mark)');
       // Messages that would touch share a mark.
       const shared = [...document.querySelectorAll<SVGElement>('.stage-enlarged .message')];
-      const drawn = shared.reduce((sum, { dataset }) => sum + Number(dataset['count']), 0);
+      const drawn = shared.reduce(
+        (sum, mark) => sum + Number.parseInt(mark.querySelector('.message-count')?.textContent ?? '1', 10),
+        0,
+      );
       return [
         ...open.map((entry) => `entry ${entry} is committed, and drawn as if it could be lost`),
         ...(hasRing && isCut && marks === 0 ? ['a connection is cut, and the picture does not show it'] : []),

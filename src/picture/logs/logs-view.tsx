@@ -76,15 +76,13 @@ function speaksOf(state: AppState, marks: 'hasState' | 'hasProgress'): boolean {
   return speaking.some((beat) => 3 * speaking.length >= beats.length || beat === passedBeat(state));
 }
 
-/** Whether somebody looks into the run: at a desk, outside of a scene or with the details open. */
+/** Whether somebody looks into the run: at a desk, outside of a scene or with Details or Events open. */
 function useIsDebugging(): boolean {
-  const { details } = useStore(chosenPanels).chosen;
+  const { chosen, latest } = useStore(chosenPanels);
   const kept = useSyncExternalStore(keptPanels.subscribe, keptPanels.get);
-  return useApp(
-    (state) =>
-      !isInRoom(state) &&
-      ((details ?? (!isEmbedded(state) && kept.includes('details'))) || state.scenario.beats === undefined),
-  );
+  const open = useApp(isEmbedded) ? latest : [...latest, ...kept];
+  const hasPanel = (['details', 'events'] as const).some((panel) => chosen[panel] ?? open.includes(panel));
+  return useApp((state) => !isInRoom(state) && (hasPanel || state.scenario.beats === undefined));
 }
 
 function useWish(isDebugging: boolean, height: number): LogsWish {
@@ -97,7 +95,9 @@ function useWish(isDebugging: boolean, height: number): LogsWish {
   return {
     ...drawn,
     hasState: useApp((state) => isDebugging || speaksOf(state, 'hasState')),
-    hasProgress: useApp((state) => wantsProgress || scenario.raft?.pipelining === true || speaksOf(state, 'hasProgress')),
+    hasProgress: useApp(
+      (state) => wantsProgress || scenario.raft?.pipelining === true || speaksOf(state, 'hasProgress'),
+    ),
     name: useNames(),
     text: useText(),
     events: useMemo(() => (playing ? [] : drawn.timeline.eventsOf(drawn.step)), [playing, drawn]),
