@@ -98,7 +98,7 @@ function piecesInSight(): Piece[] {
   };
   const isOff = (element: Element): boolean =>
     element.closest('script, style, :disabled, [aria-disabled="true"]') !== null ||
-    !element.checkVisibility({ visibilityProperty: true });
+    !element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
   const pieceOf = (node: Node, element: Element): Piece | null => {
     const box = startOf(node);
     if (box === null || isOff(element)) return null;

@@ -47,6 +47,8 @@ test('two events are compared by keys, number by number', async ({ page }) => {
   await openScene(page, '#/scene/vector-clocks?s=3');
   await page.keyboard.press('=');
   await page.keyboard.press('Shift+ArrowRight');
+  // The scene asks about these two events, and the verdict would give the answer away.
+  await page.getByRole('button', { name: 'Neither: they are concurrent' }).click();
   await expect(page.locator('.st-verdict')).toHaveText('c ∥ e c and e are concurrent: 2 > 0, 1 > 0, 0 < 1');
   await page.keyboard.press('Shift+ArrowRight');
   await expect(page.locator('.st-verdict')).toHaveText('c < d c happened before d: 2 = 2, 1 < 2, 0 = 0');
@@ -62,7 +64,7 @@ test('a lesson can be broken like a cluster', async ({ page }) => {
   await handOf('pointer', page).choose(server(1), 'Notice that the coordinator does not answer');
   await page.keyboard.press('k');
   await expect(
-    page.getByRole('region', { name: 'Processes' }).getByRole('row', { name: /P5 coordinates/ }),
+    page.getByRole('region', { name: 'Processes' }).getByRole('row', { name: /P5 ?, coordinates/ }),
   ).toBeVisible();
 });
 

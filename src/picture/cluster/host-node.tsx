@@ -7,7 +7,7 @@ import type { Gauge, HostFigure, Setting } from '../figure/hosts.ts';
 import { useThing } from '../gestures/pointing.ts';
 import { placeOf } from '../layout/cluster-scene.ts';
 import { grown, ORIGIN } from '../layout/point.ts';
-import { clientBox, OUTER_RADIUS } from '../layout/ring.ts';
+import { clientBox, OUTER_RADIUS, SERVER_RADIUS } from '../layout/ring.ts';
 import { Marks } from '../marks/drawing.tsx';
 import type { MovingParts } from './moving-parts.ts';
 
@@ -47,7 +47,7 @@ export const HostNode = memo(function HostNode({ host, setting, draw, parts }: P
       {disc === null ? (
         <rect className="halo" {...grown(clientBox(ORIGIN, ring), 5)} rx={10} />
       ) : (
-        <circle className="halo" r={(OUTER_RADIUS + 4) * ring.scale} />
+        <circle className="halo" r={((timer ? OUTER_RADIUS : SERVER_RADIUS) + 4) * ring.scale} />
       )}
       {timer && <Marks marks={[timer.track]} />}
       {timer && <GaugeNode gauge={timer.gauge} parts={parts} />}
