@@ -73,13 +73,13 @@ async function randomMoment(seed: number, view: View): Promise<Moment> {
   }
 }
 
-async function stopsOf(scene: string, view: View): Promise<Moment[]> {
-  const { timeline, stops } = await playToStops(scene);
+async function stopsOf(scene: string, variant: string | null, view: View): Promise<Moment[]> {
+  const { timeline, stops } = await playToStops(scene, variant);
   return stops.map(({ step, atUs }, nth) => {
     const position = { step, offsetUs: atUs - timeline.index.atUs(step) };
     const world = timeline.worldAt(step);
-    const hash = sceneLink({ scene, variant: null, position, fingerprint: stateHash(world), view });
-    return { said: `${scene}, stop ${nth + 1}`, hash, world };
+    const hash = sceneLink({ scene, variant, position, fingerprint: stateHash(world), view });
+    return { said: `${scene} ${variant ?? ''}, stop ${nth + 1}`, hash, world };
   });
 }
 
@@ -125,8 +125,15 @@ for (const [nth, [screen, width, height, view]] of SCREENS.entries()) {
 
     test('at the stops of scenes', async ({ page }) => {
       const scenes = SCENES.filter((_, scene) => scene % EVERY === nth % EVERY);
-      const stops = (await Promise.all(scenes.map(({ id }) => stopsOf(id, view)))).flat();
+      const stops = (await Promise.all(scenes.map(({ id }) => stopsOf(id, null, view)))).flat();
       expect(await troublesAt(page, stops)).toEqual([]);
+    });
+
+    test('at the stops of variants', async ({ page }) => {
+      const all = SCENES.flatMap(({ id, variants = [] }) => variants.map((variant) => ({ id, variant })));
+      const some = isAll ? all : all.slice(-1 - nth).slice(0, 1);
+      const stops = await Promise.all(some.map(({ id, variant }) => stopsOf(id, variant, view)));
+      expect(await troublesAt(page, stops.flat())).toEqual([]);
     });
 
     test('at random moments', async ({ page }) => {

@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { placeFromJson } from '../../src/run/scenario/action-json.ts';
-import { loadLesson } from '../../src/run/scenario/lessons.ts';
-import { parseScenario } from '../../src/run/scenario/parse.ts';
+import { openScene } from '../../src/run/scenario/scene.ts';
 import { toSpec } from '../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 import { BeatFinder, type Stop } from '../../src/run/timeline/beats.ts';
@@ -13,10 +11,10 @@ const LIMIT = { atUs: 60_000_000, maxSteps: 64 };
 /** A scene, played until it has reached all its stops, by the engine without a browser. */
 export async function playToStops(
   id: string,
+  variant: string | null = null,
 ): Promise<{ readonly scenario: Scenario; readonly timeline: Timeline; readonly stops: readonly Stop[] }> {
-  const found = parseScenario(JSON.parse(readFileSync(`src/scenes/${id}.json`, 'utf8')));
+  const found = await openScene(id, variant);
   if (!found.ok) throw new Error(id);
-  await loadLesson(found.value);
   const { beats = [] } = found.value;
   const timeline = Timeline.of(toSpec(found.value));
   const finder = new BeatFinder(timeline, beats.map(placeFromJson), () => true);

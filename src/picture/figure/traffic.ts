@@ -35,7 +35,7 @@ const ARROW = 10;
 export interface MessageMark {
   readonly envelopes: readonly [ClusterEnvelope, ...ClusterEnvelope[]];
   readonly look: MessageLook;
-  /** Null for messages that have neither their sender nor their receiver in common. */
+  /** Null for messages that have neither their sender nor their receiver in common, and where there is no room for it. */
   readonly pointer: Pointer | null;
   /** Null in a crowd, in which messages do not move. */
   readonly way: { readonly road: Road; readonly progress: number } | null;
@@ -235,6 +235,10 @@ export function messageMarks(world: World, scene: ClusterScene, atUs: number, ta
     let found = shifted(mark, 1, taken, others);
     if (look.label !== '') found ??= shifted(mark, 1.6, taken, others) ?? shifted(wordless, 1, taken, others);
     if (neighbour === undefined || distance(neighbour.at, at) > NEAR) found ??= shifted(wordless, 3, taken, others);
+    // The only mark has none to join. Without its arrow it is smaller, and may stand anywhere.
+    for (const stride of neighbour === undefined ? [2, 4, 7] : []) {
+      found ??= shifted({ ...wordless, pointer: null }, stride, taken, others);
+    }
     if (found === null && neighbour !== undefined) {
       placed.delete(neighbour);
       waiting.unshift(joined(neighbour, [mark], scene));

@@ -1,6 +1,6 @@
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { type Address, isClient, type Link } from '../../engine/simulation/types.ts';
-import { type Box, between, distanceToBox, isInside, overlaps, type Point, type Size } from './point.ts';
+import { type Box, between, distanceToBox, grown, isInside, overlaps, type Point, type Size } from './point.ts';
 import {
   badgePlace,
   badgeRadius,
@@ -106,7 +106,7 @@ export function takenByHosts(scene: ClusterScene): Taken {
       { x: place.x + x, y: place.y + y, radius: badgeRadius(ring.scale) + 2 },
     ];
   });
-  const boxes = scene.clients.map((client) => clientBox(placeOf(scene, client), ring));
+  const boxes = scene.clients.map((client) => grown(clientBox(placeOf(scene, client), ring), 4));
   return { paper: { x: 0, y: 0, width: ring.width, height: ring.height }, circles, boxes, cuts: [] };
 }
 
