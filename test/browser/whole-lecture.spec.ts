@@ -193,7 +193,9 @@ async function give(browser: Browser, url: string, list: Playlist): Promise<Lect
   for (let nth = 0; nth < MOST_PRESSES; nth++) {
     const now = await lecture.press(draw(4) === 0 ? 'Space' : 'PageDown', draw(3));
     if (now.title === last?.title && now.step === last.step && !now.playing) break;
-    if (draw(SELDOM) !== 0) continue;
+    // At the end of a scene the next one may be on its way, and would seem to come from the disturbance.
+    const isAtEnd = !wanted.some(({ title, step }) => title === now.title && step > now.step);
+    if (draw(SELDOM) !== 0 || isAtEnd) continue;
     await lecture.disturb(draw(5), draw);
     await lecture.look();
   }

@@ -62,18 +62,13 @@ export const cluster = {
 
 /** The names of the panels, and what a first visit says. */
 export const shell = {
-  spaceTimeNote: 'each line is a server, its colour the term; the line of the leader is thick',
   cluster: 'Cluster',
   logs: 'Logs',
-  logsNote: 'solid: committed; outlined: may still be overwritten',
   events: 'Events',
   /** Of the space-time diagram: where there is room, and where there is little. */
   spaceTime: 'Space and time',
   time: 'Time',
-  story: 'What happened',
   details: 'Details',
-  inspector: 'Inspector',
-  why: 'Why',
   views: 'Views',
   hint: (leader: string) => `${leader} leads. Click it to crash it, and see which server takes over.`,
   hintNoLeader: 'No server leads yet. The one whose timer runs out first starts an election.',

@@ -5,8 +5,6 @@ export const lessonTexts = {} as LessonTexts;
 
 export const lessons = {
   processes: 'Processes',
-  processesNote: 'what each process remembers',
-  spaceTimeNote: 'Each line is a process, each dot an event. A thick line: this process coordinates.',
   process: 'process',
   clock: 'its clock',
   start: 'The run starts here. This is not Raft but a small protocol from a lecture, on the same simulator.',

@@ -207,7 +207,6 @@ export const beat = {
 
 /** For a room: the stage, and what only the speaker sees. */
 export const stage = {
-  startHere: 'Present to a room',
   answers: 'Answers',
   letter: (place: number) => String.fromCharCode(65 + place),
   fullScreen: 'F: full screen, ?: all keys',

@@ -53,17 +53,12 @@ export const cluster: Messages['cluster'] = {
 
 /** The names of the panels, and what a first visit says. */
 export const shell: Messages['shell'] = {
-  spaceTimeNote: '每条线是一台服务器，颜色表示所处任期，粗线表示领导者',
   cluster: '集群',
   logs: '日志',
-  logsNote: '实心：已提交；空心：仍可能被覆盖',
   events: '事件',
   spaceTime: '时空图',
   time: '时空',
-  story: '经过',
   details: '详情',
-  inspector: '检视',
-  why: '原因',
   views: '视图',
   hint: (leader) => `${leader} 是领导者 (leader)。点击它，看看谁来接替。`,
   hintNoLeader: '还没有领导者 (leader)。谁的定时器先到期，谁就参选。',

@@ -5,8 +5,6 @@ export const lessonTexts = {} as Messages['lessonTexts'];
 
 export const lessons: Messages['lessons'] = {
   processes: '进程',
-  processesNote: '各进程记得什么',
-  spaceTimeNote: '每条线是一个进程，每个点是一个事件。粗线表示该进程担任协调者。',
   process: '进程',
   clock: '它的时钟',
   start: '运行从这里开始。这不是 Raft，而是课程中的一个小协议，用同一个模拟器。',

@@ -197,7 +197,6 @@ export const beat: Messages['beat'] = {
 
 /** For a room: the stage, and what only the speaker sees. */
 export const stage: Messages['stage'] = {
-  startHere: '向全场演示',
   answers: '答案',
   letter: (place) => String.fromCharCode(65 + place),
   fullScreen: 'F：全屏，?：全部按键',
