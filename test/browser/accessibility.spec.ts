@@ -51,7 +51,7 @@ test.describe('the page', () => {
     await openMoment(page, await momentAt(cluster(THREE_COMMANDS), ELECTED_MS));
     await page.keyboard.press('p');
     await page.getByRole('tab', { name: en.shell.events }).click();
-    await page.getByRole('searchbox').waitFor();
+    await page.getByLabel(en.events.search).waitFor();
     await expectAccessibleInDark(page, 'the current event');
     const hand = handOf('pointer', page);
     for (const [what, atMs, thing] of THINGS) {

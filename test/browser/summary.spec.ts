@@ -23,9 +23,14 @@ async function openCommit(page: Page): Promise<void> {
 test.describe('on a screen of 1366 by 768', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
-  test('all basic rules stand on one page without scrolling, and the one that was used last is lit', async ({
-    page,
-  }) => {
+  test('all basic rules stand on one page without scrolling', async ({ page }) => {
+    await open(page, '#/scene/old-term-trap');
+    await page.keyboard.press('s');
+    const view = page1(page).locator('.summary-page');
+    expect(await view.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThanOrEqual(0);
+  });
+
+  test('the rule that was used last is lit and in sight', async ({ page }) => {
     await openCommit(page);
     await page.keyboard.press('s');
     await expect(page1(page)).toBeVisible();

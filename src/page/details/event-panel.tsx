@@ -38,24 +38,10 @@ export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: numb
     [timeline, step],
   );
   if (event === null || (step === 0 && i === null)) return <p className="insp-note">{text.inspector.startHint}</p>;
-  const { title, sentence, ruling } = text.describe(event, name);
+  const { title, sentence } = text.describe(event, name);
   // The headline and the timeline say which event is the current one.
   const isTold = i === null || headline.includes(sentence);
-  const why = ruling?.why ?? sentence;
-  const cited = ruling?.rule ?? (name.isLesson === true ? null : citedBy(event.fact));
-  const stale = timeline.staleReads.find((answer) => answer.step === step);
-  const reason = (
-    <>
-      {isWithheld && <p className="insp-note">{text.inspector.withheld}</p>}
-      {!isWithheld && !headline.includes(why) && <p className="insp-why">{why}</p>}
-      {ruling !== null && !isWithheld ? <RulingTable ruling={ruling} /> : cited !== null && <RuleLink rule={cited} />}
-      {stale !== undefined && (
-        <Section title={text.inspector.stale}>
-          <WrongAnswer found={stale} />
-        </Section>
-      )}
-    </>
-  );
+  const reason = <Reason event={event} timeline={timeline} headline={headline} />;
   return (
     <>
       <div className={isTold ? 'visually-hidden' : undefined}>
@@ -78,6 +64,34 @@ export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: numb
       <ConeSection timeline={timeline} step={step} />
       <OrderSection timeline={timeline} step={step} />
       <AlsoInStep events={events} shown={event} />
+    </>
+  );
+}
+
+/** Why an event happened, unless the headline says so; the rule that decided, and the values that it compared. */
+function Reason(props: Pick<PacedStep, 'timeline'> & { readonly event: TraceEvent; readonly headline: string }) {
+  const { event, timeline, headline } = props;
+  const { text, name } = useWords();
+  const { sentence, ruling } = text.describe(event, name);
+  const why = ruling?.why ?? sentence;
+  const rule = ruling?.rule ?? (name.isLesson === true ? null : citedBy(event.fact));
+  const link = rule !== null && <RuleLink rule={rule} />;
+  const stale = timeline.staleReads.find(({ step }) => step === event.step);
+  if (useApp(isAsking))
+    return (
+      <p className="insp-note">
+        {text.inspector.withheld} {link}
+      </p>
+    );
+  return (
+    <>
+      {!headline.includes(why) && <p className="insp-why">{why}</p>}
+      {ruling === null ? link : <RulingTable ruling={ruling} />}
+      {stale !== undefined && (
+        <Section title={text.inspector.stale}>
+          <WrongAnswer found={stale} />
+        </Section>
+      )}
     </>
   );
 }

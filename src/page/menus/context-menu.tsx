@@ -131,19 +131,22 @@ function takeKey({ key, currentTarget }: KeyboardEvent<HTMLElement>, isSmall: bo
   const items = [...currentTarget.querySelectorAll('button')];
   const place = items.findIndex((item) => item.matches(':focus'));
   const item = items[place];
-  const opens = key === 'ArrowRight' && item?.hasAttribute('aria-haspopup') === true;
   if (key === 'ArrowDown') items[(place + 1) % items.length]?.focus();
   else if (key === 'ArrowUp') items.at(Math.max(0, place) - 1)?.focus();
   else if (key === 'Escape' || key === 'Tab') closeMenu();
   else if (item === undefined) return false;
-  else if (key === 'Enter' || key === ' ' || opens) item.click();
-  else if (key === 'Home' || key === 'End') items.at(key === 'Home' ? 0 : -1)?.focus();
+  else if (isPressedBy(key, item)) item.click();
+  else if (['Home', 'End'].includes(key)) items.at(key === 'Home' ? 0 : -1)?.focus();
   else if (isSmall) return false;
   else {
     const order = [...items.slice(place + 1), ...items];
     order.find(({ textContent }) => textContent.trim().charAt(0).toLowerCase() === key.toLowerCase())?.focus();
   }
   return true;
+}
+
+function isPressedBy(key: string, item: Element): boolean {
+  return key === 'Enter' || key === ' ' || (key === 'ArrowRight' && item.hasAttribute('aria-haspopup'));
 }
 
 /** What stays free around a menu, in px. */
@@ -190,7 +193,7 @@ function freeCorner(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest
   const others = [...document.querySelectorAll(KEPT_FREE)]
     .filter((other) => !menu.contains(other))
     // Where something has to be covered, let it be neither the picture nor its headline.
-    .map((other) => ({ box: other.getBoundingClientRect(), weight: other.matches('svg *, h2') ? 1 : 0.3 }))
+    .map((other) => ({ box: other.getBoundingClientRect(), weight: other.matches('svg *, h2') ? 3 : 0.3 }))
     .filter(({ box }) => box.width > 1);
   let best = { ...at, cost: Infinity };
   for (let x = MARGIN; x + width + MARGIN <= innerWidth; x += MARGIN) {

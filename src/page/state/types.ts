@@ -62,7 +62,7 @@ export interface Breakpoint {
   readonly firstStop: (timeline: Timeline, from: number, to: number) => number | null;
 }
 
-export interface ComparedEvent {
+interface ComparedEvent {
   readonly branchId: number;
   readonly step: number;
 }

@@ -1,4 +1,4 @@
-import { act, render, screen } from '@testing-library/react';
+import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
@@ -46,14 +46,14 @@ it('is a slider that arrows, pages, Home and End move', async () => {
 });
 
 const all = (selector: string) => [...document.querySelectorAll(selector)];
-const clickStop = (place: number) => userEvent.click(at(all('.scrub-stop'), place));
+const clickStop = (place: number) => fireEvent.pointerDown(at(all('.scrub-stop'), place));
 
 it('shows all stops of a scene without playing its run, and goes to each by a click', async () => {
   const { beats = [] } = await openSceneAt('old-term-trap');
   render(<TransportBar />);
   expect(timeline().steps).toBe(0);
   for (const place of [...beats.keys()].reverse()) {
-    await clickStop(place);
+    clickStop(place);
     expect(currentBeat(app())).toBe(beats[place]);
     expect(screen.getByText(en.transport.stop(place + 1, beats.length, true), { selector: 'b' })).toBeVisible();
   }
@@ -63,7 +63,7 @@ it('shows no term that comes after an open question', async () => {
   const { beats = [] } = await openSceneAt('old-term-trap');
   const asked = beats.findLastIndex(({ question }) => question !== undefined);
   render(<TransportBar />);
-  await clickStop(asked);
+  clickStop(asked);
   const shown = all('.scrub-term').length;
   act(() => appStore.setState({ guesses: { [asked]: 0 } }));
   expect(all('.scrub-term').length).toBeGreaterThan(shown);
@@ -72,10 +72,10 @@ it('shows no term that comes after an open question', async () => {
 it('keeps the plan in a what-if, and its stops lead back to the scene', async () => {
   const { beats = [] } = await openSceneAt('old-term-trap');
   render(<TransportBar />);
-  await clickStop(1);
+  clickStop(1);
   deeds({ do: 'crash', server: 2 });
   expect(all('.scrub-plan')).toHaveLength(1);
-  await clickStop(3);
+  clickStop(3);
   expect(currentBeat(app())).toBe(beats[3]);
   expect(all('.scrub-plan')).toHaveLength(0);
 });
