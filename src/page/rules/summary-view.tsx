@@ -202,7 +202,7 @@ function ClauseItem({ id, state, count, isComplete, onToggle }: ItemProps) {
           {isChosen && <span className="visually-hidden">{signs.part + words.chosen}</span>}
         </span>
         <small className="clause-count" aria-hidden="true">
-          {count > 0 ? words.times(count) : isComplete ? words.never : words.unknown}
+          {count > 0 || isComplete ? words.times(count) : words.unknown}
         </small>
         {isComplete && <span className="visually-hidden">{signs.part + words.timesSpoken(count)}</span>}
       </Button>

@@ -122,7 +122,6 @@ export const summary = {
   now: 'used in this event',
   chosen: 'asked about',
   broken: (rule: string) => `Broken here on purpose: ${rule}.`,
-  never: 'never',
   times: (count: number) => `${count}×`,
   timesSpoken: (count: number) =>
     count === 0 ? 'never used in this run' : count === 1 ? 'used once' : `used ${count} times`,

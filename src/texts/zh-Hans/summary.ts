@@ -113,7 +113,6 @@ export const summary: Messages['summary'] = {
   now: '在此事件中用到',
   chosen: '所问的',
   broken: (rule) => `这里故意违反了：${rule}。`,
-  never: '从未',
   times: (count) => `${count}×`,
   timesSpoken: (count) => (count === 0 ? '在本次运行中从未用到' : `用到 ${count} 次`),
   unknown: '…',
