@@ -264,8 +264,8 @@ function keepEntry(isNew: boolean, state: EntryState, address: string): void {
 }
 
 async function openFresh(app: App, hash: string, startFresh: () => void): Promise<void> {
-  if (placeAt(hash) !== null) return startFresh();
-  const outcome = await openHash(app, hash);
+  // Behind a place stands the cluster of a first visit.
+  const outcome = await openHash(app, placeAt(hash) === null ? hash : '#/');
   if (outcome.kind !== 'fine' && outcome.kind !== 'differs') startFresh();
   if (outcome.kind !== 'home') await loadMessages(app.getState().language);
   for (const { openLink } of tools()) openLink?.(app.getState().view);

@@ -28,7 +28,7 @@ export interface Plot {
   readonly marked?: { readonly value: number; readonly label: string } | undefined;
 }
 
-export interface Curve {
+interface Curve {
   readonly label: string;
   readonly points: readonly Point[];
   /** What others have found, drawn as circles. */

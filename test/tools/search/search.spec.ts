@@ -39,7 +39,7 @@ test('a broken rule that stops the cluster: the run opens right before its stand
   await page.getByRole('button', { name: words.showStandstill }).click();
   // Twenty election timeouts later the page says for how long the cluster has had no leader, and why.
   const strip = page.getByRole('region', { name: en.narration.region });
-  await expect(strip).toContainText(/No server has led for \d/);
+  await expect(strip).toContainText(new RegExp(en.narration.standstill.leader('[\\d.]+')));
 });
 
 test('a broken rule after which every cluster recovers: the page says why, and does not search', async ({ page }) => {
