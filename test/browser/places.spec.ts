@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { PLACES, type Place } from '../../src/page/state/tool.ts';
+import type { Place } from '../../src/page/state/place.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { complaints, complaintsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
@@ -9,6 +9,7 @@ import { hashOf, positionOf, stepOf } from './raftlight.ts';
 test.use({ viewport: { width: 1366, height: 768 } });
 
 const { topbar } = en;
+const PLACES = Object.keys(topbar.places) as Place[];
 const linkTo = (page: Page, place: Place) => page.getByRole('link', { name: topbar.places[place], exact: true });
 
 async function expectPlace(page: Page, place: Place): Promise<void> {

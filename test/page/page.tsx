@@ -4,9 +4,8 @@ import type { ClusterAction, FactType } from '../../src/engine/cluster/types.ts'
 import PlacePage from '../../src/page/shell/place-page.tsx';
 import { appStore } from '../../src/page/state/hooks.ts';
 import { type DialogRequest, openDialog } from '../../src/page/state/open-dialog.ts';
-import { openPlace } from '../../src/page/state/place.ts';
+import { openPlace, type Place } from '../../src/page/state/place.ts';
 import { currentTimeline } from '../../src/page/state/store.ts';
-import type { Place } from '../../src/page/state/tool.ts';
 import type { Selection } from '../../src/page/state/types.ts';
 import { Dialogs } from '../../src/page/windows/dialogs.tsx';
 import type { Server } from '../../src/raft/server.ts';

@@ -7,9 +7,9 @@ import { ToolParts } from '../shared/tool-parts.tsx';
 import { useApp } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { openMenu } from '../state/open-menu.ts';
-import { closePlace, hashOfPlace, openPlace, usePlace } from '../state/place.ts';
+import { closePlace, hashOfPlace, openPlace, PLACES, type Place, usePlace } from '../state/place.ts';
 import { useText, useTitle } from '../state/text.ts';
-import { PLACES, type Place, useTools } from '../state/tool.ts';
+import { useTools } from '../state/tool.ts';
 
 const NotRaft = later(() => import('./not-raft.tsx'), 'rest');
 

@@ -1,9 +1,8 @@
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { type Messages, messagesOf } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
-import { openPlace } from './place.ts';
+import { openPlace, type Place } from './place.ts';
 import { namesOf } from './text.ts';
-import type { Place } from './tool.ts';
 import type { AppStore } from './types.ts';
 
 /** Something that a person can do, by its visible name. */

@@ -1,7 +1,10 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { appStore } from './hooks.ts';
-import { PLACES, type Place } from './tool.ts';
+
+/** The pages beside the picture, in the order of the bar. Each has its address, such as `#/learn`. */
+export const PLACES = ['learn', 'practise', 'diagnose', 'experiment'] as const;
+export type Place = (typeof PLACES)[number];
 
 /** A place on show instead of the picture. `part` names a page within it, and is empty for its first page. */
 export interface OpenedPlace {

@@ -9,6 +9,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Command, CommandContext } from './command.ts';
 import type { DialogRequest, Windows } from './open-dialog.ts';
 import type { MenuTarget } from './open-menu.ts';
+import type { Place } from './place.ts';
 import type { App } from './store.ts';
 import type { Source } from './types.ts';
 
@@ -35,10 +36,6 @@ export interface Tool {
 }
 
 type RequestFor<K extends keyof Windows> = Extract<DialogRequest, { readonly kind: K }>;
-
-/** The pages beside the picture, in the order of the bar. Each has its address, such as `#/learn`. */
-export const PLACES = ['learn', 'practise', 'diagnose', 'experiment'] as const;
-export type Place = (typeof PLACES)[number];
 
 /** Where tools can show something, and what a part is told there. Each place is such a slot, and tells which of its pages is open. */
 export interface Slots extends Record<Place, { readonly part: string }> {

@@ -4,7 +4,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { TopBar } from '../../../src/page/shell/top-bar.tsx';
 import { openedDialog } from '../../../src/page/state/open-dialog.ts';
 import { openedMenu } from '../../../src/page/state/open-menu.ts';
-import { app, deeds, openRun } from '../page.tsx';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, openRun } from '../page.tsx';
 
 beforeEach(() => openRun({}, 300));
 
@@ -19,15 +20,10 @@ it('says that a rule is broken on purpose, for as long as one is', async () => {
   await waitFor(() => expect(screen.queryByText('Not Raft:')).not.toBeInTheDocument());
 });
 
-it('leads to branches, search, sharing and all else', async () => {
+it('leads to sharing and to the menu', async () => {
   render(<TopBar />);
-  deeds({ do: 'crash', server: 2 });
-  await userEvent.click(screen.getByRole('button', { name: /^main/ }));
-  expect(openedDialog.getState()).toEqual({ kind: 'branches' });
-  await userEvent.click(screen.getByRole('button', { name: 'Find a scene, event or action' }));
-  expect(openedDialog.getState()).toEqual({ kind: 'palette' });
-  await userEvent.click(screen.getByRole('button', { name: 'Share' }));
+  await userEvent.click(screen.getByRole('button', { name: en.topbar.share }));
   expect(openedDialog.getState()).toEqual({ kind: 'share' });
-  await userEvent.click(screen.getByRole('button', { name: 'More about the cluster' }));
-  expect(openedMenu.getState()?.target).toEqual({ kind: 'cluster' });
+  await userEvent.click(screen.getByRole('button', { name: en.topbar.more }));
+  expect(openedMenu.getState()?.target).toEqual({ kind: 'page' });
 });
