@@ -69,6 +69,7 @@ async function backwards(page: Page): Promise<void> {
   await page.keyboard.press(written('Shift F8').replace(' ', '+'));
   await expect.poll(() => stepOf(page)).toBe(91);
   written('event 91');
+  await page.getByRole('button', { name: written(en.beat.skip) }).click();
   await expect(panel(page)).toContainText(written('#91 and #125 are concurrent'));
   await panel(page).getByText('are concurrent').scrollIntoViewIfNeeded();
   await picture(page, '2-concurrent');
@@ -80,7 +81,7 @@ async function chain(page: Page): Promise<void> {
     .click();
   await expect.poll(() => stepOf(page)).toBe(84);
   await expect(panel(page)).toContainText(written('#84 happened before #125'));
-  await expect(panel(page)).toContainText(new RegExp(written('the shortest way: 1 message'), 'i'));
+  await expect(panel(page)).toContainText(new RegExp(written('the shortest chain: 1 message'), 'i'));
   await expect(panel(page)).toContainText(order.arrives('S3', 'S5'));
   await page.keyboard.press('Escape');
   for (let step = 84; step < 91; step++) await page.keyboard.press('Shift+ArrowRight');
@@ -143,7 +144,7 @@ async function ruleOn(page: Page): Promise<void> {
   await expect(page.locator('.notice')).toContainText(en.shell.noSuchEventAhead);
   await command(page, '91');
   await expect.poll(() => stepOf(page)).toBe(91);
-  await expect(page.locator('.log-cell.committed[data-entry="2 2"]')).toHaveCount(0);
+  await expect(page.locator('.log-cell.open[data-entry="2 2"]')).toHaveCount(3);
   await handOf('pointer', page).select(entry(1, 2, 2));
   await page.keyboard.press('w');
   const answer = page.getByRole('region', { name: whyNot.region });

@@ -136,4 +136,7 @@ test('two acts lead to the first event at which two logs differ', async ({ page 
   await expect(page.locator('.notice')).toContainText(en.logs.differSince(await stepOf(page), 2));
   await page.keyboard.press('Shift+ArrowLeft');
   await expect(page.locator('.log-table [data-entry="2 2"]')).toHaveCount(0);
+  await page.keyboard.press('e');
+  await page.getByRole('combobox', { name: events.search }).fill('logsDiffer');
+  await expect(page.getByText(events.found(1))).toBeVisible();
 });

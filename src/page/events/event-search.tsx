@@ -220,7 +220,7 @@ export function searchOf(
 ): { readonly search: EventSearch | null; readonly problem: QueryProblem | null } {
   const words = written.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return { search: null, problem: null };
-  if (!SIGNS.test(written)) {
+  if (!SIGNS.test(written) && written.trim() !== 'logsDiffer') {
     const scan = new WordScan(timeline, words, (event) => textOf(event, text, name));
     return { search: { scan, found: () => scan.hits }, problem: null };
   }

@@ -125,8 +125,12 @@ function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boo
   const wish = useWish(isDebugging, height);
   const [from, setFrom] = useFrom();
   const hasTools = !useApp(isInRoom);
-  const hasRoles = hasTools && width >= 640 && height >= wish.world.hosts.length * 44 + 60;
-  const picture = logsPicture({ ...wish, from, hasRoles }, { width, height: height - (hasTools ? TOOLS : 0) });
+  const isFrame = useApp(isEmbedded);
+  // On a large screen the logs of a scene grow with the servers. A debugger uses the room for more entries.
+  const zoom = isDebugging || isFrame ? 1 : Math.max(1, Math.min(1.5, width / 500, height / 360));
+  const hasRoles = (isDebugging || isFrame) && width >= 640 && height >= wish.world.hosts.length * 44 + 60;
+  const size = { width: width / zoom, height: (height - (hasTools ? TOOLS : 0)) / zoom };
+  const picture = logsPicture({ ...wish, from, hasRoles }, size);
   const { grid, rows, lastIndex } = picture;
   const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
   const text = wish.text.logs;
@@ -138,7 +142,8 @@ function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boo
         ref={svg}
         className="log-table"
         width={width}
-        height={grid.bottom + grid.notes * NOTE}
+        height={(grid.bottom + grid.notes * NOTE) * zoom}
+        viewBox={`0 0 ${size.width} ${grid.bottom + grid.notes * NOTE}`}
         {...roleProps('group', text.grid)}
         onClick={(event) => onClick(event, grid, slide)}
         onContextMenu={(event) => openMenuHere(event, selectionAt(event.target))}
@@ -209,7 +214,7 @@ function onClick(event: MouseEvent<SVGSVGElement>, grid: LogGrid, slide: (by: nu
   if (thing !== null) return clickThing(thing, event.target as Element);
   appStore.getState().select(null);
   const { left, width } = event.currentTarget.getBoundingClientRect();
-  const x = ((event.clientX - left) * event.currentTarget.clientWidth) / width;
+  const x = ((event.clientX - left) * event.currentTarget.viewBox.baseVal.width) / width;
   const { first, last } = grid;
   if (first > 1 && x < cellBox(grid, 0, first).x) slide(first - last);
   else if (x > cellBox(grid, 0, last + 1).x && x < grid.right) slide(last - first);

@@ -169,6 +169,7 @@ export const palette = {
     pause: 'pause stop',
     crash: 'kill stop fail',
     sendCommand: 'write set request client',
+    'jump.logsDiffer': 'diverge divergence conflict mismatch compare',
     share: 'link url save',
     picture: 'svg png tikz latex mermaid markdown gif video mp4 webm pdf print handout filmstrip export screenshot',
     theme: 'dark light mode',

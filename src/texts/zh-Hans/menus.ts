@@ -169,6 +169,7 @@ export const palette: Messages['palette'] = {
     pause: '暂停、停止',
     crash: '停止、故障',
     sendCommand: '写入、请求、客户端',
+    'jump.logsDiffer': '冲突、不一致、比较',
     share: '链接、保存',
     picture: '图片、截图、录像、动图、视频、讲义、打印、导出、pdf、gif、svg、png',
     theme: '深色、浅色、模式',
