@@ -33,7 +33,8 @@ export default function FirstSteps() {
   const lesson = lessonAt(timeline, step);
   const next = nextTry(timeline, step, lesson);
   const isTouched = timeline.actionsUntil(step).length > 0;
-  usePace(lesson.says);
+  // The start is on show while a slow link opens, whose run would keep the faster pace.
+  usePace(step === 0 ? AT_REST : (PACES[lesson.says] ?? AT_REST));
   const { says, leader, other, ...numbers } = lesson;
   const nameOf = (who: number | undefined): string => (who === undefined ? '' : name(who));
   const isElected = says === 'elected' || says === 'cutLeader';
@@ -85,12 +86,12 @@ function lookCloser(atElection: boolean): void {
 }
 
 /** Waiting is short and what matters is slow, until the person chooses a speed. */
-function usePace(says: Lesson['says']): void {
+function usePace(pace: number): void {
   const given = useRef(appStore.getState().speed);
   useEffect(() => {
     const { speed, setSpeed } = appStore.getState();
     if (speed !== given.current) return;
-    given.current = PACES[says] ?? AT_REST;
+    given.current = pace;
     setSpeed(given.current);
-  }, [says]);
+  }, [pace]);
 }
