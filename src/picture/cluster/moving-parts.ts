@@ -8,7 +8,7 @@ import type { Moment, Selection } from '../../page/state/types.ts';
 import { dashOf, type Gauge, type Setting } from '../figure/hosts.ts';
 import { tenth } from '../figure/mark.ts';
 import { glyphHalf } from '../figure/message-glyph.ts';
-import { type MessageMark, messageMarks, messageParts, roadMarks } from '../figure/traffic.ts';
+import { countPlace, type MessageMark, messageMarks, messageParts, roadMarks } from '../figure/traffic.ts';
 import { type Taken, takenByHosts } from '../layout/cluster-scene.ts';
 import { angleTo, boxAround, grown, ORIGIN } from '../layout/point.ts';
 import { elementsOf, svgElement } from '../marks/drawing.tsx';
@@ -35,7 +35,17 @@ class MessageNode {
     const roads = roadMarks(mark);
     // An arrow turns in steps of some degrees, so that most frames only move it.
     const turn = Math.round(8 * angleTo(at, target));
-    const looks = [look.label, look.kind, pointer, turn, roads.length, setting.text.cluster.ring].join();
+    const count = countPlace(mark);
+    const looks = [
+      look.label,
+      look.kind,
+      pointer,
+      turn,
+      count.x,
+      count.y,
+      roads.length,
+      setting.text.cluster.ring,
+    ].join();
     const isSame =
       envelopes.length === this.envelopes.length && envelopes.every((one, nth) => one === this.envelopes[nth]);
     if (looks !== this.looks || !isSame) {

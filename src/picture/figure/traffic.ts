@@ -84,7 +84,7 @@ function countHalf({ envelopes }: MessageMark): number {
 }
 
 /** A count stands out of the arrow's way: above or below a mark that goes to a side, else beside it. */
-function countPlace(mark: MessageMark): Point {
+export function countPlace(mark: MessageMark): Point {
   const { width, height } = glyphHalf(mark.look);
   const [dx, dy] = [mark.target.x - mark.at.x, mark.target.y - mark.at.y];
   if (Math.abs(dx) > Math.abs(dy)) return { x: 0, y: (dy > 0 ? -1 : 1) * (height + 9) };
