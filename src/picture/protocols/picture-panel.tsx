@@ -1,11 +1,14 @@
 import './pictures.css';
 import { type ComponentType, type ReactNode, useEffect, useRef } from 'react';
 import { later } from '../../page/shared/later.ts';
-import { appStore, useApp } from '../../page/state/hooks.ts';
+import { appStore, useApp, useMoment } from '../../page/state/hooks.ts';
 import { usePicture } from '../../page/state/picture.ts';
-import { useText } from '../../page/state/text.ts';
+import { isInRoom } from '../../page/state/store.ts';
+import { useNames, useText } from '../../page/state/text.ts';
 import { isWithheld } from '../../page/state/withheld.ts';
 import type { PictureName } from '../../run/scenario/types.ts';
+import { rowsOf } from '../figure/log-facts.ts';
+import { clickThing, openMenuHere, useLights } from '../gestures/pointing.ts';
 
 export interface PictureProps {
   /** A question is open: what would give its answer away is withheld. */
@@ -24,6 +27,7 @@ export default function PicturePanel() {
   const { pictures } = useText();
   const picture = usePicture();
   const isAsking = useApp(isWithheld);
+  const inRoom = useApp(isInRoom);
   if (picture === 'none') return null;
   const Picture = PICTURES[picture];
   return (
@@ -32,7 +36,39 @@ export default function PicturePanel() {
         <p className="picture-withheld">{pictures.withheld[picture]}</p>
       )}
       <Picture isAsking={isAsking} />
+      {inRoom && picture === 'vote' && <Servers />}
     </Fitted>
+  );
+}
+
+/** In the room the listings take the place of the cluster, so the servers stand below them in words. */
+function Servers() {
+  const [{ common, cluster }, name] = [useText(), useNames()];
+  return (
+    <p className="picture-servers">
+      {rowsOf(useMoment().world).map(({ address, isUp, member: { raft } }) => {
+        const state = isUp ? common.roles[raft.role] + common.signs.part + cluster.term(raft.currentTerm) : common.down;
+        return <NameButton key={address} id={address} said={`${name(address)} ${state}`} />;
+      })}
+    </p>
+  );
+}
+
+/** Opens the menu of a server or process. `said` begins with its name. */
+export function NameButton({ id, said }: { readonly id: number; readonly said: string }) {
+  const name = useNames()(id);
+  const thing = { kind: 'server', id } as const;
+  return (
+    <button
+      type="button"
+      {...useLights(thing).lights}
+      data-server={id}
+      onClick={({ currentTarget }) => clickThing(thing, currentTarget)}
+      onContextMenu={(event) => openMenuHere(event, thing)}
+    >
+      <b>{name}</b>
+      {said.slice(name.length)}
+    </button>
   );
 }
 

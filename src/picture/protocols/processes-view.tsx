@@ -11,9 +11,9 @@ import { useNames, useText } from '../../page/state/text.ts';
 import { comparesFileSystems } from '../../page/state/withheld.ts';
 import { entryMarks } from '../figure/log-row.ts';
 import { processTable } from '../figure/processes.ts';
-import { clickThing, openMenuHere, roleProps, useLights } from '../gestures/pointing.ts';
+import { roleProps } from '../gestures/pointing.ts';
 import { Drawing, Marks } from '../marks/drawing.tsx';
-import { Fitted } from './picture-panel.tsx';
+import { Fitted, NameButton } from './picture-panel.tsx';
 
 const FileSystems = later(() => import('./file-systems.tsx'));
 
@@ -50,7 +50,9 @@ export default function ProcessesView() {
         <tbody>
           {hosts.map((host, row) => (
             <tr key={host.address}>
-              <ProcessName id={host.address} said={names?.cells[row] ?? ''} />
+              <th scope="row">
+                <NameButton id={host.address} said={names?.cells[row] ?? ''} />
+              </th>
               {fields.map(({ head, look, cells: { [row]: said = '' } }) => (
                 <td key={head} className={look}>
                   {head === accepted ? <Accepted host={host} hosts={hosts} said={said} /> : said}
@@ -62,26 +64,6 @@ export default function ProcessesView() {
       </table>
       {!asking && <Notes world={world} clocks={clocks} />}
     </Fitted>
-  );
-}
-
-/** `said` begins with the name, and may add that the process has crashed or coordinates. */
-function ProcessName({ id, said }: { readonly id: number; readonly said: string }) {
-  const name = useNames()(id);
-  const thing = { kind: 'server', id } as const;
-  return (
-    <th scope="row">
-      <button
-        type="button"
-        {...useLights(thing).lights}
-        data-server={id}
-        onClick={({ currentTarget }) => clickThing(thing, currentTarget)}
-        onContextMenu={(event) => openMenuHere(event, thing)}
-      >
-        <b>{name}</b>
-        {said.slice(name.length)}
-      </button>
-    </th>
   );
 }
 
