@@ -130,7 +130,7 @@ async function sideBySide(page: Page): Promise<void> {
 async function noCrash(page: Page): Promise<void> {
   written('State Machine Safety holds, while the commit rule is still broken at event 91');
   await expect.poll(() => stepOf(page)).toBe(91);
-  await expect(headline(page)).toContainText(/broken at event 91/);
+  await expect(page.locator('.broken-cell')).toHaveCount(1);
   await command(page, NEXT_BROKEN);
   await expect(page.locator('.notice')).toContainText(en.shell.noSuchEventAhead);
 }

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 
 /** `npm run more -- manual-pictures` makes the pictures of the documents anew. */
-export const MAKES_PICTURES = process.env['PICTURES'] !== undefined;
+const MAKES_PICTURES = process.env['PICTURES'] !== undefined;
 
 /** What is on the page, as a file; only where pictures are made. The browser packs it into a third of what a PNG takes. */
 export async function makePicture(page: Page, path: string): Promise<void> {

@@ -5,7 +5,7 @@ import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import type { Log } from '../../raft/log.ts';
 import type { Leader } from '../../raft/server.ts';
-import { fitted, lettersOf, textWidth } from '../layout/letters.ts';
+import { fitted, lettersOf } from '../layout/letters.ts';
 import {
   cellBox,
   endOf,
@@ -193,7 +193,8 @@ function numberMarks({ grid, committed }: Table, indexes: readonly number[]): Ma
 function committedMarks({ grid, rows, committed, text, width, hasState }: Table, hasOpen: boolean): Mark[] {
   const index = committed?.index ?? 0;
   const size = width < NARROW ? 12 : 14;
-  const wide = (words: string): number => textWidth(words, size);
+  // These words are mostly narrow letters.
+  const wide = (words: string): number => widthOf(words, size) * 0.9;
   const [x, y] = [endOf(grid, index), grid.bottom + NOTE / 2];
   const open = hasOpen ? text.logs.mayBeOverwritten : '';
   if (committed === null || index === 0) return hasOpen ? [wordsAt(x + 3, y, open, { size })] : [];

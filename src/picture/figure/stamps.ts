@@ -64,7 +64,7 @@ interface StampedEvent {
 }
 
 /** The events of hosts in the steps `from` .. `to`. */
-export function eventsWithStamps(
+function eventsWithStamps(
   timeline: Timeline,
   from: number,
   to: number,

@@ -275,7 +275,7 @@ function Overwritten(now: Omit<Drawn, 'world'> & { readonly picture: LogsPicture
       return kept.filter(({ index, term }) => log?.termAt(index) !== term);
     });
     if (lost.length > 0) setFallen(lost);
-  });
+  }, [now]);
   useEffect(() => {
     if (group.current === null || fallen.length === 0) return;
     const fall = { transform: ['none', 'translateY(20px)'], opacity: [1, 0] };
