@@ -49,7 +49,7 @@ import { OCTAGON } from './notes.ts';
 import { levelLine, type Subject, uprightLine, widthOf, wordsAt } from './subject.ts';
 
 /** The moment whose logs are drawn, and what is shown besides the entries. */
-export interface LogsWish extends Pick<Subject, 'timeline' | 'step' | 'name' | 'text'> {
+export interface LogsWish extends Pick<Subject, 'timeline' | 'step' | 'name' | 'text' | 'recording'> {
   readonly world: World;
   /** Other moments that are drawn to the same measure. */
   readonly twins?: readonly World[];
@@ -135,6 +135,9 @@ function needsOf(wish: LogsWish, rows: readonly RowFacts[], committed: Committed
   const { name, text, twins = [], broken = [], events = [], hasState, hasProgress, hasRoles } = wish;
   const members = [...rows, ...twins.flatMap(rowsOf)].map(({ member }) => member);
   const logs = members.map(({ raft }) => raft.log);
+  const lengths = logs.map(({ lastIndex }) => lastIndex);
+  // Runs that stand side by side show the same indexes: where their logs part.
+  const isCompared = twins.length > 0 && wish.recording === undefined;
   const reference = referenceLog(rows, null);
   const equal = Math.min(...logs.map((log) => (conflictWith(log, reference) ?? log.lastIndex + 1) - 1));
   const digits = String(Math.max(1, ...logs.map(({ lastTerm }) => lastTerm))).length;
@@ -146,8 +149,12 @@ function needsOf(wish: LogsWish, rows: readonly RowFacts[], committed: Committed
   const contents = hasState ? Math.max(7, ...members.map(({ machine }) => lettersOf(contentsOf(machine)))) : 0;
   return {
     rows: rows.length,
-    lastIndex: Math.max(0, ...logs.map(({ lastIndex }) => lastIndex)),
-    anchor: broken[0]?.index ?? removedIn(events)[0]?.fromIndex ?? Math.max(equal, committed?.index ?? 0),
+    lastIndex: Math.max(0, ...lengths),
+    endIndex: Math.max(0, ...(isCompared ? lengths : lengths.slice(0, rows.length))),
+    anchor:
+      broken[0]?.index ??
+      removedIn(events)[0]?.fromIndex ??
+      (isCompared ? equal : Math.max(equal, committed?.index ?? 0)),
     from: wish.from ?? null,
     isWhole: wish.isWhole === true,
     digits,

@@ -18,6 +18,8 @@ const FEWEST = 5;
 export interface LogNeeds {
   readonly rows: number;
   readonly lastIndex: number;
+  /** Columns of long logs end here at the latest. A frame of a recording ends before the logs that it leaves room for. */
+  readonly endIndex: number;
   /** The index that stays in sight where not all of them fit. */
   readonly anchor: number;
   /** The first index in sight, if a person has chosen it. */
@@ -72,7 +74,7 @@ export function logGridFor({ width, height }: Size, needs: LogNeeds): LogGrid {
 }
 
 /** `needed` is the width of a column that shows its commands. */
-function columnsIn(room: number, needed: number, { lastIndex, anchor, from, isWhole, digits }: LogNeeds) {
+function columnsIn(room: number, needed: number, { lastIndex, endIndex, anchor, from, isWhole, digits }: LogNeeds) {
   const foldWidth = (String(lastIndex).length + 2) * LETTER + 8;
   const fitting = Math.floor(room / needed);
   if (lastIndex <= fitting || (isWhole && lastIndex * (digits * LETTER + 10) <= room)) {
@@ -81,7 +83,7 @@ function columnsIn(room: number, needed: number, { lastIndex, anchor, from, isWh
     return { first: 1, last, columnWidth: Math.min(WIDEST, room / last), foldWidth };
   }
   const count = Math.max(2, Math.floor((room - 2 * foldWidth) / needed));
-  const first = Math.max(1, Math.min(lastIndex - count + 1, from ?? anchor - Math.floor((count - 1) / 3)));
+  const first = Math.max(1, Math.min(endIndex - count + 1, from ?? anchor - Math.floor((count - 1) / 3)));
   return { first, last: first + count - 1, columnWidth: (room - 2 * foldWidth) / count, foldWidth };
 }
 
