@@ -132,7 +132,7 @@ const lettersIn = onceFor((log: Log): number[] =>
 );
 
 function needsOf(wish: LogsWish, rows: readonly RowFacts[], committed: CommittedFact | null, size: Size): LogNeeds {
-  const { name, text, twins = [], broken = [], events = [], hasState, hasProgress, hasRoles } = wish;
+  const { name, text, twins = [], hasState, hasProgress, hasRoles } = wish;
   const members = [...rows, ...twins.flatMap(rowsOf)].map(({ member }) => member);
   const logs = members.map(({ raft }) => raft.log);
   const lengths = logs.map(({ lastIndex }) => lastIndex);
@@ -151,10 +151,7 @@ function needsOf(wish: LogsWish, rows: readonly RowFacts[], committed: Committed
     rows: rows.length,
     lastIndex: Math.max(0, ...lengths),
     endIndex: Math.max(0, ...(isCompared ? lengths : lengths.slice(0, rows.length))),
-    anchor:
-      broken[0]?.index ??
-      removedIn(events)[0]?.fromIndex ??
-      (isCompared ? equal : Math.max(equal, committed?.index ?? 0)),
+    anchor: anchorOf(wish, equal, isCompared ? null : committed),
     from: wish.from ?? null,
     isWhole: wish.isWhole === true,
     digits,
@@ -164,6 +161,11 @@ function needsOf(wish: LogsWish, rows: readonly RowFacts[], committed: Committed
     stateWidth: hasState ? Math.min(Math.ceil(contents / 4) * 4 * LETTER + 8, size.width / 4) : 0,
     flowWidth: hasProgress ? flowWidth : 0,
   };
+}
+
+/** The entry that the event broke or removed, else the end of what is committed or `equal` in all logs. */
+function anchorOf({ broken = [], events = [] }: LogsWish, equal: number, committed: CommittedFact | null): number {
+  return broken[0]?.index ?? removedIn(events)[0]?.fromIndex ?? Math.max(equal, committed?.index ?? 0);
 }
 
 const NARROW = 440;
@@ -218,14 +220,22 @@ function committedMarks({ grid, rows, committed, text, width, hasState }: Table,
 }
 
 function rowMarks(table: Table, { address, member: { raft } }: RowFacts, row: number): Mark[] {
-  const { grid, rows, leader, name, text, isAsking, width } = table;
+  const { grid, rows, leader, text, isAsking } = table;
   const marks = cardMarks(grid, row, raft, text);
   if (table.hasState && !isAsking) marks.push(...railMarks(grid, row, raft));
   if (!table.hasProgress && !table.hasState) return marks;
   const conflict = isAsking ? null : conflictWith(raft.log, referenceLog(rows, leader));
   if (conflict !== null) marks.push(tornMark(cellBox(grid, row, conflict), text.logs.conflictsFrom(conflict)));
-  const [match = 0, next = 0] = [leader?.matchIndex[address], leader?.nextIndex[address]];
-  if (!table.hasProgress || leader === null || address === leader.id || next === 0) return marks;
+  if (!table.hasProgress || leader === null || address === leader.id) return marks;
+  return [...marks, ...followerMarks(table, leader, address, row)];
+}
+
+/** What the leader knows of a follower, and how it sends to it. */
+function followerMarks(table: Table, leader: Leader, address: number, row: number): Mark[] {
+  const { grid, name, text, width } = table;
+  const [match = 0, next = 0] = [leader.matchIndex[address], leader.nextIndex[address]];
+  if (next === 0) return [];
+  const marks: Mark[] = [];
   if (hasRoomForProgress(grid)) {
     marks.push(progressMark(grid, row, match, next, text.logs.progress(name(leader.id), match, next)));
   }

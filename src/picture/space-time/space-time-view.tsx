@@ -4,7 +4,7 @@ import { formatMs } from '../../base/time.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { conesIn, useSelectedCones } from '../../page/shared/cones.ts';
-import { usePacedStep } from '../../page/shared/paced.ts';
+import { type PacedStep, usePacedStep } from '../../page/shared/paced.ts';
 import { useSize } from '../../page/shared/use-size.ts';
 import { appStore, useApp } from '../../page/state/hooks.ts';
 import { openMenu } from '../../page/state/open-menu.ts';
@@ -78,19 +78,24 @@ function useDiagram(size: Size) {
   return { ...drawn, timeline, step, frame, svg, stamps, zoom: { zoomBy, whole } };
 }
 
+/** The causes and effects that are lit, and the event that was kept for comparison. */
+function useLit({ timeline, step }: PacedStep, stamps: StampsName, isTelling: boolean) {
+  const selected = useSelectedCones();
+  // Clocks count what an event could know of, so they come with its causes.
+  const cones = isTelling ? (selected ?? (stamps === 'none' ? null : conesIn(timeline, step))) : null;
+  const compared = useApp((state) => (state.compared?.branchId === state.branchId ? state.compared.step : null));
+  const kept = isTelling && compared !== null && compared <= timeline.steps ? compared : null;
+  return { selected, cones, ofSelected: selected && cones, kept };
+}
+
 function Diagram() {
   const text = useText().spacetime;
   const [box, size] = useSize<HTMLDivElement>();
   const { timeline, step, frame, svg, stamps, zoom, stretch, picture } = useDiagram(size);
   const { slants } = picture;
   const [playing, asking, inRoom] = [useApp((state) => state.playing), useApp(isAsking), useApp(isInRoom)];
-  const isTelling = !playing && !asking;
-  const selected = useSelectedCones();
-  // Clocks count what an event could know of, so they come with its causes.
-  const cones = isTelling ? (selected ?? (stamps === 'none' ? null : conesIn(timeline, step))) : null;
-  const hasEffects = cones !== null && selected !== null && !inRoom;
-  const compared = useApp((state) => (state.compared?.branchId === state.branchId ? state.compared.step : null));
-  const kept = isTelling && compared !== null && compared <= timeline.steps ? compared : null;
+  const { selected, cones, ofSelected, kept } = useLit({ timeline, step }, stamps, !playing && !asking);
+  const effects = inRoom ? null : ofSelected;
   const { fromUs, spanUs } = frame.window;
   const { hosts } = timeline.worldAt(step);
   return (
@@ -106,9 +111,9 @@ function Diagram() {
           {...roleProps('group', text.about(formatMs(Math.max(0, fromUs)), formatMs(fromUs + spanUs), slants.length))}
         >
           {cones !== null && <ConeArea frame={frame} timeline={timeline} cones={cones} side="past" />}
-          {hasEffects && <ConeArea frame={frame} timeline={timeline} cones={cones} side="future" />}
+          {effects !== null && <ConeArea frame={frame} timeline={timeline} cones={effects} side="future" />}
           <KeptMarks marks={picture.marks} />
-          {!playing && <Lights {...{ frame, timeline, step, slants, kept }} cones={selected && cones} />}
+          {!playing && <Lights {...{ frame, timeline, step, slants, kept }} cones={ofSelected} />}
           <KeptMarks marks={picture.labels} />
           {!asking && <ClaimRows frame={frame} timeline={timeline} />}
           <g>
@@ -125,7 +130,7 @@ function Diagram() {
       </div>
       {stretch.passages === null && <p>{text.tooMany((stretch.toStep - stretch.fromStep).toLocaleString('en'))}</p>}
       {kept !== null && <Verdict timeline={timeline} step={step} kept={kept} />}
-      {cones !== null && !inRoom && <p className="st-legend">{hasEffects ? text.reached : text.known}</p>}
+      {cones !== null && !inRoom && <p className="st-legend">{effects !== null ? text.reached : text.known}</p>}
     </div>
   );
 }
