@@ -19,7 +19,18 @@ import { guessText, repliesTo, rightGuess, useWords } from './said.ts';
 /** The answers to the question of the headline. One click answers; then the run shows who is right. */
 export function Answers() {
   const question = useAppObject(shownQuestion);
-  return question === null ? null : <AnswersTo key={question.beat} {...question} />;
+  const { quiz } = useWords().text;
+  if (question === null) return null;
+  const { beat, json, stage } = question;
+  if ((json.choices ?? json.tap) !== undefined) return <AnswersTo key={beat} {...question} />;
+  // A question to think about has nothing to choose from.
+  return (
+    stage === 'asked' && (
+      <Button className="way primary" onClick={() => showWithoutGuess(appStore, beat)}>
+        {quiz.show}
+      </Button>
+    )
+  );
 }
 
 function AnswersTo(question: ShownQuestion) {
@@ -30,15 +41,7 @@ function AnswersTo(question: ShownQuestion) {
   const answer = stage === 'resolved' ? rightAnswer(appStore.getState(), beat) : null;
   const right = rightGuess(answer);
   const isWrong = answer !== null && guessed !== SHOWN && !isRight(answer, guessed);
-  const { choices, tap } = json;
-  if (choices === undefined && tap === undefined) {
-    if (stage !== 'asked') return null;
-    return (
-      <Button className="way primary" onClick={() => showWithoutGuess(appStore, beat)}>
-        {quiz.show}
-      </Button>
-    );
-  }
+  const { tap } = json;
   return (
     <fieldset tabIndex={-1} onClickCapture={keepFocus} className="answers" aria-label={words.text.stage.answers}>
       <Choices {...question} guessed={guessed} right={right} />

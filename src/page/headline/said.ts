@@ -104,7 +104,11 @@ function storyOf(state: AppStore, words: Words): Said | null {
   // A room has no bar with the title, and the summary of a scene may tell what its speaker wants to ask.
   if (isInRoom(state)) return { kind: 'opening', main: say(title) };
   const main = sentenceOf({ timeline: currentTimeline(state), step: 0 }, text, words.name);
-  return { kind: 'opening', main, ...(about !== undefined && { tag: text.beat.ahead, above: say(about) }) };
+  if (about === undefined) return { kind: 'opening', main };
+  // A summary begins with the situation. What follows would answer the questions.
+  const [situation = ''] = say(about).split(/(?<=\. |。)/);
+  const asks = scenario.beats.some((one) => one.question !== undefined);
+  return { kind: 'opening', main, tag: text.beat.ahead, above: asks ? situation : say(about) };
 }
 
 function aboutQuestion(state: AppState, { say, text }: Words, { beat, json, stage }: ShownQuestion): Said {

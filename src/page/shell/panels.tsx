@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import { ClusterView } from '../../picture/cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
 import { later } from '../shared/later.ts';
-import { fromTheRight, useArrival } from '../shared/motion.ts';
 import { Part } from '../shared/part.tsx';
 import { passedBeat } from '../state/beats.ts';
 import { planOf } from '../state/branching.ts';
@@ -14,6 +13,7 @@ import { shownQuestion } from '../state/quiz.ts';
 import { currentTimeline, isEmbedded, isInRoom } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import type { AppStore } from '../state/types.ts';
+import { fromTheRight, useArrival } from './motion.ts';
 
 /** How much room there is. A phone, also on its side, shows one view at a time. */
 export type Layout = 'wide' | 'laptop' | 'tablet' | 'phone' | 'sideways' | 'room';

@@ -87,10 +87,10 @@ export function turn(app: App, direction: 1 | -1): void {
 export async function presentNext(app: App): Promise<void> {
   if (loading.has(app)) return;
   const state = app.getState();
-  if (state.playing) return skip(app);
-  if (isAtEnd(state)) return goOnWithLecture(app);
+  if (!state.playing && isAtEnd(state)) return goOnWithLecture(app);
   const question = questionAt(state);
-  if (question?.stage === 'asked' || question?.stage === 'running') showWithoutGuess(app, question.beat);
+  if (state.playing) skip(app);
+  else if (question?.stage === 'asked' || question?.stage === 'running') showWithoutGuess(app, question.beat);
   else if (question?.stage === 'resolved' && hasOwnWords(state, question)) app.setState({ told: question.beat });
   else state.play();
   if (app.getState().playing && app.playhead.reducedMotion()) skip(app);

@@ -1,12 +1,20 @@
 import { onceFor } from '../../base/once.ts';
 import { labelOfAddress, type Scenario, type TextJson } from '../../run/scenario/types.ts';
-import { type Messages, messagesOf } from '../../texts/index.ts';
+import { type Language, type Messages, messagesOf } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
 import { useApp } from './hooks.ts';
 
 /** The text of the page in the person's language. */
 export function useText(): Messages {
   return messagesOf(useApp((state) => state.language));
+}
+
+/**
+ * Words that a tool brings itself, by language: for a few it needs no file among the texts of the page.
+ * @public
+ */
+export function useOwn<T>(words: { readonly [L in Language]: T }): T {
+  return words[useApp((state) => state.language)];
 }
 
 /** A text of a scenario, as its author wrote it: in the person's language, or as written. */

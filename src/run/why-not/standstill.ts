@@ -10,7 +10,7 @@ import { Sight } from './sight.ts';
 import type { WhyNotQuestion } from './why-not.ts';
 
 /** After so many election timeouts without a leader, or without an answer, a cluster stands still. */
-export const SEVERAL_TIMEOUTS = 5;
+const SEVERAL_TIMEOUTS = 5;
 
 /** Something that has not come about for several election timeouts, though a cluster is there for it. */
 export interface Standstill {
