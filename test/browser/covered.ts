@@ -147,7 +147,7 @@ function astray({ arrows, hosts }: Drawn): string[] {
       // Within 20 degrees of the receiver, and never back towards the sender.
       return cosine() < 0.94 || cosine(hosts[from]) < 0;
     })
-    .map(({ from, to }) => `the arrow of ${from}>${to} points past its receiver`);
+    .map(({ from, to }) => `the arrow of ${from}>${to.join()} points past its receiver`);
 }
 
 /** The letters of roles that are not on the outer side of their server. */

@@ -11,6 +11,9 @@ import { clientBox, OUTER_RADIUS, SERVER_RADIUS } from '../layout/ring.ts';
 import { Marks } from '../marks/drawing.tsx';
 import type { MovingParts } from './moving-parts.ts';
 
+/** Most events change nothing that can be seen of a server, and comparing is cheaper than drawing. */
+const SameMarks = memo(Marks, (before, after) => JSON.stringify(before) === JSON.stringify(after));
+
 interface Props {
   readonly host: ClusterHost;
   readonly setting: Setting;
@@ -51,7 +54,7 @@ export const HostNode = memo(function HostNode({ host, setting, draw, parts }: P
       )}
       {timer && <Marks marks={[timer.track]} />}
       {timer && <GaugeNode gauge={timer.gauge} parts={parts} />}
-      <Marks marks={marks} />
+      <SameMarks marks={marks} />
     </g>
   );
 });

@@ -104,7 +104,9 @@ export class MovingParts {
     if (taken === undefined && setting === this.setting) return;
     this.setting = setting;
     this.taken = taken ?? takenByHosts(setting.scene);
-    this.showMessages();
+    this.isStill = false;
+    // While the run plays, the next frame places the messages anyway.
+    if (taken === undefined || !appStore.getState().playing) this.showMessages();
   }
 
   /** `marked`: the names of messages that get an outline. */

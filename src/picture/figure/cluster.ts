@@ -133,6 +133,11 @@ function isVacant({ up, state }: ClusterHost): boolean {
   return up && state.kind === 'process' && isFreePlace(state.values);
 }
 
+function discOf(host: ClusterHost, running: Disc): Disc {
+  if (!host.up) return 'down';
+  return isVacant(host) ? 'outside' : running;
+}
+
 /** A process of a small protocol. What it remembers stands in its disc if it fits there, else `beside` it. */
 export function processFigure(
   host: ClusterHost,
@@ -145,8 +150,8 @@ export function processFigure(
   const words = up ? text.headlineOf(values, leads, name) : lessons.down;
   const status = [words, paused ? lessons.paused : ''].filter(Boolean).join(common.signs.part);
   // In Paxos, the attempt that a server has promised takes the place of the term.
-  const following: Disc = promised === 0 ? 'plain' : phase === 'idle' ? 'follower' : 'candidate';
-  const disc = !up ? 'down' : isVacant(host) ? 'outside' : leads ? 'leader' : following;
+  const following = promised === 0 ? 'plain' : phase === 'idle' ? 'follower' : 'candidate';
+  const disc = discOf(host, leads ? 'leader' : following);
   const scale = isVacant(host) ? VACANT_SCALE : scene.ring.scale;
   const hasAttempt = up && promised > 0;
   const isInside = !hasAttempt && words !== '' && fitsBelowName(words, scale);

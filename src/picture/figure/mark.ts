@@ -148,7 +148,10 @@ export interface SvgNode {
 
 /** React's name of an attribute as SVG spells it. */
 export function attributeName(name: string): string {
-  return name.replace(/^(stroke|font|text|paint)([A-Z])/, (_, start, letter) => `${start}-${letter.toLowerCase()}`);
+  return name.replace(
+    /^(stroke|font|text|paint)([A-Z])/,
+    (_, start: string, letter: string) => `${start}-${letter.toLowerCase()}`,
+  );
 }
 
 /** The element of a mark, and a second one over it for its pattern. */

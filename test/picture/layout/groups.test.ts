@@ -56,8 +56,8 @@ it('moves servers only where their groups lie crosswise', () => {
 
 /** The scene of a partition such as `12|345`. */
 function parted(partition: string) {
-  const groups = partition.split('|').map((group) => [...group].map(Number));
-  const servers = groups.flat().sort();
+  const groups = partition.split('|').map((group) => Array.from(group, Number));
+  const servers = groups.flat().sort((a, b) => a - b);
   const link = at(toSpec(defaultScenario).links, 0);
   const links = servers.flatMap((from) => servers.map((to) => ({ ...link, cut: !apart(groups)(from, to) })));
   return sceneOf(servers, links, { width: 620, height: 460 });
