@@ -1,0 +1,294 @@
+import { type Configuration, isQuorum } from '../../../../raft/configuration.ts';
+import { copyOf, freshDurable, fromDisk, type Server } from '../../../../raft/server.ts';
+import { Answers, type Handled } from './answers.ts';
+import { compare, compareSent, type Found, isHarmless } from './compare.ts';
+import {
+  byPlace,
+  type Call,
+  type ClusterResult,
+  type Counted,
+  type Difference,
+  type Flaw,
+  isDanger,
+  type Kind,
+  type Mistake,
+  type Place,
+  tally,
+  type Values,
+} from './findings.ts';
+import { isYes, type Line, type Lines, type Rpc, type ToldState } from './lines.ts';
+import { inRole, majorityHas, NO_RIGHTS, type Step, stepOf, toldServer, valuesOf } from './steps.ts';
+import { isAlike, TracedServer } from './traced-server.ts';
+
+/** A correct server looks like this if the line of an answer is missing. */
+const NEED_ANSWERS: readonly Kind[] = [
+  'leadsUnelected',
+  'sendsUnelected',
+  'skipsPreVotes',
+  'countsOldAnswer',
+  'commitsMinority',
+  'commitsUnchecked',
+];
+const MOST_DOUBTS = 100;
+const MOST_WAITING = 10_000;
+/** A write that follows an answer so soon was made by the same handler, before the answer left. */
+const SAME_HANDLER_US = 1_000;
+
+/** These hold for all that the code writes. The others are gaps, and what came before a gap can be judged. */
+export function spoilsAll({ kind }: Flaw): boolean {
+  return !['unexplained', 'unheard', 'notJson', 'noSteps'].includes(kind);
+}
+
+function differenceOf(kind: Kind, step: Step, values: Values = {}): Difference {
+  const { line, own, raft } = step;
+  return { kind, place: line.place, server: own.id, values: { ...valuesOf(step), ...values }, own, raft };
+}
+
+/** For a line that changes nothing in Raft. */
+function standing(line: Line, before: Server, own = before): Step {
+  return {
+    line,
+    message: line.message,
+    before,
+    own,
+    raft: before,
+    raftAnswer: null,
+    had: NO_RIGHTS,
+    rights: NO_RIGHTS,
+  };
+}
+
+/** Checks the lines of one cluster. After each line it goes on from what the line tells, so that a bug is told once. */
+export class ClusterCheck {
+  readonly lines: Lines;
+  readonly servers = new Map<number, TracedServer>();
+  readonly answers = new Answers();
+  private readonly snapshots = new Map<number, Configuration>();
+  private readonly found = new Map<Kind, Counted>();
+  private readonly mistakes = new Map<string, Mistake>();
+  private readonly doubts: { readonly difference: Difference; readonly excuse: () => Call | null }[] = [];
+  /** The first yes that was given before it was saved. It counts once such an answer has arrived. */
+  private readonly unsaved = new Map<Kind, { readonly difference: Difference; readonly line: Line }>();
+  /** The calls that have written a line, and where others should have. */
+  private readonly calls = new Set<string>();
+  private readonly needed = new Map<Call, Place>();
+  private outlived = 0;
+  private mostCommitted = 0;
+
+  constructor(lines: Lines) {
+    this.lines = lines;
+  }
+
+  flaw(flaw: Flaw, place: Place): void {
+    const key = 'call' in flaw ? flaw.call : flaw.kind;
+    if (!this.mistakes.has(key)) this.mistakes.set(key, { ...flaw, place });
+  }
+
+  /** Gives the server after the line, or null if the line does not count. */
+  take(line: Line): Server | null {
+    const { type, state, message, place } = line;
+    this.calls.add(type === 'MessageReceived' && message !== null ? message.type : type);
+    if (type === 'Started' && state !== null) return this.start(line, state);
+    const server = this.servers.get(line.server);
+    if (server === undefined || line.run > server.run) {
+      // A server may save its first state before it says that it has started.
+      if (state !== null && type !== 'WriteCompleted') this.flaw({ kind: 'missing', call: 'Started' }, place);
+      return null;
+    }
+    if (line.run < server.run || server.stoppedUs !== null) {
+      if (type !== 'Crashed') this.outlived++;
+      if (type === 'MessageReceived') this.answers.add(line, null);
+      if (type === 'WriteCompleted' && state !== null && line.run === server.run) this.write(server, line, state);
+      return null;
+    }
+    if (type === 'Crashed') [server.stoppedUs, server.wasStopped] = [line.atUs, true];
+    else if (state === null) this.tellLater(server, line);
+    else if (type === 'WriteCompleted') this.write(server, line, state);
+    else this.step(server, line, state);
+    return server.now;
+  }
+
+  private note(found: Found | null, step: Step): void {
+    if (found === null) return;
+    if (typeof found === 'object' && 'flaw' in found) return this.flaw(found.flaw, step.line.place);
+    const difference = typeof found === 'string' ? differenceOf(found, step) : differenceOf(found[0], step, found[1]);
+    tally(this.found, difference);
+    if (NEED_ANSWERS.includes(difference.kind) && this.doubts.length < MOST_DOUBTS)
+      this.doubts.push({ difference, excuse: this.answers.excuseFor(difference, step) });
+  }
+
+  private start(line: Line, state: ToldState): Server {
+    const blank = fromDisk(line.server, freshDurable(this.lines.configuration));
+    const own = inRole(toldServer(blank, { ...state, changedFrom: 1 }, this.snapshots), state.role, NO_RIGHTS);
+    const server = this.servers.get(own.id) ?? new TracedServer(own);
+    const lost = server.lostBy(own, line.atUs);
+    const { currentTerm, votedFor, log } = lost ?? own;
+    const raft = toldServer(blank, { ...state, currentTerm, votedFor, log, commitIndex: 0 }, this.snapshots);
+    const isAhead = own.role === 'leader' || own.commitIndex > Math.max(this.mostCommitted, own.log.baseIndex);
+    if (lost !== null) this.note('losesState', standing(line, raft, own));
+    else if (isAhead && this.servers.has(own.id)) this.note('startsAhead', standing(line, raft, own));
+    const isAccused = this.found.has('voteUnsaved') || this.found.has('entriesUnsaved');
+    if (isAccused && lost === null && isAlike(own, server.now) && !isAlike(own, server.disk))
+      this.flaw({ kind: 'missing', call: 'WriteCompleted' }, line.place);
+    server.undone = lost === null ? null : { call: 'Started', line, raft };
+    server.start(own, line);
+    this.servers.set(own.id, server);
+    this.mostCommitted = Math.max(this.mostCommitted, own.commitIndex);
+    return own;
+  }
+
+  private write(server: TracedServer, line: Line, state: ToldState): void {
+    server.disk = state;
+    server.keep(state, line.atUs);
+    for (const [kind, { line: answered }] of this.unsaved) {
+      const isSoon = answered.server === line.server && line.atUs - answered.atUs < SAME_HANDLER_US;
+      if (isSoon && answered.message !== null && server.hasSaved(answered.message)) this.unsaved.delete(kind);
+    }
+  }
+
+  private tellLater(server: TracedServer, line: Line): void {
+    const { applied, request } = line;
+    const isDue =
+      applied !== null && applied.index <= server.now.commitIndex && !server.waiting.some((one) => one.applied);
+    if (isDue) this.note(server.apply(applied), standing(line, server.now));
+    else if (request !== null && isYes(line.message))
+      this.promise(server, standing({ ...line, message: request }, server.now));
+    else if (applied !== null || server.waiting.length < MOST_WAITING) server.waiting.push(line);
+  }
+
+  private step(server: TracedServer, line: Line, state: ToldState): void {
+    const from = (before: Server): Step =>
+      stepOf(line, before, toldServer(before, state, this.snapshots), state.role, server.rights);
+    const step = from(server.now);
+    const { before, own, raft, rights } = step;
+    const found = compare(step, server.timerSetUs);
+    const { undone } = server;
+    if (undone !== null && found !== null && !isAlike(own, before) && !isAlike(own, raft)) {
+      const isCaughtUp = isAlike(own, undone.raft) || isAlike(own, from(undone.raft).raft);
+      // Without an answer, the first request of a leader can look the same.
+      if (isCaughtUp && found !== 'notesLeaderAsVote')
+        this.flaw({ kind: 'early', call: undone.call }, undone.line.place);
+    }
+    const call = line.message?.type ?? (line.type === 'TimerFired' ? line.type : null);
+    const mayWait = call === 'InstallSnapshotRequest' || raft.role === 'leader' || before.role === 'pre-candidate';
+    server.undone =
+      call !== null && !mayWait && isAlike(own, before) && !isAlike(own, raft) ? { call, line, raft } : null;
+    this.note(found, step);
+    server.now = own;
+    server.rights = rights;
+    server.timerSetUs = state.timer?.setUs;
+    this.mostCommitted = Math.max(this.mostCommitted, own.commitIndex, rights.mayCommit);
+    if (rights.mayLead || own.role === 'leader') server.ledTerms.add(own.currentTerm);
+    for (const waited of server.waiting.splice(0)) {
+      const { applied, message } = waited;
+      const sent = message && compareSent(message, step, server.ledTerms.has(message.term));
+      this.note(applied === null ? sent : server.apply(applied), { ...step, line: waited, message, raft: own });
+    }
+    this.checkDisk(server, step);
+    this.checkCalls(step);
+    this.answers.add(line, step);
+    if (line.message !== null && line.request !== null) this.hear(line, line.message, line.request);
+  }
+
+  private promise(server: TracedServer, step: Step): void {
+    const { message, line } = step;
+    const kind = message?.type === 'RequestVoteRequest' ? 'voteUnsaved' : 'entriesUnsaved';
+    if (message === null || this.unsaved.has(kind) || server.hasSaved(message)) return;
+    this.unsaved.set(kind, { line, difference: differenceOf(kind, step, server.savedValues()) });
+  }
+
+  private checkDisk(server: TracedServer, step: Step): void {
+    const { line, before, own, rights, raftAnswer } = step;
+    const commits = own.role === 'leader' && own.commitIndex > before.commitIndex;
+    const wins = own.role === 'leader' && before.role !== 'leader';
+    if (own.role !== 'follower' && own.currentTerm > before.currentTerm) server.election = step;
+    if (isYes(line.answer)) this.promise(server, step);
+    if (!this.calls.has('WriteCompleted')) {
+      const promises = isYes(line.answer ?? raftAnswer) && raftAnswer?.type !== 'PreVoteResponse';
+      if (promises || commits || wins) server.keep(own, line.atUs);
+      return;
+    }
+    // A server that decides alone may save a moment after its line.
+    if (isQuorum(own.configuration, [own.id])) return;
+    const { currentTerm, votedFor, log } = server.disk;
+    if (wins && rights.mayLead && (currentTerm < own.currentTerm || votedFor !== own.id))
+      this.note(['ownVoteUnsaved', server.savedValues()], server.election ?? step);
+    if (!commits || own.commitIndex > rights.mayCommit || own.commitIndex <= log.lastIndex) return;
+    if ([before, own].some((one) => majorityHas(one, rights, log.lastIndex) >= own.commitIndex)) return;
+    const raft = Object.assign(copyOf(own), { commitIndex: before.commitIndex });
+    this.note(['commitsUnsaved', server.savedValues()], { ...step, raft });
+  }
+
+  /** What has happened shows which calls there have to be. */
+  private checkCalls({ line, message, before, own }: Step): void {
+    const need = (call: Call): unknown => this.needed.has(call) || this.needed.set(call, line.place);
+    const { log } = own;
+    if (message !== null && 'candidateId' in message) need('TimerFired');
+    if (message?.type.endsWith('Request') && !this.calls.has('MessageSent')) {
+      const sender = this.servers.get(line.peer);
+      if (sender?.stoppedUs === null && !sender.wasStopped) this.tellLater(sender, { ...line, peer: line.server });
+    }
+    if (own.id > this.lines.size && !this.lines.hasConfigurations && own.role !== 'follower')
+      this.flaw({ kind: 'stranger', name: this.lines.names[own.id - 1] ?? '' }, line.place);
+    if (own.role !== 'leader') return;
+    const grows = log.lastIndex > before.log.lastIndex;
+    if (line.type === 'CommandReceived' && log === before.log && !this.calls.has('appended'))
+      this.flaw({ kind: 'early', call: line.type }, line.place);
+    if (line.type === 'CommandReceived' && grows) this.calls.add('appended');
+    if (grows && before.role === 'leader' && log.entryAt(log.lastIndex)?.command.kind === 'client')
+      need('CommandReceived');
+    if (isQuorum(own.configuration, [own.id]) || this.lines.hasConfigurations) return;
+    need('RequestVoteResponse');
+    if (own.commitIndex > before.commitIndex) need('AppendEntriesResponse');
+  }
+
+  private hear(line: Line, answer: Rpc, request: Rpc): void {
+    const peer = this.servers.get(line.peer);
+    const withAnswer = (step: Step): Step => ({ ...step, line: { ...step.line, answer } });
+    const fits = ({ line: { answer: told }, step }: Handled): boolean => {
+      if (told !== null) return told.term === answer.term && isYes(told) === isYes(answer);
+      const found = step && compare(withAnswer(step));
+      return found === null || isHarmless(found);
+    };
+    const handled = this.answers.find(line, (one) => !one.isHeard && fits(one)) ?? this.answers.find(line, fits);
+    if (handled !== undefined) {
+      handled.isHeard = true;
+      if (peer === undefined || handled.step === null || handled.line.run !== peer.run || !isYes(answer)) return;
+      peer.heardUs = Math.max(peer.heardUs, handled.line.atUs);
+      if (!this.calls.has('WriteCompleted') || peer.hasSaved(request)) return;
+      this.promise(peer, handled.step);
+      const first = this.unsaved.get(request.type === 'RequestVoteRequest' ? 'voteUnsaved' : 'entriesUnsaved');
+      if (first !== undefined) tally(this.found, first.difference);
+      return;
+    }
+    // A call that failed leaves an empty answer, and so does a server that has been stopped.
+    if (answer.term === 0 || request.term <= this.answers.forgottenTerm || (peer?.wasStopped && !isYes(answer))) return;
+    const other = this.answers.find(line, ({ isHeard }) => !isHeard);
+    const { type: call } = request;
+    if (peer === undefined)
+      this.flaw({ kind: 'silentServer', name: this.lines.names[line.peer - 1] ?? '' }, line.place);
+    else if (other?.line.answer) this.flaw({ kind: 'otherAnswer', call }, other.line.place);
+    else if (other?.step) this.note(compare(withAnswer(other.step)), withAnswer(other.step));
+    else if (!peer.wasStopped || !this.calls.has(call)) this.flaw({ kind: 'missing', call }, line.place);
+  }
+
+  finish(): Pick<ClusterResult, 'dangers' | 'harmless' | 'mistakes' | 'outlived'> {
+    const unread = [...this.mistakes.values()].filter(({ kind }) =>
+      ['badMember', 'noRequest', 'noSnapshot'].includes(kind),
+    );
+    for (const [call, place] of this.needed) if (!this.calls.has(call)) this.flaw({ kind: 'missing', call }, place);
+    const excuses = this.doubts.map(({ difference, excuse }) => ({ ...difference, call: excuse() }));
+    for (const { kind, call, place } of excuses) {
+      const isAlways = excuses.every((other) => other.kind !== kind || other.call !== null);
+      if (call !== null && isAlways) this.flaw({ kind: 'unheard', call }, place);
+    }
+    const all = [...this.mistakes.values()].sort(byPlace);
+    // After a line that could not be read, calls only seem to be missing.
+    const spoiling = all[0]?.kind === 'notJson' ? [] : unread.length > 0 ? unread.slice(0, 1) : all.filter(spoilsAll);
+    const end = spoiling.length > 0 ? 0 : (all[0]?.place.nth ?? Infinity);
+    const found = [...this.found.values()].filter(({ place }) => place.nth < end).sort(byPlace);
+    const dangers = found.filter(({ kind }) => isDanger(kind));
+    const mistakes = spoiling.length > 0 || dangers.length > 0 ? spoiling : all.slice(0, 1);
+    return { dangers, harmless: found.filter(({ kind }) => !isDanger(kind)), mistakes, outlived: this.outlived };
+  }
+}

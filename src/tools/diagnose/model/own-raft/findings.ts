@@ -1,0 +1,157 @@
+import type { RuleName } from '../../../../raft/rules/catalog.ts';
+import type { Server } from '../../../../raft/server.ts';
+
+const TERMS = ['messageTerm', 'currentTerm', 'newTerm'] as const;
+const VOTE = ['messageTerm', 'currentTerm', 'votedFor', 'newVote'] as const;
+const LAST_ENTRIES = ['lastLogTerm', 'lastLogIndex', 'lastTerm', 'lastIndex'] as const;
+const APPEND = ['prevLogIndex', 'entries', 'lastIndex', 'newLastIndex'] as const;
+const COMMIT = ['commitIndex', 'majorityHas', 'newCommitIndex'] as const;
+const SNAPSHOT = ['commitIndex', 'snapshotIndex', 'newSnapshotIndex'] as const;
+
+/** Steps that can lose data or keep a cluster from working: the rule that each breaks, and the values that show it. */
+export const DANGERS = {
+  termFalls: ['termInEveryMessage', 'currentTerm', 'newTerm'],
+  hidesTerm: ['staleRequestRule', 'messageTerm', 'currentTerm', 'answerTerm'],
+  ignoresTerm: ['newerTermRule', ...TERMS],
+  keepsRole: ['newerTermRule', ...TERMS],
+  keepsVote: ['newerTermRule', ...VOTE],
+  obeysOldTerm: ['staleRequestRule', 'messageTerm', 'currentTerm'],
+  countsOldAnswer: ['staleResponseRule', 'messageTerm', 'currentTerm'],
+  startsBadly: ['startElection', 'currentTerm', 'newTerm', 'newVote'],
+  votesTwice: ['oneVotePerTerm', ...VOTE],
+  forgetsVote: ['oneVotePerTerm', ...VOTE],
+  votesForOlderLog: ['voteRule', ...LAST_ENTRIES],
+  claimsNewerLog: ['lastEntryInVoteRequest', ...LAST_ENTRIES],
+  leadsUnelected: ['electionRule', 'newTerm', 'voters', 'votes'],
+  sendsUnelected: ['electionRule', 'messageTerm', 'currentTerm'],
+  restartsTimer: ['electionTimeoutRule', 'messageTerm', 'currentTerm', 'votedFor'],
+  keepsTimer: ['electionTimeoutRule', 'messageTerm', 'currentTerm'],
+  preVoteChanges: ['preVoteChangesNothing', ...TERMS, 'newVote'],
+  preVotesForOlderLog: ['preVoteLogCheck', ...LAST_ENTRIES],
+  skipsPreVotes: ['preVoteMajorityRule', 'voters', 'votes'],
+  acceptsMismatch: ['logMatchingCheck', 'prevLogIndex', 'prevLogTerm', 'termThere', 'lastIndex'],
+  cutsLog: ['conflictRule', ...APPEND],
+  keepsConflict: ['conflictRule', ...APPEND],
+  storesOther: ['appendResponse', ...APPEND],
+  confirmsTooMuch: ['appendResponse', 'prevLogIndex', 'entries', 'index'],
+  matchesTooMuch: ['matchIndexRule', 'confirmed', 'index'],
+  sendsOtherLog: ['entriesPerRequest', 'prevLogIndex', 'prevLogTerm', 'termThere', 'entries'],
+  sendsOtherCommit: ['commitReachesFollowers', 'leaderCommit', 'commitIndex'],
+  overwrites: ['leaderAppendOnly', 'lastIndex', 'index'],
+  appendsUnelected: ['leaderOnlyRule', 'lastIndex', 'newLastIndex'],
+  appendsOtherTerm: ['newCommand', 'index', 'entryTerm', 'currentTerm'],
+  commitFalls: ['followerCommitRule', 'leaderCommit', 'commitIndex', 'newCommitIndex'],
+  commitsUnchecked: ['followerCommitRule', 'leaderCommit', 'prevLogIndex', 'entries', 'mayCommit', 'newCommitIndex'],
+  commitsOlderTerm: ['commitRule', 'entryTerm', 'currentTerm', ...COMMIT],
+  commitsMinority: ['commitRule', 'voters', ...COMMIT],
+  commitsUnsaved: ['leaderCountsAsVoter', 'savedIndex', 'newCommitIndex'],
+  voteUnsaved: ['writeBeforeReply', 'savedTerm', 'savedVote', 'newTerm', 'newVote'],
+  ownVoteUnsaved: ['durableOwnVote', 'savedTerm', 'savedVote', 'newTerm', 'newVote'],
+  entriesUnsaved: ['writeBeforeReply', 'prevLogIndex', 'entries', 'savedIndex'],
+  losesState: ['persistentState', 'currentTerm', 'newTerm', 'votedFor', 'newVote', 'lastIndex', 'newLastIndex'],
+  startsAhead: ['volatileState', 'commitIndex', 'newCommitIndex'],
+  appliesAgain: ['applyInOrder', 'lastApplied', 'index'],
+  skipsEntry: ['applyInOrder', 'lastApplied', 'index'],
+  appliesUncommitted: ['applyInOrder', 'commitIndex', 'index'],
+  appliesOther: ['applyInOrder', 'index'],
+  snapshotsUncommitted: ['snapshotRule', ...SNAPSHOT],
+  snapshotsOtherTerm: ['snapshotAsPreviousEntry', 'newSnapshotIndex', 'entryTerm', 'snapshotTerm'],
+  installsOldSnapshot: ['oldSnapshotRule', ...SNAPSHOT, 'newCommitIndex'],
+  retainsOther: ['retainedEntriesRule', 'newSnapshotIndex', 'lastIndex', 'newLastIndex'],
+  stacksChanges: ['oneChangeAtATimeRule', 'configurationIndex', 'commitIndex', 'index'],
+  changesTooMany: ['configurationChangeRule', 'voters', 'index'],
+  changesTooEarly: ['commitBeforeChangeRule', 'commitIndex', 'currentTerm', 'index'],
+} as const satisfies { readonly [kind: string]: readonly [RuleName, ...string[]] };
+
+/** Steps that differ from Raft's, and cost time at most. */
+export const HARMLESS = {
+  refusesNewTerm: ['logMatchingCheck', 'messageTerm', 'currentTerm', 'prevLogIndex', 'prevLogTerm', 'termThere'],
+  refusesEntries: ['logMatchingCheck', 'prevLogIndex', 'prevLogTerm', 'termThere'],
+  refusesVote: ['voteRule', 'votedFor', ...LAST_ENTRIES],
+  ignoresCandidate: ['newerTermRule', ...TERMS],
+  ignoresLateAnswer: ['newerTermRule', ...TERMS],
+  answersOldTerm: ['termInEveryMessage', 'newTerm', 'answerTerm'],
+  notesLeaderAsVote: ['oneVotePerTerm', ...VOTE],
+  staysCandidate: ['currentLeaderRule', 'messageTerm', 'currentTerm'],
+  stepsDown: ['checkQuorumRule', 'currentTerm'],
+  leadsLate: ['electionRule', 'voters', 'votes'],
+  commitsLate: ['commitRule', 'mayCommit', 'newCommitIndex'],
+  cutsEarly: ['conflictRule', ...APPEND],
+  installsLate: ['installSnapshot', ...SNAPSHOT],
+  waitsLonger: ['electionTimeoutRule', 'messageTerm', 'currentTerm'],
+  waitsShorter: ['electionTimeoutRule', 'messageTerm', 'currentTerm'],
+} as const satisfies { readonly [kind: string]: readonly [RuleName, ...string[]] };
+
+export const KINDS = { ...DANGERS, ...HARMLESS };
+export type Danger = keyof typeof DANGERS;
+export type Harmless = keyof typeof HARMLESS;
+export type Kind = Danger | Harmless;
+export type ValueName = Exclude<(typeof KINDS)[Kind][number], RuleName>;
+export type Values = { readonly [N in ValueName | 'peer']?: number | null | undefined };
+
+export function isDanger(kind: Kind): kind is Danger {
+  return kind in DANGERS;
+}
+
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+  /** Counts the lines of all files, in the order in which they are checked. */
+  readonly nth: number;
+  /** The line itself. Of a long one, the beginning and the end. */
+  readonly text: string;
+}
+
+/** A step that Raft would not take. Indexes count from 1, and servers are their places in `names`, from 1. */
+export interface Difference {
+  readonly kind: Kind;
+  readonly place: Place;
+  readonly server: number;
+  readonly values: Values;
+  readonly own: Server;
+  readonly raft: Server;
+}
+
+/** A place in somebody's code at which the logger is called. */
+export type Call =
+  | `${'RequestVote' | 'PreVote' | 'AppendEntries' | 'InstallSnapshot'}${'Request' | 'Response'}`
+  | 'Cluster'
+  | 'Started'
+  | 'TimerFired'
+  | 'CommandReceived'
+  | 'WriteCompleted';
+
+/** Something is wrong with the trace, so that it says nothing about the Raft that wrote it. */
+export type Flaw =
+  | { readonly kind: 'missing' | 'unheard' | 'early' | 'otherAnswer' | 'noRequest'; readonly call: Call }
+  | { readonly kind: 'badMember' | 'unexplained' | 'silentServer' | 'stranger'; readonly name: string }
+  | { readonly kind: 'notJson' | 'noSnapshot' | 'noSteps' };
+
+export type Mistake = Flaw & { readonly place: Place };
+export type Counted = Difference & { readonly count: number };
+
+export interface ClusterResult {
+  readonly name: string;
+  readonly names: readonly string[];
+  readonly place: Place;
+  readonly lines: number;
+  /** Lines of servers that had been stopped. */
+  readonly outlived: number;
+  /** What was added to the indexes of the trace, so that they count from 1. */
+  readonly shift: number;
+  /** Each kind once, at its first line. */
+  readonly dangers: readonly Counted[];
+  readonly harmless: readonly Counted[];
+  readonly mistakes: readonly Mistake[];
+}
+
+export function byPlace(one: { readonly place: Place }, other: { readonly place: Place }): number {
+  return one.place.nth - other.place.nth;
+}
+
+/** Each kind once, at its first line, with the count of all. */
+export function tally(counted: Map<Kind, Counted>, difference: Difference, count = 1): void {
+  const known = counted.get(difference.kind);
+  const first = known !== undefined && byPlace(known, difference) <= 0 ? known : difference;
+  counted.set(difference.kind, { ...first, count: count + (known?.count ?? 0) });
+}

@@ -1,0 +1,281 @@
+import type { Server } from '../../../../raft/server.ts';
+import { LineReader } from '../read/file-lines.ts';
+import type { Json } from '../read/server-line.ts';
+import { ClusterCheck, spoilsAll } from './cluster-check.ts';
+import type { ClusterResult, Flaw, Place } from './findings.ts';
+import { type Line, Lines, TYPES } from './lines.ts';
+import { type Counting, countingOf, membersOf, Unreadable } from './spelling.ts';
+
+/** Tests print other things around the lines of a trace. Traces of Raftlight's own runs have these types, too, and steps. */
+const TRACE_LINE = new RegExp(`"type"\\s*:\\s*"(${TYPES.join('|')})"`);
+const BEGINS_LINE = /^\{\s*"(atUs|type)"/;
+/** So much of a file tells what it is, and how it counts. */
+const SAMPLE_BYTES = 500_000;
+const QUOTED = 600;
+
+interface RawLine {
+  readonly line: number;
+  readonly text: string;
+  /** Null if it is damaged. */
+  readonly json: Json | null;
+}
+
+/** A file that may be a trace. It is read only as far as its lines are needed. */
+export class TraceSource {
+  readonly name: string;
+  /** The bytes that `begin` has read, for whoever reads the file as something else. */
+  readonly beginning: Uint8Array[] = [];
+  sample: readonly Json[] = [];
+  /** Why the file could not be read to its end. */
+  error: unknown = null;
+  private readonly parts: AsyncIterator<Uint8Array, unknown>;
+  private readonly reader = new LineReader((text, isOpen) => this.add(text, isOpen));
+  private lines: RawLine[] = [];
+  private next = 0;
+  private count = 0;
+  private isOver = false;
+
+  constructor(name: string, parts: AsyncIterator<Uint8Array, unknown>) {
+    this.name = name;
+    this.parts = parts;
+  }
+
+  /** Whether it is a trace. */
+  async begin(): Promise<boolean> {
+    for (let size = 0; size < SAMPLE_BYTES && !this.isOver; ) {
+      const bytes = await this.readPart();
+      if (bytes.length > 0) this.beginning.push(bytes);
+      size += bytes.length;
+    }
+    this.sample = this.lines.map(({ json }) => json).filter((json) => json !== null);
+    return this.sample.some((json) => !('i' in json) && (json['type'] === 'Cluster' || 'currentterm' in json));
+  }
+
+  get head(): RawLine | undefined {
+    return this.lines[this.next];
+  }
+
+  /** The server, if this is the file of one process. */
+  ownerOf(): string | null {
+    const servers = new Set(this.sample.map((json) => json['server']).filter((server) => server !== undefined));
+    return servers.size === 1 ? String([...servers][0]) : null;
+  }
+
+  async advance(): Promise<void> {
+    if (++this.next < this.lines.length) return;
+    [this.lines, this.next] = [[], 0];
+    while (this.lines.length === 0 && !this.isOver) await this.readPart();
+  }
+
+  private async readPart(): Promise<Uint8Array> {
+    const part = await this.parts.next().catch((error: unknown) => {
+      this.error = error;
+      return { done: true } as const;
+    });
+    this.isOver = part.done === true;
+    if (part.done === true) this.reader.end();
+    else this.reader.push(part.value);
+    return part.done === true ? new Uint8Array(0) : part.value;
+  }
+
+  private add(text: string, isOpen: boolean): void {
+    const line = ++this.count;
+    if (!BEGINS_LINE.test(text) && !TRACE_LINE.test(text)) return;
+    const short = text.length > 2 * QUOTED ? `${text.slice(0, QUOTED)} … ${text.slice(-QUOTED)}` : text;
+    try {
+      this.lines.push({ line, text: short, json: membersOf(JSON.parse(text.slice(text.indexOf('{')))) });
+    } catch {
+      // A program that is stopped may not finish its last line.
+      if (!isOpen) this.lines.push({ line, text: short, json: null });
+    }
+  }
+}
+
+/** Sees each line that counts, with its server after it and the number of its cluster. False ends the reading. */
+export type Watcher = (line: Line, server: Server, cluster: number) => boolean;
+
+/** Checks traces. Files of one server each belong together; every other file has clusters of its own. */
+export async function checkTraces(sources: readonly TraceSource[], watch?: Watcher): Promise<readonly ClusterResult[]> {
+  const ofProcesses = sources.filter((source) => source.ownerOf() !== null);
+  ofProcesses.sort((one, other) => timeOf(one) - timeOf(other));
+  const reading = new Reading(watch);
+  for (const source of sources) if (!ofProcesses.includes(source)) await reading.read([source]);
+  await reading.read(ofProcesses);
+  const { clusters } = reading;
+  // The same code wrote all clusters of a file.
+  const spoilt = new Set(clusters.filter(({ mistakes }) => mistakes.some(spoilsAll)).map(({ place }) => place.file));
+  const hasSteps = clusters.some(({ mistakes }) => mistakes[0]?.kind !== 'noSteps');
+  return clusters.map((cluster) => {
+    if (spoilt.has(cluster.place.file))
+      return { ...cluster, dangers: [], harmless: [], mistakes: cluster.mistakes.filter(spoilsAll) };
+    return hasSteps && cluster.mistakes[0]?.kind === 'noSteps' ? { ...cluster, mistakes: [] } : cluster;
+  });
+}
+
+function timeOf({ head }: TraceSource): number {
+  const atUs = Math.round(Number(head?.json?.['atus']));
+  return Number.isSafeInteger(atUs) ? atUs : 0;
+}
+
+/** The files of a server one after the other, and what is added to its clock. */
+interface Stream {
+  readonly owner: string | null;
+  readonly files: TraceSource[];
+  offsetUs: number;
+}
+
+interface OpenCluster {
+  readonly check: ClusterCheck;
+  readonly name: string;
+  readonly place: Place;
+  /** Without a `Cluster` line nobody knows what a majority is. */
+  readonly isKnown: boolean;
+  steps: number;
+  outlived: number;
+}
+
+class Reading {
+  readonly clusters: ClusterResult[] = [];
+  private readonly watch: Watcher | undefined;
+  private open: OpenCluster | null = null;
+  /** The cluster in which each run of a server started: its threads may go on into the next test. */
+  private readonly runs = new Map<string, number>();
+  private nth = 0;
+  private nowUs = 0;
+  private goesOn = true;
+
+  constructor(watch?: Watcher) {
+    this.watch = watch;
+  }
+
+  async read(sources: readonly TraceSource[]): Promise<void> {
+    const counting = countingOf(sources.flatMap(({ sample }) => sample));
+    const owners = sources.map((source) => source.ownerOf());
+    let streams = [...new Set(owners)].map(
+      (owner): Stream => ({ owner, files: sources.filter((_, nth) => owners[nth] === owner), offsetUs: 0 }),
+    );
+    while (this.goesOn) {
+      const stream = streams.length > 1 ? this.nextOf(streams) : streams[0];
+      const source = stream?.files[0];
+      if (stream === undefined || source?.head === undefined) break;
+      const { line, text, json } = source.head;
+      const place = { file: source.name, line, nth: this.nth + 1, text };
+      if (json?.['type'] !== 'Cluster') this.take(json, place, timeOf(source) + stream.offsetUs, counting);
+      else if (sources.length === 1 || this.beginsCluster(json)) this.begin(json, place, counting);
+      this.nth++;
+      await source.advance();
+      stream.files.splice(0, stream.files[0]?.head === undefined ? 1 : 0);
+      if (stream.files.length === 0) streams = streams.filter((other) => other !== stream);
+    }
+    this.end();
+    this.runs.clear();
+  }
+
+  /** Each process names the cluster when it starts. */
+  private beginsCluster(json: Json | null | undefined): boolean {
+    return json?.['type'] === 'Cluster' && this.open?.name !== (typeof json['name'] === 'string' ? json['name'] : '');
+  }
+
+  /** The earliest line is next, unless it tells of a message that has not been sent. Then the sender's clock is ahead. */
+  private nextOf(streams: readonly Stream[]): Stream | undefined {
+    const dueUs = ({ files: [source], offsetUs }: Stream): number => (source ? timeOf(source) + offsetUs : 0);
+    const ready = streams.filter(({ files }) => this.beginsCluster(files[0]?.head?.json) === (this.open === null));
+    const [first = streams[0]] = ready.sort((one, other) => dueUs(one) - dueUs(other));
+    const chain: Stream[] = [];
+    for (let next = first; next !== undefined; next = this.senderFor(next, ready)) {
+      // They wait for each other, so a line is missing. A request can be handled without the line of its sender.
+      if (chain.includes(next)) return chain.find(({ files }) => !files[0]?.head?.json?.['request']) ?? next;
+      chain.push(next);
+    }
+    const last = chain.at(-1);
+    if (first !== undefined && last !== undefined) last.offsetUs -= dueUs(last) - dueUs(first);
+    return last;
+  }
+
+  private senderFor({ files, owner }: Stream, streams: readonly Stream[]): Stream | undefined {
+    const json = files[0]?.head?.json;
+    const stream = streams.find((other) => other.owner === String(json?.['from']));
+    if (this.open === null || stream === undefined || json?.['type'] !== 'MessageReceived') return undefined;
+    const { lines, servers, answers } = this.open.check;
+    const isSent = this.attempt(null, () => {
+      const server = lines.idOf(owner, 'server');
+      const { peer, message, request } = lines.messagesIn(json, server);
+      const sender = servers.get(peer);
+      if (sender === undefined || message === null) return false;
+      if (request !== null) {
+        const isSaving = !sender.hasSaved(request) && stream.files[0]?.head?.json?.['type'] === 'WriteCompleted';
+        return (
+          message.term === 0 ||
+          (!isSaving && answers.find({ server, peer, request }, ({ isHeard }) => !isHeard) !== undefined)
+        );
+      }
+      const { currentTerm, role, log } = sender.now;
+      if (message.type.startsWith('PreVote')) return currentTerm + 1 >= message.term;
+      if (message.type !== 'AppendEntriesRequest' || currentTerm !== message.term) return currentTerm >= message.term;
+      return (
+        role === 'follower' || (sender.ledTerms.has(currentTerm) && log.lastIndex >= message.entries.log.lastIndex)
+      );
+    });
+    return isSent === false ? stream : undefined;
+  }
+
+  private attempt<T>(tell: ((flaw: Flaw) => void) | null, read: () => T): T | null {
+    try {
+      return read();
+    } catch (error) {
+      // A command that is nested too deeply for JSON.stringify is a RangeError.
+      if (!(error instanceof Unreadable || error instanceof RangeError)) throw error;
+      tell?.(error instanceof Unreadable ? error.flaw : { kind: 'notJson' });
+      return null;
+    }
+  }
+
+  private begin(json: Json | null, place: Place, counting: Counting): OpenCluster {
+    this.end();
+    const lines = json && this.attempt(null, () => new Lines(json, counting));
+    const check = new ClusterCheck(lines ?? new Lines({ servers: 1 }, counting));
+    if (lines === null)
+      check.flaw(json ? { kind: 'badMember', name: 'servers' } : { kind: 'missing', call: 'Cluster' }, place);
+    const name = typeof json?.['name'] === 'string' ? json['name'] : '';
+    this.nowUs = -Infinity;
+    this.open = { check, name, place, isKnown: lines !== null, steps: 0, outlived: 0 };
+    return this.open;
+  }
+
+  private take(json: Json | null, place: Place, atUs: number, counting: Counting): void {
+    const open = this.open ?? this.begin(null, place, counting);
+    const { check } = open;
+    if (json === null) return check.flaw({ kind: 'notJson' }, place);
+    const run = JSON.stringify([json['server'], json['run']]);
+    const { length: cluster } = this.clusters;
+    if (json['type'] === 'Started') this.runs.set(run, cluster);
+    const isOutlived = (this.runs.get(run) ?? cluster) < cluster;
+    if (isOutlived) open.outlived++;
+    if (isOutlived || !open.isKnown) return;
+    this.nowUs = Math.max(this.nowUs, atUs);
+    const line = this.attempt(
+      (flaw) => check.flaw(flaw, place),
+      () => check.lines.read(json, place, this.nowUs),
+    );
+    const server = line && check.take(line);
+    if (line?.state && line.type !== 'Started') open.steps++;
+    if (line !== null && server !== null) this.goesOn = this.watch?.(line, server, cluster) ?? true;
+  }
+
+  private end(): void {
+    if (this.open === null) return;
+    const { check, name, place, steps, outlived } = this.open;
+    const result = check.finish();
+    this.clusters.push({
+      ...result,
+      ...(steps === 0 && result.mistakes.length === 0 && { mistakes: [{ kind: 'noSteps', place }] }),
+      name,
+      names: check.lines.names,
+      place,
+      lines: this.nth - place.nth + 1,
+      outlived: outlived + result.outlived,
+      shift: check.lines.counting.shift,
+    });
+    this.open = null;
+  }
+}

@@ -1,0 +1,211 @@
+import { labelOf } from '../../../../engine/cluster/command-text.ts';
+import { asLeader } from '../../../../raft/basic/leader.ts';
+import { type Configuration, countIn, isQuorum, quorumIndex, union } from '../../../../raft/configuration.ts';
+import type { Input } from '../../../../raft/inputs-and-effects.ts';
+import { configurationAt, type Entry, type Log, latestConfiguration } from '../../../../raft/log.ts';
+import type { Message } from '../../../../raft/messages.ts';
+import { CandidateShape, copyOf, FollowerShape, PreCandidateShape, type Server } from '../../../../raft/server.ts';
+import { step } from '../../../../raft/step.ts';
+import { ABSENT_SWITCHES } from '../../../../raft/switches.ts';
+import type { Values } from './findings.ts';
+import { isYes, type Line, NO_DATA, type Rpc, type ToldState } from './lines.ts';
+
+/**
+ * What the messages so far allow a server to do. Raft does it at once. An implementation may leave it to another thread,
+ * and then it shows in some later line.
+ */
+export interface Rights {
+  /** The term of the votes and acknowledgements. */
+  readonly term: number;
+  readonly votes: readonly number[];
+  readonly preVotes: readonly number[];
+  readonly confirmed: readonly number[];
+  readonly mayLead: boolean;
+  readonly mayCommit: number;
+  /** The last snapshots that leaders have sent. */
+  readonly offered: readonly { readonly lastIndex: number; readonly lastTerm: number }[];
+}
+
+const NEW_TERM = { votes: [], preVotes: [], confirmed: [], mayLead: false };
+export const NO_RIGHTS: Rights = { term: 0, ...NEW_TERM, mayCommit: 0, offered: [] };
+const KEPT_OFFERS = 64;
+
+/** A line with the server before it, after it, and as Raft leaves it. */
+export interface Step {
+  readonly line: Line;
+  readonly message: Rpc | null;
+  readonly before: Server;
+  readonly own: Server;
+  readonly raft: Server;
+  readonly raftAnswer: Message | null;
+  /** The rights before the line, and after it. */
+  readonly had: Rights;
+  readonly rights: Rights;
+}
+
+/** Without an election timeout, Raft grants every pre-vote that the logs allow: a trace does not tell the timeout. */
+const PLAIN = { ...ABSENT_SWITCHES, electionTimeoutUs: 0, explain: false };
+const WITH_PRE_VOTE = { ...PLAIN, preVote: true };
+
+/** The server as a line tells it. `snapshots` has the configuration at the end of each snapshot of the cluster. */
+export function toldServer(before: Server, told: ToldState, snapshots: Map<number, Configuration>): FollowerShape {
+  const { log, changedFrom } = told;
+  const server = new FollowerShape(before);
+  server.currentTerm = told.currentTerm;
+  server.votedFor = told.votedFor;
+  server.log = log;
+  server.durableIndex = log.lastIndex;
+  server.commitIndex = Math.max(told.commitIndex, log.baseIndex);
+  server.lastApplied = Math.min(server.commitIndex, log.lastIndex);
+  const { baseIndex: lastIndex, baseTerm: lastTerm } = log;
+  if (lastIndex !== before.log.baseIndex) {
+    const upTo = Math.min(lastIndex, before.log.lastIndex);
+    const configuration =
+      snapshots.get(lastIndex) ?? latestConfiguration(before.log, upTo, before.baseConfiguration).configuration;
+    snapshots.set(lastIndex, configuration);
+    server.baseConfiguration = configuration;
+    server.snapshot = lastIndex === 0 ? null : { lastIndex, lastTerm, configuration, data: NO_DATA };
+  }
+  let isOther = lastIndex !== before.log.baseIndex || changedFrom <= before.configurationIndex;
+  for (let index = Math.max(changedFrom, lastIndex); index <= log.lastIndex; index++)
+    isOther ||= configurationAt(log, index) !== null;
+  if (isOther) {
+    const latest = latestConfiguration(log, log.lastIndex, server.baseConfiguration);
+    server.configuration = latest.configuration;
+    server.configurationIndex = latest.index;
+  }
+  return server;
+}
+
+export function inRole(server: Server, role: Server['role'], { votes, preVotes, confirmed }: Rights): Server {
+  const follower = new FollowerShape(server);
+  if (role === 'follower') return follower;
+  if (role === 'candidate')
+    return new CandidateShape(server, { votesGranted: votes, votesRefused: [], byTransfer: false });
+  if (role === 'pre-candidate')
+    return new PreCandidateShape(server, { preVotesGranted: preVotes, preVotesRefused: [] });
+  const leader = asLeader(follower, votes, 0);
+  leader.matchIndex = leader.matchIndex.map((_, id) => Math.min(confirmed[id] ?? 0, server.log.lastIndex));
+  leader.nextIndex = leader.matchIndex.map((index) => (index || server.log.lastIndex) + 1);
+  return leader;
+}
+
+/** A yes holds for the term in which it was asked for, whichever term the answer names. */
+export function asMeant(answer: Rpc, request: Rpc | null): Rpc {
+  return request !== null && isYes(answer) ? { ...answer, term: request.term } : answer;
+}
+
+/** The highest index that a majority stores, as far as the server has been told. */
+export function majorityHas(server: Server, { confirmed }: Rights, ownIndex = server.log.lastIndex): number {
+  return quorumIndex(server.configuration, (id) => (id === server.id ? ownIndex : (confirmed[id] ?? 0)));
+}
+
+export function withAnswer(rights: Rights, from: number, answer: Rpc | null): Rights {
+  if (answer === null || !isYes(answer) || answer.term < rights.term) return rights;
+  if (answer.type === 'PreVoteResponse') return { ...rights, preVotes: union(rights.preVotes, [from]) };
+  if (answer.term > rights.term) return rights;
+  if (!('matchIndex' in answer)) return { ...rights, votes: union(rights.votes, [from]) };
+  const confirmed = [...rights.confirmed];
+  confirmed[from] = Math.max(confirmed[from] ?? 0, answer.matchIndex);
+  return { ...rights, confirmed };
+}
+
+/** What follows from the votes and acknowledgements, for a server with this log and this configuration. */
+export function concluded(rights: Rights, server: Server): Rights {
+  const mayLead = rights.mayLead || (rights.votes.length > 0 && isQuorum(server.configuration, rights.votes));
+  const index = mayLead ? majorityHas(server, rights) : 0;
+  const mayCommit = Math.max(rights.mayCommit, server.log.termAt(index) === rights.term ? index : 0);
+  return { ...rights, mayLead, mayCommit };
+}
+
+/** What a server has done without a line before it handles a request: a snapshot installed, or own entries appended. */
+function caughtUp(before: Server, { log }: Server, { offered, mayLead, term }: Rights): Server {
+  const server = copyOf(before);
+  if (offered.some(({ lastIndex, lastTerm }) => lastIndex === log.baseIndex && lastTerm === log.baseTerm))
+    server.log = server.log.coveredBy(log.baseIndex, log.baseTerm);
+  for (;;) {
+    const entry = log.entryAt(server.log.lastIndex + 1);
+    if (!mayLead || entry?.term !== term) return server;
+    server.log = server.log.append(entry);
+  }
+}
+
+/** Gives the engine's `step` what the line tells. */
+export function stepOf(line: Line, last: Server, told: FollowerShape, toldRole: Server['role'], had: Rights): Step {
+  const message = line.message && asMeant(line.message, line.request);
+  const before = message?.type === 'AppendEntriesRequest' ? caughtUp(last, told, had) : last;
+  const isSameTerm = told.currentTerm === before.currentTerm;
+  // Some call themselves candidates as soon as they have the pre-votes.
+  const role = before.role === 'pre-candidate' && toldRole === 'candidate' && isSameTerm ? before.role : toldRole;
+  const timesOut = line.type === 'TimerFired' && !(role === 'leader' && isSameTerm);
+  const input: Input =
+    message === null
+      ? { type: timesOut ? 'ElectionTimerFired' : 'StateGiven', localUs: 0 }
+      : { type: 'MessageReceived', from: line.peer, message, localUs: 0 };
+  const config = role === 'pre-candidate' ? WITH_PRE_VOTE : PLAIN;
+  const { server: raft, effects } = step(timesOut ? new FollowerShape(before) : before, input, config);
+  const sent = message?.type.endsWith('Request') ? effects.find((effect) => effect.type === 'Send') : undefined;
+  let rights = concluded(withAnswer(had, line.peer, message), before);
+  if (message !== null && 'leaderId' in message && message.term >= before.currentTerm) {
+    const offered = 'lastTerm' in message ? [...had.offered.slice(-KEPT_OFFERS), message] : had.offered;
+    rights = { ...rights, offered, mayCommit: Math.max(rights.mayCommit, raft.commitIndex) };
+  }
+  if (told.currentTerm !== rights.term) {
+    rights = { ...rights, ...NEW_TERM, term: told.currentTerm, votes: told.votedFor === told.id ? [told.id] : [] };
+    rights = concluded(withAnswer(rights, line.peer, message?.type === 'PreVoteResponse' ? null : message), before);
+  }
+  if (role === 'pre-candidate') rights = { ...rights, preVotes: union(rights.preVotes, [told.id]) };
+  rights = concluded(rights, told);
+  told.leaderId = raft.leaderId === told.id ? null : raft.leaderId;
+  const own = inRole(told, role, rights);
+  return { line, message, before, own, raft, raftAnswer: sent?.message ?? null, had, rights };
+}
+
+export function isSameEntry(one: Entry | undefined, other: Entry | undefined): boolean {
+  if (one === undefined || other === undefined) return one === other;
+  return one.term === other.term && (one.command === other.command || labelOf(one.command) === labelOf(other.command));
+}
+
+/** The first index from `from` on at which two logs differ, outside of their snapshots. Infinity if there is none. */
+export function differsAt(one: Log, other: Log, from = 1): number {
+  const last = one === other ? 0 : Math.max(one.lastIndex, other.lastIndex);
+  for (let index = Math.max(from, one.baseIndex + 1, other.baseIndex + 1); index <= last; index++) {
+    if (!isSameEntry(one.entryAt(index), other.entryAt(index))) return index;
+  }
+  return Infinity;
+}
+
+/** All values that a rule may have compared in this step. */
+export function valuesOf({ line, message, before, own, rights }: Step): Values {
+  const append = message?.type === 'AppendEntriesRequest' ? message : null;
+  const candidate = message !== null && 'candidateId' in message ? message : null;
+  return {
+    peer: line.peer,
+    messageTerm: message?.term,
+    answerTerm: line.answer?.term,
+    currentTerm: before.currentTerm,
+    newTerm: own.currentTerm,
+    votedFor: before.votedFor,
+    newVote: own.votedFor,
+    lastLogIndex: candidate?.lastLogIndex,
+    lastLogTerm: candidate?.lastLogTerm,
+    lastIndex: before.log.lastIndex,
+    lastTerm: before.log.lastTerm,
+    newLastIndex: own.log.lastIndex,
+    voters: own.configuration.voters.length,
+    votes: countIn(own.configuration.voters, rights.votes),
+    prevLogIndex: append?.prevLogIndex,
+    prevLogTerm: append?.prevLogTerm,
+    termThere: before.log.termAt(append?.prevLogIndex ?? 0) ?? null,
+    entries: append?.entries.count,
+    leaderCommit: append?.leaderCommit,
+    commitIndex: before.commitIndex,
+    newCommitIndex: own.commitIndex,
+    mayCommit: Math.max(rights.mayCommit, before.commitIndex),
+    majorityHas: majorityHas(own, rights),
+    snapshotIndex: before.log.baseIndex,
+    newSnapshotIndex: own.log.baseIndex,
+    snapshotTerm: own.log.baseTerm,
+    configurationIndex: before.configurationIndex,
+  };
+}
