@@ -139,7 +139,8 @@ export function engineOf(spec: ClusterSpec): Engine {
   const settings = settingsOf(spec);
   const plan = planOf(spec.actions);
   const open = (world: World | null, explain: boolean): ClusterRun => {
-    const run: ClusterRun = new Simulation(protocol, settings, plan, world ?? firstWorld(spec));
+    const from = world ?? firstWorld(spec);
+    const run = spec.recorded?.open(protocol, settings, plan, from) ?? new Simulation(protocol, settings, plan, from);
     run.explaining = explain || plan.byEvent.length > 0;
     if (world === null) run.start();
     return run;

@@ -357,4 +357,16 @@ export interface ClusterSpec {
   readonly actions: readonly ClusterPlacedAction[];
   /** The small protocol that the servers run instead of Raft. */
   readonly lesson?: SmallProtocol;
+  readonly recorded?: Recorded;
+}
+
+/** A run that another program has made. It does not follow from a scenario, so no link or file can hold it. */
+interface Recorded {
+  readonly open: (
+    ...parts: ConstructorParameters<typeof Simulation<Member, Disk, Wire, ClusterNote, ClusterOrder>>
+  ) => ClusterRun;
+  /** The address of the page at which somebody who has the record finds a step. */
+  readonly hashAt: (step: number) => string;
+  /** False if steps are missing, so that safety rules would seem to break. */
+  readonly isWhole: boolean;
 }

@@ -126,7 +126,7 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
     return this.schedule.next(this.step, this.nextItemAtUs());
   }
 
-  private nextItemAtUs(): number {
+  protected nextItemAtUs(): number {
     const top = this.queue.peek()?.dueAtUs ?? Infinity;
     const timer = this.timers.firstBefore(top);
     return Math.max(this.nowUs, timer < 0 ? top : at(this.timers.dueUs, timer));
@@ -351,7 +351,7 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
     this.emit(address, { type: 'MessagesHeldBack', ordinal, count: sends.length }, []);
   }
 
-  private setTimer(address: Address, timer: number, lowUs: number, highUs: number): void {
+  protected setTimer(address: Address, timer: number, lowUs: number, highUs: number): void {
     const host = this.indexOf(address);
     const index = host * this.timers.perHost + timer;
     const delayUs = this.timers.draw(address, index, timer, lowUs, highUs);
@@ -379,7 +379,7 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
     if (againUs !== null) this.dispatch(envelopeOf(this, leavesUs, from, to, ordinal, 1, message, againUs, link.cut));
   }
 
-  private dispatch(envelope: Envelope<M>): void {
+  protected dispatch(envelope: Envelope<M>): void {
     if (envelope.held) this.held.push(envelope);
     else this.queue.push(envelope);
     this.record.sent.push(envelope);

@@ -131,7 +131,7 @@ export class Timeline {
   static of(spec: ClusterSpec): Timeline {
     const engine = engineOf(spec);
     const world = engine.open(null, false).world();
-    const monitor = openMonitor(spec, world);
+    const monitor = openMonitor(spec, world, spec.recorded?.isWhole === false ? [] : undefined);
     return new Timeline([{ fromStep: 0, engine, world, mark: monitor.mark() }], monitor, null);
   }
 

@@ -7,6 +7,7 @@ import { Misuse, type Verb } from '../../package/cli/verb.ts';
 import { readJsonFile } from '../../run/scenario/json-text.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { fill } from '../../texts/text.ts';
+import { checkIfTrace } from './command-traces.ts';
 import { investigate } from './model/conclusions/investigate.ts';
 import type { LogReport } from './model/conclusions/report.ts';
 import type { LogFormat } from './model/formats/described-format.ts';
@@ -50,7 +51,9 @@ export const logs: Verb = {
 };
 
 /** `logs`: tells from the logs of a real cluster what happened to it. */
-async function logsCommand(args: LogsArguments, io: Io): Promise<Exit> {
+async function logsCommand(args: LogsArguments, given: Io): Promise<Exit> {
+  const io = args.format === null ? await checkIfTrace(args, given) : given;
+  if (typeof io === 'number') return io;
   const format = args.format === null ? ok(null) : readFormat(args.format, io);
   const read = format.ok ? await readLogs(args.files, format.value, io) : format;
   if (!read.ok) {

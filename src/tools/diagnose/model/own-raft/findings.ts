@@ -143,6 +143,8 @@ export interface ClusterResult {
   readonly dangers: readonly Counted[];
   readonly harmless: readonly Counted[];
   readonly mistakes: readonly Mistake[];
+  /** False if a mistake, here or in another cluster of the file, leaves open whether its Raft is right. */
+  readonly isJudged: boolean;
 }
 
 export function byPlace(one: { readonly place: Place }, other: { readonly place: Place }): number {
@@ -154,4 +156,9 @@ export function tally(counted: Map<Kind, Counted>, difference: Difference, count
   const known = counted.get(difference.kind);
   const first = known !== undefined && byPlace(known, difference) <= 0 ? known : difference;
   counted.set(difference.kind, { ...first, count: count + (known?.count ?? 0) });
+}
+
+/** Clusters with a dangerous step come first, then those with a mistake in the trace. */
+export function byUrgency(one: ClusterResult, other: ClusterResult): number {
+  return Math.sign(other.dangers.length) - Math.sign(one.dangers.length) || other.mistakes.length - one.mistakes.length;
 }

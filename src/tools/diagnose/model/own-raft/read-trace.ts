@@ -23,11 +23,10 @@ interface RawLine {
 /** A file that may be a trace. It is read only as far as its lines are needed. */
 export class TraceSource {
   readonly name: string;
-  /** The bytes that `begin` has read, for whoever reads the file as something else. */
-  readonly beginning: Uint8Array[] = [];
+  private readonly beginning: Uint8Array[] = [];
   sample: readonly Json[] = [];
   /** Why the file could not be read to its end. */
-  error: unknown = null;
+  error: Error | null = null;
   private readonly parts: AsyncIterator<Uint8Array, unknown>;
   private readonly reader = new LineReader((text, isOpen) => this.add(text, isOpen));
   private lines: RawLine[] = [];
@@ -35,9 +34,9 @@ export class TraceSource {
   private count = 0;
   private isOver = false;
 
-  constructor(name: string, parts: AsyncIterator<Uint8Array, unknown>) {
+  constructor(name: string, parts: AsyncIterable<Uint8Array>) {
     this.name = name;
-    this.parts = parts;
+    this.parts = parts[Symbol.asyncIterator]();
   }
 
   /** Whether it is a trace. */
@@ -49,6 +48,13 @@ export class TraceSource {
     }
     this.sample = this.lines.map(({ json }) => json).filter((json) => json !== null);
     return this.sample.some((json) => !('i' in json) && (json['type'] === 'Cluster' || 'currentterm' in json));
+  }
+
+  /** The whole file after `begin`, for whoever reads it as something else. */
+  async *allParts(): AsyncIterable<Uint8Array> {
+    yield* this.beginning;
+    if (this.error !== null) throw this.error;
+    yield* { [Symbol.asyncIterator]: () => this.parts };
   }
 
   get head(): RawLine | undefined {
@@ -68,7 +74,7 @@ export class TraceSource {
   }
 
   private async readPart(): Promise<Uint8Array> {
-    const part = await this.parts.next().catch((error: unknown) => {
+    const part = await this.parts.next().catch((error: Error) => {
       this.error = error;
       return { done: true } as const;
     });
@@ -108,7 +114,8 @@ export async function checkTraces(sources: readonly TraceSource[], watch?: Watch
   return clusters.map((cluster) => {
     if (spoilt.has(cluster.place.file))
       return { ...cluster, dangers: [], harmless: [], mistakes: cluster.mistakes.filter(spoilsAll) };
-    return hasSteps && cluster.mistakes[0]?.kind === 'noSteps' ? { ...cluster, mistakes: [] } : cluster;
+    const mistakes = cluster.mistakes.filter(({ kind }) => kind !== 'noSteps' || !hasSteps);
+    return { ...cluster, mistakes, isJudged: mistakes.length === 0 };
   });
 }
 
@@ -274,6 +281,7 @@ class Reading {
       place,
       lines: this.nth - place.nth + 1,
       outlived: outlived + result.outlived,
+      isJudged: false,
       shift: check.lines.counting.shift,
     });
     this.open = null;

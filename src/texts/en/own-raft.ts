@@ -1,0 +1,316 @@
+/** What the server did, and what Raft does. Each follows the name of whoever does it. */
+const dangers = {
+  termFalls: { did: 'goes back from term {currentTerm} to term {newTerm}', raft: 'never lowers its term' },
+  hidesTerm: {
+    did: 'refuses an old leader without telling it the newer term',
+    raft: 'answers with term {currentTerm}, so that the old leader steps down',
+  },
+  ignoresTerm: {
+    did: 'stays in term {newTerm} although it hears of term {messageTerm}',
+    raft: 'adopts the newer term and becomes a follower',
+  },
+  keepsRole: {
+    did: 'adopts term {newTerm} but does not become a follower',
+    raft: 'becomes a follower whenever it hears of a newer term',
+  },
+  keepsVote: {
+    did: 'takes its vote for {votedFor} along into term {newTerm}',
+    raft: 'begins a newer term without a vote',
+  },
+  obeysOldTerm: {
+    did: 'obeys a request of term {messageTerm} although it is in term {currentTerm}',
+    raft: 'refuses the request and changes nothing',
+  },
+  countsOldAnswer: {
+    did: 'counts an answer of term {messageTerm} in term {currentTerm}',
+    raft: 'ignores answers to what it asked in an older term',
+  },
+  startsBadly: {
+    did: 'starts an election without a new term, or without its own vote',
+    raft: 'raises its term and votes for itself in every election',
+  },
+  votesTwice: {
+    did: 'votes for {peer} although it has voted for {votedFor} in this term',
+    raft: 'refuses the second vote',
+  },
+  forgetsVote: { did: 'does not remember its vote of term {newTerm}', raft: 'keeps its vote until the term changes' },
+  votesForOlderLog: { did: 'votes for {peer}, whose log is older than its own', raft: 'refuses the vote' },
+  claimsNewerLog: {
+    did: 'asks for votes with a newer log than it has',
+    raft: 'names the index and the term of its last entry',
+  },
+  leadsUnelected: {
+    did: 'becomes leader with {votes} of {voters} votes',
+    raft: 'waits for the votes of a majority, and counts each voter once',
+  },
+  sendsUnelected: {
+    did: 'sends as the leader of term {messageTerm}, which it has not won',
+    raft: 'checks that it still leads when it builds a request',
+  },
+  restartsTimer: {
+    did: 'restarts its election timer although it refuses the request of {peer}',
+    raft: 'lets the timer run',
+  },
+  keepsTimer: {
+    did: 'lets its election timer run although it hears from the leader',
+    raft: 'restarts the timer, also if it refuses the entries',
+  },
+  preVoteChanges: { did: 'changes its term or its vote for a pre-vote', raft: 'changes nothing for a pre-vote' },
+  preVotesForOlderLog: {
+    did: 'gives its pre-vote to {peer}, whose log is older than its own',
+    raft: 'refuses the pre-vote',
+  },
+  skipsPreVotes: {
+    did: 'starts an election with {votes} of {voters} pre-votes',
+    raft: 'waits for the pre-votes of a majority',
+  },
+  acceptsMismatch: {
+    did: 'accepts a request although it has no entry of term {prevLogTerm} at index {prevLogIndex}',
+    raft: 'refuses the request, also a heartbeat',
+  },
+  cutsLog: {
+    did: 'removes the entry at index {index}, which does not conflict with the request',
+    raft: 'keeps the entry, because a request can come late',
+  },
+  keepsConflict: {
+    did: 'keeps the entry at index {index} in spite of a conflict with the leader',
+    raft: 'removes the first conflicting entry and all that follow it',
+  },
+  storesOther: {
+    did: 'does not hold at index {index} what the request leads to',
+    raft: 'stores each new entry once, at the index that it has in the leader’s log',
+  },
+  confirmsTooMuch: { did: 'confirms its log up to index {index}', raft: 'confirms only what the request covers' },
+  matchesTooMuch: {
+    did: 'sets the matchIndex of {peer} to {index}',
+    raft: 'takes {confirmed}: prevLogIndex plus the entries of the answered request',
+  },
+  sendsOtherLog: {
+    did: 'sends {peer} a request that does not fit its own log',
+    raft: 'sends the term at prevLogIndex, and the entries right after it',
+  },
+  sendsOtherCommit: { did: 'tells {peer} that index {leaderCommit} is committed', raft: 'sends its own commit index' },
+  overwrites: { did: 'changes its own log at index {index} while it leads', raft: 'only appends while it leads' },
+  appendsUnelected: { did: 'appends a command although it does not lead', raft: 'refuses the command' },
+  appendsOtherTerm: {
+    did: 'appends an entry of term {entryTerm} in term {newTerm}',
+    raft: 'gives a new entry its current term',
+  },
+  commitFalls: {
+    did: 'takes its commit index back from {commitIndex} to {newCommitIndex}',
+    raft: 'never lowers its commit index',
+  },
+  commitsUnchecked: {
+    did: 'commits up to index {newCommitIndex}, further than the request allows',
+    raft: 'commits up to index {mayCommit}: only what the leader has committed and an accepted request covers',
+  },
+  commitsOlderTerm: {
+    did: 'commits the entry at index {newCommitIndex}, which is of term {entryTerm}, in term {currentTerm}',
+    raft: 'waits until an entry of its own term is on a majority',
+  },
+  commitsMinority: {
+    did: 'commits up to index {newCommitIndex}, which no majority has confirmed',
+    raft: 'counts for each voter only what its answered requests cover',
+  },
+  commitsUnsaved: {
+    did: 'counts its own copy of the entry at index {newCommitIndex}, which it has not saved',
+    raft: 'saves a new entry before it counts it',
+  },
+  voteUnsaved: { did: 'grants {peer} a vote that is not on its disk', raft: 'saves the vote first, then answers' },
+  ownVoteUnsaved: {
+    did: 'does not save its own vote, and wins term {newTerm} with it',
+    raft: 'saves term and vote when it starts an election',
+  },
+  entriesUnsaved: { did: 'confirms entries that are not on its disk', raft: 'saves the entries first, then answers' },
+  losesState: {
+    did: 'starts again without all of its term, vote and log',
+    raft: 'saves all three before it answers, and reads them when it starts',
+  },
+  startsAhead: {
+    did: 'starts as leader, or takes entries for committed that nobody has committed',
+    raft: 'starts as a follower, and learns from the leader what is committed',
+  },
+  appliesAgain: { did: 'applies the entry at index {index} again', raft: 'goes on after index {lastApplied}' },
+  skipsEntry: {
+    did: 'applies the entry at index {index} right after index {lastApplied}',
+    raft: 'applies every entry, in the order of the log',
+  },
+  appliesUncommitted: {
+    did: 'applies the entry at index {index}, which it has not committed',
+    raft: 'applies up to index {commitIndex}',
+  },
+  appliesOther: {
+    did: 'applies another command at index {index} than its log has there',
+    raft: 'applies the command of that entry',
+  },
+  snapshotsUncommitted: {
+    did: 'takes a snapshot up to index {newSnapshotIndex}, which it has not committed',
+    raft: 'puts only applied entries into a snapshot',
+  },
+  snapshotsOtherTerm: {
+    did: 'notes term {snapshotTerm} for the last entry of its snapshot',
+    raft: 'notes term {entryTerm}, the term of that entry',
+  },
+  installsOldSnapshot: {
+    did: 'goes back to a snapshot that ends at index {newSnapshotIndex}',
+    raft: 'ignores a snapshot of what it has committed already',
+  },
+  retainsOther: {
+    did: 'has the wrong log behind its snapshot, from index {index} on',
+    raft: 'keeps what follows the snapshot if its log has the snapshot’s last entry, and otherwise nothing',
+  },
+  stacksChanges: {
+    did: 'changes the configuration before the last change is committed',
+    raft: 'makes one change at a time',
+  },
+  changesTooMany: {
+    did: 'changes several voters at once',
+    raft: 'changes one voter, or goes through a joint configuration',
+  },
+  changesTooEarly: {
+    did: 'changes the configuration before it has committed an entry of its own term',
+    raft: 'first commits an entry of term {newTerm}',
+  },
+} as const;
+
+const harmless = {
+  refusesNewTerm: 'A server refuses the first AppendEntries of a newer term. The leader sends it again.',
+  refusesEntries: 'A follower refuses entries that fit its log. It promises nothing, and the leader tries again.',
+  refusesVote: 'A server refuses a vote that Raft grants. That can cost an election, but no entry.',
+  ignoresCandidate:
+    'A server ignores a candidate and its newer term. It gives no vote, and learns the term from the next leader.',
+  ignoresLateAnswer: 'A server drops a late answer that names a newer term. That is as if the answer were lost.',
+  answersOldTerm: 'An answer names an older term than its server has. At worst the other side ignores it.',
+  notesLeaderAsVote: 'A server notes the sender of a message as its vote. Nobody counts that vote.',
+  staysCandidate: 'A candidate stays one although its term has a leader. It cannot win this term any more.',
+  stepsDown: 'A server gives up its role without hearing of a newer term. That costs an election at most.',
+  leadsLate:
+    'A candidate has a majority and does not lead yet, which only costs time. If your code leads at once, its call stands before the work.',
+  commitsLate:
+    'A server commits later than it may, so clients wait longer. If your code commits at once, its call stands before the work.',
+  cutsEarly:
+    'A follower removes conflicting entries already when it refuses a request. The leader would replace them anyway.',
+  installsLate: 'A follower does not install a snapshot at once. All that is in it is committed, so nothing gets lost.',
+  waitsLonger:
+    'A server restarts its election timer for a newer term or a pre-vote, without giving a vote. The next election may begin later.',
+  waitsShorter:
+    'A server lets its election timer run when it votes, gets a snapshot or first hears from a leader. That can cost an election.',
+} as const;
+
+const values = {
+  messageTerm: 'term of the message',
+  answerTerm: 'term of the answer',
+  currentTerm: 'its term before',
+  newTerm: 'its term afterwards',
+  votedFor: 'its vote before',
+  newVote: 'its vote afterwards',
+  lastLogTerm: 'lastLogTerm of the request',
+  lastLogIndex: 'lastLogIndex of the request',
+  lastTerm: 'term of its last entry',
+  lastIndex: 'its last index before',
+  newLastIndex: 'its last index afterwards',
+  voters: 'voters',
+  votes: 'votes, with its own',
+  prevLogIndex: 'prevLogIndex of the request',
+  prevLogTerm: 'prevLogTerm of the request',
+  termThere: 'term of its own entry there',
+  entries: 'entries in the request',
+  leaderCommit: 'leaderCommit of the request',
+  commitIndex: 'its commit index before',
+  newCommitIndex: 'its commit index afterwards',
+  mayCommit: 'it may commit up to',
+  majorityHas: 'a majority has confirmed up to',
+  confirmed: 'the follower has confirmed up to',
+  index: 'index in this step',
+  entryTerm: 'term of the entry',
+  lastApplied: 'it had applied up to',
+  savedTerm: 'term on its disk',
+  savedVote: 'vote on its disk',
+  savedIndex: 'last index on its disk',
+  snapshotIndex: 'end of its snapshot before',
+  newSnapshotIndex: 'end of its snapshot afterwards',
+  snapshotTerm: 'last term of its snapshot',
+  configurationIndex: 'index of the last change',
+} as const;
+
+const calls = {
+  RequestVoteRequest: 'MessageReceived in the handler of RequestVote',
+  RequestVoteResponse: 'MessageReceived for answers to RequestVote',
+  PreVoteRequest: 'MessageReceived in the handler of PreVote',
+  PreVoteResponse: 'MessageReceived for answers to PreVote',
+  AppendEntriesRequest: 'MessageReceived in the handler of AppendEntries',
+  AppendEntriesResponse: 'MessageReceived for answers to AppendEntries',
+  InstallSnapshotRequest: 'MessageReceived in the handler of InstallSnapshot',
+  InstallSnapshotResponse: 'MessageReceived for answers to InstallSnapshot',
+  Cluster: 'Cluster, before a test starts its servers',
+  Started: 'Started, after a server has read its disk',
+  TimerFired: 'TimerFired, where a server starts an election',
+  CommandReceived: 'CommandReceived, where a leader appends a command',
+  WriteCompleted: 'WriteCompleted, wherever a server saves its state',
+} as const;
+
+const mistakes = {
+  missing:
+    'A call is missing: {call}. This line shows that the code ran, but no line tells it. Add the call, on every way out of that code.',
+  unheard:
+    'A call seems to be missing: {call}. The server acts on answers that were given, but no line tells that they arrived. Add the call on every way out of that code. If it is there, the server acts too early.',
+  early:
+    'A call comes before the work is done: {call}. What it should show stands only in the server’s next line. Move the call to the end, before the lock is released.',
+  otherAnswer:
+    'A call comes before the work is done: {call}. The other server gets another answer than this line tells. Move the call to the end; with defer in Go, pass the pointer to the answer.',
+  noRequest:
+    'An answer comes without its request, so nobody knows what it confirms. Add "request" to this call: {call}.',
+  badMember:
+    '"{name}" is missing or cannot be read. Expected: the names of figure 2, whole numbers for terms and indexes, a role as a word, and at most 99 servers. In Go, only fields with a capital letter are written.',
+  unexplained:
+    '{name} has changed, and what this line tells cannot be the cause. Call the logger wherever your code changes it, before the lock is released.',
+  silentServer:
+    'Server {name} answers, but no line tells that it has started. Open the files of all servers together, and write Started in each.',
+  stranger:
+    'Server {name} takes part, but the Cluster line does not count it. Give that line the number of all servers, or their names.',
+  notJson:
+    'This line is not one JSON object of at most 4 MB. If several processes write into one file, give each a file of its own.',
+  noSnapshot:
+    'The log has lost its beginning, but the state tells of no snapshot that ends there. Add snapshotIndex and snapshotTerm to the state.',
+  noSteps: 'No server does anything. Add the calls TimerFired and MessageReceived, and run a test with an election.',
+} as const;
+
+/** The trace of somebody’s own Raft. */
+export const ownRaft = {
+  dangers,
+  harmless,
+  values,
+  calls,
+  mistakes,
+  line: 'Line {line} of {file}',
+  first: '{place} is the first step that Raft would not take.',
+  later: '{place} is a later step that Raft would not take. It may follow from the first.',
+  sentence: '{who} {does}.',
+  fine: 'No dangerous step in {lines} {lines:line|lines}.',
+  flawed: 'Mend the trace first: as it is, it cannot tell whether your Raft is right.',
+  unjudged: 'Not judged, because the trace has a mistake.',
+  cluster: 'Cluster {nth}',
+  clusters: 'Clusters of the trace',
+  harmlessTitle: 'Harmless differences',
+  dangersTitle: 'Dangerous steps',
+  times: '{count} {count:time|times}, first at line {line}',
+  outlived: '{count} {count:line|lines} of servers that had been stopped {count:was|were} left out.',
+  fromZero: 'in your trace, which counts from 0',
+  inPage: 'To see it in the picture, run "raftlight" and drop the trace on the page.',
+  noTrace: '{file} is no trace of your own Raft, or cannot be read. Open traces and other logs separately.',
+  cutOff: 'Only the first part of {file} could be read.',
+  yours: 'Your {who}',
+  state: '{role}, term {term}, vote: {vote}, committed up to {commitIndex}',
+  playOn: 'Play on with Raft',
+  window: 'All lines were checked. The picture has those from line {from} to line {to}.',
+  share:
+    'A trace does not fit into a link or a scenario. Send its files along: the link asks for them, and then opens this moment of the recorded run.',
+  wanted: 'This address leads to a moment of a trace. Open its files, and the page goes there.',
+  title: 'Your own Raft',
+  about: 'Raftlight finds the first step that Raft would not take.',
+  logger: 'Put this logger beside your code.',
+  call: 'Call it wherever a server has handled something.',
+  run: 'Run your test, and drop my.jsonl on this page.',
+  copy: 'Copy',
+  copied: 'Copied',
+} as const;

@@ -1,0 +1,198 @@
+import { memberOf } from '../../../../engine/cluster/member.ts';
+import {
+  type ClusterNote,
+  type ClusterOrder,
+  type ClusterSpec,
+  type Disk,
+  ELECTION_TIMER,
+  HEARTBEAT_TIMER,
+  type Member,
+  type Wire,
+} from '../../../../engine/cluster/types.ts';
+import { causeOfSending, firstEvents } from '../../../../engine/simulation/events.ts';
+import { Simulation } from '../../../../engine/simulation/simulation.ts';
+import { StepKind } from '../../../../engine/simulation/stage.ts';
+import { durableOf, fromDisk, type Server } from '../../../../raft/server.ts';
+import { keyOf } from './answers.ts';
+import { isYes, type Line, type Rpc } from './lines.ts';
+import { asMeant } from './steps.ts';
+
+/** A line, and its server after it. */
+export interface Frame {
+  readonly line: Line;
+  readonly server: Server;
+}
+
+type Flight = Record<'from' | 'to' | 'ordinal' | 'sentAtUs' | 'dueAtUs', number> & { message: Rpc; doomed: boolean };
+
+/** An event of the run. If the message that `ends` in it is doomed, the event is its loss. */
+export interface Played extends Frame {
+  readonly atUs: number;
+  readonly sends: Flight[];
+  readonly ends?: Flight | undefined;
+}
+
+/** Requests that leave so soon after an event belong to it, and a message that never arrives is drawn for so long. */
+const SOON_US = 3_000;
+
+/** The events of the lines. Those with a `marked` place get one even if they change nothing. */
+export function eventsOf(frames: readonly Frame[], first: readonly Server[], marked: readonly number[]): Played[] {
+  const played: Played[] = [];
+  const latest = new Map<number, Played>();
+  const counts = new Map<string, number>();
+  const flying = new Map<string, Flight[]>();
+  const startUs = frames[0]?.line.atUs ?? 0;
+  const add = (event: Played): Played => {
+    played.push(event);
+    latest.set(event.server.id, event);
+    return event;
+  };
+  const equalTo = (from: number, to: number, message: Rpc, request: Rpc | null): Flight[] => {
+    const key = `${from} ${to} ${keyOf(message)} ${isYes(message)} ${request && keyOf(request)}`;
+    return flying.get(key) ?? flying.set(key, []).get(key) ?? [];
+  };
+  const send = (line: Line, from: number, to: number, message: Rpc, request: Rpc | null): void => {
+    const atUs = line.atUs - startUs;
+    const last = latest.get(from);
+    const server = last?.server ?? first[from - 1];
+    if (server === undefined) return;
+    const isPart = last !== undefined && (request !== null || atUs - last.atUs < SOON_US);
+    const event = isPart ? last : add({ line: { ...line, type: 'MessageSent' }, server, atUs, sends: [] });
+    const ordinal = (counts.get(`${from} ${to}`) ?? 0) + 1;
+    counts.set(`${from} ${to}`, ordinal);
+    const times = { sentAtUs: event.atUs, dueAtUs: atUs + SOON_US };
+    const flight = { from, to, ordinal, ...times, message: asMeant(message, request), doomed: true };
+    event.sends.push(flight);
+    equalTo(from, to, message, request).push(flight);
+  };
+  for (const { line, server } of frames) {
+    const { type, peer, message, request, answer } = line;
+    const atUs = line.atUs - startUs;
+    const equal = type === 'MessageReceived' && message !== null ? equalTo(peer, server.id, message, request) : null;
+    if (equal?.length === 0 && message !== null) send(line, peer, server.id, message, request);
+    const ends = equal?.pop();
+    if (ends !== undefined) Object.assign(ends, { doomed: false, dueAtUs: atUs });
+    const isQuiet = type === 'MessageSent' || type === 'Applied' || type === 'WriteCompleted';
+    if (!isQuiet || marked.includes(line.place.nth)) add({ line, server, atUs, sends: [], ends });
+    if (type === 'MessageSent' && message !== null) send(line, server.id, peer, message, request);
+    if (answer !== null) send(line, server.id, peer, answer, message);
+  }
+  const losses = played.flatMap((event) =>
+    event.sends.filter(({ doomed }) => doomed).map((ends) => ({ ...event, atUs: ends.dueAtUs, sends: [], ends })),
+  );
+  return [...played, ...losses].sort((one, other) => one.atUs - other.atUs);
+}
+
+/** What Raft says about its own step explains the traced one, as far as both did the same. */
+function isTrueOf(note: ClusterNote, { line, server }: Frame): boolean {
+  if (note.type === 'RoleChanged') return note.to === server.role;
+  if (note.type === 'TermChanged') return note.to === server.currentTerm;
+  if (note.type === 'CommitDecided') return note.to === server.commitIndex;
+  if (note.type === 'Applied') return note.index <= server.commitIndex;
+  if (note.type === 'EntriesAppended') return note.firstIndex + note.count - 1 === server.log.lastIndex;
+  if (note.type === 'LogTruncated') return server.log.termAt(note.fromIndex) !== note.removed[0]?.term;
+  if (note.type === 'SnapshotInstalled') return note.lastIndex === server.log.baseIndex;
+  if (note.type === 'VoteDecided' && line.answer === null) return note.granted === (server.votedFor === line.peer);
+  const agrees =
+    'matched' in note ? note.matched : 'granted' in note ? note.granted : note.type === 'LeaderHeard' ? null : false;
+  if (line.answer !== null && agrees !== null) return agrees === isYes(line.answer);
+  // A trace does not tell what a leader plans to send.
+  return !['BatchSent', 'NextIndexLowered', 'StaleRejectionIgnored', 'SnapshotSendingStarted'].includes(note.type);
+}
+
+/** A run that takes its steps from a trace. With the first action of a person, Raft takes over. */
+export class Replay extends Simulation<Member, Disk, Wire, ClusterNote, ClusterOrder> {
+  played: readonly Played[] = [];
+  first: readonly { readonly server: Server; readonly up: boolean }[] = [];
+  timing: Pick<ClusterSpec, 'electionTimeout' | 'heartbeatUs'> | null = null;
+  /** No timer is set as long as the trace plays. */
+  private isRaft = this.timers.kept().timerDraws.some((draws) => draws > 0);
+
+  override start(): void {
+    for (const { server, up } of this.first) {
+      this.become(memberOf(server), server).up = up;
+      if (up) this.emit(server.id, { type: 'Started' }, []);
+    }
+  }
+
+  protected override nextItemAtUs(): number {
+    return this.isRaft ? super.nextItemAtUs() : (this.played[this.step]?.atUs ?? Infinity);
+  }
+
+  override advance(limitUs = Infinity): boolean {
+    if (this.nextAtUs() > limitUs) return false;
+    if (!this.isRaft && this.nextAction() !== null) this.startTimers();
+    if (this.isRaft) return super.advance(limitUs);
+    const event = this.played[this.step];
+    if (event !== undefined) this.play(event);
+    return event !== undefined;
+  }
+
+  private startTimers(): void {
+    this.nowUs = this.nextAtUs();
+    this.isRaft = true;
+    if (this.timing === null) return;
+    const { electionTimeout, heartbeatUs } = this.timing;
+    for (const { address, state, up } of this.hosts) {
+      if (state.kind !== 'server') continue;
+      if (state.raft.role === 'leader') this.setTimer(address, HEARTBEAT_TIMER, heartbeatUs, heartbeatUs);
+      else this.setTimer(address, ELECTION_TIMER, electionTimeout.lowUs, electionTimeout.highUs);
+      if (!up) this.timers.stop(this.timerIndex(address, ELECTION_TIMER));
+    }
+  }
+
+  private become(member: Member, raft: Server) {
+    return Object.assign(this.replace(this.host(raft.id)), { state: { ...member, raft }, disk: durableOf(raft) });
+  }
+
+  private play(event: Played): void {
+    const { line, server, atUs, ends } = event;
+    const { id } = server;
+    const [envelope] = this.queue.removeWhere(
+      (one) => one.kind === 'envelope' && one.from === ends?.from && one.to === ends.to && one.ordinal === ends.ordinal,
+    );
+    if (envelope !== undefined && ends?.doomed) return this.takeItem(envelope, atUs);
+    const kind = line.type === 'TimerFired' || line.type === 'MessageSent' ? StepKind.timer : StepKind.action;
+    this.begin(envelope === undefined ? kind : StepKind.delivery, atUs, this.step + 1);
+    this.record.address = id;
+    if (envelope?.kind === 'envelope') {
+      this.record.envelope = envelope;
+      this.emit(id, { type: 'MessageReceived', envelope, byHand: false }, [causeOfSending(envelope)]);
+    }
+    if (line.type === 'Crashed' || line.type === 'Started') {
+      const host = this.become(memberOf(server), line.type === 'Started' ? server : fromDisk(id, server));
+      [host.up, host.life] = [line.type === 'Started', host.life + Number(line.type === 'Started')];
+      this.emit(id, host.up ? { type: 'Restarted' } : { type: 'Crashed', lostWrites: 0 }, []);
+    } else if (line.type !== 'MessageSent') this.become(this.explained(event), server);
+    for (const flight of event.sends) {
+      const roadUs = (flight.dueAtUs - atUs) * (flight.doomed ? 2 : 1);
+      const sent = { sentStep: this.step, sentI: this.explaining ? this.events.length : -1, held: false };
+      this.sentCounts[this.linkIndex(id, flight.to)] = flight.ordinal;
+      this.dispatch({ kind: 'envelope', copy: 0, ...flight, ...sent, roadUs, arriveAtUs: atUs + roadUs });
+    }
+  }
+
+  /** Lets Raft take the step on trial, for its events. */
+  private explained(event: Played): Member {
+    const { line, server, ends } = event;
+    const { state: before } = this.host(server.id);
+    const fired =
+      line.type === 'TimerFired' ? ({ type: line.type, timer: ELECTION_TIMER, byHand: false } as const) : null;
+    if (fired !== null) this.emit(server.id, fired, []);
+    const told = fired ?? (ends === undefined ? { type: 'Started' as const } : { type: 'Received' as const, ...ends });
+    const input = { ...told, localUs: this.nowUs, step: this.step };
+    const { state, effects } = this.protocol.step(before, input, this.explaining, {
+      preVote: server.role === 'pre-candidate',
+    });
+    for (const effect of effects)
+      if (effect.type === 'Note' && isTrueOf(effect.note, event))
+        this.emit(server.id, effect.note, firstEvents(effect.causes));
+    const { log } = before.kind === 'server' ? before.raft : server;
+    const count = server.role === 'leader' ? server.log.lastIndex - log.lastIndex : 0;
+    if (count > 0) this.emit(server.id, { type: 'EntriesAppended', firstIndex: log.lastIndex + 1, count }, []);
+    const { baseIndex: toIndex } = server.log;
+    if (toIndex > log.baseIndex)
+      this.emit(server.id, { type: 'LogDiscarded', toIndex, count: toIndex - log.baseIndex }, []);
+    return state;
+  }
+}
