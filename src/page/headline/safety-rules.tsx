@@ -39,7 +39,8 @@ export function SafetyRules() {
       </li>
     );
   };
-  if (useApp(({ scenario }) => scenario.lesson !== undefined)) return null;
+  if (useApp((state) => state.scenario.lesson !== undefined || currentTimeline(state).spec.recorded?.isWhole === false))
+    return null;
   // What clients may rely on is checked when they get an answer.
   const guarantees = RULES.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);
   return (

@@ -15,6 +15,7 @@ import { worldOf } from '../state/hooks.ts';
 import { rightAnswer, SHOWN, type ShownQuestion, shownQuestion } from '../state/quiz.ts';
 import { currentTimeline, isInRoom } from '../state/store.ts';
 import { useNames, useSay, useText } from '../state/text.ts';
+import { tools } from '../state/tool.ts';
 import type { AppState, AppStore } from '../state/types.ts';
 
 /** The page's words, the scene's, and what servers are called. */
@@ -70,6 +71,13 @@ export interface Said {
  * plays, the headline says who leads. `paced` is the event to tell where there are no leaders to speak of.
  */
 export function headlineOf(state: AppStore, words: Words, paced: PacedStep): Said {
+  return tools().reduce(
+    (said, { headline }) => Object.assign(said, headline?.(state)),
+    ownHeadline(state, words, paced),
+  );
+}
+
+function ownHeadline(state: AppStore, words: Words, paced: PacedStep): Said {
   const said = storyOf(state, words) ?? runOf(state, words, paced);
   const broken = lastBroken(state);
   if (broken === null) return said;
@@ -138,7 +146,8 @@ function runOf(state: AppStore, words: Words, paced: PacedStep): Said {
   const event = (): string => sentenceOf(playing ? paced : { timeline, step }, text, name);
   if (scenario.lesson !== undefined) return { kind: 'event', ...whatIf, main: event() };
   // Whether a leader can commit may be what the scene is about to ask.
-  if (scenario.beats !== undefined) {
+  // A recorded run does not tell which connections are cut.
+  if (scenario.beats !== undefined || (timeline.spec.recorded !== undefined && whatIf === null)) {
     const above = hasQuestions(state) ? '' : waitingAt({ timeline, step }, words);
     return playing
       ? { kind: 'state', above, main: rolesIn(worldOf(state), words) }

@@ -95,6 +95,7 @@ export function WhatIf() {
   const isWhatIf = useApp((state) => planOf(state) !== null);
   const playing = useApp((state) => state.playing);
   const trouble = useApp(troubleOf);
+  const { recorded } = useTimeline().spec;
   const { play, pause } = appStore.getState();
   if (!isWhatIf) return null;
   return (
@@ -102,7 +103,7 @@ export function WhatIf() {
       {trouble !== null && <WhatHelps key={trouble} />}
       <div className="ways what-if">
         <Button className="way primary" aria-keyshortcuts="R" onClick={() => backToScene(appStore)}>
-          {beat.toScene}{' '}
+          {recorded === undefined ? beat.toScene : beat.toRecord}{' '}
           <span aria-hidden="true">
             <kbd>R</kbd>
           </span>

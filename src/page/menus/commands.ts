@@ -14,7 +14,7 @@ import { LANGUAGE_NAMES } from '../../texts/names.ts';
 import { principalOf } from '../../texts/principal.ts';
 import { startScheduling, stopScheduling } from '../choices/scheduling.ts';
 import { breakpointOf } from '../state/breakpoints.ts';
-import { type Command, type CommandContext, command, type MenuText } from '../state/command.ts';
+import { type Command, type CommandContext, command, type MenuText, whyNotAgain } from '../state/command.ts';
 import { appStore } from '../state/hooks.ts';
 import { naming } from '../state/missing.ts';
 import { openDialog, type PlainDialog } from '../state/open-dialog.ts';
@@ -266,9 +266,9 @@ function clusterCommands(context: CommandContext): readonly Command[] {
     open('branches'),
     item('undo', () => store.undo(), store.canUndo ? null : why.nothingToUndo, 'Ctrl Z'),
     item('redo', () => store.redo(), store.canRedo ? null : why.nothingToRedo, 'Ctrl Y'),
-    item('startAgain', () => store.openScenario(store.scenario, store.source)),
+    item('startAgain', () => store.openScenario(store.scenario, store.source), whyNotAgain(context)),
     // What there is to be set is Raft's, and so are the words of conditions and watched values.
-    ...(isLesson ? [] : [open('settings')]),
+    ...(isLesson ? [] : [open('settings', whyNotAgain(context))]),
     item('present', () => present('stage'), null, 'F'),
     item('summary', () => openPanel('rules'), null, 'S'),
     ...playlistCommands(context),

@@ -10,7 +10,7 @@ import { rateOf, TRUE_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { type Address, type DiskSpeed, isClient } from '../../engine/simulation/types.ts';
 import { type ConfigurationChange, isVoter } from '../../raft/configuration.ts';
 import { planOf } from '../state/branching.ts';
-import { type Command, type CommandContext, command, whyStopped } from '../state/command.ts';
+import { type Command, type CommandContext, command, whyNotAgain, whyStopped } from '../state/command.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { withAnotherServer } from '../state/settings-form.ts';
 import { currentTimeline } from '../state/store.ts';
@@ -232,7 +232,7 @@ export function newServerCommands(context: CommandContext): readonly Command[] {
   if (context.store.scenario.lesson !== undefined) return [];
   const { world, store, text, item, why } = context;
   const next: Address = serversOf(world).length + 1;
-  const full = next > MOST_SERVERS ? why.noMoreServers : null;
+  const full = next > MOST_SERVERS ? why.noMoreServers : whyNotAgain(context);
   if (!changesAt(context)) {
     const startLarger = (): void => {
       store.changeScenario(withAnotherServer);

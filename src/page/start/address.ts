@@ -145,7 +145,8 @@ async function hashOfMoment(app: App): Promise<string> {
   const state = app.getState();
   if (state.firstVisit && currentTimeline(state).spec.actions.length === 0) return '#/';
   const hash = await linkHash(app, isEmbedded(state) ? state.view : listView(state));
-  return linkTooLong(location.href.replace(/#.*$/, '') + hash) ? '#/' : hash;
+  // The link to a recorded run names a place, which is not on show.
+  return placeAt(hash) !== null || linkTooLong(location.href.replace(/#.*$/, '') + hash) ? '#/' : hash;
 }
 
 /**
@@ -188,6 +189,8 @@ async function recall(app: App, questions: WrittenQuestions | undefined): Promis
 async function openEntry(app: App, hash: string, state: EntryState | null, startFresh: () => void): Promise<void> {
   await prepareSession(state?.raftlight);
   const restored = restoreSession(state?.raftlight);
+  const { recorded } = (state?.raftlight ?? {}) as Partial<Session>;
+  if (restored === null && recorded !== undefined) openedPlace.setState(placeAt(hash) ?? placeAt(recorded), true);
   if (restored === null) return openFresh(app, hash, startFresh);
   await speak(app, state?.language);
   app.getState().openSession(restored);

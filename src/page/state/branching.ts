@@ -63,7 +63,8 @@ export function afterActions(
   next.extendTo({ steps: last });
   const cursor: Cursor = { step: last, atUs: Math.max(atUs, next.index.atUs(last)) };
   const isScene = (now.source.kind === 'scene' || now.source.kind === 'link') && now.scenario.beats !== undefined;
-  const planned = isScene || timeline.spec.actions.length > timeline.actionsUntil(step).length;
+  const isRecord = timeline.spec.recorded !== undefined && branch.parent === null;
+  const planned = isScene || isRecord || timeline.spec.actions.length > timeline.actionsUntil(step).length;
   if (timeline.steps === step && !planned) {
     const branches = now.branches.map((other) => (other === branch ? { ...branch, timeline: next } : other));
     return { ...now, branches, cursor };
@@ -78,6 +79,8 @@ export function afterActions(
 export function planOf({ branches, branchId, scenario }: Pick<Snapshot, 'branches' | 'branchId' | 'scenario'>) {
   if (scenario.beats !== undefined) return null;
   let branch = branches.find(({ id }) => id === branchId);
+  // A recorded run is its own plan.
+  if (branch?.timeline.spec.recorded !== undefined) return branch.parent === null ? null : at(branches, 0);
   while (branch !== undefined && (branch.beats ?? []).length === 0) {
     const { parent } = branch;
     branch = branches.find(({ id }) => id === parent);

@@ -63,3 +63,8 @@ export function whyStopped(host: ClusterHost, { why }: CommandContext): string |
 export function placeCommand(place: Place, { topbar }: Messages): Command {
   return command(`place.${place}`, topbar.places[place], () => openPlace(place));
 }
+
+/** Why a command that plays the scenario again cannot be used. Null unless the run is a recorded one. */
+export function whyNotAgain({ store, why }: Pick<CommandContext, 'store' | 'why'>): string | null {
+  return store.branches[0]?.timeline.spec.recorded === undefined ? null : why.recorded;
+}

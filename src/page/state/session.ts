@@ -19,6 +19,8 @@ export interface Session {
   readonly firstVisit: boolean;
   readonly guesses?: Guesses;
   readonly told?: number;
+  /** Of a recorded run: the address that asks for its record. */
+  readonly recorded?: string;
 }
 
 interface SessionBranch extends Omit<Branch, 'timeline'> {
@@ -32,13 +34,18 @@ export function scenarioOf(scenario: Scenario, timeline: Timeline): Scenario {
   return actions.length === 0 ? rest : { ...rest, actions };
 }
 
+/** The history cannot hold a recorded run. The last one stays here, for going back and forward. */
+let lastRecorded: Pick<AppState, 'source' | 'branches'> | null = null;
+
 export function sessionOf(state: AppState, cursor: Cursor): Session {
   const { scenario, source, view, branchId, firstVisit, guesses, told } = state;
   const branches = state.branches.map(({ timeline, ...branch }) => ({
     ...branch,
     actions: timeline.spec.actions.map(placedActionToJson),
   }));
-  const read = told === null ? {} : { told };
+  const recorded = state.branches[0]?.timeline.spec.recorded?.hashAt(cursor.step);
+  if (recorded !== undefined) lastRecorded = state;
+  const read = { ...(told !== null && { told }), ...(recorded !== undefined && { recorded }) };
   return { session: 1, scenario, source, view, branches, branchId, cursor, firstVisit, guesses, ...read };
 }
 
@@ -53,10 +60,15 @@ export function restoreSession(kept: unknown): RestoredSession | null {
   if (typeof kept !== 'object' || kept === null || (kept as Partial<Session>).session !== 1) return null;
   const session = kept as Session;
   const branches: Branch[] = [];
+  const record =
+    JSON.stringify(lastRecorded?.source) === JSON.stringify(session.source) ? lastRecorded?.branches[0] : null;
+  if (session.recorded !== undefined && !record) return null;
   for (const { actions, ...branch } of session.branches) {
     const parsed = parseScenario({ ...session.scenario, actions });
     if (!parsed.ok) return null;
-    branches.push({ ...branch, timeline: Timeline.of(toSpec(parsed.value)) });
+    const spec = toSpec(parsed.value);
+    const recorded = record && (branch.parent === null ? record.timeline : record.timeline.follow(0, spec.actions));
+    branches.push({ ...branch, timeline: recorded ?? Timeline.of(spec) });
   }
   const { scenario, source, view = {}, branchId, cursor, firstVisit, guesses = {}, told = null } = session;
   if (branches.length === 0) return null;

@@ -13,6 +13,7 @@ import { toSpec } from '../../run/scenario/spec.ts';
 import { type Scenario, serversInTheEnd } from '../../run/scenario/types.ts';
 import { languageOf, loadMessages, messagesOf } from '../../texts/index.ts';
 import { loadLanguage } from '../../texts/lessons.ts';
+import { planOf } from './branching.ts';
 import { compression } from './compression.ts';
 import { variantOfLink } from './former-run.ts';
 import { quietPauses, withProgress } from './patience.ts';
@@ -42,6 +43,8 @@ export async function linkHash(app: App, view: LinkView = ownView(app.getState()
   const state = app.getState();
   const { timeline, name, parent } = currentBranch(state);
   const cursor = app.playhead.position();
+  if (timeline.spec.recorded !== undefined)
+    return timeline.spec.recorded.hashAt((planOf(state)?.cursor ?? cursor).step);
   const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
   const fingerprint = stateHash(timeline.worldAt(cursor.step));
   const { source } = state;

@@ -103,12 +103,12 @@ function firstState(scenario: Scenario, textsOf: (language: Language) => StoreTe
   };
 }
 
-function opened(scenario: Scenario, source: Source, texts: StoreTexts): Snapshot {
+function opened(scenario: Scenario, source: Source, texts: StoreTexts, timeline = runOf(scenario)): Snapshot {
   const cursor: Cursor = { step: 0, atUs: 0 };
   const branch: Branch = {
     id: 1,
     name: texts.mainBranch,
-    timeline: runOf(scenario),
+    timeline,
     parent: null,
     forkStep: 0,
     cursor,
@@ -260,8 +260,8 @@ function historyOf(app: App): History {
 function changes(app: App, texts: () => StoreTexts) {
   const { snapshot, show, remember, undo, redo } = historyOf(app);
   return {
-    openScenario: (scenario, source) => {
-      const next = opened(scenario, source, texts());
+    openScenario: (scenario, source, timeline) => {
+      const next = opened(scenario, source, texts(), timeline);
       if (source.kind !== 'first') remember();
       const speed = scenario.view?.speed ?? app.getState().speed;
       show(next, {

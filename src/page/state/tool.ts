@@ -11,7 +11,7 @@ import type { DialogRequest, Windows } from './open-dialog.ts';
 import type { MenuTarget } from './open-menu.ts';
 import type { Place } from './place.ts';
 import type { App } from './store.ts';
-import type { Source } from './types.ts';
+import type { AppState, Source } from './types.ts';
 
 /**
  * What a tool gives the page. The page knows its tools by nothing else, so that each can be taken out with its folder and
@@ -27,6 +27,10 @@ export interface Tool {
   readonly finds?: (context: CommandContext) => readonly Command[];
   /** Opens files that are no scenario; false if it does not know them either. */
   readonly openFiles?: (files: readonly File[]) => Promise<boolean>;
+  /** What it has to say about the moment on show, in place of these parts of the headline. */
+  readonly headline?: (
+    state: AppState,
+  ) => (Partial<Record<'tag' | 'above' | 'main' | 'below', string>> & { readonly kind?: 'broken' }) | null;
   /** A link was opened, with all that it says. */
   readonly openLink?: (view: LinkView) => void;
   /** What follows a scene that this tool has made; null if it has not made it. */

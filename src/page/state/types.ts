@@ -133,8 +133,8 @@ export type RestoredSession = Pick<
 >;
 
 export interface AppActions {
-  /** Opens a scenario at its start. Stops playing. */
-  readonly openScenario: (scenario: Scenario, source: Source) => void;
+  /** Opens a scenario at its start. Stops playing. A recorded run brings its timeline. */
+  readonly openScenario: (scenario: Scenario, source: Source, timeline?: Timeline) => void;
   /** Brings back a session that `restoreSession` made. */
   readonly openSession: (session: RestoredSession) => void;
   /** Changes the scenario itself (number of servers, seed, timers, switches) and runs it again from the start; can be undone. */

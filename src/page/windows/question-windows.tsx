@@ -9,7 +9,7 @@ import { useTimeline } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
 import { openPanel } from '../state/panels.ts';
 import { setClaims, setWatches, useClaims, useWatches } from '../state/questions.ts';
-import { useText } from '../state/text.ts';
+import { useNames, useText } from '../state/text.ts';
 import { Window } from './window.tsx';
 
 interface Props extends Pick<ComponentProps<typeof QueryField>, 'parse' | 'claims' | 'refuse'> {
@@ -80,6 +80,10 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
   const [caret, setCaret] = useState(0);
   const input = useRef<HTMLInputElement>(null);
   const id = useId();
+  const [{ recorded }, name] = [useTimeline().spec, useNames()];
+  const renamed = Array.from({ length: servers }, (_, nth) => nth + 1).flatMap((one) =>
+    name(one) === `S${one}` ? [] : `${name(one)} = S${one}`,
+  );
   const parsed = source === '' ? null : parse(source, servers);
   const problem = parsed !== null && 'problem' in parsed ? parsed.problem : null;
   const refusal = parsed !== null && 'query' in parsed ? (refuse?.(parsed.query) ?? null) : null;
@@ -101,6 +105,7 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
   return (
     <form className="query-new" onSubmit={add}>
       <label htmlFor={id}>{label}</label>
+      {recorded && renamed.length > 0 && <p className="window-note">{words.calledHere(renamed.join(', '))}</p>}
       <div className="field">
         <input
           ref={input}

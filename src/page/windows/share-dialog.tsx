@@ -3,7 +3,7 @@ import type { LinkView } from '../../run/scenario/scene-link.ts';
 import { Button } from '../shared/button.tsx';
 import { opensOnlyHere, pageAddress } from '../shared/page-address.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
-import { appStore } from '../state/hooks.ts';
+import { appStore, useTimeline } from '../state/hooks.ts';
 import { closeDialog, openDialog } from '../state/open-dialog.ts';
 import { type Address, openFile, shareAddress } from '../state/share.ts';
 import { useText, useTitle } from '../state/text.ts';
@@ -42,7 +42,7 @@ export default function ShareDialog() {
       <h3>{words.file}</h3>
       <FrameNote />
       <div className="share-row">
-        <Button className="button" onClick={saveScenario}>
+        <Button className="button" disabled={useTimeline().spec.recorded !== undefined} onClick={saveScenario}>
           {words.save}
         </Button>
         <OpenFile onProblem={tell} />

@@ -2,8 +2,9 @@ import { count } from '../text.ts';
 
 /** The place in which the logs of a real cluster are opened. */
 export const logsWindow = {
-  title: 'What went wrong in your cluster?',
-  about: 'Raftlight reads its logs and tells you when there was no leader, and why. The files stay in your browser.',
+  title: 'What went wrong?',
+  about: 'Open the logs of a cluster, or the trace of your own Raft. The files stay in your browser.',
+  ofCluster: 'The logs of a cluster',
   drop: 'Drop or paste the logs of all servers here',
   formats: 'Raftlight knows the logs of etcd, Consul, Nomad, Vault, rqlite and Kafka (KRaft), plain or as .gz.',
   getLogs: 'Take the logs of all servers, from a few minutes before the trouble on. On each machine, for example:',

@@ -146,6 +146,7 @@ export const dialogs = {
   },
 
   breakpoints: {
+    calledHere: (names: string) => `In conditions, servers go by their numbers: ${names}.`,
     title: 'Breakpoints',
     about:
       'The run stops when one of these conditions becomes true. Breakpoints stay in this browser and are not part of links.',

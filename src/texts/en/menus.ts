@@ -94,6 +94,7 @@ export const menus = {
   language: (name: string) => `Language: ${name}`,
 
   why: {
+    recorded: 'a recorded run has no scenario to play again',
     nothingHappened: 'nothing has happened yet',
     nothingApplied: 'nothing was applied since its last snapshot',
     down: 'it has crashed',

@@ -311,6 +311,8 @@ export const ownRaft = {
   logger: 'Put this logger beside your code.',
   call: 'Call it wherever a server has handled something.',
   run: 'Run your test, and drop my.jsonl on this page.',
+  byHand: 'Copy it by hand',
+  takesOver: 'Raft takes over from here.',
   copy: 'Copy',
   copied: 'Copied',
 } as const;

@@ -195,6 +195,7 @@ export const beat = {
   start: 'Start',
   nextScene: (title: string) => `Next scene: ${title}`,
   whatIf: 'What if',
+  toRecord: 'Back to the recorded run',
   toScene: 'Back to the scene',
   goOn: 'Go on',
   ahead: 'In this scene',

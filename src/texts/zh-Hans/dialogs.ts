@@ -142,6 +142,7 @@ export const dialogs: Messages['dialogs'] = {
   },
 
   breakpoints: {
+    calledHere: (names: string) => `在条件中，服务器按编号称呼：${names}。`,
     title: '断点',
     about: '其中一个条件成立、或某个事件符合时，运行就停下。断点只留在您这里，链接不携带。',
     condition: '停止条件',

@@ -96,6 +96,7 @@ export const menus: Messages['menus'] = {
   language: (name) => `语言：${name}`,
 
   why: {
+    recorded: '所记录的运行没有可重放的场景文件',
     nothingHappened: '还没有发生任何事件',
     nothingApplied: '上次快照之后没有应用过任何条目',
     down: '它已停机',

@@ -203,6 +203,8 @@ export const ownRaft = {
   logger: '把这个记录器放到你的代码旁边。',
   call: '在服务器每次处理完事情的地方调用它。',
   run: '运行测试，然后把 my.jsonl 拖到本页面。',
+  byHand: '请手动复制',
+  takesOver: '从这里起由 Raft 接手。',
   copy: '复制',
   copied: '已复制',
 } as const;

@@ -186,6 +186,7 @@ export const beat: Messages['beat'] = {
   start: '开始',
   nextScene: (title) => `下一个场景：${title}`,
   whatIf: '假如',
+  toRecord: '回到所记录的运行',
   toScene: '回到场景',
   goOn: '继续',
   ahead: '本场景',

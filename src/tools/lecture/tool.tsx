@@ -1,4 +1,5 @@
 import { later } from '../../page/shared/later.ts';
+import { whyNotAgain } from '../../page/state/command.ts';
 import { openDialog } from '../../page/state/open-dialog.ts';
 import type { Tool } from '../../page/state/tool.ts';
 
@@ -12,12 +13,15 @@ declare module '../../page/state/open-dialog.ts' {
 export const lecture: Tool = {
   windows: { author: later(() => import('./author-window.tsx'), 'window') },
   parts: { speaker: later(() => import('./speaker-shell.tsx')) },
-  commands: ({ kind }, { item }) => {
+  commands: ({ kind }, { item, store, why }) => {
     if (kind !== 'cluster') return [];
     const speak = async (): Promise<void> => {
       const { present } = await import('../../page/state/presenting.ts');
       present('speaker');
     };
-    return [item('speaker', () => void speak()), item('author', () => openDialog({ kind: 'author' }))];
+    return [
+      item('speaker', () => void speak(), whyNotAgain({ store, why })),
+      item('author', () => openDialog({ kind: 'author' }), whyNotAgain({ store, why })),
+    ];
   },
 };

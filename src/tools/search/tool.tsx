@@ -1,6 +1,6 @@
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import { later } from '../../page/shared/later.ts';
-import { type Command, type CommandContext, command } from '../../page/state/command.ts';
+import { type Command, type CommandContext, command, whyNotAgain } from '../../page/state/command.ts';
 import type { MenuTarget } from '../../page/state/open-menu.ts';
 import type { Tool } from '../../page/state/tool.ts';
 import type { Wanted } from './state/searching.ts';
@@ -37,7 +37,7 @@ function searchCommands(target: MenuTarget, { text, store, why }: CommandContext
         }
         open({ aim: { kind } });
       },
-      reason,
+      whyNotAgain({ store, why }) ?? reason,
     );
   const atStart = store.cursor.step === 0 ? why.nothingHappened : null;
   return [item('anyRule'), item('event', atStart), item('state', atStart)];

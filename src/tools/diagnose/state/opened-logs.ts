@@ -18,6 +18,7 @@ import {
   type Task,
   type WorkerMessage,
 } from './incident.ts';
+import { openIfTrace } from './opened-trace.ts';
 
 /** The logs of a real cluster that somebody opened, from the first byte to the report. */
 export type OpenedLogs =
@@ -58,6 +59,7 @@ export function closeLogs(): void {
 
 /** Reads files beside the page, which shows how far it is. Other files that are being read are given up. */
 export async function openLogs(files: readonly File[]): Promise<void> {
+  if (await openIfTrace(files)) return;
   stop();
   const sorted = await sortedOut(files);
   if (!sorted.ok) {

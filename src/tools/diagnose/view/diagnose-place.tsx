@@ -1,3 +1,4 @@
+import { Code, FirstTrace, OneOf } from './first-trace.tsx';
 import './diagnose.css';
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
@@ -67,39 +68,37 @@ function Opening({ now }: { readonly now: OpenedLogs }) {
     <>
       <PlaceHead title={words.title} about={words.about} />
       <div className={now.kind === 'ready' ? undefined : 'place-sides'}>
-        <div className="diagnose-opening">
-          <p className="place-large">{words.drop}</p>
-          {now.kind === 'failed' && <p role="alert">{words.failed(now.message)}</p>}
-          {now.kind === 'badDescription' && <p role="alert">{words.badDescription(now.message)}</p>}
-          {now.kind === 'described' && <p role="status">{words.described}</p>}
-          {now.kind === 'ready' && now.incident.report.fromUs === null && (
-            <p role="alert">{words.nothing(namesOf(now.incident.report.files.map(({ name }) => name)))}</p>
-          )}
-          {now.kind === 'reading' ? (
-            <p role="status">
-              <label>
-                {words.reading(namesOf(now.names))} <progress value={now.share} />
-              </label>{' '}
-              <Button className="button" onClick={closeLogs}>
-                {words.stop}
-              </Button>
-            </p>
-          ) : (
-            <ChooseFiles label={words.choose} />
-          )}
-          {now.kind !== 'ready' && <small>{words.formats}</small>}
-        </div>
+        <section>
+          {now.kind !== 'ready' && <h2>{words.ofCluster}</h2>}
+          <div className="diagnose-opening">
+            <p className="place-large">{words.drop}</p>
+            {now.kind === 'failed' && <p role="alert">{words.failed(now.message)}</p>}
+            {now.kind === 'badDescription' && <p role="alert">{words.badDescription(now.message)}</p>}
+            {now.kind === 'described' && <p role="status">{words.described}</p>}
+            {now.kind === 'ready' && now.incident.report.fromUs === null && (
+              <p role="alert">{words.nothing(namesOf(now.incident.report.files.map(({ name }) => name)))}</p>
+            )}
+            {now.kind === 'reading' ? (
+              <p role="status">
+                <label>
+                  {words.reading(namesOf(now.names))} <progress value={now.share} />
+                </label>{' '}
+                <Button className="button" onClick={closeLogs}>
+                  {words.stop}
+                </Button>
+              </p>
+            ) : (
+              <ChooseFiles label={words.choose} />
+            )}
+            {now.kind !== 'ready' && <small>{words.formats}</small>}
+          </div>
+          {now.kind !== 'ready' && <p>{words.getLogs}</p>}
+          {now.kind !== 'ready' && <OneOf all={COMMANDS}>{(command) => <Code text={command} />}</OneOf>}
+        </section>
         {now.kind === 'ready' ? (
           <DescribeLines files={now.files} hasReport={now.incident.report.fromUs !== null} />
         ) : (
-          <div className="diagnose-commands">
-            <p>{words.getLogs}</p>
-            {Object.entries(COMMANDS).map(([system, command]) => (
-              <p key={system}>
-                <small>{system}</small> <code>{command}</code>
-              </p>
-            ))}
-          </div>
+          <FirstTrace />
         )}
       </div>
     </>

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { HEALING_TIMEOUTS } from '../../../engine/safety/healing.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import type { Running } from '../../../page/shared/work.ts';
-import { appStore } from '../../../page/state/hooks.ts';
+import { appStore, useTimeline } from '../../../page/state/hooks.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import type { Slots } from '../../../page/state/tool.ts';
@@ -59,6 +59,7 @@ export function DecisionButton({ timeline, rule, step }: Slots['violation']) {
   const now = useDeciding(timeline);
   const isAsked = now?.step === step;
   const decision = isAsked ? decisionIn(now.chances) : null;
+  if (timeline.spec.recorded !== undefined) return null;
   return (
     <Button
       className="quiet"
@@ -108,6 +109,7 @@ export function ChancesStrip({ timeline, span, width, base }: Slots['timeline'])
 export function FindRunButton({ goal, breaking, what, isShort = false }: Slots['rule']) {
   const { findRun: words } = useText();
   const { label, named } = wordsFor(goal, words);
+  if (useTimeline().spec.recorded !== undefined && breaking === undefined) return null;
   return (
     <Button className="quiet" aria-label={named(what)} onClick={() => openSearch({ aim: goal, breaking })}>
       {isShort ? words.buttonShort : label}

@@ -19,7 +19,7 @@ export function keyOf(message: Rpc): string {
   const { type, term } = message;
   if (type === 'AppendEntriesRequest')
     return `${term} ${message.prevLogIndex} ${message.entries.count} ${message.leaderCommit}`;
-  return `${type} ${term} ${'lastIndex' in message ? message.lastIndex : ''}`;
+  return `${type} ${term} ${'lastIndex' in message ? message.lastIndex : 'candidateId' in message && message.candidateId}`;
 }
 
 /** Both ends of a call tell of it. Where they disagree, the trace is wrong and not the server. */

@@ -1,6 +1,6 @@
 import { type Configuration, isQuorum } from '../../../../raft/configuration.ts';
 import { copyOf, freshDurable, fromDisk, type Server } from '../../../../raft/server.ts';
-import { Answers, type Handled } from './answers.ts';
+import { Answers, type Handled, keyOf } from './answers.ts';
 import { compare, compareSent, type Found, isHarmless } from './compare.ts';
 import {
   byPlace,
@@ -30,6 +30,7 @@ const NEED_ANSWERS: readonly Kind[] = [
   'commitsUnchecked',
 ];
 const MOST_DOUBTS = 100;
+const MOST_PUT_OFF = 2;
 const MOST_WAITING = 10_000;
 /** A write that follows an answer so soon was made by the same handler, before the answer left. */
 const SAME_HANDLER_US = 1_000;
@@ -42,6 +43,10 @@ export function spoilsAll({ kind }: Flaw): boolean {
 function differenceOf(kind: Kind, step: Step, values: Values = {}): Difference {
   const { line, own, raft } = step;
   return { kind, place: line.place, server: own.id, values: { ...valuesOf(step), ...values }, own, raft };
+}
+
+function unsavedKind(request: Rpc | null): Kind {
+  return request?.type === 'RequestVoteRequest' ? 'voteUnsaved' : 'entriesUnsaved';
 }
 
 /** For a line that changes nothing in Raft. */
@@ -72,6 +77,7 @@ export class ClusterCheck {
   /** The calls that have written a line, and where others should have. */
   private readonly calls = new Set<string>();
   private readonly needed = new Map<Call, Place>();
+  private firstPutOff: Difference | null = null;
   private outlived = 0;
   private mostCommitted = 0;
 
@@ -139,6 +145,8 @@ export class ClusterCheck {
 
   private write(server: TracedServer, line: Line, state: ToldState): void {
     server.disk = state;
+    if (state.timer?.setUs === server.timerSetUs) server.termBeforeTimer = state.currentTerm;
+    for (const request of server.owed) if (server.hasSaved(request)) server.owed.delete(request);
     server.keep(state, line.atUs);
     for (const [kind, { line: answered }] of this.unsaved) {
       const isSoon = answered.server === line.server && line.atUs - answered.atUs < SAME_HANDLER_US;
@@ -151,9 +159,13 @@ export class ClusterCheck {
     const isDue =
       applied !== null && applied.index <= server.now.commitIndex && !server.waiting.some((one) => one.applied);
     if (isDue) this.note(server.apply(applied), standing(line, server.now));
-    else if (request !== null && isYes(line.message))
-      this.promise(server, standing({ ...line, message: request }, server.now));
-    else if (applied !== null || server.waiting.length < MOST_WAITING) server.waiting.push(line);
+    else if (request !== null) {
+      // An answer that has its own line may have waited for the disk until now.
+      const isOwed = isYes(line.message) && [...server.owed].some((one) => keyOf(one) === keyOf(request));
+      this.unsaved.clear();
+      if (isOwed && this.calls.has('WriteCompleted'))
+        this.note([unsavedKind(request), server.savedValues()], standing({ ...line, message: request }, server.now));
+    } else if (applied !== null || server.waiting.length < MOST_WAITING) server.waiting.push(line);
   }
 
   private step(server: TracedServer, line: Line, state: ToldState): void {
@@ -174,6 +186,7 @@ export class ClusterCheck {
     server.undone =
       call !== null && !mayWait && isAlike(own, before) && !isAlike(own, raft) ? { call, line, raft } : null;
     this.note(found, step);
+    this.checkTimer(server, step, found);
     server.now = own;
     server.rights = rights;
     server.timerSetUs = state.timer?.setUs;
@@ -190,9 +203,22 @@ export class ClusterCheck {
     if (line.message !== null && line.request !== null) this.hear(line, line.message, line.request);
   }
 
+  /**
+   * To restart the timer for a newer term is harmless, and for every candidate is not. One refused candidate of a newer term
+   * does not tell which it is. It counts once a server does it within a term, or is kept from its own election.
+   */
+  private checkTimer(server: TracedServer, step: Step, found: Found | null): void {
+    if (step.message?.type !== 'RequestVoteRequest') server.putOff = 0;
+    else if (found === 'waitsLonger' && server.termBeforeTimer < step.own.currentTerm) {
+      this.firstPutOff ??= differenceOf('restartsTimer', step);
+      if (++server.putOff > MOST_PUT_OFF) tally(this.found, this.firstPutOff);
+    } else if (found === 'restartsTimer' && this.firstPutOff !== null) tally(this.found, this.firstPutOff, 0);
+    if (this.found.has('restartsTimer')) this.found.delete('waitsLonger');
+  }
+
   private promise(server: TracedServer, step: Step): void {
     const { message, line } = step;
-    const kind = message?.type === 'RequestVoteRequest' ? 'voteUnsaved' : 'entriesUnsaved';
+    const kind = unsavedKind(message);
     if (message === null || this.unsaved.has(kind) || server.hasSaved(message)) return;
     this.unsaved.set(kind, { line, difference: differenceOf(kind, step, server.savedValues()) });
   }
@@ -203,6 +229,8 @@ export class ClusterCheck {
     const wins = own.role === 'leader' && before.role !== 'leader';
     if (own.role !== 'follower' && own.currentTerm > before.currentTerm) server.election = step;
     if (isYes(line.answer)) this.promise(server, step);
+    const owes = line.message !== null && isYes(line.answer ?? raftAnswer) && !server.hasSaved(line.message);
+    if (owes && server.owed.size < MOST_DOUBTS) server.owed.add(line.message);
     if (!this.calls.has('WriteCompleted')) {
       const promises = isYes(line.answer ?? raftAnswer) && raftAnswer?.type !== 'PreVoteResponse';
       if (promises || commits || wins) server.keep(own, line.atUs);
@@ -255,9 +283,9 @@ export class ClusterCheck {
       handled.isHeard = true;
       if (peer === undefined || handled.step === null || handled.line.run !== peer.run || !isYes(answer)) return;
       peer.heardUs = Math.max(peer.heardUs, handled.line.atUs);
-      if (!this.calls.has('WriteCompleted') || peer.hasSaved(request)) return;
+      if (!this.calls.has('WriteCompleted') || !peer.owed.has(handled.step.message ?? request)) return;
       this.promise(peer, handled.step);
-      const first = this.unsaved.get(request.type === 'RequestVoteRequest' ? 'voteUnsaved' : 'entriesUnsaved');
+      const first = this.unsaved.get(unsavedKind(request));
       if (first !== undefined) tally(this.found, first.difference);
       return;
     }

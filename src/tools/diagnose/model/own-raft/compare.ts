@@ -39,6 +39,8 @@ function term({ line, message, before, own, raft, had }: Step): Found | null {
     if (own.role === 'pre-candidate' && rises) return 'preVoteChanges';
     return own.currentTerm > before.currentTerm + 1 ? unexplained('currentTerm') : null;
   }
+  // Such a line also stands for messages that a trace does not know, such as TimeoutNow.
+  if (line.type === 'StateChanged') return null;
   const stands = rises && own.votedFor === own.id && own.role !== 'follower';
   if (before.role === 'pre-candidate' && (stands || raft.role === 'candidate')) {
     const { preVotes } = withAnswer(had, line.peer, message);

@@ -85,7 +85,8 @@ export class Lines {
     const all = Array.from({ length: this.size }, (_, place) => place + 1);
     const first = [0, 1].find((number) => counting.servers.includes(number));
     const areNumbered = first !== undefined && named.length === 0;
-    for (const name of areNumbered ? all.map((id) => id - 1 + first) : named) this.idOf(name, 'servers');
+    // Server 0 comes last, so that the others have the same number here and in conditions such as `leader(S1)`.
+    for (const name of areNumbered ? all.map((id) => id % (this.size + first)) : named) this.idOf(name, 'servers');
     this.configuration = this.configurationIn(cluster) ?? configurationOfVoters(all);
   }
 

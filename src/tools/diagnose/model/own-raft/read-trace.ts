@@ -97,8 +97,8 @@ export class TraceSource {
   }
 }
 
-/** Sees each line that counts, with its server after it and the number of its cluster. False ends the reading. */
-export type Watcher = (line: Line, server: Server, cluster: number) => boolean;
+/** Sees each line that counts, with its server after it. False ends the reading. */
+export type Watcher = (line: Line, server: Server) => boolean;
 
 /** Checks traces. Files of one server each belong together; every other file has clusters of its own. */
 export async function checkTraces(sources: readonly TraceSource[], watch?: Watcher): Promise<readonly ClusterResult[]> {
@@ -266,7 +266,7 @@ class Reading {
     );
     const server = line && check.take(line);
     if (line?.state && line.type !== 'Started') open.steps++;
-    if (line !== null && server !== null) this.goesOn = this.watch?.(line, server, cluster) ?? true;
+    if (line !== null && server !== null) this.goesOn = this.watch?.(line, server) ?? true;
   }
 
   private end(): void {

@@ -36,7 +36,7 @@ export interface Played extends Frame {
 const SOON_US = 3_000;
 
 /** The events of the lines. Those with a `marked` place get one even if they change nothing. */
-export function eventsOf(frames: readonly Frame[], first: readonly Server[], marked: readonly number[]): Played[] {
+export function eventsOf(frames: readonly Frame[], first: Replay['first'], marked: readonly number[]): Played[] {
   const played: Played[] = [];
   const latest = new Map<number, Played>();
   const counts = new Map<string, number>();
@@ -53,8 +53,10 @@ export function eventsOf(frames: readonly Frame[], first: readonly Server[], mar
   };
   const send = (line: Line, from: number, to: number, message: Rpc, request: Rpc | null): void => {
     const atUs = line.atUs - startUs;
+    // An answer may stand in the line of its request, and again in its own.
+    if (line.type === 'MessageSent' && request !== null && equalTo(from, to, message, request).length > 0) return;
     const last = latest.get(from);
-    const server = last?.server ?? first[from - 1];
+    const server = last?.server ?? first[from - 1]?.server;
     if (server === undefined) return;
     const isPart = last !== undefined && (request !== null || atUs - last.atUs < SOON_US);
     const event = isPart ? last : add({ line: { ...line, type: 'MessageSent' }, server, atUs, sends: [] });

@@ -29,6 +29,12 @@ export class TracedServer {
   undone: { readonly call: Call; readonly line: Line; readonly raft: Server } | null = null;
   /** Requests and applied entries. The line that explains them may be the next one. */
   waiting: Line[] = [];
+  /** How often in a row it has restarted its timer for candidates that it refused. */
+  putOff = 0;
+  /** The last term that it saved before it restarted its timer. */
+  termBeforeTimer = 0;
+  /** Requests to which it has said yes, and whose outcome it has not saved since. */
+  readonly owed = new Set<Rpc>();
   election: Step | null = null;
   readonly ledTerms = new Set<number>();
   disk: Saved;
@@ -92,6 +98,7 @@ export class TracedServer {
     this.stoppedUs = null;
     this.timerSetUs = state?.timer?.setUs;
     this.waiting = [];
+    this.owed.clear();
   }
 
   apply({ index, command }: NonNullable<Line['applied']>): Found | null {

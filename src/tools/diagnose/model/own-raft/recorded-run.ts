@@ -1,0 +1,63 @@
+import { type ClusterAction, type ClusterSpec, ELECTION_TIMER } from '../../../../engine/cluster/types.ts';
+import { NO_CONFIGURATION } from '../../../../raft/configuration.ts';
+import { freshDurable, fromDisk } from '../../../../raft/server.ts';
+import { toSpec } from '../../../../run/scenario/spec.ts';
+import type { Scenario } from '../../../../run/scenario/types.ts';
+import type { ClusterResult } from './findings.ts';
+import { checkTraces, type TraceSource } from './read-trace.ts';
+import { eventsOf, type Frame, type Played, Replay } from './replay.ts';
+
+/** Of a long cluster, the picture has so many lines before the wanted one, and so many after it. */
+const AROUND = 10_000;
+
+/** Reads the trace again for the lines around the `nth`, and makes a run of them. */
+export async function recordedRun(
+  sources: readonly TraceSource[],
+  cluster: ClusterResult,
+  nth: number,
+  scenario: Scenario,
+) {
+  const frames: Frame[] = [];
+  const first = cluster.names.map((_, place): Replay['first'][number] => {
+    return { server: fromDisk(place + 1, freshDurable(NO_CONFIGURATION)), up: false };
+  });
+  const end = Math.min(cluster.place.nth + cluster.lines, nth + AROUND);
+  await checkTraces(sources, (line, server) => {
+    const { nth: here } = line.place;
+    if (here < cluster.place.nth || here >= end) return here < end;
+    const isOpening = frames.length === 0 && (line.type === 'Started' || line.type === 'WriteCompleted');
+    if (here < nth - AROUND || isOpening) first[server.id - 1] = { server, up: line.type !== 'Crashed' };
+    else frames.push({ line, server });
+    return true;
+  });
+  const marked = [nth, ...cluster.dangers.map(({ place }) => place.nth)];
+  const played = eventsOf(frames, first, marked);
+  const timing = toSpec(scenario);
+  const spec: ClusterSpec = {
+    ...timing,
+    configuration: first.find(({ up }) => up)?.server.baseConfiguration.voters ?? timing.configuration,
+    recorded: {
+      open: (...parts) => Object.assign(new Replay(...parts), { played, first, timing }),
+      hashAt: (step) => `#/diagnose/trace-${(played[step - 1]?.line ?? cluster).place.nth}`,
+      isWhole: cluster.isJudged && nth - AROUND <= cluster.place.nth,
+    },
+  };
+  const isPart = nth - AROUND > cluster.place.nth || end < cluster.place.nth + cluster.lines;
+  const [from = 0, to = 0] = [frames[0]?.line.place.line, frames.at(-1)?.line.place.line];
+  return { spec, played, part: isPart ? { from, to } : null };
+}
+
+/** The step in which the `nth` line is played. 0 if there is none. */
+export function stepOfLine(played: readonly Played[], nth: number): number {
+  return played.findLastIndex(({ line, ends }) => line.place.nth === nth && ends?.doomed !== true) + 1;
+}
+
+/** What lets Raft take this step instead. Where no action causes the step, one that changes nothing. */
+export function actionFor(event: Played | undefined): ClusterAction {
+  if (event?.line.type === 'TimerFired' && !event.ends)
+    return { do: 'fireTimer', server: event.server.id, timer: ELECTION_TIMER };
+  if (event?.ends === undefined)
+    return event?.line.type === 'Started' ? { do: 'restart', server: event.server.id } : { do: 'healAll' };
+  const { from, to, ordinal } = event.ends;
+  return { do: 'takeMessage', message: { from, to, ordinal, copy: 0 } };
+}

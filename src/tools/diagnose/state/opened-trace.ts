@@ -1,0 +1,98 @@
+import { appStore } from '../../../page/state/hooks.ts';
+import { withProgress } from '../../../page/state/patience.ts';
+import { closePlace, openedPlace } from '../../../page/state/place.ts';
+import { currentTimeline } from '../../../page/state/store.ts';
+import type { AppState } from '../../../page/state/types.ts';
+import { Timeline } from '../../../run/timeline/timeline.ts';
+import { loadMessages, messagesOf } from '../../../texts/index.ts';
+import { fill } from '../../../texts/text.ts';
+import { byUrgency, type ClusterResult } from '../model/own-raft/findings.ts';
+import { checkTraces, TraceSource } from '../model/own-raft/read-trace.ts';
+import { recordedRun, stepOfLine } from '../model/own-raft/recorded-run.ts';
+import { serverName } from '../say/own-raft.ts';
+
+type Checked = { readonly files: readonly File[]; readonly clusters: readonly ClusterResult[] };
+export type OpenedTrace = Checked & Awaited<ReturnType<typeof recordedRun>> & { readonly cluster: ClusterResult };
+
+/** By the record of a run, so that undo brings back both. */
+const traces = new WeakMap<object, OpenedTrace>();
+/** The page can draw after so many bytes, or so many steps. */
+const SLICE = { bytes: 65_536, steps: 200 };
+
+export function traceOf(state: AppState): OpenedTrace | undefined {
+  return traces.get(currentTimeline(state).spec.recorded ?? state);
+}
+
+/** Reads files while the page shows how far that is. Null if somebody has stopped it. */
+function reading<T>(files: readonly File[], read: (sources: TraceSource[], others: string[]) => Promise<T>) {
+  const total = files.reduce((sum, { size }) => sum + size, 1);
+  const progress = { bytes: 0, isWanted: true };
+  return withProgress(appStore, async (pause) => {
+    async function* partsOf(file: File): AsyncIterable<Uint8Array> {
+      const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
+      const isPacked = first === 0x1f && second === 0x8b;
+      const reader = (
+        isPacked ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream()
+      ).getReader();
+      for (let part = await reader.read(); !part.done && progress.isWanted; part = await reader.read()) {
+        // A trace shrinks to about a thirtieth.
+        progress.bytes += part.value.length / (isPacked ? 30 : 1);
+        for (let from = 0; from < part.value.length && progress.isWanted; from += SLICE.bytes) {
+          progress.isWanted = await pause(Math.min(0.99, progress.bytes / total));
+          yield part.value.subarray(from, from + SLICE.bytes);
+        }
+      }
+    }
+    const sources = files.map((file) => new TraceSource(file.name, partsOf(file)));
+    const others: string[] = [];
+    for (const source of sources) if (!(await source.begin())) others.push(source.name);
+    const result = await read(sources, others);
+    return progress.isWanted ? result : null;
+  });
+}
+
+/** Opens traces at their first dangerous step, or at the line that the address names. False if no file is a trace. */
+export async function openIfTrace(files: readonly File[]): Promise<boolean> {
+  const { language, setNotice } = appStore.getState();
+  const linked = Number(/^trace-(\d+)$/.exec(openedPlace.getState()?.part ?? '')?.[1]);
+  const found = await reading(files, async (sources, others) => {
+    const clusters = others.length === 0 ? await checkTraces(sources) : [];
+    return { others, clusters, cutOff: sources.find(({ error }) => error !== null)?.name };
+  });
+  if (found === null || found.others.length === files.length) return found === null;
+  await loadMessages(language);
+  const { clusters, others, cutOff } = found;
+  const named = clusters.find(({ place, lines }) => place.nth <= linked && linked < place.nth + lines);
+  const cluster = named ?? clusters.toSorted(byUrgency)[0];
+  if (cluster !== undefined) await showLine({ files, clusters }, cluster, named && linked);
+  const file = others[0] ?? cutOff;
+  const { ownRaft: words } = messagesOf(language);
+  if (file !== undefined)
+    setNotice({ kind: 'problem', text: fill(others.length > 0 ? words.noTrace : words.cutOff, { file }) });
+  return true;
+}
+
+export async function showLine({ files, clusters }: Checked, cluster: ClusterResult, wanted?: number): Promise<void> {
+  const nth = wanted ?? (cluster.dangers[0] ?? cluster.mistakes[0] ?? cluster).place.nth;
+  const servers = cluster.names.map((_, place) => ({
+    id: `S${place + 1}`,
+    label: serverName(cluster, place + 1).slice(-16),
+  }));
+  const scenario = {
+    raftlight: 1,
+    title: cluster.place.file,
+    servers: servers.length > 0 ? servers : 1,
+    clients: 0,
+  } as const;
+  const run = await reading(files, (sources) => recordedRun(sources, cluster, nth, scenario));
+  if (run === null) return;
+  traces.set(run.spec.recorded ?? run, { ...run, files, clusters, cluster });
+  const timeline = Timeline.of(run.spec);
+  await withProgress(appStore, async (pause) => {
+    while (timeline.extendTo({ maxSteps: SLICE.steps }) > 0)
+      if (!(await pause(timeline.steps / run.played.length))) return;
+  });
+  appStore.getState().openScenario(scenario, { kind: 'trace', openedMs: Date.now() }, timeline);
+  appStore.getState().seekStep(stepOfLine(run.played, nth));
+  closePlace();
+}

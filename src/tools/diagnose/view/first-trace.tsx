@@ -1,0 +1,78 @@
+import './own-raft.css';
+import { type ReactNode, useState } from 'react';
+import { Button } from '../../../page/shared/button.tsx';
+import { usePlace } from '../../../page/state/place.ts';
+import { useText } from '../../../page/state/text.ts';
+
+/** The loggers belong to the manual. */
+const FILES = import.meta.glob<string>('/docs/loggers/*', { query: '?raw', import: 'default', eager: true });
+const LANGUAGES = {
+  Go: ['raftlog.go', 'calls.go.txt', 'go test -count=1 -run TestBackup'],
+  Python: ['raftlog.py', 'calls.py.txt', 'python -m pytest'],
+  Java: ['RaftLog.java', 'calls.java.txt', 'mvn test'],
+} as const;
+
+/** The three steps to a first trace. */
+export function FirstTrace() {
+  const { ownRaft: words } = useText();
+  return (
+    <section className="first-trace">
+      <h2>{words.title}</h2>
+      <p role="status">{usePlace()?.part.startsWith('trace-') ? <b>{words.wanted}</b> : words.about}</p>
+      <OneOf all={LANGUAGES}>
+        {([logger, calls, test]) => (
+          <ol>
+            <li>
+              {words.logger} <Code text={FILES[`/docs/loggers/${logger}`]} name={logger} />
+            </li>
+            <li>
+              {words.call} <Code text={FILES[`/docs/loggers/${calls}`]} />
+            </li>
+            <li>
+              {words.run} <Code text={`RAFT_TRACE=my.jsonl ${test}`} />
+            </li>
+          </ol>
+        )}
+      </OneOf>
+    </section>
+  );
+}
+
+/** A button for each name, and what belongs to the chosen one. */
+export function OneOf<T>({
+  all,
+  children,
+}: {
+  readonly all: Record<string, T>;
+  readonly children: (one: T) => ReactNode;
+}) {
+  const [chosen, choose] = useState(0);
+  const one = Object.values(all)[chosen];
+  return (
+    <>
+      <div className="one-of">
+        {Object.keys(all).map((name, nth) => (
+          <Button key={name} aria-pressed={nth === chosen} onClick={() => choose(nth)}>
+            {name}
+          </Button>
+        ))}
+      </div>
+      {one !== undefined && children(one)}
+    </>
+  );
+}
+
+/** Text to copy. A file shows only its `name`, unless the browser does not let the page copy. */
+export function Code({ text = '', name }: { readonly text: string | undefined; readonly name?: string }) {
+  const { ownRaft: words } = useText();
+  const [copied, setCopied] = useState<string | null>('');
+  const copy = async (): Promise<void> => navigator.clipboard.writeText(text).then(() => setCopied(text));
+  return (
+    <div className="code-to-copy">
+      <Button className="button" onClick={() => void copy().catch(() => setCopied(null))}>
+        {copied === text ? words.copied : copied === null ? words.byHand : words.copy}
+      </Button>
+      <code>{copied === null ? text : (name ?? text)}</code>
+    </div>
+  );
+}

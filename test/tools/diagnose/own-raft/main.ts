@@ -1,0 +1,39 @@
+import { BROKEN_RULE_GROUPS, BROKEN_RULE_NAMES, brokenRule } from '../../../../src/engine/broken-rules/broken-rules.ts';
+import { Dice } from '../../../../src/engine/safety/swarm/dice.ts';
+import { randomTrace, trial } from './trials.ts';
+import { checked } from './written.ts';
+
+// npm run more -- own-raft [RUNS] [FIRST SEED]
+// Writes random runs of the engine as traces, and checks them: so many without a broken rule, and so many in which a
+// broken rule changes the trace.
+
+const [runs = 100, firstSeed = 1] = process.argv.slice(2).map(Number);
+const { reads, clients } = BROKEN_RULE_GROUPS;
+const rules = BROKEN_RULE_NAMES.filter((rule) => !(rule in reads || rule in clients));
+
+let alarms = 0;
+for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
+  const { dangers, mistakes } = await checked(randomTrace(seed).lines);
+  const [alarm] = [...dangers, ...mistakes];
+  if (alarm === undefined) continue;
+  alarms++;
+  console.log(`seed ${seed}: ${alarm.kind} ${'call' in alarm ? alarm.call : ''} at line ${alarm.place.line}`);
+}
+console.log(`${alarms} alarms in ${runs} runs without a broken rule`);
+
+const outcomes = new Map<string, string[]>();
+for (let [seed, done] = [firstSeed, 0]; done < runs; seed++) {
+  const rule = new Dice(seed, 99).pick(rules);
+  const result = await trial(seed, rule);
+  if (result === null) continue;
+  done++;
+  if (result.isMissed) console.log(`seed ${seed}: with ${rule} a safety rule falls before a step is named`);
+  const key = `${brokenRule(rule).falls === undefined ? 'costs time' : 'breaks safety'}: ${result.outcome}`;
+  outcomes.set(key, [...(outcomes.get(key) ?? []), `${rule} ${seed} ${result.said}`.trim()]);
+  if (result.outcome === 'too early') alarms++;
+}
+for (const key of [...outcomes.keys()].sort()) {
+  const all = outcomes.get(key)?.sort() ?? [];
+  console.log(`${key}: ${all.length}${key.endsWith('at its event') ? '' : ` (${all.join(', ')})`}`);
+}
+if (alarms > 0) process.exitCode = 3;

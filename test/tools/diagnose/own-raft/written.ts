@@ -1,0 +1,148 @@
+import { openRun } from '../../../../src/engine/cluster/cluster.ts';
+import { formatCommand } from '../../../../src/engine/cluster/command-text.ts';
+import {
+  type ClusterHost,
+  type ClusterRun,
+  type ClusterSpec,
+  ELECTION_TIMER,
+  type Wire,
+} from '../../../../src/engine/cluster/types.ts';
+import { StepKind } from '../../../../src/engine/simulation/stage.ts';
+import { type Entry, entriesOf } from '../../../../src/raft/log.ts';
+import type { Durable, Server } from '../../../../src/raft/server.ts';
+import { checkTraces, TraceSource } from '../../../../src/tools/diagnose/model/own-raft/read-trace.ts';
+
+export type Struct = { [member: string]: unknown };
+
+/** A line of a trace. `event` is the step of the run that wrote it, which the reader does not look at. */
+export interface Written extends Struct {
+  type: string;
+  event: number;
+  atUs: number;
+  server?: number;
+  message?: Struct | undefined;
+}
+
+function entryJson({ term, command }: Entry): Struct {
+  if (command.kind !== 'configuration') return { term, command: formatCommand(command) };
+  const { voters, learners, old: oldVoters } = command.configuration;
+  return { term, voters, learners, oldVoters };
+}
+
+/** Undefined for messages that the format does not have. */
+function messageJson(message: Wire | undefined): Struct | undefined {
+  if (message === undefined || !/^(RequestVote|PreVote|AppendEntries|InstallSnapshot)/.test(message.type))
+    return undefined;
+  if (message.type === 'AppendEntriesRequest')
+    return { ...message, entries: entriesOf(message.entries).map(entryJson) };
+  if (message.type !== 'InstallSnapshotRequest') return { ...message, preVote: message.type.startsWith('PreVote') };
+  const { type, term, lastIndex, lastTerm, done } = message;
+  return { type, term, lastIncludedIndex: lastIndex, lastIncludedTerm: lastTerm, done };
+}
+
+/** Writes a run of the engine as somebody's own Raft would. */
+class Writer {
+  readonly lines: Written[] = [];
+  private readonly run: ClusterRun;
+  private readonly logs = new Map<string, readonly Entry[]>();
+  private readonly requests = new WeakMap<Wire, Wire>();
+  private readonly timers = new Map<number, number>();
+
+  constructor(run: ClusterRun) {
+    this.run = run;
+  }
+
+  write(type: string, { address, life }: ClusterHost, more: Struct = {}): void {
+    this.lines.push({ atUs: this.run.nowUs, type, event: this.run.step, server: address, run: life, ...more });
+  }
+
+  stateOf({ address, life }: ClusterHost, server: Server, { currentTerm, votedFor, log }: Durable = server): Struct {
+    const [told, entries] = [this.logs.get(`${address} ${life}`) ?? [], log.toArray()];
+    this.logs.set(`${address} ${life}`, entries);
+    let same = 0;
+    while (same < told.length && told[same] === entries[same]) same++;
+    return {
+      role: server.role,
+      currentTerm,
+      votedFor,
+      commitIndex: server.commitIndex,
+      snapshotIndex: log.baseIndex,
+      snapshotTerm: log.baseTerm,
+      timerSetUs: this.timers.get(address) ?? 0,
+      ...(server.role === 'leader' && { matchIndex: server.matchIndex }),
+      ...(same < Math.max(told.length, entries.length) && { logFrom: same, log: entries.slice(same).map(entryJson) }),
+    };
+  }
+
+  step(): void {
+    const { record, events, nowUs } = this.run;
+    const { before, after: host, sent } = record;
+    if (host?.state.kind !== 'server' || before?.state.kind !== 'server') return;
+    const { raft } = host.state;
+    const facts = events.map(({ fact }) => fact);
+    if (facts.some((fact) => fact.type === 'TimerSet' && fact.timer === ELECTION_TIMER))
+      this.timers.set(raft.id, nowUs);
+    if (host.up !== before.up)
+      return this.write(host.up ? 'Started' : 'Crashed', host, host.up ? this.stateOf(host, raft) : {});
+    if (host.disk !== before.disk && host.disk !== null)
+      this.write('WriteCompleted', host, this.stateOf(host, raft, host.disk));
+    const arrived = facts.find((fact) => fact.type === 'MessageReceived')?.envelope;
+    const message = messageJson(arrived?.message);
+    if (arrived !== undefined && message !== undefined) {
+      const held = ({ writes }: ClusterHost) => writes.flatMap(({ sends }) => sends);
+      const answer = [...sent, ...held(host).slice(held(before).length)].find(
+        (one) => one.to === arrived.from && one.message.type === arrived.message.type.replace(/Request$/, 'Response'),
+      )?.message;
+      if (answer !== undefined) this.requests.set(answer, arrived.message);
+      const call = { message, answer: messageJson(answer), request: messageJson(this.requests.get(arrived.message)) };
+      this.write('MessageReceived', host, { from: arrived.from, ...call, ...this.stateOf(host, raft) });
+    } else {
+      const was = before.state.raft;
+      const timesOut =
+        raft.role !== 'follower' && facts.some((fact) => fact.type === 'TimerFired' && fact.timer === ELECTION_TIMER);
+      const appends = record.kind !== StepKind.write && was.role === 'leader' && raft.log !== was.log;
+      const type = timesOut ? 'TimerFired' : appends ? 'CommandReceived' : 'StateChanged';
+      if (timesOut || raft !== was) this.write(type, host, this.stateOf(host, raft));
+    }
+    for (const fact of facts)
+      if (fact.type === 'Applied')
+        this.write('Applied', host, { index: fact.index, command: formatCommand(fact.command) });
+    for (const { to, copy, message: leaving } of sent) {
+      const call = { message: messageJson(leaving), request: messageJson(this.requests.get(leaving)) };
+      if (call.message !== undefined && copy === 0) this.write('MessageSent', host, { to, ...call });
+    }
+  }
+}
+
+export function written(spec: ClusterSpec, steps: number): Written[] {
+  const run = openRun(spec, null, true);
+  const writer = new Writer(run);
+  const voters = spec.raft.membership === 'off' ? undefined : spec.configuration;
+  writer.lines.push({ atUs: 0, type: 'Cluster', event: 0, name: `seed ${spec.seed}`, servers: spec.servers, voters });
+  for (const host of run.hosts)
+    if (host.state.kind === 'server') writer.write('Started', host, writer.stateOf(host, host.state.raft));
+  while (run.step < steps && run.advance()) writer.step();
+  return writer.lines;
+}
+
+export function textOf(lines: readonly Struct[]): string {
+  return lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+}
+
+export async function* partsOf(content: string | Uint8Array): AsyncIterable<Uint8Array> {
+  const bytes = await Promise.resolve(typeof content === 'string' ? new TextEncoder().encode(content) : content);
+  for (let from = 0; from < bytes.length; from += 9_999) yield bytes.subarray(from, from + 9_999);
+}
+
+export async function sourcesOf(...files: readonly (readonly Struct[])[]): Promise<TraceSource[]> {
+  const sources = files.map((lines, nth) => new TraceSource(`${nth}.jsonl`, partsOf(textOf(lines))));
+  for (const source of sources) await source.begin();
+  return sources;
+}
+
+/** What is found in the first cluster of these files. */
+export async function checked(...files: readonly (readonly Struct[])[]) {
+  const [cluster] = await checkTraces(await sourcesOf(...files));
+  if (cluster === undefined) throw new Error('the files have no cluster');
+  return cluster;
+}
