@@ -2,7 +2,7 @@
 // in the name becomes the number of the process. Copy this file beside your code, and give your server a field
 // `tr *Tracer` and this helper:
 //
-//	func (rf *Raft) trace(what string, pairs ...any) {
+//	func (rf *Raft) trace(what string, pairs ...interface{}) {
 //		rf.tr.Write(what, &TraceState{Role: []string{"follower", "candidate", "leader"}[rf.role],
 //			Term: rf.currentTerm, VotedFor: rf.votedFor, CommitIndex: rf.commitIndex, Log: rf.log}, pairs...)
 //	}
@@ -21,22 +21,22 @@ import (
 // TraceState is what a server holds, as it is in your code: indexes may begin at 0 or 1.
 type TraceState struct {
 	Role                        string // follower, pre-candidate, candidate or leader
-	Term, VotedFor, CommitIndex any
-	Log                         any // the slice of entries
+	Term, VotedFor, CommitIndex interface{}
+	Log                         interface{} // the slice of entries
 
 	// With snapshots: the last entry that the snapshot covers.
-	SnapshotIndex, SnapshotTerm any
+	SnapshotIndex, SnapshotTerm interface{}
 
 	// Optional. FirstIndex is the index of Log[0], and TimerSet is when the election timer was last set.
-	FirstIndex, LastApplied, MatchIndex any
+	FirstIndex, LastApplied, MatchIndex interface{}
 	TimerSet                            time.Time
 }
 
 // Tracer belongs to one run of one server. A server that starts again gets a new one.
 type Tracer struct {
-	server any
+	server interface{}
 	run    int64
-	log    []any // the entries that the trace has told so far
+	log    []interface{} // the entries that the trace has told so far
 }
 
 var tracePath = strings.ReplaceAll(os.Getenv("RAFT_TRACE"), "%p", fmt.Sprint(os.Getpid()))
@@ -48,11 +48,11 @@ var traceOutput struct {
 }
 
 // TraceCluster begins a cluster, such as the next test. servers is their number, or a slice of their names.
-func TraceCluster(name string, servers any, pairs ...any) {
-	writeTraceLine("Cluster", append([]any{"name", name, "servers", servers}, pairs...))
+func TraceCluster(name string, servers interface{}, pairs ...interface{}) {
+	writeTraceLine("Cluster", append([]interface{}{"name", name, "servers", servers}, pairs...))
 }
 
-func NewTracer(server any) *Tracer {
+func NewTracer(server interface{}) *Tracer {
 	traceOutput.Lock()
 	defer traceOutput.Unlock()
 	traceOutput.run++
@@ -61,11 +61,11 @@ func NewTracer(server any) *Tracer {
 
 // Write tells what happened, with pairs of a name and a value, and the state after it. Call it when the work is done,
 // while you hold the server's lock. MessageSent, Applied and Crashed need no lock: their state is nil.
-func (t *Tracer) Write(what string, state *TraceState, pairs ...any) {
+func (t *Tracer) Write(what string, state *TraceState, pairs ...interface{}) {
 	if t == nil || tracePath == "" {
 		return
 	}
-	pairs = append([]any{"server", t.server, "run", t.run}, pairs...)
+	pairs = append([]interface{}{"server", t.server, "run", t.run}, pairs...)
 	if state != nil {
 		pairs = append(pairs, "role", state.Role, "currentTerm", state.Term, "votedFor", &state.VotedFor,
 			"commitIndex", state.CommitIndex, "lastApplied", state.LastApplied, "matchIndex", state.MatchIndex,
@@ -87,7 +87,7 @@ func (t *Tracer) Write(what string, state *TraceState, pairs ...any) {
 	writeTraceLine(what, pairs)
 }
 
-func writeTraceLine(what string, pairs []any) {
+func writeTraceLine(what string, pairs []interface{}) {
 	if tracePath == "" {
 		return
 	}

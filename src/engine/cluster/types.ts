@@ -367,6 +367,6 @@ interface Recorded {
   ) => ClusterRun;
   /** The address of the page at which somebody who has the record finds a step. */
   readonly hashAt: (step: number) => string;
-  /** False if steps are missing, so that safety rules would seem to break. */
+  /** False if it does not show all that the safety rules look at, so that they would seem to break. */
   readonly isWhole: boolean;
 }

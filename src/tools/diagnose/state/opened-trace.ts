@@ -86,13 +86,24 @@ export async function showLine({ files, clusters }: Checked, cluster: ClusterRes
   } as const;
   const run = await reading(files, (sources) => recordedRun(sources, cluster, nth, scenario));
   if (run === null) return;
-  traces.set(run.spec.recorded ?? run, { ...run, files, clusters, cluster });
-  const timeline = Timeline.of(run.spec);
-  await withProgress(appStore, async (pause) => {
-    while (timeline.extendTo({ maxSteps: SLICE.steps }) > 0)
-      if (!(await pause(timeline.steps / run.played.length))) return;
-  });
+  const { spec, played } = run;
+  let timeline = await playedToEnd(spec, played.length);
+  const safeSteps = stepOfLine(played, cluster.dangers[0]?.place.nth ?? 0) || Infinity;
+  // The safety rules are those of the engine, which has none of the harmless differences.
+  if (timeline.violations.some(({ step }) => step < safeSteps)) {
+    spec.recorded.isWhole = false;
+    timeline = await playedToEnd(spec, played.length);
+  }
+  traces.set(spec.recorded, { ...run, files, clusters, cluster });
   appStore.getState().openScenario(scenario, { kind: 'trace', openedMs: Date.now() }, timeline);
   appStore.getState().seekStep(stepOfLine(run.played, nth));
   closePlace();
+}
+
+function playedToEnd(spec: Timeline['spec'], steps: number): Promise<Timeline> {
+  const timeline = Timeline.of(spec);
+  return withProgress(appStore, async (pause) => {
+    while (timeline.extendTo({ maxSteps: SLICE.steps }) > 0) if (!(await pause(timeline.steps / steps))) break;
+    return timeline;
+  });
 }

@@ -153,8 +153,10 @@ export function PlayOn() {
   const { playOn } = useText().ownRaft;
   const begin = (): void => {
     const state = appStore.getState();
-    state.seekStep(Math.max(0, state.cursor.step - 1));
-    state.act(actionFor(traceOf(state)?.played[state.cursor.step - 1]));
+    const afterStep = Math.max(0, state.cursor.step - 1);
+    const action = actionFor(traceOf(state)?.played[afterStep]);
+    state.openBranch(currentTimeline(state).branch(afterStep, [{ place: { afterStep }, action }]), afterStep, 'Raft');
+    state.seekStep(afterStep + 1);
     state.play();
   };
   return (

@@ -56,7 +56,11 @@ class Writer {
     this.lines.push({ atUs: this.run.nowUs, type, event: this.run.step, server: address, run: life, ...more });
   }
 
-  stateOf({ address, life }: ClusterHost, server: Server, { currentTerm, votedFor, log }: Durable = server): Struct {
+  stateOf(
+    { address, life }: ClusterHost,
+    server: Server,
+    { currentTerm, votedFor, log, baseConfiguration: base }: Durable = server,
+  ): Struct {
     const [told, entries] = [this.logs.get(`${address} ${life}`) ?? [], log.toArray()];
     this.logs.set(`${address} ${life}`, entries);
     let same = 0;
@@ -68,6 +72,7 @@ class Writer {
       commitIndex: server.commitIndex,
       snapshotIndex: log.baseIndex,
       snapshotTerm: log.baseTerm,
+      ...(log.baseIndex > 0 && { snapshotConfiguration: { ...base, oldVoters: base.old } }),
       timerSetUs: this.timers.get(address) ?? 0,
       ...(server.role === 'leader' && { matchIndex: server.matchIndex }),
       ...(same < Math.max(told.length, entries.length) && { logFrom: same, log: entries.slice(same).map(entryJson) }),

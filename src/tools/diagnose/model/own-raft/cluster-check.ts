@@ -77,6 +77,9 @@ export class ClusterCheck {
   /** The calls that have written a line, and where others should have. */
   private readonly calls = new Set<string>();
   private readonly needed = new Map<Call, Place>();
+  /** The calls that are known to come after the work, and the first answer whose newer term did not show. */
+  private readonly inTime = new Set<Call>();
+  private deaf: (Mistake & { readonly call: Call }) | null = null;
   private firstPutOff: Difference | null = null;
   private outlived = 0;
   private mostCommitted = 0;
@@ -134,7 +137,7 @@ export class ClusterCheck {
     if (lost !== null) this.note('losesState', standing(line, raft, own));
     else if (isAhead && this.servers.has(own.id)) this.note('startsAhead', standing(line, raft, own));
     const isAccused = this.found.has('voteUnsaved') || this.found.has('entriesUnsaved');
-    if (isAccused && lost === null && isAlike(own, server.now) && !isAlike(own, server.disk))
+    if (isAccused && server.owed.size > 0 && lost === null && isAlike(own, server.now) && !isAlike(own, server.disk))
       this.flaw({ kind: 'missing', call: 'WriteCompleted' }, line.place);
     server.undone = lost === null ? null : { call: 'Started', line, raft };
     server.start(own, line);
@@ -172,19 +175,9 @@ export class ClusterCheck {
     const from = (before: Server): Step =>
       stepOf(line, before, toldServer(before, state, this.snapshots), state.role, server.rights);
     const step = from(server.now);
-    const { before, own, raft, rights } = step;
+    const { own, rights } = step;
     const found = compare(step, server.timerSetUs);
-    const { undone } = server;
-    if (undone !== null && found !== null && !isAlike(own, before) && !isAlike(own, raft)) {
-      const isCaughtUp = isAlike(own, undone.raft) || isAlike(own, from(undone.raft).raft);
-      // Without an answer, the first request of a leader can look the same.
-      if (isCaughtUp && found !== 'notesLeaderAsVote')
-        this.flaw({ kind: 'early', call: undone.call }, undone.line.place);
-    }
-    const call = line.message?.type ?? (line.type === 'TimerFired' ? line.type : null);
-    const mayWait = call === 'InstallSnapshotRequest' || raft.role === 'leader' || before.role === 'pre-candidate';
-    server.undone =
-      call !== null && !mayWait && isAlike(own, before) && !isAlike(own, raft) ? { call, line, raft } : null;
+    this.checkOrder(server, step, found, from);
     this.note(found, step);
     this.checkTimer(server, step, found);
     server.now = own;
@@ -214,6 +207,26 @@ export class ClusterCheck {
       if (++server.putOff > MOST_PUT_OFF) tally(this.found, this.firstPutOff);
     } else if (found === 'restartsTimer' && this.firstPutOff !== null) tally(this.found, this.firstPutOff, 0);
     if (this.found.has('restartsTimer')) this.found.delete('waitsLonger');
+  }
+
+  /** Finds calls that come before the work: what they should show stands in the next line. */
+  private checkOrder(server: TracedServer, step: Step, found: Found | null, from: (before: Server) => Step): void {
+    const { line, before, own, raft, had, rights } = step;
+    const { undone } = server;
+    if (undone !== null && found !== null && !isAlike(own, before) && !isAlike(own, raft)) {
+      const isCaughtUp = isAlike(own, undone.raft) || isAlike(own, from(undone.raft).raft);
+      // Without an answer, the first request of a leader can look the same.
+      if (isCaughtUp && found !== 'notesLeaderAsVote')
+        this.flaw({ kind: 'early', call: undone.call }, undone.line.place);
+    }
+    const call = line.message?.type ?? (line.type === 'TimerFired' ? line.type : null);
+    const mayWait = call === 'InstallSnapshotRequest' || raft.role === 'leader' || before.role === 'pre-candidate';
+    server.undone =
+      call !== null && !mayWait && isAlike(own, before) && !isAlike(own, raft) ? { call, line, raft } : null;
+    const gains = rights.mayLead === had.mayLead ? own.commitIndex > had.mayCommit : own.role === 'leader';
+    if (call !== null && undone === null && (gains || own.currentTerm > before.currentTerm)) this.inTime.add(call);
+    if (undone !== null && own.currentTerm < undone.raft.currentTerm) this.inTime.add(undone.call);
+    if (found === 'ignoresTerm' && call?.endsWith('Response')) this.deaf ??= { kind: 'early', call, place: line.place };
   }
 
   private promise(server: TracedServer, step: Step): void {
@@ -260,9 +273,9 @@ export class ClusterCheck {
       this.flaw({ kind: 'stranger', name: this.lines.names[own.id - 1] ?? '' }, line.place);
     if (own.role !== 'leader') return;
     const grows = log.lastIndex > before.log.lastIndex;
-    if (line.type === 'CommandReceived' && log === before.log && !this.calls.has('appended'))
+    if (line.type === 'CommandReceived' && !grows && !this.inTime.has(line.type))
       this.flaw({ kind: 'early', call: line.type }, line.place);
-    if (line.type === 'CommandReceived' && grows) this.calls.add('appended');
+    if (line.type === 'CommandReceived' && grows) this.inTime.add(line.type);
     if (grows && before.role === 'leader' && log.entryAt(log.lastIndex)?.command.kind === 'client')
       need('CommandReceived');
     if (isQuorum(own.configuration, [own.id]) || this.lines.hasConfigurations) return;
@@ -295,9 +308,10 @@ export class ClusterCheck {
     const { type: call } = request;
     if (peer === undefined)
       this.flaw({ kind: 'silentServer', name: this.lines.names[line.peer - 1] ?? '' }, line.place);
-    else if (other?.line.answer) this.flaw({ kind: 'otherAnswer', call }, other.line.place);
+    else if (other?.line.answer || (other?.step && answer.term > other.step.own.currentTerm))
+      this.flaw({ kind: 'otherAnswer', call }, other.line.place);
     else if (other?.step) this.note(compare(withAnswer(other.step)), withAnswer(other.step));
-    else if (!peer.wasStopped || !this.calls.has(call)) this.flaw({ kind: 'missing', call }, line.place);
+    else if (peer.stoppedUs === null) this.flaw({ kind: 'missing', call }, line.place);
   }
 
   finish(): Pick<ClusterResult, 'dangers' | 'harmless' | 'mistakes' | 'outlived'> {
@@ -305,6 +319,7 @@ export class ClusterCheck {
       ['badMember', 'noRequest', 'noSnapshot'].includes(kind),
     );
     for (const [call, place] of this.needed) if (!this.calls.has(call)) this.flaw({ kind: 'missing', call }, place);
+    if (this.deaf !== null && !this.inTime.has(this.deaf.call)) this.flaw(this.deaf, this.deaf.place);
     const excuses = this.doubts.map(({ difference, excuse }) => ({ ...difference, call: excuse() }));
     for (const { kind, call, place } of excuses) {
       const isAlways = excuses.every((other) => other.kind !== kind || other.call !== null);

@@ -42,7 +42,7 @@ function term({ line, message, before, own, raft, had }: Step): Found | null {
   // Such a line also stands for messages that a trace does not know, such as TimeoutNow.
   if (line.type === 'StateChanged') return null;
   const stands = rises && own.votedFor === own.id && own.role !== 'follower';
-  if (before.role === 'pre-candidate' && (stands || raft.role === 'candidate')) {
+  if (before.role === 'pre-candidate' && (stands || raft.role === 'candidate' || line.state?.role === 'candidate')) {
     const { preVotes } = withAnswer(had, line.peer, message);
     return isQuorum(before.configuration, preVotes) ? null : ['skipsPreVotes', { votes: preVotes.length }];
   }

@@ -29,6 +29,7 @@ export interface ToldState {
   readonly log: Log;
   /** Below this index, the log is as in the server's last step. */
   readonly changedFrom: number;
+  readonly snapshotConfiguration: Configuration | null;
   /** By the server's own clock: when it set its election timer, and how long ago that is. */
   readonly timer: { readonly setUs: number; readonly ageUs: number } | null;
   readonly matchIndex: readonly (readonly [server: number, index: number])[];
@@ -182,15 +183,14 @@ export class Lines {
     const told = membersOf(json);
     const term = wholeIn(told, 'term');
     const configuration = this.configurationIn(told) ?? this.configurationIn(membersOf(told['command']));
-    if (configuration !== null) return { term, command: { kind: 'configuration', configuration } };
-    const name = commandText(told['command']);
-    const key = `${term} ${name}`;
-    const known = this.entries.get(key);
+    const name = configuration === null ? commandText(told['command']) : JSON.stringify(configuration);
+    const known = this.entries.get(`${term} ${name}`);
     if (known !== undefined) return known;
     const command: Command = name === '' ? NO_OP : { kind: 'client', operation: { kind: 'run', name } };
+    const entry: Entry = { term, command: configuration === null ? command : { kind: 'configuration', configuration } };
     if (this.entries.size >= MOST_SHARED_ENTRIES) this.entries.clear();
-    this.entries.set(key, { term, command });
-    return { term, command };
+    this.entries.set(`${term} ${name}`, entry);
+    return entry;
   }
 
   private stateIn(json: Json, owner: string): ToldState {
@@ -213,6 +213,7 @@ export class Lines {
       lastApplied: 'lastapplied' in json ? wholeIn(json, 'lastApplied', commitShift) : 0,
       log,
       changedFrom,
+      snapshotConfiguration: this.configurationIn(membersOf(json['snapshotconfiguration'])),
       timer: typeof setUs === 'number' ? { setUs, ageUs: Number(json['atus']) - setUs } : null,
       matchIndex: Object.entries(matches ?? {}).map(([name, to]) => [this.names.indexOf(name) + 1, Number(to) + shift]),
     };
@@ -233,7 +234,8 @@ export class Lines {
     const first = 'firstindex' in json ? wholeIn(json, 'firstIndex', shift) : (held.firstTold ?? toldIndex + after);
     const base = toldIndex || (hasPlaceholder ? first : 0);
     const baseTerm = toldTerm || (items[base - first]?.term ?? 0);
-    if (first > base + 1 || (base === 0 && baseTerm > 0)) throw new Unreadable({ kind: 'noSnapshot' });
+    if (first > base + 1 || (base === 0 && baseTerm > 0 && !('snapshotindex' in json)))
+      throw new Unreadable({ kind: 'noSnapshot' });
     const isMoved = first !== held.first || base !== held.log.baseIndex || baseTerm !== held.log.baseTerm;
     const changed = Math.max(base + 1, isMoved ? 0 : first + from);
     if (isMoved) held.log = Log.after(base, baseTerm, []);

@@ -67,8 +67,12 @@ export class TraceSource {
     return servers.size === 1 ? String([...servers][0]) : null;
   }
 
-  async advance(): Promise<void> {
-    if (++this.next < this.lines.length) return;
+  /** False if the next line has still to be read. */
+  advance(): boolean {
+    return ++this.next < this.lines.length;
+  }
+
+  async readOn(): Promise<void> {
     [this.lines, this.next] = [[], 0];
     while (this.lines.length === 0 && !this.isOver) await this.readPart();
   }
@@ -89,7 +93,9 @@ export class TraceSource {
     if (!BEGINS_LINE.test(text) && !TRACE_LINE.test(text)) return;
     const short = text.length > 2 * QUOTED ? `${text.slice(0, QUOTED)} … ${text.slice(-QUOTED)}` : text;
     try {
-      this.lines.push({ line, text: short, json: membersOf(JSON.parse(text.slice(text.indexOf('{')))) });
+      // An object with a member of this name could not be turned into a text or a number.
+      const json = text.slice(text.indexOf('{')).replaceAll('"toString"', '"tostring"');
+      this.lines.push({ line, text: short, json: membersOf(JSON.parse(json)) });
     } catch {
       // A program that is stopped may not finish its last line.
       if (!isOpen) this.lines.push({ line, text: short, json: null });
@@ -170,8 +176,8 @@ class Reading {
       if (json?.['type'] !== 'Cluster') this.take(json, place, timeOf(source) + stream.offsetUs, counting);
       else if (sources.length === 1 || this.beginsCluster(json)) this.begin(json, place, counting);
       this.nth++;
-      await source.advance();
-      stream.files.splice(0, stream.files[0]?.head === undefined ? 1 : 0);
+      if (!source.advance()) await source.readOn();
+      if (stream.files[0]?.head === undefined) stream.files.shift();
       if (stream.files.length === 0) streams = streams.filter((other) => other !== stream);
     }
     this.end();
@@ -216,11 +222,14 @@ class Reading {
           (!isSaving && answers.find({ server, peer, request }, ({ isHeard }) => !isHeard) !== undefined)
         );
       }
-      const { currentTerm, role, log } = sender.now;
+      const { currentTerm, role, log, commitIndex } = sender.now;
       if (message.type.startsWith('PreVote')) return currentTerm + 1 >= message.term;
       if (message.type !== 'AppendEntriesRequest' || currentTerm !== message.term) return currentTerm >= message.term;
       return (
-        role === 'follower' || (sender.ledTerms.has(currentTerm) && log.lastIndex >= message.entries.log.lastIndex)
+        role === 'follower' ||
+        (sender.ledTerms.has(currentTerm) &&
+          log.lastIndex >= message.entries.log.lastIndex &&
+          Math.max(commitIndex, sender.rights.mayCommit) >= message.leaderCommit)
       );
     });
     return isSent === false ? stream : undefined;
@@ -253,7 +262,7 @@ class Reading {
     const open = this.open ?? this.begin(null, place, counting);
     const { check } = open;
     if (json === null) return check.flaw({ kind: 'notJson' }, place);
-    const run = JSON.stringify([json['server'], json['run']]);
+    const run = `${String(json['server'])} ${String(json['run'])}`;
     const { length: cluster } = this.clusters;
     if (json['type'] === 'Started') this.runs.set(run, cluster);
     const isOutlived = (this.runs.get(run) ?? cluster) < cluster;

@@ -33,7 +33,7 @@ export async function recordedRun(
   const marked = [nth, ...cluster.dangers.map(({ place }) => place.nth)];
   const played = eventsOf(frames, first, marked);
   const timing = toSpec(scenario);
-  const spec: ClusterSpec = {
+  const spec = {
     ...timing,
     configuration: first.find(({ up }) => up)?.server.baseConfiguration.voters ?? timing.configuration,
     recorded: {
@@ -41,7 +41,7 @@ export async function recordedRun(
       hashAt: (step) => `#/diagnose/trace-${(played[step - 1]?.line ?? cluster).place.nth}`,
       isWhole: cluster.isJudged && nth - AROUND <= cluster.place.nth,
     },
-  };
+  } satisfies ClusterSpec;
   const isPart = nth - AROUND > cluster.place.nth || end < cluster.place.nth + cluster.lines;
   const [from = 0, to = 0] = [frames[0]?.line.place.line, frames.at(-1)?.line.place.line];
   return { spec, played, part: isPart ? { from, to } : null };

@@ -192,6 +192,9 @@ export class Replay extends Simulation<Member, Disk, Wire, ClusterNote, ClusterO
     const { log } = before.kind === 'server' ? before.raft : server;
     const count = server.role === 'leader' ? server.log.lastIndex - log.lastIndex : 0;
     if (count > 0) this.emit(server.id, { type: 'EntriesAppended', firstIndex: log.lastIndex + 1, count }, []);
+    const { index = 0 } = line.applied ?? {};
+    const entry = server.log.entryAt(index);
+    if (entry) this.emit(server.id, { type: 'Applied', index, ...entry, result: { ok: true, value: null } }, []);
     const { baseIndex: toIndex } = server.log;
     if (toIndex > log.baseIndex)
       this.emit(server.id, { type: 'LogDiscarded', toIndex, count: toIndex - log.baseIndex }, []);

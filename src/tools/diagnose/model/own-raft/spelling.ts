@@ -6,7 +6,7 @@ const ALIASES = new Map(
   Object.entries({
     command: 'cmd op operation data value',
     index: 'idx logindex commandindex',
-    term: 'logterm',
+
     entries: 'logentries logs',
     leadercommit: 'leadercommitindex leadercommitidx',
     prevlogindex: 'prevlogidx previndex prelogindex previouslogindex',
@@ -22,18 +22,21 @@ const ALIASES = new Map(
 const plainNames = new Map<string, string>();
 const MOST_NAMES = 10_000;
 
+function plainOf(key: string): string {
+  const known = plainNames.get(key);
+  if (known !== undefined) return known;
+  const plain = key.toLowerCase().replace(/[_-]/g, '');
+  if (plainNames.size < MOST_NAMES) plainNames.set(key, ALIASES.get(plain) ?? plain);
+  return ALIASES.get(plain) ?? plain;
+}
+
 /** The members of a struct, whichever way its language spells them: `PrevLogIndex` and `prev_log_index` are `prevlogindex`. */
 export function membersOf(json: unknown): Json {
   const members: { [name: string]: unknown } = {};
   if (!isRecord(json)) return members;
   for (const key of Object.keys(json)) {
-    let name = plainNames.get(key);
-    if (name === undefined) {
-      const plain = key.toLowerCase().replace(/[_-]/g, '');
-      name = ALIASES.get(plain) ?? plain;
-      if (plainNames.size < MOST_NAMES) plainNames.set(key, name);
-    }
-    members[name] ??= json[key];
+    const name = plainOf(key);
+    if (name !== 'command' || !members['command']) members[name] = json[key];
   }
   return members;
 }
@@ -54,7 +57,7 @@ export function badMember(name: string): never {
 
 /** A term or an index. What stands for "none", such as -1, is 0. */
 export function wholeIn(members: Json, name: string, shift = 0): number {
-  const value = members[name.toLowerCase()];
+  const value = members[plainOf(name)];
   return typeof value === 'number' && Number.isSafeInteger(value) ? Math.max(0, value + shift) : badMember(name);
 }
 

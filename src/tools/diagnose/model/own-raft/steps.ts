@@ -61,7 +61,9 @@ export function toldServer(before: Server, told: ToldState, snapshots: Map<numbe
   if (lastIndex !== before.log.baseIndex) {
     const upTo = Math.min(lastIndex, before.log.lastIndex);
     const configuration =
-      snapshots.get(lastIndex) ?? latestConfiguration(before.log, upTo, before.baseConfiguration).configuration;
+      told.snapshotConfiguration ??
+      snapshots.get(lastIndex) ??
+      latestConfiguration(before.log, upTo, before.baseConfiguration).configuration;
     snapshots.set(lastIndex, configuration);
     server.baseConfiguration = configuration;
     server.snapshot = lastIndex === 0 ? null : { lastIndex, lastTerm, configuration, data: NO_DATA };
@@ -92,7 +94,7 @@ export function inRole(server: Server, role: Server['role'], { votes, preVotes, 
 
 /** A yes holds for the term in which it was asked for, whichever term the answer names. */
 export function asMeant(answer: Rpc, request: Rpc | null): Rpc {
-  return request !== null && isYes(answer) ? { ...answer, term: request.term } : answer;
+  return request !== null && isYes(answer) && answer.term !== request.term ? { ...answer, term: request.term } : answer;
 }
 
 /** The highest index that a majority stores, as far as the server has been told. */
@@ -105,17 +107,20 @@ export function withAnswer(rights: Rights, from: number, answer: Rpc | null): Ri
   if (answer.type === 'PreVoteResponse') return { ...rights, preVotes: union(rights.preVotes, [from]) };
   if (answer.term > rights.term) return rights;
   if (!('matchIndex' in answer)) return { ...rights, votes: union(rights.votes, [from]) };
+  if (answer.matchIndex <= (rights.confirmed[from] ?? 0)) return rights;
   const confirmed = [...rights.confirmed];
-  confirmed[from] = Math.max(confirmed[from] ?? 0, answer.matchIndex);
+  confirmed[from] = answer.matchIndex;
   return { ...rights, confirmed };
 }
 
 /** What follows from the votes and acknowledgements, for a server with this log and this configuration. */
 export function concluded(rights: Rights, server: Server): Rights {
-  const mayLead = rights.mayLead || (rights.votes.length > 0 && isQuorum(server.configuration, rights.votes));
+  // The only voter needs no election.
+  const mayLead =
+    rights.mayLead || isQuorum(server.configuration, rights.votes.length > 0 ? rights.votes : [server.id]);
   const index = mayLead ? majorityHas(server, rights) : 0;
   const mayCommit = Math.max(rights.mayCommit, server.log.termAt(index) === rights.term ? index : 0);
-  return { ...rights, mayLead, mayCommit };
+  return mayLead === rights.mayLead && mayCommit === rights.mayCommit ? rights : { ...rights, mayLead, mayCommit };
 }
 
 /** What a server has done without a line before it handles a request: a snapshot installed, or own entries appended. */

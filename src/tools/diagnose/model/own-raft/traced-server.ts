@@ -59,6 +59,8 @@ export class TracedServer {
     const { currentTerm, votedFor, log } = this.disk;
     if (currentTerm > request.term) return true;
     if (request.type === 'RequestVoteRequest') return currentTerm === request.term && votedFor === request.candidateId;
+    if (request.type === 'InstallSnapshotRequest')
+      return log.lastIndex >= request.lastIndex || this.now.log.baseIndex < request.lastIndex;
     if (request.type !== 'AppendEntriesRequest' || request.entries.count === 0) return true;
     const { lastIndex, lastTerm } = request.entries.log;
     return lastIndex < log.baseIndex || log.termAt(lastIndex) === lastTerm;

@@ -1,0 +1,35 @@
+import { en } from '../../../src/texts/en/index.ts';
+import { complaints } from '../../browser/axe.ts';
+import { expect, test } from '../../browser/fixture.ts';
+import { plainTrace } from './own-raft/samples.ts';
+import { textOf } from './own-raft/written.ts';
+
+const { ownRaft: words } = en;
+
+test('a trace opens at its first dangerous step, Raft plays on, and a reload asks for the file', async ({ page }) => {
+  const buffer = Buffer.from(textOf([...plainTrace(), ...plainTrace(['forgetTailOnRestart'])]));
+  const open = () =>
+    page.locator('input[type=file]').setInputFiles({ name: 'my.jsonl', mimeType: 'text/plain', buffer });
+  const headline = page.locator('.headline');
+  await page.goto('./#/diagnose');
+  await expect(page.locator('.first-trace')).toContainText('NewTracer');
+  await open();
+  await expect(headline).toContainText(words.dangers.losesState.did);
+  await expect(page.locator('.trace-outcomes')).toContainText(words.dangers.losesState.raft);
+  expect(await complaints(page)).toEqual([]);
+
+  await page.getByRole('button', { name: words.playOn }).click();
+  await expect(headline).toContainText(words.takesOver);
+  await page.getByRole('button', { name: en.beat.toRecord }).click();
+  await expect(headline).toContainText(words.dangers.losesState.did);
+
+  await page.getByLabel(words.clusters).selectOption('0');
+  await expect(page.locator('.trace-outcomes')).toHaveCount(0);
+  await page.getByRole('button', { name: en.transport.stepForward }).click();
+  await expect(headline).toContainText('my.jsonl');
+  const said = await headline.textContent();
+  await page.reload();
+  await expect(page.getByText(words.wanted)).toBeVisible();
+  await open();
+  await expect(headline).toHaveText(said ?? '');
+});

@@ -1,0 +1,148 @@
+import { describe, expect, it } from 'vitest';
+import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
+import { checkTraces } from '../../../../src/tools/diagnose/model/own-raft/read-trace.ts';
+import { plainTrace } from './samples.ts';
+import { randomTrace, trial } from './trials.ts';
+import { checked, type Struct, sourcesOf, type Written } from './written.ts';
+
+const CLEAN = { dangers: [], mistakes: [], isJudged: true };
+const right = plainTrace();
+const callOf = (line: Written): unknown => (line.type === 'MessageReceived' ? line.message?.['type'] : line.type);
+const least = right.filter(({ type }) => !['MessageSent', 'WriteCompleted', 'Applied', 'Crashed'].includes(type));
+
+describe('a correct Raft is not accused', () => {
+  it.each([1, 3, 36, 96])('in the random cluster %i', async (seed) => {
+    expect(await checked(randomTrace(seed).lines)).toMatchObject(CLEAN);
+  });
+
+  it('with the least that a trace can hold', async () => {
+    expect(await checked(least.map((line) => ({ ...line, answer: undefined })))).toMatchObject(CLEAN);
+  });
+
+  it('with twelve servers', async () => {
+    expect(await checked(plainTrace([], 12))).toMatchObject({ ...CLEAN, names: { length: 12 } });
+  });
+
+  it('for threads that outlive their server, also into the next test', async () => {
+    const late = { ...right.find(({ type }) => type === 'TimerFired') };
+    const next = right.map((line) => ({ ...line, run: Number(line['run']) + 10 }));
+    const clusters = await checkTraces(await sourcesOf([...right, late, ...next, late]));
+    expect(clusters).toMatchObject([
+      { ...CLEAN, outlived: 1 },
+      { ...CLEAN, outlived: 1 },
+    ]);
+  });
+});
+
+describe('a broken rule is named at its event', () => {
+  it.each<[BrokenRuleName, number, string]>([
+    ['commitOldTerm', 12, 'commitsOlderTerm'],
+    ['trustHeartbeats', 2, 'acceptsMismatch'],
+    ['commitGoesBack', 7, 'commitFalls'],
+    ['matchWholeLog', 1, 'matchesTooMuch'],
+    ['ignoreTermInAnswers', 5, 'ignoresTerm'],
+    ['replyBeforeDurable', 7, 'voteUnsaved'],
+    ['preVoteIgnoresLog', 11, 'preVotesForOlderLog'],
+    ['preVoteSpreadsTerm', 2, 'preVoteChanges'],
+    ['directSwitch', 2, 'changesTooMany'],
+    ['refusalKeepsTimer', 2, 'keepsTimer'],
+  ])('%s', async (rule, seed, said) => {
+    expect(await trial(seed, rule)).toMatchObject({ outcome: 'at its event', said });
+  });
+
+  it('with indexes from 0, and names in another spelling', async () => {
+    const lines = plainTrace(['forgetTailOnRestart']);
+    const respelled = JSON.stringify(lines.map((line) => ({ ...line, snapshotIndex: undefined })))
+      .replace(
+        /("(?:\w+Index|index|leaderCommit)":)(\d+)/g,
+        (_, name: string, index: string) => `${name}${Number(index) - 1}`,
+      )
+      .replace(/"\w+":/g, (name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
+    const [wanted] = (await checked(lines)).dangers;
+    const { dangers, shift } = await checked(JSON.parse(respelled) as Struct[]);
+    expect([shift, dangers[0]?.kind, dangers[0]?.values]).toEqual([1, 'losesState', wanted?.values]);
+  });
+
+  it('an entry that is applied twice', async () => {
+    const place = right.findIndex(({ type }) => type === 'Applied');
+    const { dangers } = await checked([...right.slice(0, place + 1), ...right.slice(place)]);
+    expect(dangers).toMatchObject([{ kind: 'appliesAgain', place: { line: place + 2 } }]);
+  });
+});
+
+describe('a file for each process, with clocks that differ by hours', () => {
+  const filesOf = (lines: readonly Written[]): Struct[][] => {
+    const files = new Map<string, Struct[]>();
+    for (const line of lines.slice(1)) {
+      const atUs = line.atUs + ((line.server ?? 0) % 3) * 3_600_000_000;
+      const key = JSON.stringify([line.server, line['run']]);
+      const file = files.get(key) ?? [{ ...lines[0], atUs }];
+      file.push({ ...line, atUs, run: 1, timerSetUs: undefined });
+      files.set(key, file);
+    }
+    return [...files.values()].reverse();
+  };
+
+  it('gives no alarm', async () => {
+    for (const lines of [right, least, randomTrace(2).lines, randomTrace(3).lines])
+      expect(await checkTraces(await sourcesOf(...filesOf(lines)))).toMatchObject([CLEAN]);
+  });
+
+  it('shows a bug', async () => {
+    const { dangers } = await checked(...filesOf(plainTrace(['forgetVoteOnRestart'])));
+    expect(dangers[0]).toMatchObject({ kind: 'losesState', place: { line: 2 } });
+  });
+
+  it('names a server whose file is missing', async () => {
+    const { mistakes } = await checked(...filesOf(right).filter((file) => file[1]?.['server'] !== 3));
+    expect(mistakes).toMatchObject([{ kind: 'silentServer', name: '3' }]);
+  });
+});
+
+describe('a mistake of the trace is named, and nobody is accused', () => {
+  const HANDLERS = ['TimerFired', 'CommandReceived', 'RequestVoteRequest', 'AppendEntriesRequest'];
+
+  it.each([...HANDLERS, 'Cluster', 'Started', 'RequestVoteResponse', 'AppendEntriesResponse'])(
+    'no call for %s',
+    async (call) => {
+      for (const lines of [right, least]) {
+        const result = await checked(lines.filter((line) => callOf(line) !== call));
+        expect(result).toMatchObject({ dangers: [], mistakes: [{ kind: 'missing', call }] });
+      }
+    },
+  );
+
+  it.each(HANDLERS)('the call for %s before the work', async (call) => {
+    const early = least.map((line, place) => {
+      const { role, currentTerm, votedFor, commitIndex, log } =
+        least.slice(0, place).findLast(({ server }) => server === line.server) ?? line;
+      return callOf(line) === call
+        ? { ...line, role, currentTerm, votedFor, commitIndex, log, answer: undefined }
+        : line;
+    });
+    const { dangers, mistakes } = await checked(early);
+    expect([dangers.length, mistakes]).toMatchObject([0, [{ call }]]);
+    expect(mistakes[0]?.kind).toMatch(/early|otherAnswer/);
+  });
+
+  it('answers without their request', async () => {
+    const bare = right.map((line) => ({
+      ...line,
+      request: undefined,
+      message: { ...line.message, matchIndex: undefined },
+    }));
+    expect(await checked(bare)).toMatchObject({ dangers: [], mistakes: [{ kind: 'noRequest' }] });
+  });
+
+  it('any member with any value ends with a result', async () => {
+    const place = right.findIndex((line) => callOf(line) === 'AppendEntriesResponse');
+    for (const member of Object.keys(right[place] ?? {})) {
+      for (const value of [null, -7, 1e15, 'x', [[]], { toString: 1 }]) {
+        const lines = right
+          .slice(0, place + 20)
+          .map((line, nth) => (nth === place ? { ...line, [member]: value } : line));
+        expect((await checked(lines)).lines).toBe(lines.length);
+      }
+    }
+  });
+});

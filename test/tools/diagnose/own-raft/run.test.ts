@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest';
+import { command } from '../../../../src/package/cli/command.ts';
+import { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import { en } from '../../../../src/texts/en/index.ts';
+import { COMMANDS } from '../../../../src/tools/commands.ts';
+import { actionFor, recordedRun, stepOfLine } from '../../../../src/tools/diagnose/model/own-raft/recorded-run.ts';
+import { plainTrace } from './samples.ts';
+import { checked, partsOf, sourcesOf, textOf, type Written } from './written.ts';
+
+const [right, wrong] = [plainTrace(), plainTrace(['forgetTailOnRestart'])];
+
+async function logs(content: string | Uint8Array, ...flags: string[]) {
+  let output = '';
+  const out = (text: string): void => {
+    output += text;
+  };
+  const never = (): never => expect.unreachable();
+  const exit = await command(
+    ['logs', '-', ...flags],
+    { out, err: out, read: never, open: never, parts: () => partsOf(content) },
+    COMMANDS,
+  );
+  return { exit, output };
+}
+
+describe('raftlight logs', () => {
+  it('ends with the first dangerous step, after a line for each other cluster', async () => {
+    const { exit, output } = await logs(textOf([...right, ...wrong, ...right]));
+    const [others = '', last = ''] = output.trim().split('\n\n');
+    expect([exit, others.split('\n').length]).toEqual([3, 2]);
+    expect(last).toContain(en.ownRaft.dangers.losesState.did);
+    expect(last.split('\n').length).toBeLessThanOrEqual(15);
+  });
+
+  it('ends with 0 for a correct Raft, and with 2 for a mistake of the trace', async () => {
+    expect((await logs(textOf(right))).exit).toBe(0);
+    expect((await logs(textOf(wrong.slice(1)))).exit).toBe(2);
+  });
+
+  it('reads a file of Windows with a cut last line like a clean one', async () => {
+    const saved = Buffer.from(`\uFEFF${textOf(wrong)}PASS\n{"atUs":1,"type":"Sta`.replaceAll('\n', '\r\n'), 'utf16le');
+    expect(await logs(saved, '--json')).toEqual(await logs(textOf(wrong), '--json'));
+  });
+});
+
+describe('a recorded run', () => {
+  async function played(lines: readonly Written[]) {
+    const cluster = await checked(lines);
+    const { nth } = (cluster.dangers[0] ?? cluster).place;
+    const run = await recordedRun(await sourcesOf(lines), cluster, nth, { raftlight: 1, servers: 3, clients: 0 });
+    const timeline = Timeline.of(run.spec);
+    timeline.extendTo({ steps: 10_000 });
+    return { timeline, events: run.played, step: stepOfLine(run.played, nth) };
+  }
+
+  it('has the traced states, explains every step, and breaks no safety rule', async () => {
+    const { timeline, events } = await played(right);
+    expect([timeline.steps, timeline.violations]).toEqual([events.length, []]);
+    for (const [place, { server, line, ends }] of [...events.entries()].reverse()) {
+      expect(timeline.eventsOf(place + 1)).not.toEqual([]);
+      if (line.state !== null && !ends?.doomed)
+        expect(Object.values(timeline.worldAt(place + 1).hosts[server.id - 1]?.state ?? {}).includes(server)).toBe(
+          true,
+        );
+    }
+  });
+
+  it('goes on with Raft from the right outcome', async () => {
+    const { timeline, events, step } = await played(wrong);
+    const raft = timeline.branch(step - 1, [{ place: { afterStep: step - 1 }, action: actionFor(events[step - 1]) }]);
+    raft.extendTo({ steps: 1_000 });
+    expect(timeline.worldAt(step).hosts[0]?.disk?.log.lastIndex).toBe(1);
+    expect(raft.worldAt(step).hosts[0]).toMatchObject({ up: true, disk: { log: { lastIndex: 2 } } });
+    expect([raft.steps, raft.violations, raft.worldAt(900).step]).toEqual([1_000, [], 900]);
+  });
+});

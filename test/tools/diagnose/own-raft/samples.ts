@@ -1,0 +1,30 @@
+import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
+import { toSpec } from '../../../../src/run/scenario/spec.ts';
+import { type Written, written } from './written.ts';
+
+/** S1 leads, commits, crashes and comes back. Each line has the whole log, so that a test can take lines away. */
+export function plainTrace(broken: readonly BrokenRuleName[] = [], servers = 3): Written[] {
+  const spec = toSpec({
+    raftlight: 1,
+    servers,
+    disks: { writeMs: 0 },
+    timers: { scriptMs: { S1: [50] } },
+    actions: [
+      { at: 400, do: 'crash', server: 'S1' },
+      { at: 900, do: 'restart', server: 'S1' },
+    ],
+  });
+  const commands = [150_000, 250_000].map((atUs, value) => {
+    const order = { operation: { kind: 'set', key: 'x', value }, server: 1 } as const;
+    return { place: { atUs }, action: { do: 'tell', address: 101, order } } as const;
+  });
+  const logs = new Map<unknown, unknown[]>();
+  return written({ ...spec, broken, actions: [...spec.actions, ...commands] }, 45 * servers).map(
+    ({ logFrom, matchIndex: _, ...line }) => {
+      const old = line.type === 'Started' ? [] : (logs.get(line.server) ?? []);
+      const log = typeof logFrom === 'number' ? [...old.slice(0, logFrom), ...(line['log'] as unknown[])] : old;
+      logs.set(line.server, log);
+      return { ...line, log };
+    },
+  );
+}
