@@ -135,6 +135,11 @@ function aboutQuestion(state: AppState, { say, text }: Words, { beat, json, stag
   return { kind: 'answer', tag, above: question, main: say(json.because) };
 }
 
+/** A recorded run does not tell which connections are cut, so nobody knows whether its leader can commit. */
+function isRecord(state: AppState): boolean {
+  return currentTimeline(state).spec.recorded !== undefined && planOf(state) === null;
+}
+
 /** What the run itself shows. */
 function runOf(state: AppStore, words: Words, paced: PacedStep): Said {
   const { text, name } = words;
@@ -146,8 +151,7 @@ function runOf(state: AppStore, words: Words, paced: PacedStep): Said {
   const event = (): string => sentenceOf(playing ? paced : { timeline, step }, text, name);
   if (scenario.lesson !== undefined) return { kind: 'event', ...whatIf, main: event() };
   // Whether a leader can commit may be what the scene is about to ask.
-  // A recorded run does not tell which connections are cut.
-  if (scenario.beats !== undefined || (timeline.spec.recorded !== undefined && whatIf === null)) {
+  if (scenario.beats !== undefined || isRecord(state)) {
     const above = hasQuestions(state) ? '' : waitingAt({ timeline, step }, words);
     return playing
       ? { kind: 'state', above, main: rolesIn(worldOf(state), words) }

@@ -37,6 +37,12 @@ export function scenarioOf(scenario: Scenario, timeline: Timeline): Scenario {
 /** The history cannot hold a recorded run. The last one stays here, for going back and forward. */
 let lastRecorded: Pick<AppState, 'source' | 'branches'> | null = null;
 
+function recordOf({ source }: Session): Timeline | undefined {
+  return JSON.stringify(lastRecorded?.source) === JSON.stringify(source)
+    ? lastRecorded?.branches[0]?.timeline
+    : undefined;
+}
+
 export function sessionOf(state: AppState, cursor: Cursor): Session {
   const { scenario, source, view, branchId, firstVisit, guesses, told } = state;
   const branches = state.branches.map(({ timeline, ...branch }) => ({
@@ -60,14 +66,13 @@ export function restoreSession(kept: unknown): RestoredSession | null {
   if (typeof kept !== 'object' || kept === null || (kept as Partial<Session>).session !== 1) return null;
   const session = kept as Session;
   const branches: Branch[] = [];
-  const record =
-    JSON.stringify(lastRecorded?.source) === JSON.stringify(session.source) ? lastRecorded?.branches[0] : null;
+  const record = recordOf(session);
   if (session.recorded !== undefined && !record) return null;
   for (const { actions, ...branch } of session.branches) {
     const parsed = parseScenario({ ...session.scenario, actions });
     if (!parsed.ok) return null;
     const spec = toSpec(parsed.value);
-    const recorded = record && (branch.parent === null ? record.timeline : record.timeline.follow(0, spec.actions));
+    const recorded = record && (branch.parent === null ? record : record.follow(0, spec.actions));
     branches.push({ ...branch, timeline: recorded ?? Timeline.of(spec) });
   }
   const { scenario, source, view = {}, branchId, cursor, firstVisit, guesses = {}, told = null } = session;

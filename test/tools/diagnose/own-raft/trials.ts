@@ -22,7 +22,7 @@ export async function trial(seed: number, rule: BrokenRuleName) {
   const right = written({ ...spec, broken: [] }, steps);
   const place = lines.findIndex((line, nth) => JSON.stringify(line) !== JSON.stringify(right[nth]));
   if (place < 0) return null;
-  const event = Math.min(lines[place]?.event ?? 0, right[place]?.event ?? Infinity);
+  const event = Math.min(...[lines, right].map((all) => all[place]?.event ?? Infinity));
   const { dangers, mistakes } = await checked(lines);
   const [first] = dangers;
   const namedAt = lines[(first?.place.line ?? 0) - 1]?.event ?? Infinity;

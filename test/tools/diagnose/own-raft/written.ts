@@ -5,6 +5,7 @@ import {
   type ClusterRun,
   type ClusterSpec,
   ELECTION_TIMER,
+  type Fact,
   type Wire,
 } from '../../../../src/engine/cluster/types.ts';
 import { StepKind } from '../../../../src/engine/simulation/stage.ts';
@@ -81,7 +82,7 @@ class Writer {
 
   step(): void {
     const { record, events, nowUs } = this.run;
-    const { before, after: host, sent } = record;
+    const { before, after: host } = record;
     if (host?.state.kind !== 'server' || before?.state.kind !== 'server') return;
     const { raft } = host.state;
     const facts = events.map(({ fact }) => fact);
@@ -91,6 +92,13 @@ class Writer {
       return this.write(host.up ? 'Started' : 'Crashed', host, host.up ? this.stateOf(host, raft) : {});
     if (host.disk !== before.disk && host.disk !== null)
       this.write('WriteCompleted', host, this.stateOf(host, raft, host.disk));
+    this.writeStep(before, host, before.state.raft, raft);
+    this.writeEffects(host, facts);
+  }
+
+  private writeStep(before: ClusterHost, host: ClusterHost, was: Server, raft: Server): void {
+    const { record, events } = this.run;
+    const [{ sent }, facts] = [record, events.map(({ fact }) => fact)];
     const arrived = facts.find((fact) => fact.type === 'MessageReceived')?.envelope;
     const message = messageJson(arrived?.message);
     if (arrived !== undefined && message !== undefined) {
@@ -102,13 +110,16 @@ class Writer {
       const call = { message, answer: messageJson(answer), request: messageJson(this.requests.get(arrived.message)) };
       this.write('MessageReceived', host, { from: arrived.from, ...call, ...this.stateOf(host, raft) });
     } else {
-      const was = before.state.raft;
       const timesOut =
         raft.role !== 'follower' && facts.some((fact) => fact.type === 'TimerFired' && fact.timer === ELECTION_TIMER);
       const appends = record.kind !== StepKind.write && was.role === 'leader' && raft.log !== was.log;
       const type = timesOut ? 'TimerFired' : appends ? 'CommandReceived' : 'StateChanged';
       if (timesOut || raft !== was) this.write(type, host, this.stateOf(host, raft));
     }
+  }
+
+  private writeEffects(host: ClusterHost, facts: readonly Fact[]): void {
+    const { sent } = this.run.record;
     for (const fact of facts)
       if (fact.type === 'Applied')
         this.write('Applied', host, { index: fact.index, command: formatCommand(fact.command) });

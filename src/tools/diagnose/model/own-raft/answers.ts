@@ -1,6 +1,6 @@
 import { isQuorum } from '../../../../raft/configuration.ts';
 import type { Call, Difference } from './findings.ts';
-import { isYes, type Line, type Rpc } from './lines.ts';
+import type { Line, Rpc } from './lines.ts';
 import { asMeant, concluded, type Step, withAnswer } from './steps.ts';
 
 /** A request that a server has handled. */
@@ -55,7 +55,7 @@ export class Answers {
       let all = hasLeft ? withAnswer(had, line.peer, line.message) : rights;
       for (const { line: told, step, isHeard } of open) {
         const answer = told.answer ?? (step?.raftAnswer as Rpc | undefined);
-        if (!isHeard && answer && isYes(answer)) all = withAnswer(all, told.server, asMeant(answer, told.message));
+        if (!isHeard && answer) all = withAnswer(all, told.server, asMeant(answer, told.message));
       }
       if (kind === 'skipsPreVotes') return isQuorum(own.configuration, all.preVotes) ? 'PreVoteResponse' : null;
       const { mayLead, mayCommit } = concluded(all, own);

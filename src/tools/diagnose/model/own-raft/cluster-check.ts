@@ -1,6 +1,7 @@
 import { type Configuration, isQuorum } from '../../../../raft/configuration.ts';
 import { copyOf, freshDurable, fromDisk, type Server } from '../../../../raft/server.ts';
 import { Answers, type Handled, keyOf } from './answers.ts';
+import { Calls } from './calls.ts';
 import { compare, compareSent, type Found, isHarmless } from './compare.ts';
 import {
   byPlace,
@@ -11,8 +12,6 @@ import {
   type Flaw,
   isDanger,
   type Kind,
-  type Mistake,
-  type Place,
   tally,
   type Values,
 } from './findings.ts';
@@ -45,6 +44,10 @@ function differenceOf(kind: Kind, step: Step, values: Values = {}): Difference {
   return { kind, place: line.place, server: own.id, values: { ...valuesOf(step), ...values }, own, raft };
 }
 
+function answering(step: Step, answer: Rpc): Step {
+  return { ...step, line: { ...step.line, answer } };
+}
+
 function unsavedKind(request: Rpc | null): Kind {
   return request?.type === 'RequestVoteRequest' ? 'voteUnsaved' : 'entriesUnsaved';
 }
@@ -70,16 +73,10 @@ export class ClusterCheck {
   readonly answers = new Answers();
   private readonly snapshots = new Map<number, Configuration>();
   private readonly found = new Map<Kind, Counted>();
-  private readonly mistakes = new Map<string, Mistake>();
+  readonly calls = new Calls();
   private readonly doubts: { readonly difference: Difference; readonly excuse: () => Call | null }[] = [];
   /** The first yes that was given before it was saved. It counts once such an answer has arrived. */
   private readonly unsaved = new Map<Kind, { readonly difference: Difference; readonly line: Line }>();
-  /** The calls that have written a line, and where others should have. */
-  private readonly calls = new Set<string>();
-  private readonly needed = new Map<Call, Place>();
-  /** The calls that are known to come after the work, and the first answer whose newer term did not show. */
-  private readonly inTime = new Set<Call>();
-  private deaf: (Mistake & { readonly call: Call }) | null = null;
   private firstPutOff: Difference | null = null;
   private outlived = 0;
   private mostCommitted = 0;
@@ -88,28 +85,18 @@ export class ClusterCheck {
     this.lines = lines;
   }
 
-  flaw(flaw: Flaw, place: Place): void {
-    const key = 'call' in flaw ? flaw.call : flaw.kind;
-    if (!this.mistakes.has(key)) this.mistakes.set(key, { ...flaw, place });
-  }
-
   /** Gives the server after the line, or null if the line does not count. */
   take(line: Line): Server | null {
     const { type, state, message, place } = line;
-    this.calls.add(type === 'MessageReceived' && message !== null ? message.type : type);
+    this.calls.seen.add(type === 'MessageReceived' && message !== null ? message.type : type);
     if (type === 'Started' && state !== null) return this.start(line, state);
     const server = this.servers.get(line.server);
     if (server === undefined || line.run > server.run) {
       // A server may save its first state before it says that it has started.
-      if (state !== null && type !== 'WriteCompleted') this.flaw({ kind: 'missing', call: 'Started' }, place);
+      if (state !== null && type !== 'WriteCompleted') this.calls.flaw({ kind: 'missing', call: 'Started' }, place);
       return null;
     }
-    if (line.run < server.run || server.stoppedUs !== null) {
-      if (type !== 'Crashed') this.outlived++;
-      if (type === 'MessageReceived') this.answers.add(line, null);
-      if (type === 'WriteCompleted' && state !== null && line.run === server.run) this.write(server, line, state);
-      return null;
-    }
+    if (line.run < server.run || server.stoppedUs !== null) return this.outlive(server, line);
     if (type === 'Crashed') [server.stoppedUs, server.wasStopped] = [line.atUs, true];
     else if (state === null) this.tellLater(server, line);
     else if (type === 'WriteCompleted') this.write(server, line, state);
@@ -117,9 +104,18 @@ export class ClusterCheck {
     return server.now;
   }
 
+  /** A thread of a stopped server may still answer, and save. */
+  private outlive(server: TracedServer, line: Line): null {
+    if (line.type !== 'Crashed') this.outlived++;
+    if (line.type === 'MessageReceived') this.answers.add(line, null);
+    if (line.type === 'WriteCompleted' && line.state !== null && line.run === server.run)
+      this.write(server, line, line.state);
+    return null;
+  }
+
   private note(found: Found | null, step: Step): void {
     if (found === null) return;
-    if (typeof found === 'object' && 'flaw' in found) return this.flaw(found.flaw, step.line.place);
+    if (typeof found === 'object' && 'flaw' in found) return this.calls.flaw(found.flaw, step.line.place);
     const difference = typeof found === 'string' ? differenceOf(found, step) : differenceOf(found[0], step, found[1]);
     tally(this.found, difference);
     if (NEED_ANSWERS.includes(difference.kind) && this.doubts.length < MOST_DOUBTS)
@@ -138,7 +134,7 @@ export class ClusterCheck {
     else if (isAhead && this.servers.has(own.id)) this.note('startsAhead', standing(line, raft, own));
     const isAccused = this.found.has('voteUnsaved') || this.found.has('entriesUnsaved');
     if (isAccused && server.owed.size > 0 && lost === null && isAlike(own, server.now) && !isAlike(own, server.disk))
-      this.flaw({ kind: 'missing', call: 'WriteCompleted' }, line.place);
+      this.calls.flaw({ kind: 'missing', call: 'WriteCompleted' }, line.place);
     server.undone = lost === null ? null : { call: 'Started', line, raft };
     server.start(own, line);
     this.servers.set(own.id, server);
@@ -166,7 +162,7 @@ export class ClusterCheck {
       // An answer that has its own line may have waited for the disk until now.
       const isOwed = isYes(line.message) && [...server.owed].some((one) => keyOf(one) === keyOf(request));
       this.unsaved.clear();
-      if (isOwed && this.calls.has('WriteCompleted'))
+      if (isOwed && this.calls.seen.has('WriteCompleted'))
         this.note([unsavedKind(request), server.savedValues()], standing({ ...line, message: request }, server.now));
     } else if (applied !== null || server.waiting.length < MOST_WAITING) server.waiting.push(line);
   }
@@ -177,7 +173,8 @@ export class ClusterCheck {
     const step = from(server.now);
     const { own, rights } = step;
     const found = compare(step, server.timerSetUs);
-    this.checkOrder(server, step, found, from);
+    this.calls.checkLast(server, step, found, from);
+    this.calls.checkOrder(server, step, found);
     this.note(found, step);
     this.checkTimer(server, step, found);
     server.now = own;
@@ -191,7 +188,8 @@ export class ClusterCheck {
       this.note(applied === null ? sent : server.apply(applied), { ...step, line: waited, message, raft: own });
     }
     this.checkDisk(server, step);
-    this.checkCalls(step);
+    this.calls.checkNeeded(step, this.lines);
+    if (!this.calls.seen.has('MessageSent')) this.tellSender(line);
     this.answers.add(line, step);
     if (line.message !== null && line.request !== null) this.hear(line, line.message, line.request);
   }
@@ -209,26 +207,6 @@ export class ClusterCheck {
     if (this.found.has('restartsTimer')) this.found.delete('waitsLonger');
   }
 
-  /** Finds calls that come before the work: what they should show stands in the next line. */
-  private checkOrder(server: TracedServer, step: Step, found: Found | null, from: (before: Server) => Step): void {
-    const { line, before, own, raft, had, rights } = step;
-    const { undone } = server;
-    if (undone !== null && found !== null && !isAlike(own, before) && !isAlike(own, raft)) {
-      const isCaughtUp = isAlike(own, undone.raft) || isAlike(own, from(undone.raft).raft);
-      // Without an answer, the first request of a leader can look the same.
-      if (isCaughtUp && found !== 'notesLeaderAsVote')
-        this.flaw({ kind: 'early', call: undone.call }, undone.line.place);
-    }
-    const call = line.message?.type ?? (line.type === 'TimerFired' ? line.type : null);
-    const mayWait = call === 'InstallSnapshotRequest' || raft.role === 'leader' || before.role === 'pre-candidate';
-    server.undone =
-      call !== null && !mayWait && isAlike(own, before) && !isAlike(own, raft) ? { call, line, raft } : null;
-    const gains = rights.mayLead === had.mayLead ? own.commitIndex > had.mayCommit : own.role === 'leader';
-    if (call !== null && undone === null && (gains || own.currentTerm > before.currentTerm)) this.inTime.add(call);
-    if (undone !== null && own.currentTerm < undone.raft.currentTerm) this.inTime.add(undone.call);
-    if (found === 'ignoresTerm' && call?.endsWith('Response')) this.deaf ??= { kind: 'early', call, place: line.place };
-  }
-
   private promise(server: TracedServer, step: Step): void {
     const { message, line } = step;
     const kind = unsavedKind(message);
@@ -237,18 +215,20 @@ export class ClusterCheck {
   }
 
   private checkDisk(server: TracedServer, step: Step): void {
-    const { line, before, own, rights, raftAnswer } = step;
-    const commits = own.role === 'leader' && own.commitIndex > before.commitIndex;
-    const wins = own.role === 'leader' && before.role !== 'leader';
+    const { line, message, before, own, raftAnswer } = step;
+    const promises = message !== null && message.type !== 'PreVoteRequest' && isYes(line.answer ?? raftAnswer);
     if (own.role !== 'follower' && own.currentTerm > before.currentTerm) server.election = step;
     if (isYes(line.answer)) this.promise(server, step);
-    const owes = line.message !== null && isYes(line.answer ?? raftAnswer) && !server.hasSaved(line.message);
-    if (owes && server.owed.size < MOST_DOUBTS) server.owed.add(line.message);
-    if (!this.calls.has('WriteCompleted')) {
-      const promises = isYes(line.answer ?? raftAnswer) && raftAnswer?.type !== 'PreVoteResponse';
-      if (promises || commits || wins) server.keep(own, line.atUs);
-      return;
-    }
+    if (promises && !server.hasSaved(message) && server.owed.size < MOST_DOUBTS) server.owed.add(message);
+    if (promises && !this.calls.seen.has('WriteCompleted')) server.keep(own, line.atUs);
+    if (own.role === 'leader') this.checkLeadersDisk(server, step);
+  }
+
+  private checkLeadersDisk(server: TracedServer, step: Step): void {
+    const { line, before, own, rights } = step;
+    const [wins, commits] = [before.role !== 'leader', own.commitIndex > before.commitIndex];
+    if (!wins && !commits) return;
+    if (!this.calls.seen.has('WriteCompleted')) return server.keep(own, line.atUs);
     // A server that decides alone may save a moment after its line.
     if (isQuorum(own.configuration, [own.id])) return;
     const { currentTerm, votedFor, log } = server.disk;
@@ -260,72 +240,55 @@ export class ClusterCheck {
     this.note(['commitsUnsaved', server.savedValues()], { ...step, raft });
   }
 
-  /** What has happened shows which calls there have to be. */
-  private checkCalls({ line, message, before, own }: Step): void {
-    const need = (call: Call): unknown => this.needed.has(call) || this.needed.set(call, line.place);
-    const { log } = own;
-    if (message !== null && 'candidateId' in message) need('TimerFired');
-    if (message?.type.endsWith('Request') && !this.calls.has('MessageSent')) {
-      const sender = this.servers.get(line.peer);
-      if (sender?.stoppedUs === null && !sender.wasStopped) this.tellLater(sender, { ...line, peer: line.server });
-    }
-    if (own.id > this.lines.size && !this.lines.hasConfigurations && own.role !== 'follower')
-      this.flaw({ kind: 'stranger', name: this.lines.names[own.id - 1] ?? '' }, line.place);
-    if (own.role !== 'leader') return;
-    const grows = log.lastIndex > before.log.lastIndex;
-    if (line.type === 'CommandReceived' && !grows && !this.inTime.has(line.type))
-      this.flaw({ kind: 'early', call: line.type }, line.place);
-    if (line.type === 'CommandReceived' && grows) this.inTime.add(line.type);
-    if (grows && before.role === 'leader' && log.entryAt(log.lastIndex)?.command.kind === 'client')
-      need('CommandReceived');
-    if (isQuorum(own.configuration, [own.id]) || this.lines.hasConfigurations) return;
-    need('RequestVoteResponse');
-    if (own.commitIndex > before.commitIndex) need('AppendEntriesResponse');
+  /** Where no line tells that a request leaves, its arrival does. A stopped server may still send. */
+  private tellSender(line: Line): void {
+    const sender = this.servers.get(line.peer);
+    if (line.message?.type.endsWith('Request') && sender?.wasStopped === false)
+      this.tellLater(sender, { ...line, peer: line.server });
   }
 
   private hear(line: Line, answer: Rpc, request: Rpc): void {
     const peer = this.servers.get(line.peer);
-    const withAnswer = (step: Step): Step => ({ ...step, line: { ...step.line, answer } });
+
     const fits = ({ line: { answer: told }, step }: Handled): boolean => {
       if (told !== null) return told.term === answer.term && isYes(told) === isYes(answer);
-      const found = step && compare(withAnswer(step));
+      const found = step && compare(answering(step, answer));
       return found === null || isHarmless(found);
     };
     const handled = this.answers.find(line, (one) => !one.isHeard && fits(one)) ?? this.answers.find(line, fits);
-    if (handled !== undefined) {
-      handled.isHeard = true;
-      if (peer === undefined || handled.step === null || handled.line.run !== peer.run || !isYes(answer)) return;
-      peer.heardUs = Math.max(peer.heardUs, handled.line.atUs);
-      if (!this.calls.has('WriteCompleted') || !peer.owed.has(handled.step.message ?? request)) return;
-      this.promise(peer, handled.step);
-      const first = this.unsaved.get(unsavedKind(request));
-      if (first !== undefined) tally(this.found, first.difference);
-      return;
-    }
+    if (handled === undefined) return this.hearUntold(line, answer, request);
+    handled.isHeard = true;
+    if (peer === undefined || handled.step === null || handled.line.run !== peer.run || !isYes(answer)) return;
+    peer.heardUs = Math.max(peer.heardUs, handled.line.atUs);
+    if (!this.calls.seen.has('WriteCompleted') || !peer.owed.has(handled.step.message ?? request)) return;
+    this.promise(peer, handled.step);
+    const first = this.unsaved.get(unsavedKind(request));
+    if (first !== undefined) tally(this.found, first.difference);
+  }
+
+  /** An answer arrives that no line of its sender fits. */
+  private hearUntold(line: Line, answer: Rpc, request: Rpc): void {
+    const peer = this.servers.get(line.peer);
     // A call that failed leaves an empty answer, and so does a server that has been stopped.
     if (answer.term === 0 || request.term <= this.answers.forgottenTerm || (peer?.wasStopped && !isYes(answer))) return;
     const other = this.answers.find(line, ({ isHeard }) => !isHeard);
     const { type: call } = request;
     if (peer === undefined)
-      this.flaw({ kind: 'silentServer', name: this.lines.names[line.peer - 1] ?? '' }, line.place);
+      this.calls.flaw({ kind: 'silentServer', name: this.lines.names[line.peer - 1] ?? '' }, line.place);
     else if (other?.line.answer || (other?.step && answer.term > other.step.own.currentTerm))
-      this.flaw({ kind: 'otherAnswer', call }, other.line.place);
-    else if (other?.step) this.note(compare(withAnswer(other.step)), withAnswer(other.step));
-    else if (peer.stoppedUs === null) this.flaw({ kind: 'missing', call }, line.place);
+      this.calls.flaw({ kind: 'otherAnswer', call }, other.line.place);
+    else if (other?.step) this.note(compare(answering(other.step, answer)), answering(other.step, answer));
+    else if (peer.stoppedUs === null) this.calls.flaw({ kind: 'missing', call }, line.place);
   }
 
   finish(): Pick<ClusterResult, 'dangers' | 'harmless' | 'mistakes' | 'outlived'> {
-    const unread = [...this.mistakes.values()].filter(({ kind }) =>
-      ['badMember', 'noRequest', 'noSnapshot'].includes(kind),
-    );
-    for (const [call, place] of this.needed) if (!this.calls.has(call)) this.flaw({ kind: 'missing', call }, place);
-    if (this.deaf !== null && !this.inTime.has(this.deaf.call)) this.flaw(this.deaf, this.deaf.place);
     const excuses = this.doubts.map(({ difference, excuse }) => ({ ...difference, call: excuse() }));
+    const all = this.calls.finish();
     for (const { kind, call, place } of excuses) {
       const isAlways = excuses.every((other) => other.kind !== kind || other.call !== null);
-      if (call !== null && isAlways) this.flaw({ kind: 'unheard', call }, place);
+      if (call !== null && isAlways) all.push({ kind: 'unheard', call, place });
     }
-    const all = [...this.mistakes.values()].sort(byPlace);
+    const unread = all.sort(byPlace).filter(({ kind }) => ['badMember', 'noRequest', 'noSnapshot'].includes(kind));
     // After a line that could not be read, calls only seem to be missing.
     const spoiling = all[0]?.kind === 'notJson' ? [] : unread.length > 0 ? unread.slice(0, 1) : all.filter(spoilsAll);
     const end = spoiling.length > 0 ? 0 : (all[0]?.place.nth ?? Infinity);

@@ -31,27 +31,36 @@ export function compare(step: Step, timerWasUs?: number): Found | null {
   return harmless;
 }
 
-function term({ line, message, before, own, raft, had }: Step): Found | null {
+function term(step: Step): Found | null {
+  const { line, message, before, own, raft, had } = step;
   if (own.currentTerm < before.currentTerm) return 'termFalls';
-  const rises = own.currentTerm > before.currentTerm;
-  if (line.type === 'TimerFired') {
-    if (own.role === 'candidate' && (!rises || own.votedFor !== own.id)) return 'startsBadly';
-    if (own.role === 'pre-candidate' && rises) return 'preVoteChanges';
-    return own.currentTerm > before.currentTerm + 1 ? unexplained('currentTerm') : null;
-  }
+  if (line.type === 'TimerFired') return election(step);
   // Such a line also stands for messages that a trace does not know, such as TimeoutNow.
   if (line.type === 'StateChanged') return null;
-  const stands = rises && own.votedFor === own.id && own.role !== 'follower';
+  const stands = own.currentTerm > before.currentTerm && own.votedFor === own.id && own.role !== 'follower';
   if (before.role === 'pre-candidate' && (stands || raft.role === 'candidate' || line.state?.role === 'candidate')) {
     const { preVotes } = withAnswer(had, line.peer, message);
     return isQuorum(before.configuration, preVotes) ? null : ['skipsPreVotes', { votes: preVotes.length }];
   }
-  if (stands && (before.role === 'follower' || line.request?.term === own.currentTerm)) return NO_TIMER_LINE;
-  if (own.currentTerm > raft.currentTerm) {
-    if (stands) return NO_TIMER_LINE;
-    return message?.term === own.currentTerm ? 'preVoteChanges' : unexplained('currentTerm');
-  }
-  if (own.currentTerm === raft.currentTerm) return rises && own.role !== 'follower' ? 'keepsRole' : null;
+  return own.currentTerm < raft.currentTerm ? olderTerm(step) : newerTerm(step, stands);
+}
+
+function election({ before, own }: Step): Found | null {
+  const rises = own.currentTerm > before.currentTerm;
+  if (own.role === 'candidate' && (!rises || own.votedFor !== own.id)) return 'startsBadly';
+  if (own.role === 'pre-candidate' && rises) return 'preVoteChanges';
+  return own.currentTerm > before.currentTerm + 1 ? unexplained('currentTerm') : null;
+}
+
+/** `stands`: it looks as if the server had started an election. */
+function newerTerm({ line, message, before, own, raft }: Step, stands: boolean): Found | null {
+  const isAhead = own.currentTerm > raft.currentTerm;
+  if (stands && (isAhead || before.role === 'follower' || line.request?.term === own.currentTerm)) return NO_TIMER_LINE;
+  if (isAhead) return message?.term === own.currentTerm ? 'preVoteChanges' : unexplained('currentTerm');
+  return own.currentTerm > before.currentTerm && own.role !== 'follower' ? 'keepsRole' : null;
+}
+
+function olderTerm({ line, message, before, own }: Step): Found {
   if (message?.type === 'RequestVoteRequest')
     return isYes(line.answer) || before.role === 'candidate' ? 'ignoresTerm' : 'ignoresCandidate';
   if (message === null || 'leaderId' in message) return 'ignoresTerm';
@@ -77,23 +86,25 @@ function agrees({ line, message, before, own, raft }: Step): boolean {
 }
 
 function request(step: Step): Found | null {
-  const { line, message, before, raftAnswer, had } = step;
+  const { line, message, before, raftAnswer } = step;
   if (message === null || raftAnswer === null) return null;
-  if (agrees(step) && !isYes(raftAnswer)) {
-    if ('lastTerm' in message && had.offered.some(({ lastIndex }) => lastIndex === message.lastIndex)) return null;
-    if (message.term < before.currentTerm) return 'obeysOldTerm';
-    if (message.type === 'AppendEntriesRequest') return 'acceptsMismatch';
-    if (!('candidateId' in message)) return null;
-    const isUpToDate = logIsUpToDate(voteValues(before, message));
-    if (message.type === 'PreVoteRequest') return isUpToDate ? null : 'preVotesForOlderLog';
-    if (!isUpToDate)
-      return before.votedFor === line.peer && message.term === before.currentTerm ? null : 'votesForOlderLog';
-    return 'votesTwice';
-  }
+  if (agrees(step) && !isYes(raftAnswer)) return wrongYes(step, message);
   if (agrees(step) || !isYes(raftAnswer)) return null;
   if (message.type === 'RequestVoteRequest') return 'refusesVote';
   if (message.type !== 'AppendEntriesRequest' || line.answer === null) return null;
   return message.term > before.currentTerm ? 'refusesNewTerm' : 'refusesEntries';
+}
+
+function wrongYes({ line, before, had }: Step, message: Rpc): Found | null {
+  if ('lastTerm' in message && had.offered.some(({ lastIndex }) => lastIndex === message.lastIndex)) return null;
+  if (message.term < before.currentTerm) return 'obeysOldTerm';
+  if (message.type === 'AppendEntriesRequest') return 'acceptsMismatch';
+  if (!('candidateId' in message)) return null;
+  const isUpToDate = logIsUpToDate(voteValues(before, message));
+  if (message.type === 'PreVoteRequest') return isUpToDate ? null : 'preVotesForOlderLog';
+  if (!isUpToDate)
+    return before.votedFor === line.peer && message.term === before.currentTerm ? null : 'votesForOlderLog';
+  return 'votesTwice';
 }
 
 function isOldYes({ message, before }: Step): boolean {
@@ -101,11 +112,15 @@ function isOldYes({ message, before }: Step): boolean {
 }
 
 function role(step: Step): Found | null {
-  const { line, message, before, own, raft, had, rights } = step;
+  const { line, before, own, raft, rights } = step;
   if (own.role === 'leader' && before.role !== 'leader' && !rights.mayLead)
     return isOldYes(step) ? 'countsOldAnswer' : 'leadsUnelected';
   if (line.type === 'TimerFired') return before.role === 'leader' && own.role !== 'leader' ? 'stepsDown' : null;
   if (own.role === raft.role || own.currentTerm !== raft.currentTerm || own.role === 'leader') return null;
+  return otherRole(step);
+}
+
+function otherRole({ message, before, own, raft, had, rights }: Step): Found | null {
   if (own.role === 'follower')
     return message !== null && 'leaderId' in message && message.term < own.currentTerm ? 'obeysOldTerm' : 'stepsDown';
   if (before.role === 'follower') return NO_TIMER_LINE;
@@ -113,14 +128,18 @@ function role(step: Step): Found | null {
   return rights.mayLead && !had.mayLead ? 'leadsLate' : null;
 }
 
-function vote({ line, message, before, own }: Step): Found | null {
+function vote(step: Step): Found | null {
+  const { line, message, before, own } = step;
   const isSameTerm = own.currentTerm === before.currentTerm;
   if (message?.type === 'RequestVoteRequest') {
     if (own.votedFor === line.peer && (!isSameTerm || before.votedFor === null)) return null;
     if (own.votedFor !== line.peer && isYes(line.answer)) return 'forgetsVote';
   }
   if (own.votedFor === (isSameTerm ? before.votedFor : null)) return null;
-  if (!isSameTerm && own.role !== 'follower') return null;
+  return isSameTerm || own.role === 'follower' ? otherVote(step) : null;
+}
+
+function otherVote({ line, message, before, own }: Step): Found {
   if (own.votedFor === null) return 'forgetsVote';
   if (own.votedFor !== line.peer) return own.votedFor === before.votedFor ? 'keepsVote' : unexplained('votedFor');
   if (message?.type === 'PreVoteRequest') return 'preVoteChanges';
@@ -140,9 +159,11 @@ function snapshot({ message, before, own, raft, rights }: Step): Found | null {
   return entryTerm === baseTerm ? null : ['snapshotsOtherTerm', { entryTerm }];
 }
 
+const changedFrom = ({ line }: Step): number => line.state?.changedFrom ?? 1;
+
 function log(step: Step): Found | null {
   const { line, message, before, own, had, rights } = step;
-  const from = line.state?.changedFrom ?? 1;
+  const from = changedFrom(step);
   if (message?.type === 'AppendEntriesRequest') return followersLog(step, message, from);
   const kept = before.log.coveredBy(own.log.baseIndex, own.log.baseTerm);
   const index = differsAt(kept, own.log, from);
@@ -224,9 +245,9 @@ function answer({ line: { answer: given }, message, own }: Step): Found | null {
 const HANDLER_US = 20_000;
 
 function timer(step: Step, wasUs?: number): Found | null {
-  const { line, message, before, own, raftAnswer } = step;
-  const told = line.state?.timer ?? null;
-  if (told === null || wasUs === undefined || message === null || before.role === 'leader') return null;
+  const { line, message, before } = step;
+  const told = line.state?.timer;
+  if (!told || wasUs === undefined || message === null || before.role === 'leader') return null;
   const isFromLeader = 'leaderId' in message && message.term >= before.currentTerm;
   if (isFromLeader || (message.type === 'RequestVoteRequest' && agrees(step))) {
     if (told.setUs !== wasUs || told.ageUs < HANDLER_US) return null;
@@ -234,7 +255,10 @@ function timer(step: Step, wasUs?: number): Found | null {
       ? 'keepsTimer'
       : 'waitsShorter';
   }
-  if (told.setUs === wasUs || told.ageUs > HANDLER_US) return null;
+  return told.setUs === wasUs || told.ageUs > HANDLER_US ? null : restartedTimer(step, message);
+}
+
+function restartedTimer({ before, own, raftAnswer }: Step, message: Rpc): Found | null {
   if (own.currentTerm > before.currentTerm) return own.role === 'follower' ? 'waitsLonger' : null;
   return raftAnswer === null ? null : message.type === 'PreVoteRequest' ? 'waitsLonger' : 'restartsTimer';
 }

@@ -9,7 +9,7 @@ const COMMIT = ['commitIndex', 'majorityHas', 'newCommitIndex'] as const;
 const SNAPSHOT = ['commitIndex', 'snapshotIndex', 'newSnapshotIndex'] as const;
 
 /** Steps that can lose data or keep a cluster from working: the rule that each breaks, and the values that show it. */
-export const DANGERS = {
+const DANGERS = {
   termFalls: ['termInEveryMessage', 'currentTerm', 'newTerm'],
   hidesTerm: ['staleRequestRule', 'messageTerm', 'currentTerm', 'answerTerm'],
   ignoresTerm: ['newerTermRule', ...TERMS],
@@ -64,7 +64,7 @@ export const DANGERS = {
 } as const satisfies { readonly [kind: string]: readonly [RuleName, ...string[]] };
 
 /** Steps that differ from Raft's, and cost time at most. */
-export const HARMLESS = {
+const HARMLESS = {
   refusesNewTerm: ['logMatchingCheck', 'messageTerm', 'currentTerm', 'prevLogIndex', 'prevLogTerm', 'termThere'],
   refusesEntries: ['logMatchingCheck', 'prevLogIndex', 'prevLogTerm', 'termThere'],
   refusesVote: ['voteRule', 'votedFor', ...LAST_ENTRIES],
@@ -84,9 +84,9 @@ export const HARMLESS = {
 
 export const KINDS = { ...DANGERS, ...HARMLESS };
 export type Danger = keyof typeof DANGERS;
-export type Harmless = keyof typeof HARMLESS;
+type Harmless = keyof typeof HARMLESS;
 export type Kind = Danger | Harmless;
-export type ValueName = Exclude<(typeof KINDS)[Kind][number], RuleName>;
+type ValueName = Exclude<(typeof KINDS)[Kind][number], RuleName>;
 export type Values = { readonly [N in ValueName | 'peer']?: number | null | undefined };
 
 export function isDanger(kind: Kind): kind is Danger {

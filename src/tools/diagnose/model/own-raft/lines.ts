@@ -67,6 +67,30 @@ export function isYes(answer: Message | null): boolean {
   );
 }
 
+/** `said` is the matchIndex in the answer, if it has one. */
+function appendAnswer(term: number, success: unknown, said: number | null, request: Rpc | null): Rpc {
+  const asked = request?.type === 'AppendEntriesRequest' ? request : null;
+  const call = success === undefined ? 'InstallSnapshotResponse' : 'AppendEntriesResponse';
+  if (asked === null && said === null) throw new Unreadable({ kind: 'noRequest', call });
+  if (typeof success !== 'boolean') return badMember('success');
+  const prevLogIndex = asked?.prevLogIndex ?? 0;
+  const matchIndex = success ? (said ?? prevLogIndex + (asked?.entries.count ?? 0)) : 0;
+  return { type: 'AppendEntriesResponse', term, success, matchIndex, prevLogIndex, conflict: null };
+}
+
+/** The index of the list's first item, and where the snapshot ends. */
+function beginningOf(json: Json, { items, firstTold }: HeldLog, { shift, hasPlaceholder }: Counting) {
+  const toldTerm = 'snapshotterm' in json ? wholeIn(json, 'snapshotTerm') : 0;
+  const toldIndex = toldTerm > 0 || Number(json['snapshotindex']) > 0 ? wholeIn(json, 'snapshotIndex', shift) : 0;
+  const after = Number(!hasPlaceholder);
+  const first = 'firstindex' in json ? wholeIn(json, 'firstIndex', shift) : (firstTold ?? toldIndex + after);
+  const base = toldIndex || (hasPlaceholder ? first : 0);
+  const baseTerm = toldTerm || (items[base - first]?.term ?? 0);
+  if (first > base + 1 || (base === 0 && baseTerm > 0 && !('snapshotindex' in json)))
+    throw new Unreadable({ kind: 'noSnapshot' });
+  return { first, base, baseTerm };
+}
+
 /** Reads the lines of one cluster. */
 export class Lines {
   readonly names: string[] = [];
@@ -161,13 +185,7 @@ export class Lines {
       const isPre = request?.type === 'PreVoteRequest' || told['prevote'] === true;
       return { type: isPre ? 'PreVoteResponse' : 'RequestVoteResponse', term, voteGranted };
     }
-    const asked = request?.type === 'AppendEntriesRequest' ? request : null;
-    const call = success === undefined ? 'InstallSnapshotResponse' : 'AppendEntriesResponse';
-    if (asked === null && said === null) throw new Unreadable({ kind: 'noRequest', call });
-    if (typeof success !== 'boolean') return badMember('success');
-    const prevLogIndex = asked?.prevLogIndex ?? 0;
-    const matchIndex = success ? (said ?? prevLogIndex + (asked?.entries.count ?? 0)) : 0;
-    return { type: 'AppendEntriesResponse', term, success, matchIndex, prevLogIndex, conflict: null };
+    return appendAnswer(term, success, said, request);
   }
 
   private configurationIn(told: Json): Configuration | null {
@@ -220,7 +238,7 @@ export class Lines {
   }
 
   private readLog(json: Json, held: HeldLog): void {
-    const { shift, hasPlaceholder } = this.counting;
+    const { shift } = this.counting;
     const { items } = held;
     const from = 'logfrom' in json ? wholeIn(json, 'logFrom') : 'log' in json ? 0 : items.length;
     if (from > items.length) badMember('logFrom');
@@ -228,14 +246,7 @@ export class Lines {
     items.length = from;
     for (const entry of added) items.push(this.entryOf(entry));
     if (from === 0) held.firstTold = Number(membersOf(added[0])['index']) + shift || null;
-    const toldTerm = 'snapshotterm' in json ? wholeIn(json, 'snapshotTerm') : 0;
-    const toldIndex = toldTerm > 0 || Number(json['snapshotindex']) > 0 ? wholeIn(json, 'snapshotIndex', shift) : 0;
-    const after = hasPlaceholder ? 0 : 1;
-    const first = 'firstindex' in json ? wholeIn(json, 'firstIndex', shift) : (held.firstTold ?? toldIndex + after);
-    const base = toldIndex || (hasPlaceholder ? first : 0);
-    const baseTerm = toldTerm || (items[base - first]?.term ?? 0);
-    if (first > base + 1 || (base === 0 && baseTerm > 0 && !('snapshotindex' in json)))
-      throw new Unreadable({ kind: 'noSnapshot' });
+    const { first, base, baseTerm } = beginningOf(json, held, this.counting);
     const isMoved = first !== held.first || base !== held.log.baseIndex || baseTerm !== held.log.baseTerm;
     const changed = Math.max(base + 1, isMoved ? 0 : first + from);
     if (isMoved) held.log = Log.after(base, baseTerm, []);

@@ -63,7 +63,7 @@ export class TraceSource {
 
   /** The server, if this is the file of one process. */
   ownerOf(): string | null {
-    const servers = new Set(this.sample.map((json) => json['server']).filter((server) => server !== undefined));
+    const servers = new Set(this.sample.filter((json) => 'server' in json).map((json) => String(json['server'])));
     return servers.size === 1 ? String([...servers][0]) : null;
   }
 
@@ -78,8 +78,8 @@ export class TraceSource {
   }
 
   private async readPart(): Promise<Uint8Array> {
-    const part = await this.parts.next().catch((error: Error) => {
-      this.error = error;
+    const part = await this.parts.next().catch((error: unknown) => {
+      this.error = error as Error;
       return { done: true } as const;
     });
     this.isOver = part.done === true;
@@ -251,7 +251,7 @@ class Reading {
     const lines = json && this.attempt(null, () => new Lines(json, counting));
     const check = new ClusterCheck(lines ?? new Lines({ servers: 1 }, counting));
     if (lines === null)
-      check.flaw(json ? { kind: 'badMember', name: 'servers' } : { kind: 'missing', call: 'Cluster' }, place);
+      check.calls.flaw(json ? { kind: 'badMember', name: 'servers' } : { kind: 'missing', call: 'Cluster' }, place);
     const name = typeof json?.['name'] === 'string' ? json['name'] : '';
     this.nowUs = -Infinity;
     this.open = { check, name, place, isKnown: lines !== null, steps: 0, outlived: 0 };
@@ -261,7 +261,7 @@ class Reading {
   private take(json: Json | null, place: Place, atUs: number, counting: Counting): void {
     const open = this.open ?? this.begin(null, place, counting);
     const { check } = open;
-    if (json === null) return check.flaw({ kind: 'notJson' }, place);
+    if (json === null) return check.calls.flaw({ kind: 'notJson' }, place);
     const run = `${String(json['server'])} ${String(json['run'])}`;
     const { length: cluster } = this.clusters;
     if (json['type'] === 'Started') this.runs.set(run, cluster);
@@ -270,7 +270,7 @@ class Reading {
     if (isOutlived || !open.isKnown) return;
     this.nowUs = Math.max(this.nowUs, atUs);
     const line = this.attempt(
-      (flaw) => check.flaw(flaw, place),
+      (flaw) => check.calls.flaw(flaw, place),
       () => check.lines.read(json, place, this.nowUs),
     );
     const server = line && check.take(line);

@@ -74,7 +74,7 @@ export function eventsOf(frames: readonly Frame[], first: Replay['first'], marke
     if (equal?.length === 0 && message !== null) send(line, peer, server.id, message, request);
     const ends = equal?.pop();
     if (ends !== undefined) Object.assign(ends, { doomed: false, dueAtUs: atUs });
-    const isQuiet = type === 'MessageSent' || type === 'Applied' || type === 'WriteCompleted';
+    const isQuiet = ['MessageSent', 'Applied', 'WriteCompleted'].includes(type);
     if (!isQuiet || marked.includes(line.place.nth)) add({ line, server, atUs, sends: [], ends });
     if (type === 'MessageSent' && message !== null) send(line, server.id, peer, message, request);
     if (answer !== null) send(line, server.id, peer, answer, message);
@@ -154,7 +154,7 @@ export class Replay extends Simulation<Member, Disk, Wire, ClusterNote, ClusterO
       (one) => one.kind === 'envelope' && one.from === ends?.from && one.to === ends.to && one.ordinal === ends.ordinal,
     );
     if (envelope !== undefined && ends?.doomed) return this.takeItem(envelope, atUs);
-    const kind = line.type === 'TimerFired' || line.type === 'MessageSent' ? StepKind.timer : StepKind.action;
+    const kind = ['TimerFired', 'MessageSent'].includes(line.type) ? StepKind.timer : StepKind.action;
     this.begin(envelope === undefined ? kind : StepKind.delivery, atUs, this.step + 1);
     this.record.address = id;
     if (envelope?.kind === 'envelope') {

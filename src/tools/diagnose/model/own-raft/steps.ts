@@ -135,6 +135,21 @@ function caughtUp(before: Server, { log }: Server, { offered, mayLead, term }: R
   }
 }
 
+function rightsAfter(taken: Omit<Step, 'own' | 'raftAnswer' | 'rights'>, told: Server, role: Server['role']): Rights {
+  const { line, message, before, raft, had } = taken;
+  let rights = concluded(withAnswer(had, line.peer, message), before);
+  if (message !== null && 'leaderId' in message && message.term >= before.currentTerm) {
+    const offered = 'lastTerm' in message ? [...had.offered.slice(-KEPT_OFFERS), message] : had.offered;
+    rights = { ...rights, offered, mayCommit: Math.max(rights.mayCommit, raft.commitIndex) };
+  }
+  if (told.currentTerm !== rights.term) {
+    rights = { ...rights, ...NEW_TERM, term: told.currentTerm, votes: told.votedFor === told.id ? [told.id] : [] };
+    rights = concluded(withAnswer(rights, line.peer, message?.type === 'PreVoteResponse' ? null : message), before);
+  }
+  if (role === 'pre-candidate') rights = { ...rights, preVotes: union(rights.preVotes, [told.id]) };
+  return concluded(rights, told);
+}
+
 /** Gives the engine's `step` what the line tells. */
 export function stepOf(line: Line, last: Server, told: FollowerShape, toldRole: Server['role'], had: Rights): Step {
   const message = line.message && asMeant(line.message, line.request);
@@ -149,18 +164,8 @@ export function stepOf(line: Line, last: Server, told: FollowerShape, toldRole: 
       : { type: 'MessageReceived', from: line.peer, message, localUs: 0 };
   const config = role === 'pre-candidate' ? WITH_PRE_VOTE : PLAIN;
   const { server: raft, effects } = step(timesOut ? new FollowerShape(before) : before, input, config);
-  const sent = message?.type.endsWith('Request') ? effects.find((effect) => effect.type === 'Send') : undefined;
-  let rights = concluded(withAnswer(had, line.peer, message), before);
-  if (message !== null && 'leaderId' in message && message.term >= before.currentTerm) {
-    const offered = 'lastTerm' in message ? [...had.offered.slice(-KEPT_OFFERS), message] : had.offered;
-    rights = { ...rights, offered, mayCommit: Math.max(rights.mayCommit, raft.commitIndex) };
-  }
-  if (told.currentTerm !== rights.term) {
-    rights = { ...rights, ...NEW_TERM, term: told.currentTerm, votes: told.votedFor === told.id ? [told.id] : [] };
-    rights = concluded(withAnswer(rights, line.peer, message?.type === 'PreVoteResponse' ? null : message), before);
-  }
-  if (role === 'pre-candidate') rights = { ...rights, preVotes: union(rights.preVotes, [told.id]) };
-  rights = concluded(rights, told);
+  const sent = effects.filter((effect) => effect.type === 'Send').find((one) => one.message.type.endsWith('Response'));
+  const rights = rightsAfter({ line, message, before, raft, had }, told, role);
   told.leaderId = raft.leaderId === told.id ? null : raft.leaderId;
   const own = inRole(told, role, rights);
   return { line, message, before, own, raft, raftAnswer: sent?.message ?? null, had, rights };
