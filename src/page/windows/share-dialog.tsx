@@ -16,13 +16,14 @@ import { FrameNote, Problems, Window } from './window.tsx';
 export default function ShareDialog() {
   const { dialogs, embed } = useText();
   const words = dialogs.share;
+  const hasScenario = useTimeline().spec.recorded === undefined;
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [inLanguage, setInLanguage] = useState(() => appStore.getState().languageOfLink);
   const tell = useCallback((problem: string) => setProblems([problem]), []);
   const address = useAddress(inLanguage ? { language: appStore.getState().language } : {}, tell);
   return (
     <Window title={words.title}>
-      <p className="window-note">{words.about}</p>
+      {hasScenario && <p className="window-note">{words.about}</p>}
       {opensOnlyHere(pageAddress().url) && <p className="window-note">{embed.onlyHere}</p>}
       <CopyField
         label={words.link}
@@ -36,13 +37,13 @@ export default function ShareDialog() {
       </CopyField>
       <CheckField label={words.inLanguage} checked={inLanguage} onChange={setInLanguage} />
       <Problems problems={problems} />
-      {pageAddress().isPublic && address !== null && <QrPart address={address} />}
-      {pageAddress().isPublic && <FramePart onProblem={tell} />}
+      {hasScenario && pageAddress().isPublic && address !== null && <QrPart address={address} />}
+      {hasScenario && pageAddress().isPublic && <FramePart onProblem={tell} />}
       <ToolParts at="share" />
       <h3>{words.file}</h3>
       <FrameNote />
       <div className="share-row">
-        <Button className="button" disabled={useTimeline().spec.recorded !== undefined} onClick={saveScenario}>
+        <Button className="button" disabled={!hasScenario} onClick={saveScenario}>
           {words.save}
         </Button>
         <OpenFile onProblem={tell} />

@@ -204,6 +204,7 @@ export const ownRaft = {
   call: '在服务器每次处理完事情的地方调用它。',
   run: '运行测试，然后把 my.jsonl 拖到本页面。',
   byHand: '请手动复制',
+  untold: '跟踪记录不含超时和被切断的连接，因此在它的运行中没有计时器在走，也没有连接被切断。',
   takesOver: '从这里起由 Raft 接手。',
   copy: '复制',
   copied: '已复制',

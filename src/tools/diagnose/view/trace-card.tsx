@@ -4,7 +4,7 @@ import { labelOf } from '../../../engine/cluster/command-text.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { appStore, useApp } from '../../../page/state/hooks.ts';
 import { showRule } from '../../../page/state/panels.ts';
-import { currentBranch, currentTimeline } from '../../../page/state/store.ts';
+import { currentTimeline } from '../../../page/state/store.ts';
 import { useNames, useText } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { entryMarks } from '../../../picture/figure/log-row.ts';
@@ -16,10 +16,12 @@ import { actionFor, stepOfLine } from '../model/own-raft/recorded-run.ts';
 import { clusterName, differenceText, mistakeText, verdictOf } from '../say/own-raft.ts';
 import { showLine, traceOf } from '../state/opened-trace.ts';
 
+const isWhatIf = (state: AppState): boolean => currentTimeline(state).spec.actions.length > 0;
+
 /** The line on show, unless the run plays or Raft has taken over. */
 function placeOf(state: AppState) {
   const event = traceOf(state)?.played[state.cursor.step - 1];
-  return state.playing || currentBranch(state).parent !== null || event?.ends?.doomed ? undefined : event?.line.place;
+  return state.playing || isWhatIf(state) || event?.ends?.doomed ? undefined : event?.line.place;
 }
 
 export function headlineOf(state: AppState) {
@@ -42,7 +44,7 @@ export function TraceCard() {
   const text = useText();
   const { ownRaft: words } = text;
   const [trace, place] = [useApp(traceOf), useApp(placeOf)];
-  if (useApp(currentBranch).parent !== null || trace === undefined) return null;
+  if (useApp(isWhatIf) || trace === undefined) return null;
   const { cluster, played, part } = trace;
   const here = [...cluster.dangers, ...cluster.harmless].find((one) => one.place.nth === place?.nth);
   const said = here && differenceText(here, cluster, text);
@@ -104,6 +106,7 @@ export function TraceCard() {
         </div>
       ))}
       {cluster.outlived > 0 && <small>{fill(words.outlived, { count: cluster.outlived })}</small>}
+      <small>{words.untold}</small>
       {part !== null && <small>{fill(words.window, part)}</small>}
     </section>
   );
@@ -160,7 +163,7 @@ export function PlayOn() {
     state.play();
   };
   return (
-    useApp(currentBranch).parent === null && (
+    !useApp(isWhatIf) && (
       <Button className="way" onClick={begin}>
         {playOn}
       </Button>

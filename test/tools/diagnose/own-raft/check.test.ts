@@ -43,7 +43,7 @@ describe('a broken rule is named at its event', () => {
     ['ignoreTermInAnswers', 5, 'ignoresTerm'],
     ['replyBeforeDurable', 7, 'voteUnsaved'],
     ['preVoteIgnoresLog', 11, 'preVotesForOlderLog'],
-    
+
     ['directSwitch', 2, 'changesTooMany'],
     ['refusalKeepsTimer', 2, 'keepsTimer'],
   ])('%s', async (rule, seed, said) => {
