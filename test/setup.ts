@@ -29,6 +29,7 @@ afterEach(async () => {
   cleanup();
   closeDialog();
   closeMenu();
+  appStore.setState({ view: {}, playing: false });
   closePlace();
   localStorage.clear();
   sessionStorage.clear();

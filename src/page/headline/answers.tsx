@@ -109,17 +109,22 @@ function Taps({ beat, isIndex }: { readonly beat: number; readonly isIndex: bool
       isIndex ? thing.kind === 'entry' && choose(thing.index) : thing.kind === 'server' && choose(thing.id),
     ),
   );
-  // The styles put the servers on a light ground, and this gives the chosen ones a ring.
+  // The servers that can be chosen stand on a light ground, and the chosen ones have a ring. They are drawn a frame later.
   useEffect(() => {
-    for (const server of document.querySelectorAll<SVGElement>('.cluster-drawing [data-server]')) {
-      server.toggleAttribute('data-chosen', chosen.includes(Number(server.dataset['server'])));
-    }
-  });
+    const drawn = () => (isIndex ? [] : document.querySelectorAll<SVGElement>('.cluster-drawing [data-server]'));
+    const frame = requestAnimationFrame(() => {
+      for (const { dataset } of drawn()) dataset['chosen'] = String(chosen.includes(Number(dataset['server'])));
+    });
+    return () => {
+      cancelAnimationFrame(frame);
+      for (const server of drawn()) server.removeAttribute('data-chosen');
+    };
+  }, [chosen, isIndex]);
   const guessed = isIndex ? chosen[0] : chosen;
   return (
     <>
       <p>{isIndex ? quiz.tapIndex : quiz.tapServers}</p>
-      <div className={isIndex ? 'ways answers-taps' : 'ways answers-taps answers-servers'}>
+      <div className="ways answers-taps">
         {all.map((one) => (
           <Button
             key={one}

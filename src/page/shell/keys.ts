@@ -5,7 +5,7 @@ import { selectCurrentEvent } from '../menus/commands.ts';
 import { isFollowing } from '../state/audience.ts';
 import { display, setHand } from '../state/display.ts';
 import { openDialog, openedDialog } from '../state/open-dialog.ts';
-import { DEBUGGER, searchEvents } from '../state/panels.ts';
+import { DEBUGGER, searchEvents, wantsSearch } from '../state/panels.ts';
 import { closePlace, openedPlace } from '../state/place.ts';
 import { backToScene, isAtEnd, leaveRoom, toggleRoom, turn } from '../state/presenting.ts';
 import { answerFor } from '../state/quiz.ts';
@@ -114,7 +114,8 @@ function isTaken(key: string, target: EventTarget | null): boolean {
   if (key === 'Ctrl K') return false;
   if (isIn('textarea, select, input:not([type="button"], [type="checkbox"], [type="radio"], [type="range"])'))
     return true;
-  if ((isCharacter(key) || key === 'Space') && openedDialog.getState() !== null) return true;
+  if ((isCharacter(key) || key === 'Space') && (openedDialog.getState() !== null || wantsSearch.getState()))
+    return true;
   return (key === 'Space' || key === 'Enter') && isIn('button, [role="button"], a, summary, input');
 }
 

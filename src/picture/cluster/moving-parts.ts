@@ -11,7 +11,7 @@ import { glyphHalf } from '../figure/message-glyph.ts';
 import { countPlace, type MessageMark, messageMarks, messageParts, roadMarks } from '../figure/traffic.ts';
 import { type Taken, takenByHosts } from '../layout/cluster-scene.ts';
 import { angleTo, boxAround, grown, ORIGIN } from '../layout/point.ts';
-import { elementsOf, svgElement } from '../marks/drawing.tsx';
+import { drawInto, svgElement } from '../marks/drawing.tsx';
 
 function messageId({ from, to, ordinal, copy }: MessageRef): string {
   return `${from} ${to} ${ordinal} ${copy}`;
@@ -32,29 +32,16 @@ class MessageNode {
 
   show(mark: MessageMark, setting: Setting): void {
     const { at, target, look, pointer, envelopes } = mark;
-    const roads = roadMarks(mark);
     // An arrow turns in steps of some degrees, so that most frames only move it.
     const turn = Math.round(8 * angleTo(at, target));
     const count = countPlace(mark);
-    const looks = [
-      look.label,
-      look.kind,
-      pointer,
-      turn,
-      count.x,
-      count.y,
-      roads.length,
-      setting.text.cluster.ring,
-    ].join();
+    const looks = [look.label, look.kind, pointer, turn, count.x, count.y, setting.text.cluster.ring].join();
     const isSame =
       envelopes.length === this.envelopes.length && envelopes.every((one, nth) => one === this.envelopes[nth]);
-    if (looks !== this.looks || !isSame) {
-      this.dress(mark, setting);
-      this.road.replaceChildren(...elementsOf(roads));
-    }
+    if (looks !== this.looks || !isSame) this.dress(mark, setting);
     this.looks = looks;
     this.envelopes = envelopes;
-    for (const [nth, { d }] of roads.entries()) this.road.children[nth]?.setAttribute('d', d);
+    drawInto(this.road, roadMarks(mark));
     this.root.setAttribute('transform', `translate(${tenth(at.x)} ${tenth(at.y)})`);
   }
 
@@ -67,8 +54,10 @@ class MessageNode {
     this.root.setAttribute('aria-label', names.join(text.common.signs.saying));
     Object.assign(this.root.dataset, { message: messageId(envelopes[0]), count: envelopes.length, receivers });
     const box = grown(boxAround(ORIGIN, glyphHalf(mark.look)), 7);
-    for (const [side, length] of Object.entries(box)) this.hit.setAttribute(side, String(length));
-    this.glyph.replaceChildren(...elementsOf(messageParts(mark)));
+    for (const [side, length] of Object.entries(box)) {
+      if (this.hit.getAttribute(side) !== String(length)) this.hit.setAttribute(side, String(length));
+    }
+    drawInto(this.glyph, messageParts(mark));
   }
 }
 
@@ -138,13 +127,13 @@ export class MovingParts {
     const marks = messageMarks(moment.world, setting.scene, moment.displayUs, taken);
     this.isStill = marks.every(({ way }) => way === null);
     const gone = new Map(this.nodes);
+    for (const { envelopes } of marks) gone.delete(messageId(envelopes[0]));
     for (const mark of marks) {
       const id = messageId(mark.envelopes[0]);
-      const node = this.nodes.get(id) ?? new MessageNode();
+      const node = this.nodes.get(id) ?? this.spare(gone, mark) ?? new MessageNode();
       node.show(mark, setting);
-      gone.delete(id);
-      if (node.root.parentNode === layer) continue;
       this.nodes.set(id, node);
+      if (node.root.parentNode === layer) continue;
       layer.append(node.root);
       this.roads.current?.append(node.road);
     }
@@ -155,6 +144,19 @@ export class MovingParts {
       this.nodes.delete(id);
     }
     this.light();
+  }
+
+  /** In a fast run every frame has other messages. They take over the elements of those of their kind that have arrived. */
+  private spare(gone: Map<string, MessageNode>, { envelopes }: MessageMark): MessageNode | undefined {
+    if (!appStore.getState().playing) return undefined;
+    for (const [id, node] of gone) {
+      if (node.envelopes[0]?.message.type !== envelopes[0].message.type || node.root === document.activeElement)
+        continue;
+      gone.delete(id);
+      this.nodes.delete(id);
+      return node;
+    }
+    return undefined;
   }
 
   private light(): void {

@@ -37,15 +37,33 @@ function rendered({ tag, looks, onPage, inside }: SvgNode, nth: number): ReactNo
   return createElement(tag, props, typeof inside === 'string' ? inside : inside?.map(rendered));
 }
 
-/** The same marks as elements, for what moves in every frame without React. */
-export function elementsOf(marks: readonly Mark[]): SVGElement[] {
-  return marks.flatMap((mark) => nodesOf(mark, PAGE)).map(elementOf);
+/** Draws marks into an element without React, for what moves in every frame. */
+export function drawInto(parent: Element, marks: readonly Mark[]): void {
+  patch(
+    parent,
+    marks.flatMap((mark) => nodesOf(mark, PAGE)),
+  );
 }
 
-function elementOf({ tag, looks, onPage, inside = [] }: SvgNode): SVGElement {
-  const element = svgElement(tag, { class: onPage.className, ...looks });
-  element.append(...(typeof inside === 'string' ? [inside] : inside.map(elementOf)));
-  return element;
+const written = new WeakMap<Element, Attributes>();
+
+/** Elements are used again, and only what differs is written: the browser works hard on each colour that it is told. */
+function patch(parent: Element, nodes: readonly SvgNode[]): void {
+  for (const [nth, { tag, looks, onPage, inside = [] }] of nodes.entries()) {
+    const old = parent.children.item(nth);
+    const element = old?.localName === tag ? old : parent.insertBefore(svgElement(tag, {}), old);
+    const before = written.get(element) ?? {};
+    const now: Attributes = { class: onPage.className, ...looks };
+    written.set(element, now);
+    for (const name of Object.keys({ ...before, ...now })) {
+      if (now[name] === before[name]) continue;
+      if (now[name] === undefined) element.removeAttribute(attributeName(name));
+      else element.setAttribute(attributeName(name), String(now[name]));
+    }
+    if (typeof inside !== 'string') patch(element, inside);
+    else if (element.textContent !== inside) element.textContent = inside;
+  }
+  while (parent.children.length > nodes.length) parent.lastElementChild?.remove();
 }
 
 export function svgElement(tag: string, attributes: Attributes): SVGElement {

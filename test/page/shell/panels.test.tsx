@@ -1,6 +1,6 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { openPanel } from '../../../src/page/state/panels.ts';
@@ -23,7 +23,6 @@ it('shows the cluster alone, and beside it the logs where logs are the subject',
 });
 
 it('opens four panels with one press, keeps them for the next scene, and hides them from a room', async () => {
-  onTestFinished(() => appStore.setState({ view: {} }));
   openRun();
   render(<LivePicture />);
   await press(all);

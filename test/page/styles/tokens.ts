@@ -42,9 +42,9 @@ export function pageTokens(theme: Theme): Tokens {
   return new Map(collect('src/page/styles/tokens.css', theme));
 }
 
-/** Those of the picture for a room: what src/page/styles/room.css says comes before what the page says. */
+/** Those of the picture for a room: what src/page/shell/room.css says comes before what the page says. */
 export function roomTokens(theme: Theme): Tokens {
-  return new Map([...pageTokens(theme), ...collect('src/page/styles/room.css', theme)]);
+  return new Map([...pageTokens(theme), ...collect('src/page/shell/room.css', theme)]);
 }
 
 /** The colour that a value stands for. */

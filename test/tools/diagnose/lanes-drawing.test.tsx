@@ -44,5 +44,5 @@ it('says where the logs do not show how long a cut lasted', () => {
 
 it('is found by the names of the systems whose logs it reads', async () => {
   openRun();
-  expect(await firstFound('etcd')).toMatch(/^Open the logs/);
+  expect(await firstFound('etcd')).toMatch(/^Diagnose/);
 });
