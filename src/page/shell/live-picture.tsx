@@ -6,9 +6,10 @@ import { SafetyRules } from '../headline/safety-rules.tsx';
 import { Ways, WhatIf } from '../headline/ways.tsx';
 import { Part } from '../shared/part.tsx';
 import { ToolParts } from '../shared/tool-parts.tsx';
-import { appStore, useApp } from '../state/hooks.ts';
+import { appStore, useApp, worldOf } from '../state/hooks.ts';
 import { turn } from '../state/presenting.ts';
 import { isEmbedded, isInRoom } from '../state/store.ts';
+import type { AppStore } from '../state/types.ts';
 import { type Layout, PanelRow, Slot, useSlots, ViewTabs } from './panels.tsx';
 
 const fits = (query: string): boolean => matchMedia(query).matches;
@@ -17,6 +18,16 @@ function layoutOfWindow(): Layout {
   if (!fits('(min-height: 440px)') && fits('(min-width: 560px)')) return 'sideways';
   if (!fits('(min-width: 700px)')) return 'phone';
   return fits('(min-width: 1600px)') ? 'wide' : fits('(min-width: 1200px)') ? 'laptop' : 'tablet';
+}
+
+/** More entries than this need the whole width of a projector that is 4:3. */
+const LONG_LOG = 8;
+
+function hasLongLogs(app: AppStore): boolean {
+  return (
+    app.scenario.beats !== undefined &&
+    worldOf(app).hosts.some(({ state }) => state.kind === 'server' && state.raft.log.lastIndex > LONG_LOG)
+  );
 }
 
 function onResize(listener: () => void): () => void {
@@ -34,9 +45,10 @@ export default function LivePicture({ layout: given }: { readonly layout?: Layou
   const isRoom = useApp(isInRoom);
   const areViewsGiven = useApp((state) => isEmbedded(state) && state.view.panels !== undefined);
   const [main = [], ...slots] = useSlots(layout);
+  const areLogsLong = useApp(hasLongLogs);
   const isSmall = layout === 'phone' || layout === 'sideways';
   return (
-    <div className={`live live-${layout}`} data-slots={slots.length} {...useSwipe()}>
+    <div className={`live live-${layout}`} data-slots={slots.length} data-long-logs={areLogsLong} {...useSwipe()}>
       <div className="live-head">
         <Part>
           <Headline />

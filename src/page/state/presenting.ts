@@ -168,7 +168,8 @@ async function goBackInLecture(app: App, before: SceneRef): Promise<void> {
 function reopenQuestion(app: App): void {
   const question = questionAt(app.getState());
   const { guesses } = app.getState();
-  if (question === null || guesses[question.beat] !== SHOWN) return;
+  // A reader's own answer stays. A room has no button that asks again.
+  if (question === null || (guesses[question.beat] !== SHOWN && !isInRoom(app.getState()))) return;
   const { [question.beat]: _, ...others } = guesses;
   app.setState({ guesses: others, told: null });
 }
