@@ -96,19 +96,15 @@ async function bench(label, quiet) {
   const files = await writeLogs(quiet);
   const browser = await startChromium();
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
-  await page.goto(`${pathToFileURL(resolve(PAGE)).href}#/scene/split-vote`);
-  await page.waitForFunction(() => 'raftlight' in window);
-  await page.keyboard.press('Control+K');
-  await page.locator('.palette-input').fill('logs of a real cluster');
-  await page.keyboard.press('Enter');
-  await page.locator('dialog input[type=file]').waitFor({ state: 'attached' });
+  await page.goto(`${pathToFileURL(resolve(PAGE)).href}#/diagnose`);
+  await page.locator('input[type=file]').waitFor({ state: 'attached' });
   await page.evaluate(watchFrames);
   let mostMb = 0;
   const timer = setInterval(() => {
     mostMb = Math.max(mostMb, memoryOf(String(process.pid)));
   }, 250);
   const start = performance.now();
-  await page.locator('dialog input[type=file]').setInputFiles(files);
+  await page.locator('input[type=file]').setInputFiles(files);
   await page.locator('.diagnose-report').waitFor({ timeout: 300_000 });
   const seconds = (performance.now() - start) / 1000;
   await page.waitForTimeout(3000);

@@ -7,6 +7,15 @@ const found = {
   electedInTerm: '{leader} was elected leader in term {term}.',
   electedWithVotes: '{leader} was elected leader in term {term} with {votes} of {voters} votes.',
   noLeader: 'No leader for {duration}, until {to}.',
+  noneKnown: 'Requests were refused for lack of a leader, and these logs show none.',
+  before: 'Before that, {text}',
+  noLeaderFor: 'No leader for {duration}.',
+  endedFor: 'The {count:process|processes} of {servers} ended: {reason}.',
+  failedStarts: '{servers} was started {count} more {count:time|times}, and ended at once: {reason}.',
+  paused: '{servers} was paused.',
+  refused: 'Connections were refused, so no process listened there.',
+  othersDown: 'No other server could win, because {servers} did not run either.',
+  othersAway: 'No other server could win, because {servers} could not take part either.',
   noLeaderToTheEnd: 'No leader until the logs end.',
   neverLed: 'Elections were started, but these logs show no leader.',
   stopped: 'The {count:process|processes} of {servers} {count:was|were} told to stop.',
@@ -26,7 +35,7 @@ const found = {
   lostContact: '{servers} lost contact with {peers}.',
   lostAll: '{servers} lost contact with all other servers.',
   oneWay: 'Some messages still arrived, but only in one direction.',
-  certificate: 'A certificate was not accepted. Perhaps it has expired.',
+  certificate: 'A certificate was not accepted.',
   snapshotSent: '{server} sent a snapshot to {peer}, because its log no longer had the entries that {peer} needed.',
   outsider: '{server} runs, but is not a voter of the cluster, so it does not start elections.',
   neverSeen:
@@ -38,6 +47,36 @@ const found = {
   clocksDiffer:
     'The clocks of {server} and {peer} differ by at least {by}. These logs do not show which of them is right, so times may be wrong by as much.',
   clockMeasured: '{server} measured that its clock and the clock of {peer} differ by {by}.',
+} as const;
+
+/** How long there was no leader, where the logs leave room. */
+const lengths = { atLeast: 'at least {least}', atMost: 'up to {most}', between: '{least} to {most}' } as const;
+
+/** Why a process ended. */
+const reasons = {
+  killed: 'it was killed',
+  outOfMemory: 'it was killed for lack of memory',
+  removed: 'the server had been removed from the cluster',
+  dataLost: 'its disk no longer has the entries that it once had',
+  damaged: 'its data on the disk is damaged',
+  shutDown: 'it shut itself down',
+  booted: 'its machine went down and started again',
+  exit: 'it failed with the exit code {code}',
+  error: 'it reported an error',
+} as const;
+
+/** What servers say outright to be wrong. */
+const complaints = {
+  certificate: '{servers} reported that a certificate was not accepted.',
+  certificateAddress: '{servers} reported a certificate that is valid only for other addresses.',
+  certificateExpired: '{servers} reported a certificate that has expired, or is not valid yet.',
+  wrongCluster:
+    '{servers} reported that the cluster IDs differ: the servers belong to two clusters, or one has old data.',
+  unknownHost: '{servers} could not find the address for the name of another server.',
+  quota: '{servers} reported that the database has reached its quota. Writes are refused until the alarm is disarmed.',
+  corrupt: '{servers} reported that the data of the servers differs. Writes are refused until the alarm is disarmed.',
+  removedPeer: '{servers} refused a server that was removed from the cluster and still ran.',
+  pendingChange: '{servers} could not start an election, because a change of the configuration was not applied yet.',
 } as const;
 
 const members = {
@@ -57,6 +96,13 @@ const causes = {
   ended: 'The process of {leader}, the leader, ended.',
   frozen: '{leader}, the leader, did nothing: its process was paused, or its machine was.',
   cutOff: '{leader}, the leader, had lost contact with {peers}.',
+  quorumLost: '{leader}, the leader, stepped down, because it no longer heard from a majority.',
+  endedFor: 'The process of {leader}, the leader, ended: {reason}.',
+  removed: '{leader}, the leader, was removed from the cluster.',
+  cameBack: '{peer} had been without a leader, and reached the others again.',
+  unheard: '{peer} no longer heard from {leader}, the leader.',
+  timeouts: '{leader} had to step down, because {peer} has a much shorter election timeout, and started an election.',
+  nobodyKnown: 'The logs do not show who had led before.',
   slowDisk: 'The disk of {leader}, the leader, was so slow that its heartbeats came too late.',
   fullDisk: 'The disk of {leader}, the leader, was full, so it could not write new entries.',
   failedDisk: '{leader}, the leader, could not write new entries to its disk.',
@@ -106,7 +152,7 @@ const slow = {
   heartbeat:
     'The log of {server} reports {count} {count:heartbeat that was|heartbeats that were} sent too late. The disk or the processor of {server} may be overloaded.',
   worst: 'The longest took {worst}.',
-  latest: 'The latest came {worst} late.',
+  latest: 'The longest time without one was {worst}.',
 } as const;
 
 /** What Raft does not allow. `{peer}` is another server. */
@@ -168,8 +214,7 @@ const summary = {
   shutDown: 'When the logs end, no server leads, because {peers} {count:was|were} told to stop.',
   unknownLeader: 'The logs do not tell who leads.',
   legal: 'Nothing in these logs contradicts the rules of Raft.',
-  illegal:
-    'These logs show {count} {count:thing|things} that Raft does not allow. {count:It stands|They stand} first below.',
+  illegal: 'These logs show {count} {count:thing|things} that Raft does not allow.',
   noTimes: 'These files do not tell times, so this report only says whether the cluster followed Raft.',
   nothing: 'The logs show no event that matters for the leader.',
   unknownFile:
@@ -177,4 +222,16 @@ const summary = {
 } as const;
 
 /** The report about the logs of a real cluster. */
-export const clusterLogs = { found, members, causes, elections, losses, slow, violations, summary } as const;
+export const clusterLogs = {
+  found,
+  lengths,
+  reasons,
+  complaints,
+  members,
+  causes,
+  elections,
+  losses,
+  slow,
+  violations,
+  summary,
+} as const;

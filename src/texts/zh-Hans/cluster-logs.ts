@@ -7,6 +7,15 @@ const found = {
   electedInTerm: '{leader} 在任期 {term} 当选领导者。',
   electedWithVotes: '{leader} 在任期 {term} 当选领导者，得 {votes} 票，共有 {voters} 个投票者。',
   noLeader: '{duration} 内没有领导者，直到 {to}。',
+  noneKnown: '请求因没有领导者而被拒绝，这些日志中也没有出现领导者。',
+  before: '在此之前，{text}',
+  noLeaderFor: '没有领导者的时间：{duration}。',
+  endedFor: '{servers} 的进程结束了：{reason}。',
+  failedStarts: '{servers} 又被启动了 {count} 次，每次都立即结束：{reason}。',
+  paused: '{servers} 被暂停了。',
+  refused: '连接被拒绝，可见那里没有进程在监听。',
+  othersDown: '其他服务器都无法当选，因为 {servers} 也没有运行。',
+  othersAway: '其他服务器都无法当选，因为 {servers} 也无法参与。',
   noLeaderToTheEnd: '直到日志结束都没有领导者。',
   neverLed: '有服务器参选，但这些日志中没有出现领导者。',
   stopped: '{servers} 的进程接到停止的指令。',
@@ -24,7 +33,7 @@ const found = {
   lostContact: '{servers} 与 {peers} 失去联系。',
   lostAll: '{servers} 与其他所有服务器失去联系。',
   oneWay: '仍有一些消息到达，但只有一个方向。',
-  certificate: '有证书未被接受，可能已经过期。',
+  certificate: '有证书未被接受。',
   snapshotSent: '{server} 向 {peer} 发送快照，因为它的日志里已经没有 {peer} 所缺的条目。',
   outsider: '{server} 在运行，但不是集群的投票者，所以不会参选。',
   neverSeen: '{servers} 是集群的投票者，但没有一行日志表明曾经运行过。其他服务器联系不上。',
@@ -34,6 +43,32 @@ const found = {
   clocksDiffer:
     '{server} 的时钟与 {peer} 的时钟至少相差 {by}。这些日志没有表明哪一个正确，所以时刻可能有同样大的误差。',
   clockMeasured: '{server} 测得自己的时钟与 {peer} 的时钟相差 {by}。',
+} as const;
+
+const lengths = { atLeast: '至少 {least}', atMost: '最多 {most}', between: '{least} 至 {most}' } as const;
+
+const reasons = {
+  killed: '它被强制终止',
+  outOfMemory: '它因内存不足被强制终止',
+  removed: '该服务器已被移出集群',
+  dataLost: '它的磁盘上已经没有原有的条目',
+  damaged: '它在磁盘上的数据已损坏',
+  shutDown: '它自行关闭',
+  booted: '它所在的机器宕机后重新启动',
+  exit: '它以退出码 {code} 失败',
+  error: '它报告了错误',
+} as const;
+
+const complaints = {
+  certificate: '{servers} 报告有证书未被接受。',
+  certificateAddress: '{servers} 报告有证书只对其他地址有效。',
+  certificateExpired: '{servers} 报告有证书已经过期或尚未生效。',
+  wrongCluster: '{servers} 报告集群 ID 不一致：这些服务器分属两个集群，或其中一台留有旧数据。',
+  unknownHost: '{servers} 无法把另一台服务器的名字解析为地址。',
+  quota: '{servers} 报告数据库已达到配额。解除告警之前，写入都会被拒绝。',
+  corrupt: '{servers} 报告各服务器的数据不一致。解除告警之前，写入都会被拒绝。',
+  removedPeer: '{servers} 拒绝了一台已被移出集群却仍在运行的服务器。',
+  pendingChange: '{servers} 无法参选，因为有配置变更尚未应用。',
 } as const;
 
 const members = {
@@ -53,6 +88,13 @@ const causes = {
   ended: '领导者 {leader} 的进程结束。',
   frozen: '领导者 {leader} 停顿了：进程或机器处于暂停状态。',
   cutOff: '领导者 {leader} 与 {peers} 失去联系。',
+  quorumLost: '领导者 {leader} 退位了，因为它不再收到多数派的消息。',
+  endedFor: '领导者 {leader} 的进程结束了：{reason}。',
+  removed: '领导者 {leader} 被移出了集群。',
+  cameBack: '{peer} 此前一直没有领导者，这时重新联系上了其他服务器。',
+  unheard: '{peer} 不再收到领导者 {leader} 的消息。',
+  timeouts: '{leader} 不得不退位，因为 {peer} 的选举超时短得多，并发起了选举。',
+  nobodyKnown: '日志没有显示此前谁是领导者。',
   slowDisk: '领导者 {leader} 的磁盘太慢，心跳发得太迟。',
   fullDisk: '领导者 {leader} 的磁盘已满，无法写入新条目。',
   failedDisk: '领导者 {leader} 无法把新条目写入磁盘。',
@@ -100,7 +142,7 @@ const slow = {
   process: '{server} 没有得到足够的处理器时间：日志记录了 {count} 次延误。',
   heartbeat: '{server} 的日志记录了 {count} 次发得太迟的心跳。它的磁盘或处理器可能负载过高。',
   worst: '最长的一次耗时 {worst}。',
-  latest: '最迟的一次晚了 {worst}。',
+  latest: '最长有 {worst} 没有发出心跳。',
 } as const;
 
 /** Raft 不允许的事。`{peer}` 是另一台服务器。 */
@@ -159,7 +201,7 @@ const summary = {
   shutDown: '日志结束时没有领导者，因为 {peers} 接到了停止的指令。',
   unknownLeader: '日志没有说明谁是领导者。',
   legal: '日志中没有与 Raft 规则矛盾的内容。',
-  illegal: '日志显示了 {count} 件 Raft 不允许的事，列在下文最前面。',
+  illegal: '日志显示了 {count} 件 Raft 不允许的事。',
   noTimes: '这些文件没有时刻，所以本报告只说明集群是否遵守了 Raft。',
   nothing: '日志中没有与领导者有关的事件。',
   unknownFile:
@@ -167,4 +209,16 @@ const summary = {
 } as const;
 
 /** 关于真实集群的日志的报告。 */
-export const clusterLogs = { found, members, causes, elections, losses, slow, violations, summary } as const;
+export const clusterLogs = {
+  found,
+  lengths,
+  reasons,
+  complaints,
+  members,
+  causes,
+  elections,
+  losses,
+  slow,
+  violations,
+  summary,
+} as const;

@@ -1,4 +1,3 @@
-import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { Exit, type Io } from '../../package/cli/io.ts';
@@ -11,9 +10,11 @@ import { checkIfTrace } from './command-traces.ts';
 import { investigate } from './model/conclusions/investigate.ts';
 import type { LogReport } from './model/conclusions/report.ts';
 import type { LogFormat } from './model/formats/described-format.ts';
+import { shortName } from './model/read/file-lines.ts';
 import { LogReader } from './model/read/log-reader.ts';
 import { type LinePlace, neutral, type Recording } from './model/recording.ts';
 import { readFormatJson } from './say/described-format.ts';
+import { outagesAsJson, timeText } from './say/outages.ts';
 import { markdownReport, plainReport, type ReportText, reportText } from './say/report.ts';
 
 interface LogsArguments {
@@ -94,7 +95,7 @@ async function readLogs(
 ): Promise<Result<Recording, string>> {
   const reader = new LogReader(format);
   for (const path of paths) {
-    const file = reader.open(path === '-' ? 'standard input' : basename(path));
+    const file = reader.open(path === '-' ? 'standard input' : shortName(path));
     let isEmpty = true;
     try {
       for await (const bytes of io.parts(path)) {
@@ -123,6 +124,7 @@ function asJson(report: LogReport, text: ReportText) {
     lastLeader,
     summary: text.summary,
     about: text.about,
+    outages: outagesAsJson(report),
     showsEveryGap,
     areClocksKnown,
     findings: findings.map(({ fromUs: beginUs, toUs: endUs, evidence, ...finding }, nth) => ({
@@ -140,8 +142,4 @@ function asJson(report: LogReport, text: ReportText) {
     })),
     gaps: safety.mismatches.map(({ evidence, ...gap }) => ({ ...gap, evidence: placesOf(evidence) })),
   };
-}
-
-function timeText(us: number | null): string | null {
-  return us === null ? null : new Date(us / 1000).toISOString();
 }

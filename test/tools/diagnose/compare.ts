@@ -61,6 +61,7 @@ function wrongOf(finding: LogFinding, truth: Truth): string | null {
       return clockDifferenceUs(finding, whole) > finding.byUs - 100_000 ? null : 'clocksDiffer';
     // These say only what stands in the logs at hand.
     case 'neverLed':
+    case 'complaint':
     case 'clockMeasured':
       return null;
     default:
@@ -115,14 +116,14 @@ function wrongWinner({ leader, term, isElected, votes, voters }: Winner, atUs: n
 
 function wrongChange(finding: Change, truth: Truth): string | null {
   const endUs = finding.toUs ?? truth.less.toUs ?? 0;
-  const winner = finding.after === null ? null : wrongWinner(finding.after, endUs, truth);
+  const winner = finding.after === null ? null : wrongWinner(finding.after, finding.latestUs ?? endUs, truth);
   if (winner !== null) return winner;
   const gaps = changesIn(truth.whole).filter(
     (gap) => finding.fromUs > gap.fromUs - truth.nearUs && endUs < (gap.toUs ?? Infinity) + truth.nearUs,
   );
   // The report names no time without a leader that is shorter.
   if (gaps.length === 0 && endUs - finding.fromUs >= 100_000) return 'gap';
-  if (!hasEndedBefore(finding, endUs, truth)) return 'leader before';
+  if (finding.before !== null && !hasEndedBefore(finding, endUs, truth)) return 'leader before';
   return isCause(finding, gaps, truth) ? null : `cause ${finding.cause.kind}`;
 }
 
@@ -137,7 +138,7 @@ function hasEndedBefore({ before }: Change, endUs: number, { whole, nearUs }: Tr
 
 function isCause({ cause, before, fromUs, toUs }: Change, gaps: readonly Change[], truth: Truth): boolean {
   const during = { fromUs, toUs: toUs ?? truth.less.toUs };
-  const isMissing = (server: ServerKey, isKind: (trouble: Trouble) => boolean): boolean =>
+  const isMissing = (server: ServerKey | null, isKind: (trouble: Trouble) => boolean): boolean =>
     truth.whole.troubles.some(
       (trouble) => trouble.server === server && isKind(trouble) && overlaps(trouble, during, truth.nearUs),
     );
@@ -152,7 +153,16 @@ function isCause({ cause, before, fromUs, toUs }: Change, gaps: readonly Change[
         cause.ended.every((peer) => isMissing(peer, hasEnded)) &&
         gaps.some((gap) => gap.before === before && ['majorityGone', 'shutdown', 'cutOff'].includes(gap.cause.kind))
       );
+    // The leader was silent, so nobody had deposed it, and it had not handed over.
+    case 'unheard':
+      return gaps.some((gap) => gap.before === before && ('peers' in gap.cause || gap.cause.kind === 'slow'));
     case 'cutOff':
+      // A leader also loses contact with servers that do not run.
+      if (
+        cause.peers.every((peer) => isMissing(peer, hasEnded)) &&
+        gaps.some((gap) => ['majorityGone', 'shutdown'].includes(gap.cause.kind))
+      )
+        return true;
       return isMissing(
         before,
         ({ kind, peers }) =>

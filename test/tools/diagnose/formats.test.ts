@@ -79,7 +79,7 @@ it('tells servers apart by the machine that syslog names, and knows when they wr
     (host, nth) => `<14>1 2026-01-02T03:04:0${nth}.678Z ${host} consul 7 - - raft: vote granted: from=c term=4 tally=1`,
   );
   const { observations } = read(...lines);
-  expect(observations.map(({ server }) => server)).toEqual(['a consul', 'b consul', 'a consul']);
+  expect(observations.map(({ server }) => server)).toEqual(['a', 'b', 'a']);
   expect(observations[1]?.atUs).toBe(Date.UTC(2026, 0, 2, 3, 4, 1, 678) * 1000);
 });
 

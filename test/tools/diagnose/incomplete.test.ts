@@ -131,6 +131,6 @@ it('corrects a clock that is 3 seconds ahead, and says so', () => {
     expect.stringContaining('The clock of n3 is about 3 s ahead of the others. This report corrects its times.'),
   );
   expect(sentences).toContainEqual(
-    expect.stringMatching(/^03:41:35\.7 No leader for 1\.3 s, until 03:41:37\.0\. n1, the leader,/),
+    expect.stringMatching(/^03:41:36\.0 No leader for 1 to 1\.9 s, until 03:41:37\.0\. n1, the leader,/),
   );
 });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
-import { cutAt, lanesOf, leadersOf, standingsAt } from '../../../src/tools/diagnose/state/lanes.ts';
+import { cutAt, lanesOf, standingsAt } from '../../../src/tools/diagnose/state/lanes.ts';
 import { scenarioAt } from '../../../src/tools/diagnose/state/scenario.ts';
 import { played } from '../../played.ts';
 import { CLUSTERS, type Cluster, logsOf, recordingOf } from './samples.ts';
 
-function incidentOf(cluster: Cluster) {
-  const recording = recordingOf(logsOf(cluster));
+function incidentOf(cluster: Cluster, without = '') {
+  const recording = recordingOf(logsOf(cluster).filter(({ name }) => name !== without));
   const report = investigate(recording);
   return { report, lanes: lanesOf(recording, report) };
 }
@@ -49,12 +49,13 @@ it('shows who was cut off from whom for as long as it lasted', () => {
   expect([...cutAt(lanes, endUs - startUs)]).toEqual([]);
 });
 
-it('lets nobody lead while there is no leader, and one server at any other time', () => {
-  const { report } = incidentOf('etcd-cluster');
-  const { reigns, leaderless: gaps } = leadersOf(report);
-  const names = reigns.map(({ address }) => report.servers[address - 1]?.label);
-  expect(names).toEqual(['n1', 'n3', 'n4', 'n3']);
-  expect(gaps).toHaveLength(3);
-  const times = [...reigns, ...gaps].sort((a, b) => a.fromUs - b.fromUs);
-  for (const [nth, { toUs }] of times.entries()) expect(toUs).toBeLessThanOrEqual(times[nth + 1]?.fromUs ?? Infinity);
+it('plays on with the members of that moment, and takes a server without a log to run', () => {
+  const incident = incidentOf('etcd-cluster', 'n2.log');
+  const runningAt = (time: string) => {
+    const day = new Date((incident.report.fromUs ?? 0) / 1000).toISOString().slice(0, 11);
+    const { servers } = scenarioAt(incident, Date.parse(`${day}${time}Z`) * 1000 - (incident.report.fromUs ?? 0), '');
+    return typeof servers === 'number' ? [] : servers.map(({ label, state }) => (state?.down ? 'down' : label));
+  };
+  expect(runningAt('03:41:35')).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
+  expect(runningAt('03:42:36')).toEqual(['n1', 'n2', 'n3', 'n4', 'n6']);
 });

@@ -92,12 +92,10 @@ describe('what Raft does not allow', () => {
       .join('\n'),
   };
 
-  it('comes first in the report, and ends the command with 3', async () => {
+  it('comes last in the report, and ends the command with 3', async () => {
     const { exit, output } = await logs('etcd.log', FILE);
     expect(exit).toBe(3);
-    expect(output).toMatch(
-      /These logs show 1 thing that Raft does not allow\. It stands first below\.\n\nThe logs .*\n\n03:04:12\.0 {2}a and b/,
-    );
+    expect(output).toMatch(/03:04:12\.0 {2}a and b.*\n.*\n\n.*These logs show 1 thing that Raft does not allow\.\n$/);
     expect(output).toContain('a and b both led term 4. A term has one leader at most.\n            etcd.log:2,3\n');
   });
 

@@ -20,12 +20,15 @@ for (const [where, urlOf] of [
     const page = await context.newPage();
     await page.goto(`${urlOf(baseURL ?? '')}#/diagnose`);
     await page.locator('input[type=file]').setInputFiles(FILES);
-    const finding = page.getByRole('button', { name: 'No leader for 1.3 s' });
-    await finding.click();
-    await expect(finding).toHaveAttribute('aria-current', 'true');
+    const headline = page.getByRole('heading', { level: 1 });
+    await expect(headline).toContainText('No leader for 1 to 1.9 s. n1, the leader, did nothing');
     if (where === 'served') await makePicture(page, 'docs/cluster-logs.webp');
-    await expect(page.locator('.diagnose-report summary')).toHaveText(logsWindow.lines(8, 2));
-    await page.locator('.diagnose-report details').first().click();
+    await page.getByRole('button', { name: 'The process of n4, the leader' }).click();
+    await expect(headline).toContainText('The process of n4');
+    await expect(page.getByText(logsWindow.outage(2, 2))).toBeVisible();
+    await page.keyboard.press('ArrowLeft');
+    await expect(headline).toContainText('n1, the leader');
+    await page.getByRole('button', { name: logsWindow.showLines }).click();
     await expect(page.locator('.diagnose-report pre').first()).toContainText('n1.log:');
     expect(await complaints(page)).toEqual([]);
     await page.getByRole('button', { name: logsWindow.play }).click();
@@ -99,9 +102,7 @@ test('on a phone, the report opens with its answer in sight', async ({ page }) =
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#/diagnose');
   await page.locator('input[type=file]').setInputFiles(FILES);
-  await expect(page.locator('.diagnose-report [aria-current=true]')).toBeAttached();
-  // Whoever scrolls to the chosen finding does so once it is drawn.
-  await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
-  await expect(page.getByText(/^There was no leader/)).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^No leader for/ })).toBeInViewport();
+  expect(await page.locator('.place').evaluate((body) => body.scrollWidth - body.clientWidth)).toBe(0);
   expect(await page.locator('.place').evaluate((body) => body.scrollTop)).toBe(0);
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { partialCuts } from '../../../src/tools/diagnose/model/conclusions/partial-cuts.ts';
 import type { Reign } from '../../../src/tools/diagnose/model/conclusions/reigns.ts';
-import { TroubleTimes } from '../../../src/tools/diagnose/model/conclusions/troubles.ts';
+import { Times } from '../../../src/tools/diagnose/model/conclusions/troubles.ts';
 import type { ClusterEvent } from '../../../src/tools/diagnose/model/evidence/events.ts';
 import type { Fact } from '../../../src/tools/diagnose/model/recording.ts';
 
@@ -14,7 +14,7 @@ it('tells a cut once that lasts over several reigns of the leader', () => {
   ];
   const logs = new Map([['n2', [...misses(10), ...misses(40), ...misses(70)]]]);
   const reigns = [reign(1, 0, 20), reign(2, 30, 50), reign(3, 60, 80)];
-  const cuts = partialCuts(logs, reigns, new TroubleTimes([]), SECOND_US);
+  const cuts = partialCuts(logs, reigns, new Times([]), SECOND_US);
   expect(cuts).toMatchObject([{ server: 'n2', peers: ['n1'], fromUs: 9 * SECOND_US, toUs: null }]);
 });
 

@@ -6,7 +6,7 @@ const DONE: { readonly [C in Cluster]: readonly (readonly [time: string, says: s
   'etcd-cluster': [
     ['03:41:27.3', 'n1, n2, n3, n4 and n5 started.'],
     ['03:41:36.1', 'n1, the leader, did nothing'],
-    ['03:41:36.1', 'n1 did nothing for 6.4 s, until 03:41:42.1'],
+    ['03:41:36.1', 'n1 did nothing for 6.1 s, until 03:41:42.1'],
     ['03:41:49.8', 'n4 and n5 had no contact with n1, n2 and n3 until 03:42:09.5.'],
     ['03:42:15.9', 'n3 was told to hand over to another leader. n4 was elected leader in term 4'],
     ['03:42:26.2', 'The process of n5 ended, and its log does not say why.'],
@@ -88,10 +88,7 @@ const DONE: { readonly [C in Cluster]: readonly (readonly [time: string, says: s
   ],
   'etcd-certificates': [
     ['03:59:48.4', 'n1, n2 and n3 started.'],
-    [
-      '03:59:48.4',
-      'n1, n2 and n3 lost contact with all other servers. A certificate was not accepted. Perhaps it has expired.',
-    ],
+    ['03:59:48.4', 'n1, n2 and n3 lost contact with all other servers. A certificate was not accepted.'],
   ],
   'hashicorp-cluster': [
     ['03:45:10.0', 'server-1, server-2 and server-3 started.'],
@@ -193,12 +190,12 @@ describe.each(Object.entries(DONE) as [Cluster, (typeof DONE)[Cluster]][])('the 
 it.each([
   [
     'hashicorp-cluster',
-    'There was no leader 3 times, for 7.3 s in all. The longest failure lasted 3.3 s, from 03:45:20.5 on. server-1, the leader, had lost contact with server-2 and server-3.',
+    'There was no leader 3 times, for 7 s in all. The longest failure lasted 3.2 s, from 03:45:20.6 on. server-1, the leader, had lost contact with server-2 and server-3.',
   ],
   // At the end it was shut down, which is no outage.
   [
     'etcd-cluster',
-    'There was no leader 2 times, for 2.2 s in all. The longest failure lasted 1.3 s, from 03:41:35.7 on. n1, the leader, did nothing: its process was paused, or its machine was. When the logs end, no server leads, because n1, n2, n3 and n6 were told to stop.',
+    'There was no leader 2 times, for 1.9 s in all. The longest failure lasted 1 to 1.9 s, from 03:41:36.0 on. n1, the leader, did nothing: its process was paused, or its machine was. When the logs end, no server leads, because n1, n2, n3 and n6 were told to stop.',
   ],
   [
     'etcd-shutdown',
@@ -211,7 +208,7 @@ it.each([
   ],
   [
     'etcd-certificates',
-    'Elections were started, but these logs show no leader. n1, n2 and n3 lost contact with all other servers. A certificate was not accepted. Perhaps it has expired.',
+    'Elections were started, but these logs show no leader. n1, n2 and n3 reported a certificate that has expired, or is not valid yet. n1, n2 and n3 lost contact with all other servers.',
   ],
   [
     'hashicorp-disk',
@@ -255,7 +252,7 @@ it('the report begins with the failure that has not ended, if there is one', () 
 
 describe('the log of Kafka', () => {
   const state = (name: string, epoch = 0): string =>
-    `Completed transition to ${name}(epoch=${epoch}, voters=[1, 2, 3]) from null`;
+    `Completed transition to ${name}(epoch=${epoch}, voters=[1, 2, 3]) from UnattachedState(epoch=0)`;
   const missing = 'Connection to node 2 (10.0.0.2:9093) could not be established. Node may not be available.';
   const logOf = (texts: readonly string[]): Log => ({
     name: 'server.log',

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isIn, type Trouble, TroubleTimes } from '../../../src/tools/diagnose/model/conclusions/troubles.ts';
+import { isIn, Times, type Trouble } from '../../../src/tools/diagnose/model/conclusions/troubles.ts';
 
 const time = fc.nat(100);
 const troubles = fc.array(
@@ -17,10 +17,11 @@ const troubles = fc.array(
   { maxLength: 60 },
 );
 
-it('finds the same troubles as a search through all of them, in the same order', () => {
+it('finds the same troubles as a search through all of them, by time', () => {
   fc.assert(
-    fc.property(troubles, time, time, (all, us, laterUs) => {
-      const times = new TroubleTimes(all);
+    fc.property(troubles, time, time, (mixed, us, laterUs) => {
+      const times = new Times(mixed);
+      const all = mixed.toSorted((a, b) => a.fromUs - b.fromUs);
       expect(times.at(us)).toEqual(all.filter((trouble) => isIn(trouble, us)));
       expect(times.during(us, us + laterUs)).toEqual(
         all.filter(({ fromUs, toUs }) => fromUs <= us + laterUs && (toUs ?? Infinity) >= us),

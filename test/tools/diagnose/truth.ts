@@ -38,7 +38,9 @@ export function truthFor(less: LogReport, whole: Whole): Truth {
   const unknownUs = less.areClocksKnown ? 0 : (most - least) / 2;
   const adapted = (name: string, value: unknown): unknown => {
     if (typeof value === 'string') return keyOf(value);
-    return (name === 'fromUs' || name === 'toUs') && typeof value === 'number' ? value - shiftUs : value;
+    return ['fromUs', 'toUs', 'earliestUs', 'latestUs'].includes(name) && typeof value === 'number'
+      ? value - shiftUs
+      : value;
   };
   const plain = JSON.parse(JSON.stringify({ ...less, clocksAheadUs: undefined }), adapted) as LogReport;
   return { less: { ...plain, clocksAheadUs: aheadUs }, whole, nearUs: NEAR_US + unknownUs };

@@ -234,8 +234,8 @@ it('counts a server once that has two names', () => {
       { name: 's2.log', lines: [ran(2)] },
       { name: 's3.log', lines: [ran(3)] },
     );
-  expect(textWith(lost(2), lost(3))).toContain('10.0.0.1:7000 lost contact');
-  expect(textWith(silent, lost(2))).not.toContain('10.0.0.1:7000 lost contact');
+  expect(textWith(lost(2), lost(3))).toContain('s1 lost contact');
+  expect(textWith(silent, lost(2))).not.toContain('s1 lost contact');
 });
 
 it('says nothing about the majority of a leader that no configuration names', () => {

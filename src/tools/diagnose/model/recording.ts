@@ -49,6 +49,7 @@ export type Format =
   | 'etcd'
   | 'hashicorp'
   | 'kafka'
+  | 'systemd'
   /** The traces of etcd's Raft library, of its tests, of ShiViz, and of this project's own runs. */
   | 'etcdRaftTrace'
   | 'interaction'
@@ -111,11 +112,22 @@ type ProcessFact =
   | { readonly type: 'started' }
   /** After its start, the server has read term, vote and log from its disk. `own` tells them. */
   | { readonly type: 'stateRead' }
-  /** `ordered`: it was told to stop; false after an error of its own. A killed process writes nothing. */
-  | { readonly type: 'stopped'; readonly ordered: boolean; readonly isDiskFull?: true }
+  /** `ordered`: it was told to stop; otherwise the process or its manager may tell why it ended. */
+  | { readonly type: 'stopped'; readonly ordered: boolean; readonly why?: EndReason; readonly exitCode?: number }
+  /** The machine has started again since the line before. */
+  | { readonly type: 'booted' }
+  | { readonly type: 'timeoutSet'; readonly timeoutUs: number }
+  | { readonly type: 'complaint'; readonly what: Complaint }
   | SlowFact
   /** The server measured that its clock and the one of the peer differ by this much. */
   | { readonly type: 'clockDiffers'; readonly peer: ServerKey; readonly byUs: number };
+
+/** `dataLost`: its disk lacks what it had. `damaged`: it cannot read it. `shutDown`: in good order, for whatever reason. */
+export type EndReason = 'diskFull' | 'killed' | 'outOfMemory' | 'removed' | 'dataLost' | 'damaged' | 'shutDown';
+
+/** What a running server says outright to be wrong. */
+export type Complaint = `certificate${'' | 'Address' | 'Expired'}` | 'wrongCluster' | 'unknownHost' | StateComplaint;
+type StateComplaint = 'quota' | 'corrupt' | 'removedPeer' | 'pendingChange';
 
 /**
  * The server was slow: with its disk, with carrying out commands, with getting time of its processor, or with sending its
@@ -149,6 +161,10 @@ type RoleFact =
   /** Who leads, in the eyes of this server. */
   | { readonly type: 'leaderKnown'; readonly peer: ServerKey; readonly term: number | null }
   | { readonly type: 'leaderLost'; readonly peer: ServerKey | null; readonly term: number | null }
+  /** The peer, or the server itself if that is null, leads or led until a moment ago. The line does not tell since when. */
+  | { readonly type: 'hasLed'; readonly peer: ServerKey | null }
+  /** The server refused a client, because it knows no leader. */
+  | { readonly type: 'noLeader' }
   /** A leader starts to hand over to `peer`, or to any server if it is null. */
   | { readonly type: 'transferStarted'; readonly peer: ServerKey | null }
   | { readonly type: 'transferAborted'; readonly peer: ServerKey | null }
@@ -204,6 +220,8 @@ type ContactFact =
       readonly why: ContactProblem | null;
       /** For how long the peer has been silent already, where the line says it. */
       readonly silentUs?: number;
+      /** A stream of etcd was open, and nothing came. */
+      readonly isRead?: true;
       /** The line repeats what a check found some seconds ago. */
       readonly isLate?: true;
     }
@@ -277,6 +295,11 @@ export type MessageKind =
 
 export function placeOf({ file, line }: LinePlace): LinePlace {
   return { file, line };
+}
+
+/** The places of those lines that are there, each once. */
+export function placesOf(...lines: readonly (LinePlace | null | undefined)[]): LinePlace[] {
+  return [...new Map(lines.flatMap((one) => (one ? [[`${one.file} ${one.line}`, placeOf(one)]] : []))).values()];
 }
 
 type KeyOf = (key: ServerKey) => ServerKey;

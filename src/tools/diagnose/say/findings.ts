@@ -1,7 +1,8 @@
 import { fill } from '../../../texts/text.ts';
 import type { Texts } from '../../../texts/texts.ts';
 import type { LostElections } from '../model/conclusions/lost-elections.ts';
-import { BRIEF_US, type EndCause, type LogFinding, type Winner } from '../model/conclusions/report.ts';
+import { BRIEF_US, isOutage, type LeaderChange, type LogFinding, type Winner } from '../model/conclusions/report.ts';
+import { hasEnded, type Trouble } from '../model/conclusions/troubles.ts';
 import type { LinePlace, ServerKey } from '../model/recording.ts';
 
 /** One finding of the report about the logs of a cluster. */
@@ -29,9 +30,11 @@ export function findingText(finding: LogFinding, speaker: Speaker): string {
     case 'firstLeader':
       return winnerText(finding.after, speaker);
     case 'neverLed':
-      return found.neverLed;
+      return finding.hasElections ? found.neverLed : found.noneKnown;
     case 'leaderChange':
       return changeText(finding, speaker);
+    case 'complaint':
+      return fill(texts.clusterLogs.complaints[finding.what], { servers: names(finding.servers) });
     case 'electionsLost':
       return electionsText(finding.lost, speaker);
     case 'memberChanged':
@@ -67,42 +70,128 @@ function troubleText(finding: TroubleFinding, { texts, name, names, clock }: Spe
   const { type, fromUs, toUs } = finding;
   const to = toUs === null ? '' : clock(toUs);
   if (type === 'frozen') return fill(found.frozen, { servers, duration: durationText((toUs ?? fromUs) - fromUs), to });
-  if (type === 'cutOff') {
-    const isFromAll = finding.peers.length === 0;
-    const head =
-      finding.isEndUnknown === true
-        ? fill(isFromAll ? found.lostAll : found.lostContact, { servers, peers: names(finding.peers) })
-        : isFromAll
-          ? fill(toUs === null ? found.cutOffFromAllToTheEnd : found.cutOffFromAll, { servers, to })
-          : fill(toUs === null ? found.cutOffToTheEnd : found.cutOff, { servers, peers: names(finding.peers), to });
-    const more = [
-      ...(finding.isOneWay === true ? [found.oneWay] : []),
-      ...(finding.isForCertificate === true ? [found.certificate] : []),
-    ];
-    return [head, ...more].join(texts.betweenSentences);
-  }
+  if (type === 'cutOff') return cutText(finding, to, { texts, name, names, clock });
   const [missing] = finding.peers;
   const head =
     type === 'neverSeen' && missing !== undefined
       ? fill(found.neverReached, { servers, missing: name(missing), count: finding.servers.length })
-      : fill(found[type], { servers, count: finding.servers.length });
-  return toUs === null || finding.isEndUnknown === true
-    ? head
-    : head + texts.betweenSentences + fill(found.startedAgainAt, { servers, to });
+      : fill(reasonOf(finding, texts) === null ? found[type] : found.endedFor, {
+          servers,
+          count: finding.servers.length,
+          reason: reasonOf(finding, texts) ?? '',
+        });
+  const back = toUs === null || finding.isEndUnknown === true ? [] : [fill(found.startedAgainAt, { servers, to })];
+  const refused = type === 'neverSeen' && finding.why === 'closed' ? [found.refused] : [];
+  return [head, ...refused, ...failedStartsText(finding, servers, texts), ...back].join(texts.betweenSentences);
 }
 
-function changeText({ before, cause, after, fromUs, toUs }: Of<'leaderChange'>, speaker: Speaker): string {
+function cutText(finding: TroubleFinding, to: string, { texts, names }: Speaker): string {
+  const { found } = texts.clusterLogs;
+  const [lost, lasting, over] =
+    finding.peers.length === 0
+      ? [found.lostAll, found.cutOffFromAllToTheEnd, found.cutOffFromAll]
+      : [found.lostContact, found.cutOffToTheEnd, found.cutOff];
+  const head = finding.isEndUnknown === true ? lost : finding.toUs === null ? lasting : over;
+  return [
+    fill(head, { servers: names(finding.servers), peers: names(finding.peers), to }),
+    ...(finding.isOneWay === true ? [found.oneWay] : []),
+    ...(finding.isForCertificate === true ? [found.certificate] : []),
+  ].join(texts.betweenSentences);
+}
+
+/** Why a process ended, where a line says it. */
+function reasonOf({ why, exitCode }: { why?: Trouble['why'] | null; exitCode?: number }, texts: Texts): string | null {
+  const { reasons } = texts.clusterLogs;
+  if (why === 'diskFull' || why === 'closed') return null;
+  return why ? reasons[why] : exitCode === undefined ? null : fill(reasons.exit, { code: exitCode });
+}
+
+function failedStartsText({ failedStarts }: Pick<Trouble, 'failedStarts'>, servers: string, texts: Texts): string[] {
+  if (failedStarts === undefined) return [];
+  const { found, reasons } = texts.clusterLogs;
+  return [
+    fill(found.failedStarts, {
+      servers,
+      count: failedStarts.count,
+      reason: reasonOf(failedStarts, texts) ?? reasons.error,
+    }),
+  ];
+}
+
+/** Lengths that differ by less are told as one. */
+const ABOUT_US = 500_000;
+
+/** `3.3 s`, `11 to 13 s`, `at least 2.5 s` */
+export function lengthText({ fromUs, toUs, earliestUs, latestUs }: LeaderChange, endUs: number, texts: Texts): string {
+  const { lengths } = texts.clusterLogs;
+  const [leastUs, mostUs] = [(toUs ?? endUs) - fromUs, (latestUs ?? Infinity) - earliestUs];
+  const least = durationText(leastUs);
+  if (latestUs === null) return fill(lengths.atLeast, { least });
+  if (mostUs - leastUs < ABOUT_US) return least;
+  const most = durationText(mostUs);
+  if (leastUs < BRIEF_US) return fill(lengths.atMost, { most });
+  return fill(lengths.between, { least: /^\S+ s$/.test(most) ? least.replace(/ s$/, '') : least, most });
+}
+
+function changeText(change: LeaderChange, speaker: Speaker): string {
   const { texts, clock } = speaker;
   const { found } = texts.clusterLogs;
-  const gapUs = (toUs ?? Infinity) - fromUs;
-  const gap =
+  const { toUs, latestUs } = change;
+  const head =
     toUs === null
-      ? [found.noLeaderToTheEnd]
-      : gapUs < BRIEF_US
-        ? []
-        : [fill(found.noLeader, { duration: durationText(gapUs), to: clock(toUs) })];
-  const winner = after === null ? [] : [winnerText(after, speaker)];
-  return [...gap, causeText(cause, before, speaker), ...winner].join(texts.betweenSentences);
+      ? found.noLeaderToTheEnd
+      : fill(toUs === latestUs ? found.noLeader : found.noLeaderFor, {
+          duration: lengthText(change, toUs, texts),
+          to: clock(toUs),
+        });
+  const gap = toUs === null || isOutage(change, toUs) ? [head] : [];
+  return [
+    ...gap,
+    causeText(change, speaker),
+    ...sequelText(gap.length > 0 ? change : { ...change, lacksMajority: false }, speaker),
+  ].join(texts.betweenSentences);
+}
+
+/** Who led next, and why that took so long. */
+export function sequelText(change: LeaderChange, speaker: Speaker): string[] {
+  const { after, elections } = change;
+  const obstacles = obstacleText(change, speaker);
+  const lost =
+    elections === null || obstacles.length > 0
+      ? []
+      : [
+          after === null
+            ? electionsText(elections, speaker)
+            : fill(speaker.texts.clusterLogs.found.before, { text: electionsText(elections, speaker) }),
+        ];
+  return [...(after === null ? [] : [winnerText(after, speaker)]), ...obstacles, ...lost];
+}
+
+/** What else kept the cluster from having a leader, and how the processes ended that the cause only names. */
+export function obstacleText(
+  { absent, lacksMajority, before, cause }: LeaderChange,
+  { texts, name, names }: Speaker,
+): string[] {
+  const { found } = texts.clusterLogs;
+  const named = [before, ...('peers' in cause ? cause.peers : [])];
+  const others = absent.map(({ server }) => server).filter((server) => !named.includes(server));
+  const isMore = lacksMajority && others.length > 0 && cause.kind !== 'shutdown' && cause.kind !== 'majorityGone';
+  const details = absent
+    .filter(({ server }) => lacksMajority || cause.kind === 'cutOff' || server === before)
+    .slice(0, 9)
+    .flatMap((trouble) => {
+      const [servers, reason] = [name(trouble.server), trouble.server === before ? null : reasonOf(trouble, texts)];
+      const paused = trouble.kind === 'frozen' && trouble.server !== before ? [fill(found.paused, { servers })] : [];
+      return [
+        ...(reason === null ? paused : [fill(found.endedFor, { servers, count: 1, reason })]),
+        ...failedStartsText(trouble, servers, texts),
+      ];
+    });
+  const areDown = absent.every((one) => !others.includes(one.server) || hasEnded(one));
+  return [
+    ...(isMore ? [fill(areDown ? found.othersDown : found.othersAway, { servers: names(others) })] : []),
+    ...new Set(details),
+  ];
 }
 
 const SLOW_LEADER = {
@@ -113,15 +202,18 @@ const SLOW_LEADER = {
   heartbeat: 'slowHeartbeat',
 } as const;
 
-export function causeText(cause: EndCause, before: ServerKey, { texts, name, names }: Speaker): string {
+export function causeText({ cause, before, absent }: LeaderChange, { texts, name, names }: Speaker): string {
   const { causes } = texts.clusterLogs;
+  if (cause.kind === 'challenged' && cause.peer !== null && (before ?? cause.peer) === cause.peer)
+    return fill(causes.cameBack, { peer: name(cause.peer) });
+  if (before === null) return causes.nobodyKnown;
   const leader = name(before);
   switch (cause.kind) {
     case 'handOver':
       if (cause.isOrdered === null) return fill(causes.handedOver, { leader });
       return fill(cause.isOrdered ? causes.ordered : causes.stopping, { leader });
     case 'cutOff':
-      return fill(causes.cutOff, { leader, peers: names(cause.peers) });
+      return fill(cause.peers.length === 0 ? causes.quorumLost : causes.cutOff, { leader, peers: names(cause.peers) });
     case 'shutdown':
       return fill(causes.shutdown, { peers: names(cause.peers), count: cause.peers.length });
     case 'majorityGone': {
@@ -133,12 +225,16 @@ export function causeText(cause: EndCause, before: ServerKey, { texts, name, nam
     case 'slow':
       return fill(causes[SLOW_LEADER[cause.what]], { leader });
     case 'returned':
-      return fill(causes.returned, { leader, peer: name(cause.peer) });
+    case 'timeouts':
+    case 'unheard':
+      return fill(causes[cause.kind], { leader, peer: name(cause.peer) });
     case 'challenged':
       if (cause.peer === null) return fill(causes.challengedBySome, { leader });
       return fill(causes.challenged, { leader, peer: name(cause.peer) });
-    default:
-      return fill(causes[cause.kind], { leader });
+    default: {
+      const reason = reasonOf(absent.find(({ server, kind }) => server === before && kind === cause.kind) ?? {}, texts);
+      return reason === null ? fill(causes[cause.kind], { leader }) : fill(causes.endedFor, { leader, reason });
+    }
   }
 }
 

@@ -1,9 +1,18 @@
 import { listText } from '../../../texts/say/scene.ts';
 import { fill } from '../../../texts/text.ts';
 import type { Texts } from '../../../texts/texts.ts';
-import { isOrdered, type LogFinding, type LogReport, mainLeaderless, outages } from '../model/conclusions/report.ts';
+import { byWeight, isOrdered, type LogFinding, type LogReport, outages } from '../model/conclusions/report.ts';
 import type { LinePlace, ServerKey, SourceFile } from '../model/recording.ts';
-import { causeText, durationText, type FindingText, findingText, type Speaker } from './findings.ts';
+import {
+  causeText,
+  durationText,
+  type FindingText,
+  findingText,
+  lengthText,
+  obstacleText,
+  type Speaker,
+  sequelText,
+} from './findings.ts';
 import { safetySummary, violationTexts } from './violations.ts';
 
 /** A report in words: what stands above it, and one text for each finding. */
@@ -38,7 +47,7 @@ export function reportText(
   return { title, summary: summaryText(report, speaker), about: aboutText(report, speaker), violations, findings };
 }
 
-function speakerOf({ servers, fromUs, toUs }: LogReport, texts: Texts): Speaker {
+export function speakerOf({ servers, fromUs, toUs }: LogReport, texts: Texts): Speaker {
   const labels = new Map(servers.map(({ key, label }) => [key, label]));
   const name = (server: ServerKey): string => labels.get(server) ?? server;
   const isLong = dayOf(fromUs ?? 0) !== dayOf(toUs ?? 0);
@@ -61,7 +70,10 @@ function summaryText(report: LogReport, speaker: Speaker): string {
   if (report.fromUs === null) return safety.length === 0 ? summary.nothing : safety.join(texts.betweenSentences);
   const never = neverLedText(report, speaker);
   const last = lastText(report, speaker);
-  const told = never.length > 0 ? never : [...leaderlessText(report, speaker), last];
+  const alarms = alarmsOf(report).map((finding) => findingText(finding, speaker));
+  const leaderless = leaderlessText(report, speaker);
+  const rest = outages(report).length > 0 ? [...leaderless, ...alarms] : [...alarms, ...leaderless];
+  const told = never.length > 0 ? [...new Set([...never.slice(0, 1), ...alarms, ...never])] : [...rest, last];
   return [...told, ...safety].join(texts.betweenSentences);
 }
 
@@ -85,6 +97,29 @@ function aboutText(report: LogReport, { texts, names }: Speaker): string {
   return sentences.join(texts.betweenSentences);
 }
 
+/** What lines say outright to be wrong, besides what the times without a leader tell. It belongs to the answer. */
+export function alarmsOf(report: LogReport): LogFinding[] {
+  const [main] = byWeight(outages(report));
+  const isOpen = main === undefined || ['unknown', 'unheard', 'challenged'].includes(main.finding.cause.kind);
+  const isAlarm = (finding: LogFinding): boolean => {
+    if (finding.type === 'leaderChange')
+      return main === undefined && !isOrdered({ finding }) && finding.cause.kind !== 'handOver';
+    if (['neverSeen', 'cutOff'].includes(finding.type)) return main === undefined && finding.toUs === null;
+    if (finding.type === 'slow')
+      return isOpen && finding.what !== 'apply' && (finding.worstUs ?? Infinity) > report.timeoutUs / 2;
+    if (finding.type === 'failed' || finding.type === 'diskFull') return main === undefined;
+    // A server that is removed goes on for a moment.
+    if (finding.type === 'complaint')
+      return finding.what !== 'removedPeer' || (finding.toUs ?? 0) - finding.fromUs > 5 * report.timeoutUs;
+    return finding.type === 'outsider' && report.reigns.length === 0;
+  };
+  const rankOf = ({ type }: LogFinding): number => (type === 'complaint' ? 0 : 1);
+  return report.findings
+    .filter(isAlarm)
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .slice(0, 3);
+}
+
 /** If nobody ever led: that, and who is missing. */
 function neverLedText({ findings }: LogReport, speaker: Speaker): string[] {
   const never = findings.find(({ type }) => type === 'neverLed');
@@ -98,20 +133,20 @@ function leaderlessText(report: LogReport, speaker: Speaker): string[] {
   const { summary } = speaker.texts.clusterLogs;
   const { findings, showsEveryGap, shutdownFromUs } = report;
   const times = outages(report);
-  const main = mainLeaderless(times);
-  if (main?.finding.type !== 'leaderChange') {
+  const main = byWeight(times)[0];
+  if (main === undefined) {
     const isKnown = findings.some(({ type }) => type === 'leaderChange' || type === 'firstLeader');
     if (!isKnown) return [];
     return [showsEveryGap ? (shutdownFromUs === null ? summary.alwaysLed : summary.noOutage) : summary.perhapsLed];
   }
   const { finding, fromUs, toUs } = main;
-  const time = { from: speaker.clock(fromUs), duration: durationText(toUs - fromUs) };
-  const cause = causeText(finding.cause, finding.before, speaker);
-  if (times.length === 1) return [fill(summary.leaderlessOnce, time), cause, ...(showsEveryGap ? [] : [summary.more])];
+  const time = { from: speaker.clock(fromUs), duration: lengthText(finding, toUs, speaker.texts) };
+  const cause = causeText(finding, speaker);
+  const whole = [cause, ...(finding.latestUs === null ? sequelText : obstacleText)(finding, speaker)];
+  if (times.length === 1)
+    return [fill(summary.leaderlessOnce, time), ...whole, ...(showsEveryGap ? [] : [summary.more])];
   const total = times.reduce((sum, one) => sum + one.toUs - one.fromUs, 0);
-  const causes = times.map(({ finding: other }) =>
-    other.type === 'leaderChange' ? causeText(other.cause, other.before, speaker) : '',
-  );
+  const causes = times.map(({ finding: other }) => causeText(other, speaker));
   const again = causes.filter((other) => other === cause).length;
   const which = isOrdered(main) ? summary.longest : finding.toUs === null ? summary.lasting : summary.longestFailure;
   return [
@@ -120,7 +155,7 @@ function leaderlessText(report: LogReport, speaker: Speaker): string[] {
       total: durationText(total),
     }),
     fill(which, time),
-    cause,
+    ...whole,
     ...(again > 1 ? [fill(summary.sameCause, { count: again })] : []),
   ];
 }
@@ -156,18 +191,18 @@ function clockText(us: number): string {
 const CONTROL = /\p{Cc}/gu;
 const MARKDOWN = /[\\`*_[\]<>#|~&]/g;
 
-/** A report for a terminal: each finding with its time, and below it the lines that it rests on. */
+/** A report for a terminal: each finding with its time, and below it the lines that it rests on. The answer comes last. */
 export function plainReport(
   { title, summary, about, violations, findings }: ReportText,
   files: readonly SourceFile[],
 ): string {
-  const all = [...violations, ...findings];
+  const all = [...findings, ...violations];
   const width = Math.max(0, ...all.map(({ time }) => time.length)) + 2;
   const paragraphs = all.map(({ time, text, evidence }) => {
     const places = placesOf(evidence, files).map(([file, lines]) => `${file}:${lines.join(',')}`);
     return `${time.padEnd(width)}${text}\n${' '.repeat(width)}${places.join('  ')}`;
   });
-  const told = [title, summary, about, ...paragraphs].filter((text) => text !== '');
+  const told = [title, about, ...paragraphs, summary].filter((text) => text !== '');
   return `${told.map((text) => text.replace(/[^\n]+/g, visible)).join('\n\n')}\n`;
 }
 

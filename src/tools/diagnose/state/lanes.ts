@@ -1,5 +1,5 @@
 import { type CutChange, type LaneChange, pairName } from '../../../run/timeline/changes.ts';
-import { type LogReport, leaderlessTimes } from '../model/conclusions/report.ts';
+import type { LogReport } from '../model/conclusions/report.ts';
 import { isIn, type Trouble } from '../model/conclusions/troubles.ts';
 import type { Observation, Recording, ServerKey } from '../model/recording.ts';
 
@@ -10,11 +10,13 @@ import type { Observation, Recording, ServerKey } from '../model/recording.ts';
 export interface ClusterLanes {
   readonly laneChanges: readonly LaneChange[];
   readonly cutChanges: readonly CutChange[];
-  /** By server: when its log ends. A server without a log has no entry. */
+  /** By server: when its log ends. A server of which nothing is known has no entry. */
   readonly endsUs: ReadonlyMap<number, number>;
   readonly endUs: number;
   /** What servers said about the end of their logs, by time. */
   readonly logEnds: readonly LogEnd[];
+  /** Whether the servers ask before they start an election, and whether a leader steps down without a majority. */
+  readonly options: { readonly preVote: boolean; readonly checkQuorum: boolean };
 }
 
 /** The last entry of a server's log. */
@@ -33,7 +35,7 @@ export function lanesOf(recording: Recording, report: LogReport): ClusterLanes {
   const logs = seenBy(recording, report);
   const endsUs = new Map<number, number>();
   const laneChanges = report.servers.flatMap(({ key }, nth) => {
-    const log = logs.get(key) ?? [];
+    const log = withReigns(logs.get(key) ?? [], key, report);
     const last = log.at(-1);
     if (last !== undefined) endsUs.set(nth + 1, lastSignOf(report, key, last.us) - startUs);
     return changesOf(report, key, log).map((change) => ({ ...change, atUs: change.atUs - startUs, address: nth + 1 }));
@@ -43,12 +45,16 @@ export function lanesOf(recording: Recording, report: LogReport): ClusterLanes {
     cutChanges: cutsOf(report, startUs),
     endsUs,
     endUs,
+    options: {
+      preVote: laneChanges.some(({ role }) => role === 'pre-candidate'),
+      checkQuorum: report.files.some(({ format }) => format === 'etcd' || format === 'hashicorp'),
+    },
     logEnds: report.servers.flatMap(({ key }, nth) => logEndsOf(logs.get(key) ?? [], nth + 1, startUs)),
   };
 }
 
 /** An observation on the common clock. */
-type StatedFact = Pick<Observation, 'fact' | 'own'> & { readonly us: number };
+type StatedFact = Pick<Observation, 'fact' | 'own'> & { readonly us: number; readonly ledTerm?: number };
 
 /** By server, as the report has them, and with what a server says about itself. */
 function seenBy(
@@ -66,6 +72,24 @@ function seenBy(
   return logs;
 }
 
+/** Adds what other logs tell about a server: that it led, and the term of a leader that it followed without a word. */
+function withReigns(log: readonly StatedFact[], server: ServerKey, { reigns }: LogReport): StatedFact[] {
+  const told = reigns.flatMap(({ leader, term, fromUs: us, toUs, isHearsay }, nth): StatedFact[] => {
+    if (leader !== server)
+      return term === null || (log[0]?.us ?? us) >= us
+        ? []
+        : [{ us: us + SOON_US, fact: { type: 'stateTold' }, ledTerm: term }];
+    const next = toUs === null ? reigns[nth + 1] : undefined;
+    const end: StatedFact[] =
+      next && next.leader !== server ? [{ us: next.fromUs, fact: { type: 'role', role: 'follower', term: null } }] : [];
+    return isHearsay ? [{ us, fact: { type: 'role', role: 'leader', term } }, ...end] : [];
+  });
+  return [...log, ...told].sort((a, b) => a.us - b.us);
+}
+
+/** Followers hear of a new leader within this time. */
+const SOON_US = 50_000;
+
 function logEndsOf(log: readonly StatedFact[], address: number, startUs: number): LogEnd[] {
   return log.flatMap(({ us, own }) =>
     own?.lastIndex === undefined || own.lastTerm === undefined
@@ -74,19 +98,21 @@ function logEndsOf(log: readonly StatedFact[], address: number, startUs: number)
   );
 }
 
-/** That a process is gone is known also after the last line of its log. */
-function lastSignOf({ troubles, toUs }: LogReport, server: ServerKey, lastUs: number): number {
+/** That a process is gone is known also after the last line of its log, and a healthy server has nothing to write. */
+function lastSignOf({ troubles, toUs, lastLeader, servers }: LogReport, server: ServerKey, lastUs: number): number {
   const isGone = troubles.some((trouble) => trouble.server === server && trouble.toUs === null);
-  return isGone ? (toUs ?? lastUs) : lastUs;
+  const isQuiet = lastLeader !== null && servers.some(({ key, hasLog }) => key === server && hasLog);
+  return isGone || isQuiet ? (toUs ?? lastUs) : lastUs;
 }
 
 type OwnChange = Omit<LaneChange, 'step' | 'address'>;
 
 /** How a server stood from when on: its role and term from its own lines, and whether it ran from what the report found. */
 function changesOf({ troubles }: LogReport, server: ServerKey, log: readonly StatedFact[]): OwnChange[] {
-  const [first] = log;
-  if (first === undefined) return [];
-  const own = troubles.filter((trouble) => trouble.server === server && trouble.kind !== 'cutOff');
+  const own = troubles.filter(
+    (trouble) =>
+      trouble.server === server && trouble.kind !== 'neverSeen' && (log.length > 0 || trouble.kind !== 'cutOff'),
+  );
   const edges = edgesOf(own).map((us) => ({ us, fact: null }));
   const times = [...log, ...edges].sort((a, b) => a.us - b.us);
   const troublesAt = sweep(own);
@@ -95,7 +121,10 @@ function changesOf({ troubles }: LogReport, server: ServerKey, log: readonly Sta
   for (const event of times) {
     const { us, fact } = event;
     if (fact !== null) standing = standingAfter(standing, event, server);
-    const [trouble] = troublesAt(us);
+    const now = troublesAt(us);
+    if (fact !== null && now.length === 0 && standing.role === 'follower')
+      standing = { ...standing, term: Math.max(standing.term, event.ledTerm ?? 0) };
+    const trouble = now.find(({ kind }) => kind !== 'cutOff');
     const state = trouble === undefined ? 'up' : trouble.kind === 'frozen' ? 'paused' : 'down';
     const last = changes.at(-1);
     if (last?.state === state && last.term === standing.term && last.role === standing.role) continue;
@@ -183,25 +212,13 @@ export interface TimeSpan {
   readonly toUs: number;
 }
 
-export interface Leadership {
-  /** Who led when. The servers have the numbers 1, 2, ... in the order of the report. */
-  readonly reigns: readonly (TimeSpan & { readonly address: number })[];
-  /** When nobody led. */
-  readonly leaderless: readonly TimeSpan[];
-}
-
-/** Who led when, for all servers together: a leader that is cut off leads no longer, though it may not know it yet. */
-export function leadersOf(report: LogReport): Leadership {
-  const startUs = report.fromUs ?? 0;
-  const endUs = report.toUs ?? startUs;
-  const addresses = new Map(report.servers.map(({ key }, nth) => [key, nth + 1]));
-  const gaps = leaderlessTimes(report);
-  let nextGap = 0;
-  const reigns = report.reigns.map(({ leader, fromUs, toUs }, nth) => {
-    while ((gaps[nextGap]?.fromUs ?? Infinity) < fromUs) nextGap++;
-    const ends = [toUs, gaps[nextGap]?.fromUs, report.reigns[nth + 1]?.fromUs, endUs];
-    const end = Math.min(...ends.map((us) => us ?? Infinity));
-    return { address: addresses.get(leader) ?? 0, fromUs: fromUs - startUs, toUs: end - startUs };
-  });
-  return { reigns, leaderless: gaps.map(({ fromUs, toUs }) => ({ fromUs: fromUs - startUs, toUs: toUs - startUs })) };
+/** The members of the cluster at a time, with their numbers. All servers, if no line tells the configuration. */
+export function membersAt({ servers, configurations, fromUs }: LogReport, atUs: number) {
+  const { now } = configurations.findLast(({ us }) => us <= (fromUs ?? 0) + atUs) ?? configurations[0] ?? {};
+  const all = servers.map((server, nth) => ({
+    ...server,
+    address: nth + 1,
+    isVoter: now?.voters.includes(server.key) ?? true,
+  }));
+  return all.filter(({ key, isVoter }) => isVoter || now?.learners.includes(key));
 }

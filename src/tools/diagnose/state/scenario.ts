@@ -1,7 +1,8 @@
 import { majorityOf } from '../../../raft/configuration.ts';
 import type { PlacedActionJson, Scenario, ServerJson } from '../../../run/scenario/types.ts';
+import { pairName } from '../../../run/timeline/changes.ts';
 import type { Incident } from './incident.ts';
-import { type ClusterLanes, cutAt, type LogEnd, standingsAt } from './lanes.ts';
+import { type ClusterLanes, cutAt, type LogEnd, membersAt, standingsAt } from './lanes.ts';
 
 /** Scenarios have no more servers, and no longer names. */
 export const MOST_SERVERS = 9;
@@ -12,50 +13,51 @@ const MOST_ENTRIES = 8;
 type State = NonNullable<ServerJson['state']>;
 
 /**
- * A run that starts as the cluster stood at a moment: terms, roles, who ran, who reached whom and, as far as the logs tell
+ * A run that starts as the cluster stood at a moment: members, options, terms, roles, who ran, who reached whom and, as far as the logs tell
  * it, whose log was ahead. What came before in the logs is one entry.
  */
 export function scenarioAt({ report, lanes }: Incident, atUs: number, title: string): Scenario {
   const standings = standingsAt(lanes, atUs);
-  const servers = report.servers.slice(0, MOST_SERVERS);
+  const servers = membersAt(report, atUs)
+    .slice(0, MOST_SERVERS)
+    .map((member, nth) => ({ ...member, id: `S${nth + 1}`, standing: standings.get(member.address) }));
   const ends = logEndsAt(lanes, atUs);
-  const terms = [...standings.values()].map(({ term }) => term);
-  const highest = Math.max(1, ...terms, ...[...ends.values()].map(({ term }) => term));
-  const leader = [...standings.values()].find(
-    ({ role, state, term, address }) =>
-      role === 'leader' && state !== 'down' && term === Math.max(...terms) && address <= servers.length,
-  );
-  const voters = servers.flatMap((_, nth) =>
-    leader !== undefined && standings.get(nth + 1)?.term === leader.term ? [`S${nth + 1}`] : [],
-  );
+  const highest = Math.max(1, ...[...standings.values(), ...ends.values()].map(({ term }) => term));
+  const leader = servers
+    .filter(({ standing, isVoter }) => isVoter && standing?.role === 'leader' && standing.state !== 'down')
+    .sort((a, b) => (b.standing?.term ?? 0) - (a.standing?.term ?? 0))[0];
+  const ledTerm = leader?.standing?.term || highest;
+  const voters = servers.filter(({ isVoter }) => isVoter);
+  const votes = voters.filter(({ standing }) => (standing?.term || ledTerm) === ledTerm).map(({ id }) => id);
   // Whoever is still in an older term cannot have voted. Too few in the term of the leader: the logs miss something.
-  const isElected = voters.length >= majorityOf(servers.length);
-  const cuts = [...cutAt(lanes, atUs)].map((pair) => pair.split('-').map(Number));
+  const isElected = leader !== undefined && votes.length >= majorityOf(voters.length);
+  const cut = cutAt(lanes, atUs);
+  const neverSeen = report.troubles.flatMap(({ kind, server }) => (kind === 'neverSeen' ? [server] : []));
   return {
     raftlight: 1,
     title,
-    servers: servers.map(({ label }, nth) => {
-      const standing = standings.get(nth + 1);
-      const log = logOf(leader?.address === nth + 1 ? newestOf(ends, leader.term) : ends.get(nth + 1), ends);
+    servers: servers.map(({ id, key, label, address, standing }) => {
+      // A follower seldom says where its log ends, but has what its leader has.
+      const isUpToDate = isElected && votes.includes(id) && standing?.state !== 'down';
+      const log = logOf(isUpToDate ? newestOf(ends, ledTerm) : ends.get(address), ends);
       const state: State = {
-        currentTerm: Math.max(1, standing?.term || highest, ...log.map(({ term }) => term)),
+        currentTerm: Math.max(standing?.term || ledTerm, ...log.map(({ term }) => term)),
         log,
-        ...((standing === undefined || standing.state === 'down') && { down: true }),
-        ...(isElected && voters.includes(`S${nth + 1}`) && { votedFor: `S${leader?.address}` }),
-        ...(isElected && leader?.address === nth + 1 && { role: 'leader', votes: voters }),
+        ...((standing?.state === 'down' || neverSeen.includes(key)) && { down: true }),
+        ...(isElected && votes.includes(id) && { votedFor: leader.id }),
+        ...(isElected && leader.id === id && { role: 'leader', votes }),
       };
-      return { id: `S${nth + 1}`, label: label.slice(0, LONGEST_LABEL), state };
+      return { id, label: label.slice(0, LONGEST_LABEL), state };
     }),
+    ...(voters.length < servers.length && { configuration: voters.map(({ id }) => id) }),
     clients: 1,
-    raft: { noOpOnElection: true },
-    actions: [
-      ...cuts
-        .filter((pair) => pair.every((address) => address <= servers.length))
-        .map(([one, other]): PlacedActionJson => ({ at: 0, do: 'cut', from: `S${one}`, to: `S${other}`, both: true })),
-      ...servers.flatMap((_, nth): PlacedActionJson[] =>
-        standings.get(nth + 1)?.state === 'paused' ? [{ at: 0, do: 'pause', server: `S${nth + 1}` }] : [],
-      ),
-    ],
+    raft: { noOpOnElection: true, ...lanes.options },
+    actions: servers.flatMap(({ id, address, standing }): PlacedActionJson[] => [
+      ...servers
+        .filter((other) => other.address > address && cut.has(pairName(address, other.address)))
+        .map((other): PlacedActionJson => ({ at: 0, do: 'cut', from: id, to: other.id, both: true })),
+      ...(standing?.state === 'paused' ? [{ at: 0, do: 'pause', server: id } as const] : []),
+    ]),
   };
 }
 

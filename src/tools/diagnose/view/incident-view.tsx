@@ -1,17 +1,20 @@
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { appStore } from '../../../page/state/hooks.ts';
 import { closePlace } from '../../../page/state/place.ts';
 import { useText } from '../../../page/state/text.ts';
 import { CheckField } from '../../../page/windows/fields.tsx';
 import { parseScenario } from '../../../run/scenario/parse.ts';
-import { leaderlessTimes, mainLeaderless } from '../model/conclusions/report.ts';
+import { fill } from '../../../texts/text.ts';
+import { byWeight, type LeaderChange, type LogFinding, type LogReport, outages } from '../model/conclusions/report.ts';
 import { neutralReport } from '../model/recording.ts';
-import { reportText } from '../say/report.ts';
+import { causeText, type FindingText, findingText, lengthText, sequelText } from '../say/findings.ts';
+import { alarmsOf, type ReportText, reportText, speakerOf } from '../say/report.ts';
 import type { Incident, QuotedLines } from '../state/incident.ts';
+import { membersAt } from '../state/lanes.ts';
 import { MOST_SERVERS, scenarioAt } from '../state/scenario.ts';
 import { CopyReport } from './copy-report.tsx';
-import { Findings, type ShownFinding } from './findings.tsx';
+import { Findings, Lines } from './findings.tsx';
 import { LanesPicture } from './lanes.tsx';
 import { wholeWindow, windowAbout } from './layout.ts';
 import { MomentPicture } from './moment.tsx';
@@ -24,91 +27,199 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** The report in sentences, each of which leads to its moment, and the cluster at the moment on show. */
+/** What the headline tells: something that happened, the violation with this number, or, if null, the summary. */
+type Chosen = LogFinding | number | null;
+
+/** The failure that hurt most, the cluster at that moment, all else by weight, and the lanes of the servers. */
 export function IncidentView({ incident, quoted, children }: Props) {
   const text = useText();
   const { logsWindow: words } = text;
   const { lanes } = incident;
   const [isNeutral, setNeutral] = useState(false);
-  const [isOnlyLeaderless, setOnlyLeaderless] = useState(false);
+  const [showsLines, showLines] = useState(false);
   const report = useMemo(() => (isNeutral ? neutralReport(incident.report) : incident.report), [incident, isNeutral]);
-  const startUs = report.fromUs ?? 0;
-  const leaderless = useMemo(() => leaderlessTimes(incident.report), [incident]);
-  const [window, setWindow] = useState(() => wholeWindow(lanes.endUs));
-  const [{ about, atUs }, choose] = useState(() => {
-    const { findings } = incident.report;
-    const never = findings.find(({ type }) => type === 'neverLed');
-    const first = mainLeaderless(leaderless)?.finding ?? never ?? findings[0];
-    // Where nobody ever led, the end shows how far the servers have come.
-    const us = first?.type === 'neverLed' ? incident.report.toUs : first?.fromUs;
-    return { about: (first as object | undefined) ?? null, atUs: (us ?? startUs) - startUs };
-  });
-  const findings = isOnlyLeaderless ? leaderless.map(({ finding }) => finding) : report.findings;
   const told = useMemo(() => reportText(report, text, []), [report, text]);
-  const summary = useRef<HTMLDivElement>(null);
-  // What was pressed to open the logs is gone. The summary is what a screen reader should read.
-  useEffect(() => summary.current?.focus(), []);
-  const chooseClaim = ({ about: claim, fromUs, toUs }: ShownFinding): void => {
-    choose({ about: claim, atUs: fromUs === null ? atUs : fromUs - startUs });
-    if (fromUs === null) return;
-    const stretch = { fromUs: fromUs - startUs, toUs: (toUs ?? report.toUs ?? fromUs) - startUs };
-    setWindow((shown) => windowAbout(shown, stretch));
-  };
-  const chooseTime = (us: number): void => {
-    choose({ about: findings.findLast(({ fromUs }) => fromUs - startUs <= us) ?? null, atUs: us });
-  };
-  // To a tenth of a second, as in the report.
-  const written = (us: number): string => new Date(Math.round((startUs + us) / 100_000) * 100).toISOString();
-  const isOneDay = written(0).slice(0, 10) === written(lanes.endUs).slice(0, 10);
-  const clock = written(atUs)
-    .slice(isOneDay ? 11 : 0, 21)
-    .replace('T', ' ');
+  const { inTime, chosen, choose, step, ...time } = useChoice(incident);
+  const head = useRef<HTMLElement>(null);
+  // What was pressed to open the logs is gone. The answer is what a screen reader should read.
+  useEffect(() => head.current?.focus(), []);
+  const clock = speakerOf(report, text).clock((report.fromUs ?? 0) + time.atUs);
+  const said = useMemo(() => headOf(chosen, inTime, report, told, text), [chosen, inTime, report, told, text]);
+  // A full stop in a number or an address has no blank after it.
+  const [, headline = said.text, rest = ''] = /^(.*?(?:\. |。))(.*)/.exec(said.text) ?? [];
+  const place = (inTime as readonly Chosen[]).indexOf(chosen);
   return (
     <>
-      <div className="place-row">
-        {children}
-        <CopyReport report={report} lanes={lanes} window={window} />
-        <CheckField label={words.neutral} checked={isNeutral} onChange={setNeutral} />
-        {leaderless.length > 0 && (
-          <CheckField label={words.onlyLeaderless} checked={isOnlyLeaderless} onChange={setOnlyLeaderless} />
-        )}
-      </div>
-      <div className="diagnose-summary" tabIndex={-1} ref={summary}>
-        <h1>{told.summary}</h1>
-        <small>{told.about}</small>
-      </div>
-      <div className="diagnose-parts">
-        <Findings
-          report={report}
-          findings={findings}
-          quoted={isNeutral ? null : quoted}
-          chosen={about}
-          onChoose={chooseClaim}
-        />
-        <section className="diagnose-moment" aria-label={words.moment}>
-          <p className="place-row">
-            <strong>
-              {words.moment} {clock}
-            </strong>
-            <Button
-              className="button"
-              title={words.playAbout}
-              onClick={() => play({ report, lanes }, atUs, clock, text)}
-            >
-              {words.play}
+      <hgroup tabIndex={-1} ref={head} aria-live="polite">
+        <p>{said.time}</p>
+        <h1 className={typeof chosen === 'number' ? 'diagnose-violation' : undefined}>
+          {said.length}
+          {headline}
+        </h1>
+      </hgroup>
+      <MomentPicture report={report} lanes={lanes} atUs={time.atUs} />
+      <section className="diagnose-report" aria-label={told.title}>
+        <p>{rest}</p>
+        <div className="place-row">
+          <Button
+            className="button primary"
+            title={words.playAbout}
+            onClick={() => play({ report, lanes }, time.atUs, clock, text)}
+          >
+            {words.play}
+          </Button>
+          <Button className="button" aria-pressed={showsLines} onClick={() => showLines(!showsLines)}>
+            {words.showLines}
+          </Button>
+          <CopyReport report={report} lanes={lanes} window={time.window} />
+        </div>
+        {showsLines && <Lines report={report} lines={said.evidence} quoted={isNeutral ? null : quoted} />}
+        <div hidden={showsLines}>
+          <Others
+            report={report}
+            told={told}
+            chosen={chosen}
+            onChoose={(next) => {
+              choose(next);
+              head.current?.focus();
+            }}
+          />
+        </div>
+        <p>
+          <small>{told.about}</small>
+        </p>
+        <div className="place-row">
+          {children}
+          <CheckField label={words.neutral} checked={isNeutral} onChange={setNeutral} />
+        </div>
+      </section>
+      <LanesPicture report={report} lanes={lanes} {...time}>
+        <p>
+          {place >= 0 && <b>{words.outage(place + 1, inTime.length)}</b>} <time>{clock}</time>
+        </p>
+        {inTime.length > 1 && (
+          <p>
+            <Button className="button" aria-label={words.previous} onClick={() => step(-1)}>
+              ←
+            </Button>
+            <Button className="button" aria-label={words.next} onClick={() => step(1)}>
+              →
             </Button>
           </p>
-          <MomentPicture report={report} lanes={lanes} atUs={atUs} />
-        </section>
-        <LanesPicture
-          report={report}
-          lanes={lanes}
-          window={window}
-          atUs={atUs}
-          onTime={chooseTime}
-          onWindow={setWindow}
+        )}
+      </LanesPicture>
+    </>
+  );
+}
+
+/** What is chosen, the moment on show and the time in sight. The arrow keys go from one outage to the next. */
+function useChoice({ report, lanes }: Incident) {
+  const startUs = report.fromUs ?? 0;
+  const inTime = useMemo(() => outages(report).map(({ finding }) => finding), [report]);
+  const viewOf = (chosen: Chosen, window = wholeWindow(lanes.endUs)) => {
+    const us = typeof chosen === 'number' ? report.safety.violations[chosen]?.atUs : chosen?.fromUs;
+    if (us === undefined || us === null) return { chosen, window, atUs: lanes.endUs };
+    const [fromUs, toUs] = [
+      us - startUs,
+      (typeof chosen === 'number' ? us : (chosen?.toUs ?? report.toUs ?? us)) - startUs,
+    ];
+    // Servers that fail together do so a moment apart.
+    return {
+      chosen,
+      window: windowAbout(window, { fromUs, toUs }),
+      atUs: fromUs + Math.min(300_000, (toUs - fromUs) / 2),
+    };
+  };
+  const [view, setView] = useState(() =>
+    viewOf(report.safety.violations.length > 0 ? 0 : (byWeight(outages(report))[0]?.finding ?? null)),
+  );
+  const choose = (chosen: Chosen): void => setView(viewOf(chosen, view.window));
+  const step = (by: 1 | -1): void => {
+    const others = inTime.filter((one) => one !== view.chosen && by * (one.fromUs - startUs - view.atUs) > 0);
+    choose(others.at(by > 0 ? 0 : -1) ?? view.chosen);
+  };
+  useEffect(() => {
+    const onKey = ({ key, altKey, metaKey, target }: KeyboardEvent): void => {
+      if (altKey || metaKey || (target instanceof Element && target.closest('input, dialog, [role=menu]'))) return;
+      if (key === 'ArrowLeft' || key === 'ArrowRight') step(key === 'ArrowLeft' ? -1 : 1);
+    };
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
+  });
+  const onTime = (atUs: number): void => {
+    const outage = inTime.find(({ fromUs, toUs }) => fromUs <= startUs + atUs && startUs + atUs <= (toUs ?? Infinity));
+    setView({ ...view, atUs, chosen: outage ?? view.chosen });
+  };
+  const onWindow = useCallback((window: typeof view.window) => setView((before) => ({ ...before, window })), []);
+  return { ...view, inTime, choose, step, onTime, onWindow };
+}
+
+function headOf(
+  chosen: Chosen,
+  inTime: readonly LeaderChange[],
+  report: LogReport,
+  told: ReportText,
+  texts: ReturnType<typeof useText>,
+): FindingText & { readonly length?: string } {
+  if (chosen === null || typeof chosen === 'number') {
+    const evidence = [...alarmsOf(report), ...report.findings.slice(-3)].flatMap((finding) => finding.evidence);
+    return told.violations[chosen ?? -1] ?? { time: told.title, text: told.summary, evidence };
+  }
+  const speaker = speakerOf(report, texts);
+  const [time, { evidence }] = [speaker.clock(chosen.fromUs), chosen];
+  if (chosen.type !== 'leaderChange' || !inTime.includes(chosen))
+    return { time, text: findingText(chosen, speaker), evidence };
+  const { found } = texts.clusterLogs;
+  const duration = lengthText(chosen, report.toUs ?? 0, texts);
+  return {
+    time: texts.logsWindow.oneOf(inTime.length, time, chosen.latestUs === null ? '' : speaker.clock(chosen.latestUs)),
+    length:
+      fill(chosen.toUs === null ? found.noLeaderToTheEnd : found.noLeaderFor, { duration }) + texts.betweenSentences,
+    text: [causeText(chosen, speaker), ...sequelText(chosen, speaker)].join(texts.betweenSentences),
+    evidence,
+  };
+}
+
+/** What else matters: broken rules, what lines say to be wrong, and the other outages. All else is behind one line. */
+function Others(props: {
+  readonly report: LogReport;
+  readonly told: ReportText;
+  readonly chosen: Chosen;
+  readonly onChoose: (chosen: Chosen) => void;
+}) {
+  const { report, told, chosen, onChoose } = props;
+  const texts = useText();
+  const speaker = speakerOf(report, texts);
+  const [longest, alarms, rest] = useMemo(() => {
+    const main = byWeight(outages(report)).map(({ finding }) => finding);
+    const urgent = main.length === 0 ? [] : alarmsOf(report);
+    const shown = new Set([...main, ...urgent]);
+    return [main, urgent, report.findings.filter((finding) => !shown.has(finding))] as const;
+  }, [report]);
+  const others = longest.filter((one) => one !== chosen);
+  const byTime = (finding: LogFinding) => [speaker.clock(finding.fromUs), findingText(finding, speaker)] as const;
+  return (
+    <>
+      <div className="diagnose-violation">
+        <Findings
+          things={[...told.violations.keys()].filter((nth) => nth !== chosen)}
+          first={5}
+          wordsOf={(nth) => [told.violations[nth]?.time ?? '', told.violations[nth]?.text ?? '']}
+          onChoose={onChoose}
         />
       </div>
+      <Findings things={alarms.filter((one) => one !== chosen)} first={5} wordsOf={byTime} onChoose={onChoose} />
+      {others.length > 0 && <h2>{texts.logsWindow.moreOutages(others.length)}</h2>}
+      <Findings
+        things={others}
+        first={5}
+        wordsOf={(one) => [lengthText(one, report.toUs ?? 0, texts), causeText(one, speaker)]}
+        onChoose={onChoose}
+      />
+      <details open={longest.length === 0} hidden={rest.length === 0}>
+        <summary>{texts.logsWindow.otherEvents(rest.length)}</summary>
+        <Findings things={rest} first={100} wordsOf={byTime} chosen={chosen} onChoose={onChoose} />
+      </details>
     </>
   );
 }
@@ -119,7 +230,7 @@ function play(incident: Incident, atUs: number, time: string, { logsWindow }: Re
   if (!read.ok) throw new Error(JSON.stringify(read.error));
   const store = appStore.getState();
   store.openScenario(read.value, { kind: 'custom' });
-  const left = Math.max(0, incident.report.servers.length - MOST_SERVERS);
+  const left = Math.max(0, membersAt(incident.report, atUs).length - MOST_SERVERS);
   store.setNotice({ kind: 'info', text: logsWindow.playNote(left) });
   closePlace();
 }

@@ -1,4 +1,4 @@
-import { type MouseEvent, type RefObject, useCallback, useEffect, useId, useMemo, useRef } from 'react';
+import { type MouseEvent, type ReactNode, type RefObject, useCallback, useEffect, useId, useMemo, useRef } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { useSize } from '../../../page/shared/use-size.ts';
 import { useText } from '../../../page/state/text.ts';
@@ -16,12 +16,15 @@ import {
 } from '../../../picture/layout/space-time.ts';
 import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
 import { usePatterns } from '../../../picture/marks/patterns.ts';
-import type { LogReport } from '../model/conclusions/report.ts';
-import { type ClusterLanes, leadersOf, type TimeSpan } from '../state/lanes.ts';
-import { barsPath, changesInSight, clockTicks, wholeWindow } from './layout.ts';
+import { byWeight, type LogReport, leaderlessTimes } from '../model/conclusions/report.ts';
+import { lengthText } from '../say/findings.ts';
+import type { ClusterLanes, TimeSpan } from '../state/lanes.ts';
+import { barsPath, changesInSight, clockTicks, LETTER, shortened, wholeWindow } from './layout.ts';
 
 interface Props extends LanesShown {
   readonly atUs: number;
+  /** What leads from one outage to the next. */
+  readonly children: ReactNode;
   readonly onTime: (atUs: number) => void;
   readonly onWindow: (window: TimeWindow) => void;
 }
@@ -29,7 +32,7 @@ interface Props extends LanesShown {
 const ZOOM_STEP = 2;
 
 /** The lanes of all servers: a click chooses a moment, the wheel zooms, and dragging moves through time. */
-export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow }: Props) {
+export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow, children }: Props) {
   const { logsWindow, spacetime } = useText();
   const [box, size] = useSize<HTMLDivElement>();
   const svg = useRef<SVGSVGElement>(null);
@@ -43,8 +46,8 @@ export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow }: 
   const x = xOf(frame, atUs);
   return (
     <section className="diagnose-lanes" aria-label={logsWindow.lanes}>
-      <div className="place-row">
-        <p>{logsWindow.legend}</p>
+      <div className="diagnose-steps">
+        {children}
         <Button className="place-link" aria-label={spacetime.zoomOut} onClick={() => zoomBy(1 / ZOOM_STEP)}>
           −
         </Button>
@@ -55,10 +58,10 @@ export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow }: 
           {logsWindow.wholeTime}
         </Button>
       </div>
-      <div ref={box}>
+      <div ref={box} title={logsWindow.legend} style={{ height: 60 + Math.min(240, 34 * report.servers.length) }}>
         <Drawing ref={svg} {...size} {...roleProps('img', logsWindow.lanesAbout)} onClick={choose}>
           <LanesDrawing report={report} lanes={lanes} frame={frame} />
-          <line className="diagnose-now" x1={x} x2={x} y1={0} y2={frame.bottom} />
+          {x >= frame.left && <line className="diagnose-now" x1={x} x2={x} y1={20} y2={frame.bottom} />}
         </Drawing>
       </div>
     </section>
@@ -94,31 +97,40 @@ export interface LanesShown {
 /** Where the lanes of a report lie in a drawing of this size. */
 export function logFrame(size: Size, { report, window }: Pick<LanesShown, 'report' | 'window'>): SpaceTimeFrame {
   const addresses = report.servers.map((_, nth) => nth + 1);
-  return { ...spaceTimeFrame(size, addresses, window), left: 0 };
+  const letters = Math.max(9, ...report.servers.map(({ label }) => label.length));
+  return { ...spaceTimeFrame(size, addresses, window), left: Math.min(size.width / 4, letters * LETTER + 12) };
 }
 
-/** What each server was over time, as the diagram of a run shows it; above it who led, and when nobody did. */
+/** What each server was over time, as the diagram of a run shows it; above it how long nobody led. */
 export function LanesDrawing({
   report,
   lanes,
   frame,
 }: Omit<LanesShown, 'window'> & { readonly frame: SpaceTimeFrame }) {
-  const { logsWindow, spacetime } = useText();
+  const texts = useText();
+  const { logsWindow, spacetime } = texts;
   const clip = useId();
-  const { endsUs, endUs } = lanes;
-  const { reigns, leaderless: gaps } = useMemo(() => leadersOf(report), [report]);
+  const { endUs } = lanes;
+  const gaps = useMemo(() => {
+    const startUs = report.fromUs ?? 0;
+    return leaderlessTimes(report).map(({ finding, fromUs, toUs }) => ({
+      finding,
+      fromUs: fromUs - startUs,
+      toUs: toUs - startUs,
+    }));
+  }, [report]);
   const drawn = useMemo(() => {
     const story = { ...lanes, laneChanges: changesInSight(frame, lanes.laneChanges) };
     return <Marks marks={laneMarks(frame, story, { ...spacetime, down: logsWindow.notRunning }).flat()} />;
   }, [frame, lanes, spacetime, logsWindow]);
-  const headings = headingsOf(frame, [
-    ...reigns.map((reign) => ({ ...reign, text: logsWindow.leads(report.servers[reign.address - 1]?.label ?? '') })),
-    ...gaps.map((gap) => ({ ...gap, text: logsWindow.noLeader })),
-  ]);
+  const headings = useMemo(
+    () => headingsOf(frame, byWeight(gaps), ({ finding }) => lengthText(finding, report.toUs ?? 0, texts)),
+    [frame, gaps, report, texts],
+  );
   return (
     <g className="diagnose-drawing">
       <clipPath id={clip}>
-        <rect width={frame.right} height={frame.bottom} />
+        <rect x={frame.left} width={frame.right - frame.left} height={frame.bottom} />
       </clipPath>
       {clockTicks(frame, report.fromUs ?? 0).map(({ x, label }) => (
         <text key={x} className="diagnose-tick" x={x} y={frame.bottom + 17}>
@@ -139,9 +151,19 @@ export function LanesDrawing({
           </text>
         ))}
       </g>
-      {report.servers.map(({ key, label }, nth) => (
-        <text key={key} className="diagnose-lane-name" x={4} y={laneY(frame, nth + 1) - 13}>
-          {label} {!endsUs.has(nth + 1) && <tspan>{logsWindow.noLog}</tspan>}
+      {gaps.length > 0 && (
+        <text className="diagnose-unknown-end" y="14">
+          {logsWindow.noLeader}
+        </text>
+      )}
+      {report.servers.map(({ key, label, hasLog }, nth) => (
+        <text key={key} className="diagnose-lane-name" y={laneY(frame, nth + 1) + (hasLog ? 4 : -2)}>
+          {shortened(label, Math.floor((frame.left - 8) / LETTER))}
+          {!hasLog && (
+            <tspan x="0" dy="13">
+              {logsWindow.noLog}
+            </tspan>
+          )}
         </text>
       ))}
     </g>
@@ -161,16 +183,26 @@ function unknownEnds(frame: SpaceTimeFrame, { servers, troubles, fromUs }: LogRe
   return ends.filter(({ x, y }, nth) => ends.findIndex((end) => end.x === x && end.y === y) === nth);
 }
 
-/** Of a letter, px. */
-const LETTER = 8;
 /** For the words after a cut, px. */
 const ROOM = 90;
 
-/** What stands above stretches of time, where there is room for it. */
-function headingsOf(frame: SpaceTimeFrame, stretches: readonly (TimeSpan & { readonly text: string })[]) {
-  return stretches.flatMap(({ fromUs, toUs, text }) => {
-    const from = Math.max(frame.left, xOf(frame, fromUs));
-    const to = Math.min(frame.right, xOf(frame, toUs));
-    return to - from < text.length * LETTER ? [] : [{ x: (from + to) / 2, text }];
-  });
+/** What stands above stretches of time. Where two texts would touch, the earlier in the list stays. */
+function headingsOf<T extends TimeSpan>(
+  frame: SpaceTimeFrame,
+  stretches: readonly T[],
+  textOf: (stretch: T) => string,
+) {
+  const placed: { x: number; half: number; text: string }[] = [];
+  for (const stretch of stretches) {
+    const [from, to] = [
+      Math.max(frame.left, xOf(frame, stretch.fromUs)),
+      Math.min(frame.right, xOf(frame, stretch.toUs)),
+    ];
+    if (to < from) continue;
+    const text = textOf(stretch);
+    const half = ((text.length + 1) * LETTER) / 2;
+    const x = Math.max(frame.left + half, Math.min(frame.right - half, (from + to) / 2));
+    if (placed.every((other) => Math.abs(other.x - x) >= other.half + half)) placed.push({ x, half, text });
+  }
+  return placed;
 }

@@ -1,7 +1,7 @@
 import { utcTicks } from 'd3';
 import type { Point, Size } from '../../../picture/layout/point.ts';
 import { type SpaceTimeFrame, type TimeWindow, xOf } from '../../../picture/layout/space-time.ts';
-import type { LaneChange } from '../../../run/timeline/changes.ts';
+import { type LaneChange, pairName } from '../../../run/timeline/changes.ts';
 import type { TimeSpan } from '../state/lanes.ts';
 
 /** Logs go on for hours or days, and what matters in them takes a second. These say what a diagram shows of them. */
@@ -60,6 +60,8 @@ export function barsPath(frame: SpaceTimeFrame, stretches: readonly TimeSpan[]):
   return path;
 }
 
+/** Of a letter, px. */
+export const LETTER = 8;
 const TICK_WIDTH = 110;
 /** Half of the longest text of a tick. */
 const HALF_TICK = 36;
@@ -73,10 +75,12 @@ export function clockTicks(frame: SpaceTimeFrame, startUs: number): { readonly x
   const times = utcTicks(new Date(fromUs / 1000), new Date((fromUs + window.spanUs) / 1000), count);
   const written = times.map((time) => time.toISOString());
   const end = written.every((text) => text.endsWith(':00.000Z')) ? 16 : written.every(isWhole) ? 19 : 23;
+  let freeX = -Infinity;
   return times.flatMap((time, nth) => {
     const text = written[nth] ?? '';
     const x = xOf(frame, time.getTime() * 1000 - startUs);
-    if (x < left + HALF_TICK || x > right - HALF_TICK) return [];
+    if (x < left + HALF_TICK || x > right - HALF_TICK || x < freeX) return [];
+    freeX = x + (end - 11) * LETTER;
     const isNewDay = window.spanUs > DAY_US / 2 && text.endsWith('T00:00:00.000Z');
     return [{ x, label: isNewDay ? text.slice(0, 10) : text.slice(11, end) }];
   });
@@ -109,10 +113,31 @@ export function cellsFor(size: Size, count: number): Cells {
 function rowsFor({ width, height }: Size, count: number, rows: number): Cells {
   const inRow = Math.ceil(count / rows);
   const cell = { width: width / inRow, height: height / rows };
-  const scale = Math.max(0.1, Math.min(1, cell.width / CELL.width, (cell.height - WORDS) / CELL.height));
+  const scale = Math.max(0.1, Math.min(1.7, cell.width / CELL.width, (cell.height - WORDS) / CELL.height));
   const places = Array.from({ length: count }, (_, nth) => ({
     x: ((nth % inRow) + 0.5) * cell.width,
     y: Math.floor(nth / inRow) * cell.height + (cell.height - WORDS) / 2,
   }));
   return { places, scale, width: cell.width };
+}
+
+/** Names of servers mostly differ at their beginning or at their end. */
+export function shortened(name: string, most: number): string {
+  return name.length <= most
+    ? name
+    : `${name.slice(0, Math.ceil(most / 2))}…${name.slice(name.length + 1 - Math.floor(most / 2))}`;
+}
+
+/** The two rows of a cluster: the server that has lost most others with those that it still reaches, or else the leader. */
+export function sidesOf<T extends { readonly address: number }>(
+  members: readonly T[],
+  cut: ReadonlySet<string>,
+  leader: T | undefined,
+) {
+  const lostBy = ({ address: one }: T): T[] =>
+    members.filter(({ address }) => cut.has(pairName(Math.min(one, address), Math.max(one, address))));
+  const [lost = []] = members.map(lostBy).sort((a, b) => b.length - a.length);
+  const isCut = 2 * lost.length >= members.length;
+  const below = isCut ? lost : members.filter((member) => member !== (leader ?? members[0]));
+  return { rows: [members.filter((member) => !below.includes(member)), below], isCut };
 }

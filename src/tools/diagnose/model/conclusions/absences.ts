@@ -1,248 +1,236 @@
-import { type ClusterEvent, hasAny, LATE_US, within } from '../evidence/events.ts';
-import type { Certainty } from '../evidence/evidence.ts';
-import { firstSilence, isLoss, isRefused, showsContact, showsEnd } from '../evidence/signs.ts';
-import { placeOf, type ServerKey } from '../recording.ts';
-import { isIn, type Trouble } from './troubles.ts';
+import { US_PER_SECOND } from '../../../../base/time.ts';
+import { around, type ClusterEvent, hasAny, is, LATE_US, type Lines, within } from '../evidence/events.ts';
+import type { Evidence } from '../evidence/evidence.ts';
+import { firstSilence, isLate, isRefused, showsContact, showsEnd, showsMissed } from '../evidence/signs.ts';
+import { placesOf, type ServerKey } from '../recording.ts';
+import type { Reign } from './reigns.ts';
+import type { Times, Trouble } from './troubles.ts';
 
-const OUT_OF_ORDER_US = 1_000_000;
-/** If a process ends, others notice it in this time. */
-const NOTICED_US = 2_000_000;
-/** If it takes longer, something else came first. */
-const ANOTHER_CAUSE_US = 6_000_000;
+/** Whoever was told to stop has ended after this time, and whoever cannot start has failed. */
+export const STOP_US = 6_000_000;
+/** A server that nobody hears for longer than this wrote something about it, unless it was frozen. */
+const FROZEN_US = 1_500_000;
 
-/** One process of a server: from a start, or from where its log begins, to its last line. */
-interface Life {
-  readonly start: ClusterEvent | null;
-  readonly firstUs: number;
-  readonly last: ClusterEvent;
-  readonly stop: ClusterEvent | null;
+/** What is known about one server: its own lines, and those of others about it. */
+export interface ServerEvidence extends Evidence {
+  readonly server: ServerKey;
+  readonly log: Lines;
+  readonly mentions: Lines;
+  readonly voters: (us: number) => readonly ServerKey[];
 }
 
-/** What others say about the server, and how much the logs can tell. */
-type Reported = Certainty & { readonly mentions: readonly ClusterEvent[] };
+/** The times in which the process of a server did not exist. Starts that failed at once belong to the time before. */
+export function stopsOf(known: ServerEvidence): Trouble[] {
+  const stops: Trouble[] = [];
+  const ends = livesIn(known.log).flatMap((life, nth, lives) => {
+    const next = lives[nth + 1]?.[0];
+    return toldEnd(life, next, known) ?? (next ? silentEnd(life, next, known) : []);
+  });
+  for (const end of ends) {
+    const [before, { kind, why = null, fromUs, toUs }] = [stops.at(-1), end];
+    if (before?.toUs && kind === 'failed' && why !== 'killed' && fromUs - before.toUs < STOP_US) {
+      const failedStarts = { count: (before.failedStarts?.count ?? 0) + 1, why };
+      stops.splice(-1, 1, {
+        ...before,
+        toUs,
+        failedStarts,
+        evidence: before.evidence.slice(0, 2).concat(end.evidence),
+      });
+    } else stops.push(end);
+  }
+  const lastUs = Math.max(known.log.at(-1)?.us ?? 0, ...stops.slice(-1).map(({ toUs }) => toUs ?? Infinity));
+  return [...stops, ...endsAfter(lastUs, known)];
+}
 
-/** The times in which the process of a server did not exist, as far as it had existed before. */
-export function stopsOf(
-  server: ServerKey,
-  log: readonly ClusterEvent[],
-  mentions: readonly ClusterEvent[],
-  certainty: Certainty,
-): Trouble[] {
-  const lives = livesOf(log);
-  return lives.flatMap((life, nth) => {
-    const next = lives[nth + 1]?.start ?? null;
-    // If the log is cut off after the stop, others still tell when they reached the next process.
-    const isBack = ({ fact }: ClusterEvent): boolean => fact.type === 'contactRestored';
-    if (life.stop !== null) {
-      // The line that tells the next start may be missing, but whoever reads its configuration has just started.
-      const read = within(log, life.stop.us + 1, life.last.us).find(({ fact }) => fact.type === 'configuration');
-      const start = read ?? next;
-      const back = start ?? within(mentions, life.stop.us, Infinity).find(isBack) ?? null;
-      // Whoever writes long after it was told to stop has started in between.
-      const isKnown = start !== null && !hasAny(log, life.stop.us + ANOTHER_CAUSE_US, start.us - 1);
-      return [{ ...stopped(server, life.stop, back), ...(!isKnown && back !== null && { isEndUnknown: true }) }];
-    }
-    const known = { mentions, ...certainty };
-    const ends = next === null ? lastVanished(server, life.last, known) : [vanished(server, life.last, next, known)];
-    // If the log begins only just before, the line that says why may have come earlier.
-    const isLateLog = (fromUs: number): boolean => life.start === null && fromUs - life.firstUs < NOTICED_US;
-    return ends.map((end) => (isLateLog(end.fromUs) ? { ...end, kind: 'ended' } : end));
+/** The lines of each process. Lines that stand out of order may come before the start that they follow. */
+function livesIn(log: Lines): Lines[] {
+  const isEarly = ({ us }: ClusterEvent) => !is(log[0], 'started', 'stopped') && us - (log[0]?.us ?? 0) < US_PER_SECOND;
+  const starts = log.flatMap((event, nth) => (nth === 0 || (is(event, 'started') && !isEarly(event)) ? nth : []));
+  return starts.map((start, nth) => log.slice(start, starts[nth + 1]));
+}
+
+/** The process or its manager says that it ended. */
+function toldEnd(life: Lines, next: ClusterEvent | undefined, { server, mentions }: ServerEvidence): Trouble | null {
+  const lines = life.filter((event) => is(event, 'stopped'));
+  const [stop] = lines;
+  if (stop === undefined) return null;
+  // The first words tell most: a manager only sees that the process is gone.
+  const told = lines.find(({ fact }) => fact.why !== undefined && fact.why !== 'killed') ?? stop;
+  const { type: _, ordered, ...how } = stop.fact.ordered ? stop.fact : { ...lines.at(-1)?.fact, ...told.fact };
+  // The line that tells the next start may be missing, but whoever reads its configuration has just started.
+  const start = life.find((event) => event.us > stop.us && is(event, 'configuration')) ?? next;
+  const back = start ?? within(mentions, stop.us + 1, Infinity).find((event) => is(event, 'contactRestored'));
+  const hasRun = life.some(
+    (one) => one.us > stop.us + STOP_US && one.us < (start?.us ?? Infinity) && !is(one, 'stopped'),
+  );
+  // journald tells whole seconds.
+  const closed = within(mentions, stop.us, stop.us + US_PER_SECOND).find(
+    (one) => stop.us % US_PER_SECOND === 0 && showsEnd(one),
+  );
+  const kind = ordered ? 'stopped' : how.why === 'diskFull' ? how.why : 'failed';
+  const times = { fromUs: (closed ?? stop).us, toUs: back?.us ?? null, ...(hasRun && { missedUs: stop.us + STOP_US }) };
+  const trouble = { kind, server, ...times, ...how, peers: [], evidence: placesOf(stop, told, back) } as const;
+  return hasRun || back !== start ? { ...trouble, isEndUnknown: true } : trouble;
+}
+
+/** `vanished` if the logs show when the process ended, and would show why. */
+function unexplained(
+  fromUs: number,
+  earliestUs: number,
+  { server, timeoutUs, missing, doClocksDiffer }: ServerEvidence,
+) {
+  const isKnown = !doClocksDiffer && missing.noneNear(fromUs, fromUs) && fromUs - earliestUs <= 3 * timeoutUs;
+  return { kind: isKnown ? 'vanished' : 'ended', server, fromUs, earliestUs, peers: [] } as const;
+}
+
+/** The process ended without a word: after the last proof that it ran, and before others missed it. */
+function silentEnd(life: Lines, next: ClusterEvent, known: ServerEvidence): Trouble {
+  const { mentions, timeoutUs } = known;
+  const last = life.at(-1) ?? next;
+  // Of a new connection, etcd would have written itself. A server that was frozen finds old ones, and takes them for new.
+  const isHeard = (event: ClusterEvent): boolean =>
+    is(event, 'contactRestored') ? event.fact.isLate === true : showsContact(event);
+  const lastUs = (within(mentions, last.us, next.us - US_PER_SECOND).findLast(isHeard) ?? last).us;
+  // Until it closed its connections, the process ran, even if somebody missed it before.
+  const closed = within(mentions, lastUs, next.us - US_PER_SECOND).find((event) => showsEnd(event) && !isLate(event));
+  const silence = firstSilence(
+    mentions,
+    closed && !isRefused(closed) ? Math.max(lastUs, closed.us - US_PER_SECOND) : lastUs,
+    next.us,
+    timeoutUs,
+  );
+  const trouble = unexplained(silence?.sinceUs ?? next.us, silence?.earliestUs ?? lastUs, known);
+  const isClosed = within(mentions, lastUs, next.us - US_PER_SECOND / 10).some(showsEnd);
+  const why = life.some((event) => is(event, 'booted')) ? 'booted' : isClosed ? 'closed' : undefined;
+  return { ...trouble, toUs: next.us, evidence: placesOf(last, silence?.event, next), ...(why && { why }) };
+}
+
+/** Where there is no log of the server, others tell that its process had ended, and when they heard the next one. */
+function endsAfter(lastUs: number, known: ServerEvidence): Trouble[] {
+  const { log, mentions, timeoutUs } = known;
+  if (log.length === 0 && !mentions.some(showsLife)) return [];
+  const absences: { readonly aliveUs: number; readonly lines: ClusterEvent[] }[] = [{ aliveUs: lastUs, lines: [] }];
+  for (const event of within(mentions, lastUs, Infinity)) {
+    if (showsContact(event)) absences.push({ aliveUs: event.us, lines: [] });
+    else absences.at(-1)?.lines.push(event);
+  }
+  return absences.flatMap(({ aliveUs, lines }, nth): Trouble[] => {
+    const toUs = absences[nth + 1]?.aliveUs ?? null;
+    const end = lines.find(
+      (event) => showsEnd(event) && !isLate(event) && (isRefused(event) || isForGood(event, known)),
+    );
+    if (end === undefined) return [];
+    // Before its process ended, the server may have lost its network.
+    const silence = firstSilence(lines, Math.max(aliveUs, end.us - STOP_US - timeoutUs), end.us + 1, timeoutUs);
+    const { sinceUs: fromUs, earliestUs } = silence ?? { sinceUs: end.us, earliestUs: aliveUs };
+    let missedUs = end.us;
+    for (const line of lines)
+      if (is(line, 'contactLost') && line.us - missedUs < LATE_US + timeoutUs) missedUs = line.us;
+    const evidence = placesOf(log.at(-1), silence?.event, end);
+    const trouble = { ...unexplained(fromUs, earliestUs, known), toUs, missedUs, why: 'closed', evidence } as const;
+    if (toUs === null)
+      return [log.length > 0 && !isRefused(silence ? silence.event : end) ? trouble : { ...trouble, kind: 'ended' }];
+    return [{ ...trouble, kind: 'ended', isEndUnknown: true, missedUs: toUs - missedUs < LATE_US ? toUs : missedUs }];
   });
 }
 
-/**
- * Two servers that have just connected close the connection that they do not need. If the log begins only then, it does not
- * tell whether they have.
- */
-function isReplaced({ server, us }: ClusterEvent, { mentions, spans }: Reported): boolean {
-  if (spans.some((span) => span.server === server && us - span.fromUs < OUT_OF_ORDER_US)) return true;
-  return within(mentions, us - OUT_OF_ORDER_US, us).some(
-    (event) => event.server === server && event.fact.type === 'contactRestored',
-  );
+/** Connections are also closed where two servers open others, where the writer stops, and while it is frozen. */
+function isForGood({ server: writer, us }: ClusterEvent, { server, logs }: ServerEvidence): boolean {
+  const log = logs.get(writer) ?? [];
+  const isOwnAffair = (event: ClusterEvent): boolean =>
+    is(event, 'stopped') || (is(event, 'contactRestored') && event.fact.peer === server);
+  const isAtEdge = !hasAny(log, 0, us - US_PER_SECOND)
+    ? !within(log, us, us + STOP_US).some(showsMissed)
+    : !hasAny(log, us + US_PER_SECOND / 4, Infinity) && !logs.has(server);
+  return !isAtEdge && !within(log, us - US_PER_SECOND, us + US_PER_SECOND / 4).some(isOwnAffair);
 }
-
-/** The line may be about a time before the last contact. */
-function isLate({ fact }: ClusterEvent): boolean {
-  return fact.type === 'contactLost' && fact.isLate === true;
-}
-
-/** The process ended, its log does not say so, and there may be a next one. */
-function vanished(server: ServerKey, last: ClusterEvent, next: ClusterEvent | null, known: Reported): Trouble {
-  const { mentions, timeoutUs, missing } = known;
-  const untilUs = next?.us ?? Infinity;
-  const lastUs = within(mentions, last.us, untilUs - 1).findLast(showsContact)?.us ?? last.us;
-  const silence = firstSilence(mentions, lastUs, untilUs, timeoutUs);
-  const fromUs =
-    silence === null ? (next?.us ?? lastUs) : Math.min(silence.sinceUs, closedBefore(silence.event, mentions, lastUs));
-  const evidence = [last, silence?.event, next].flatMap((event) => (event ? [placeOf(event)] : []));
-  const isKnown = missing.noneNear(fromUs, fromUs) && wasNoticed(silence?.event, { server, fromUs, lastUs }, known);
-  const kind = isKnown ? 'vanished' : 'ended';
-  return { kind, server, fromUs, toUs: next?.us ?? null, peers: [], evidence };
-}
-
-/** The log of the server ends. If the process ended, too, others have to tell it. */
-function lastVanished(server: ServerKey, last: ClusterEvent, known: Reported): Trouble[] {
-  const { mentions } = known;
-  const lastUs = within(mentions, last.us, Infinity).findLast(showsContact)?.us ?? last.us;
-  const end = within(mentions, lastUs, Infinity).find((event) => tellsEnd(event, known));
-  if (end === undefined) return [];
-  const trouble = vanished(server, last, null, known);
-  // Before its process ended, the server may have lost its network.
-  if (end.us - trouble.fromUs < ANOTHER_CAUSE_US) return [trouble];
-  return [{ ...trouble, kind: 'ended', fromUs: end.us, evidence: [last, end].map(placeOf) }];
-}
-
-/** Whether others noticed the end at once. Whoever opens a connection in vain learns only then what happened before. */
-function wasNoticed(
-  sign: ClusterEvent | undefined,
-  { server, fromUs, lastUs }: { readonly server: ServerKey; readonly fromUs: number; readonly lastUs: number },
-  { spans, doClocksDiffer }: Certainty,
-): boolean {
-  if (doClocksDiffer) return false;
-  if (fromUs - lastUs < NOTICED_US) return true;
-  const isWatched = spans.some((span) => span.server !== server && span.fromUs <= lastUs && span.toUs >= fromUs);
-  return isWatched && (sign === undefined || !isRefused(sign));
-}
-
-/** Whether the line tells that the process has ended, and not only about a time before the last contact. */
-function tellsEnd(event: ClusterEvent, known: Reported): boolean {
-  return showsEnd(event) && !isLate(event) && (isRefused(event) || !isReplaced(event, known));
-}
-
-/** Whoever cannot open a connection any more may have written before that the last one was closed. */
-function closedBefore(refused: ClusterEvent, mentions: readonly ClusterEvent[], lastUs: number): number {
-  if (!isRefused(refused)) return Infinity;
-  const isClosed = ({ fact, server }: ClusterEvent): boolean =>
-    fact.type === 'contactLost' && server === refused.server;
-  return within(mentions, lastUs + 1, refused.us).find(isClosed)?.us ?? Infinity;
-}
-
-function stopped(server: ServerKey, stop: ClusterEvent, next: ClusterEvent | null): Trouble {
-  const { ordered, isDiskFull } = stop.fact.type === 'stopped' ? stop.fact : { ordered: false };
-  return {
-    kind: ordered ? 'stopped' : isDiskFull === true ? 'diskFull' : 'failed',
-    server,
-    fromUs: stop.us,
-    toUs: next?.us ?? null,
-    peers: [],
-    evidence: next === null ? [placeOf(stop)] : [placeOf(stop), placeOf(next)],
-  };
-}
-
-function livesOf(log: readonly ClusterEvent[]): Life[] {
-  const lives: { -readonly [Member in keyof Life]: Life[Member] }[] = [];
-  for (const event of log) {
-    const isStart = event.fact.type === 'started';
-    const life = lives.at(-1);
-    // Lines that stand out of order may come before the start that they follow.
-    const isEarly = life?.start === null && event.us - life.firstUs < OUT_OF_ORDER_US;
-    if (life === undefined || (isStart && !isEarly)) {
-      lives.push({
-        start: isStart ? event : null,
-        firstUs: event.us,
-        last: event,
-        stop: event.fact.type === 'stopped' ? event : null,
-      });
-      continue;
-    }
-    if (isStart) life.start = event;
-    if (event.fact.type === 'stopped') life.stop ??= event;
-    life.last = event;
-  }
-  return lives;
-}
-
-/** A server that nobody hears for longer than this wrote something about it, unless it was frozen. */
-const FROZEN_US = 1_500_000;
-/** In this time it wrote so much that some of it is there even if lines are missing. */
-const SURELY_FROZEN_US = 4_000_000;
-
-/** What is known about one server: its own lines, those of others about it, and when its process did not exist. */
-export interface ServerEvidence extends Certainty {
-  readonly server: ServerKey;
-  readonly log: readonly ClusterEvent[];
-  readonly mentions: readonly ClusterEvent[];
-  readonly stops: readonly Trouble[];
-}
-
-/** The voters of the cluster at a time. */
-export type VotersAt = (us: number) => readonly ServerKey[];
 
 /**
  * The times in which a server wrote nothing while others got no answer from it, and then went on without a start. Had it
  * run and only lost its network, it would have written that it misses its leader or its followers.
  */
-export function freezesOf(
-  { server, log, mentions, stops, timeoutUs, missing, areClocksKnown }: ServerEvidence,
-  voters: VotersAt,
-): Trouble[] {
-  // What others noticed meanwhile is known only if the clocks are.
-  if (!areClocksKnown) return [];
-  return log.flatMap((before, nth) => {
-    const after = log[nth + 1];
-    if (after === undefined || after.us - before.us < FROZEN_US || after.fact.type === 'started') return [];
-    const silence = firstSilence(mentions, before.us, after.us, timeoutUs);
-    const isWhole = missing.noneNear(before.us, after.us);
-    if (silence === null || after.us - silence.sinceUs < (isWhole ? FROZEN_US : SURELY_FROZEN_US)) return [];
-    const meanwhile = within(mentions, silence.event.us, after.us - 1);
+export function freezesOf(known: ServerEvidence, stops: Times<Trouble>, reigns: readonly Reign[]): Trouble[] {
+  const { server, log, mentions, timeoutUs, doClocksDiffer } = known;
+  return log.flatMap((after, nth): Trouble[] => {
+    const [beforeUs, toUs] = [log[nth - 1]?.us ?? 0, after.us];
+    if (doClocksDiffer || toUs - beforeUs < FROZEN_US || is(after, 'started', 'stopped')) return [];
+    const woken = within(log, toUs, toUs + US_PER_SECOND);
+    const own = ownSilence(woken, beforeUs, toUs - 2 * timeoutUs);
+    const heard = within(mentions, beforeUs, toUs - US_PER_SECOND).findLast(showsContact);
+    const silence = own ?? firstSilence(mentions, heard ? heard.us : beforeUs, toUs, timeoutUs);
+    if (silence === null || stops.at(silence.sinceUs).length > 0 || woken.some(showsStart)) return [];
+    const { sinceUs: fromUs, earliestUs, event } = silence;
     // Where a connection is closed or refused, a process has ended. A frozen one lets it wait.
-    if (meanwhile.some(showsEnd)) return [];
-    const misses = meanwhile.filter(isMissed);
-    const missedBy = new Set(misses.map((event) => event.server));
-    // The line with which it went on may be missing.
-    const mayEndEarlier = !isWhole && after.us - (misses.at(-1)?.us ?? before.us) > SURELY_FROZEN_US;
-    const others = Math.max(voters(before.us).length, voters(after.us).length) - 1;
-    const isMissedByMost = 2 * missedBy.size > others;
-    if (
-      !isMissedByMost ||
-      mayEndEarlier ||
-      meanwhile.some(showsContact) ||
-      missesOthers(after) ||
-      stops.some((stop) => isIn(stop, silence.sinceUs))
-    )
+    if (within(mentions, fromUs, toUs - US_PER_SECOND / 10).some(showsEnd)) return [];
+    if (woken.some(isSlowDisk) || (own === undefined && (nth === 0 || !hadToWrite(fromUs, toUs, reigns, known))))
       return [];
-    const evidence = [before, silence.event, after].map(placeOf);
-    return [{ kind: 'frozen' as const, server, fromUs: silence.sinceUs, toUs: after.us, peers: [], evidence }];
+    return [
+      { kind: 'frozen', server, fromUs, earliestUs, toUs, peers: [], evidence: placesOf(log[nth - 1], event, after) },
+    ];
   });
 }
 
+const isSlowDisk = (event: ClusterEvent): boolean => is(event, 'slow') && event.fact.what === 'disk';
+const showsStart = (event: ClusterEvent): boolean =>
+  is(event, 'timeoutSet', 'stateRead') || (is(event, 'configuration') && event.fact.voters.length < 2);
+
+/** A leader that goes on tells for how long it has sent no heartbeat, or why it steps down. */
+function ownSilence(woken: Lines, fromUs: number, toUs: number) {
+  const silences = woken.map((event) => {
+    const lateUs = is(event, 'slow') && event.fact.what === 'heartbeat' ? event.fact.worstUs : 0;
+    const isReason = is(event, 'contactLost') && woken.some((other) => is(other, 'quorumLost'));
+    const sinceUs = event.us - ((isReason ? event.fact.silentUs : lateUs) ?? 0);
+    return { sinceUs, earliestUs: sinceUs, event };
+  });
+  return silences.find(({ sinceUs }) => sinceUs > fromUs - US_PER_SECOND / 2 && sinceUs < toUs);
+}
+
+/** A server that runs notices that most miss it, a leader that it was replaced, and a follower that nobody leads. */
+function hadToWrite(fromUs: number, toUs: number, reigns: readonly Reign[], known: ServerEvidence): boolean {
+  const { server, log, mentions, timeoutUs, missing, voters } = known;
+  const [woken, isWhole] = [within(log, toUs, toUs + US_PER_SECOND), missing.noneNear(fromUs, toUs)];
+  // Where lines are missing, those of its elections may be among them.
+  if (
+    !isWhole &&
+    !is(
+      woken.find((event) => is(event, 'newerTerm', 'electionTimeout', 'role')),
+      'newerTerm',
+    )
+  )
+    return false;
+  if (toUs - fromUs <= Math.max(FROZEN_US, (isWhole ? 2.5 : 5) * timeoutUs)) return false;
+  const misses = within(mentions, fromUs, toUs - US_PER_SECOND / 10).filter(showsMissed);
+  const [missedBy, [reign, next]] = [new Set(misses.map((event) => event.server)).size, around(reigns, fromUs)];
+  if (2 * missedBy >= voters(fromUs).length) return true;
+  const nextUs = next ? next.fromUs : Infinity;
+  if (reign?.leader !== server)
+    return Math.max(reign?.toUs ?? Infinity, fromUs) + 3 * timeoutUs < Math.min(toUs, nextUs);
+  const isOverdue = nextUs < toUs - timeoutUs / 2 || (isWhole && missedBy > 1 && toUs - fromUs > STOP_US);
+  return isOverdue && woken.some((event) => is(event, 'role'));
+}
+
 /** A voter without a log that others miss, and that nobody ever heard. */
-export function neverSeen({ server, log, mentions, spans }: ServerEvidence, voters: VotersAt): Trouble[] {
+export function neverSeen({ server, log, mentions, spans, voters }: ServerEvidence): Trouble[] {
   // A late line may be about a time before the log of its writer begins, and before the last contact.
   const isEarly = ({ server: writer, us }: ClusterEvent): boolean =>
     spans.some((span) => span.server === writer && us - span.fromUs < LATE_US);
-  const losses = mentions.filter(
-    (event) => event.fact.type === 'contactLost' && !(event.fact.isLate === true && isEarly(event)),
-  );
+  const losses = mentions.filter((event) => is(event, 'contactLost') && !(isLate(event) && isEarly(event)));
   const [first, last] = [losses[0], losses.at(-1)];
   if (log.length > 0 || first === undefined || last === undefined || mentions.some(showsLife)) return [];
   if (!voters(last.us).includes(server)) return [];
-  const evidence = losses.slice(0, 3).map(placeOf);
   // If only one server misses it, that one may have lost its own network.
   const missedBy = new Set(losses.map((loss) => loss.server));
   const peers = missedBy.size === 1 ? [...missedBy] : [];
   // It was missed from the start, although etcd writes so only after ten seconds.
   const fromUs = spans.find((span) => span.server === first.server)?.fromUs ?? first.us;
-  return [{ kind: 'neverSeen', server, fromUs, toUs: null, peers, evidence }];
+  const evidence = placesOf(...losses.slice(0, 3));
+  return [
+    { kind: 'neverSeen', server, fromUs, toUs: null, peers, evidence, ...(isRefused(last) && { why: 'closed' }) },
+  ];
 }
 
-/** Whether the server has answered, or led: hashicorp/raft names the last leader when it is lost. */
+/** Whether the server has answered, or led. Whoever closes a connection, has a certificate or refuses one, has run. */
 function showsLife(event: ClusterEvent): boolean {
-  const { fact } = event;
-  const { type } = fact;
-  // Whoever has a certificate, or refuses one, runs.
-  if (type === 'contactLost' && fact.why === 'certificate') return true;
-  return showsContact(event) || type === 'leaderKnown' || type === 'leaderLost' || type === 'electionTimeout';
-}
-
-/** Whoever has lost its own network misses everybody. So one that misses the server does not show that it was frozen. */
-function isMissed(event: ClusterEvent): boolean {
-  return isLoss(event) || event.fact.type === 'leaderLost' || event.fact.type === 'electionTimeout';
-}
-
-/** Whoever misses others, or starts an election, has run before. */
-function missesOthers({ fact, server }: ClusterEvent): boolean {
-  const isCandidate = fact.type === 'role' && (fact.role === 'candidate' || fact.role === 'pre-candidate');
-  const isElection = fact.type === 'voteAsked' || (fact.type === 'voteCounted' && fact.peer === server) || isCandidate;
-  return isElection || fact.type === 'electionTimeout' || fact.type === 'quorumLost' || fact.type === 'contactLost';
+  if (is(event, 'contactLost')) return event.fact.why === 'certificate' || event.fact.why === 'closed';
+  return showsContact(event) || is(event, 'leaderKnown', 'leaderLost', 'electionTimeout', 'hasLed');
 }

@@ -1,9 +1,9 @@
-import { type ClusterEvent, hasAny, within } from '../evidence/events.ts';
-import { type Certainty, countOf, type LogSpan } from '../evidence/evidence.ts';
+import { type ClusterEvent, hasAny, type Lines, within } from '../evidence/events.ts';
+import { countOf, type Evidence, type LogSpan } from '../evidence/evidence.ts';
 import type { MissingLines } from '../evidence/missing-lines.ts';
-import { isLoss, isRefused, isStale, showsContact, showsSilence, wayOf } from '../evidence/signs.ts';
+import { isLoss, isRefused, isStale, showsContact, showsMissed, showsSilence, wayOf } from '../evidence/signs.ts';
 import { placeOf, type ServerKey } from '../recording.ts';
-import type { ServerEvidence, VotersAt } from './absences.ts';
+import type { ServerEvidence } from './absences.ts';
 import type { Trouble } from './troubles.ts';
 
 /** Connections report their loss late: etcd after five seconds without an answer. An election comes sooner. */
@@ -69,8 +69,7 @@ class Contacts {
  * whether a process did not exist: a server that has lost only stopped ones is not cut off.
  */
 export function cutsOf(
-  { server, log, mentions, timeoutUs, missing, spans, areDistinct }: ServerEvidence,
-  voters: VotersAt,
+  { server, log, mentions, timeoutUs, missing, spans, areDistinct, voters }: ServerEvidence,
   isDown: (peer: ServerKey, us: number) => boolean,
 ): Trouble[] {
   const contacts = new Contacts();
@@ -115,12 +114,7 @@ function withLoss(open: OpenCut, { event, other }: Loss, lost: Iterable<ServerKe
 }
 
 /** What the lines tell about the contact between the server and the other voters, in time. */
-function signsOf(
-  server: ServerKey,
-  log: readonly ClusterEvent[],
-  mentions: readonly ClusterEvent[],
-  voters: VotersAt,
-): ContactSign[] {
+function signsOf(server: ServerKey, log: Lines, mentions: Lines, voters: ServerEvidence['voters']): ContactSign[] {
   return [...log, ...mentions]
     .flatMap((event): ContactSign[] => {
       const isOwn = event.server === server;
@@ -166,12 +160,7 @@ function oneWayOf(
 }
 
 /** When the losses began: an election of the server, or against it, shows it before the connections do. */
-function beginning(
-  silences: readonly ClusterEvent[],
-  losses: readonly ClusterEvent[],
-  contactUs: number,
-  timeoutUs: number,
-) {
+function beginning(silences: Lines, losses: Lines, contactUs: number, timeoutUs: number) {
   const sinceUs = Math.min(
     ...losses.map(({ us, fact }) => us - (fact.type === 'contactLost' ? (fact.silentUs ?? 0) : 0)),
   );
@@ -192,35 +181,21 @@ const LONG_BEFORE_US = 30_000_000;
  * of a cut may be among them: then it seems to last until the next contact, or two cuts look like one. And its first lines
  * may be only those that the server wrote about its elections.
  */
-export function asShown(
-  trouble: Trouble,
-  own: readonly ClusterEvent[],
-  mentions: readonly ClusterEvent[],
-  certainty: Certainty,
-): Trouble | null {
-  return trouble.kind === 'cutOff' ? cutAsShown(trouble, own, mentions, certainty) : trouble;
-}
-
-function cutAsShown(
-  trouble: Trouble,
-  own: readonly ClusterEvent[],
-  mentions: readonly ClusterEvent[],
-  certainty: Certainty,
-): Trouble | null {
+export function asShown(trouble: Trouble, { log: own, mentions, ...known }: ServerEvidence): Trouble | null {
   const { isOneWay, ...cut } = trouble;
   const { fromUs, toUs } = cut;
   const signsOf = (sinceUs: number, untilUs: number): number[] =>
     [...within(own, sinceUs, untilUs).filter(showsAlone), ...within(mentions, sinceUs, untilUs).filter(showsMissed)]
       .map(({ us }) => us)
       .sort((a, b) => a - b);
-  const { missing, spans, timeoutUs } = certainty;
+  const { missing, spans, timeoutUs } = known;
   const lastSignUs = toUs ?? signsOf(fromUs, Infinity).at(-1) ?? fromUs;
-  const isEndKnown = isEndTold(trouble, lastSignUs, certainty);
+  const isEndKnown = isEndTold(trouble, lastSignUs, known);
   if (!endsWithContact(trouble, own, mentions, missing) && !isEndKnown) return { ...cut, isEndUnknown: true };
   const endUs = toUs ?? own.at(-1)?.us ?? fromUs;
   const times = [fromUs, ...signsOf(fromUs, endUs), endUs];
   const isSilentFor = (silentUs: number): boolean => times.some((us, nth) => us - (times[nth - 1] ?? us) >= silentUs);
-  if (isComplete(trouble, certainty)) {
+  if (isComplete(trouble, known)) {
     // What arrived in one direction may have been the end, if another line is missing.
     const isOver = isOneWay === true && isSilentFor(Math.max(SILENT_US, 3 * timeoutUs));
     return isOver ? { ...cut, isEndUnknown: true } : trouble;
@@ -241,12 +216,7 @@ function areCovered(peers: readonly ServerKey[], us: number, spans: readonly Log
 }
 
 /** Whether the trouble ends with the first contact: nothing had arrived before, and no answer with a newer term. */
-function endsWithContact(
-  { toUs, isOneWay }: Trouble,
-  own: readonly ClusterEvent[],
-  mentions: readonly ClusterEvent[],
-  missing: MissingLines,
-): boolean {
+function endsWithContact({ toUs, isOneWay }: Trouble, own: Lines, mentions: Lines, missing: MissingLines): boolean {
   if (toUs === null || isOneWay === true) return false;
   const ends = [...within(own, toUs, toUs), ...within(mentions, toUs, toUs)];
   const isRestored = ends.some(
@@ -262,7 +232,7 @@ function endsWithContact(
 function isEndTold(
   { peers, fromUs, toUs }: Trouble,
   lastSignUs: number,
-  { missing, spans, areClocksKnown }: Certainty,
+  { missing, spans, areClocksKnown }: Evidence,
 ): boolean {
   if (!areClocksKnown || !missing.noneNear(fromUs, toUs ?? fromUs)) return false;
   const logsEndUs = Math.max(...spans.map((span) => span.toUs));
@@ -271,7 +241,7 @@ function isEndTold(
 }
 
 /** Whether no line about the trouble seems to be missing. */
-function isComplete(trouble: Trouble, { missing, spans }: Certainty): boolean {
+function isComplete(trouble: Trouble, { missing, spans }: Evidence): boolean {
   const { server, peers, fromUs, toUs } = trouble;
   const isPartial = spans.some((span) => [server, ...peers].includes(span.server) && isWithin(span, trouble));
   return missing.noneNear(fromUs, toUs ?? Infinity) && !isPartial;
@@ -280,10 +250,6 @@ function isComplete(trouble: Trouble, { missing, spans }: Certainty): boolean {
 /** Whether a log begins or ends during the trouble, or with the line that tells its end. */
 function isWithin({ fromUs, toUs }: LogSpan, trouble: Trouble): boolean {
   return [fromUs, toUs].some((us) => trouble.fromUs <= us && us <= (trouble.toUs ?? -Infinity));
-}
-
-function showsMissed(event: ClusterEvent): boolean {
-  return isLoss(event) || showsSilence(event);
 }
 
 function showsAlone(event: ClusterEvent): boolean {

@@ -1,17 +1,17 @@
-import { type Evidence, evidenceIn, type KnownVotersAt } from '../evidence/evidence.ts';
+import { evidenceIn, type KnownVotersAt } from '../evidence/evidence.ts';
 import type { Recording, ServerKey } from '../recording.ts';
 import { checkSafety } from '../safety/check-safety.ts';
-import { freezesOf, neverSeen, type ServerEvidence, stopsOf, type VotersAt } from './absences.ts';
-import { Coverage } from './coverage.ts';
+import { freezesOf, neverSeen, type ServerEvidence, stopsOf } from './absences.ts';
 import { asShown, cutsOf } from './cuts.ts';
-import { findingsFrom } from './findings.ts';
-import { lastLeaderOf, leaderChanges, showsEveryLeaderlessTime, shutdownStart } from './leader-changes.ts';
+import { findingsFrom, neverLed } from './findings.ts';
+import { lastLeaderOf, leaderChanges, showsEveryGap, shutdownStart } from './leader-changes.ts';
+import { provenTimes, searchesIn } from './leaderless.ts';
 import { lostElectionsIn } from './lost-elections.ts';
 import { Members } from './members.ts';
 import { partialCuts } from './partial-cuts.ts';
-import { reignsOf } from './reigns.ts';
+import { type Reign, reignsOf } from './reigns.ts';
 import type { LogReport } from './report.ts';
-import { type Trouble, TroubleTimes } from './troubles.ts';
+import { Times, type Trouble } from './troubles.ts';
 
 /** Logs may name fewer servers than there are: a cluster has three at least. */
 const UNNAMED: readonly ServerKey[] = ['unnamed 1', 'unnamed 2'];
@@ -22,60 +22,70 @@ const UNNAMED: readonly ServerKey[] = ['unnamed 1', 'unnamed 2'];
  */
 export function investigate(recording: Recording): LogReport {
   const evidence = evidenceIn(recording);
-  const { logs, events, missing, allMentions, clocksAheadUs, areClocksKnown } = evidence;
-  const members = new Members(events, evidence);
+  const { events, missing, clocksAheadUs, areClocksKnown } = evidence;
+  const members = new Members(evidence);
   const all = recording.servers.map(({ key }) => key);
   // Where lines are missing, they may tell of other voters. Whoever lacks a majority of all servers lacks one of these, too.
-  const votersAt: KnownVotersAt = (us) => (missing.noneNear(us, us) ? (members.at(us)?.voters ?? null) : all);
+  const votersAt: KnownVotersAt = (us) => (missing.noneNear(us, us) ? (members.at(us)?.voters ?? null) : likelyVoters);
   const likelyVoters = all.length > 2 ? all : [...all, ...UNNAMED].slice(0, 3);
-  const reigns = reignsOf(logs, events, { missing, isCoarse: recording.files.some((file) => file.isCoarse) });
-  const alone = troublesIn(evidence, (us) => votersAt(us) ?? likelyVoters);
-  const aloneTimes = new TroubleTimes(alone);
-  const likely = [...alone, ...partialCuts(logs, reigns, aloneTimes, evidence.timeoutUs)];
-  const times = new TroubleTimes(likely);
-  const troubles = likely.flatMap(
-    (trouble) =>
-      asShown(trouble, logs.get(trouble.server) ?? [], allMentions.get(trouble.server) ?? [], evidence) ?? [],
-  );
+  const voters = (us: number): readonly ServerKey[] => votersAt(us) ?? likelyVoters;
+  const reigns = reignsOf(evidence);
+  const about = (server: ServerKey): ServerEvidence => {
+    const [log = [], mentions = []] = [evidence.logs.get(server), evidence.allMentions.get(server)];
+    return { ...evidence, server, log, mentions, voters };
+  };
+  const alone = troublesIn(all.map(about), reigns);
+  const aloneTimes = new Times(alone);
+  const likely = [...alone, ...partialCuts(evidence.logs, reigns, aloneTimes, evidence.timeoutUs)];
+  const times = new Times(likely);
+  const troubles = likely.flatMap((one) => (one.kind === 'cutOff' ? (asShown(one, about(one.server)) ?? []) : one));
   const lost = lostElectionsIn(evidence, reigns, aloneTimes, votersAt);
-  const coverage = new Coverage(evidence, times, lost);
-  const background = { ...evidence, troubles: times, lost, votersAt, coverage };
+  const searches = searchesIn(evidence, reigns);
+  const background = {
+    ...evidence,
+    endUs: events.at(-1)?.us ?? 0,
+    troubles: times,
+    lost: new Times(lost),
+    searches: new Times(searches),
+    proven: new Times(provenTimes(searches, likely, voters)),
+    voters,
+    tellsLeaders: events.some(({ fact }) => fact.type === 'leaderKnown' && fact.term !== null),
+    areVotersKnown: (us: number) => missing.noneNear(us, us) && members.at(us) !== null,
+  };
   const changes = leaderChanges(reigns, background);
-  const lastLeader = lastLeaderOf(reigns, changes, background);
+  const lastLeader = lastLeaderOf(changes.at(-1), background);
+  const told = [...(reigns.length === 0 ? neverLed(evidence) : changes), ...members.changes].sort(
+    (a, b) => a.fromUs - b.fromUs,
+  );
   return {
     files: recording.files,
     servers: recording.servers,
-    fromUs: events[0]?.us ?? null,
+    fromUs: events[0] === undefined ? null : Math.min(events[0].us, reigns[0]?.fromUs ?? Infinity),
     toUs: events.at(-1)?.us ?? null,
     lastLeader,
-    shutdownFromUs: shutdownStart(changes, troubles),
-    showsEveryGap: lastLeader !== null && showsEveryLeaderlessTime(reigns, changes, background),
+    shutdownFromUs: shutdownStart(changes.at(-1), background),
+    showsEveryGap: lastLeader !== null && showsEveryGap(reigns, changes, background),
+    timeoutUs: evidence.timeoutUs,
+    configurations: members.configurations,
     reigns,
     troubles,
     clocksAheadUs,
     areClocksKnown,
-    findings: findingsFrom(evidence, { reigns, changes, troubles, lost, memberChanges: members.changes }),
+    findings: findingsFrom(evidence, told, troubles, lost),
     safety: checkSafety(recording),
   };
 }
 
 /** When servers did not run or were frozen, and when they had lost so many others that they could not lead. */
-function troublesIn(evidence: Evidence, voters: VotersAt): Trouble[] {
-  const { recording, logs, allMentions, areDistinct } = evidence;
-  // If no line links a name with a log, the log may be that of this server.
-  const mayHaveLog = ({ server }: ServerEvidence): boolean =>
-    [...logs.keys()].some((other) => !areDistinct(server, other));
-  const cases = recording.servers.map(({ key: server }): ServerEvidence => {
-    const log = logs.get(server) ?? [];
-    const mentions = allMentions.get(server) ?? [];
-    return { ...evidence, server, log, mentions, stops: stopsOf(server, log, mentions, evidence) };
+function troublesIn(cases: readonly ServerEvidence[], reigns: readonly Reign[]): Trouble[] {
+  const absences = cases.flatMap((one) => {
+    // If no line links a name with a log, the log may be that of this server.
+    const others = [...one.logs.keys()].filter((other) => !one.mentions.some(({ server }) => server === other));
+    if (one.log.length === 0 && others.some((other) => !one.areDistinct(one.server, other))) return [];
+    const stops = stopsOf(one);
+    return [...stops, ...freezesOf(one, new Times(stops), reigns), ...neverSeen(one)];
   });
-  const absences = cases.flatMap((one) => [
-    ...one.stops,
-    ...freezesOf(one, voters),
-    ...(mayHaveLog(one) ? [] : neverSeen(one, voters)),
-  ]);
-  const times = new TroubleTimes(absences);
+  const times = new Times(absences);
   const isDown = (server: ServerKey, us: number): boolean => times.at(us).some((absence) => absence.server === server);
-  return [...absences, ...cases.flatMap((one) => cutsOf(one, voters, isDown))];
+  return [...absences, ...cases.flatMap((one) => cutsOf(one, isDown))];
 }

@@ -1,327 +1,355 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
-import { around, type ClusterEvent, within } from '../evidence/events.ts';
-import type { Evidence, KnownVotersAt } from '../evidence/evidence.ts';
-import { type LinePlace, placeOf, type ServerKey } from '../recording.ts';
-import type { Coverage } from './coverage.ts';
-import type { LostElections } from './lost-elections.ts';
-import { type Reign, showsOther, votesFor } from './reigns.ts';
-import type { EndCause, LogFinding, LogReport, Winner } from './report.ts';
-import { hasEnded, isIn, isSilent, type Trouble, type TroubleTimes } from './troubles.ts';
+import { type ClusterEvent, is, takes, within } from '../evidence/events.ts';
+import type { LogSpan } from '../evidence/evidence.ts';
+import { firstSilence, showsContact, showsEnd, showsSilence } from '../evidence/signs.ts';
+import { placesOf } from '../recording.ts';
+import { STOP_US } from './absences.ts';
+import { type Background, type End, endOf } from './causes.ts';
+import { merged, type Search, type Stretch } from './leaderless.ts';
+import { leaderIn, type Reign } from './reigns.ts';
+import type { EndCause, LeaderChange, LogFinding, LogReport, Winner } from './report.ts';
+import { hasEnded, isIn, type Trouble } from './troubles.ts';
 
-/** A hand-over ends within an election timeout; what comes later has another cause. */
-const HAND_OVER_US = 5_000_000;
+/** So many election timeouts pass at most until servers that reach each other have a leader. */
+const USUAL_SEARCH = 4;
 
-const RETURN_US = 3_000_000;
-/** Whoever was told to stop has ended after this time. */
-const STOP_US = 6_000_000;
-
-/** Where somebody waits for it, such as after a hand-over, an election takes no longer. */
-const ELECTION_US = 500_000;
-/** Less than this does not make others start an election. */
-const SLOW_US = 500_000;
-const LONGEST_SLOW_US = 60_000_000;
-
-/** Everything that can explain why a leader led no longer. */
-interface Background extends Evidence {
-  readonly troubles: TroubleTimes;
-  readonly lost: readonly LostElections[];
-  readonly coverage: Coverage;
-  readonly votersAt: KnownVotersAt;
+/** The time from the start of a reign to the start of the next one. The first has no reign, and the last no next one. */
+interface Period extends Stretch {
+  readonly reign: Reign | undefined;
+  readonly next: Reign | undefined;
+  readonly end: End | null;
 }
 
-/** One finding for each reign that began: who led before, why that ended, and how long nobody led. */
+/** The times without a leader, each with its cause and the leader after it, and the leaders that no such time leads to. */
 export function leaderChanges(reigns: readonly Reign[], background: Background): LogFinding[] {
-  const findings = reigns.map((reign, nth) => changeTo(reign, reigns[nth - 1], background));
-  const last = reigns.at(-1);
-  const end = last === undefined ? null : lastEnd(last, background);
-  if (last === undefined || end === null) return findings;
-  const { us: fromUs, cause, evidence } = end;
-  return [...findings, { type: 'leaderChange', before: last.leader, cause, after: null, fromUs, toUs: null, evidence }];
+  const { events } = background;
+  return [undefined, ...reigns].flatMap((reign, nth): LogFinding[] => {
+    const next = reigns[nth];
+    const [fromUs, toUs] = [reign?.fromUs ?? events[0]?.us ?? 0, next?.fromUs ?? background.endUs];
+    const period = { reign, next, fromUs, toUs, end: reign === undefined ? null : endOf(reign, next, background) };
+    const changes = stretchesIn(period, background)
+      .map((stretch, place, all) =>
+        changeOf(stretch, { ...period, fromUs: all[place - 1]?.toUs ?? fromUs }, place === all.length - 1, background),
+      )
+      .filter((change, place, all) => isWorthTelling(change, all[place - 1], background));
+    if (next === undefined || changes.at(-1)?.after) return changes;
+    return [...changes, { type: 'firstLeader', ...electionOf(next, background), fromUs: toUs, toUs }];
+  });
 }
 
-function changeTo(reign: Reign, before: Reign | undefined, background: Background): LogFinding {
-  const { after, evidence } = electionOf(reign, background);
-  const first = { type: 'firstLeader', after, fromUs: reign.fromUs, toUs: reign.fromUs, evidence } as const;
-  // The same server may have two names.
-  const isKnown = before?.leader === reign.leader || background.areDistinct(before?.leader ?? '', reign.leader);
-  if (before === undefined || !isKnown) return first;
-  const end = endOf(before, reign, background);
-  const isLed = within(background.events, end.us + 1, reign.fromUs - US_PER_SECOND).some((event) =>
-    showsOther(event, before, reign.term ?? 0),
+/** A time without a cause may belong to the one before, whose bounds then include it. */
+function isWorthTelling(
+  { cause, fromUs, toUs, after }: LeaderChange,
+  before: LeaderChange | undefined,
+  { missing, areClocksKnown, endUs }: Background,
+): boolean {
+  const [lengthUs, isVague] = [
+    (toUs ?? Infinity) - fromUs,
+    ['unknown', 'unheard', before && 'ended'].includes(cause.kind),
+  ];
+  const isShaky = !missing.noneNear(fromUs, fromUs) && (before === undefined ? after === null : !areClocksKnown);
+  if (isShaky || (before !== undefined && (before.latestUs ?? Infinity) >= fromUs))
+    return !isVague || Math.min(lengthUs, endUs - fromUs) > STOP_US;
+  return (cause.kind !== 'unknown' && before === undefined) || lengthUs > 0;
+}
+
+/** When surely nobody led. Between these times, a leader may be hidden whose lines are missing. */
+function stretchesIn(period: Period, background: Background): Stretch[] {
+  const { reign, next, end, fromUs, toUs } = period;
+  const { timeoutUs, events, searches, proven, doClocksDiffer } = background;
+  const clipped = (one: Stretch): Stretch => ({
+    fromUs: Math.min(toUs, Math.max(fromUs, one.fromUs)),
+    toUs: Math.min(toUs, one.toUs),
+  });
+  // A leader gets over a short time without a majority, if nobody misses it.
+  const isFelt = (one: Stretch): boolean =>
+    within(events, Math.max(one.fromUs, fromUs + timeoutUs / 2), one.toUs).some(showsSilence);
+  const counted = doClocksDiffer ? [] : proven.during(fromUs + timeoutUs / 2, toUs).map(clipped);
+  // A cluster that starts has no leader either.
+  if (reign === undefined)
+    return counted.filter((one) => next && one.toUs - one.fromUs > USUAL_SEARCH * timeoutUs + STOP_US);
+  const found = counted.filter((one) => isFelt(one) || (end !== null && one.toUs >= end.us));
+  const isSeen = next !== undefined && isElectionSeen(next, background);
+  if (isSeen) found.push({ fromUs: toUs, toUs });
+  if (end !== null) {
+    const isWhole = (isSeen || next === undefined) && hidesNobody(period, end, background);
+    found.push({ fromUs: end.us, toUs: isWhole ? toUs : soonestLeader(end, toUs, background) });
+  }
+  for (const search of searches.during(fromUs + timeoutUs / 2, toUs))
+    found.push(...sharedPart(search, period, isSeen, background));
+  return merged(found.map(clipped), (background.missing.noneNear(fromUs, toUs) ? 2 : 1.5) * timeoutUs).filter(
+    (one) => one.toUs > one.fromUs || one.toUs === toUs || one.fromUs === end?.us,
   );
-  const voters = background.votersAt(reign.fromUs);
-  const isSure = !isLed && background.coverage.showsLeaderBetween(before, reign, end.us, voters);
-  const isWhole = background.missing.noneNear(reign.fromUs, reign.fromUs);
-  // Somebody else may have led in between.
-  if (!isSure && (!isWhole || !isNext(before, reign) || end.us < reign.fromUs - US_PER_SECOND)) return first;
+}
+
+/** Followers wait for an election timeout, unless a candidate has told them more. Servers that ended together have to start. */
+function soonestLeader({ us, earliestUs, cause: { kind } }: End, toUs: number, background: Background): number {
+  const { timeoutUs, missing, troubles, voters } = background;
+  if (kind === 'ended') {
+    const ended = troubles.during(us, toUs + STOP_US).filter((one) => one.kind === kind && (one.earliestUs ?? us) < us);
+    return ended.map((one) => one.toUs ?? us).sort((a, b) => b - a)[Math.ceil(voters(us).length / 2) - 1] ?? us;
+  }
+  const isTold =
+    ['handOver', 'challenged', 'unknown'].includes(kind) || (kind === 'stopped' && !missing.noneNear(us, us));
+  return isTold ? us : Math.max(us, Math.min(us, earliestUs + timeoutUs) + timeoutUs);
+}
+
+/** Others may notice a leader long after its election, unless they have just voted. */
+function isElectionSeen({ isHearsay, fromUs, term }: Reign, { events }: Background): boolean {
+  const isVote = (event: ClusterEvent): boolean => is(event, 'voteGranted', 'voteRefused') || takes(event, 'candidate');
+  return (
+    !isHearsay ||
+    within(events, fromUs - US_PER_SECOND, fromUs).some(
+      (event) => isVote(event) && 'term' in event.fact && term !== null && event.fact.term === term,
+    )
+  );
+}
+
+/** Whether another leader after this end would show: there is no term for it, or every majority has a log that would tell. */
+function hidesNobody({ reign, next, toUs }: Period, { us, earliestUs }: End, background: Background): boolean {
+  const { voters, spans, missing, troubles, doClocksDiffer, tellsLeaders } = background;
+  // A leader that nobody could replace goes on in its term.
+  const later = within(background.allMentions.get(reign?.leader ?? '') ?? [], us + 2 * background.timeoutUs, toUs);
+  if (!next && later.some((event) => is(event, 'leaderKnown'))) return false;
+  if (next?.term === (reign?.term ?? Number.NaN) + 1) return true;
+  const isWatched = ({ server, ...span }: LogSpan): boolean =>
+    voters(us).includes(server) &&
+    span.fromUs <= earliestUs &&
+    (span.toUs >=
+      Math.max(us, toUs - (tellsLeaders || next === undefined ? US_PER_SECOND : 3 * background.timeoutUs)) ||
+      troubles
+        .at(toUs)
+        .some(
+          (one) =>
+            one.server === server &&
+            hasEnded(one) &&
+            (one.missedUs ?? toUs) >= toUs - STOP_US &&
+            one.fromUs <= Math.max(us, span.toUs),
+        ));
+  return (
+    !doClocksDiffer &&
+    missing.noneNear(us, toUs) &&
+    (tellsLeaders ? 2 : 1) * spans.filter(isWatched).length >= voters(us).length
+  );
+}
+
+/** The part of the search of one server in which the others had no leader either. It may only have lost its own network. */
+function sharedPart(search: Search, { reign, end, toUs }: Period, isSeen: boolean, background: Background): Stretch[] {
+  const { timeoutUs, logs, spans } = background;
+  const isLed =
+    end === null
+      ? spans.some(
+          (span) =>
+            span.server === reign?.leader &&
+            span.toUs > search.toUs &&
+            span.fromUs < search.fromUs &&
+            reign.toUs === null,
+        )
+      : search.fromUs < end.earliestUs;
+  const isElected = isSeen && Math.abs(search.toUs - toUs) <= US_PER_SECOND;
+  const isOver = (): boolean =>
+    leaderIn(search.first) === reign?.leader &&
+    search.server !== reign.leader &&
+    is(search.last, 'role') &&
+    hasFound(search);
+  if (isElected ? isLed && end !== null : isLed || !isOver()) return [];
+  const lines = within(logs.get(search.server) ?? [], search.fromUs, search.toUs);
+  const isNamed = lines.some((one) => end ?? leaderIn(one));
+  const isFresh =
+    isNamed &&
+    !is(search.first, 'started') &&
+    !background.troubles
+      .at(search.fromUs - 2 * timeoutUs)
+      .some((one) => one.server === search.server && one.kind === 'cutOff');
+  if (search.toUs - search.fromUs <= USUAL_SEARCH * timeoutUs && isFresh) return [search];
+  const heard = lines.filter(
+    (event) => showsContact(event) && 'peer' in event.fact && event.fact.peer !== event.server,
+  );
+  return isElected
+    ? merged(
+        heard.map(({ us }) => ({ fromUs: us, toUs: us })),
+        2 * timeoutUs + US_PER_SECOND,
+      ).slice(-1)
+    : [];
+}
+
+function changeOf(stretch: Stretch, period: Period, isLast: boolean, background: Background): LeaderChange {
+  const { next } = period;
+  const { before, ...end } = endFor(stretch, period, background);
+  const fromUs = Math.max(
+    period.fromUs,
+    Math.min(end.cause.kind === 'handOver' ? stretch.toUs : stretch.fromUs, end.us),
+  );
+  const isOpen = isLast && next === undefined && isLasting(fromUs, period, background);
+  const { after, evidence } = isLast && next ? electionOf(next, background) : { after: null, evidence: [] };
+  const found = background.searches
+    .during(stretch.toUs, stretch.toUs)
+    .filter((one) => hasFound(one) && one.fromUs < one.toUs);
+  const latestUs = Math.min(next ? next.fromUs : Infinity, ...found.map(({ toUs }) => toUs));
+  const obstacles = obstaclesIn({ ...stretch, fromUs }, latestUs, before, background);
   return {
     type: 'leaderChange',
-    before: before.leader,
-    cause: end.cause,
-    after,
-    fromUs: isSure ? Math.min(end.us, reign.fromUs) : reign.fromUs,
-    toUs: reign.fromUs,
-    evidence: [...end.evidence, ...evidence],
+    before,
+    cause: shutdownIn(obstacles.absent, end, background.voters(fromUs).length) ?? end.cause,
+    after: latestUs === period.toUs ? after : null,
+    fromUs,
+    toUs: isOpen ? null : stretch.toUs,
+    earliestUs: Math.max(period.fromUs, Math.min(fromUs, end.earliestUs)),
+    latestUs: isOpen || latestUs === Infinity ? null : latestUs,
+    ...obstacles,
+    evidence: placesOf(...end.evidence, ...evidence),
   };
 }
 
-/** How the leader was elected, as far as no line about it may be missing. */
-function electionOf(reign: Reign, { logs, missing, votersAt }: Background) {
-  const won = votesFor(reign, logs.get(reign.leader) ?? []);
-  const isWhole = missing.noneNear(reign.fromUs, reign.fromUs);
-  const voters = isWhole ? (votersAt(reign.fromUs)?.length ?? null) : null;
-  const after = winnerOf(reign, isWhole ? (won?.votes ?? null) : null, voters);
-  return { after, evidence: [...reign.evidence, ...(won?.lines ?? [])] };
+/** Whose end began this time, and what that end was. */
+function endFor(stretch: Stretch, period: Period, background: Background) {
+  const { reign, end, fromUs, toUs } = period;
+  const [heard, before] = [endByOthers(stretch, period, background), reign?.leader ?? null];
+  const [isUnheard, isFirst] = [['unheard', 'ended'].includes(heard.cause.kind), fromUs === reign?.fromUs];
+  if (end === null || Math.min(end.us, toUs) > stretch.toUs || (end.us <= fromUs && !isFirst))
+    return { ...heard, before: isUnheard || isFirst ? before : null };
+  // A leader that learns of a higher term long after the others had missed it was not deposed by that term.
+  const isLate = isUnheard && !('peers' in end.cause) && end.us > stretch.fromUs + background.timeoutUs;
+  return { ...(isLate ? heard : end), before };
 }
 
-/** When and why the last reign ended; null if it did not, or if the logs do not show that nobody followed. */
-function lastEnd(last: Reign, background: Background): End | null {
-  const { events, coverage, votersAt } = background;
-  const end = endOf(last, null, background);
-  const endUs = events.at(-1)?.us ?? end.us;
-  // Somebody may have been elected just after the last line, unless no majority was left.
-  const isDecided = end.cause.kind === 'shutdown' || endUs - end.us > ELECTION_US;
-  if (end.us === Infinity || !isDecided || !coverage.showsNext(last, end.us)) return null;
-  const isLed = within(events, end.us + US_PER_SECOND, Infinity).some((event) => showsOther(event, last, Infinity));
-  return !isLed && coverage.covers(lastLedUs(last, end, background), endUs, votersAt(end.us)) ? end : null;
+function obstaclesIn({ fromUs, toUs }: Stretch, latestUs: number, before: string | null, background: Background) {
+  const [voters, near] = [background.voters(fromUs), background.troubles.during(fromUs, toUs + STOP_US)];
+  const absent = near.filter(
+    (one) => [before, ...voters].includes(one.server) && (one.earliestUs ?? one.fromUs) <= toUs,
+  );
+  // Of some processes only the next start is known.
+  const countAt = (us: number) =>
+    new Set(
+      absent.filter((one) => isIn(one, us) || (one.fromUs === one.toUs && us < one.toUs)).map(({ server }) => server),
+    ).size;
+  const lacksMajority = absent.some((one) => 2 * countAt(Math.max(fromUs, one.fromUs)) >= voters.length);
+  const tries = background.lost.during(fromUs, latestUs - 1).filter((one) => one.fromUs >= fromUs);
+  return { absent, lacksMajority, elections: tries.find(({ why }) => why !== 'otherWon') ?? null };
 }
 
-/** Until when the leader surely led. Of some processes it is only known that they had ended at a time or before. */
-function lastLedUs({ leader, fromUs }: Reign, { us, cause }: End, { logs }: Background): number {
-  if (cause.kind !== 'ended') return us;
-  return within(logs.get(leader) ?? [], fromUs, us - 1).at(-1)?.us ?? fromUs;
+/** Whether nobody leads when the logs end. The last proof may also end because a server has found a leader. */
+function isLasting(fromUs: number, period: Period, background: Background): boolean {
+  const { proven, searches, timeoutUs, doClocksDiffer } = background;
+  const { end, toUs } = period;
+  if (end !== null && toUs - end.us > timeoutUs && hidesNobody(period, end, background)) return true;
+  // Somebody may have been elected just after the last line, unless too few servers ran.
+  const last =
+    doClocksDiffer || (toUs - fromUs < timeoutUs && searches.during(toUs, toUs).length > 0)
+      ? undefined
+      : proven.during(Math.max(fromUs, toUs - 2 * timeoutUs), toUs).at(-1);
+  return (
+    last !== undefined && !searches.during(last.toUs, last.toUs).some((one) => one.toUs === last.toUs && hasFound(one))
+  );
 }
 
-/** A leader has a majority. If the log shows fewer votes, some of its lines are missing. */
-function winnerOf({ leader, isHearsay, term }: Reign, counted: number | null, voters: number | null): Winner {
-  const isMajority = counted !== null && voters !== null && 2 * counted > voters && counted <= voters;
-  return { leader, isElected: !isHearsay, term, votes: isMajority ? counted : null, voters };
+/** A follower of hashicorp/raft does not write that it has found a leader, but only stops looking. */
+function hasFound({ last }: Search): boolean {
+  return is(last, 'leaderKnown') || (takes(last, 'follower') && last.fact.term === null);
 }
 
-/** Whether there is no term between the two. */
-function isNext(before: Reign, after: Reign): boolean {
-  return before.term === null || after.term === null || after.term === before.term + 1;
-}
-
-interface End {
-  readonly us: number;
-  readonly cause: EndCause;
-  readonly evidence: readonly LinePlace[];
-}
-
-/** When and why a reign ended. Infinity: it lasts until the end of the logs. */
-function endOf(reign: Reign, next: Reign | null, background: Background): End {
-  const end = endAlone(reign, next, background);
-  const untilUs = next?.fromUs ?? Infinity;
-  const { kind } = end.cause;
-  if (kind !== 'stopped' && kind !== 'majorityGone') return end;
-  // If the leader was the first to stop, the others may follow before they have elected another one.
-  const lastStopUs = kind === 'stopped' ? Math.min(end.us + HAND_OVER_US, untilUs) : end.us;
-  const shutdown = shutdownAt(end.us, lastStopUs, next === null, background);
-  return shutdown === null ? end : { ...end, ...shutdown };
-}
-
-/** The same, as far as the leader and those who did not answer it explain it. */
-function endAlone(reign: Reign, next: Reign | null, background: Background): End {
-  const untilUs = next?.fromUs ?? Infinity;
-  const endUs = Math.min(reign.toUs ?? Infinity, untilUs);
-  const line = reign.end === null ? [] : [reign.end];
-  const handOver = handOverOf(reign, next, background);
-  if (handOver !== null) return { ...handOver, us: endUs };
-  // Whoever was told to stop may still be elected.
-  const own = background.troubles
-    .during(reign.fromUs, endUs)
+/** What followers know about the end of a leader whose own lines do not tell it. */
+function endByOthers({ fromUs, toUs }: Stretch, { reign, fromUs: afterUs }: Period, background: Background): End {
+  const { allMentions, timeoutUs, searches, events, troubles } = background;
+  const mentions = allMentions.get(reign?.leader ?? '') ?? [];
+  const [search] = searches.during(fromUs, toUs);
+  const unnoticed = troubles
+    .during(fromUs - STOP_US, toUs)
+    .flatMap((one) => (one.kind === 'ended' && one.earliestUs) || []);
+  const earliestUs = Math.max(afterUs, Math.min(search ? search.fromUs : fromUs, ...unnoticed));
+  const plain = { us: fromUs, earliestUs, evidence: placesOf(search?.first, within(events, fromUs, toUs)[0]) };
+  const missed = within(mentions, fromUs - 2 * timeoutUs, toUs + STOP_US).find((event) => leaderIn(event) !== null);
+  const silence = missed && firstSilence(mentions, Math.max(afterUs, fromUs - 3 * timeoutUs), toUs + 1, timeoutUs);
+  const back = troubles
+    .during(fromUs - 3 * timeoutUs, toUs)
     .find(
-      (trouble) =>
-        trouble.server === reign.leader && (trouble.fromUs >= reign.fromUs || !isSilent(trouble, reign.fromUs)),
+      (one) =>
+        one.kind === 'cutOff' && one.fromUs < fromUs - 3 * timeoutUs && (one.toUs ?? Infinity) <= fromUs + timeoutUs,
     );
-  if (own !== undefined && own.kind !== 'neverSeen') {
-    return {
-      us: Math.max(own.fromUs, reign.fromUs),
-      cause: { kind: own.kind, peers: own.peers },
-      evidence: [...own.evidence, ...line],
-    };
-  }
-  if (endUs === Infinity) return { us: Infinity, cause: { kind: 'unknown' }, evidence: [] };
-  const gone = majorityGone(reign, endUs, background);
-  if (gone !== null) return gone;
-  const { cause, evidence } = deposed(reign, endUs, background);
-  const slow = cause.kind === 'returned' ? null : slownessOf(reign, endUs, background);
-  return slow ?? { us: endUs, cause, evidence: [...evidence, ...line] };
-}
-
-/** The leader was slow just before it was replaced, so the others did not hear from it in time. */
-function slownessOf({ leader, fromUs }: Reign, endUs: number, { logs }: Background): End | null {
-  // A line is written when the slow thing is done, so it may come after the end.
-  for (const event of within(logs.get(leader) ?? [], fromUs, endUs + LONGEST_SLOW_US)) {
-    const { fact, us } = event;
-    if (fact.type !== 'slow' || fact.what === 'apply' || (fact.worstUs ?? SLOW_US) < SLOW_US) continue;
-    const sinceUs = Math.max(fromUs, us - (fact.worstUs ?? 0));
-    if (sinceUs > endUs || us < endUs - US_PER_SECOND) continue;
-    return { us: sinceUs, cause: { kind: 'slow', what: fact.what }, evidence: [placeOf(event)] };
-  }
-  return null;
-}
-
-/** The leader asked another server to take over: because somebody ordered it, or because its process was to end. */
-function handOverOf(reign: Reign, next: Reign | null, { logs, missing }: Background): Omit<End, 'us'> | null {
-  if (next === null) return null;
-  const meanwhile = (server: ServerKey): readonly ClusterEvent[] =>
-    within(logs.get(server) ?? [], Math.max(reign.fromUs, next.fromUs - HAND_OVER_US), next.fromUs + US_PER_SECOND);
-  const log = meanwhile(reign.leader);
-  const startAt = log.findLastIndex(({ fact }) => fact.type === 'transferStarted');
-  const taken = meanwhile(next.leader).findLast(
-    ({ fact }) => fact.type === 'transferReceived' && (fact.peer ?? reign.leader) === reign.leader,
-  );
-  if (startAt < 0 && taken === undefined) return null;
-  const start = log[startAt];
-  const stop = log.slice(0, Math.max(0, startAt)).findLast(({ fact }) => fact.type === 'stopped');
-  // If the process was told to stop, the line that says so may be missing.
-  const isFromBefore = start !== undefined && (logs.get(reign.leader)?.[0]?.us ?? Infinity) < start.us - US_PER_SECOND;
-  // But whoever was told to stop writes nothing more after a while, until it starts again.
-  const own = logs.get(reign.leader) ?? [];
-  const [, later] = around(own, next.fromUs + STOP_US);
-  const isRunning =
-    later !== undefined && !within(own, next.fromUs, later.us).some(({ fact }) => fact.type === 'started');
-  const isSure = stop !== undefined || (isFromBefore && isRunning && missing.noneNear(reign.fromUs, next.fromUs));
+  const isAlone = (one: Search): boolean =>
+    one.fromUs < fromUs - 2 * timeoutUs && !is(one.first, 'started') && (silence?.event ?? one).server === one.server;
+  const peer = back?.server ?? (search && isAlone(search) ? search.server : null);
+  if (peer !== null) return { ...plain, cause: { kind: 'challenged', peer } };
+  if (!silence) return { ...plain, cause: { kind: 'unknown' } };
+  const { sinceUs: us, event } = silence;
+  const isClosed =
+    within(mentions, us, toUs).some(showsEnd) &&
+    !within(mentions, us - STOP_US, toUs + 2 * STOP_US).some(
+      (one) => is(one, 'contactLost') && one.fact.why === 'unreachable',
+    );
   return {
-    cause: { kind: 'handOver', isOrdered: isSure ? stop === undefined : null },
-    evidence: [stop, start, taken].flatMap((event) => (event === undefined ? [] : [placeOf(event)])),
+    us,
+    earliestUs: silence.earliestUs,
+    cause: isClosed ? { kind: 'ended', peers: [] } : { kind: 'unheard', peer: event.server },
+    evidence: placesOf(event),
   };
 }
 
-/** The leader ran, but so many others did not that no majority was left. */
-function majorityGone(reign: Reign, endUs: number, { troubles, votersAt }: Background): End | null {
-  const voters = votersAt(endUs);
-  if (voters === null) return null;
-  const others = troubles
-    .at(endUs - 1)
-    .filter((trouble) => trouble.server !== reign.leader && isSilent(trouble, endUs) && voters.includes(trouble.server))
-    .filter(({ kind, peers }) => kind !== 'cutOff' || peers.includes(reign.leader))
-    .sort((a, b) => a.fromUs - b.fromUs)
-    .filter(({ server }, nth, all) => all.findIndex((other) => other.server === server) === nth);
-  const needed = voters.length - Math.floor(voters.length / 2);
-  const last = others[needed - 1];
-  if (last === undefined) return null;
-  const peers = others.map(({ server }) => server);
-  const ended = others.filter(hasEnded).map(({ server }) => server);
-  const evidence = others.flatMap((trouble) => trouble.evidence.slice(0, 2));
-  return { us: Math.max(reign.fromUs, last.fromUs), cause: { kind: 'majorityGone', peers, ended }, evidence };
+/** So many servers were told to stop that no majority was left. The others may follow the leader before they elect one. */
+function shutdownIn(absent: readonly Trouble[], { cause, us }: End, voters: number): EndCause | null {
+  if (cause.kind !== 'stopped' && cause.kind !== 'majorityGone') return null;
+  const stops = absent.filter(
+    ({ kind, fromUs }) => kind === 'stopped' && fromUs <= us + (cause.kind === 'stopped' ? STOP_US : 0),
+  );
+  const isShutdown = stops.some(({ fromUs }) => 2 * stops.filter((stop) => isIn(stop, fromUs)).length >= voters);
+  return isShutdown ? { kind: 'shutdown', peers: [...new Set(stops.map(({ server }) => server))] } : null;
 }
 
-/** A higher term ends every reign. Whoever brings it may have reached it alone, by elections that nobody answered. */
-function deposed(reign: Reign, endUs: number, { logs, lost, missing, troubles }: Background): Omit<End, 'us'> {
-  const log = logs.get(reign.leader) ?? [];
-  // If the log begins later, the leader may have asked the other server to take over before.
-  const isFromBefore = (log[0]?.us ?? Infinity) <= Math.max(reign.fromUs, endUs - HAND_OVER_US);
-  const isWhole = isFromBefore && missing.noneNear(reign.fromUs, endUs);
-  const sign = within(log, reign.fromUs, endUs).findLast(
-    ({ fact }) => fact.type === 'newerTerm' && (fact.term ?? Infinity) > (reign.term ?? 0),
-  );
-  if (sign?.fact.type !== 'newerTerm') return { cause: { kind: 'unknown' }, evidence: [] };
-  const { peer } = sign.fact;
-  // A server that returns is heard at once, or with its next election.
-  const sinceUs = Math.max(reign.fromUs, endUs - RETURN_US);
-  const cuts = troubles.during(sinceUs, endUs).filter(({ server, kind }) => server === peer && kind === 'cutOff');
-  const alone = lost.findLast(
-    ({ server, why, isPre, terms, fromUs, toUs }) =>
-      server === peer &&
-      (why === 'noAnswer' || why === 'hasLeader') &&
-      !isPre &&
-      // Where lines are missing, the server may have followed this leader, and been asked by it to take over.
-      (isWhole || (terms.at(-1) ?? 0) > (reign.term ?? Infinity)) &&
-      cuts.some((cut) => fromUs <= (cut.toUs ?? Infinity) && toUs >= cut.fromUs),
-  );
-  if (peer === null || alone === undefined)
-    return { cause: isWhole ? { kind: 'challenged', peer } : { kind: 'unknown' }, evidence: [placeOf(sign)] };
-  return { cause: { kind: 'returned', peer }, evidence: [...alone.evidence, placeOf(sign)] };
+/** How the leader was elected. If its log shows fewer votes than a majority, some of its lines are missing. */
+function electionOf({ leader, isHearsay, term, fromUs, evidence }: Reign, background: Background) {
+  const lines = within(background.logs.get(leader) ?? [], fromUs - STOP_US, fromUs)
+    .filter((event) => is(event, 'voteCounted'))
+    .filter(({ fact }) => fact.isGranted && !fact.isPre && fact.term === term);
+  const votes = new Set(lines.map(({ fact }) => fact.peer)).size;
+  const voters = background.areVotersKnown(fromUs) ? background.voters(fromUs).length : null;
+  const isMajority = voters !== null && 2 * votes > voters && votes <= voters;
+  const after: Winner = { leader, isElected: !isHearsay, term, votes: isMajority ? votes : null, voters };
+  return { after, evidence: placesOf(...evidence, ...lines) };
 }
 
 /** Whoever shuts a cluster down by hand stops the next server within this time. */
 const NEXT_US = 60_000_000;
 
-/**
- * Whether a time without a leader is a shutdown of the cluster: from the first time to the second, so many servers were
- * told to stop that no majority was left. `isLast`: nobody led again, so only servers count that did not start again.
- */
-function shutdownAt(
-  fromUs: number,
-  toUs: number,
-  isLast: boolean,
-  { logs, troubles, votersAt }: Background,
-): { readonly cause: EndCause; readonly evidence: readonly LinePlace[] } | null {
-  const voters = votersAt(fromUs) ?? [...logs.keys()];
-  const stops = troubles
-    .during(fromUs, toUs)
-    .filter((trouble) => (isLast ? isForGood(trouble) : trouble.kind === 'stopped') && voters.includes(trouble.server));
-  const stoppedAt = (us: number): ReadonlySet<ServerKey> =>
-    new Set(stops.flatMap((stop) => (isIn(stop, us) ? [stop.server] : [])));
-  const isShutdown = stops.some((stop) => 2 * stoppedAt(Math.max(stop.fromUs, fromUs)).size >= voters.length);
-  if (!isShutdown) return null;
-  const evidence = stops.flatMap((stop) => stop.evidence.slice(0, 1));
-  return { cause: { kind: 'shutdown', peers: [...new Set(stops.map(({ server }) => server))] }, evidence };
-}
-
-/** When somebody began to stop the servers for good, one after the other or together; null if the cluster ran on. */
-export function shutdownStart(changes: readonly LogFinding[], troubles: readonly Trouble[]): number | null {
-  const last = changes.at(-1);
+/** When somebody began to stop the servers for good; null if the cluster ran on, or tried to. */
+export function shutdownStart(last: LogFinding | undefined, { endUs, troubles, voters }: Background): number | null {
   if (last?.type !== 'leaderChange' || last.toUs !== null || last.cause.kind !== 'shutdown') return null;
-  const stops = troubles.filter(isForGood).map(({ fromUs }) => fromUs);
-  return stops.sort((a, b) => b - a).reduce((us, stop) => (us - stop < NEXT_US ? Math.min(us, stop) : us), last.fromUs);
+  const stops = troubles.at(endUs).flatMap((one) => (one.kind === 'stopped' && one.toUs === null ? one.fromUs : []));
+  if (2 * stops.length < voters(endUs).length || endUs - Math.max(...stops) > 2 * STOP_US) return null;
+  return stops.reduceRight((us, stop) => (us - stop < NEXT_US ? Math.min(us, stop) : us), last.fromUs);
 }
 
-function isForGood({ kind, toUs }: Trouble): boolean {
-  return kind === 'stopped' && toUs === null;
+/** The last leader, if a log would show that it led no longer. */
+export function lastLeaderOf(last: LogFinding | undefined, background: Background): LogReport['lastLeader'] {
+  const { endUs, logs, spans, missing, tellsLeaders } = background;
+  if (last?.toUs === null) return 'nobody';
+  if (last === undefined || !('after' in last) || last.after === null) return null;
+  const [{ leader, term }, us] = [last.after, ('latestUs' in last && last.latestUs) || last.toUs];
+  const isCalm = ({ server }: LogSpan): boolean =>
+    (server === leader || tellsLeaders) &&
+    !within(logs.get(server) ?? [], us + 1, endUs).some((event) => showsSilence(event) || is(event, 'newerTerm'));
+  const isWatched = spans.some((span) => span.fromUs <= us && span.toUs >= endUs - 2 * US_PER_SECOND && isCalm(span));
+  return isWatched && missing.noneNear(us, endUs) ? { leader, term } : null;
 }
 
-/** The last reign, unless it has ended. Whether somebody followed is then known only where a finding says so. */
-export function lastLeaderOf(
+/** Whether enough whole logs go from the start of the cluster to its last leader, and each change is explained. */
+export function showsEveryGap(
   reigns: readonly Reign[],
   changes: readonly LogFinding[],
-  { logs, events, troubles, coverage }: Background,
-): LogReport['lastLeader'] {
-  const last = reigns.at(-1);
-  const endUs = events.at(-1)?.us ?? 0;
-  if (changes.at(-1)?.toUs === null) return 'nobody';
-  if (last === undefined || last.toUs !== null || !coverage.showsNext(last, endUs + 1)) return null;
-  const { leader, term, fromUs } = last;
-  // Of some reigns only others tell, so the lines of the leader itself have not been asked yet.
-  const hasEnded =
-    within(logs.get(leader) ?? [], fromUs + 1, Infinity).some(endsReign) ||
-    within(events, fromUs + US_PER_SECOND, Infinity).some((event) => showsOther(event, last, Infinity));
-  return hasEnded || troubles.at(endUs).some(({ server }) => server === leader) ? null : { leader, term };
-}
-
-/** Whether a leader leads no longer. Whoever cannot write new entries to its disk does not lead for long. */
-function endsReign({ fact }: ClusterEvent): boolean {
-  if (fact.type === 'slow') return fact.what === 'diskFull' || fact.what === 'diskFailed';
-  const isOver = fact.type === 'started' || fact.type === 'electionTimeout';
-  return isOver || (fact.type === 'role' && fact.role !== 'leader');
-}
-
-/** Where a leader was deposed and its own log does not say when, the time without a leader is not known. */
-function isExplainedChange(change: LogFinding): boolean {
-  if (change.type !== 'leaderChange' || change.cause.kind === 'unknown') return false;
-  return change.cause.kind !== 'challenged' || change.fromUs !== change.toUs;
-}
-
-/**
- * Whether the findings tell every time without a leader: from the start of the cluster on, enough logs go over the whole
- * time, and each change of leaders is explained.
- */
-export function showsEveryLeaderlessTime(
-  reigns: readonly Reign[],
-  changes: readonly LogFinding[],
-  { recording: { files }, logs, coverage, votersAt }: Background,
+  background: Background,
 ): boolean {
-  const [first, last] = [reigns[0], reigns.at(-1)];
-  if (first === undefined || last === undefined) return false;
-  const isExplained = reigns.slice(1).every(({ isHearsay }) => !isHearsay) && changes.slice(1).every(isExplainedChange);
-  // Not every program writes that it starts.
-  const writesStart = ({ file }: ClusterEvent): boolean =>
-    files[file]?.format === 'etcd' || files[file]?.format === 'hashicorp';
-  const isFromStart = [...logs.values()].every(
-    ([event]) => event !== undefined && (event.fact.type === 'started' || !writesStart(event)),
+  const { events, endUs, spans, missing, voters, troubles, tellsLeaders, lost } = background;
+  const isNext = ({ isHearsay, term, fromUs }: Reign, nth: number): boolean => {
+    const [before, last] = [reigns[nth - 1], (term ?? 0) - 1];
+    if (isHearsay || before === undefined) return !isHearsay && (is(events[0], 'started') || last < 2);
+    return before.term === last || lost.during(before.fromUs, fromUs).some(({ terms }) => terms.includes(last));
+  };
+  const isTold = (one: LogFinding): boolean =>
+    'cause' in one && one.toUs === one.latestUs && !['unknown', 'unheard', 'challenged'].includes(one.cause.kind);
+  const gone = troubles.at(endUs).map(({ server }) => server);
+  const whole = spans.filter(
+    ({ server, toUs }) =>
+      toUs + (tellsLeaders ? 0 : 1.5 * US_PER_SECOND) >= (reigns.at(-1)?.fromUs ?? 0) || gone.includes(server),
   );
-  return isExplained && isFromStart && coverage.covers(first.fromUs, last.fromUs, votersAt(last.fromUs));
+  const isWatched = (tellsLeaders ? 2 : 1) * whole.length >= voters(endUs).length && missing.noneNear(0, endUs);
+  return isWatched && reigns.every(isNext) && changes.slice(1).every(isTold);
 }

@@ -1,4 +1,4 @@
-import type { LinePlace, MemberChange, ServerKey, ServerNames, SlowFact, SourceFile } from '../recording.ts';
+import type { Complaint, LinePlace, MemberChange, ServerKey, ServerNames, SlowFact, SourceFile } from '../recording.ts';
 import type { SafetyReport } from '../safety/violations.ts';
 import type { LostElections } from './lost-elections.ts';
 import type { Reign } from './reigns.ts';
@@ -20,6 +20,9 @@ export interface LogReport {
   /** Who led when, and who could not take part when. */
   readonly reigns: readonly Reign[];
   readonly troubles: readonly Trouble[];
+  readonly configurations: readonly { readonly us: number; readonly now: Configuration }[];
+  /** About how long a server waits for a leader. */
+  readonly timeoutUs: number;
   /** By how much the clock of a server is ahead of the others. All times of the report are corrected by it. */
   readonly clocksAheadUs: ReadonlyMap<ServerKey, number>;
   /** Whether the logs show how much the clocks differ. Otherwise times of different servers may not fit together. */
@@ -29,6 +32,9 @@ export interface LogReport {
   /** Whether the cluster followed Raft. */
   readonly safety: SafetyReport;
 }
+
+export type Configuration = Readonly<Record<'voters' | 'learners', readonly ServerKey[]>>;
+export type LeaderChange = Extract<LogFinding, { readonly type: 'leaderChange' }>;
 
 export type LogFinding = FindingDetail & {
   readonly fromUs: number;
@@ -41,25 +47,29 @@ export type FindingDetail =
   | { readonly type: 'started'; readonly servers: readonly ServerKey[] }
   /** The first leader that the logs show, at all or after some time. */
   | { readonly type: 'firstLeader'; readonly after: Winner }
-  /** Servers started elections, and nobody ever won. */
-  | { readonly type: 'neverLed' }
-  /** From `fromUs` to `toUs` nobody led. */
+  /** Servers started elections or refused clients, and nobody ever led. */
+  | { readonly type: 'neverLed'; readonly hasElections: boolean }
+  /** From `fromUs` to `toUs` surely nobody led, and perhaps from `earliestUs` to `latestUs`, which may be unknown. */
   | {
       readonly type: 'leaderChange';
-      readonly before: ServerKey;
+      readonly earliestUs: number;
+      readonly latestUs: number | null;
+      /** Who could not take part meanwhile, whether too few were left to elect a leader, and who tried in vain. */
+      readonly absent: readonly Trouble[];
+      readonly lacksMajority: boolean;
+      readonly elections: LostElections | null;
+      readonly before: ServerKey | null;
       readonly cause: EndCause;
       readonly after: Winner | null;
     }
   | { readonly type: 'electionsLost'; readonly lost: LostElections }
   /** Servers with the same trouble at the same time. `peers`: whom those without contact have lost, besides each other. */
-  | {
+  | ({
       readonly type: TroubleKind;
       readonly servers: readonly ServerKey[];
       readonly peers: readonly ServerKey[];
-      readonly isOneWay?: true;
-      readonly isForCertificate?: true;
-      readonly isEndUnknown?: true;
-    }
+    } & Pick<Trouble, 'isOneWay' | 'isEndUnknown' | 'isForCertificate' | 'why' | 'exitCode' | 'failedStarts'>)
+  | { readonly type: 'complaint'; readonly what: Complaint; readonly servers: readonly ServerKey[] }
   /** Where the finding about the leader has told already why the process ended. */
   | { readonly type: 'startedAgain'; readonly server: ServerKey }
   | { readonly type: 'memberChanged'; readonly change: MemberChange; readonly peer: ServerKey }
@@ -109,14 +119,18 @@ export type EndCause =
   | { readonly kind: 'returned'; readonly peer: ServerKey }
   /** Another server started an election while the leader ran. */
   | { readonly kind: 'challenged'; readonly peer: ServerKey | null }
-  | { readonly kind: 'unknown' };
+  /** The election timeout of the peer is much shorter than that of the leader. */
+  | { readonly kind: 'timeouts'; readonly peer: ServerKey }
+  /** The peer heard the leader no longer, and no line of the leader tells why. */
+  | { readonly kind: 'unheard'; readonly peer: ServerKey }
+  | { readonly kind: 'removed' | 'unknown' };
 
 /** Shorter times without a leader belong to every election, so they are not counted as missing. */
 export const BRIEF_US = 100_000;
 
 /** A time in which no server led. */
 export interface LeaderlessTime {
-  readonly finding: LogFinding;
+  readonly finding: LeaderChange;
   readonly fromUs: number;
   readonly toUs: number;
 }
@@ -124,20 +138,21 @@ export interface LeaderlessTime {
 /** When there was no leader, by time. */
 export function leaderlessTimes({ findings, toUs: endUs }: LogReport): readonly LeaderlessTime[] {
   return findings.flatMap((finding) => {
+    if (finding.type !== 'leaderChange') return [];
     const { fromUs, toUs } = finding;
     const time = { finding, fromUs, toUs: toUs ?? endUs ?? fromUs };
-    return finding.type === 'leaderChange' && time.toUs - fromUs >= BRIEF_US ? [time] : [];
+    return isOutage(finding, time.toUs) ? [time] : [];
   });
 }
 
 /**
- * What people open logs for: the time without a leader that has not ended, or else the longest. Where a leader was told to
+ * What people open logs for comes first: a time without a leader that has not ended, then the longest. Where a leader was told to
  * stop, somebody knows the reason, so such times come last.
  */
-export function mainLeaderless(times: readonly LeaderlessTime[]): LeaderlessTime | undefined {
+export function byWeight(times: readonly LeaderlessTime[]): LeaderlessTime[] {
   const rankOf = (time: LeaderlessTime): number => (isOrdered(time) ? 2 : time.finding.toUs === null ? 0 : 1);
   const lengthOf = ({ fromUs, toUs }: LeaderlessTime): number => toUs - fromUs;
-  return [...times].sort((a, b) => rankOf(a) - rankOf(b) || lengthOf(b) - lengthOf(a))[0];
+  return [...times].sort((a, b) => rankOf(a) - rankOf(b) || lengthOf(b) - lengthOf(a));
 }
 
 /** The times without a leader that somebody has to explain: all but those of a shutdown at the end of the logs. */
@@ -146,10 +161,18 @@ export function outages(report: LogReport): readonly LeaderlessTime[] {
   return leaderlessTimes(report).filter((time) => time.fromUs < shutdownFromUs || !isOrdered(time));
 }
 
-export function isOrdered({ finding }: LeaderlessTime): boolean {
-  if (finding.type !== 'leaderChange') return false;
+export function isOrdered({ finding }: Pick<LeaderlessTime, 'finding'>): boolean {
   const { cause } = finding;
   return (
     cause.kind === 'stopped' || cause.kind === 'shutdown' || (cause.kind === 'handOver' && cause.isOrdered === false)
+  );
+}
+
+/** Whether the time is worth telling. Where a leader failed, there was one, however little of it the logs prove. */
+export function isOutage({ fromUs, earliestUs, latestUs, cause }: LeaderChange, toUs: number): boolean {
+  const hasFailed = 'peers' in cause && cause.kind !== 'stopped' && latestUs !== null;
+  return (
+    (hasFailed ? latestUs - earliestUs : toUs - fromUs) >=
+    (['handOver', 'stopped', 'unknown'].includes(cause.kind) ? 3 : 1) * BRIEF_US
   );
 }

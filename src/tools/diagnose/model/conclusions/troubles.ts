@@ -1,4 +1,4 @@
-import type { LinePlace, ServerKey } from '../recording.ts';
+import type { EndReason, LinePlace, ServerKey } from '../recording.ts';
 
 /** A time in which a server could not take part, and the lines that show it. */
 export interface Trouble {
@@ -6,6 +6,15 @@ export interface Trouble {
   readonly server: ServerKey;
   /** When it began, as far as the logs show it. */
   readonly fromUs: number;
+  /** It may have begun as early as this. */
+  readonly earliestUs?: number;
+  /** Where only others tell of it: when they last missed the server, which may have been back soon after. */
+  readonly missedUs?: number;
+  /** How the process ended. `booted`: with its machine. `closed`: its machine ran on, and closed or refused connections. */
+  readonly why?: EndReason | 'booted' | 'closed';
+  readonly exitCode?: number;
+  /** How often it was started meanwhile and ended at once, and why. */
+  readonly failedStarts?: { readonly count: number; readonly why: Trouble['why'] | null };
   /** Null if it lasts until the end of the logs. */
   readonly toUs: number | null;
   /** Whom a server without contact has lost. */
@@ -47,60 +56,33 @@ export function isSilent({ kind, fromUs }: Trouble, us: number): boolean {
 }
 
 /**
- * Finds the troubles of a time without going through all of them: a cluster that fails again and again for days has tens
- * of thousands, and every change of leader asks for them. Answers are in the order of the list.
+ * Finds what lasts at a time without going through everything: a cluster that fails again and again for days has tens of
+ * thousands of troubles, and every change of leader asks for them. Answers are by time.
  */
-export class TroubleTimes {
-  private readonly root: Node | null;
+export class Times<T extends Pick<Trouble, 'fromUs' | 'toUs'>> {
+  /** Each block knows when the last thing in it ends. */
+  private readonly blocks: { readonly things: readonly T[]; readonly fromUs: number; readonly toUs: number }[] = [];
 
-  constructor(troubles: readonly Trouble[]) {
-    const nodes = troubles.map((trouble, place) => ({ trouble, place }));
-    this.root = treeOf(nodes.sort((a, b) => a.trouble.fromUs - b.trouble.fromUs));
+  constructor(all: readonly T[]) {
+    const inTime = all.toSorted((a, b) => a.fromUs - b.fromUs);
+    for (const size = Math.ceil(Math.sqrt(all.length)); inTime.length > 0; ) {
+      const things = inTime.splice(0, size);
+      this.blocks.push({ things, fromUs: things[0]?.fromUs ?? 0, toUs: Math.max(...things.map(endOf)) });
+    }
   }
 
-  /** The troubles that keep servers from taking part at this time. */
-  at(us: number): readonly Trouble[] {
-    return this.during(us, us).filter((trouble) => isIn(trouble, us));
+  at(us: number): T[] {
+    return this.during(us, us).filter((thing) => us < endOf(thing));
   }
 
-  /** The troubles that last at any time from the first to the second, both included. */
-  during(fromUs: number, toUs: number): readonly Trouble[] {
-    const found: Node[] = [];
-    collect(this.root, fromUs, toUs, found);
-    return found.sort((a, b) => a.place - b.place).map(({ trouble }) => trouble);
+  /** What lasts at any time from the first to the second, both included. */
+  during(fromUs: number, toUs: number): T[] {
+    const lasts = (thing: Pick<Trouble, 'fromUs' | 'toUs'>): boolean => thing.fromUs <= toUs && endOf(thing) >= fromUs;
+    return this.blocks.filter(lasts).flatMap(({ things }) => things.filter(lasts));
   }
-}
-
-interface Node {
-  readonly trouble: Trouble;
-  /** In the list. */
-  readonly place: number;
-  /** Those that begin earlier, and those that begin later. */
-  readonly earlier: Node | null;
-  readonly later: Node | null;
-  /** When the last trouble of this part of the tree ends. */
-  readonly lastUs: number;
-}
-
-function treeOf(inTime: readonly Pick<Node, 'trouble' | 'place'>[]): Node | null {
-  const middle = inTime.length >> 1;
-  const node = inTime[middle];
-  if (node === undefined) return null;
-  const earlier = treeOf(inTime.slice(0, middle));
-  const later = treeOf(inTime.slice(middle + 1));
-  const lastUs = Math.max(endOf(node.trouble), earlier?.lastUs ?? -Infinity, later?.lastUs ?? -Infinity);
-  return { ...node, earlier, later, lastUs };
-}
-
-function collect(node: Node | null, fromUs: number, toUs: number, found: Node[]): void {
-  if (node === null || node.lastUs < fromUs) return;
-  collect(node.earlier, fromUs, toUs, found);
-  if (node.trouble.fromUs > toUs) return;
-  if (endOf(node.trouble) >= fromUs) found.push(node);
-  collect(node.later, fromUs, toUs, found);
 }
 
 /** Where the clock of a machine was set back, the line about the end may be earlier than the one about the begin. */
-function endOf({ fromUs, toUs }: Trouble): number {
+function endOf({ fromUs, toUs }: Pick<Trouble, 'fromUs' | 'toUs'>): number {
   return Math.max(fromUs, toUs ?? Infinity);
 }

@@ -1,11 +1,9 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
 import type { Fact, Observation, Recording, ServerKey } from '../recording.ts';
-import { type ClusterEvent, hasAny, type ServerLogs } from './events.ts';
+import { type ClusterEvent, hasAny, type Lines, type ServerLogs, takes } from './events.ts';
 
 /** Differences below this do not matter: a line is not written at the very moment at which the thing happens. */
 const TOLERANCE_US = 50_000;
-/** Elections and their messages take no longer than this. */
-const LONGEST_ELECTION_US = 1_500_000;
 
 /** How much earlier than `from` the clock of `to` can be at most, and why: a message shows it. */
 export type Bounds = Map<ServerKey, Map<ServerKey, number>>;
@@ -54,7 +52,7 @@ function offsetOf(
   if (least <= tolerance && most >= -tolerance) return 0;
   if (most === Infinity) return least;
   // Where messages leave much room, the difference is near the smallest one that they allow.
-  const room = Math.min((most - least) / 2, LONGEST_ELECTION_US);
+  const room = Math.min((most - least) / 2, TOLERANCE_US);
   return Math.round(least > 0 ? least + room : most - room);
 }
 
@@ -63,9 +61,11 @@ export function boundOf(bounds: Bounds, from: ServerKey, to: ServerKey): number 
 }
 
 /** For each pair, the shortest time that a message seems to have taken. It is negative where clocks differ. */
-export function boundsOf({ observations }: Recording): Bounds {
+export function boundsOf({ observations, servers }: Recording): Bounds {
   const bounds: Bounds = new Map();
   const { sent, candidates } = sendingsIn(observations);
+  // A server without a log may have started any term.
+  if (servers.some(({ hasLog }) => !hasLog)) candidates.clear();
   const followers = new Set<ServerKey>();
   for (const { server, fact, atUs } of observations) {
     // A follower has the term from others. A candidate may have raised it alone, and the line about that may be missing.
@@ -268,13 +268,9 @@ export function areClocksKnown(bounds: Bounds, logs: ServerLogs): boolean {
 function hears(server: ServerKey, others: ReadonlySet<ServerKey>, logs: ServerLogs): boolean {
   const log = logs.get(server) ?? [];
   const elections = [...others]
-    .flatMap((other) => (logs.get(other) ?? []).filter(startsElection))
+    .flatMap((other) => (logs.get(other) ?? []).filter((event) => takes(event, 'candidate')))
     .sort((a, b) => a.us - b.us);
   return log[0]?.fact.type === 'started' && surplus(log.filter(isRequest), elections) > 1;
-}
-
-function startsElection({ fact }: ClusterEvent): boolean {
-  return fact.type === 'role' && fact.role === 'candidate';
 }
 
 /**
@@ -285,12 +281,12 @@ function isRequest({ fact }: ClusterEvent): boolean {
   return (fact.type === 'newerTerm' || fact.type === 'voteRefused') && fact.term === null;
 }
 
-function connectionsTo(logs: ServerLogs, server: ServerKey, peer: ServerKey): readonly ClusterEvent[] {
+function connectionsTo(logs: ServerLogs, server: ServerKey, peer: ServerKey): Lines {
   return (logs.get(server) ?? []).filter(({ fact }) => fact.type === 'contactRestored' && fact.peer === peer);
 }
 
 /** How many more events of the first list have one of the second at the same time than have none. */
-function surplus(one: readonly ClusterEvent[], other: readonly ClusterEvent[]): number {
+function surplus(one: Lines, other: Lines): number {
   const together = one.filter(({ us }) => hasAny(other, us - TOGETHER_US, us + TOGETHER_US));
   return 2 * together.length - one.length;
 }

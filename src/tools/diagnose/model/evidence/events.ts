@@ -1,12 +1,33 @@
-import type { Observation, Recording, ServerKey } from '../recording.ts';
+import type { Fact, Observation, Recording, Role, ServerKey } from '../recording.ts';
 
 /** An observation on the common clock of the cluster. */
-export interface ClusterEvent extends Omit<Observation, 'atUs' | 'own'> {
+export interface ClusterEvent<Type extends Fact['type'] = Fact['type']>
+  extends Omit<Observation, 'atUs' | 'own' | 'fact'> {
   readonly us: number;
+  readonly fact: Extract<Fact, { readonly type: Type }>;
 }
 
+export function is<Type extends Fact['type']>(
+  event: ClusterEvent | undefined,
+  ...types: Type[]
+): event is ClusterEvent & ClusterEvent<Type> {
+  return event !== undefined && (types as string[]).includes(event.fact.type);
+}
+
+export function takes<R extends Role>(
+  event: ClusterEvent | undefined,
+  role: R,
+): event is ClusterEvent & { fact: { type: 'role'; role: R } } {
+  return is(event, 'role') && event.fact.role === role;
+}
+
+type Timed = { readonly us: number } | { readonly fromUs: number };
+
+/** Lines of any servers, by time. */
+export type Lines = readonly ClusterEvent[];
+
 /** What one server wrote, in its order. */
-export type ServerLogs = ReadonlyMap<ServerKey, readonly ClusterEvent[]>;
+export type ServerLogs = ReadonlyMap<ServerKey, Lines>;
 
 /** etcd tries its connections every four seconds, and writes every five seconds what the last try has found. */
 export const LATE_US = 10_000_000;
@@ -38,9 +59,13 @@ function withoutHandOvers(logs: ServerLogs): ServerLogs {
   const timeouts = [...logs.values()]
     .flatMap((log) => log.filter(({ fact }) => fact.type === 'electionTimeout'))
     .sort((a, b) => a.us - b.us);
-  const isMissed = ({ fact, us }: ClusterEvent): boolean =>
-    fact.type !== 'leaderLost' || hasAny(timeouts, us - ELECTION_US, us + ELECTION_US);
-  return new Map([...logs].map(([server, log]) => [server, log.filter(isMissed)]));
+  const plain = (event: ClusterEvent): ClusterEvent =>
+    is(event, 'leaderLost') &&
+    event.fact.peer !== null &&
+    !hasAny(timeouts, event.us - ELECTION_US, event.us + ELECTION_US)
+      ? { ...event, fact: { type: 'hasLed', peer: event.fact.peer } }
+      : event;
+  return new Map([...logs].map(([server, log]) => [server, log.map(plain)]));
 }
 
 /** All events of all servers, by the common clock. */
@@ -49,11 +74,7 @@ export function inTime(logs: ServerLogs): ClusterEvent[] {
 }
 
 /** The things from one time to another, both included, of a list that is in time. */
-export function within<T extends { readonly us: number } | { readonly fromUs: number }>(
-  list: readonly T[],
-  fromUs: number,
-  toUs: number,
-): readonly T[] {
+export function within<T extends Timed>(list: readonly T[], fromUs: number, toUs: number): readonly T[] {
   const first = countBefore(list, (us) => us < fromUs);
   const end = countBefore(list, (us) => us <= toUs);
   return list.slice(first, Math.max(first, end));
@@ -65,7 +86,7 @@ export function hasAny(list: readonly { readonly us: number }[], fromUs: number,
 }
 
 /** The last thing until a time, and the first one after it, of a list that is in time. */
-export function around<T extends { readonly us: number }>(
+export function around<T extends Timed>(
   list: readonly T[],
   us: number,
 ): readonly [before: T | undefined, after: T | undefined] {
@@ -73,10 +94,7 @@ export function around<T extends { readonly us: number }>(
   return [list[next - 1], list[next]];
 }
 
-function countBefore(
-  list: readonly ({ readonly us: number } | { readonly fromUs: number })[],
-  isBefore: (us: number) => boolean,
-): number {
+function countBefore(list: readonly Timed[], isBefore: (us: number) => boolean): number {
   let [low, high] = [0, list.length];
   while (low < high) {
     const middle = Math.floor((low + high) / 2);

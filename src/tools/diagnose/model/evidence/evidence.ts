@@ -1,6 +1,6 @@
 import type { Recording, ServerKey, ServerNames } from '../recording.ts';
 import { areClocksKnown, type Bounds, boundsOf, clocksAhead } from './clocks.ts';
-import { type ClusterEvent, inTime, logsOf, type ServerLogs } from './events.ts';
+import { inTime, is, type Lines, logsOf, type ServerLogs, takes } from './events.ts';
 import { MissingLines } from './missing-lines.ts';
 import { mentionsByServer } from './signs.ts';
 
@@ -14,8 +14,8 @@ export interface LogSpan {
 /** The voters of the cluster at a time; null if no line tells who they are. */
 export type KnownVotersAt = (us: number) => readonly ServerKey[] | null;
 
-/** How much the logs can tell, so that a report says less where something is missing. */
-export interface Certainty {
+/** What the logs show, on one clock, and how far it can be trusted. Everything else is concluded from this. */
+export interface Evidence {
   readonly missing: MissingLines;
   readonly spans: readonly LogSpan[];
   readonly areClocksKnown: boolean;
@@ -25,16 +25,14 @@ export interface Certainty {
   readonly areDistinct: (one: ServerKey, other: ServerKey) => boolean;
   /** About how long a server waits for a leader. */
   readonly timeoutUs: number;
-}
-
-/** What the logs show, on one clock, and how far it can be trusted. Everything else is concluded from this. */
-export interface Evidence extends Certainty {
   readonly recording: Recording;
   readonly logs: ServerLogs;
   /** The same lines, by time. */
-  readonly events: readonly ClusterEvent[];
+  readonly events: Lines;
   /** For each server, what others say about it. */
-  readonly allMentions: ReadonlyMap<ServerKey, readonly ClusterEvent[]>;
+  readonly allMentions: ReadonlyMap<ServerKey, Lines>;
+  /** The election timeouts of those servers whose lines show them. */
+  readonly timeoutsUs: ReadonlyMap<ServerKey, number>;
   readonly clockBounds: Bounds;
   readonly clocksAheadUs: ReadonlyMap<ServerKey, number>;
 }
@@ -57,9 +55,9 @@ export function evidenceIn(recording: Recording): Evidence {
     missing,
     spans: spansOf(recording, clocksAheadUs),
     areClocksKnown: isKnown,
-    doClocksDiffer: isDifferent && !isKnown,
+    doClocksDiffer: isDifferent && !isKnown && !(clocksAheadUs.size > 0 && missing.noneNear(0, Infinity)),
     areDistinct: distinctIn(recording.servers),
-    timeoutUs: usualTimeoutUs(logs, missing),
+    ...timeoutsIn(logs, missing),
   };
 }
 
@@ -74,28 +72,46 @@ function spansOf({ servers }: Recording, clocks: ReadonlyMap<ServerKey, number>)
 
 /** What etcd and hashicorp/raft wait for a leader if nobody has set it. */
 export const DEFAULT_TIMEOUT_US = 1_000_000;
+const LONGEST_TIMEOUT_US = 50_000_000;
 
 /**
- * How long a server waits for a leader, measured where it can be: from a start to the first election, and from one
- * election to the next. The time is drawn anew each time, so this tells only about how long a leader had been silent
- * before somebody noticed. Where lines are missing, the measured time may be too long.
+ * How long servers wait for a leader at least. etcd tells it when it starts, and a leader of hashicorp/raft misses a follower
+ * after half of it. Otherwise the waits before elections show it, which are drawn between it and its double.
  */
-function usualTimeoutUs(logs: ServerLogs, missing: MissingLines): number {
-  let least = Infinity;
-  for (const log of logs.values()) {
-    let sinceUs: number | null = null;
-    for (const { fact, us } of log) {
-      if (fact.type === 'electionTimeout' && sinceUs !== null && us > sinceUs) least = Math.min(least, us - sinceUs);
-      if (fact.type === 'started' || fact.type === 'stateRead' || fact.type === 'electionTimeout') sinceUs = us;
-      else if (
-        fact.type === 'leaderKnown' ||
-        (fact.type === 'role' && (fact.role === 'follower' || fact.role === 'leader'))
-      )
-        sinceUs = null;
-    }
+function timeoutsIn(logs: ServerLogs, missing: MissingLines): Pick<Evidence, 'timeoutUs' | 'timeoutsUs'> {
+  const timeoutsUs = new Map<ServerKey, number>();
+  for (const [server, log] of logs) {
+    const steps = log.filter((event) => is(event, 'role', 'leaderKnown', 'started', 'electionTimeout'));
+    const waits = steps.flatMap((event, nth) => {
+      const [before, next] = [steps[nth - 1], steps[nth + 1]];
+      if (!is(event, 'electionTimeout') || event.fact.lastLeader !== null || !is(before, 'role')) return [];
+      // etcd shortens its first wait as a follower.
+      const isWait =
+        (before.fact.term === null || takes(before, 'pre-candidate')) && missing.noneNear(before.us, event.us);
+      const isNextTerm =
+        takes(before, 'candidate') && takes(next, 'candidate') && next.fact.term === (before.fact.term ?? 0) + 1;
+      return (isWait || isNextTerm) && event.us > before.us ? [event.us - before.us] : [];
+    });
+    const leases = log.flatMap(({ fact, us }) =>
+      fact.type === 'contactLost' &&
+      fact.silentUs &&
+      us - fact.silentUs > (steps[0]?.us ?? us) &&
+      missing.noneNear(us, us)
+        ? [2 * fact.silentUs]
+        : [],
+    );
+    const leastUs = leases.reduce((a, b) => Math.min(a, b), shortestOf(waits) ?? Infinity);
+    // People set whole seconds.
+    const roundUs = Math.floor(leastUs / DEFAULT_TIMEOUT_US + 0.01) * DEFAULT_TIMEOUT_US || leastUs;
+    const us = log.findLast((event) => is(event, 'timeoutSet'))?.fact.timeoutUs ?? roundUs;
+    if (us < LONGEST_TIMEOUT_US) timeoutsUs.set(server, us);
   }
-  if (least === Infinity) return 0;
-  return missing.noneNear(-Infinity, Infinity) ? least : Math.min(least, DEFAULT_TIMEOUT_US);
+  return { timeoutsUs, timeoutUs: shortestOf([...timeoutsUs.values()]) ?? DEFAULT_TIMEOUT_US };
+}
+
+/** The shortest time that is like most of the others. */
+function shortestOf(times: readonly number[]): number | undefined {
+  return times.toSorted((a, b) => a - b).find((us, _, all) => 2 * us >= (all[(all.length - 1) >> 1] ?? 0));
 }
 
 /**
@@ -109,7 +125,7 @@ function distinctIn(servers: readonly ServerNames[]): (one: ServerKey, other: Se
 }
 
 /** How many servers these names surely mean. */
-export function countOf(names: Iterable<ServerKey>, areDistinct: Certainty['areDistinct']): number {
+export function countOf(names: Iterable<ServerKey>, areDistinct: Evidence['areDistinct']): number {
   const found: ServerKey[] = [];
   for (const name of names) if (found.every((other) => areDistinct(name, other))) found.push(name);
   return found.length;

@@ -1,8 +1,8 @@
 import type { Fact, ServerKey } from '../recording.ts';
-import { type ClusterEvent, within } from './events.ts';
+import { type ClusterEvent, is, type Lines, within } from './events.ts';
 
 /** For each server, everything that others say about it, in time. */
-export function mentionsByServer(events: readonly ClusterEvent[]): ReadonlyMap<ServerKey, readonly ClusterEvent[]> {
+export function mentionsByServer(events: Lines): ReadonlyMap<ServerKey, Lines> {
   const mentions = new Map<ServerKey, ClusterEvent[]>();
   for (const event of events) {
     const subject = subjectOf(event);
@@ -19,45 +19,62 @@ function subjectOf({ fact }: ClusterEvent): ServerKey | null {
   return 'peer' in fact ? fact.peer : null;
 }
 
-/**
- * The first line in which somebody notices that a server is silent, and since when it must have been: a follower notices
- * it only after its election timeout. Null if nobody notices anything in this time.
- */
-export function firstSilence(
-  mentions: readonly ClusterEvent[],
-  fromUs: number,
-  toUs: number,
-  timeoutUs: number,
-): { readonly sinceUs: number; readonly event: ClusterEvent } | null {
-  for (const event of within(mentions, fromUs, toUs - 1)) {
-    const { fact, us } = event;
-    if (fact.type === 'contactLost' && (fact.why !== null || fact.silentUs !== undefined)) {
-      const waitUs = fact.why === 'unreachable' ? WAIT_US : 0;
-      return { sinceUs: Math.max(fromUs, us - (fact.silentUs ?? waitUs)), event };
-    }
-    if (fact.type === 'leaderLost' || fact.type === 'electionTimeout') {
-      return { sinceUs: Math.max(fromUs, us - timeoutUs), event };
-    }
+/** Since when a server was surely silent, since when perhaps, and the line that shows it. */
+interface Silence {
+  readonly sinceUs: number;
+  readonly earliestUs: number;
+  readonly event: ClusterEvent;
+}
+
+/** When a server fell silent between two times, by what others wrote about it; null if nobody noticed anything. */
+export function firstSilence(mentions: Lines, fromUs: number, toUs: number, timeoutUs: number): Silence | null {
+  const lines = within(mentions, fromUs, toUs + WAIT_US);
+  const found: Silence[] = [];
+  const missed = lines.find(showsSilence);
+  // Servers that have just met close connections, too. Whoever misses its leader much later has heard it since.
+  const isHeardLater = (missed ? missed.us : 0) > fromUs + 4 * timeoutUs;
+  for (const event of lines) {
+    if (event.us > (found[0]?.sinceUs ?? Infinity) + 2 * WAIT_US + 3 * timeoutUs) break;
+    const [leastUs = Infinity, mostUs = leastUs] = delayOf(event, timeoutUs);
+    const sinceUs = event.us - leastUs;
+    // The line may be about an earlier silence.
+    const triedUs = mostUs === Infinity && isLoss(event) ? sinceUs - 2 * WAIT_US - timeoutUs : sinceUs;
+    if (triedUs < fromUs - timeoutUs || sinceUs >= toUs || (isHeardLater && sinceUs < fromUs + 3 * SPREAD_US)) continue;
+    found.push({ sinceUs: Math.max(fromUs, sinceUs), earliestUs: Math.max(fromUs, event.us - mostUs), event });
   }
-  return null;
+  const [first] = found.sort((a, b) => a.sinceUs - b.sinceUs);
+  if (first === undefined) return null;
+  const fitting = found.map(({ earliestUs }) => earliestUs).filter((us) => us <= first.sinceUs + SPREAD_US);
+  const exact = found.find((one) => one.sinceUs === one.earliestUs && one.sinceUs < first.sinceUs + timeoutUs);
+  return exact ?? { ...first, earliestUs: Math.min(first.sinceUs, Math.max(...fitting)) };
+}
+
+/** How long a server had been silent when this line was written, at least and at most. Empty if it does not tell. */
+function delayOf(event: ClusterEvent, timeoutUs: number): number[] {
+  if (is(event, 'leaderLost', 'electionTimeout')) return [timeoutUs, (is(event, 'leaderLost') ? 2 : 3) * timeoutUs];
+  if (!is(event, 'contactLost')) return [];
+  const { why, silentUs, isRead } = event.fact;
+  if (silentUs !== undefined) return [silentUs];
+  // A stream of etcd that has nothing else to carry has a sign of life three times in the time that it waits.
+  if (isRead && why === 'unreachable') return [(WAIT_US * 2) / 3, WAIT_US];
+  if (why === 'closed') return isLate(event) ? [] : [0];
+  return why === null ? [] : [0, Infinity];
+}
+
+/** The line may be about a time before the last contact. */
+export function isLate(event: ClusterEvent): boolean {
+  return is(event, 'contactLost') && event.fact.isLate === true;
+}
+
+export function showsMissed(event: ClusterEvent): boolean {
+  return isLoss(event) || showsSilence(event);
 }
 
 /** Whether the line proves that a message of the peer has arrived. */
-export function showsContact({ fact }: ClusterEvent): boolean {
-  switch (fact.type) {
-    case 'contactRestored':
-    case 'newerTerm':
-    case 'voteGranted':
-    case 'voteRefused':
-    case 'voteCounted':
-    case 'snapshotReceived':
-    case 'transferReceived':
-      return fact.peer !== null;
-    case 'leaderKnown':
-      return fact.term !== null;
-    default:
-      return false;
-  }
+export function showsContact(event: ClusterEvent): boolean {
+  if (is(event, 'leaderKnown')) return event.fact.term !== null;
+  const isVote = is(event, 'voteGranted', 'voteRefused', 'voteCounted', 'newerTerm');
+  return (isVote || is(event, 'contactRestored', 'snapshotReceived', 'transferReceived')) && event.fact.peer !== null;
 }
 
 /** A connection that was closed tells only that a process ended, or that the two opened another one. */
@@ -70,6 +87,8 @@ export function isLoss({ fact }: ClusterEvent): boolean {
 
 /** Connections wait this long for an answer before they report a loss: etcd five seconds, others longer. */
 const WAIT_US = 5_000_000;
+/** Servers notice the same thing within this time. */
+const SPREAD_US = 300_000;
 
 /** Whether the line about a loss is only about the time before the last contact. */
 export function isStale({ fact, us }: ClusterEvent, contactUs: number): boolean {

@@ -154,7 +154,7 @@ export class DescribedLog {
   }
 
   private turnTo(source: string, { line, time }: { readonly line: number; readonly time: LogTime | null }): void {
-    this.notes.turnTo({ time, source }, { file: this.file, line }, this.label);
+    this.notes.turnTo({ time, source }, { file: this.file, line }, source || this.label);
   }
 }
 

@@ -6,6 +6,9 @@ import type { OwnState, RefusalReason, Role, VoteDecision } from '../recording.t
  * others by their hexadecimal ids, except in lists of voters, where ids are decimal.
  */
 
+export const ETCD_RAFT =
+  /newRaft |found conflict at|[0-9a-f]{1,16} (?:\[[^\]]{0,200}\] )?(?:became|is [su]|sent|received|cast|voted|rejected|ignored|switched|\w+ leader|stepped|starts|abort|A tick|cannot camp)/;
+
 const WRITER = /^([0-9a-f]{1,16}) (?:\[([^\]]{0,200})\] )?(.+)$/;
 
 type Handler = (found: RegExpExecArray, notes: Notes, own: OwnState) => void;
@@ -50,14 +53,13 @@ const MESSAGES: readonly (readonly [expression: RegExp, handle: Handler])[] = [
     ([, kind = '', peer = '', term], notes, own) =>
       notes.say({ type: 'newerTerm', peer, term: Number(term), isAnswer: kind.endsWith('Resp') }, own),
   ],
-  [/^switched to configuration (.+)/, ([, text = ''], notes) => notes.say(configurationOf(text))],
+  [/^switched to configuration (voters=[^"]*\))/, ([, text = ''], notes) => notes.say(configurationOf(text))],
   [
-    /^elected leader ([0-9a-f]+) at term (\d+)/,
-    ([, peer = '', term], notes) => notes.say({ type: 'leaderKnown', peer, term: Number(term) }),
-  ],
-  [
-    /^changed leader from [0-9a-f]+ to ([0-9a-f]+) at term (\d+)/,
-    ([, peer = '', term], notes) => notes.say({ type: 'leaderKnown', peer, term: Number(term) }),
+    /^(?:elected leader|changed leader from ([0-9a-f]+) to) ([0-9a-f]+) at term (\d+)/,
+    ([, before, peer = '', term], notes) => {
+      if (before !== undefined) notes.say({ type: 'hasLed', peer: before });
+      notes.say({ type: 'leaderKnown', peer, term: Number(term) });
+    },
   ],
   [
     /^lost leader ([0-9a-f]+) at term (\d+)/,
@@ -77,6 +79,8 @@ const MESSAGES: readonly (readonly [expression: RegExp, handle: Handler])[] = [
     ([, peer = ''], notes) => notes.say({ type: 'transferAborted', peer }),
   ],
   [/^A tick missed to fire/, (_, notes) => notes.saySlow('process', null)],
+  [/^no leader at term/, (_, notes) => notes.say({ type: 'noLeader' })],
+  [/^cannot campaign at term/, (_, notes) => notes.say({ type: 'complaint', what: 'pendingChange' })],
   [/^is unpromotable/, (_, notes) => notes.say({ type: 'mayNotElect' })],
 ];
 
@@ -105,7 +109,7 @@ export function noteEtcdRaft(text: string, notes: Notes): boolean {
 function noteStart(text: string, notes: Notes): boolean {
   const [, writer] = /^newRaft ([0-9a-f]+) \[/.exec(text) ?? [];
   if (writer === undefined) return false;
-  notes.readState(stateOf(text.slice(text.indexOf(' term:'), -1)));
+  notes.readState(stateOf(text.slice(text.indexOf(' term:')).replace(/\].*|, [^,\]]*$/, '')));
   notes.writtenBy(writer);
   return true;
 }

@@ -77,11 +77,19 @@ class Archive implements OpenFile {
     this.header = new Uint8Array(0);
     this.content = Number.parseInt(textAt(header, SIZE_AT, SIZE_END), 8) || 0;
     this.filling = (BLOCK - (this.content % BLOCK)) % BLOCK;
-    const name = textAt(header, 0, 100).replace(/^.*\//, '');
+    const name = shortName(textAt(header, 0, 100));
     // Folders, links and long names have other types.
     const isFile = ['0', ''].includes(textAt(header, TYPE_AT, TYPE_AT + 1)) && !name.startsWith(ABOUT_ANOTHER);
     if (isFile && this.content > 0) this.file = this.open(name);
   }
+}
+
+/** A path without its folders. Kubernetes only numbers its files, so there the pod and the container stay. */
+export function shortName(path: string): string {
+  return path
+    .split(/[\\/]/)
+    .slice(/_[\w-]+.[\w-]+[\\/]\d+\.log[\w.-]*$/.test(path) ? -3 : -1)
+    .join('/');
 }
 
 /** Text ends with a zero. */
@@ -102,7 +110,7 @@ const LONGEST = 4_000_000;
 
 /** Cuts the bytes of a file into lines, in whatever encoding and with whatever line ends it was saved. */
 export class LineReader {
-  private readonly tell: (line: string, isOpen: boolean) => void;
+  private readonly tell: (line: string) => void;
   private decoder: TextDecoder | null = null;
   /** The first bytes, as long as they are too few to tell the encoding. */
   private first: Uint8Array = new Uint8Array(0);
@@ -110,24 +118,20 @@ export class LineReader {
   private parts: string[] = [];
   private partsLength = 0;
 
-  /** `isOpen`: the last line has no end, so perhaps it was cut off. */
-  constructor(tell: (line: string, isOpen: boolean) => void) {
+  constructor(tell: (line: string) => void) {
     this.tell = tell;
   }
 
   push(bytes: Uint8Array): void {
     if (this.decoder !== null) return this.take(this.decoder.decode(bytes, { stream: true }));
-    const first = new Uint8Array(this.first.length + bytes.length);
-    first.set(this.first);
-    first.set(bytes, this.first.length);
-    this.first = first;
-    if (first.length >= 2) this.start();
+    this.first = joined(this.first, bytes);
+    if (this.first.length >= 2) this.start();
   }
 
   end(): void {
     const decoder = this.decoder ?? this.start();
     this.take(decoder.decode());
-    if (this.partsLength > 0) this.tellLine('', true);
+    if (this.partsLength > 0) this.tellLine('');
   }
 
   private start(): TextDecoder {
@@ -137,7 +141,8 @@ export class LineReader {
     return decoder;
   }
 
-  private take(text: string): void {
+  private take(raw: string): void {
+    const text = raw.includes('\r') ? raw.replace(/\r(?=[^\r\n])/g, '\n') : raw;
     let from = 0;
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', from)) {
       this.tellLine(text.slice(from, end));
@@ -148,11 +153,11 @@ export class LineReader {
     this.partsLength += text.length - from;
   }
 
-  private tellLine(last: string, isOpen = false): void {
+  private tellLine(last: string): void {
     const line = this.partsLength === 0 ? last : this.parts.join('') + last;
     this.parts = [];
     this.partsLength = 0;
-    this.tell(line.endsWith('\r') ? line.slice(0, -1) : line, isOpen);
+    this.tell(line.endsWith('\r') ? line.slice(0, -1) : line);
   }
 }
 

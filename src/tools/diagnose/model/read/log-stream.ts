@@ -1,5 +1,6 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
 import type { Fact, OwnState } from '../recording.ts';
+import type { Names } from './names.ts';
 import { type LogTime, lacksYear } from './time.ts';
 
 /** A process as far as a log follows it. Its first lines may not say yet which server it is. */
@@ -21,8 +22,10 @@ export interface LogStream {
   fromUs: number;
   toUs: number;
   lastUs: number;
-  /** Whether a line has told the year. */
-  hasYear: boolean;
+  /** What times without a year lack; null until a line has told the year. */
+  shiftUs: number | null;
+  /** Its candidates first ask whether they could win, and write the same line as if they did not. */
+  hasPreVote: boolean;
   /** The last fact of each kind of slowness, and what tells its lines apart. */
   readonly slow: Map<string, { readonly draft: Draft; readonly lines: Set<string> }>;
   /** What stands before the first line that tells the fraction of a second. */
@@ -71,7 +74,8 @@ export function newStream(fallback: string): LogStream {
     fromUs: Infinity,
     toUs: -Infinity,
     lastUs: -Infinity,
-    hasYear: false,
+    shiftUs: null,
+    hasPreVote: false,
     early: [],
     slow: new Map(),
     rising: 0,
@@ -101,10 +105,8 @@ export function isMixed({ returns, steps, rising, falling }: LogStream): boolean
  * The time of a line, which etcd writes in two ways into the same log. A line with whole seconds only was written after
  * the one before it, and that one may tell the fraction.
  */
-export function timeAfter(stream: LogStream, { us, isCoarse }: LogTime): number {
-  // journald tells no year. Where other lines of the log do, it is the one of these.
-  if (lacksYear(us) && stream.hasYear) return stream.lastUs;
-  if (!lacksYear(us) && !stream.hasYear) startYear(stream, us);
+export function timeAfter(stream: LogStream, time: LogTime): number {
+  const [us, { isCoarse }] = [withYear(stream, time), time];
   if (!isCoarse && stream.early !== null) {
     for (const draft of stream.early)
       if (draft.atUs !== null && draft.atUs > us - US_PER_SECOND && draft.atUs < us) draft.atUs = us;
@@ -120,12 +122,13 @@ export function timeAfter(stream: LogStream, { us, isCoarse }: LogTime): number 
   return sharp;
 }
 
-/** The lines before had no year, but this one has. */
-function startYear(stream: LogStream, us: number): void {
-  for (const draft of stream.early ?? []) if (draft.atUs !== null) draft.atUs = us;
-  stream.hasYear = true;
-  stream.fromUs = us;
-  stream.toUs = us;
+/** journald tells no year. Where other lines of the log do, it is the one of these. */
+function withYear(stream: LogStream, { us, shiftUs = 0 }: LogTime): number {
+  if (lacksYear(us)) return stream.shiftUs === 0 ? stream.lastUs : us + (stream.shiftUs ?? 0);
+  if (stream.shiftUs !== null) return us;
+  for (const draft of stream.early ?? []) if (draft.atUs !== null) draft.atUs = shiftUs ? draft.atUs + shiftUs : us;
+  Object.assign(stream, { shiftUs, fromUs: us, toUs: us });
+  return us;
 }
 
 export function serverOf(process: Process): string | null {
@@ -152,4 +155,26 @@ function turned(drafts: readonly Draft[]): Draft[] {
   const isTurned = ({ stream }: Draft): boolean => stream.falling > stream.rising;
   const backwards = drafts.filter(isTurned).sort((a, b) => a.file - b.file || b.line - a.line);
   return [...drafts.filter((draft) => !isTurned(draft)), ...backwards];
+}
+
+/** A server writes the lines about one step within this time. */
+const ONE_STEP_US = 20_000;
+
+/** Finds the writers of lines in a mixed log: nobody writes about itself as a peer, and the lines of a step stand together. */
+export function signMixed(drafts: readonly Draft[], names: Names): void {
+  const signers = drafts.map(({ signature }) => signature.server);
+  for (const [nth, { fact, atUs, stream, signature, process }] of drafts.entries()) {
+    const peer =
+      'peer' in fact && fact.peer && fact.type !== 'voteCounted' && fact.type !== 'hasLed'
+        ? names.keyOf(fact.peer)
+        : null;
+    const possible = [...stream.writers.keys()].filter((writer) => names.keyOf(writer) !== peer);
+    if (fact.type === 'started' && process.name !== null)
+      signature.server ??= possible.find((writer) => writer === names.at(process.name ?? '')) ?? null;
+    const isNear = (at: number): boolean => Math.abs((drafts[at]?.atUs ?? Infinity) - (atUs ?? 0)) < ONE_STEP_US;
+    const near = [nth - 2, nth - 1, nth + 1, nth + 2, nth + 3].filter(isNear).map((at) => signers[at]);
+    const [writer = null, other] = possible.length === 1 ? possible : possible.filter((one) => near.includes(one));
+    // Servers start and become slow at the same time as others, so these lines may stand among those of anybody.
+    if (other === undefined && (fact.type !== 'slow' || fact.worstUs === null)) signature.server ??= writer;
+  }
 }

@@ -16,6 +16,8 @@ export class Names {
   private readonly idByAddress = new Map<string, string>();
   private readonly nameByAddress = new Map<string, string>();
   private readonly addressByName = new Map<string, string>();
+  /** Null where several servers have an origin of this name. */
+  private readonly origins = new Map<string, string | null>();
 
   /** A line tells that this id has this name or address. A new member may take over the address of a removed one. */
   know(id: string, is: { readonly name?: string; readonly address?: string }): void {
@@ -33,10 +35,26 @@ export class Names {
     this.addressByName.set(name, bare(address));
   }
 
+  /** The log of this server comes from this machine, pod or file. `logs`: a single file may be called anything. */
+  knowOrigin(server: string, origin: string, logs: number): void {
+    const isName = logs > 1 || /^[a-z][\w.-]*\d$/i.test(origin);
+    if (isName)
+      this.origins.set(origin, this.origins.has(origin) && this.origins.get(origin) !== server ? null : server);
+  }
+
+  /** The server whose log does not say who wrote it: its machine, pod or file is usually called after it. */
+  at(origin: string): string {
+    const words = (text: string): string => ` ${text.replace(/[\W_]+/g, ' ')} `;
+    const isIn = (name: string): boolean => !origin.includes(' ') && words(origin).includes(words(name));
+    const server =
+      this.origins.get(origin) ?? [...this.known].find(([key, one]) => isIn(one.name ?? this.labelOf(key, one)))?.[0];
+    return server ?? origin;
+  }
+
   /** The key of the server that a line calls by its id, its address or its name. */
   keyOf(written: string): ServerKey {
     const isKnown = this.idByAddress.has(written) || this.known.has(written);
-    const place = isKnown ? written : (this.addressByName.get(written) ?? written);
+    const place = isKnown ? written : (this.addressByName.get(written) ?? this.origins.get(written) ?? written);
     const key = this.idByAddress.get(place) ?? place;
     this.entry(key);
     return key;
@@ -72,7 +90,9 @@ export class Names {
     const places = addresses.size === 0 ? [key] : [...addresses];
     const named = places.find((address) => this.nameByAddress.has(address));
     if (named !== undefined) return this.nameByAddress.get(named) ?? key;
-    return OPAQUE.test(key) ? (places.at(-1) ?? key) : key;
+    if (!OPAQUE.test(key) && !/\d:\d+$/.test(key)) return key;
+    const [origin] = [...this.origins].find(([, server]) => server === key || addresses.has(server ?? '')) ?? [];
+    return origin ?? places.at(-1) ?? key;
   }
 
   private entry(key: ServerKey): KnownServer {

@@ -1,5 +1,13 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
-import { type Fact, type Observation, type OwnState, type ServerKey, type SlowFact, withKeys } from '../recording.ts';
+import {
+  type Fact,
+  type LinePlace,
+  type Observation,
+  type OwnState,
+  type ServerKey,
+  type SlowFact,
+  withKeys,
+} from '../recording.ts';
 import {
   changeWriter,
   type Draft,
@@ -10,6 +18,7 @@ import {
   newStream,
   type Signature,
   serverOf,
+  signMixed,
   timeAfter,
 } from './log-stream.ts';
 import { Names } from './names.ts';
@@ -30,19 +39,13 @@ export class Notes {
   private atUs: number | null = null;
   private isCoarse = false;
 
-  /** From here on, everything noted is from this line. */
-  turnTo(
-    { time, source }: Pick<ServerLine, 'time' | 'source'>,
-    place: { readonly file: number; readonly line: number },
-    fileName: string,
-  ): void {
+  /** From here on, everything noted is from this line. `origin` names its server if no line does. */
+  turnTo({ time, source }: Pick<ServerLine, 'time' | 'source'>, place: LinePlace, origin: string): void {
     this.place = place;
-    const key = `${place.file} ${source}`;
-    let stream = this.streams.get(key);
-    if (stream === undefined) {
-      stream = newStream(source === '' ? fileName : source);
-      this.streams.set(key, stream);
-    }
+    // The program `dockerd` is the service `docker`.
+    const key = `${place.file} ${source.replace(/( \S+?)(?:d|-server\S*)$/, '$1')}`;
+    const stream = this.streams.get(key) ?? newStream(origin);
+    this.streams.set(key, stream);
     this.stream = stream;
     this.signature = { server: null };
     this.atUs = time === null ? null : timeAfter(stream, time);
@@ -51,11 +54,45 @@ export class Notes {
 
   /** The line says this about the server that wrote it. */
   say(fact: Fact, own?: OwnState): void {
+    const draft = this.draftOf(fact, own);
+    this.drafts.push(draft);
+    this.stream.early?.push(draft);
+  }
+
+  private draftOf(fact: Fact, own?: OwnState): Draft {
     const { stream, signature, atUs } = this;
     const { file, line } = this.place;
-    const draft: Draft = { file, line, atUs, fact, own, process: stream.process, stream, signature, isImplied: false };
-    this.drafts.push(draft);
-    stream.early?.push(draft);
+    return { file, line, atUs, fact, own, process: stream.process, stream, signature, isImplied: false };
+  }
+
+  /** journald tells between two lines that their machine has started again. */
+  sayBooted(place: LinePlace): void {
+    const last = this.drafts.at(-1);
+    if (last?.file === place.file) this.drafts.push({ ...last, ...place, fact: { type: 'booted' }, own: undefined });
+  }
+
+  /** A server of hashicorp/raft has asked whether it could win. If so, it becomes a candidate in this term. */
+  endPreVote(term: number | null): void {
+    this.stream.hasPreVote = true;
+    if (term !== null) this.say({ type: 'role', role: 'candidate', term }, { role: 'candidate', term });
+  }
+
+  /** Takes back what the last line of a file says if it ends with the beginning of a name or term of earlier lines. */
+  dropIfCut({ file, line }: LinePlace, text: string): void {
+    const [end] = /[\w.:-]+$/.exec(text.slice(-100)) ?? [];
+    const first = this.drafts.findLastIndex((draft) => draft.file !== file || draft.line < line) + 1;
+    const wordsOf = (drafts: Draft[]): string[] => drafts.flatMap(({ fact }) => Object.values(fact).flat().map(String));
+    if (end === undefined || !wordsOf(this.drafts.slice(first)).includes(end)) return;
+    const isTerm = /term[ =]\d+$/.test(text.slice(-30));
+    const before = this.drafts.slice(Math.max(0, first - 200), first).filter((draft) => draft.file === file);
+    const terms = before.flatMap(({ fact }) => ('term' in fact && fact.term !== null ? [String(fact.term)] : []));
+    const known = isTerm ? terms.slice(-1) : [...wordsOf(before), ...this.names.list().flatMap((one) => one.addresses)];
+    const isBehind =
+      isTerm &&
+      this.stream.writers.size < 2 &&
+      this.stream.rising >= this.stream.falling &&
+      2 * Number(end) <= Number(known[0]);
+    if (isBehind || (!known.includes(end) && known.some((word) => word.startsWith(end)))) this.drafts.length = first;
   }
 
   /** The server was slow. All lines of a second that say so become one fact, at the first of them. */
@@ -110,18 +147,7 @@ export class Notes {
     }
     const { file, line, atUs } = this.drafts[at] ?? { ...this.place, atUs: this.atUs };
     this.stream.process = process;
-    const start: Draft = {
-      file,
-      line,
-      atUs,
-      own: undefined,
-      fact: { type: 'started' },
-      process,
-      stream: this.stream,
-      signature: this.signature,
-      isImplied: true,
-    };
-    this.drafts.splice(at, 0, start);
+    this.drafts.splice(at, 0, { ...this.draftOf({ type: 'started' }), file, line, atUs, isImplied: true });
   }
 
   /** The line says which server writes. */
@@ -130,8 +156,7 @@ export class Notes {
     const { process } = stream;
     const server = stream.writers.get(name) ?? name;
     this.signature.server = server;
-    if (process.server !== null && process.server !== server)
-      changeWriter(stream, server, this.atUs ?? stream.signedUs);
+    if ((serverOf(process) ?? server) !== server) changeWriter(stream, server, this.atUs ?? stream.signedUs);
     stream.signedUs = this.atUs ?? stream.signedUs;
     if (process.server === server) return;
     if (process.server === null) process.server = server;
@@ -158,16 +183,20 @@ export class Notes {
     for (const { stream, server, name, isSigned } of this.called) {
       if (isSigned || !isMixed(stream)) this.names.know(server, { name });
     }
+    for (const stream of [...this.streams.values()].filter(isMixed))
+      signMixed(
+        this.drafts.filter((draft) => draft.stream === stream),
+        this.names,
+      );
     const writerOf = this.writers();
     const copies = new Copies();
     const observations: Observation[] = [];
     for (const draft of inOrder(this.drafts)) {
-      const { file, line, atUs, fact, own } = draft;
+      const { file, line, atUs } = draft;
+      const { fact, own } = withPreVote(draft);
       const server = writerOf(draft);
-      if (server === null) {
-        this.mixedFiles.add(file);
-        continue;
-      }
+      if (isMixed(draft.stream)) this.mixedFiles.add(file);
+      if (server === null) continue;
       const written = { file, line, atUs, server, fact, ...(own !== undefined && { own }) };
       const observation = withKeys(written, (name) => this.names.keyOf(name));
       if (!copies.isCopy(observation, draft.isImplied)) observations.push(observation);
@@ -181,8 +210,13 @@ export class Notes {
     for (const { stream, process } of this.drafts) {
       if (process.server !== null && !first.has(stream)) first.set(stream, process.server);
     }
+    const streams = new Set(this.drafts.map(({ stream }) => stream));
+    for (const [stream, server] of first)
+      if (stream.writers.size === 1) this.names.knowOrigin(server, stream.fallback, streams.size);
     const writerOf = ({ process, stream, signature }: Draft): string | null =>
-      isMixed(stream) ? signature.server : (serverOf(process) ?? first.get(stream) ?? process.name ?? stream.fallback);
+      isMixed(stream)
+        ? signature.server
+        : (serverOf(process) ?? first.get(stream) ?? this.names.at(process.name ?? stream.fallback));
     const logged = new Set<LogStream>();
     for (const draft of this.drafts) {
       if (logged.has(draft.stream) && draft.process.before === null) continue;
@@ -200,9 +234,11 @@ function withOneMore(fact: Fact, worstUs: number | null): Fact {
   return { ...fact, count: fact.count + 1, worstUs: Math.max(fact.worstUs ?? 0, worstUs ?? 0) || null };
 }
 
-interface Statement {
-  readonly fact: Fact;
-  readonly own: OwnState | undefined;
+type Statement = Pick<Draft, 'fact' | 'own'>;
+
+function withPreVote({ fact, own, stream }: Draft): Statement {
+  if (!stream.hasPreVote || fact.type !== 'role' || fact.role !== 'candidate' || own?.term) return { fact, own };
+  return { fact: { ...fact, role: 'pre-candidate', term: fact.term && fact.term - 1 }, own: { role: 'pre-candidate' } };
 }
 
 /** Tells what is there twice: a file may be given twice, or a log service may deliver a line again. */

@@ -11,162 +11,117 @@ export function isRecord(value: unknown): value is Json {
 export interface ServerLine {
   /** What happened, in the words of the program: `entering leader state: leader="Node at 10.0.0.1:8300 [Leader]"`. */
   readonly text: string;
-  /** The part of the program that wrote it, such as `raft` or `rafthttp`; empty if the line does not say it. */
-  readonly component: string;
+  /** Its level says that the process ends after it. */
+  readonly isFatal: boolean;
   /** The values beside the text, in logs of JSON. */
   readonly fields: Json | null;
   readonly time: LogTime | null;
-  /** The machine, pod or container that the surroundings name; empty if they name none. */
+  /** The machine, pod or container that the surroundings name, then perhaps the program; empty if they name none. */
   readonly source: string;
 }
 
-/** Members that hold a whole line of a log, in the output of journald, Docker, Fluentd, Loki, CloudWatch and others. */
-const LINE_MEMBERS = ['log', 'line', 'message', 'MESSAGE', 'textPayload', 'jsonPayload', '@message', '_source'];
-const TIME_MEMBERS = ['ts', '@timestamp', 'time', 'timestamp', '_SOURCE_REALTIME_TIMESTAMP', '__REALTIME_TIMESTAMP'];
-const SOURCE_MEMBERS = [
-  '@logstream',
-  'kubernetes.pod.name',
-  'pod',
-  'pod_name',
-  'instance',
-  '_HOSTNAME',
-  'hostname',
-  'host',
-  'container',
-  'logStreamName',
-];
-/** Members under which exports hold their lines, or tell where these come from. */
-const LIST_MEMBERS = ['events', 'data', 'result', 'results', 'values', 'hits'];
-const ORIGIN_MEMBERS = ['labels', 'stream', 'kubernetes', 'fields'];
+/** Members that hold the message or a whole line. Where an object has none of them, any member may. */
+const LINE_MEMBERS = ['msg', '@message', 'log', 'line', 'message', 'MESSAGE'];
+const TIME_MEMBERS = ['ts', '@timestamp', 'time', 'timestamp', '__REALTIME_TIMESTAMP', 'timeUnixNano', 'timeMillis'];
+/** Several pods may run on one machine, so the name of the pod comes first. */
+const SOURCE_MEMBERS = ['@logstream', 'logStreamName', 'kubernetes.pod.name', 'pod', 'pod_name', 'instance'];
+const MACHINE_MEMBERS = ['_HOSTNAME', 'hostname', 'host', 'container'];
+const ORIGIN_MEMBERS = [...SOURCE_MEMBERS, ...MACHINE_MEMBERS, 'labels', 'stream', 'kubernetes', 'fields'];
 
-/** One line of JSON that is printed over several: `  "message": "...",`. */
-const PRINTED_MEMBER = /^\s*"(?:log|line|message|MESSAGE|textPayload|@message)"\s*:\s*(".*"),?$/;
 const ESCAPE = String.fromCharCode(27);
 const COLOURS = new RegExp(`(?:${ESCAPE}|#033)\\[[0-9;?]*[A-Za-z]`, 'g');
+const ENTITIES: Json = { quot: '"', '#34': '"', '#39': "'", lt: '<', gt: '>', amp: '&', nbsp: ' ' };
+const ANY_TIME = new RegExp(TIME.source);
+/** No export packs its lines deeper than this. */
+const DEEPEST = 16;
 
 /** What surrounds a line, as far as it has been taken off. */
 interface Wrapping {
+  /** The outermost first. */
   readonly times: readonly LogTime[];
   readonly source: string;
+  /** The innermost object. */
+  readonly fields: Json | null;
+  readonly depth: number;
 }
 
-/**
- * Calls `tell` with what servers wrote in a line, or in a row of a table: one thing, except in exports that put a whole log into
- * one line.
- */
-export function readServerLines(line: string | Json, tell: (serverLine: ServerLine) => void): void {
-  const wrapping = { times: [], source: '' };
-  if (typeof line === 'string') readLine(line, wrapping, tell);
-  else readValue(line, wrapping, tell);
-}
+type Tell = (serverLine: ServerLine) => void;
 
-function readLine(raw: string, wrapping: Wrapping, tell: (serverLine: ServerLine) => void): void {
-  const line = withoutColours(raw).trimEnd();
-  if (line.startsWith('{')) {
-    const value = parsed(line);
-    if (value !== undefined) return readValue(value, wrapping, tell);
-  }
-  const printed = line.startsWith(' ') && line.includes('": "') ? PRINTED_MEMBER.exec(line) : null;
-  if (printed !== null) {
-    const text = parsed(printed[1] ?? '');
-    if (typeof text === 'string') return readLine(text, wrapping, tell);
-  }
-  const head = readLineHead(line);
-  const times = head.times.length === 0 ? wrapping.times : [...wrapping.times, ...head.times];
-  const inner = { times, source: head.source === '' ? wrapping.source : head.source };
-  const rest = line.slice(head.end);
-  if (rest.startsWith('{') || rest.startsWith('[{')) {
-    const value = parsed(rest.replace(/,$/, ''));
-    if (value !== undefined) return readValue(value, inner, tell);
-  }
-  tell(plainLine(rest, head, inner));
+/** Calls `tell` with each thing that servers wrote in a line, or in a row of a table. */
+export function readServerLines(line: string | Json, tell: Tell): void {
+  readValue(line, { times: [], source: '', fields: null, depth: 0 }, tell);
 }
 
 export function withoutColours(line: string): string {
   return line.includes(ESCAPE) || line.includes('#033[') ? line.replace(COLOURS, '') : line;
 }
 
-function plainLine(text: string, head: LineHead, { times, source }: Wrapping): ServerLine {
-  return { text, component: head.component, fields: consoleFields(text), time: bestTime(times), source };
+function readValue(value: unknown, outer: Wrapping, tell: Tell): void {
+  const wrapping = { ...outer, depth: outer.depth + 1 };
+  if (wrapping.depth > DEEPEST) return;
+  if (typeof value === 'string') return readText(withoutColours(value).trimEnd(), wrapping, tell);
+  if (isRecord(value)) return readObject(value, wrapping, tell);
+  if (!Array.isArray(value)) return;
+  // journald writes a line with colours as a list of bytes, and Loki answers with pairs of a time and a line.
+  if (typeof value[0] === 'number') return readValue(new TextDecoder().decode(Uint8Array.from(value)), wrapping, tell);
+  const time = value.length < 4 ? readTime(value[0]) : null;
+  for (const item of value) readValue(item, time === null ? wrapping : { ...wrapping, times: [time] }, tell);
 }
 
-/** In the console format of zap, values follow the text as JSON, after a tab. */
-function consoleFields(text: string): Json | null {
-  const tab = text.indexOf('\t{');
-  const value = tab < 0 ? null : parsed(text.slice(tab + 1));
-  return isRecord(value) ? value : null;
+function readObject(fields: Json, outer: Wrapping, tell: Tell): void {
+  const { instant, SYSLOG_IDENTIFIER: program } = fields;
+  const time = isRecord(instant)
+    ? readTime(Number(instant['epochSecond']) * 1e3 + Number(instant['nanoOfSecond']) / 1e6)
+    : readTime(fields[TIME_MEMBERS.find((member) => member in fields) ?? '']);
+  const times = time === null ? outer.times : [...outer.times, time];
+  const source = (sourceOf(fields) || outer.source) + (typeof program === 'string' ? ` ${program}` : '');
+  const member = LINE_MEMBERS.find((name) => typeof fields[name] === 'string' || Array.isArray(fields[name]));
+  // What zap or hclog wrote is the message itself. Traces of etcd's Raft library may have only a tag.
+  const text = '@level' in fields ? fields['@message'] : 'level' in fields && fields[member ? 'msg' : 'tag'];
+  const isFatal = fields['level'] === 'fatal' || fields['level'] === 'panic';
+  if (typeof text === 'string') return tell({ text, isFatal, fields, time: bestTime(times), source });
+  const inner = member === undefined ? Object.values(fields).filter(mayHoldLine) : [fields[member]];
+  for (const value of inner) readValue(value, { ...outer, times, source, fields }, tell);
 }
 
-function readValue(value: unknown, wrapping: Wrapping, tell: (serverLine: ServerLine) => void): void {
-  if (Array.isArray(value)) return readList(value, wrapping, tell);
-  if (!isRecord(value)) return;
-  const origin = sourceOf(value);
-  const source = origin === '' ? wrapping.source : origin;
-  const time = timeIn(value);
-  const inner = { times: time === null ? wrapping.times : [...wrapping.times, time], source };
-  const own = structuredLine(value, inner);
-  if (own !== null) return tell(own);
-  for (const member of LINE_MEMBERS) {
-    const line = textOf(value[member]);
-    if (line !== null) return readLine(line, inner, tell);
-    if (isRecord(value[member])) return readValue(value[member], inner, tell);
-  }
-  for (const member of LIST_MEMBERS) if (typeof value[member] === 'object') readValue(value[member], inner, tell);
+function mayHoldLine(value: unknown): boolean {
+  return typeof value === 'object' || (typeof value === 'string' && value.includes(' '));
 }
 
-function readList(list: readonly unknown[], wrapping: Wrapping, tell: (serverLine: ServerLine) => void): void {
-  const [first, second] = list;
-  // Loki answers with pairs of a time and a line.
-  if (list.length >= 2 && typeof first === 'string' && typeof second === 'string') {
-    const time = readTime(first);
-    return readLine(second, { ...wrapping, times: time === null ? wrapping.times : [...wrapping.times, time] }, tell);
-  }
-  for (const value of list) readValue(value, wrapping, tell);
-}
-
-/** A line that the program itself wrote as JSON: with zap as etcd does, or with hclog as Consul, Nomad and Vault do. */
-function structuredLine(value: Json, { times, source }: Wrapping): ServerLine | null {
-  const isHclog = '@level' in value && typeof value['@message'] === 'string';
-  // Traces of etcd's Raft library may lack the text.
-  const text = isHclog ? value['@message'] : 'level' in value ? (value['msg'] ?? value['tag']) : null;
-  if (typeof text !== 'string') return null;
-  const component = value[isHclog ? '@module' : 'logger'] ?? value['caller'];
-  return {
-    text,
-    component: typeof component === 'string' ? component : '',
-    fields: value,
-    time: bestTime(times),
-    source,
-  };
-}
-
-function timeIn(value: Json): LogTime | null {
-  for (const member of TIME_MEMBERS) {
-    const time = member in value ? readTime(value[member]) : null;
-    if (time !== null) return time;
-  }
-  return null;
-}
-
-function sourceOf(value: Json): string {
-  for (const member of SOURCE_MEMBERS) {
-    const origin = value[member];
-    const source = isRecord(origin) ? origin['name'] : origin;
-    if (typeof source === 'string') return source;
-  }
+function sourceOf(value: Json, isInner = false): string {
   for (const member of ORIGIN_MEMBERS) {
     const origin = value[member];
-    const source = isRecord(origin) ? sourceOf(origin) : '';
-    if (source !== '') return source;
+    const source = isRecord(origin) && !isInner ? (origin['name'] ?? sourceOf(origin, true)) : origin;
+    if (typeof source === 'string' && !/^(?:std(?:out|err))?$/.test(source)) return source;
   }
   return '';
 }
 
-/** journald writes a line with colours as a list of bytes. */
-function textOf(value: unknown): string | null {
-  if (typeof value === 'string') return value;
-  if (!Array.isArray(value) || !value.every((byte) => typeof byte === 'number')) return null;
-  return new TextDecoder().decode(Uint8Array.from(value));
+function readText(raw: string, outer: Wrapping, tell: Tell): void {
+  const whole = /^\[?\{"/.test(raw) ? parsed(raw) : undefined;
+  if (whole !== undefined) return readValue(whole, outer, tell);
+  // What was copied from a web page has its signs, and may have lost its line breaks.
+  const line = raw.replace(/&(quot|#34|#39|lt|gt|amp|nbsp);/g, (_, name: string) => String(ENTITIES[name]));
+  const parts = line.split(/<br ?\/?>|[\r\n]|(?<=\}),? ?(?=\{")/);
+  if (parts.length > 1) return readValue(parts, outer, tell);
+  const head = readLineHead(line);
+  const [times, source] = [[...outer.times, ...head.times], head.source || outer.source];
+  const text = line.slice(head.end);
+  const at = text.search(/\{ ?"|^"[\w@]+" ?:/);
+  const fields = at < 0 ? null : objectIn(text.slice(at));
+  const isWrapper = fields !== null && (at === 0 || 'ts' in fields || '@level' in fields);
+  if (isWrapper) return readValue(fields, { ...outer, times, source }, tell);
+  const anywhere = times.length === 0 ? readTime(ANY_TIME.exec(text)?.[0]) : null;
+  const isFatal = / C \| |\t(?:fatal|panic)\t/.test(line.slice(0, head.end));
+  tell({ text, isFatal, fields: fields ?? outer.fields, time: anywhere ?? bestTime(times), source });
+}
+
+/** An object of JSON. Of one that was cut off, or has something after it, the texts that are whole. */
+function objectIn(text: string): Json {
+  const whole = parsed(text);
+  if (isRecord(whole)) return whole;
+  const members = text.matchAll(/"([\w@.-]{1,80})" ?: ?("(?:[^"\\]|\\.){0,8000}")/g);
+  return Object.fromEntries([...members].map(([, name = '', value = '']) => [name, parsed(value)]));
 }
 
 function parsed(text: string): unknown {
@@ -180,16 +135,20 @@ function parsed(text: string): unknown {
 /** Columns that hold the lines of a log. CloudWatch, Grafana, Kibana and Datadog have different names for them. */
 const LINE_COLUMNS = ['message', '@message', 'line', 'log', 'content', 'body'];
 
-/** A log that was exported as a table with commas (CSV): its first line names the columns. */
+/** A log that was exported as a table with commas (CSV). Its first line may name the columns. */
 export class Table {
   private columns: readonly string[] = [];
 
-  /** The row as a record with the names of the columns; null if the file is no table. Lines count from 1. */
+  /** The row as a record with the names of the columns; null if it is no row. Lines count from 1. */
   read(line: string, nth: number): Json | null {
     if (nth === 1) this.columns = columnsOf(line);
-    if (this.columns.length === 0) return null;
+    const { columns } = this;
+    if (columns.length === 0 && !/^(?:"[^"]*",|[\w.:+-]+,(?!\d{3}\b)|[\d :./-]+,(?!\d))/.test(line)) return null;
     const cells = cellsOf(line);
-    return Object.fromEntries(this.columns.map((column, place) => [column, cells[place] ?? '']));
+    if (columns.length > 0) return Object.fromEntries(columns.map((column, place) => [column, cells[place] ?? '']));
+    const message = cells.reduce((longest, cell) => (cell.length > longest.length ? cell : longest));
+    const host = cells.find((cell) => /^(?!(?:info|warn|warning|error|debug)$)[a-z][\w.-]*$/i.test(cell));
+    return { message, host, time: cells.find((cell) => readTime(cell) !== null) };
   }
 }
 
@@ -202,33 +161,8 @@ function columnsOf(line: string): string[] {
 
 /** Cells with commas stand in quotation marks, and quotation marks in them are doubled. */
 function cellsOf(row: string): string[] {
-  const cells: string[] = [];
-  for (let at = 0; at <= row.length; ) {
-    const isQuoted = row[at] === '"';
-    const end = isQuoted ? quoteEnd(row, at + 1) : row.indexOf(',', at);
-    const cell = row.slice(isQuoted ? at + 1 : at, end < 0 ? undefined : end);
-    cells.push(isQuoted ? cell.replaceAll('""', '"') : cell);
-    if (end < 0) break;
-    at = end + (isQuoted ? 2 : 1);
-  }
-  return cells;
-}
-
-/** Where the cell ends; -1 if it goes on in the next line. */
-function quoteEnd(row: string, from: number): number {
-  let end = row.indexOf('"', from);
-  while (end >= 0 && row[end + 1] === '"') end = row.indexOf('"', end + 2);
-  return end;
-}
-
-/** What stands before the message of a line of text. */
-interface LineHead {
-  /** The outermost first. */
-  readonly times: readonly LogTime[];
-  readonly source: string;
-  readonly component: string;
-  /** Where the message starts. */
-  readonly end: number;
+  const cells = `,${row}`.matchAll(/,(?:"([^"]*(?:""[^"]*){0,4000})"?|([^,]*))/g);
+  return [...cells].map(([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain);
 }
 
 type HeadPart = 'nothing' | 'source' | 'component';
@@ -239,7 +173,7 @@ type HeadPart = 'nothing' | 'source' | 'component';
  */
 const HEAD_PARTS: readonly (readonly [part: HeadPart, expression: RegExp])[] = [
   // [INFO], [ERR] and, after etcd's time, `I | `; `INFO: ` and `INFO ` of Go and of log4j
-  ['nothing', /\[(?:TRACE|DEBUG|INFO|WARN|WARNING|ERR|ERROR|FATAL)\]/y],
+  ['nothing', /\[(?:TRACE|DEBUG|INFO|WARN|WARNING|ERR|ERROR|FATAL|[a-z-]{1,20}|\d{1,10})\]|time=(?=.\d{4})/y],
   ['nothing', /[CDEFINTWP] \| /y],
   ['nothing', /(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|PANIC):? /y],
   // the console format of zap: the level, then perhaps who writes, then the place in the source code
@@ -249,7 +183,9 @@ const HEAD_PARTS: readonly (readonly [part: HeadPart, expression: RegExp])[] = [
   // journald after its time: machine, process[id]:
   ['source', /([\w.-]{1,255} [\w./@-]{1,100})\[\d{1,10}\]: /y],
   ['source', /([\w./@-]{1,100})\[\d{1,10}\]: /y],
-  // docker compose, goreman
+  ['source', /([\w.-]{1,255} (?:kernel|systemd|etcd|consul|nomad|vault)[\w-]{0,40}): /y],
+  // docker compose, which numbers the containers of a service, and goreman
+  ['source', /([\w.-]{1,100}\d)[-_]1 *\| /y],
   ['source', /([\w.-]{1,100}) *\| /y],
   // grep: the file, then perhaps the number of the line
   ['source', /([\w./-]{1,300}\.(?:log|txt)(?:\.\d{1,5})?)[:-](?:\d{1,9}[:-])?/y],
@@ -279,7 +215,7 @@ const SYSLOG =
   /<\d{1,3}>(?:1 (\S{1,40}) (\S{1,255} \S{1,48}) \S{1,128} \S{1,32} (?:-|(?:\[(?:[^\]"]|"(?:[^"\\]|\\.)*")*\])+)(?: \uFEFF?|$))?/y;
 
 /** Reads everything before the message: times, levels, and who writes. It ends after the component. */
-function readLineHead(line: string): LineHead {
+function readLineHead(line: string): { times: LogTime[]; source: string; end: number } {
   const times: LogTime[] = [];
   let source = '';
   LINE_NUMBER.lastIndex = 0;
@@ -299,9 +235,10 @@ function readLineHead(line: string): LineHead {
       continue;
     }
     const found = partAt(line, end);
-    if (found === null) return { times, source, component: '', end };
+    if (found === null) return { times, source, end };
     const [part, value, next] = found;
-    if (part === 'component') return { times, source, component: value, end: blanksEnd(line, next) };
+    if (part === 'component')
+      return { times, source, end: /\.service$|^panic$/.test(value) ? end : blanksEnd(line, next) };
     if (part === 'source') source = value.trim();
     end = blanksEnd(line, next);
   }
@@ -312,7 +249,7 @@ const SINCE_1970 = /\d{10}(?:\d{3}|\d{6}|\d{9}|\.\d{1,9})?(?=[ \t])/y;
 
 /** Go's own logger writes `raft2026/12/18 04:47:24`, log4j `[2025-05-17 12:05:58,071]`. */
 function readTimeAt(line: string, from: number, times: LogTime[]): number {
-  const at = line.startsWith('raft2', from) ? from + 4 : line[from] === '[' ? from + 1 : from;
+  const at = line.startsWith('raft2', from) ? from + 4 : line[from] === '[' || line[from] === '"' ? from + 1 : from;
   TIME.lastIndex = at;
   const match = TIME.exec(line);
   if (match !== null) {

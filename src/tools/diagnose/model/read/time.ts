@@ -8,6 +8,8 @@ export interface LogTime {
   readonly hasZone: boolean;
   /** Whether it tells whole seconds only. */
   readonly isCoarse: boolean;
+  /** What has to be added to the time that journald put before the line, which has neither year nor zone. */
+  readonly shiftUs?: number;
 }
 
 /** Time zones differ by multiples of this. */
@@ -79,6 +81,9 @@ function epochTime(value: number): LogTime | null {
 export function bestTime(times: readonly LogTime[]): LogTime | null {
   const own = times.at(-1);
   if (own === undefined) return null;
+  const [outer = own] = times;
+  if (lacksYear(outer.us) && !lacksYear(own.us))
+    return { ...own, shiftUs: Math.round((own.us - outer.us) / QUARTER_US) * QUARTER_US };
   const zoned = times.find(({ hasZone }) => hasZone);
   if (own.hasZone || zoned === undefined) return own;
   if (!zoned.isCoarse) return zoned;

@@ -1,0 +1,377 @@
+import type { Notes } from '../read/notes.ts';
+import { durationUs } from '../read/time.ts';
+import type { Complaint, Fact, Format, MemberChange, Role } from '../recording.ts';
+import { CONTACT_PROBLEMS, complaintIn, endOf, NO_SPACE } from './errors.ts';
+import { ETCD_RAFT, noteEtcdRaft } from './etcd-raft.ts';
+
+/** The first of these values that a line has: as a group of the sentence, or as a field beside it. Empty if it has none. */
+export type ValueOf = (...names: string[]) => string;
+
+/**
+ * A sentence in all its versions, in capitals or not, and what it says: old versions have their values in the text, newer
+ * ones beside it. `text` is the line from the sentence on. False: it says nothing after all.
+ */
+type Sentence = readonly [expression: RegExp, note: Note<Fact | boolean> | Note<void>];
+type Note<Said> = (value: ValueOf, notes: Notes, text: string) => Said;
+
+const TOLD_TO_STOP: Fact = { type: 'stopped', ordered: true };
+const complaint = (what: Complaint) => (): Fact => ({ type: 'complaint', what });
+
+const ETCD: readonly Sentence[] = [
+  [ETCD_RAFT, (_, notes, text) => noteEtcdRaft(text, notes)],
+  [/starting an etcd server|etcd Version: /, noteStart],
+  [/^name = (?<name>\S+)|initial cluster = (?<list>\S+)|^election = (?<timeout>\d+ms)/, noteSettings],
+  [/published (?:local member to cluster|\{Name:(?<name>\S*) (?:\w+:\[(?<host>\S+):2379)?)/, noteSettings],
+  [/(?:re)?start(?:ing)? member (?<id>[0-9a-f]+) in cluster/, (value, notes) => notes.writtenBy(value('id'))],
+  [
+    /recovered\/added member from store/,
+    (value, { names }) =>
+      names.know(value('recovered-remote-peer-id'), { address: value('recovered-remote-peer-urls') }),
+  ],
+  [/(?<verb>added|removed|promote) (?:local )?member(?: (?<id>[0-9a-f]+) (?:\[(?<url>[^\] ]*)[\] ])?)?/, memberChange],
+  [/peer (?:(?<id>[0-9a-f]+) )?became active/, (value) => ({ type: 'contactRestored', peer: value('id', 'peer-id') })],
+  [/peer (?:(?<peer>[0-9a-f]+) )?became inactive/, loss],
+  [/failed to (?:read|dial|write|heartbeat|post) (?<peer>[0-9a-f]+) on (?<error>.*)/, loss],
+  [/lost (?:the )?TCP streaming connection with (?:remote peer|peer (?<peer>[0-9a-f]+) )/, loss],
+  [/failed to reach the peer ?URL(?:\(\S*\) of member (?<peer>[0-9a-f]+) (?<error>.*))?/, loss],
+  [
+    /prober detected unhealthy status|health check for peer (?<peer>[0-9a-f]+) could not connect: (?<error>.*)/,
+    (value, notes) => ({ ...loss(value, notes), isLate: true }),
+  ],
+  [
+    /prober found high clock drift|the clock difference against peer (?<id>[0-9a-f]+) is too high \[(?<by>\S+)/,
+    (value) => {
+      const byUs = durationUs(value('by', 'clock-drift'));
+      return byUs !== null && { type: 'clockDiffers', peer: value('id', 'remote-peer-id'), byUs };
+    },
+  ],
+  [
+    /failed to send out heartbeat on time(?: \((?:exceeded the (?<every>\S+) timeout|deadline exceeded) for (?<by>[^,)\s]+))?/,
+    (value, notes) => {
+      // etcd tells by how much the silence was longer than two intervals.
+      const [byUs, everyUs] = [
+        durationUs(value('by', 'exceeded-duration')),
+        durationUs(value('every', 'heartbeat-interval')),
+      ];
+      notes.saySlow('heartbeat', byUs === null ? null : byUs + 2 * (everyUs ?? 0));
+    },
+  ],
+  [
+    /slow fdatasync|sync duration of (?<took>[^,\s]+)/,
+    (value, notes) => notes.saySlow('disk', durationUs(value('took'))),
+  ],
+  [
+    /apply request took too long|request "/,
+    (value, notes, text) => {
+      const tookUs = durationUs(/\((\S+)\) to execute/.exec(text.slice(-80))?.[1] ?? value('took'));
+      if (tookUs !== null) notes.saySlow('apply', tookUs);
+      return tookUs !== null;
+    },
+  ],
+  [/saved snapshot(?: at index (?<index>\d+))?/, (value) => ({ type: 'snapshotTaken', index: indexOf(value) })],
+  [
+    /(?:sending|start to send) database snapshot(?: \[index: (?<index>\d+), to (?<id>[0-9a-f]+))?/,
+    (value) => ({ type: 'snapshotSent', peer: value('id', 'remote-peer-id'), index: indexOf(value) }),
+  ],
+  [
+    /received and saved database snapshot(?: \[index: (?<index>\d+), from: (?<id>[0-9a-f]+))?/,
+    (value) => ({ type: 'snapshotReceived', peer: value('id', 'remote-snapshot-sender-id'), index: indexOf(value) }),
+  ],
+  [/leadership transfer failed/, () => ({ type: 'transferAborted', peer: null })],
+  [/received (?:\w+ )?signal(?: "\w+")?[;,] shutting down/, () => TOLD_TO_STOP],
+  [/^server error/, (value) => value('error').includes('permanently removed') && endOf(value('error'))],
+  [
+    /^(?:panic|fatal error): |^the member has been permanently removed|tocommit\(\d+\) is out of range/,
+    (_, __, text) => endOf(text),
+  ],
+  [/health (?:false|error); no leader/, () => ({ type: 'noLeader' })],
+  [/exceeded backend quota|database space exceeded|alarm NOSPACE raised/, complaint('quota')],
+  [/alarm raised/, (value) => complaint(value('alarm') === 'CORRUPT' ? 'corrupt' : 'quota')()],
+  [/cluster ID mismatch|INCONSISTENT_CLUSTER_ID/, complaint('wrongCluster')],
+  [/rejected (?:the )?stream from (?:remote )?peer (?:\w+ since|because) it was removed/, complaint('removedPeer')],
+  [/rejected connection(?! on client)(?: from (?<error>.*))?/, (value) => complaintIn(value('error'))],
+];
+
+/** By their names in text, and in the order of their numbers in JSON. */
+const COMMANDS = ['AddVoter', 'AddNonvoter', 'DemoteVoter', 'RemoveServer', 'Promote', 'AddStaging'];
+const CHANGES: readonly MemberChange[] = ['added', 'addedAsLearner', 'demoted', 'removed', 'promoted', 'added'];
+
+/** hashicorp/raft, and Consul, Nomad, Vault and rqlite around it. */
+const HASHICORP: readonly Sentence[] = [
+  [
+    /initial configuration(?: \(index=\d+\): (?<servers>.*)|: |$)/,
+    (value, notes) => {
+      notes.startProcess();
+      return configuration(value, notes);
+    },
+  ],
+  [
+    /updating configuration(?: with (?<command>\w+) \((?<id>[^,)]*),[^)]*\) to (?<servers>.*))?/,
+    (value, notes) => {
+      const change = CHANGES[numberOf(value('command')) ?? COMMANDS.indexOf(value('command'))];
+      if (change !== undefined) notes.say({ type: 'memberChanged', change, peer: value('id', 'server-id') });
+      return change !== undefined && configuration(value, notes);
+    },
+  ],
+  [
+    /(?<node>Node at \S+ \[\w+\] )?entering (?<role>follower|candidate|leader) state(?: in term (?<term>\d+))?(?: \(Leader: "(?<leader>[^"]*)")?/,
+    noteRole,
+  ],
+  [
+    /election won/,
+    (value, notes) => notes.say({ type: 'role', role: 'leader', term: termOf(value) }, { role: 'leader' }),
+  ],
+  [
+    /pre-vote (?:(?<won>successful)|campaign failed)/,
+    (value, notes) => notes.endPreVote(value('won') ? termOf(value) : null),
+  ],
+  [
+    /(?:heartbeat|election) timeout(?: from "(?<last>[^"]*)")? reached, (?:re)?starting election/,
+    (value) => ({
+      type: 'electionTimeout',
+      lastLeader: value('last', 'last-leader-id', 'last-leader-addr', 'last-leader') || null,
+    }),
+  ],
+  [/not part of (?:a )?stable configuration|no known peers, aborting election/, () => ({ type: 'mayNotElect' })],
+  [/newer term discovered|pre-vote denied: found newer term/, (value) => newerTerm(null, termOf(value), true)],
+  [
+    /lost leadership because received a requestVote|new leader elected, stepping down/,
+    () => newerTerm(null, null, false),
+  ],
+  [
+    /peer (?:(?<peer>\{[^}]+\}|\S+) )?has newer term, stopping replication/,
+    (value, notes) => {
+      const peer = peerOf(value, notes);
+      if (peer !== '') notes.say({ type: 'contactRestored', peer, isLate: true });
+      return newerTerm(peer, null, true);
+    },
+  ],
+  [
+    /(?<pre>pre-)?vote (?:(?<yes>granted)|denied)(?: from (?<from>\S+)(?: in term (?<term>\d+))?\. )?/,
+    (value) => ({ type: 'voteCounted', ...voteOf(value), isGranted: value('yes') !== '' }),
+  ],
+  [/asking for (?<pre>pre-)?vote/, (value) => ({ type: 'voteAsked', ...voteOf(value) })],
+  [/duplicate requestVote for same term(?:: (?<term>\d+))?/, refusal],
+  [
+    /rejecting (?<pre>pre-)?vote request (?:from (?<from>\S+) )?since (?<why>we|our|node) (?:have a leader: (?<leader>[^\s=]+:\d+))?/,
+    refusal,
+  ],
+  [/failed to contact quorum of nodes/, () => ({ type: 'quorumLost' })],
+  [
+    /failed to contact(?: (?<peer>\S+) in (?<time>\S+))?/,
+    (value, notes) => {
+      // JSON has nanoseconds.
+      const silentUs = durationUs(value('time').replace(/^\d+$/, '$&ns'));
+      return { ...loss(value, notes), ...(silentUs !== null && { silentUs }) };
+    },
+  ],
+  [
+    /failed to (?:make (?<vote>request(?:Pre)?Vote) RPC|heartbeat|(?:pipeline )?appendEntries)(?: to (?<peer>\{[^}]+\}|\S+): (?<error>.*))?/,
+    (value, notes) => {
+      const lost = loss(value, notes);
+      // A candidate takes up old connections, which may have been closed long ago.
+      return value('vote') !== '' && lost.why === 'closed' ? { ...lost, isLate: true } : lost;
+    },
+  ],
+  [
+    /failed to (?:(?:commit|append to) logs|persist vote)(?!: error="[^"]*$)/,
+    (value, notes, text) => notes.saySlow(NO_SPACE.test(text + value('error')) ? 'diskFull' : 'diskFailed', null),
+  ],
+  [
+    /pipelining replication(?: to peer (?<peer>\{[^}]+\}|\S+))?/,
+    (value, notes) => ({ type: 'contactRestored', peer: peerOf(value, notes), isLate: true }),
+  ],
+  [
+    /starting leadership transfer/,
+    (value) => ({ type: 'transferStarted', peer: /^(?!0x|<nil>).+/.exec(value('id'))?.[0] ?? null }),
+  ],
+  [/removed ourself, /, (_, __, text) => endOf(text)],
+  [
+    /snapshot (?:complete up to|to (?<index>\d+) complete)/,
+    (value) => ({ type: 'snapshotTaken', index: indexOf(value) }),
+  ],
+  [/installing snapshot on/, (value) => ({ type: 'snapshotSent', peer: value('peer'), index: null })],
+  [/installed remote snapshot/, () => ({ type: 'snapshotReceived', peer: null, index: null })],
+  [/clearing log suffix(?: from (?<from>\d+))?/, (value) => ({ type: 'truncated', fromIndex: Number(value('from')) })],
+  [
+    /adding (?:LAN )?server/,
+    (value, { names }, text) => {
+      const [, name, address] = /([^\s"]{1,255}) \(Addr: (?:tcp\/)?([^)\s]+)\)/.exec(value('server') || text) ?? [];
+      names.knowPlace(address ?? value('addr'), name ?? value('name'));
+    },
+  ],
+  [
+    /new leader elected(?:: (?!payload=)(?<payload>[^\s"]+))?|node \S+ at (?<at>\S+) is now Leader/,
+    (value) => ({ type: 'leaderKnown', peer: value('payload', 'at'), term: null }),
+  ],
+  [
+    /cluster leadership (?:acquired|lost)|acquired lock, enabling active operation/,
+    () => ({ type: 'hasLed', peer: null }),
+  ],
+  [/no cluster leader/, () => ({ type: 'noLeader' })],
+  [
+    /caught(?: signal: +(?<signal>\w+)|: |$)/,
+    (value) => /^(?:terminated|interrupt|15|2)$/.test(value('signal')) && TOLD_TO_STOP,
+  ],
+  [/Vault shutdown triggered|marked as sealed/, () => TOLD_TO_STOP],
+  [/^shutting down server$/, () => ({ type: 'stopped', ordered: false, why: 'shutDown' })],
+  [
+    /failed to start(?! etcd)|error (?:starting|initializing)/,
+    (value, notes, text) => {
+      const end = endOf(text + value('error'));
+      if (end.why !== undefined) notes.startProcess();
+      return end.why !== undefined && end;
+    },
+  ],
+];
+
+/** Kafka calls a term an epoch, and a server a node. */
+const KAFKA: readonly Sentence[] = [
+  [/Completed transition to (?<state>\w+?)(?:State)?\(/, noteTransition],
+  [/Election (?:has )?timed out|.{0,40}due to fetch timeout/, () => ({ type: 'electionTimeout', lastLeader: null })],
+  [/Did not receive fetch request from the majority/, () => ({ type: 'quorumLost' })],
+  [/Reading KRaft snapshot and log as part of the initialization/, (_, notes) => notes.startProcess()],
+  [/Beginning graceful shutdown/, () => TOLD_TO_STOP],
+  [/Received user request to resign/, () => ({ type: 'transferStarted', peer: null })],
+  [/Becoming the active controller/, () => ({ type: 'hasLed', peer: null })],
+  [
+    /Vote request .*?(?:candidate|replica)Id=(?<from>\d+).* with epoch (?<term>\d+) is (?:(?<yes>granted)|rejected)/,
+    (value, _, text) => {
+      const vote = { ...voteOf(value), isPre: text.includes('preVote=true'), lastIndex: null, lastTerm: null };
+      return value('yes') === '' ? { type: 'voteRefused', reason: null, ...vote } : { type: 'voteGranted', ...vote };
+    },
+  ],
+  // While it starts, a server also fails to connect to itself.
+  [
+    /(?:Connection|Error connecting) to node (?:\S+ \(id: )?(?<peer>\d+) (?:rack|\(\S*\) could not be established)/,
+    (value, notes) =>
+      value('peer') !== value('node') && { type: 'contactLost', peer: nodeOf(value('peer'), notes), why: null },
+  ],
+];
+
+function ofNode([{ source }, note]: Sentence): Sentence {
+  const noteSigned = (value: ValueOf, notes: Notes, text: string) => {
+    notes.writtenBy(nodeOf(value('node'), notes));
+    return note(value, notes, text);
+  };
+  return [new RegExp(`(?:RaftManager|QuorumController) (?:node)?id=(?<node>\\d+)\\] (?:${source})`), noteSigned];
+}
+
+export const SENTENCES: readonly (readonly [Format, readonly Sentence[]])[] = [
+  ['etcd', ETCD],
+  ['hashicorp', HASHICORP],
+  ['kafka', KAFKA.map(ofNode)],
+];
+
+function loss(value: ValueOf, notes: Notes): Fact & { readonly type: 'contactLost' } {
+  const error = value('error');
+  const more = complaintIn(error);
+  if (more !== false) notes.say(more);
+  const why = CONTACT_PROBLEMS.find(([words]) => words.test(error))?.[1] ?? null;
+  const isRead = /stream .{0,20}read tcp/.test(`${value('stream-reader-type')} ${error}`);
+  return { type: 'contactLost', peer: peerOf(value, notes), why, ...(isRead && { isRead }) };
+}
+
+/** `{Voter server-3 10.77.0.3:8300}`, or only the id or the address. */
+function peerOf(value: ValueOf, { names }: Notes): string {
+  const peer = value('peer', 'target', 'server-id', 'peer-id', 'remote-peer-id', 'remote-member-id');
+  const [, id, address = ''] = /^\{\w+ (\S+) (\S+)\}$/.exec(peer) ?? [];
+  if (id !== undefined) names.know(id, { address });
+  return id ?? peer;
+}
+
+const numberOf = (text = ''): number | null => (/^\d+$/.test(text) ? Number(text) : null);
+const termOf = (value: ValueOf) => numberOf(value('term'));
+const indexOf = (value: ValueOf) => numberOf(value('index', 'snapshot-index', 'incoming-snapshot-index'));
+const voteOf = (value: ValueOf) => ({ peer: value('from'), term: termOf(value), isPre: value('pre') !== '' });
+
+function newerTerm(peer: string | null, term: number | null, isAnswer: boolean): Fact {
+  return { type: 'newerTerm', peer, term, isAnswer };
+}
+
+function noteStart(value: ValueOf, notes: Notes): void {
+  notes.startProcess();
+  noteSettings(value, notes);
+}
+
+function noteSettings(value: ValueOf, notes: Notes): void {
+  const own = /^\{Name:(.*) ClientURLs:/.exec(value('local-member-attributes'))?.[1] ?? value('name');
+  if (own !== '') notes.calledHere(own);
+  // Beside etcd's usual port for clients lies that for peers.
+  if (value('host') !== '') notes.names.knowPlace(`${value('host')}:2380`, own);
+  for (const [name = '', address] of value('list', 'initial-cluster')
+    .split(',')
+    .map((place) => place.split('=')))
+    if (address !== undefined) notes.names.knowPlace(address, name);
+  const timeoutUs = durationUs(value('timeout', 'election-timeout'));
+  if (timeoutUs !== null) notes.say({ type: 'timeoutSet', timeoutUs });
+}
+
+function memberChange(value: ValueOf, { names }: Notes): Fact {
+  const peer = value('id', 'added-peer-id', 'removed-remote-peer-id', 'promoted-member-id');
+  if (peer !== '') names.know(peer, { address: value('url', 'added-peer-peer-urls') });
+  const [verb, added] = [
+    value('verb'),
+    value('added-peer-is-learner') === 'true' ? 'addedAsLearner' : 'added',
+  ] as const;
+  return { type: 'memberChanged', change: verb === 'removed' ? verb : verb === 'promote' ? 'promoted' : added, peer };
+}
+
+/** `[{Suffrage:Voter ID:server-1 Address:10.77.0.1:8300} ...]` */
+function configuration(value: ValueOf, { names }: Notes): Fact | true {
+  const [voters, learners]: [string[], string[]] = [[], []];
+  const servers = value('servers').matchAll(/\{(?:Suffrage:)?(\w+) (?:ID:)?(\S+) (?:Address:)?([^}\s]*)\}/g);
+  for (const [, suffrage, id = '', address = ''] of servers) {
+    names.know(id, { address });
+    (suffrage === 'Voter' ? voters : learners).push(id);
+  }
+  return !value('servers').includes('}]') || { type: 'configuration', voters, learners, outgoing: [] };
+}
+
+function noteRole(value: ValueOf, notes: Notes): void {
+  const role = value('role').toLowerCase() as Role;
+  const [, address] = /^Node at (\S+) \[/.exec(value('node', role)) ?? [];
+  if (address !== undefined) notes.writtenBy(address);
+  notes.say({ type: 'role', role, term: termOf(value) }, { role });
+  const peer = role === 'follower' ? value('leader-id', 'leader-address', 'leader') : '';
+  if (peer !== '') notes.say({ type: 'leaderKnown', peer, term: null });
+}
+
+function refusal(value: ValueOf, notes: Notes): Fact {
+  const [why, leader] = [value('why'), value('leader')];
+  if (leader !== '') notes.say({ type: 'hasLed', peer: leader });
+  return {
+    type: 'voteRefused',
+    reason: why === 'we' ? 'hasLeader' : why === 'our' ? 'olderLog' : why === '' ? 'votedForOther' : 'notMember',
+    ...voteOf(value),
+    peer: value('from', 'candidate') || null,
+    lastIndex: numberOf(value('last-candidate-index')),
+    lastTerm: numberOf(value('last-candidate-term')),
+  };
+}
+
+function nodeOf(id: string, { names }: Notes): string {
+  names.know(id, { name: `node ${id}` });
+  return id;
+}
+
+const KAFKA_ROLES = new Map<string, Role>([
+  ['Prospective', 'pre-candidate'],
+  ['Candidate', 'candidate'],
+  ['Leader', 'leader'],
+]);
+
+/** The line tells the whole new state, and then the old one. Where there is none, the new one was read from the disk. */
+function noteTransition(value: ValueOf, notes: Notes, text: string): void {
+  const [state = '', old = ''] = text.split(') from ');
+  const role = KAFKA_ROLES.get(value('state')) ?? 'follower';
+  const term = numberOf(/\bepoch=(\d+)/.exec(state)?.[1]);
+  if (old.startsWith('null')) notes.readState(term === null ? {} : { term });
+  else notes.say({ type: 'role', role, term }, term === null ? { role } : { role, term });
+  const ids = /\bvoters=\[([\d, ]+)\]/.exec(state)?.[1]?.split(', ') ?? state.match(/\b\d+(?==VoterState)/g);
+  if (ids) notes.say({ type: 'configuration', voters: ids.map((id) => nodeOf(id, notes)), learners: [], outgoing: [] });
+  const [, leader] = /\bleader(?:Id)?=(?:\S+ \(id: )?(\d+)/.exec(state) ?? [];
+  // Whoever asked for votes in vain goes back to its leader without having heard it.
+  const isBack = old.startsWith('null') || old.startsWith(`ProspectiveState(epoch=${term},`);
+  if (leader !== undefined && !isBack) notes.say({ type: 'leaderKnown', peer: nodeOf(leader, notes), term });
+}

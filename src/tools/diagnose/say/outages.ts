@@ -1,0 +1,102 @@
+import { type LeaderChange, type LogReport, leaderlessTimes } from '../model/conclusions/report.ts';
+import { Times, type Trouble } from '../model/conclusions/troubles.ts';
+import type { ServerKey } from '../model/recording.ts';
+
+/** The times without a leader as programs get them: with one likely time for each end, and the causes in a few fixed words. */
+export function outagesAsJson(report: LogReport) {
+  const { servers, timeoutUs, files } = report;
+  // Where the logs leave room, the true time mostly lies near the proven one.
+  const likelyPart = (roomUs: number): number => Math.min(roomUs / 2, 0.4 * timeoutUs);
+  const cutUs = files.some(({ isCoarse }) => isCoarse) ? 500_000 : 0;
+  const lost = new Times(report.findings.flatMap((finding) => ('lost' in finding ? finding.lost : [])));
+  return leaderlessTimes(report).map(({ finding, fromUs, toUs }) => {
+    const { earliestUs, latestUs } = finding;
+    const [cause, blamed] = blameOf(finding);
+    // A higher term may have gone through several servers that were alone together.
+    const alone = cause[0] === 'returned' ? lost.during(fromUs - 2 * timeoutUs, fromUs - 1) : [];
+    const who = [
+      ...blamed,
+      ...alone.map(({ server }) => server),
+      ...(finding.lacksMajority ? finding.absent.map(({ server }) => server) : []),
+    ];
+    // Where nobody was left to notice the end of the leader, no time of the room is likelier than another.
+    const isUnnoticed =
+      ['ended', 'unknown'].includes(finding.cause.kind) &&
+      finding.absent.filter((one) => one.fromUs === one.toUs).length > 1;
+    const beforeUs = isUnnoticed
+      ? Math.min((fromUs - earliestUs) / 2, 10 * timeoutUs)
+      : likelyPart(fromUs - earliestUs);
+    return {
+      from: timeText(fromUs - beforeUs),
+      to: finding.toUs === null ? null : timeText(toUs + Math.max(cutUs, likelyPart((latestUs ?? Infinity) - toUs))),
+      leastSeconds: (toUs - fromUs) / 1e6,
+      mostSeconds: latestUs === null ? null : (latestUs - earliestUs) / 1e6,
+      cause: [...new Set(cause)].slice(0, 2),
+      who: servers.flatMap(({ key, label }) => (who.includes(key) ? [label] : [])),
+    };
+  });
+}
+
+export function timeText(us: number | null): string | null {
+  return us === null ? null : new Date(us / 1000).toISOString();
+}
+
+type Blame = readonly [causes: readonly string[], who: readonly (ServerKey | null)[]];
+
+/** The likelier cause comes first. There are two where two things happened, or where they leave the same lines. */
+function blameOf({ cause, before, absent }: LeaderChange): Blame {
+  const troublesOf = (who: Blame[1]): Blame => {
+    const words = absent.filter(({ server, kind }) => who.includes(server) && kind !== 'cutOff').map(wordsFor);
+    return [
+      [
+        ...words.flatMap((some) => some.slice(0, 1)),
+        ...words.flat(),
+        ...(words.length > 0 ? [] : cause.kind === 'ended' ? ['killed', 'stopped'] : ['unknown']),
+      ],
+      who,
+    ];
+  };
+  switch (cause.kind) {
+    case 'shutdown':
+    case 'majorityGone':
+      return troublesOf(cause.peers);
+    case 'cutOff': {
+      const others = absent.filter(({ kind, server }) => kind !== 'cutOff' && server !== before);
+      return [
+        ['network', ...others.flatMap(wordsFor)],
+        [before, ...others.map(({ server }) => server)],
+      ];
+    }
+    case 'unheard':
+      return [['network', 'paused'], [before]];
+    case 'slow':
+      return [[cause.what === 'diskFull' ? 'disk full' : cause.what === 'diskFailed' ? 'unknown' : 'paused'], [before]];
+    case 'handOver':
+      return [cause.isOrdered === false ? ['stopped', 'hand-over'] : ['hand-over'], [before]];
+    case 'returned':
+    case 'challenged':
+      return [['returned', 'network'], [cause.peer]];
+    case 'removed':
+      return [['removed'], [before]];
+    case 'timeouts':
+      return [['timeouts'], [cause.peer]];
+    case 'unknown':
+      return troublesOf([before, ...absent.map(({ server }) => server)]);
+    default:
+      return troublesOf([before]);
+  }
+}
+
+function wordsFor({ kind, why, failedStarts, fromUs, toUs }: Trouble): string[] {
+  if (kind === 'stopped') return ['stopped'];
+  if (kind === 'frozen') return ['paused'];
+  if (kind === 'diskFull') return ['disk full'];
+  if (kind === 'neverSeen') return ['never joined', 'network'];
+  if (why === 'removed') return ['removed'];
+  if (failedStarts !== undefined) return ['crash loop'];
+  if (why === 'booted') return ['power loss'];
+  if (why === 'closed' || why === 'shutDown') return ['killed', 'stopped'];
+  if (kind === 'failed') return why === 'killed' || why === 'outOfMemory' ? ['killed'] : ['unknown'];
+  // No machine is back so soon.
+  return toUs !== null && toUs > fromUs && toUs - fromUs < 2_000_000 ? ['stopped', 'killed'] : ['power loss', 'killed'];
+}

@@ -1,0 +1,200 @@
+import { describe, expect, it } from 'vitest';
+import { outagesAsJson } from '../../../src/tools/diagnose/say/outages.ts';
+import { type Log, logsOf, recordingOf, reportOf, sentencesOf, wordsOf } from './samples.ts';
+
+type Line = readonly [second: number, text: string];
+
+/** As `journalctl -u etcd` has them on a machine that is an hour ahead of UTC. */
+function journal(host: string, ...lines: Line[]): Log {
+  const written = ([second, text]: Line): string => {
+    const ts = new Date(Date.UTC(2026, 2, 1, 8) + second * 1000).toISOString();
+    const said = text.includes('.service')
+      ? `systemd[1]: ${text}`
+      : `etcd[7]: ${JSON.stringify({ level: 'info', ts, msg: text })}`;
+    return text.startsWith('--') ? text : `Mar 01 09${ts.slice(13, 19)} ${host} ${said}`;
+  };
+  return { name: `${host}.log`, lines: lines.map(written) };
+}
+
+const stands = (id: string, second: number, term: number): Line[] => [
+  [second, `${id} is starting a new election at term ${term - 1}`],
+  [second, `${id} became candidate at term ${term}`],
+  [second, `${id} received MsgVoteResp from ${id} at term ${term}`],
+];
+const wins = (id: string, second: number, term: number): Line[] => [
+  ...stands(id, second, term),
+  [second, `${id} became leader at term ${term}`],
+  [second, `raft.node: ${id} elected leader ${id} at term ${term}`],
+];
+const summaryOf = (...logs: Log[]): string => wordsOf(reportOf(logs)).summary;
+const KILLED = 'etcd.service: Main process exited, code=killed, status=9/KILL';
+
+it.each([
+  [KILLED, 'it was killed'],
+  ['etcd.service: A process of this unit has been killed by the OOM killer.', 'it was killed for lack of memory'],
+  ['etcd.service: Main process exited, code=exited, status=2/INVALIDARGUMENT', 'it failed with the exit code 2'],
+])('takes from the process manager how a leader ended: %s', (line, reason) => {
+  expect(summaryOf(journal('n1', ...wins('a1', 1, 2), [10, line]), journal('n2', ...wins('b2', 11.5, 3)))).toContain(
+    `no leader for 1.5 s, from 08:00:10.0 on. The process of a1, the leader, ended: ${reason}.`,
+  );
+});
+
+it('does not take the end of another service for that of the server', () => {
+  expect(reportOf([journal('n1', ...wins('a1', 1, 2), [10, KILLED.replace('etcd', 'etcd-backup')])]).troubles).toEqual(
+    [],
+  );
+});
+
+it('tells why no other server could win', () => {
+  const tries = [3, 4, 5, 6].flatMap((term) => stands('b2', 7 + 1.5 * term, term));
+  const report = reportOf([
+    journal('n1', ...wins('a1', 1, 2), [10, KILLED]),
+    journal('n2', ...tries, ...wins('b2', 17.5, 7)),
+    journal('n3', [1, 'raft.node: c3 elected leader a1 at term 2'], [5, KILLED], [17, 'starting an etcd server']),
+  ]);
+  expect(wordsOf(report).summary).toContain('No other server could win, because c3 did not run either.');
+  expect(outagesAsJson(report)).toEqual([
+    {
+      from: '2026-03-01T08:00:10.000Z',
+      to: '2026-03-01T08:00:17.500Z',
+      leastSeconds: 7.5,
+      mostSeconds: 7.5,
+      cause: ['killed'],
+      who: ['a1', 'c3'],
+    },
+  ]);
+});
+
+it('tells both bounds where all machines lost their power, and nobody wrote when', () => {
+  const boots: Line[] = [
+    [0, '-- Boot 12ab --'],
+    [20, 'starting an etcd server'],
+  ];
+  const follower = journal('n2', [1, 'raft.node: b2 elected leader a1 at term 2'], ...boots, ...wins('b2', 22, 3));
+  expect(summaryOf(journal('n1', ...wins('a1', 1, 2), ...boots), follower)).toMatch(
+    /no leader for 2 to 21 s.*machine went down/,
+  );
+});
+
+it('finds the leader before, where it is named in the same second as the next one', () => {
+  const log = journal('n2', ...wins('b2', 10, 3).toSpliced(3, 0, [10, 'raft.node: b2 lost leader a1 at term 3']));
+  expect(summaryOf(log)).toContain('no leader for 1 to 2 s, from 08:00:09.0 on. b2 no longer heard from a1');
+});
+
+it('tells what a single leader says outright, also in its last line', () => {
+  expect(summaryOf(journal('n1', [9, 'a1 stepped down to follower since quorum is not active']))).toContain(
+    'stepped down, because it no longer heard from a majority',
+  );
+});
+
+describe('the outages stay', () => {
+  const logs = logsOf('hashicorp-cluster');
+  const outagesIn = (change: (lines: readonly string[]) => readonly string[]) =>
+    outagesAsJson(reportOf(logs.map(({ name, lines }) => ({ name, lines: change(lines) })))).map(({ to, who }) => ({
+      to,
+      who,
+    }));
+  const whole = outagesIn((lines) => lines);
+
+  it.each<readonly [string, (lines: readonly string[]) => readonly string[]]>([
+    ['where logs begin after the election', (lines) => lines.filter((line) => line.slice(11, 19) > '03:45:15')],
+    [
+      'where lines are missing that every election has',
+      (lines) => lines.filter((line) => !/Election timeout|vote granted/.test(line)),
+    ],
+    ['with the newest line first', (lines) => lines.toReversed()],
+    ['where a terminal has broken the lines', (lines) => lines.flatMap((line) => line.match(/.{1,80}/g) ?? [])],
+    ['where a mail has broken them', (lines) => lines.flatMap((line) => line.match(/\S.{0,71}(?= |$)/g) ?? [])],
+    ['with the line ends of old Macs', (lines) => [lines.join('\r')]],
+    ['in a web page', (lines) => [lines.join('<br>').replaceAll('"', '&quot;')]],
+  ])('%s', (_, change) => {
+    expect(whole).toHaveLength(3);
+    expect(outagesIn(change)).toEqual(whole);
+  });
+});
+
+const factsOf = (text: string) =>
+  recordingOf([{ name: 'some.log', lines: text.split('\n'), isCut: true }]).observations;
+const AT = '2026-03-01T08:00:00.100Z';
+const LEADS = 'aa01 became leader at term 14';
+
+it.each([
+  ['dockerd', `time="${AT}" level=info msg="${LEADS}" module=raft node.id=x`],
+  ['PD', `[2026/03/01 08:00:00.100 +00:00] [INFO] [raft.go:1] ["${LEADS}"]`],
+  ['an unknown layout', `<<app>> ~ ${AT} ~ (main) ${LEADS} ~ end`],
+  ['Splunk', JSON.stringify({ result: { _raw: `${AT} ${LEADS}` } })],
+  ['OpenTelemetry', JSON.stringify({ body: { stringValue: LEADS }, timeUnixNano: `${Date.parse(AT)}000000` })],
+  [
+    'log4j',
+    JSON.stringify({ instant: { epochSecond: Math.floor(Date.parse(AT) / 1000), nanoOfSecond: 1e8 }, message: LEADS }),
+  ],
+  ['a table without a head', `"${AT}","n1","${LEADS}"`],
+  ['several objects', `x"}{"level":"info","msg":"other"}{"level":"info","ts":"${AT}","msg":"${LEADS}"}`],
+  ['JSON that a pager has cut', `{"level":"info","ts":"${AT}","msg":"${LEADS}","mo>`],
+  ['parts of Kubernetes', `${AT} stderr P aa01 became lea\n${AT} stderr F der at term 14`],
+  ['a last line without an end', `${AT} hello\n${AT} ${LEADS}`],
+  ['a log that was cut in a term', `${AT} ${LEADS}\n${AT} aa01 became follower at term 1`],
+])('a sentence is found in %s', (_, text) => {
+  expect(factsOf(text)).toMatchObject([
+    { atUs: Date.parse(AT) * 1000, server: 'aa01', fact: { role: 'leader', term: 14 } },
+  ]);
+});
+
+const hclog = (message: string, more: object): string =>
+  JSON.stringify({ '@level': 'info', '@message': message, ...more });
+const zap = (msg: string, more: object): string => JSON.stringify({ level: 'warn', msg, ...more });
+
+it.each<[string, ...object[]]>([
+  [`${AT} [INFO]  http: request: key="${LEADS}"`],
+  [hclog('failed to contact', { 'server-id': 's2', time: 6e8 }), { peer: 's2', silentUs: 600_000 }],
+  [hclog('updating configuration', { command: 3, 'server-id': 's2' }), { change: 'removed', peer: 's2' }],
+  [zap('server error', { error: 'the member has been permanently removed from the cluster' }), { why: 'removed' }],
+  [zap('added member', { 'added-peer-id': 'b2', 'added-peer-is-learner': true }), { change: 'addedAsLearner' }],
+  [zap('alarm raised', { alarm: 'NOSPACE' }), { what: 'quota' }],
+  [zap('request cluster ID mismatch', {}), { what: 'wrongCluster' }],
+  [zap('rejected connection', { error: 'EOF' })],
+  [
+    zap('leader failed to send out heartbeat on time', { 'heartbeat-interval': '100ms', 'exceeded-duration': '1s' }),
+    { worstUs: 1_200_000 },
+  ],
+  [`${AT} C | etcdserver: cannot write: no space left on device`, { type: 'stopped', why: 'diskFull' }],
+  [`${AT} [INFO]  agent: Caught: signal=terminated`, { ordered: true }],
+  [`${AT} [INFO]  agent: Caught: signal=hangup`],
+  [`${AT} [INFO]  agent.server: shutting down server`, { why: 'shutDown' }],
+  [`[raft] 2026/03/01 08:00:00 [INFO]  entering leader state: leader="Node at a:1 [Leader]"`, { role: 'leader' }],
+  [
+    `${AT} [WARN]  raft@v1.7.3/raft.go:1: nomad.raft: pre-vote denied: found newer term, falling back to follower: term=9`,
+    { type: 'newerTerm', term: 9 },
+  ],
+  [`${AT} raft: starting leadership transfer: id=0xc0001`, { peer: null }],
+  [
+    `${AT} raft: failed to heartbeat to: peer=a:1 error="Post \\"https://a\\": x509: unknown"`,
+    { what: 'certificate' },
+    { why: 'certificate' },
+  ],
+  [
+    `${AT} raft: entering candidate state: term=3\n${AT} raft: pre-vote successful, starting election: term=3`,
+    { role: 'pre-candidate', term: 2 },
+    { role: 'candidate', term: 3 },
+  ],
+  [
+    `${AT} [RaftManager id=1] Completed transition to FollowerState(epoch=5, leader=2) from null`,
+    { type: 'started' },
+    { type: 'stateRead' },
+  ],
+  [
+    `${AT} [RaftManager id=1] Completed transition to FollowerState(epoch=5, leader=10.0.0.2:1 (id: 2 rack: null)) from Unattached(epoch=5)`,
+    { role: 'follower' },
+    { type: 'leaderKnown', peer: '2' },
+  ],
+])('reads %s', (text, ...facts) => {
+  expect(factsOf(text).map(({ fact }) => fact)).toMatchObject(facts);
+});
+
+it('calls a server after its pod where no line names it', () => {
+  const log = {
+    name: 'kube-system_etcd-cp1_12ab/etcd/0.log',
+    lines: [`${AT} stderr F 8e9e05c52164694d became leader at term 4`],
+  };
+  expect(sentencesOf(reportOf([log]))).toEqual(['08:00:00.1 cp1 was elected leader in term 4.']);
+});
