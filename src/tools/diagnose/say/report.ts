@@ -148,7 +148,7 @@ function leaderlessText(report: LogReport, speaker: Speaker): string[] {
   const total = times.reduce((sum, one) => sum + one.toUs - one.fromUs, 0);
   const causes = times.map(({ finding: other }) => causeText(other, speaker));
   const again = causes.filter((other) => other === cause).length;
-  const which = isOrdered(main) ? summary.longest : finding.toUs === null ? summary.lasting : summary.longestFailure;
+  const which = finding.toUs === null ? summary.lasting : isOrdered(main) ? summary.longest : summary.longestFailure;
   return [
     fill(showsEveryGap ? summary.leaderless : summary.leaderlessAtLeast, {
       count: times.length,

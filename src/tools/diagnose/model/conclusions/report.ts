@@ -150,7 +150,7 @@ export function leaderlessTimes({ findings, toUs: endUs }: LogReport): readonly 
  * stop, somebody knows the reason, so such times come last.
  */
 export function byWeight(times: readonly LeaderlessTime[]): LeaderlessTime[] {
-  const rankOf = (time: LeaderlessTime): number => (isOrdered(time) ? 2 : time.finding.toUs === null ? 0 : 1);
+  const rankOf = (time: LeaderlessTime): number => (time.finding.toUs === null ? 0 : isOrdered(time) ? 2 : 1);
   const lengthOf = ({ fromUs, toUs }: LeaderlessTime): number => toUs - fromUs;
   return [...times].sort((a, b) => rankOf(a) - rankOf(b) || lengthOf(b) - lengthOf(a));
 }

@@ -110,7 +110,7 @@ const LONGEST = 4_000_000;
 
 /** Cuts the bytes of a file into lines, in whatever encoding and with whatever line ends it was saved. */
 export class LineReader {
-  private readonly tell: (line: string) => void;
+  private readonly tell: (line: string, isOpen: boolean) => void;
   private decoder: TextDecoder | null = null;
   /** The first bytes, as long as they are too few to tell the encoding. */
   private first: Uint8Array = new Uint8Array(0);
@@ -118,7 +118,8 @@ export class LineReader {
   private parts: string[] = [];
   private partsLength = 0;
 
-  constructor(tell: (line: string) => void) {
+  /** `isOpen`: the last line has no end, so perhaps it was cut off. */
+  constructor(tell: (line: string, isOpen: boolean) => void) {
     this.tell = tell;
   }
 
@@ -131,7 +132,7 @@ export class LineReader {
   end(): void {
     const decoder = this.decoder ?? this.start();
     this.take(decoder.decode());
-    if (this.partsLength > 0) this.tellLine('');
+    if (this.partsLength > 0) this.tellLine('', true);
   }
 
   private start(): TextDecoder {
@@ -153,11 +154,11 @@ export class LineReader {
     this.partsLength += text.length - from;
   }
 
-  private tellLine(last: string): void {
+  private tellLine(last: string, isOpen = false): void {
     const line = this.partsLength === 0 ? last : this.parts.join('') + last;
     this.parts = [];
     this.partsLength = 0;
-    this.tell(line.endsWith('\r') ? line.slice(0, -1) : line);
+    this.tell(line.endsWith('\r') ? line.slice(0, -1) : line, isOpen);
   }
 }
 
