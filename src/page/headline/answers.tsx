@@ -1,5 +1,4 @@
-import type { MouseEvent } from 'react';
-import { useEffect, useState } from 'react';
+import { type MouseEvent, useEffect, useState } from 'react';
 import { takeClicks } from '../../picture/gestures/pointing.ts';
 import { type Guess, isRight } from '../../run/questions/answer.ts';
 import { textOfChoice } from '../../run/scenario/types.ts';

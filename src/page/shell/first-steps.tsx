@@ -1,13 +1,19 @@
 import { useEffect, useRef } from 'react';
-import { tryOut } from '../../picture/cluster/try-on.ts';
+import { highestTerm, leaderIn } from '../../engine/cluster/leader.ts';
+import type { ClusterAction, World } from '../../engine/cluster/types.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import { type Try, tryOn, tryOut } from '../../picture/cluster/try-on.ts';
+import { countIn, majorityOf } from '../../raft/configuration.ts';
+import type { Server } from '../../raft/server.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
 import { fill } from '../../texts/text.ts';
+import { clientsOf, isCut, serversOf } from '../menus/who.ts';
 import { Button } from '../shared/button.tsx';
 import { later } from '../shared/later.ts';
 import { appStore, useApp, useTimeline } from '../state/hooks.ts';
 import { openPanel } from '../state/panels.ts';
 import { currentTimeline } from '../state/store.ts';
 import { useNames, useText } from '../state/text.ts';
-import { type Lesson, lessonAt, nextTry } from './first-lesson.ts';
 
 const LogsView = later(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView }));
 
@@ -94,4 +100,141 @@ function usePace(pace: number): void {
     given.current = pace;
     setSpeed(given.current);
   }, [pace]);
+}
+
+/** What the first steps say about a moment: the sentence, and who and how many are in it. */
+interface Lesson {
+  readonly says:
+    | 'leads'
+    | 'noMajority'
+    | 'noHeartbeats'
+    | 'candidate'
+    | 'elected'
+    | 'goesOn'
+    | 'restarted'
+    | 'follows'
+    | 'sent'
+    | 'committed'
+    | 'cutLeader'
+    | 'reconnected'
+    | 'followsAgain';
+  readonly leader?: Address;
+  /** The server or client that something was done to, or that led before. */
+  readonly other?: Address;
+  readonly term: number;
+  /** How many servers voted, run, or hold the entry. */
+  readonly count: number;
+  readonly servers: number;
+}
+
+/** What the cluster shows after what was done to it last. Only what is true at this moment is said. */
+function lessonAt(timeline: Timeline, step: number): Lesson {
+  const world = timeline.worldAt(step);
+  const servers = serversOf(world);
+  const basics = { term: highestTerm(world), servers: servers.length };
+  const leading = leaderIn(world);
+  const reached = leading === null ? 0 : groupOf(world, leading.host.address).length;
+  if (leading === null || reached < majorityOf(servers.length)) return withoutLeader(world, basics);
+  const leader = leading.host.address;
+  const facts = { ...basics, term: leading.raft.currentTerm, leader, count: reached };
+  const last = timeline.actionsUntil(step).at(-1)?.action;
+  switch (last?.do) {
+    case 'crash':
+    case 'partition': {
+      const other = takenAway(last);
+      if (other === null) break;
+      const before = leaderBefore(timeline, step, facts.term);
+      if (before !== other) return { says: 'goesOn', ...facts, other };
+      const votes = countIn(servers, leading.raft.votesGranted);
+      return { says: last.do === 'crash' ? 'elected' : 'cutLeader', ...facts, other, count: votes };
+    }
+    case 'restart': {
+      const isFollowing = serverAt(world, last.server)?.leaderId === leader;
+      return { says: isFollowing ? 'follows' : 'restarted', ...facts, other: last.server };
+    }
+    case 'healAll': {
+      const isAgreed = groupOf(world, leader).every((server) => serverAt(world, server)?.leaderId === leader);
+      return { says: isAgreed ? 'followsAgain' : 'reconnected', ...facts };
+    }
+    case 'tell': {
+      const index = answeredIndex(world, last.address);
+      if (index === null) return { says: 'sent', ...facts, other: last.address };
+      const holders = servers.filter((server) => (serverAt(world, server)?.log.lastIndex ?? 0) >= index);
+      return { says: 'committed', ...facts, other: last.address, count: holders.length };
+    }
+    default:
+  }
+  return { says: 'leads', ...facts };
+}
+
+function withoutLeader(world: World, basics: Pick<Lesson, 'term' | 'servers'>): Lesson {
+  const groups = serversOf(world).map((server) => groupOf(world, server));
+  const largest = groups.reduce((most, group) => (group.length > most.length ? group : most), []);
+  const facts = { ...basics, count: largest.length };
+  if (largest.length < majorityOf(basics.servers)) return { says: 'noMajority', ...facts };
+  const candidate = largest.find((server) => serverAt(world, server)?.role === 'candidate');
+  return candidate === undefined
+    ? { says: 'noHeartbeats', ...facts }
+    : { says: 'candidate', ...facts, other: candidate };
+}
+
+/** The servers that run and that this one can talk to, and itself. None if it does not run. */
+function groupOf(world: World, server: Address): Address[] {
+  const isUp = (address: Address): boolean => serverAt(world, address) !== null;
+  if (!isUp(server)) return [];
+  return serversOf(world).filter(
+    (other) => other === server || (isUp(other) && !isCut(world, server, other) && !isCut(world, other, server)),
+  );
+}
+
+function serverAt(world: World, address: Address): Server | null {
+  const host = world.hosts.find((other) => other.address === address);
+  return host?.up === true && !host.paused && host.state.kind === 'server' ? host.state.raft : null;
+}
+
+/** The server that crashed, or that a partition leaves alone. */
+function takenAway(action: ClusterAction): Address | null {
+  if (action.do === 'crash') return action.server;
+  return action.do === 'partition' ? (action.groups.find((group) => group.length === 1)?.[0] ?? null) : null;
+}
+
+/** Who led before the leader of this term. */
+function leaderBefore(timeline: Timeline, step: number, term: number): Address | null {
+  for (let at = timeline.nearest(step + 1, ['roleChanged'], -1); at !== null && at > 0; ) {
+    const before = leaderIn(timeline.worldAt(at - 1));
+    if (before !== null && before.raft.currentTerm < term) return before.host.address;
+    at = timeline.nearest(at, ['roleChanged'], -1);
+  }
+  return null;
+}
+
+/** Where in the log the last command of a client is, once the client has its answer. */
+function answeredIndex(world: World, client: Address): number | null {
+  const state = world.hosts.find(({ address }) => address === client)?.state;
+  if (state?.kind !== 'client') return null;
+  const last = state.finished.get(state.finished.length - 1);
+  return last?.request === state.requestCount && last.outcome === 'ok' ? last.index : null;
+}
+
+/** The next of the five things that has not been tried in this run, or what brings a majority back. */
+function nextTry(timeline: Timeline, step: number, { says, leader }: Lesson): Try | null {
+  const world = timeline.worldAt(step);
+  const done = timeline.actionsUntil(step).map(({ action }) => action.do);
+  const crashed = world.hosts.find((host) => !host.up);
+  const restart = crashed === undefined ? null : tryOn(world, crashed.address);
+  const alone = serversOf(world).find(
+    (server) => serverAt(world, server) !== null && groupOf(world, server).length === 1,
+  );
+  const reconnect: Try | null =
+    alone === undefined ? null : { name: 'reconnect', who: alone, action: { do: 'healAll' } };
+  if (says === 'noMajority') return restart ?? reconnect;
+  if (leader === undefined || ['restarted', 'sent', 'reconnected'].includes(says)) return null;
+  const client = clientsOf(world)[0];
+  if (!done.includes('crash')) return tryOn(world, leader);
+  if (restart !== null) return restart;
+  if (!done.includes('tell') && client !== undefined) return tryOn(world, client);
+  if (reconnect !== null) return reconnect;
+  if (done.includes('partition')) return null;
+  const others = serversOf(world).filter((server) => server !== leader);
+  return { name: 'cutOff', who: leader, action: { do: 'partition', groups: [[leader], others] } };
 }

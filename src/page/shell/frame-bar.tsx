@@ -1,5 +1,6 @@
 import { type MouseEvent, useEffect, useState, useSyncExternalStore } from 'react';
 import { Icon } from '../../picture/marks/icons.tsx';
+import { Button } from '../shared/button.tsx';
 import { isSandboxed, pageAddress, submitForms } from '../shared/page-address.ts';
 import { appStore, useApp } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
@@ -28,15 +29,10 @@ export default function FrameBar() {
 
 function subscribeFocus(onChange: () => void): () => void {
   // Where a gesture takes the press for itself, the browser would leave the keys with the page around this one.
-  const take = (): void => window.focus();
-  addEventListener('pointerdown', take);
-  addEventListener('focus', onChange);
-  addEventListener('blur', onChange);
-  return () => {
-    removeEventListener('pointerdown', take);
-    removeEventListener('focus', onChange);
-    removeEventListener('blur', onChange);
-  };
+  const listening = new AbortController();
+  addEventListener('pointerdown', () => window.focus(), { signal: listening.signal });
+  for (const change of ['focus', 'blur']) addEventListener(change, onChange, { signal: listening.signal });
+  return () => listening.abort();
 }
 
 /** A link to the same moment in the whole page; where the frame may not open it, the link to copy. */
@@ -74,14 +70,9 @@ function FullScreen() {
   const isFull = useSyncExternalStore(subscribe, () => document.fullscreenElement !== null);
   if (!document.fullscreenEnabled) return null;
   return (
-    <button
-      type="button"
-      className="quiet"
-      aria-label={isFull ? embed.leaveFullScreen : embed.fullScreen}
-      onClick={toggleFullScreen}
-    >
+    <Button className="quiet" aria-label={isFull ? embed.leaveFullScreen : embed.fullScreen} onClick={toggleFullScreen}>
       <Icon name={isFull ? 'notFull' : 'full'} />
-    </button>
+    </Button>
   );
 }
 

@@ -1,32 +1,30 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { PictureName, Scenario } from '../../run/scenario/types.ts';
+import type { PictureName, Scenario, StampsName } from '../../run/scenario/types.ts';
 import { useApp } from './hooks.ts';
 import { openPanel } from './panels.ts';
 
-interface Chosen {
-  readonly scenario: Scenario | null;
-  readonly picture: PictureName;
+/** A way to look at a scenario. The scenario only says what to begin with, and whoever looks may choose another. */
+function choice<T>(first: (scenario: Scenario) => T) {
+  const chosen = createStore<{ readonly scenario: Scenario; readonly value: T } | null>()(() => null);
+  const of = (scenario: Scenario, now = chosen.getState()): T =>
+    now?.scenario === scenario ? now.value : first(scenario);
+  const useChosen = (): T => {
+    const now = useStore(chosen);
+    return useApp(({ scenario }) => of(scenario, now));
+  };
+  return { of, useChosen, choose: (scenario: Scenario, value: T) => chosen.setState({ scenario, value }, true) };
 }
 
-/** Which picture somebody chose for a scenario, as with stamps: a scenario only says what to begin with. */
-const chosen = createStore<Chosen>()(() => ({ scenario: null, picture: 'none' }));
+/** What stands on the events of the space-time diagram. */
+const stamps = choice<StampsName>(({ view }) => view?.stamps ?? 'none');
+export const { of: stampsOf, useChosen: useStamps, choose: chooseStamps } = stamps;
+
+/** The picture that a scene brings. Small protocols have none, as these pictures speak of Raft's elections and terms. */
+const pictures = choice<PictureName>(({ view, lesson }) => (lesson === undefined ? (view?.picture ?? 'none') : 'none'));
+export const { of: pictureOf, useChosen: usePicture } = pictures;
 
 export function choosePicture(scenario: Scenario, picture: PictureName): void {
-  chosen.setState({ scenario, picture });
+  if (scenario.lesson === undefined) pictures.choose(scenario, picture);
   openPanel(picture === 'none' ? 'logs' : 'picture');
-}
-
-export function pictureOf(scenario: Scenario): PictureName {
-  // They speak of Raft's elections and terms.
-  if (scenario.lesson !== undefined) return 'none';
-  const { scenario: of, picture } = chosen.getState();
-  return of === scenario ? picture : (scenario.view?.picture ?? 'none');
-}
-
-/** What stands where the logs are; `none` for the logs themselves. */
-export function usePicture(): PictureName {
-  const scenario = useApp((state) => state.scenario);
-  useStore(chosen);
-  return pictureOf(scenario);
 }

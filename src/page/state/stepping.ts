@@ -1,7 +1,11 @@
 import { US_PER_SECOND } from '../../base/time.ts';
+import { parseCondition } from '../../run/query/compile.ts';
+import { differingEntry } from '../../run/query/values.ts';
 import { wordBack } from '../../run/timeline/cones.ts';
 import type { StepIndex } from '../../run/timeline/step-index.ts';
 import { messagesOf } from '../../texts/index.ts';
+import { breakpointOf, StopSearch } from './breakpoints.ts';
+import { openPanel } from './panels.ts';
 import { type App, currentTimeline, MOST_STEPS_AHEAD } from './store.ts';
 
 /** How much virtual time is played through before a step gives up. */
@@ -44,4 +48,62 @@ function go(app: App, step: number, find: (from: number) => number | null): void
 function nextOf(index: StepIndex, host: number | null, from: number): number | null {
   for (let step = from; step <= index.steps; step++) if (host === null || index.server(step) === host) return step;
   return null;
+}
+
+/** How far a run is played in search of a hit: so much virtual time, and so many steps. */
+const AHEAD = { us: 60 * US_PER_SECOND, steps: 200_000 };
+/** So many slices are looked at in one go; if that is not enough, one comes with every frame. */
+const SLICES_AT_ONCE = 4;
+
+/** To the next or previous hit of a breakpoint; forward it plays on until one comes (at most 60 virtual seconds). */
+export function runTo(app: App, direction: 1 | -1): void {
+  const { step } = app.playhead.settle();
+  const { breakpoints, language } = app.getState();
+  const words = messagesOf(language).dialogs.breakpoints;
+  const say = (text: string): void => app.setState({ playing: false, notice: { kind: 'info', text } });
+  if (!breakpoints.some(({ isOn }) => isOn)) return say(words.noneOn);
+  const search = new StopSearch(currentTimeline(app.getState()), breakpoints, step, AHEAD);
+  follow(app, search, direction, (found) => {
+    if (found !== null) app.getState().seekStep(found);
+    else say(direction === 1 ? words.noneAhead : words.noneBefore);
+  });
+}
+
+/** To the first event after which two servers have different entries at one index. The newer entry is selected. */
+export function runToDifferingLogs(app: App): void {
+  app.playhead.settle();
+  const { scenario, language, seekStep, select, pause, setNotice } = app.getState();
+  const timeline = currentTimeline(app.getState());
+  const parsed = parseCondition('logsDiffer');
+  const words = messagesOf(language).logs;
+  const arrive = (step: number | null): void => {
+    const entry = step === null ? null : differingEntry(timeline.worldAt(step).hosts);
+    if (step === null || entry === null) return setNotice({ kind: 'info', text: words.neverDiffer });
+    seekStep(step);
+    select({ kind: 'entry', ...entry });
+    openPanel('logs');
+    setNotice({ kind: 'info', text: words.differSince(step, entry.index) });
+  };
+  pause();
+  if ('problem' in parsed || differingEntry(timeline.worldAt(0).hosts) !== null) return arrive(0);
+  // What is planned belongs to the run, with the second that follows it, also where it has not been played yet.
+  const plannedUs = (scenario.actions ?? []).reduce((last, { at = 0 }) => Math.max(last, at * 1000), 0) + US_PER_SECOND;
+  const whole = { us: Math.max(timeline.endUs, plannedUs), steps: timeline.steps + AHEAD.steps };
+  follow(app, new StopSearch(timeline, [breakpointOf(parsed.query)], 0, whole), 1, arrive);
+}
+
+function follow(app: App, search: StopSearch, direction: 1 | -1, arrive: (found: number | null) => void): void {
+  for (let nth = 0; nth < SLICES_AT_ONCE; nth++) {
+    const found = search.slice(direction);
+    if (found !== undefined) return arrive(found);
+  }
+  app.playhead.begin({
+    slice: () => {
+      const found = search.slice(direction);
+      if (found === undefined) return search.progress(direction);
+      arrive(found);
+      return null;
+    },
+    stop: () => undefined,
+  });
 }

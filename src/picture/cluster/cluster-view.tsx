@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { refOf } from '../../engine/simulation/world.ts';
+import { Button } from '../../page/shared/button.tsx';
 import { useDrawnCluster } from '../../page/shared/drawn.ts';
 import { later } from '../../page/shared/later.ts';
 import { useSize } from '../../page/shared/use-size.ts';
@@ -64,9 +65,9 @@ export function ClusterView() {
         )}
       </Drawing>
       {isAway && (
-        <button type="button" className="zoom-reset" onClick={reset}>
+        <Button className="zoom-reset" onClick={reset}>
           {text.cluster.resetZoom}
-        </button>
+        </Button>
       )}
     </div>
   );

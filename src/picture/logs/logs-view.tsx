@@ -12,7 +12,7 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { onceFor } from '../../base/once.ts';
-import { useBrokenHere } from '../../page/shared/broken-here.ts';
+import { Button } from '../../page/shared/button.tsx';
 import { useConeClass } from '../../page/shared/cones.ts';
 import { type Drawn, useDrawnLogs } from '../../page/shared/drawn.ts';
 import { useSize } from '../../page/shared/use-size.ts';
@@ -21,7 +21,7 @@ import { appStore, useApp } from '../../page/state/hooks.ts';
 import { openMenu } from '../../page/state/open-menu.ts';
 import { chosenPanels, keptPanels } from '../../page/state/panels.ts';
 import { isAsking } from '../../page/state/quiz.ts';
-import { runToDifferingLogs } from '../../page/state/run-to.ts';
+import { runToDifferingLogs } from '../../page/state/stepping.ts';
 import { isEmbedded, isInRoom } from '../../page/state/store.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
@@ -45,7 +45,7 @@ import { Drawing, Marks } from '../marks/drawing.tsx';
 import { usePatterns } from '../marks/patterns.ts';
 
 /** The row of controls below the logs, px. */
-const TOOLS = 24;
+const TOOLS = matchMedia('(pointer: coarse)').matches ? 44 : 24;
 
 /** All logs, aligned by index. They find their form from their box. */
 export function LogsView() {
@@ -101,7 +101,7 @@ function useWish(isDebugging: boolean, height: number): LogsWish {
     name: useNames(),
     text: useText(),
     events: useMemo(() => (playing ? [] : drawn.timeline.eventsOf(drawn.step)), [playing, drawn]),
-    broken: useBrokenHere(),
+    broken: drawn.timeline.violations.filter(({ step }) => step === drawn.step),
     selected,
     isWhole: scenario.beats !== undefined,
     isAsking: useApp(isAsking),
@@ -165,11 +165,7 @@ function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boo
       </Drawing>
       {hasTools && (
         <div className="log-tools">
-          {isDebugging && (
-            <button type="button" onClick={() => runToDifferingLogs(appStore)}>
-              {text.toDifference}
-            </button>
-          )}
+          {isDebugging && <Button onClick={() => runToDifferingLogs(appStore)}>{text.toDifference}</Button>}
           {lastFrom > 1 && (
             <input
               type="range"

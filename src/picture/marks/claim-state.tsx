@@ -1,6 +1,6 @@
 import './claims.css';
-import { Looking } from '../../page/shared/looking.tsx';
-import { useScans } from '../../page/shared/use-scans.ts';
+import { Button } from '../../page/shared/button.tsx';
+import { Looking, useScans } from '../../page/shared/looking.tsx';
 import { appStore, useApp, useTimeline } from '../../page/state/hooks.ts';
 import { useText } from '../../page/state/text.ts';
 import type { Query } from '../../run/query/compile.ts';
@@ -37,14 +37,13 @@ export function ClaimState({ claim, onGo = () => undefined }: Props) {
   return (
     <div className="claim-state">
       {'step' in verdict ? (
-        <button
-          type="button"
+        <Button
           className="claim-verdict"
           aria-label={words.toVerdict(claim.source, said)}
           onClick={() => go(verdict.step)}
         >
           {said}
-        </button>
+        </Button>
       ) : (
         <output className="claim-verdict">{said}</output>
       )}
@@ -64,8 +63,7 @@ function Ways({ scan, onGo }: { readonly scan: ClaimScan; readonly onGo: (step: 
   const next = marked.find(({ step }) => step > here)?.step;
   const previous = marked.findLast(({ step }) => step < here)?.step;
   const way = (label: string, sign: string, step: number | undefined) => (
-    <button
-      type="button"
+    <Button
       className="claim-way"
       aria-label={label}
       aria-disabled={step === undefined}
@@ -74,7 +72,7 @@ function Ways({ scan, onGo }: { readonly scan: ClaimScan; readonly onGo: (step: 
       }}
     >
       {sign}
-    </button>
+    </Button>
   );
   return (
     <span className="claim-ways">

@@ -9,6 +9,7 @@ import {
   type ElectionTimes,
   patienceUs,
 } from '../../engine/safety/elections.ts';
+import { Button } from '../../page/shared/button.tsx';
 import { useInSlices } from '../../page/shared/use-in-slices.ts';
 import { useSize } from '../../page/shared/use-size.ts';
 import { useTimeline } from '../../page/state/hooks.ts';
@@ -83,9 +84,9 @@ function Chosen({ spec, isAsking }: PictureProps & { readonly spec: ClusterSpec 
         <fieldset>
           <legend>{words.latency}</legend>
           {latencies.map((ms) => (
-            <button key={ms} type="button" aria-pressed={ms === latencyMs} onClick={() => setLatencyMs(ms)}>
+            <Button key={ms} aria-pressed={ms === latencyMs} onClick={() => setLatencyMs(ms)}>
               {words.ms(String(ms))}
-            </button>
+            </Button>
           ))}
         </fieldset>
       </div>
@@ -98,9 +99,9 @@ function Chosen({ spec, isAsking }: PictureProps & { readonly spec: ClusterSpec 
           {!shown.isComplete && (
             <>
               {words.counting(shown.outcomes.length, ELECTIONS)}
-              <button type="button" onClick={() => setStopped(isStopped ? null : shown)}>
+              <Button onClick={() => setStopped(isStopped ? null : shown)}>
                 {isStopped ? words.goOn : words.stop}
-              </button>
+              </Button>
             </>
           )}
         </p>

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { Button } from '../../page/shared/button.tsx';
 import { usePacedStep } from '../../page/shared/paced.ts';
 import { appStore } from '../../page/state/hooks.ts';
 import { useNames, useText } from '../../page/state/text.ts';
@@ -54,9 +55,9 @@ function Row({ row, isCurrent }: { readonly row: ClockRow; readonly isCurrent: b
   return (
     <tr aria-current={isCurrent ? 'true' : undefined}>
       <th scope="row">
-        <button type="button" onClick={() => appStore.getState().seekStep(row.step)}>
+        <Button onClick={() => appStore.getState().seekStep(row.step)}>
           <b>#{row.step}</b> <span>{title}</span>
-        </button>
+        </Button>
       </th>
       <td>
         <code>{heard === null ? words.plusOne(own) : words.largerPlusOne(own, heard)}</code>

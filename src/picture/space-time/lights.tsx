@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { isClient } from '../../engine/simulation/types.ts';
+import { useScans } from '../../page/shared/looking.tsx';
 import type { PacedStep } from '../../page/shared/paced.ts';
-import { useScans } from '../../page/shared/use-scans.ts';
 import { subscribeFrame } from '../../page/state/frame.ts';
 import { useApp } from '../../page/state/hooks.ts';
 import { useClaims } from '../../page/state/questions.ts';

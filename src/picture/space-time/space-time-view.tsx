@@ -3,14 +3,15 @@ import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, useMemo, 
 import { formatMs } from '../../base/time.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
+import { Button } from '../../page/shared/button.tsx';
 import { conesIn, useSelectedCones } from '../../page/shared/cones.ts';
 import { type PacedStep, usePacedStep } from '../../page/shared/paced.ts';
 import { useSize } from '../../page/shared/use-size.ts';
 import { appStore, useApp } from '../../page/state/hooks.ts';
 import { openMenu } from '../../page/state/open-menu.ts';
+import { chooseStamps, useStamps } from '../../page/state/picture.ts';
 import { useClaims } from '../../page/state/questions.ts';
 import { isAsking } from '../../page/state/quiz.ts';
-import { chooseStamps, useStamps } from '../../page/state/stamps.ts';
 import { currentTimeline, isInRoom } from '../../page/state/store.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
@@ -145,9 +146,9 @@ function Tools({ stamps, isLit, zoom }: { readonly stamps: StampsName; readonly 
   };
   return (
     <div className="st-tools">
-      <button type="button" aria-pressed={isLit} onClick={light}>
+      <Button aria-pressed={isLit} onClick={light}>
         {text.causes}
-      </button>
+      </Button>
       <select
         aria-label={text.clocks}
         value={stamps}
@@ -159,15 +160,13 @@ function Tools({ stamps, isLit, zoom }: { readonly stamps: StampsName; readonly 
           </option>
         ))}
       </select>
-      <button type="button" aria-label={text.zoomOut} onClick={() => zoom.zoomBy(1 / ZOOM_STEP)}>
+      <Button aria-label={text.zoomOut} onClick={() => zoom.zoomBy(1 / ZOOM_STEP)}>
         −
-      </button>
-      <button type="button" aria-label={text.zoomIn} onClick={() => zoom.zoomBy(ZOOM_STEP)}>
+      </Button>
+      <Button aria-label={text.zoomIn} onClick={() => zoom.zoomBy(ZOOM_STEP)}>
         +
-      </button>
-      <button type="button" onClick={zoom.whole}>
-        {text.wholeRun}
-      </button>
+      </Button>
+      <Button onClick={zoom.whole}>{text.wholeRun}</Button>
     </div>
   );
 }

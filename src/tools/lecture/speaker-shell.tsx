@@ -29,9 +29,9 @@ export default function SpeakerShell() {
     <main className="speaker" aria-label={speaker.title}>
       <header className="speaker-head">
         <h1>{speaker.title}</h1>
-        <button type="button" className="quiet" onClick={() => leaveRoom(appStore)}>
+        <Button className="quiet" onClick={() => leaveRoom(appStore)}>
           {leave}
-        </button>
+        </Button>
       </header>
       <section className="speaker-picture">
         <div className={isHeld ? 'speaker-frame held' : 'speaker-frame'}>
@@ -75,16 +75,15 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
     <>
       <div className="ways">
         {controls.map(([words, deed, isPressed], place) => (
-          <button
+          <Button
             // biome-ignore lint/suspicious/noArrayIndexKey: a control keeps its place when its words change
             key={place}
-            type="button"
             className={words === speaker.next ? 'way primary' : 'way'}
             aria-pressed={isPressed}
             onClick={deed}
           >
             {words}
-          </button>
+          </Button>
         ))}
       </div>
       <p role="status" className="speaker-told">
@@ -108,9 +107,7 @@ function Overview() {
         {beats.map((beat, place) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a beat is its place
           <li key={place}>
-            <button type="button" onClick={() => goToBeat(appStore, place)}>
-              {say(beat.question ?? beat.text)}
-            </button>
+            <Button onClick={() => goToBeat(appStore, place)}>{say(beat.question ?? beat.text)}</Button>
           </li>
         ))}
       </ol>
@@ -164,9 +161,9 @@ function SpeakerClock() {
           <dd>{`${minutes}:${String(seconds).padStart(2, '0')}`}</dd>
         </div>
       </dl>
-      <button type="button" className="quiet" onClick={restart}>
+      <Button className="quiet" onClick={restart}>
         {speaker.restart}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -190,13 +187,12 @@ function SpeakerPlaylist() {
         <ol>
           {plan.map(({ ref, from }, place) => (
             <li key={sceneRefText(ref)}>
-              <button
-                type="button"
+              <Button
                 aria-current={place === here.place ? 'true' : undefined}
                 onClick={() => void openRef(appStore, ref)}
               >
                 {titleOf(ref)} <small>{words.from(from)}</small>
-              </button>
+              </Button>
             </li>
           ))}
         </ol>

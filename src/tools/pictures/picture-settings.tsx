@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import { appStore } from '../../page/state/hooks.ts';
-import { pictureOf } from '../../page/state/picture.ts';
-import { stampsOf } from '../../page/state/stamps.ts';
+import { pictureOf, stampsOf } from '../../page/state/picture.ts';
 import { currentTimeline } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
 import { ChoiceField } from '../../page/windows/fields.tsx';

@@ -13,17 +13,13 @@ const SURFACES = [
   '--surface-region',
   '--surface-region-2',
   '--lit',
-  '--lit-soft',
 ];
 /** Text that stands on one ground alone. */
 const PAIRS: readonly (readonly [text: string, ground: string])[] = [
   ['--surface-page', '--text'],
   ['--surface-page', '--text-2'],
   ['--surface-page', '--line-ink'],
-  ['--text-inverse', '--line-ink'],
   ['--on-violation', '--violation-surface'],
-  ['--violation', '--violation-soft'],
-  ['--text', '--violation-soft'],
 ];
 /** Lines and areas that say something by themselves, on what they lie on. `--line` only parts what is apart anyway. */
 const MARKS = [
@@ -41,7 +37,7 @@ const MARKS = [
 ];
 const MARK_GROUNDS = ['--surface-page', '--surface-sunken', '--surface-raised', '--surface-region'];
 /** Decoration: it may be faint. */
-const FAINT = ['--line', '--lit', '--lit-soft', '--violation-soft', '--casing', ...SURFACES];
+const FAINT = ['--line', '--lit', '--casing', ...SURFACES];
 
 /** Of a candidate, and of the log of a server that is down. */
 const SOFT_TINT = 0.24;

@@ -27,9 +27,9 @@ export function Findings<T>({ things, first, wordsOf, chosen, onChoose }: Props<
       <ol>
         {rows.map(({ thing, key, words: [label, text] }) => (
           <li key={key}>
-            <button type="button" aria-current={thing === chosen} onClick={() => onChoose(thing)}>
+            <Button aria-current={thing === chosen} onClick={() => onChoose(thing)}>
               <b>{label}</b> <span>{text}</span>
-            </button>
+            </Button>
           </li>
         ))}
       </ol>
