@@ -55,6 +55,8 @@ HTMLDialogElement.prototype.close = function close() {
   queueMicrotask(() => this.dispatchEvent(new Event('close')));
 };
 Object.assign(Element.prototype, { scrollTo: () => undefined, scrollIntoView: () => undefined });
+// A motion begins and never ends.
+Object.assign(Element.prototype, { animate: () => ({ cancel: () => undefined }) });
 Object.assign(SVGElement.prototype, {
   setPointerCapture: () => undefined,
   getScreenCTM: () => null,

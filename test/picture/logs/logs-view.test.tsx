@@ -11,8 +11,6 @@ import { everythingMeasures } from '../../page/measured.ts';
 import { app, goTo, openSceneAt, seekStep, toNextStop } from '../../page/page.tsx';
 
 everythingMeasures(888, 460);
-// Nothing moves in jsdom, so a motion begins and never ends.
-vi.mock('framer-motion/dom/mini', () => ({ animate: () => new Promise(() => undefined) }));
 
 const x3 = { term: 1, command: 'set x 3' };
 const y7 = { term: 3, command: 'set y 7' };
