@@ -15,6 +15,16 @@ test('requests that follow all elections after the same time belong to them', ()
   expect(echo).toEqual({ from: 'n1', to: 'n2', afterUs: 3_000_000 });
 });
 
+test('the elections of both servers count together', () => {
+  const back = [
+    ...lines('n2', { type: 'role', role: 'candidate', term: null }, [9]),
+    ...lines('n1', { type: 'newerTerm', peer: null, term: null, isAnswer: false }, [6]),
+  ];
+  expect(echoesIn([...elections(0, 1.4), ...requests(3, 4.4), ...back])).toEqual([
+    { from: 'n1', to: 'n2', afterUs: 3_000_000 },
+  ]);
+});
+
 test('where elections follow each other regularly and lines are missing, two delays can fit almost as well', () => {
   const starts = elections(0, 4.205, 5.969, 7.728, 9.14, 22.697, 35.378);
   expect(

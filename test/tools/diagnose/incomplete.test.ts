@@ -78,6 +78,11 @@ describe.each(CLUSTERS)('the report about %s', (cluster) => {
     expect(wrongAbout([mixed(logs)])).toEqual([]);
   });
 
+  it('says nothing wrong if one file has the lines of two servers by time, without names', () => {
+    for (let nth = 1; nth < logs.length; nth++)
+      expect(wrongAbout(logs.toSpliced(nth - 1, 2, mixed(logs.slice(nth - 1, nth + 1))))).toEqual([]);
+  });
+
   it.each(damages)('says nothing wrong if %s', (damage) => {
     const wrong: string[] = [];
     for (let seed = FIRST; seed <= LAST; seed++)

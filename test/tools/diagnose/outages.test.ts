@@ -139,6 +139,54 @@ it('learns from others since when a server was gone whose log begins with its st
   expect(sentencesOf(reportOf([leader, log]))).toContainEqual(expect.stringMatching(/^08:00:10.0 .*b2 did not run/));
 });
 
+it('tells that nobody led where all logs begin with a start after which the servers hold an election', () => {
+  const again = (id: string, term: number): Line[] => [
+    [20, 'starting an etcd server'],
+    [20.1, `newRaft ${id} [peers: [], term: ${term}, commit: 9, applied: 0, lastindex: 9, lastterm: ${term}]`],
+  ];
+  const logsAt = (term: number): Log[] => [
+    journal('n1', ...again('a1', term), ...wins('a1', 21.5, term + 1)),
+    journal('n2', ...again('b2', term)),
+  ];
+  expect(summaryOf(...logsAt(7))).toContain('no leader for at least 1.5 s');
+  expect(outagesAsJson(reportOf(logsAt(0)))).toEqual([]);
+});
+
+it('finds the end of the first leader where a follower only names it as the one before', () => {
+  const voter = journal(
+    'n2',
+    [3, 'peer c3 became active'],
+    [11.5, 'raft.node: b2 changed leader from a1 to c3 at term 3'],
+  );
+  const leader = journal('n1', [2, 'starting member a1 in cluster 1'], [10, KILLED]);
+  expect(summaryOf(leader, voter)).toContain('from 08:00:10.0 on. The process of a1, the leader, ended');
+});
+
+it('counts back from the loss of a majority with the timeout of the leader, not with that of the others', () => {
+  const slow = (name: string): Log => journal(name, [0, 'starting an etcd server'], [0, 'election = 10000ms']);
+  const down: Line[] = [
+    [30, 'a1 stepped down to follower since quorum is not active'],
+    [30, 'a1 became follower at term 2'],
+  ];
+  const leader = journal('n1', [0, 'starting an etcd server'], [0, 'election = 1000ms'], ...wins('a1', 1, 2), ...down);
+  expect(summaryOf(leader, slow('n2'), slow('n3'))).toContain('from 08:00:29.0 on');
+});
+
+it('knows a server that never starts by the address under which the others miss it', () => {
+  const lines = (...texts: string[]) => texts.map((text) => `2026-03-01 08:00:01.000000 I | embed: ${text}`);
+  const { servers } = reportOf([
+    {
+      name: 'one.log',
+      lines: lines('starting member a1 in cluster 1', 'added member c3 [http://10.0.0.3:2380] to cluster 1'),
+    },
+    {
+      name: 'two.log',
+      lines: lines('etcd Version: 3.4.23', 'name = n3', 'advertise client URLs = http://10.0.0.3:2379'),
+    },
+  ]);
+  expect(servers.filter(({ label }) => label === 'n3')).toMatchObject([{ key: 'c3', hasLog: true }]);
+});
+
 describe('hashicorp/raft', () => {
   const consul = (name: string, ...lines: Line[]): Log => ({
     name,
@@ -167,7 +215,17 @@ describe('hashicorp/raft', () => {
   it('was gone only briefly where a follower ran on and did not miss it', () => {
     const again = consul('s1', ...leads(11, 2), [40, 'initial configuration: index=1'], follows(40));
     const late: Line = [41, misses[1]];
-    expect(summaryOf(again, consul('s2', follows(10), late, ...leads(41, 3)))).toContain('no leader for 1 to 4 s');
+    expect(summaryOf(again, consul('s2', follows(10), late, ...leads(41, 3)))).toContain('no leader for 1 to 3 s');
+  });
+
+  it('has not found a leader where a candidate only learns of a higher term', () => {
+    const told: Line[] = [
+      misses,
+      [23, 'entering candidate state: term=3'],
+      [23.001, 'newer term discovered'],
+      follows(23.001),
+    ];
+    expect(summaryOf(consul('s2', follows(10), ...told))).toContain('no leader for at least 1 s');
   });
 
   it('was paused where a leader steps down and has not said whom it misses', () => {

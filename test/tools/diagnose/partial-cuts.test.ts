@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { partialCuts } from '../../../src/tools/diagnose/model/conclusions/partial-cuts.ts';
+import { partialCuts } from '../../../src/tools/diagnose/model/conclusions/cuts.ts';
 import type { Reign } from '../../../src/tools/diagnose/model/conclusions/reigns.ts';
 import { Times } from '../../../src/tools/diagnose/model/conclusions/troubles.ts';
 import type { ClusterEvent } from '../../../src/tools/diagnose/model/evidence/events.ts';

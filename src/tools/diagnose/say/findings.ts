@@ -122,11 +122,13 @@ function failedStartsText({ failedStarts }: Pick<Trouble, 'failedStarts'>, serve
 const ABOUT_US = 500_000;
 
 /** `3.3 s`, `11 to 13 s`, `at least 2.5 s` */
-export function lengthText({ fromUs, toUs, earliestUs, latestUs }: LeaderChange, endUs: number, texts: Texts): string {
+export function lengthText(change: LeaderChange, endUs: number, texts: Texts): string {
+  const { fromUs, toUs, earliestUs, latestUs, before } = change;
   const { lengths } = texts.clusterLogs;
   const [leastUs, mostUs] = [(toUs ?? endUs) - fromUs, (latestUs ?? Infinity) - earliestUs];
   const least = durationText(leastUs);
-  if (latestUs === null) return leastUs < BRIEF_US ? lengths.unknown : fill(lengths.atLeast, { least });
+  if (latestUs === null || (before === null && earliestUs === fromUs))
+    return leastUs < BRIEF_US ? lengths.unknown : fill(lengths.atLeast, { least });
   if (mostUs - leastUs < ABOUT_US) return least;
   const most = durationText(mostUs);
   if (leastUs < BRIEF_US) return fill(lengths.atMost, { most });

@@ -5,8 +5,6 @@ import type { ServerKey } from '../model/recording.ts';
 /** The times without a leader as programs get them: with one likely time for each end, and the causes in a few fixed words. */
 export function outagesAsJson(report: LogReport) {
   const { servers, timeoutUs, files } = report;
-  // Where the logs leave room, the true time mostly lies near the proven one.
-  const likelyPart = (roomUs: number): number => Math.min(roomUs / 2, 0.4 * timeoutUs);
   const isCoarse = files.some((file) => file.isCoarse);
   const cutOff = (us: number): number => (isCoarse && us % 1e6 === 0 ? 500_000 : 0);
   const lost = new Times(report.findings.flatMap((finding) => ('lost' in finding ? finding.lost : [])));
@@ -17,27 +15,34 @@ export function outagesAsJson(report: LogReport) {
     const alone = cause[0] === 'returned' ? lost.during(fromUs - 2 * timeoutUs, fromUs - 1) : [];
     const who = [
       ...blamed,
+      // A leader without a log may have ended together with the others.
+      ...servers.flatMap(({ key, hasLog }) => (key === finding.before && !hasLog && finding.lacksMajority ? key : [])),
       ...alone.map(({ server }) => server),
       ...(finding.lacksMajority ? finding.absent.map(({ server }) => server) : []),
     ];
-    // Where nobody was left to notice the end, a third of the room fitted test clusters best. The logs themselves do not tell.
-    const isUnnoticed =
-      ['ended', 'unknown'].includes(finding.cause.kind) && fromUs - earliestUs > Math.min(2 * timeoutUs, 3e6);
-    const beforeUs = isUnnoticed
-      ? Math.min(((fromUs - earliestUs) * 2) / 3, 15 * timeoutUs)
-      : likelyPart(fromUs - earliestUs);
+    const afterUs = Math.max(cutOff(toUs), likelyPart((latestUs ?? report.toUs ?? toUs) - toUs));
     return {
-      from: timeText(fromUs + cutOff(fromUs) - beforeUs),
-      to:
-        finding.toUs === null
-          ? null
-          : timeText(toUs + Math.max(cutOff(toUs), likelyPart((latestUs ?? report.toUs ?? toUs) - toUs))),
+      from: timeText(fromUs + cutOff(fromUs) - likelyBeforeUs(finding, timeoutUs)),
+      to: finding.toUs === null ? null : timeText(toUs + afterUs),
       leastSeconds: (toUs - fromUs) / 1e6,
       mostSeconds: latestUs === null ? null : (latestUs - earliestUs) / 1e6,
       cause: [...new Set(cause)].slice(0, 2),
       who: servers.flatMap(({ key, label }) => (who.includes(key) ? [label] : [])),
     };
   });
+}
+
+/** Where the logs leave room, the true time mostly lies near the proven one. */
+const likelyPart = (roomUs: number): number => Math.min(roomUs / 2, 800_000);
+
+/** How long before the first proof a time without a leader probably began. */
+function likelyBeforeUs({ cause, before, after, fromUs, earliestUs }: LeaderChange, timeoutUs: number): number {
+  const roomUs = fromUs - earliestUs;
+  // Had the others gone on meanwhile, they would have refused a server that came back with an older log.
+  if (cause.kind === 'challenged' && cause.peer === after?.leader && before !== null) return roomUs;
+  // Where nobody was left to notice the end, two thirds of the room fitted test clusters best. The logs do not tell.
+  const isLost = ['ended', 'unknown', 'majorityGone'].includes(cause.kind) && roomUs > 2 * timeoutUs;
+  return isLost ? Math.min((roomUs * 2) / 3, 15 * timeoutUs) : likelyPart(roomUs);
 }
 
 export function timeText(us: number | null): string | null {
@@ -50,14 +55,8 @@ type Blame = readonly [causes: readonly string[], who: readonly (ServerKey | nul
 function blameOf({ cause, before, absent }: LeaderChange): Blame {
   const troublesOf = (who: Blame[1]): Blame => {
     const words = absent.filter(({ server, kind }) => who.includes(server) && kind !== 'cutOff').map(wordsFor);
-    return [
-      [
-        ...words.flatMap((some) => some.slice(0, 1)),
-        ...words.flat(),
-        ...(words.length > 0 ? [] : cause.kind === 'ended' ? ['killed', 'stopped'] : ['unknown']),
-      ],
-      who,
-    ];
+    const otherwise = words.length > 0 ? [] : cause.kind === 'ended' ? ['killed', 'stopped'] : ['unknown'];
+    return [[...words.flatMap((some) => some.slice(0, 1)), ...words.flat(), ...otherwise], who];
   };
   switch (cause.kind) {
     case 'shutdown':
@@ -66,7 +65,7 @@ function blameOf({ cause, before, absent }: LeaderChange): Blame {
     case 'cutOff': {
       const others = absent.filter(({ kind, server }) => kind !== 'cutOff' && server !== before);
       return [
-        ['network', ...others.flatMap(wordsFor)],
+        ['network', ...others.flatMap(wordsFor), ...(cause.isHearsay ? ['paused'] : [])],
         [before, ...others.map(({ server }) => server)],
       ];
     }
@@ -108,7 +107,6 @@ function wordsFor({ kind, why, failedStarts, fromUs, toUs, peers }: Trouble): st
   const told = WORDS[kind] ?? (failedStarts && why !== 'removed' ? ['crash loop'] : why && WORDS[why]);
   if (told !== undefined || kind === 'failed') return told ?? ['unknown'];
   // No machine is back so soon.
-  const isBrief =
-    peers.length === 0 && toUs !== null && (toUs > fromUs || kind === 'vanished') && toUs - fromUs < 2_000_000;
+  const isBrief = peers.length === 0 && toUs !== null && (toUs > fromUs || kind === 'vanished') && toUs - fromUs < 2e6;
   return isBrief ? ['stopped', 'killed'] : ['power loss', 'killed'];
 }

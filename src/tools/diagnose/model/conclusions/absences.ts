@@ -1,7 +1,16 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
 import { around, type ClusterEvent, hasAny, is, LATE_US, type Lines, WAIT_US, within } from '../evidence/events.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import { firstSilence, isLate, isRefused, showsContact, showsEnd, showsMissed } from '../evidence/signs.ts';
+import {
+  firstSilence,
+  isLate,
+  isRefused,
+  showsContact,
+  showsEnd,
+  showsMissed,
+  showsSilence,
+  timeoutOf,
+} from '../evidence/signs.ts';
 import { placesOf, type ServerKey } from '../recording.ts';
 import type { Reign } from './reigns.ts';
 import { Times, type Trouble } from './troubles.ts';
@@ -48,10 +57,10 @@ function endBeforeLog(known: ServerEvidence): Trouble[] {
   const [start] = log;
   if (!is(start, 'started') || doClocksDiffer) return [];
   const before = within(mentions, 0, start.us);
-  const hasRun = before.some(showsLife) || (log.find((event) => is(event, 'stateRead'))?.own?.term ?? 0) > 1;
+  const hasTerm = (log.find((event) => is(event, 'stateRead') && event.us - start.us < STOP_US)?.own?.term ?? 0) > 1;
   const silence = firstSilence(before, before.findLast(showsContact)?.us ?? 0, start.us, known);
-  if (!hasRun || silence === null) return [];
-  const { sinceUs: fromUs, earliestUs, event } = silence;
+  if (!hasTerm && !(silence && before.some(showsLife))) return [];
+  const { sinceUs: fromUs = start.us, earliestUs = fromUs, event } = silence ?? {};
   return [{ kind: 'ended', server, fromUs, earliestUs, toUs: start.us, peers: [], evidence: placesOf(event, start) }];
 }
 
@@ -98,7 +107,9 @@ function unexplained(
 
 /** The process ended without a word: after the last proof that it ran, and before others missed it. */
 function silentEnd(life: Lines, next: ClusterEvent, known: ServerEvidence): Trouble {
-  const { mentions } = known;
+  const mentions = within(known.mentions, life[0]?.us ?? 0, next.us + WAIT_US).filter(
+    (event) => !showsEnd(event) || isRefused(event) || !isReopened(event, known),
+  );
   const last = life.findLast((event) => !is(event, 'ran')) ?? next;
   // Of a new connection, etcd would have written itself. A server that was frozen finds old ones, and takes them for new.
   const isHeard = (event: ClusterEvent): boolean =>
@@ -108,7 +119,7 @@ function silentEnd(life: Lines, next: ClusterEvent, known: ServerEvidence): Trou
   const closed = within(mentions, lastUs, next.us - US_PER_SECOND).find((event) => showsEnd(event) && !isLate(event));
   const aliveUs = closed && !isRefused(closed) ? Math.max(lastUs, closed.us - US_PER_SECOND) : lastUs;
   const silence = firstSilence(mentions, aliveUs, next.us, known);
-  const { sinceUs, earliestUs } = silence ?? { sinceUs: overdueUs(life, lastUs, next.us, known), earliestUs: lastUs };
+  const { sinceUs, earliestUs } = silence ?? unnoticed(life, lastUs, next.us, known);
   // What others noticed counts first: a line that says nothing about Raft may be an early one of the next process.
   const ranUs = life.find((event) => is(event, 'ran') && event.us < sinceUs)?.us ?? earliestUs;
   const trouble = unexplained(sinceUs, Math.max(earliestUs, ranUs), known);
@@ -118,11 +129,16 @@ function silentEnd(life: Lines, next: ClusterEvent, known: ServerEvidence): Trou
   return { ...trouble, kind, toUs: next.us, evidence: placesOf(last, silence?.event, next), ...(why && { why }) };
 }
 
-/** As long as etcd runs and misses a server, it says so every five seconds. Otherwise only the next start shows its end. */
-function overdueUs(life: Lines, lastUs: number, nextUs: number, { missing }: Evidence): number {
+/**
+ * As long as etcd runs and misses a server, it says so every five seconds. Otherwise only the next start shows its end. A
+ * follower that misses it as its leader after that start had heard it shortly before.
+ */
+function unnoticed(life: Lines, lastUs: number, nextUs: number, { missing, mentions, timeoutUs }: ServerEvidence) {
   const probe = life.findLast((event) => isLate(event) || is(event, 'contactRestored'));
   const dueUs = is(probe, 'contactLost') && probe.fact.why !== 'closed' ? probe.us + WAIT_US : -Infinity;
-  return dueUs > lastUs && dueUs < nextUs - US_PER_SECOND && missing.noneNear(lastUs, nextUs) ? dueUs : nextUs;
+  const isDue = dueUs > lastUs && dueUs < nextUs - US_PER_SECOND && missing.noneNear(lastUs, nextUs);
+  const late = within(mentions, nextUs, nextUs + 3 * timeoutUs).find((one) => is(one, 'electionTimeout'));
+  return { sinceUs: isDue ? dueUs : nextUs, earliestUs: Math.max(lastUs, (late?.us ?? 0) - 3 * timeoutUs) };
 }
 
 /**
@@ -143,7 +159,11 @@ export function endedTogether(troubles: readonly Trouble[], reigns: readonly Rei
     const startUs = Math.min(...all.map((other) => other.toUs ?? Infinity));
     const together = all.filter((other) => other.fromUs < startUs).map((other) => other.server);
     const leader = around(reigns, earliestUs)[0]?.leader ?? '';
-    const away = [...together, ...times.during(fromUs - 3 * timeoutUs, fromUs).map((other) => other.server)];
+    const lately = within(evidence.events, fromUs - 3 * timeoutUs, fromUs).filter(showsSilence);
+    const away = [
+      ...together,
+      ...[...lately, ...times.during(fromUs - 3 * timeoutUs, fromUs)].map((one) => one.server),
+    ];
     const isWatched = spans.some(
       (span) => !away.includes(span.server) && span.fromUs < earliestUs && span.toUs > fromUs,
     );
@@ -186,14 +206,18 @@ function endsAfter(lastUs: number, known: ServerEvidence): Trouble[] {
 }
 
 /** Connections are also closed where two servers open others, where the writer stops, and while it is frozen. */
-function isForGood({ server: writer, us }: ClusterEvent, { server, logs }: ServerEvidence): boolean {
-  const log = logs.get(writer) ?? [];
-  const isOwnAffair = (event: ClusterEvent): boolean =>
-    is(event, 'stopped') || (is(event, 'contactRestored') && event.fact.peer === server);
+function isForGood(event: ClusterEvent, known: ServerEvidence): boolean {
+  const [{ us }, { server, logs }, log = []] = [event, known, known.logs.get(event.server)];
   const isAtEdge = !hasAny(log, 0, us - US_PER_SECOND)
     ? !within(log, us, us + STOP_US).some(showsMissed)
     : !hasAny(log, us + US_PER_SECOND / 4, Infinity) && !logs.has(server);
-  return !isAtEdge && !within(log, us - US_PER_SECOND, us + US_PER_SECOND / 4).some(isOwnAffair);
+  const isStopping = within(log, us - US_PER_SECOND, us + US_PER_SECOND / 4).some((one) => is(one, 'stopped'));
+  return !isAtEdge && !isStopping && !isReopened(event, known, US_PER_SECOND);
+}
+
+function isReopened({ server, us }: ClusterEvent, { mentions }: ServerEvidence, beforeUs = 0): boolean {
+  const near = within(mentions, us - beforeUs, us + US_PER_SECOND / 4);
+  return near.some((one) => is(one, 'contactRestored') && one.server === server);
 }
 
 /**
@@ -201,21 +225,20 @@ function isForGood({ server: writer, us }: ClusterEvent, { server, logs }: Serve
  * run and only lost its network, it would have written that it misses its leader or its followers.
  */
 export function freezesOf(known: ServerEvidence, stops: Times<Trouble>, reigns: readonly Reign[]): Trouble[] {
-  const { server, log, mentions, timeoutUs, doClocksDiffer } = known;
+  const { server, log, mentions, doClocksDiffer } = known;
   if (doClocksDiffer) return [];
   return log.flatMap((after, nth): Trouble[] => {
     const [beforeUs, toUs] = [log[nth - 1]?.us ?? 0, after.us];
     if (toUs - beforeUs < FROZEN_US || is(after, 'started', 'stopped', 'ran')) return [];
     const woken = within(log, toUs, toUs + US_PER_SECOND);
-    const own = ownSilence(woken, beforeUs, toUs - 2 * timeoutUs);
+    const own = ownSilence(woken, beforeUs, toUs - 2 * timeoutOf(server, known));
     const heard = within(mentions, beforeUs, toUs - US_PER_SECOND).findLast(showsContact);
     const silence = own ?? firstSilence(mentions, heard ? heard.us : beforeUs, toUs, known);
     if (silence === null || stops.at(silence.sinceUs).length > 0 || woken.some(showsStart)) return [];
     const { sinceUs: fromUs, earliestUs, event } = silence;
     // Where a connection is closed or refused, a process has ended. A frozen one lets it wait.
     if (within(mentions, fromUs, toUs - US_PER_SECOND / 10).some(showsEnd)) return [];
-    const isShown =
-      own !== undefined || (nth > 0 && (isAbrupt(after, fromUs, known) || hadToWrite(fromUs, toUs, reigns, known)));
+    const isShown = own ?? (nth > 0 && (isAbrupt(woken, fromUs, known) || hadToWrite(fromUs, toUs, reigns, known)));
     if (woken.some(isSlowDisk) || !isShown) return [];
     return [
       { kind: 'frozen', server, fromUs, earliestUs, toUs, peers: [], evidence: placesOf(log[nth - 1], event, after) },
@@ -224,8 +247,12 @@ export function freezesOf(known: ServerEvidence, stops: Times<Trouble>, reigns: 
 }
 
 /** A leader of hashicorp/raft that runs says whom it misses before it steps down. */
-const isAbrupt = (event: ClusterEvent, fromUs: number, { tellsLeaders, missing }: Evidence): boolean =>
-  !tellsLeaders && is(event, 'quorumLost') && missing.noneNear(fromUs, event.us);
+function isAbrupt(woken: Lines, fromUs: number, { tellsLeaders, missing }: Evidence): boolean {
+  const [first, ...next] = woken.filter((event) => is(event, 'quorumLost', 'newerTerm', 'contactLost'));
+  const isDown = is(first, 'quorumLost') || (is(first, 'newerTerm') && next.some((event) => is(event, 'quorumLost')));
+  return !tellsLeaders && isDown && missing.noneNear(fromUs, fromUs);
+}
+
 const isSlowDisk = (event: ClusterEvent): boolean => is(event, 'slow') && event.fact.what === 'disk';
 const showsStart = (event: ClusterEvent): boolean =>
   is(event, 'timeoutSet', 'stateRead') || (is(event, 'configuration') && event.fact.voters.length < 2);

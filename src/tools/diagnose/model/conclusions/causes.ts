@@ -1,7 +1,7 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
 import { around, type ClusterEvent, hasAny, is, type Lines, takes, within } from '../evidence/events.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import { firstSilence } from '../evidence/signs.ts';
+import { firstSilence, type Silence, timeoutOf } from '../evidence/signs.ts';
 import { type LinePlace, placesOf, type ServerKey } from '../recording.ts';
 import { STOP_US } from './absences.ts';
 import type { Search, Stretch } from './leaderless.ts';
@@ -77,7 +77,7 @@ function removal({ leader, fromUs }: Reign, untilUs: number, { allMentions }: Ba
 
 /** The leader says that it has no majority: since when, as far as its lines about single followers tell it. */
 function quorumLoss({ leader, fromUs, toUs }: Reign, background: Background) {
-  const { logs, timeoutUs, voters } = background;
+  const [{ logs, voters }, timeoutUs] = [background, timeoutOf(leader, background)];
   const log =
     toUs === null ? [] : within(logs.get(leader) ?? [], Math.max(fromUs, toUs - 3 * timeoutUs), toUs + STOP_US);
   const line = log.find((event) => is(event, 'quorumLost') && event.us === toUs);
@@ -86,7 +86,11 @@ function quorumLoss({ leader, fromUs, toUs }: Reign, background: Background) {
     const about = log.filter((event) => is(event, 'contactLost') && event.fact.peer === peer);
     return firstSilence(about, line.us - 2.5 * timeoutUs, line.us, background) ?? [];
   });
-  const last = silences.sort((a, b) => a.sinceUs - b.sinceUs)[Math.ceil(voters(line.us).length / 2) - 1];
+  // hashicorp/raft steps down as soon as it has missed one follower too many.
+  const isLast = ({ sinceUs, earliestUs, event }: Silence) =>
+    sinceUs === earliestUs && line.us - event.us < SLOW_US / 50;
+  silences.sort((a, b) => a.sinceUs - b.sinceUs);
+  const last = silences.findLast(isLast) ?? silences[Math.ceil(voters(line.us).length / 2) - 1];
   const isExact = last !== undefined && last.sinceUs === last.earliestUs;
   const us = isExact
     ? last.sinceUs
@@ -130,7 +134,7 @@ function cutOff(reign: Reign, untilUs: number, background: Background): End | nu
   if (loss === null || loss.us > untilUs)
     return cut === undefined || reign.toUs === untilUs || untilUs - cut.fromUs > 5 * background.timeoutUs
       ? null
-      : ownEnd(cut);
+      : { ...ownEnd(cut), cause: { kind: 'cutOff', peers: cut.peers, isHearsay: true } };
   return {
     ...loss,
     // Followers may have missed it earlier.

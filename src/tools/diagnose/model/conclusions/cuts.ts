@@ -1,19 +1,20 @@
-import { type ClusterEvent, hasAny, type Lines, within } from '../evidence/events.ts';
+import { around, type ClusterEvent, is, type Lines, type ServerLogs, within } from '../evidence/events.ts';
 import { countOf, type Evidence, type LogSpan } from '../evidence/evidence.ts';
-import type { MissingLines } from '../evidence/missing-lines.ts';
 import {
   isLoss,
   isRefused,
   isStale,
   showsContact,
+  showsEnd,
   showsMissed,
   showsSilence,
   timeoutOf,
   wayOf,
 } from '../evidence/signs.ts';
-import { placeOf, type ServerKey } from '../recording.ts';
+import { placeOf, placesOf, type ServerKey } from '../recording.ts';
 import type { ServerEvidence } from './absences.ts';
-import type { Trouble } from './troubles.ts';
+import type { Reign } from './reigns.ts';
+import type { Times, Trouble } from './troubles.ts';
 
 /** Connections report their loss late: etcd after five seconds without an answer. An election comes sooner. */
 const REPORT_DELAY_US = 6_000_000;
@@ -53,7 +54,7 @@ class Contacts {
   note(sign: ContactSign, isWhole: boolean): void {
     const { us } = sign.event;
     if (sign.says === 'lost') {
-      if (!isWhole) this.forget(us - TOGETHER_US);
+      for (const [peer, loss] of isWhole ? [] : this.lost) if (loss.us < us - TOGETHER_US) this.lost.delete(peer);
       if (!this.lost.has(sign.other)) this.lost.set(sign.other, sign.event);
       return;
     }
@@ -66,10 +67,6 @@ class Contacts {
     }
     if (sign.says === 'contact') this.heardUs = us;
     this.lost.clear();
-  }
-
-  private forget(beforeUs: number): void {
-    for (const [peer, { us }] of this.lost) if (us < beforeUs) this.lost.delete(peer);
   }
 }
 
@@ -182,86 +179,105 @@ function beginning(silences: Lines, losses: Lines, contactUs: number, known: Evi
 const SILENT_US = 3_000_000;
 /** Whoever is still missed at the end of the logs was missed in this time before it. */
 const LAST_US = 5_000_000;
-const LONG_BEFORE_US = 30_000_000;
 
 /**
- * A trouble as far as lines show it all the time; null if they do not. Where lines are missing, the one that tells the end
- * of a cut may be among them: then it seems to last until the next contact, or two cuts look like one. And its first lines
- * may be only those that the server wrote about its elections.
+ * A cut as far as lines show it. Where lines are missing, the one that tells its end may be among them: then it would seem
+ * to last until the next contact, or two cuts would look like one.
  */
-export function asShown(trouble: Trouble, { log: own, mentions, ...known }: ServerEvidence): Trouble | null {
-  const { isOneWay, ...cut } = trouble;
-  const { fromUs, toUs } = cut;
-  const signsOf = (sinceUs: number, untilUs: number): number[] =>
-    [...within(own, sinceUs, untilUs).filter(showsAlone), ...within(mentions, sinceUs, untilUs).filter(showsMissed)]
-      .map(({ us }) => us)
-      .sort((a, b) => a - b);
-  const { missing, spans, timeoutUs } = known;
-  const lastSignUs = toUs ?? signsOf(fromUs, Infinity).at(-1) ?? fromUs;
-  const isEndKnown = isEndTold(trouble, lastSignUs, known);
-  if (!endsWithContact(trouble, own, mentions, missing) && !isEndKnown) return { ...cut, isEndUnknown: true };
-  const endUs = toUs ?? own.at(-1)?.us ?? fromUs;
-  const times = [fromUs, ...signsOf(fromUs, endUs), endUs];
-  const isSilentFor = (silentUs: number): boolean => times.some((us, nth) => us - (times[nth - 1] ?? us) >= silentUs);
-  if (isComplete(trouble, known)) {
-    // What arrived in one direction may have been the end, if another line is missing.
-    const isOver = isOneWay === true && isSilentFor(Math.max(SILENT_US, 3 * timeoutUs));
-    return isOver ? { ...cut, isEndUnknown: true } : trouble;
-  }
-  if (isSilentFor(SILENT_US)) return null;
-  const sinceUs = signsOf(fromUs - LONG_BEFORE_US, fromUs).reduceRight(
-    (us, sign) => (us - sign < SILENT_US ? sign : us),
-    fromUs,
-  );
-  const shown = { ...cut, fromUs: sinceUs < fromUs ? sinceUs - timeoutUs : fromUs };
-  const isSure = isEndKnown || hasAny(own, endUs, endUs) || areCovered(cut.peers, endUs, spans);
-  return isSure ? shown : { ...shown, isEndUnknown: true };
-}
-
-/** Whether the logs of all these servers go over this time. Otherwise one of them may have had contact before. */
-function areCovered(peers: readonly ServerKey[], us: number, spans: readonly LogSpan[]): boolean {
-  return peers.every((peer) => spans.some((span) => span.server === peer && span.fromUs < us && span.toUs >= us));
+export function asShown(trouble: Trouble, known: ServerEvidence): Trouble {
+  const [{ isOneWay, ...cut }, { fromUs, toUs }, { log, mentions, missing, timeoutUs }] = [trouble, trouble, known];
+  const untilUs = toUs ?? Infinity;
+  const signs = [
+    ...within(log, fromUs, untilUs).filter(showsAlone),
+    ...within(mentions, fromUs, untilUs).filter(showsMissed),
+  ];
+  const times = [fromUs, ...signs.map(({ us }) => us).sort((a, b) => a - b), toUs ?? log.at(-1)?.us ?? fromUs];
+  // What arrived in one direction may have been the end, if another line is missing.
+  const isOver = isOneWay && times.some((us, nth) => us - (times[nth - 1] ?? us) >= Math.max(SILENT_US, 3 * timeoutUs));
+  const isTold = endsWithContact(trouble, known) || isEndTold(trouble, times.at(-2) ?? fromUs, known);
+  // A log that begins or ends meanwhile may lack the first contact.
+  const spans = known.spans.filter(({ server }) => [cut.server, ...cut.peers].includes(server));
+  const isPartial = spans.some((span) => [span.fromUs, span.toUs].some((us) => fromUs < us && us < (toUs ?? 0)));
+  return isTold && !isOver && !isPartial && missing.noneNear(fromUs, untilUs)
+    ? trouble
+    : { ...cut, isEndUnknown: true };
 }
 
 /** Whether the trouble ends with the first contact: nothing had arrived before, and no answer with a newer term. */
-function endsWithContact({ toUs, isOneWay }: Trouble, own: Lines, mentions: Lines, missing: MissingLines): boolean {
-  if (toUs === null || isOneWay === true) return false;
-  const ends = [...within(own, toUs, toUs), ...within(mentions, toUs, toUs)];
-  const isRestored = ends.some(
-    ({ fact }) => fact.type === 'contactRestored' && (fact.isLate !== true || missing.noneNear(toUs, toUs)),
-  );
-  return isRestored && !ends.some(({ fact }) => fact.type === 'newerTerm');
+function endsWithContact({ toUs, isOneWay }: Trouble, { log, mentions }: ServerEvidence): boolean {
+  const ends = toUs === null || isOneWay ? [] : [...within(log, toUs, toUs), ...within(mentions, toUs, toUs)];
+  return ends.some((event) => is(event, 'contactRestored')) && !ends.some((event) => is(event, 'newerTerm'));
 }
 
 /**
  * Whether the logs would tell that the server was back earlier. A message that it got does not show that others reach it
  * again: their logs do.
  */
-function isEndTold(
-  { peers, fromUs, toUs }: Trouble,
-  lastSignUs: number,
-  { missing, spans, areClocksKnown }: Evidence,
-): boolean {
-  if (!areClocksKnown || !missing.noneNear(fromUs, toUs ?? fromUs)) return false;
+function isEndTold({ peers, toUs }: Trouble, lastSignUs: number, { spans, areClocksKnown }: Evidence): boolean {
   const logsEndUs = Math.max(...spans.map((span) => span.toUs));
   const isTold = spans.some((span) => peers.includes(span.server) && span.toUs > (toUs ?? logsEndUs) - LAST_US);
-  return isTold && (toUs !== null || logsEndUs - lastSignUs < LAST_US);
-}
-
-/** Whether no line about the trouble seems to be missing. */
-function isComplete(trouble: Trouble, { missing, spans }: Evidence): boolean {
-  const { server, peers, fromUs, toUs } = trouble;
-  const isPartial = spans.some((span) => [server, ...peers].includes(span.server) && isWithin(span, trouble));
-  return missing.noneNear(fromUs, toUs ?? Infinity) && !isPartial;
-}
-
-/** Whether a log begins or ends during the trouble, or with the line that tells its end. */
-function isWithin({ fromUs, toUs }: LogSpan, trouble: Trouble): boolean {
-  return [fromUs, toUs].some((us) => trouble.fromUs <= us && us <= (trouble.toUs ?? -Infinity));
+  return areClocksKnown && isTold && (toUs !== null || logsEndUs - lastSignUs < LAST_US);
 }
 
 function showsAlone(event: ClusterEvent): boolean {
-  const { fact } = event;
-  const isCandidate = fact.type === 'role' && (fact.role === 'candidate' || fact.role === 'pre-candidate');
-  return isCandidate || fact.type === 'voteAsked' || fact.type === 'voteCounted' || showsMissed(event);
+  const isCandidate = is(event, 'role') && event.fact.role.endsWith('candidate');
+  return isCandidate || is(event, 'voteAsked', 'voteCounted') || showsMissed(event);
+}
+
+/** From an election timeout to a new leader. */
+const ELECTION_US = 1_000_000;
+
+/**
+ * The times in which a follower missed its leader although the leader led on: the network between these two was cut, and
+ * both still reached the others.
+ */
+export function partialCuts(
+  logs: ServerLogs,
+  reigns: readonly Reign[],
+  troubles: Times<Trouble>,
+  timeoutUs: number,
+): Trouble[] {
+  return [...logs].flatMap(([server, log]) =>
+    [...new Set(reigns.map(({ leader }) => leader))].flatMap((leader) => {
+      const about = (writer: ServerKey, peer: ServerKey): Lines =>
+        (logs.get(writer) ?? []).filter(({ fact }) => 'peer' in fact && fact.peer === peer);
+      const between =
+        leader === server ? [] : [...about(server, leader), ...about(leader, server)].sort((a, b) => a.us - b.us);
+      const heard = between.filter((event) => showsContact(event) && wayOf(event, server) !== 'out');
+      let untilUs = -Infinity;
+      return log.flatMap((missed): Trouble[] => {
+        if (missed.fact.type !== 'electionTimeout' || missed.us < untilUs) return [];
+        const [[reign, next], [last, back]] = [around(reigns, missed.us), around(heard, missed.us)];
+        const nextUs = next ? next.fromUs : Infinity;
+        // Whoever is elected just after that has not missed a leader that led on.
+        if (reign?.leader !== leader || missed.us > Math.min(reign.toUs ?? nextUs, nextUs) - ELECTION_US) return [];
+        const cut = cutAround(missed, between, Math.max(last?.us ?? 0, untilUs, reign.fromUs), back, timeoutUs);
+        untilUs = back?.us ?? (cut === null ? nextUs : Infinity);
+        const others = cut === null ? [] : troubles.during(cut.fromUs, cut.fromUs + timeoutUs);
+        return cut === null || others.some((one) => [server, leader].includes(one.server))
+          ? []
+          : [{ ...cut, peers: [leader] }];
+      });
+    }),
+  );
+}
+
+/** The cut between the last time that the follower heard its leader and the next; null if no connection was lost. */
+function cutAround(
+  missed: ClusterEvent,
+  between: Lines,
+  lastUs: number,
+  back: ClusterEvent | undefined,
+  timeoutUs: number,
+): Omit<Trouble, 'peers'> | null {
+  const { server, us } = missed;
+  const earliestUs = Math.max(lastUs, us - 2 * REPORT_DELAY_US);
+  const lines = within(between, earliestUs, back?.us ?? Infinity);
+  const loss = lines.find((event) => event.us <= us + 2 * REPORT_DELAY_US && isLoss(event) && !isStale(event, lastUs));
+  // Where a connection is refused, the process of the leader had ended.
+  if (loss?.fact.type !== 'contactLost' || lines.some(showsEnd)) return null;
+  const fromUs = Math.max(earliestUs, Math.min(us - timeoutUs, loss.us - (loss.fact.silentUs ?? 0)));
+  const isOneWay = lines.some((event) => event.us >= us && event.us !== back?.us && showsContact(event));
+  const evidence = placesOf(missed, loss, back);
+  return { kind: 'cutOff', server, fromUs, toUs: back?.us ?? null, evidence, ...(isOneWay && { isOneWay }) };
 }

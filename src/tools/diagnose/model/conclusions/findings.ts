@@ -17,9 +17,7 @@ export function findingsFrom(
     ...startsOf(evidence),
     ...changes,
     ...troubles.filter(isOnlyStart).map(startedAgain),
-    ...groupsOf(troubles.filter((trouble) => !isOnlyStart(trouble))).flatMap((group) =>
-      troubleFindings(group, changes),
-    ),
+    ...groupsOf(troubles.filter((one) => !isOnlyStart(one))).flatMap((group) => troubleFindings(group, changes)),
     ...lost.filter(matters).map((elections) => lostFinding(elections, evidence)),
     ...complaintsOf(evidence),
     ...evidence.events.flatMap(toldOutright(evidence)),
@@ -50,21 +48,11 @@ function isTogether(a: Trouble, b: Trouble): boolean {
   const isNear = (one: number | null, other: number | null): boolean =>
     one === other || (one !== null && other !== null && Math.abs(one - other) < TOGETHER_US);
   const isSameTime = isNear(a.fromUs, b.fromUs) && isNear(a.toUs, b.toUs);
-  return (
-    a.kind === b.kind &&
-    (a.kind !== 'failed' || a.why === b.why) &&
-    a.server !== b.server &&
-    isSameTime &&
-    lostOthers(a, b) === lostOthers(b, a)
-  );
-}
-
-/** Whom the server had lost besides the other one. */
-function lostOthers({ peers }: Trouble, { server }: Trouble): string {
-  return peers
-    .filter((peer) => peer !== server)
-    .sort()
-    .join(' ');
+  const isSameKind = a.kind === b.kind && (a.kind !== 'failed' || a.why === b.why);
+  // Besides each other, both have lost the same servers.
+  const isShared = (peer: ServerKey): boolean => [a, b].every((one) => [one.server, ...one.peers].includes(peer));
+  const others = [...a.peers, ...b.peers].filter((peer) => peer !== a.server && peer !== b.server);
+  return isSameKind && a.server !== b.server && isSameTime && others.every(isShared);
 }
 
 function troubleFindings(group: readonly Trouble[], changes: readonly LogFinding[]): LogFinding[] {
@@ -88,11 +76,12 @@ function startedAgain({ server, fromUs, toUs, evidence }: Trouble): LogFinding {
   return { type: 'startedAgain', server, fromUs: us, toUs: us, evidence: evidence.slice(-1) };
 }
 
+const MARKS = ['isOneWay', 'isForCertificate', 'isEndUnknown'] as const;
+
 function troubleFinding(group: readonly Trouble[]): LogFinding {
   const servers = group.map(({ server }) => server);
   const peers = [...new Set(group.flatMap((trouble) => trouble.peers))].filter((peer) => !servers.includes(peer));
-  const ends = group.map(({ toUs }) => toUs ?? Infinity);
-  const toUs = Math.max(...ends);
+  const toUs = Math.max(...group.map((one) => one.toUs ?? Infinity));
   const { why, exitCode, failedStarts } = group[0] ?? {};
   return {
     type: group[0]?.kind ?? 'stopped',
@@ -101,9 +90,7 @@ function troubleFinding(group: readonly Trouble[]): LogFinding {
     ...(why && { why }),
     ...(exitCode && { exitCode }),
     ...(failedStarts && { failedStarts }),
-    ...(group.some(({ isOneWay }) => isOneWay) && { isOneWay: true }),
-    ...(group.some(({ isForCertificate }) => isForCertificate) && { isForCertificate: true }),
-    ...(group.some(({ isEndUnknown }) => isEndUnknown) && { isEndUnknown: true }),
+    ...Object.fromEntries(MARKS.filter((mark) => group.some((one) => one[mark])).map((mark) => [mark, true])),
     fromUs: Math.min(...group.map(({ fromUs }) => fromUs)),
     toUs: toUs === Infinity ? null : toUs,
     evidence: group.flatMap(({ evidence }) => evidence),

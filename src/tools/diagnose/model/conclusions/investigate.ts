@@ -2,13 +2,12 @@ import { evidenceIn, type KnownVotersAt } from '../evidence/evidence.ts';
 import type { Recording, ServerKey } from '../recording.ts';
 import { checkSafety } from '../safety/check-safety.ts';
 import { endedTogether, freezesOf, neverSeen, type ServerEvidence, stopsOf } from './absences.ts';
-import { asShown, cutsOf } from './cuts.ts';
+import { asShown, cutsOf, partialCuts } from './cuts.ts';
 import { findingsFrom, neverLed } from './findings.ts';
 import { lastLeaderOf, leaderChanges, showsEveryGap, shutdownStart } from './leader-changes.ts';
 import { provenTimes, searchesIn } from './leaderless.ts';
 import { lostElectionsIn } from './lost-elections.ts';
 import { Members } from './members.ts';
-import { partialCuts } from './partial-cuts.ts';
 import { type Reign, reignsOf } from './reigns.ts';
 import type { LogReport } from './report.ts';
 import { Times, type Trouble } from './troubles.ts';
@@ -26,9 +25,12 @@ export function investigate(recording: Recording): LogReport {
   const members = new Members(evidence);
   const all = recording.servers.map(({ key }) => key);
   // Where lines are missing, they may tell of other voters. Whoever lacks a majority of all servers lacks one of these, too.
-  const votersAt: KnownVotersAt = (us) => (missing.noneNear(us, us) ? (members.at(us)?.voters ?? null) : likelyVoters);
-  const likelyVoters = all.length > 2 ? all : [...all, ...UNNAMED].slice(0, 3);
-  const voters = (us: number): readonly ServerKey[] => votersAt(us) ?? likelyVoters;
+  const votersAt: KnownVotersAt = (us) => (missing.noneNear(us, us) ? (members.at(us)?.voters ?? null) : likelyAt(us));
+  const likelyAt = (us: number): readonly ServerKey[] => {
+    const left = all.filter((key) => (members.removedUs.get(key) ?? Infinity) >= us);
+    return left.length > 2 ? left : [...all, ...UNNAMED].slice(0, 3);
+  };
+  const voters = (us: number): readonly ServerKey[] => votersAt(us) ?? likelyAt(us);
   const reigns = reignsOf(evidence);
   const about = (server: ServerKey): ServerEvidence => {
     const [log = [], mentions = []] = [evidence.logs.get(server), evidence.allMentions.get(server)];
@@ -38,7 +40,7 @@ export function investigate(recording: Recording): LogReport {
   const aloneTimes = new Times(alone);
   const likely = [...alone, ...partialCuts(evidence.logs, reigns, aloneTimes, evidence.timeoutUs)];
   const times = new Times(likely);
-  const troubles = likely.flatMap((one) => (one.kind === 'cutOff' ? (asShown(one, about(one.server)) ?? []) : one));
+  const troubles = likely.map((one) => (one.kind === 'cutOff' ? asShown(one, about(one.server)) : one));
   const lost = lostElectionsIn(evidence, reigns, aloneTimes, votersAt);
   const searches = searchesIn(evidence, reigns);
   const background = {

@@ -43,10 +43,8 @@ function isWorthTelling(
   before: LeaderChange | undefined,
   { missing, areClocksKnown, endUs }: Background,
 ): boolean {
-  const [lengthUs, isVague] = [
-    (toUs ?? Infinity) - fromUs,
-    ['unknown', 'unheard', before && 'ended'].includes(cause.kind),
-  ];
+  const lengthUs = (toUs ?? Infinity) - fromUs;
+  const isVague = ['unknown', 'unheard', before && 'ended'].includes(cause.kind);
   const isShaky = !missing.noneNear(fromUs, fromUs) && (before === undefined ? after === null : !areClocksKnown);
   if (isShaky || (before !== undefined && (before.latestUs ?? Infinity) >= fromUs))
     return !isVague || Math.min(lengthUs, endUs - fromUs) > STOP_US;
@@ -65,14 +63,22 @@ function stretchesIn(period: Period, background: Background): Stretch[] {
   const isFelt = (one: Stretch): boolean =>
     within(events, Math.max(one.fromUs, fromUs + timeoutUs / 2), one.toUs).some(showsSilence);
   const counted = doClocksDiffer ? [] : proven.during(fromUs + timeoutUs / 2, toUs).map(clipped);
-  // A cluster that starts has no leader either.
-  if (reign === undefined)
-    return counted.filter((one) => next && one.toUs - one.fromUs > USUAL_SEARCH * timeoutUs + STOP_US);
+  const isSeen = next !== undefined && isElectionSeen(next, background);
+  if (reign === undefined) {
+    // A cluster that starts has no leader either. But servers that start again and hold an election had lost theirs.
+    const usualUs = USUAL_SEARCH * timeoutUs + STOP_US;
+    const long = counted.filter((one) => next && one.toUs - one.fromUs > usualUs);
+    const back = background.troubles.during(toUs - usualUs, toUs).filter((one) => hasEnded(one) && !one.failedStarts);
+    const startUs = Math.min(...back.map((one) => one.toUs ?? Infinity));
+    const search = searches.during(toUs, toUs).find((one) => is(one.first, 'started') && one.fromUs === startUs);
+    return long.length === 0 && isSeen && search ? [{ fromUs: startUs, toUs }] : long;
+  }
   // A leader that loses its majority as soon as it is elected has not ended the time without one.
   const isAtOnce = (one: Stretch): boolean =>
     one.fromUs - fromUs < 3 * BRIEF_US && one.toUs - fromUs > US_PER_SECOND && one.toUs < background.endUs;
-  const found = counted.filter((one) => isFelt(one) || isAtOnce(one) || (end !== null && one.toUs >= end.us));
-  const isSeen = next !== undefined && isElectionSeen(next, background);
+  const found = counted.filter(
+    (one) => isFelt(one) || isAtOnce(one) || one.toUs >= (end?.us ?? (isSeen ? toUs - 2 * timeoutUs : Infinity)),
+  );
   if (isSeen) found.push({ fromUs: toUs, toUs });
   if (end !== null) {
     const isWhole = (isSeen || next === undefined) && hidesNobody(period, end, background);
@@ -116,6 +122,9 @@ function hidesNobody({ reign, next, toUs }: Period, { us, earliestUs }: End, bac
   const later = within(background.allMentions.get(reign?.leader ?? '') ?? [], us + 2 * background.timeoutUs, toUs);
   if (!next && later.some((event) => is(event, 'leaderKnown'))) return false;
   if (next?.term === (reign?.term ?? Number.NaN) + 1) return true;
+  // A leader would have put an entry on a majority of the logs, and these would have refused a server that lacks it.
+  const hasWon = (one: Search): boolean => takes(one.last, 'leader') && one.fromUs < us + 3 * background.timeoutUs;
+  if (background.searches.during(toUs, toUs).some(hasWon) && missing.noneNear(us, toUs)) return true;
   const isWatched = ({ server, ...span }: LogSpan): boolean =>
     voters(us).includes(server) &&
     span.fromUs <= earliestUs &&
@@ -154,8 +163,8 @@ function sharedPart(search: Search, { reign, end, toUs }: Period, isSeen: boolea
   const isOver = (): boolean =>
     leaderIn(search.first) === reign?.leader &&
     search.server !== reign.leader &&
-    is(search.last, 'role') &&
-    hasFound(search);
+    takes(search.last, 'follower') &&
+    search.last.fact.term === null;
   if (isElected ? isLed && end !== null : isLed || !isOver()) return [];
   const lines = within(logs.get(search.server) ?? [], search.fromUs, search.toUs);
   const isNamed = lines.some((one) => end ?? leaderIn(one));
@@ -179,24 +188,21 @@ function sharedPart(search: Search, { reign, end, toUs }: Period, isSeen: boolea
 function changeOf(stretch: Stretch, period: Period, isLast: boolean, background: Background): LeaderChange {
   const { next } = period;
   const { before, ...end } = endFor(stretch, period, background);
-  const fromUs = Math.max(
-    period.fromUs,
-    Math.min(end.cause.kind === 'handOver' ? stretch.toUs : stretch.fromUs, end.us),
-  );
+  const beginUs = end.cause.kind === 'handOver' ? stretch.toUs : stretch.fromUs;
+  const fromUs = Math.max(period.fromUs, Math.min(beginUs, end.us));
   const isOpen = isLast && next === undefined && isLasting(fromUs, period, background);
   const { after, evidence } = isLast && next ? electionOf(next, background) : { after: null, evidence: [] };
   const found = background.searches
     .during(stretch.toUs, stretch.toUs)
-    .filter((one) => hasFound(one) && one.fromUs < one.toUs);
+    .filter((one) => one.hasFound && one.fromUs < one.toUs);
   const latestUs = Math.min(next ? next.fromUs : Infinity, ...found.map(({ toUs }) => toUs));
   // Where nothing else tells why, it matters who was gone since the last sign of the leader.
   const sinceUs = end.cause.kind === 'unknown' ? end.earliestUs : fromUs;
   const obstacles = obstaclesIn({ ...stretch, fromUs: Math.min(fromUs, sinceUs) }, latestUs, before, background);
-  const cause = background.missing.noneNear(fromUs, fromUs) ? withMajority(end, before, obstacles) : end.cause;
   return {
     type: 'leaderChange',
     before,
-    cause: shutdownIn(obstacles.absent, end, background.voters(fromUs).length) ?? cause,
+    cause: shutdownIn(obstacles.absent, end, background.voters(fromUs).length) ?? end.cause,
     after: latestUs === period.toUs ? after : null,
     fromUs,
     toUs: isOpen ? null : stretch.toUs,
@@ -205,15 +211,6 @@ function changeOf(stretch: Stretch, period: Period, isLast: boolean, background:
     ...obstacles,
     evidence: placesOf(...end.evidence, ...evidence),
   };
-}
-
-/** A leader that ran could not lead if too many others did not. */
-function withMajority({ cause }: End, leader: string | null, found: ReturnType<typeof obstaclesIn>): EndCause {
-  const ended = [...new Set(found.absent.map(({ server }) => server))];
-  const areOthersDown = found.lacksMajority && found.absent.every((one) => hasEnded(one) && one.server !== leader);
-  return cause.kind === 'unknown' && leader !== null && areOthersDown
-    ? { kind: 'majorityGone', peers: ended, ended }
-    : cause;
 }
 
 /** Whose end began this time, and what that end was. */
@@ -255,16 +252,7 @@ function isLasting(fromUs: number, period: Period, background: Background): bool
     doClocksDiffer || (toUs - fromUs < timeoutUs && searches.during(toUs, toUs).length > 0)
       ? undefined
       : proven.during(Math.max(fromUs, toUs - 2 * timeoutUs), toUs).at(-1);
-  return (
-    last !== undefined && !searches.during(last.toUs, last.toUs).some((one) => one.toUs === last.toUs && hasFound(one))
-  );
-}
-
-/** A follower of hashicorp/raft does not write that it has found a leader, but only stops looking. */
-function hasFound({ first, last }: Search): boolean {
-  // Every server starts as a follower.
-  const isStart = is(first, 'started') && last.us - first.us < US_PER_SECOND / 2;
-  return is(last, 'leaderKnown') || (takes(last, 'follower') && last.fact.term === null && !isStart);
+  return last !== undefined && !searches.during(last.toUs, last.toUs).some((one) => one.hasFound);
 }
 
 /** What followers know about the end of a leader whose own lines do not tell it. */
@@ -273,8 +261,10 @@ function endByOthers({ fromUs, toUs }: Stretch, { reign, fromUs: afterUs }: Peri
   const mentions = allMentions.get(reign?.leader ?? '') ?? [];
   const [search] = searches.during(fromUs, toUs);
   const unnoticed = troubles
-    .during(fromUs - STOP_US, toUs)
-    .flatMap((one) => (one.kind === 'ended' && one.why !== 'closed' && one.earliestUs) || []);
+    .during(Math.max(afterUs, fromUs - STOP_US), toUs)
+    .flatMap(
+      (one) => ((one.kind === 'ended' || one.fromUs === one.toUs) && one.why !== 'closed' && one.earliestUs) || [],
+    );
   const earliestUs = Math.max(afterUs, Math.min(search ? search.fromUs : fromUs, ...unnoticed));
   const plain = { us: fromUs, earliestUs, evidence: placesOf(search?.first, within(events, fromUs, toUs)[0]) };
   const missed = within(mentions, fromUs - 2 * timeoutUs, toUs + STOP_US).find((event) => leaderIn(event) !== null);

@@ -1,5 +1,5 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
-import { type ClusterEvent, is, takes, within } from '../evidence/events.ts';
+import { type ClusterEvent, is, type Lines, takes, within } from '../evidence/events.ts';
 import type { Evidence } from '../evidence/evidence.ts';
 import type { ServerKey } from '../recording.ts';
 import { leaderIn, type Reign } from './reigns.ts';
@@ -15,6 +15,8 @@ export interface Search extends Stretch {
   readonly server: ServerKey;
   readonly first: ClusterEvent;
   last: ClusterEvent;
+  /** It ends because the server has found a leader, and not only because its lines do. */
+  hasFound: boolean;
 }
 
 /**
@@ -25,7 +27,7 @@ export function searchesIn({ logs, timeoutUs, missing }: Evidence, reigns: reado
   const searches: Search[] = [];
   for (const [server, log] of logs) {
     let open: Search | null = null;
-    for (const event of log) {
+    for (const [nth, event] of log.entries()) {
       const isFound = is(event, 'leaderKnown') || takes(event, 'leader');
       if (!isFound && !is(event, 'role', 'electionTimeout', 'started', 'quorumLost', 'voteAsked', 'voteGranted'))
         continue;
@@ -38,15 +40,33 @@ export function searchesIn({ logs, timeoutUs, missing }: Evidence, reigns: reado
         within(reigns, open.toUs - timeoutUs / 10, event.us - timeoutUs / 2).length > 0
       )
         open = null;
-      if (open !== null) Object.assign(open, { toUs: event.us, last: event });
+      if (open !== null) Object.assign(open, { toUs: event.us, last: event, hasFound: hasFound(open.first, log, nth) });
       else if (!isFound) {
-        open = { server, fromUs: event.us, toUs: event.us, first: event, last: event };
+        open = {
+          server,
+          fromUs: event.us,
+          toUs: event.us,
+          first: event,
+          last: event,
+          hasFound: hasFound(event, log, nth),
+        };
         searches.push(open);
       }
       if (isFound) open = null;
     }
   }
   return searches.sort((a, b) => a.fromUs - b.fromUs);
+}
+
+/** A follower of hashicorp/raft does not write that it has found a leader, but only stops looking. */
+function hasFound(first: ClusterEvent, log: Lines, nth: number): boolean {
+  const [before, last] = [log[nth - 1], log[nth]];
+  if (!takes(last, 'follower') || last.fact.term !== null) return is(last, 'leaderKnown');
+  // Every server starts as a follower, and a candidate also becomes one when it only learns of a higher term.
+  const isBehind = is(before, 'newerTerm') ? before.fact.isAnswer : takes(before, 'candidate');
+  const isRefusal = is(before, 'voteRefused') && before.fact.reason === 'olderLog';
+  const isAtOnce = (isBehind || isRefusal) && last.us - (before?.us ?? 0) < US_PER_SECOND / 50;
+  return !isAtOnce && !(is(first, 'started') && last.us - first.us < US_PER_SECOND / 2);
 }
 
 /** Whether the server had no leader between two of its lines. */

@@ -1,6 +1,6 @@
 import { around, type ClusterEvent, hasAny, is, takes, within } from '../evidence/events.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import { type MemberChange, placesOf, type ServerKey } from '../recording.ts';
+import { kept, type MemberChange, placesOf, type ServerKey } from '../recording.ts';
 import type { Configuration, LogFinding } from './report.ts';
 
 const AT_ONCE_US = 500_000;
@@ -14,6 +14,8 @@ const READING_US = 1_000_000;
 export class Members {
   readonly changes: LogFinding[] = [];
   readonly configurations: { readonly us: number; readonly now: Configuration }[] = [];
+  /** When a line first says that a server was removed. */
+  readonly removedUs = new Map<ServerKey, number>();
   private readonly evidence: Evidence;
 
   constructor(evidence: Evidence) {
@@ -28,14 +30,13 @@ export class Members {
       if (is(event, 'leaderKnown') || takes(event, 'leader'))
         readsUntilUs.set(server, Math.min(untilUs, us + READING_US));
       if (is(event, 'configuration')) this.note(event.fact, event, us <= untilUs);
+      if (is(event, 'memberChanged') && event.fact.change === 'removed')
+        kept(this.removedUs, event.fact.peer, () => us);
       // Old versions of etcd write only the changes, so all of them count from the start of a server on.
       if (hasLists || !is(event, 'memberChanged') || !is(logs.get(server)?.[0], 'started')) continue;
       const others = (this.configurations.at(-1)?.now.voters ?? []).filter((peer) => peer !== event.fact.peer);
-      this.note(
-        { voters: event.fact.change === 'added' ? [...others, event.fact.peer] : others, learners: [] },
-        event,
-        us <= untilUs,
-      );
+      const voters = event.fact.change === 'added' ? [...others, event.fact.peer] : others;
+      this.note({ voters, learners: [] }, event, us <= untilUs);
     }
   }
 
@@ -49,10 +50,8 @@ export class Members {
 
   private note(next: Configuration, event: ClusterEvent, isReading: boolean): void {
     const { us, server } = event;
-    const [now, log] = [
-      this.configurations.at(-1)?.now ?? { voters: [], learners: [] },
-      this.evidence.logs.get(server) ?? [],
-    ];
+    const now = this.configurations.at(-1)?.now ?? { voters: [], learners: [] };
+    const log = this.evidence.logs.get(server) ?? [];
     const near = within(log, us - AT_ONCE_US, us + AT_ONCE_US);
     // While a server reads, each configuration is larger than the one before. If its log ends there, a larger one may follow.
     const isReplayed = near.some(

@@ -67,8 +67,8 @@ export function reignsOf(evidence: Evidence): Reign[] {
     reigns.push(reignAt(event, event.fact.peer, event.fact.term));
   }
   const inTime = byTerm(reigns).sort((a, b) => a.fromUs - b.fromUs || (a.term ?? 0) - (b.term ?? a.term ?? 0));
-  for (const event of events) {
-    const [leader, own = []] = [leaderIn(event), roles.get(event.server)];
+  for (const line of events) {
+    const [event, leader, own = []] = [beforeFirst(line, inTime[0]), leaderIn(line), roles.get(line.server)];
     if (leader === null || !isUntold(event, around(own, event.us - SOON_US)[0], inTime, evidence)) continue;
     const fromUs = ledSince(event, own, around(inTime, event.us - 1)[0], evidence);
     inTime.splice(inTime.findLastIndex((reign) => reign.fromUs < fromUs) + 1, 0, reignAt(event, leader, null, fromUs));
@@ -121,17 +121,23 @@ function isUntold(event: ClusterEvent, since: ClusterEvent | undefined, reigns: 
   return possible.every((reign) => reign === undefined || evidence.areDistinct(reign.leader, leader));
 }
 
+/** Whoever learns of the first leader in these logs also names the one that led until then. */
+function beforeFirst(line: ClusterEvent, first: Reign | undefined): ClusterEvent {
+  const isEarlier = first && is(line, 'hasLed') && first.leader !== leaderIn(line) && line.us - first.fromUs < SOON_US;
+  return isEarlier ? { ...line, us: Math.min(line.us, first.fromUs - 1) } : line;
+}
+
 /** A candidate becomes a follower when it finds a leader. A follower of hashicorp/raft changes its leader without a word. */
-function ledSince(
-  event: ClusterEvent,
-  roles: Lines,
-  last: Reign | undefined,
-  { missing, timeoutUs }: Evidence,
-): number {
-  const [since] = around(roles, event.us - SOON_US);
-  const [sinceUs, lastUs] = [since?.us ?? -Infinity, last?.fromUs ?? -Infinity];
+function ledSince(event: ClusterEvent, roles: Lines, last: Reign | undefined, evidence: Evidence): number {
+  const [{ missing, timeoutUs, tellsLeaders, logs }, [since]] = [evidence, around(roles, event.us - SOON_US)];
+  const [sinceUs, lastUs] = [since ? since.us : -Infinity, last ? last.fromUs : -Infinity];
   const hasFound = takes(around(roles, sinceUs - 1)[0], 'candidate') && takes(since, 'follower');
   if (is(event, 'leaderKnown')) return event.us;
   if (hasFound && lastUs < sinceUs && missing.noneNear(sinceUs, event.us)) return sinceUs;
-  return Math.max(lastUs + 1, sinceUs, event.us - (showsSilence(event) ? 2.5 : last ? 0 : 1) * timeoutUs);
+  // A late heartbeat tells since when the leader has sent none.
+  const lateUs = is(event, 'slow') ? Number(event.fact.worstUs) : 0;
+  const leastUs = event.us - lateUs - (showsSilence(event) ? 2.5 : Number(!last)) * timeoutUs;
+  // etcd would have told of another leader since its log began.
+  const lines = tellsLeaders && !last && missing.noneNear(0, event.us) ? logs.get(event.server) : undefined;
+  return Math.max(lastUs + 1, sinceUs, Math.min(leastUs, lines?.[0]?.us ?? leastUs));
 }

@@ -105,8 +105,12 @@ export interface Winner {
 
 /** Why a leader led no longer. */
 export type EndCause =
-  /** The leader itself was in trouble. */
-  | { readonly kind: Exclude<TroubleKind, 'neverSeen'>; readonly peers: readonly ServerKey[] }
+  /** The leader itself was in trouble. `isHearsay`: only the lines of others tell it. */
+  | {
+      readonly kind: Exclude<TroubleKind, 'neverSeen'>;
+      readonly peers: readonly ServerKey[];
+      readonly isHearsay?: true;
+    }
   /** The leader was so slow that its heartbeats came too late. */
   | { readonly kind: 'slow'; readonly what: Exclude<SlowFact['what'], 'apply'> }
   /** Too many of the others were in trouble. `ended`: those among them whose processes had ended. */

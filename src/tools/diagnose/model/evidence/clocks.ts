@@ -1,6 +1,6 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
 import { type Fact, kept, type Observation, type Recording, type ServerKey } from '../recording.ts';
-import { type ClusterEvent, hasAny, type Lines, type ServerLogs, takes } from './events.ts';
+import { hasAny, type Lines, type ServerLogs, takes } from './events.ts';
 
 /** Differences below this do not matter: a line is not written at the very moment at which the thing happens. */
 const TOLERANCE_US = 50_000;
@@ -37,18 +37,9 @@ function middleOf(times: readonly number[]): number {
   return Math.abs(low) < Math.abs(high) ? low : high;
 }
 
-function offsetOf(
-  server: ServerKey,
-  placed: ReadonlyMap<ServerKey, number>,
-  bounds: Bounds,
-  tolerance: number,
-): number {
-  let least = -Infinity;
-  let most = Infinity;
-  for (const [other, aheadUs] of placed) {
-    most = Math.min(most, aheadUs + boundOf(bounds, other, server));
-    least = Math.max(least, aheadUs - boundOf(bounds, server, other));
-  }
+function offsetOf(server: ServerKey, placed: Map<ServerKey, number>, bounds: Bounds, tolerance: number): number {
+  const most = Math.min(...[...placed].map(([other, aheadUs]) => aheadUs + boundOf(bounds, other, server)));
+  const least = Math.max(...[...placed].map(([other, aheadUs]) => aheadUs - boundOf(bounds, server, other)));
   if (least <= tolerance && most >= -tolerance) return 0;
   if (most === Infinity) return least;
   // Where messages leave much room, the difference is near the smallest one that they allow.
@@ -174,7 +165,7 @@ function arrivalOf(server: ServerKey, fact: Fact): Arrival | null {
 }
 
 /** A request arrives within this time, or always about as late. */
-const SPREAD_US = 60_000;
+const SPREAD_US = 25_000;
 /** Fewer elections may fit by chance. */
 const LEAST_ELECTIONS = 3;
 /** The first elections of a server are enough. */
@@ -197,13 +188,19 @@ export function echoesIn(observations: readonly Observation[]): Echo[] {
   for (const { server, fact, atUs } of observations) {
     if (atUs === null) continue;
     if (fact.type === 'role' && fact.role === 'candidate') addTo(elections, server, atUs);
-    if ((fact.type === 'newerTerm' || fact.type === 'voteRefused') && fact.term === null)
-      addTo(requests, server, { us: atUs, peer: fact.peer });
+    if (isRequest(fact) || (fact.type === 'role' && fact.role === 'follower' && fact.term === null))
+      addTo(requests, server, { us: atUs, peer: 'peer' in fact ? fact.peer : null });
   }
-  return [...elections].flatMap(([from, starts]) =>
-    [...requests].flatMap(([to, all]): Echo[] => {
-      const arrivals = all.flatMap(({ us, peer }) => ((peer ?? from) === from ? [us] : []));
-      const afterUs = to === from ? null : usualDelay(starts, arrivals);
+  const delaysOf = (from: ServerKey, to: ServerKey, sign: number) =>
+    (elections.get(from) ?? []).flatMap((start) =>
+      (requests.get(to) ?? []).flatMap(({ us, peer }) =>
+        (peer ?? from) === from ? { us: sign * (us - start), start } : [],
+      ),
+    );
+  const servers = [...new Set([...elections.keys(), ...requests.keys()])];
+  return servers.flatMap((from, nth) =>
+    servers.slice(nth + 1).flatMap((to): Echo[] => {
+      const afterUs = usualDelay([...delaysOf(from, to, 1), ...delaysOf(to, from, -1)]);
       return afterUs === null ? [] : [{ from, to, afterUs }];
     }),
   );
@@ -215,23 +212,20 @@ function addTo<Value>(lists: Map<ServerKey, Value[]>, server: ServerKey, value: 
 }
 
 /** After which time requests follow most elections; null if another time fits almost as well. */
-function usualDelay(starts: readonly number[], arrivals: readonly number[]): number | null {
-  const delays = starts
-    .flatMap((start, nth) => arrivals.map((arrival) => ({ us: arrival - start, nth })))
-    .sort((a, b) => a.us - b.us);
+function usualDelay(delays: { readonly us: number; readonly start: number }[]): number | null {
+  delays.sort((a, b) => a.us - b.us);
   let [best, bestUs, next] = [0, 0, 0];
   let first = 0;
   for (const [last, { us }] of delays.entries()) {
     while ((delays[first]?.us ?? us) < us - SPREAD_US) first++;
-    const fitting = new Set(delays.slice(first, last + 1).map(({ nth }) => nth)).size;
+    const fitting = new Set(delays.slice(first, last + 1).map(({ start }) => start)).size;
     const isNear = us - bestUs <= 2 * SPREAD_US;
     if (fitting > best) {
       if (!isNear) next = best;
       [best, bestUs] = [fitting, delays[first]?.us ?? us];
     } else if (!isNear) next = Math.max(next, fitting);
   }
-  const isMost = 2 * best >= Math.min(starts.length, arrivals.length);
-  return best >= LEAST_ELECTIONS && best > 2 * next && isMost ? bestUs : null;
+  return best >= LEAST_ELECTIONS && best > 2 * next ? bestUs : null;
 }
 
 /** Clocks that are known this well make no difference for what a report says. */
@@ -268,15 +262,21 @@ function hears(server: ServerKey, others: ReadonlySet<ServerKey>, logs: ServerLo
   const elections = [...others]
     .flatMap((other) => (logs.get(other) ?? []).filter((event) => takes(event, 'candidate')))
     .sort((a, b) => a.us - b.us);
-  return log[0]?.fact.type === 'started' && surplus(log.filter(isRequest), elections) > 1;
+  return (
+    log[0]?.fact.type === 'started' &&
+    surplus(
+      log.filter(({ fact }) => isRequest(fact)),
+      elections,
+    ) > 1
+  );
 }
 
 /**
  * Something that a server writes when it gets the request of a candidate. Where it tells the term, it shows more than the
  * time at which it came.
  */
-function isRequest({ fact }: ClusterEvent): boolean {
-  return (fact.type === 'newerTerm' || fact.type === 'voteRefused') && fact.term === null;
+function isRequest(fact: Fact): boolean {
+  return (fact.type === 'newerTerm' || fact.type === 'voteRefused') && (fact.term === null || fact.peer === null);
 }
 
 function connectionsTo(logs: ServerLogs, server: ServerKey, peer: ServerKey): Lines {

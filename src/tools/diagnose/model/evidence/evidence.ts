@@ -43,6 +43,10 @@ export function evidenceIn(recording: Recording): Evidence {
   const missing = new MissingLines(recording, logs);
   const isKnown = areClocksKnown(clockBounds, logs);
   const isDifferent = clocksAheadUs.size > 0 || events.some(({ fact }) => fact.type === 'clockDiffers');
+  // Of two clocks either may be wrong, and the others may agree with either.
+  const isMeasured = [...clocksAheadUs.keys()].some(
+    (one) => (clockBounds.get(one)?.size ?? 0) >= Math.min(2, logs.size - 1),
+  );
   return {
     recording,
     logs,
@@ -53,10 +57,14 @@ export function evidenceIn(recording: Recording): Evidence {
     missing,
     spans: spansOf(recording, clocksAheadUs),
     areClocksKnown: isKnown,
-    doClocksDiffer: isDifferent && !isKnown && !(clocksAheadUs.size > 0 && missing.noneNear(0, Infinity)),
+    doClocksDiffer: isDifferent && !isKnown && !(isMeasured && missing.noneNear(0, Infinity)),
     tellsLeaders: events.some(({ fact }) => fact.type === 'leaderKnown' && fact.term !== null),
     areDistinct: distinctIn(recording.servers),
-    ...timeoutsIn(logs, missing),
+    ...timeoutsIn(
+      logs,
+      missing,
+      recording.files.some(({ isCoarse }) => isCoarse),
+    ),
   };
 }
 
@@ -77,10 +85,10 @@ const LONGEST_TIMEOUT_US = 50_000_000;
  * How long servers wait for a leader at least. etcd tells it when it starts, and a leader of hashicorp/raft misses a follower
  * after half of it. Otherwise the waits before elections show it, which are drawn between it and its double.
  */
-function timeoutsIn(logs: ServerLogs, missing: MissingLines): Timeouts {
+function timeoutsIn(logs: ServerLogs, missing: MissingLines, isCoarse: boolean): Timeouts {
   const timeoutsUs = new Map<ServerKey, number>();
   for (const [server, log] of logs) {
-    const steps = log.filter((event) => is(event, 'role', 'leaderKnown', 'started', 'electionTimeout'));
+    const steps = log.filter((event) => is(event, 'role', 'leaderKnown', 'started', 'electionTimeout', 'newerTerm'));
     const waits = steps.flatMap((event, nth) => {
       const [before, next] = [steps[nth - 1], steps[nth + 1]];
       if (!is(event, 'electionTimeout') || event.fact.lastLeader !== null || !is(before, 'role')) return [];
@@ -101,7 +109,7 @@ function timeoutsIn(logs: ServerLogs, missing: MissingLines): Timeouts {
     );
     const leastUs = leases.reduce((a, b) => Math.min(a, b), shortestOf(waits) ?? Infinity);
     // People set whole seconds.
-    const roundUs = Math.floor(leastUs / DEFAULT_TIMEOUT_US + 0.01) * DEFAULT_TIMEOUT_US || leastUs;
+    const roundUs = Math.floor(leastUs / DEFAULT_TIMEOUT_US + (isCoarse ? 0.5 : 0.01)) * DEFAULT_TIMEOUT_US || leastUs;
     const us = log.findLast((event) => is(event, 'timeoutSet'))?.fact.timeoutUs ?? roundUs;
     if (us < LONGEST_TIMEOUT_US) timeoutsUs.set(server, us);
   }
@@ -110,7 +118,7 @@ function timeoutsIn(logs: ServerLogs, missing: MissingLines): Timeouts {
 
 /** The shortest time that is like most of the others. */
 function shortestOf(times: readonly number[]): number | undefined {
-  return times.toSorted((a, b) => a - b).find((us, _, all) => 2 * us >= (all[(all.length - 1) >> 1] ?? 0));
+  return times.toSorted((a, b) => a - b).find((us, _, all) => 2 * us >= (all[all.length >> 1] ?? 0));
 }
 
 /**

@@ -13,11 +13,15 @@ const AT_ONCE_US = 2_000_000;
  */
 export class MissingLines {
   private readonly found: readonly { readonly us: number }[];
+
   /** Lines are missing everywhere. */
   private readonly isAnywhere: boolean;
 
   constructor({ files }: Recording, logs: ServerLogs) {
-    this.isAnywhere = files.some((file) => file.isMixed);
+    // In a file with the lines of two servers, those that tell roles, starts and ends can be told apart.
+    const writersIn = (nth: number): number =>
+      [...logs.values()].filter((log) => log.some(({ file }) => file === nth)).length;
+    this.isAnywhere = files.some((file, nth) => file.isMixed && writersIn(nth) > 2);
     // Only of these it is known what they always write.
     const gaps = ['etcd', 'hashicorp'].flatMap((format) =>
       [...logs.values()].flatMap((log) =>

@@ -17,7 +17,7 @@ function subjectOf({ fact }: ClusterEvent): ServerKey | null {
 }
 
 /** Since when a server was surely silent, since when perhaps, and the line that shows it. */
-interface Silence {
+export interface Silence {
   readonly sinceUs: number;
   readonly earliestUs: number;
   readonly event: ClusterEvent;
@@ -30,10 +30,10 @@ export interface Timeouts {
   readonly timeoutsUs: ReadonlyMap<ServerKey, number>;
 }
 
-/** What was measured of a single server counts only if it was set to a much shorter timeout than the others. */
+/** What was measured of a single server counts only if it was set to a much shorter or longer timeout than the others. */
 export function timeoutOf(server: ServerKey, { timeoutUs, timeoutsUs }: Timeouts): number {
   const ownUs = timeoutsUs.get(server) ?? timeoutUs;
-  return 3 * ownUs < timeoutUs ? ownUs : timeoutUs;
+  return 3 * ownUs < timeoutUs || ownUs > 3 * timeoutUs ? ownUs : timeoutUs;
 }
 
 /** When a server fell silent between two times, by what others wrote about it; null if nobody noticed anything. */

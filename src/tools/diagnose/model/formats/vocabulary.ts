@@ -23,6 +23,7 @@ const ETCD: readonly Sentence[] = [
   [ETCD_RAFT, (_, notes, text) => noteEtcdRaft(text, notes)],
   [/starting an etcd server|etcd Version: /, noteStart],
   [/^name = (?<name>\S+)|initial cluster = (?<list>\S+)|^election = (?<timeout>\d+ms)/, noteSettings],
+  [/^advertise client URLs = (?<host>\S+):2379/, noteSettings],
   [/published (?:local member to cluster|\{Name:(?<name>\S*) (?:\w+:\[(?<host>\S+):2379)?)/, noteSettings],
   [/(?:re)?start(?:ing)? member (?<id>[0-9a-f]+) in cluster/, (value, notes) => notes.writtenBy(value('id'))],
   [
@@ -296,12 +297,13 @@ function noteStart(value: ValueOf, notes: Notes): void {
 function noteSettings(value: ValueOf, notes: Notes): void {
   const own = /^\{Name:(.*) ClientURLs:/.exec(value('local-member-attributes'))?.[1] ?? value('name');
   if (own !== '') notes.calledHere(own);
-  // Beside etcd's usual port for clients lies that for peers.
-  if (value('host') !== '') notes.names.knowPlace(`${value('host')}:2380`, own);
   for (const [name = '', address] of value('list', 'initial-cluster')
     .split(',')
     .map((place) => place.split('=')))
     if (address !== undefined) notes.names.knowPlace(address, name);
+  // Beside etcd's usual port for clients lies that for peers. The list of all may be the very thing that is wrong.
+  const address = value('host') ? `${value('host')}:2380` : value('initial-advertise-peer-urls');
+  if (address !== '') notes.reachedAt(address, own || undefined);
   const timeoutUs = durationUs(value('timeout', 'election-timeout'));
   if (timeoutUs !== null) notes.say({ type: 'timeoutSet', timeoutUs });
 }

@@ -1,5 +1,5 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
-import type { Fact, LinePlace, OwnState } from '../recording.ts';
+import { type Fact, kept, type LinePlace, type OwnState } from '../recording.ts';
 import type { Names } from './names.ts';
 import { type LogTime, lacksYear } from './time.ts';
 
@@ -167,22 +167,31 @@ function turned(drafts: readonly Draft[]): Draft[] {
 
 /** A server writes the lines about one step within this time. */
 const ONE_STEP_US = 20_000;
+const MAY_BE_ITSELF = ['voteCounted', 'hasLed', 'memberChanged'];
 
 /** Finds the writers of lines in a mixed log: nobody writes about itself as a peer, and the lines of a step stand together. */
-export function signMixed(drafts: readonly Draft[], names: Names): void {
+export function signMixed(drafts: readonly Draft[], writers: readonly string[], names: Names): void {
   const signers = drafts.map(({ signature }) => signature.server);
-  for (const [nth, { fact, atUs, stream, signature, process }] of drafts.entries()) {
-    const peer =
-      'peer' in fact && fact.peer && fact.type !== 'voteCounted' && fact.type !== 'hasLed'
-        ? names.keyOf(fact.peer)
-        : null;
-    const possible = [...stream.writers.keys()].filter((writer) => names.keyOf(writer) !== peer);
-    if (fact.type === 'started' && process.name !== null)
-      signature.server ??= possible.find((writer) => writer === names.at(process.name ?? '')) ?? null;
-    const isNear = (at: number): boolean => Math.abs((drafts[at]?.atUs ?? Infinity) - (atUs ?? 0)) < ONE_STEP_US;
-    const near = [nth - 2, nth - 1, nth + 1, nth + 2, nth + 3].filter(isNear).map((at) => signers[at]);
-    const [writer = null, other] = possible.length === 1 ? possible : possible.filter((one) => near.includes(one));
-    // Servers start and become slow at the same time as others, so these lines may stand among those of anybody.
-    if (other === undefined && (fact.type !== 'slow' || fact.worstUs === null)) signature.server ??= writer;
+  // When each server writes its last line before it starts again. Whoever fails writes no more.
+  const lastUs = new Map<string | null, number | null>();
+  for (const [nth, { fact, atUs, signature, process }] of [...drafts.entries()].reverse()) {
+    const other = 'peer' in fact && fact.peer && !MAY_BE_ITSELF.includes(fact.type) && names.keyOf(fact.peer);
+    const endUs = fact.type === 'stopped' && !fact.ordered ? Number(atUs) + US_PER_SECOND : Infinity;
+    const possible = writers.filter((one) => names.keyOf(one) !== other && (lastUs.get(one) ?? 0) < endUs);
+    const isNamed = fact.type === 'stopped' ? process.server === null : ['started', 'timeoutSet'].includes(fact.type);
+    const near = isNamed && process.name ? [names.at(process.name)] : stepAround(drafts, nth).map((at) => signers[at]);
+    const [writer = null, second] = possible.length === 1 ? possible : possible.filter((one) => near.includes(one));
+    if (second === undefined) signature.server ??= writer;
+    kept(lastUs, signature.server, () => atUs);
+    if (fact.type === 'started') lastUs.delete(signature.server);
   }
+}
+
+/** Servers stop and become slow at the same time as others, so only what a leader does next tells who did. */
+function stepAround(drafts: readonly Draft[], nth: number): number[] {
+  const [draft, next] = [drafts[nth], drafts[nth + 1]];
+  const isAnswered = next?.fact.type === 'transferStarted' || next?.own?.role === 'follower';
+  const places = !['slow', 'stopped'].includes(draft?.fact.type ?? '') ? [-2, -1, 1, 2, 3] : isAnswered ? [1] : [];
+  const isNear = (at: number): boolean => Math.abs((drafts[at]?.atUs ?? Infinity) - (draft?.atUs ?? 0)) < ONE_STEP_US;
+  return places.map((by) => nth + by).filter(isNear);
 }

@@ -119,10 +119,6 @@ export class Notes {
     return process === this.stream.process && Math.abs((this.atUs ?? Infinity) - (atUs ?? 0)) < US_PER_SECOND;
   }
 
-  private isNow({ atUs }: Draft): boolean {
-    return Math.abs((this.atUs ?? 0) - (atUs ?? 0)) <= US_PER_SECOND;
-  }
-
   /** A new process writes from here on. It may be another server, if somebody joined several logs. */
   startProcess(): void {
     const { pause, process } = this.stream;
@@ -135,25 +131,12 @@ export class Notes {
 
   /** A process that has just started tells its state. Some programs do not write the line that tells their start. */
   readState(own: OwnState): void {
-    if (!this.stream.process.isWhole || this.stream.process.hasState) this.startEarlier();
+    if (!this.stream.process.isWhole || this.stream.process.hasState) {
+      this.stream.process = { ...newProcess(this.stream.process), isWhole: true };
+      this.drafts.push({ ...this.draftOf({ type: 'started' }), isImplied: true });
+    }
     this.stream.process.hasState = true;
     this.say({ type: 'stateRead' }, own);
-  }
-
-  /** The process started before its first lines, which tell only that it is a follower without a configuration. */
-  private startEarlier(): void {
-    const process = { ...newProcess(this.stream.process), isWhole: true };
-    let at = this.drafts.length;
-    for (let draft = this.drafts[at - 1]; draft !== undefined; draft = this.drafts[at - 1]) {
-      const { fact } = draft;
-      const isFirst = fact.type === 'configuration' || (fact.type === 'role' && fact.role === 'follower');
-      if (!isFirst || draft.stream !== this.stream || draft.line < this.place.line - 3 || !this.isNow(draft)) break;
-      draft.process = process;
-      at--;
-    }
-    const { file, line, atUs } = this.drafts[at] ?? { ...this.place, atUs: this.atUs };
-    this.stream.process = process;
-    this.drafts.splice(at, 0, { ...this.draftOf({ type: 'started' }), file, line, atUs, isImplied: true });
   }
 
   /** The line says which server writes. */
@@ -179,6 +162,11 @@ export class Notes {
     else this.called.push({ stream, server: process.server, name, isSigned: signature.server !== null });
   }
 
+  /** The line says at which address others reach the server that writes. */
+  reachedAt(address: string, name = this.stream.process.name): void {
+    if (name !== null) this.names.knowPlace(address, name);
+  }
+
   /** The server that writes, if a line has said it. */
   get writer(): string | null {
     return this.stream.process.server;
@@ -189,11 +177,10 @@ export class Notes {
     for (const { stream, server, name, isSigned } of this.called) {
       if (isSigned || !isMixed(stream)) this.names.know(server, { name });
     }
-    for (const stream of [...this.streams.values()].filter(isMixed))
-      signMixed(
-        this.drafts.filter((draft) => draft.stream === stream && draft.fact.type !== 'ran'),
-        this.names,
-      );
+    for (const stream of [...this.streams.values()].filter(isMixed)) {
+      const drafts = this.drafts.filter((draft) => draft.stream === stream && draft.fact.type !== 'ran');
+      signMixed(inOrder(drafts), [...stream.writers.keys()], this.names);
+    }
     const writerOf = this.writers();
     const copies = new Copies();
     const observations: Observation[] = [];

@@ -103,16 +103,7 @@ export function durationUs(text: string): number | null {
   return end === 0 || end !== text.length ? null : Math.round(us);
 }
 
-const UNITS: { readonly [unit: string]: number } = {
-  h: 3600e6,
-  m: 60e6,
-  s: 1e6,
-  ms: 1e3,
-  µs: 1,
-  μs: 1,
-  us: 1,
-  ns: 1e-3,
-};
+const UNITS: Readonly<Record<string, number>> = { h: 3600e6, m: 60e6, s: 1e6, ms: 1e3, µs: 1, μs: 1, us: 1, ns: 1e-3 };
 
 /** Seconds since 1970. Days are counted from March on, so that the leap day is the last of its year. */
 function secondsOf(year: number, month: number, day: number, hour: number, minute: number, second: number): number {
@@ -184,7 +175,7 @@ export class DescribedTimes {
   /** A clock without a day starts again at midnight. */
   private clockTime([, hour, minute, second, fraction = '']: RegExpExecArray): LogTime {
     const seconds = (Number(hour) * 60 + Number(minute)) * 60 + Number(second);
-    const us = seconds * 1_000_000 + Number(fraction.slice(0, 6).padEnd(6, '0'));
+    const us = seconds * US_PER_SECOND + microsecondsOf(fraction);
     if (us < this.lastUs - DAY_US / 2) this.day++;
     this.lastUs = us;
     return { us: this.day * DAY_US + us, hasZone: false, isCoarse: fraction === '' };
