@@ -172,6 +172,18 @@ it('counts back from the loss of a majority with the timeout of the leader, not 
   expect(summaryOf(leader, slow('n2'), slow('n3'))).toContain('from 08:00:29.0 on');
 });
 
+it('does not blame a missing majority while a leader still commits its own removal', () => {
+  const voters = (second: number, ids: string): Line => [second, `a1 switched to configuration voters=(${ids})`];
+  const removal: Line = [10, 'removed member a1 from cluster 1'];
+  const removed: Line[] = [voters(10, '178 195'), removal, [10.01, KILLED]];
+  const logs = [
+    journal('n1', voters(0, '161 178 195'), ...wins('a1', 1, 2), ...removed),
+    journal('n2', [1, 'raft.node: b2 elected leader a1 at term 2'], removal, ...wins('b2', 14, 3)),
+    journal('n3', [1, 'raft.node: c3 elected leader a1 at term 2'], [3, KILLED], [13, 'starting an etcd server']),
+  ];
+  expect(summaryOf(...logs)).toContain('4 s, from 08:00:10.0 on');
+});
+
 it('knows a server that never starts by the address under which the others miss it', () => {
   const lines = (...texts: string[]) => texts.map((text) => `2026-03-01 08:00:01.000000 I | embed: ${text}`);
   const { servers } = reportOf([

@@ -23,7 +23,10 @@ export function outagesAsJson(report: LogReport) {
     const afterUs = Math.max(cutOff(toUs), likelyPart((latestUs ?? report.toUs ?? toUs) - toUs));
     return {
       from: timeText(fromUs + cutOff(fromUs) - likelyBeforeUs(finding, timeoutUs)),
-      to: finding.toUs === null ? null : timeText(toUs + afterUs),
+      to:
+        finding.toUs === null || (latestUs === null && Number(report.toUs) - toUs < timeoutUs / 2)
+          ? null
+          : timeText(toUs + afterUs),
       leastSeconds: (toUs - fromUs) / 1e6,
       mostSeconds: latestUs === null ? null : (latestUs - earliestUs) / 1e6,
       cause: [...new Set(cause)].slice(0, 2),

@@ -229,10 +229,7 @@ function visible(text: string): string {
 }
 
 /** The lines by file, each once. */
-function placesOf(
-  evidence: readonly LinePlace[],
-  files: readonly SourceFile[],
-): (readonly [file: string, lines: number[]])[] {
+function placesOf(evidence: readonly LinePlace[], files: readonly SourceFile[]): [file: string, lines: number[]][] {
   const byFile = new Map<number, Set<number>>();
   for (const { file, line } of evidence) byFile.set(file, (byFile.get(file) ?? new Set()).add(line));
   return [...byFile].map(([file, lines]) => [files[file]?.name ?? '', [...lines].sort((a, b) => a - b)]);

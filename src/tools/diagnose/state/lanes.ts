@@ -123,21 +123,17 @@ function edgesOf(troubles: readonly Trouble[]): number[] {
   return troubles.flatMap(({ fromUs, toUs }) => (toUs === null ? [fromUs] : [fromUs, toUs]));
 }
 
-function standingAfter(
-  { term, role }: TermAndRole,
-  { fact, own }: Pick<Observation, 'fact' | 'own'>,
-  server: ServerKey,
-) {
+function standingAfter({ term, role }: TermAndRole, { fact, own }: StatedFact, server: ServerKey): TermAndRole {
   const now = { term: own?.term ?? term, role: own?.role ?? role };
   switch (fact.type) {
     case 'started':
-      return { ...now, role: 'follower' as const };
+      return { ...now, role: 'follower' };
     case 'role':
       return { term: fact.term ?? now.term, role: fact.role };
     case 'newerTerm':
-      return { term: fact.term ?? now.term, role: 'follower' as const };
+      return { term: fact.term ?? now.term, role: 'follower' };
     case 'leaderKnown':
-      return { term: fact.term ?? now.term, role: fact.peer === server ? ('leader' as const) : ('follower' as const) };
+      return { term: fact.term ?? now.term, role: fact.peer === server ? 'leader' : 'follower' };
     default:
       return now;
   }

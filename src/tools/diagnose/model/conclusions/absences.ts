@@ -238,7 +238,10 @@ export function freezesOf(known: ServerEvidence, stops: Times<Trouble>, reigns: 
     const { sinceUs: fromUs, earliestUs, event } = silence;
     // Where a connection is closed or refused, a process has ended. A frozen one lets it wait.
     if (within(mentions, fromUs, toUs - US_PER_SECOND / 10).some(showsEnd)) return [];
-    const isShown = own ?? (nth > 0 && (isAbrupt(woken, fromUs, known) || hadToWrite(fromUs, toUs, reigns, known)));
+    const isShown =
+      own ??
+      (nth > 0 &&
+        (isAbrupt(within(log, toUs, toUs + 50_000), fromUs, known) || hadToWrite(fromUs, toUs, reigns, known)));
     if (woken.some(isSlowDisk) || !isShown) return [];
     return [
       { kind: 'frozen', server, fromUs, earliestUs, toUs, peers: [], evidence: placesOf(log[nth - 1], event, after) },

@@ -82,7 +82,8 @@ function quorumLoss({ leader, fromUs, toUs }: Reign, background: Background) {
     toUs === null ? [] : within(logs.get(leader) ?? [], Math.max(fromUs, toUs - 3 * timeoutUs), toUs + STOP_US);
   const line = log.find((event) => is(event, 'quorumLost') && event.us === toUs);
   if (line === undefined) return null;
-  const silences = voters(line.us).flatMap((peer) => {
+  const peers = new Set([...voters(line.us), ...log.flatMap(({ fact }) => ('silentUs' in fact ? fact.peer : []))]);
+  const silences = [...peers].flatMap((peer) => {
     const about = log.filter((event) => is(event, 'contactLost') && event.fact.peer === peer);
     return firstSilence(about, line.us - 2.5 * timeoutUs, line.us, background) ?? [];
   });
@@ -116,7 +117,8 @@ function majorityGone(reign: Reign, endUs: number, background: Background): End 
     )
     .filter(({ server }, nth, all) => all.findIndex((other) => other.server === server) === nth);
   const last = gone[Math.ceil(voters.length / 2) - 1];
-  if (last === undefined) return null;
+  // A leader that has committed its own removal had a majority until then.
+  if (last === undefined || removal(reign, endUs, background) !== null) return null;
   const [peers = [], ended = []] = [gone, gone.filter(hasEnded)].map((some) => some.map(({ server }) => server));
   const evidence = [...gone.flatMap((trouble) => trouble.evidence.slice(0, 2)), ...(loss?.evidence ?? [])];
   const { fromUs: us, earliestUs = us } = last;
@@ -146,11 +148,8 @@ function cutOff(reign: Reign, untilUs: number, background: Background): End | nu
 
 /** The leader was slow just before it was replaced. A line is written when the slow thing is done, so it may come later. */
 function slownessOf({ leader, fromUs }: Reign, endUs: number, { logs }: Background): End | null {
-  for (const event of within(
-    logs.get(leader) ?? [],
-    Math.max(fromUs, endUs - US_PER_SECOND),
-    endUs + LONGEST_SLOW_US,
-  )) {
+  const sinceUs = Math.max(fromUs, endUs - US_PER_SECOND);
+  for (const event of within(logs.get(leader) ?? [], sinceUs, endUs + LONGEST_SLOW_US)) {
     const { fact } = event;
     if (fact.type !== 'slow' || fact.what === 'apply' || (fact.worstUs ?? SLOW_US) < SLOW_US) continue;
     const us = event.us - (fact.worstUs ?? 0);

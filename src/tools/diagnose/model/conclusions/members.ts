@@ -43,9 +43,8 @@ export class Members {
   /** Null if no line until then tells it, or if no log would show that it has changed since. */
   at(us: number): Configuration | null {
     const [last] = around(this.configurations, us);
-    return last !== undefined && this.evidence.spans.some((span) => span.fromUs <= last.us && span.toUs >= us)
-      ? last.now
-      : null;
+    const isWatched = last && this.evidence.spans.some((span) => span.fromUs <= last.us && span.toUs >= us);
+    return isWatched ? last.now : null;
   }
 
   private note(next: Configuration, event: ClusterEvent, isReading: boolean): void {

@@ -56,11 +56,15 @@ export function logsOf(recording: Recording, aheadUs: ReadonlyMap<ServerKey, num
   return withoutHandOvers(new Map([...logs].map(([server, log]) => [server, withOpenSilences(log)])));
 }
 
-/** Marks the losses of peers that a leader has not heard since its election. */
+/** Marks the losses of peers that a leader has not heard since its election, or finds when it goes on after a pause. */
 function withOpenSilences(log: Lines): Lines {
   let electedUs = -Infinity;
   return log.map((event) => {
     if (takes(event, 'leader')) electedUs = event.us;
+    const isAwake = (one: ClusterEvent) =>
+      is(one, 'slow') && one.fact.what === 'heartbeat' && Number(one.fact.worstUs) > WAIT_US;
+    if (is(event, 'contactLost') && within(log, event.us - AT_ONCE_US, event.us + AT_ONCE_US).some(isAwake))
+      return { ...event, fact: { type: 'contactLost', peer: event.fact.peer, why: null } };
     if (!is(event, 'contactLost') || Math.abs(event.us - (event.fact.silentUs ?? 0) - electedUs) > AT_ONCE_US)
       return event;
     return { ...event, fact: { ...event.fact, isAtLeast: true } };
