@@ -3,7 +3,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import manifest from './package.json' with { type: 'json' };
 import { scenes } from './scripts/lib/scenes.mjs';
-import { firstMomentOf } from './scripts/vite/first-moment.ts';
+import { firstMomentOf, firstSentence } from './scripts/vite/first-moment.ts';
 import { hosting } from './scripts/vite/hosting.ts';
 import { jsonSchema } from './scripts/vite/json-schema.ts';
 import { offline } from './scripts/vite/offline.ts';
@@ -18,7 +18,7 @@ interface Graph {
  * A module and all that it imports, as one file: cut up by who else uses what, it is packed worse and asked for more often.
  * What belongs to an earlier file stays there.
  */
-function together(name: string, entry: string, priority: number) {
+function together(name: string, priority: number, ...entries: string[]) {
   const all = new Set<string>();
   const collect = (id: string, graph: Graph): void => {
     if (all.has(id)) return;
@@ -29,7 +29,7 @@ function together(name: string, entry: string, priority: number) {
     priority,
     debugName: name,
     name: (id: string, graph: Graph): string | null => {
-      if (all.size === 0) collect(pathOf(entry), graph);
+      if (all.size === 0) for (const entry of entries) collect(pathOf(`src/${entry}`), graph);
       return all.has(id) ? name : null;
     },
   };
@@ -45,10 +45,37 @@ const TEST_TIMEOUT_MS = 120_000;
 /** Tests that need a page in which something can be drawn and clicked. */
 const WITH_A_PAGE = ['test/page/**/*.test.ts', 'test/**/*.test.tsx'];
 
-/** The first picture does not wait for the engine, which comes at the same time. */
+/**
+ * The first picture does not wait for the engine, which comes meanwhile and answers the first click. Then comes all
+ * that a link or a key needs, and the panels after it.
+ */
 const served = {
   codeSplitting: {
-    groups: [together('first', 'src/page/main.tsx', 2), together('engine', 'src/page/state/whole-engine.ts', 1)],
+    groups: [
+      together('first', 5, 'page/main.tsx'),
+      together('engine', 4, 'page/state/whole-engine.ts', 'page/shell/first-steps.tsx'),
+      together(
+        'desk',
+        3,
+        ...[
+          'start/later.ts',
+          'shell/live-picture.tsx',
+          'shell/not-raft.tsx',
+          'menus/context-menu.tsx',
+          'windows/dialogs.tsx',
+        ].map((file) => `page/${file}`),
+        ...['tools/list.ts', 'picture/cluster/dragging.tsx', 'picture/gestures/zoom.ts', 'picture/logs/logs-view.tsx'],
+      ),
+      together('words', 2, 'texts/en/index.ts'),
+      together(
+        'panels',
+        1,
+        'picture/space-time/space-time-view.tsx',
+        'page/events/events-view.tsx',
+        'page/details/inspector.tsx',
+        'page/windows/palette-dialog.tsx',
+      ),
+    ],
   },
 };
 
@@ -60,7 +87,7 @@ export default defineConfig(({ mode }) => ({
     scenes(),
     firstMomentOf(),
     hosting(process.env['RAFTLIGHT_URL'] ?? (manifest as { readonly homepage?: string }).homepage),
-    ...(mode === 'single' ? [singleFile()] : [contentSecurityPolicy(), jsonSchema(), offline()]),
+    ...(mode === 'single' ? [singleFile()] : [contentSecurityPolicy(), firstSentence(), jsonSchema(), offline()]),
   ],
   build: {
     target: 'es2022',

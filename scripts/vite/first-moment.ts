@@ -1,12 +1,15 @@
 import type { Plugin } from 'vite';
+import { leaderIn } from '../../src/engine/cluster/leader.ts';
+import type { World } from '../../src/engine/cluster/types.ts';
 import { FIRST_MOMENT_US, firstMoment } from '../../src/page/state/first-moment.ts';
+import { shell as english } from '../../src/texts/en/first.ts';
+import { shell as chinese } from '../../src/texts/zh-Hans/first.ts';
 
 const MODULE = '/src/page/state/first-moment.ts';
-const ENGINE = '/src/page/state/whole-engine.ts';
 
 /**
  * Plays the start of the first visit's run while the page is built, so that the page shows it at once. The engine comes
- * at the same time as the first picture, but the picture does not wait for it.
+ * while the first picture is drawn.
  */
 export function firstMomentOf(): Plugin {
   return {
@@ -16,13 +19,30 @@ export function firstMomentOf(): Plugin {
       id.endsWith(MODULE)
         ? `export const FIRST_MOMENT_US = ${FIRST_MOMENT_US}; export const firstMoment = ${JSON.stringify(firstMoment)};`
         : null,
-    transformIndexHtml: (_, { bundle = {} }) =>
-      Object.values(bundle)
-        .filter((chunk) => chunk.type === 'chunk' && chunk.moduleIds.some((id) => id.endsWith(ENGINE)))
-        .map(({ fileName }) => ({
-          tag: 'link',
-          attrs: { rel: 'modulepreload', crossorigin: true, fetchpriority: 'low', href: `./${fileName}` },
-          injectTo: 'head',
-        })),
+  };
+}
+
+/** Runs before anything is drawn. Whoever comes by a link, or comes back, will see another sentence. */
+const CHOOSING = `document.documentElement.dataset.early = location.hash.length > 2 || history.state ? '' :
+  /^zh/i.test(/[?&]l=([\\w-]+)/.exec(location.href)?.[1] ?? navigator.language) ? 'zh-Hans' : 'en';`;
+
+/** Writes the first sentence into index.html, where it shows before any of the program has come. */
+export function firstSentence(): Plugin {
+  const { world } = JSON.parse(firstMoment) as { readonly world: World };
+  const leader = `S${leaderIn(world)?.host.address}`;
+  const sentences = Object.entries({ en: english, 'zh-Hans': chinese }).map(
+    ([language, { hint }]) => `<p class="first-hint" lang="${language}">${hint(leader)}</p>`,
+  );
+  return {
+    name: 'first-sentence',
+    apply: 'build',
+    buildStart() {
+      // The page allows no script inside itself. This one comes together with the styles, and so costs no time.
+      this.emitFile({ type: 'asset', fileName: 'early.js', source: CHOOSING });
+    },
+    transformIndexHtml: (html) => ({
+      html: html.replace('<div id="root">', `$&<div id="early" class="first-words">${sentences.join('')}</div>`),
+      tags: [{ tag: 'script', attrs: { src: './early.js' }, injectTo: 'head' }],
+    }),
   };
 }

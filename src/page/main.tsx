@@ -2,13 +2,14 @@ import './styles/index.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { loadFirstMessages, loadMessages } from '../texts/index.ts';
+import { loadAhead } from './shared/later.ts';
 import { Part } from './shared/part.tsx';
 import { Shell } from './shell/shell.tsx';
-import { startFresh, takeOver } from './start/first-visit.ts';
+import { firstClickTime, startFresh, takeOver } from './start/first-visit.ts';
 import { startFrameLoop } from './start/frame-loop.ts';
 import { followPreferences, keepStyled } from './start/theme.ts';
 import { appStore } from './state/hooks.ts';
-import { keepTrying } from './state/missing.ts';
+import { holdBackTheRest, keepTrying } from './state/missing.ts';
 import { isEmbedded } from './state/store.ts';
 import { provideTools } from './state/tool.ts';
 
@@ -25,10 +26,13 @@ async function loadTheRest(isStarted: boolean): Promise<void> {
   // A link that cannot be opened loses its view, and the page around the frame still has to be told.
   const isFrame = location.hash.includes('m=embed');
   if (isFrame) parent.postMessage({ raftlight: 'loading' }, '*');
+  const { hash } = location;
+  const hasEngine = takeOver(appStore);
+  if (isStarted) holdBackTheRest(firstClickTime(hasEngine));
   const [later, { TOOLS }] = await Promise.all([
-    keepTrying('simulator', () => import('./start/later.ts')),
+    keepTrying('rest', () => import('./start/later.ts')),
     keepTrying('rest', () => import('../tools/list.ts')),
-    takeOver(appStore),
+    hasEngine,
   ]);
   provideTools(TOOLS);
   later.listenToKeys(appStore);
@@ -36,9 +40,9 @@ async function loadTheRest(isStarted: boolean): Promise<void> {
   later.offerConsole(appStore);
   later.tellFailedDeeds(appStore);
   later.followOtherTabs(appStore);
-  await later.keepAddress(appStore, () => startFresh(appStore), isStarted);
+  await later.keepAddress(appStore, () => startFresh(appStore), isStarted && location.hash === hash);
   if (isFrame || isEmbedded(appStore.getState())) later.listenToHost(appStore);
-  else later.keepOffline();
+  else void loadAhead().then(later.keepOffline);
 }
 
 function render(container: HTMLElement): void {

@@ -130,7 +130,9 @@ for (let nth = 0; nth < CLICKS; nth++) {
         width = 0,
         height = 0,
       } = document.querySelector(`[data-server="${id}"]`)?.getBoundingClientRect() ?? {};
-      return document.querySelector('.first-hint') && { x: x + width / 2, y: y + height / 2, ms: performance.now() };
+      return (
+        document.querySelector('main .first-hint') && { x: x + width / 2, y: y + height / 2, ms: performance.now() }
+      );
     }, target);
     const { x = 0, y = 0, ms = 0 } = (await aim.jsonValue()) ?? {};
     await page.waitForFunction((untilMs) => performance.now() >= untilMs, ms + afterMs);

@@ -15,11 +15,13 @@ export function later<P extends object>(
   load: () => Promise<{ readonly default: ComponentType<P> }>,
   thing: Thing = 'part',
   Fallback: ComponentType = thing === 'picture' ? ComingDrawn : Coming,
-): FunctionComponent<P> {
+): Later<P> {
   let Loaded: ComponentType<P> | null = null;
   let loading: Promise<void> | null = null;
   const loadAll = async (): Promise<void> => {
-    const [module] = await Promise.all([load(), loadMessages(appStore.getState().language), loadEngine()]);
+    // What comes with the simulator has its words in the first table.
+    const words = thing === 'simulator' ? null : loadMessages(appStore.getState().language);
+    const [module] = await Promise.all([load(), words, loadEngine()]);
     Loaded = module.default;
   };
   const hasPlace = thing === 'part';
@@ -31,10 +33,26 @@ export function later<P extends object>(
     const isMissing = useMissing(({ things }) => things.has(loadAll));
     return hasPlace && isMissing ? createElement(Missing, { thing }) : createElement(Fallback);
   };
-  return (props) => {
+  const Shown = (props: P) => {
     const [, setLoaded] = useState(false);
     const [onLoaded] = useState(() => () => setLoaded(true));
     const content = Loaded === null ? createElement(Waiting, { onLoaded }) : createElement(Loaded, props);
     return createElement(Part, { hasPlace }, content);
   };
+  return Object.assign(Shown, { load: loadAll });
+}
+
+type Later<P> = FunctionComponent<P> & { readonly load: () => Promise<void> };
+
+const likely: (() => Promise<void>)[] = [];
+
+/** Marks what people mostly ask for, so that it is there before they do. */
+export function soon<P>(part: Later<P>): Later<P> {
+  likely.push(part.load);
+  return part;
+}
+
+/** Loads one after the other. What does not come is asked for again when somebody wants it. */
+export async function loadAhead(): Promise<void> {
+  for (const load of likely) await load().catch(() => undefined);
 }

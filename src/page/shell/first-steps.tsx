@@ -6,15 +6,14 @@ import type { Address } from '../../engine/simulation/types.ts';
 import { bet, betOn, isBetOpen, type Try, tryOn, tryOut } from '../../picture/cluster/try-on.ts';
 import { countIn, majorityOf } from '../../raft/configuration.ts';
 import type { Leader, Server } from '../../raft/server.ts';
-import { NAMED_LISTS } from '../../run/scenario/playlist.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { fill } from '../../texts/text.ts';
 import { clientsOf, isCut, serversOf } from '../menus/who.ts';
 import { Button } from '../shared/button.tsx';
 import { later } from '../shared/later.ts';
 import { appStore, useApp, useTimeline } from '../state/hooks.ts';
+import { naming } from '../state/missing.ts';
 import { openPanel } from '../state/panels.ts';
-import { openPlaylist } from '../state/playlist.ts';
 import { currentTimeline } from '../state/store.ts';
 import { useNames, useText } from '../state/text.ts';
 
@@ -49,7 +48,8 @@ export default function FirstSteps() {
   usePace(step === 0 ? AT_REST : (PACES[says] ?? AT_REST));
   const nameOf = (who: number | undefined): string => (who === undefined ? '' : name(who));
   const names = { leader: nameOf(leader), other: nameOf(other), first: nameOf(first) };
-  const voted = new Intl.ListFormat(language).format(voters.map(name));
+  // The first use of it loads the data of the language, for which a first click should not wait.
+  const voted = voters.length === 0 ? '' : new Intl.ListFormat(language).format(voters.map(name));
   const outcome = leader === undefined ? 'placed' : leader === favourite ? 'won' : 'lost';
   return (
     <>
@@ -94,7 +94,7 @@ function NextSteps({ lesson: { says }, next }: { readonly lesson: Lesson; readon
         </Button>
       )}
       {isDone && (
-        <Button className="way primary" onClick={() => void openPlaylist(appStore, NAMED_LISTS.path)}>
+        <Button className="way primary" onClick={() => void openPath()}>
           {firstSteps.toPath}
         </Button>
       )}
@@ -108,6 +108,15 @@ function NextSteps({ lesson: { says }, next }: { readonly lesson: Lesson; readon
       </Button>
     </>
   );
+}
+
+/** Lists of scenes come later than the first steps. */
+async function openPath(): Promise<void> {
+  const [{ openPlaylist }, { NAMED_LISTS }] = await naming(
+    'scene',
+    Promise.all([import('../state/playlist.ts'), import('../../run/scenario/playlist.ts')]),
+  );
+  await openPlaylist(appStore, NAMED_LISTS.path);
 }
 
 /** The crashed server comes back first, so that the cluster never runs out of servers. */

@@ -2,7 +2,7 @@ import { type ComponentType, type KeyboardEvent, useSyncExternalStore } from 're
 import { useStore } from 'zustand';
 import { ClusterView } from '../../picture/cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
-import { later } from '../shared/later.ts';
+import { later, soon } from '../shared/later.ts';
 import { Part } from '../shared/part.tsx';
 import { passedBeat } from '../state/beats.ts';
 import { planOf } from '../state/branching.ts';
@@ -20,7 +20,7 @@ export type Layout = 'wide' | 'laptop' | 'tablet' | 'phone' | 'sideways' | 'room
 
 type View = Panel | 'cluster';
 
-const LogsView = later(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView }));
+const LogsView = soon(later(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView })));
 const ProcessesView = later(() => import('../../picture/protocols/processes-view.tsx'));
 
 const isLesson = ({ scenario }: AppStore): boolean => scenario.lesson !== undefined;
@@ -34,9 +34,9 @@ const VIEWS: { readonly [V in View]: ComponentType } = {
   cluster: ClusterView,
   picture: later(() => import('../../picture/protocols/picture-panel.tsx')),
   logs: LogsOrProcesses,
-  spaceTime: later(() => import('../../picture/space-time/space-time-view.tsx')),
-  events: later(() => import('../events/events-view.tsx')),
-  details: later(() => import('../details/inspector.tsx')),
+  spaceTime: soon(later(() => import('../../picture/space-time/space-time-view.tsx'))),
+  events: soon(later(() => import('../events/events-view.tsx'))),
+  details: soon(later(() => import('../details/inspector.tsx'))),
   rules: later(() => import('../rules/summary-view.tsx')),
 };
 

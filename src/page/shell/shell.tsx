@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { leaderIn } from '../../engine/cluster/leader.ts';
 import { ClusterView } from '../../picture/cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
-import { later } from '../shared/later.ts';
+import { later, soon } from '../shared/later.ts';
 import { Missing, Part, TROUBLES } from '../shared/part.tsx';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { display, useDisplay } from '../state/display.ts';
@@ -20,11 +20,11 @@ import { TopBar } from './top-bar.tsx';
 
 const ContextMenu = later(async () => ({ default: (await import('../menus/context-menu.tsx')).ContextMenu }), 'menu');
 const Dialogs = later(async () => ({ default: (await import('../windows/dialogs.tsx')).Dialogs }), 'window');
-const PlacePage = later(() => import('./place-page.tsx'));
-const LivePicture = later(() => import('./live-picture.tsx'));
+const LivePicture = soon(later(() => import('./live-picture.tsx')));
+const PlacePage = soon(later(() => import('./place-page.tsx')));
 const FrameBar = later(() => import('./frame-bar.tsx'));
 const Room = later(() => import('./room.tsx'));
-const FirstSteps = later(() => import('./first-steps.tsx'), 'rest', FirstHint);
+const FirstSteps = later(() => import('./first-steps.tsx'), 'simulator', FirstHint);
 
 function kindOf({ view: { mode }, firstVisit }: AppState) {
   if (mode === 'stage' || mode === 'speaker' || mode === 'embed') return mode;

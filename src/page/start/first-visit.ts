@@ -13,6 +13,25 @@ export function startFresh(app: App): void {
   app.getState().play();
 }
 
+/** Whoever clicks as soon as the cluster can be played with has an answer after this time. */
+const FIRST_CLICK_MS = 600;
+
+/** Over when the first click of a visit has had its time, or as soon as somebody wants something else of the page. */
+export function firstClickTime(isReady: Promise<unknown>): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => resolve();
+    for (const type of ['keydown', 'dragenter', 'contextmenu', 'hashchange'])
+      addEventListener(type, end, { once: true });
+    addEventListener(
+      'pointerdown',
+      ({ target }) => target instanceof Element && !target.closest('[data-server]') && end(),
+    );
+    void isReady.then(() => requestAnimationFrame(() => setTimeout(end, FIRST_CLICK_MS)));
+    // A tab in the background gets no frames.
+    if (document.hidden) end();
+  });
+}
+
 /** What moves in a run, or changes it. */
 const NEEDS_ENGINE = [
   'act',

@@ -28,11 +28,21 @@ const LONGEST_PAUSE_MS = 60_000;
 /** In a bad network a request can hang for minutes. After this time the page says what is missing. */
 const PATIENCE_MS = 8000;
 
+/** What the first click of a visit needs. */
+const FIRST: readonly Thing[] = ['simulator', 'language'];
+let turnOfTheRest: Promise<unknown> = Promise.resolve();
+
+/** Leaves network and processor to what the first click needs: everything else waits until then. */
+export function holdBackTheRest(until: Promise<unknown>): void {
+  turnOfTheRest = until;
+}
+
 /**
  * Loads what the page cannot do without, however often it has to try: again when the network is back, after a pause, and
  * when somebody asks for it. Until then `missing` has it.
  */
 export async function keepTrying<T>(thing: Thing, load: () => Promise<T>): Promise<T> {
+  if (!FIRST.includes(thing)) await turnOfTheRest;
   const tell = (): void => {
     missing.setState(({ things }) => ({ things: new Map(things).set(load, thing) }));
     void isPageThere().then((needsReload) => missing.setState({ needsReload }));

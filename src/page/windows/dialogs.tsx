@@ -1,6 +1,6 @@
 import { type ComponentType, useEffect } from 'react';
 import { useStore } from 'zustand';
-import { later } from '../shared/later.ts';
+import { later, soon } from '../shared/later.ts';
 import { appStore } from '../state/hooks.ts';
 import { type DialogRequest, openedDialog, type Windows } from '../state/open-dialog.ts';
 import { type Tool, tools } from '../state/tool.ts';
@@ -23,7 +23,7 @@ const windows: Tool['windows'] = {
   sideBySide: windowOf(() => import('../branches/side-by-side.tsx')),
   properties: windowOf(async () => ({ default: (await import('./question-windows.tsx')).PropertiesDialog })),
   help: windowOf(() => import('./help-dialog.tsx')),
-  palette: windowOf(() => import('./palette-dialog.tsx')),
+  palette: soon(windowOf(() => import('./palette-dialog.tsx'))),
 };
 
 /** Windows about the moment on show. */

@@ -13,7 +13,6 @@ export * from './experiments.ts';
 export * from './figures.ts';
 export * from './find-run.ts';
 export * from './first.ts';
-export * from './first-steps.ts';
 export * from './inspector.ts';
 export * from './lab.ts';
 export * from './lessons.ts';

@@ -1,4 +1,4 @@
-import { later } from '../../page/shared/later.ts';
+import { later, soon } from '../../page/shared/later.ts';
 import { placeCommand } from '../../page/state/command.ts';
 import { useApp } from '../../page/state/hooks.ts';
 import type { Tool } from '../../page/state/tool.ts';
@@ -8,7 +8,7 @@ const PlaylistWay = later(() => import('./playlists.tsx'), 'rest');
 
 /** The library of scenes, the path through it, and playlists. */
 export const learn: Tool = {
-  parts: { learn: later(() => import('./learn-place.tsx')), title: Playlist, nextQuestion: AfterPath },
+  parts: { learn: soon(later(() => import('./learn-place.tsx'))), title: Playlist, nextQuestion: AfterPath },
   headline: pathHeadline,
   commands: ({ kind }, { text }) => (kind === 'cluster' ? [placeCommand('learn', text)] : []),
 };

@@ -1,4 +1,4 @@
-import { later } from '../../page/shared/later.ts';
+import { later, soon } from '../../page/shared/later.ts';
 import { hasQuestions } from '../../page/state/beats.ts';
 import { type Command, type CommandContext, command, placeCommand } from '../../page/state/command.ts';
 import { appStore, useApp } from '../../page/state/hooks.ts';
@@ -41,7 +41,7 @@ const isAsked = (source: Source): boolean => source.kind === 'random' || 'isPrac
 
 /** Tasks, questions, random ones too, and a cluster whose broken rule is to be found. */
 export const practise: Tool = {
-  parts: { practise: later(() => import('./view/practise-place.tsx')), card: Card, nextQuestion: AfterQuestion },
+  parts: { practise: soon(later(() => import('./view/practise-place.tsx'))), card: Card, nextQuestion: AfterQuestion },
   commands,
   headline: (state, said) => loaded?.headlineOf(state, said) ?? null,
   openLink: async (view, request) =>
