@@ -1,11 +1,32 @@
 /** FNV-1a with 64 bits over the UTF-8 bytes of a text. Computed in parts of 16 bits, which is exact in every engine. */
-class Fnv64 {
+export class Fnv64 {
   private a = 0x2325;
   private b = 0x8422;
   private c = 0x9ce4;
   private d = 0xcbf2;
 
-  byte(byte: number): void {
+  add(text: string): this {
+    for (let index = 0; index < text.length; index++) {
+      const code = text.codePointAt(index) ?? 0;
+      if (code > 0xffff) index++;
+      if (code < 0x80) this.byte(code);
+      else if (code < 0x800) {
+        this.byte(0xc0 | (code >>> 6));
+        this.byte(0x80 | (code & 0x3f));
+      } else {
+        if (code < 0x10000) this.byte(0xe0 | (code >>> 12));
+        else {
+          this.byte(0xf0 | (code >>> 18));
+          this.byte(0x80 | ((code >>> 12) & 0x3f));
+        }
+        this.byte(0x80 | ((code >>> 6) & 0x3f));
+        this.byte(0x80 | (code & 0x3f));
+      }
+    }
+    return this;
+  }
+
+  private byte(byte: number): void {
     const a = this.a ^ byte;
     // The prime is 2^40 + 0x1b3; a is the lowest limb.
     const p0 = a * 0x1b3;
@@ -25,25 +46,7 @@ class Fnv64 {
 
 /** 16 lower-case hexadecimal digits. */
 export function hash64(text: string): string {
-  const hash = new Fnv64();
-  for (let index = 0; index < text.length; index++) {
-    const code = text.codePointAt(index) ?? 0;
-    if (code > 0xffff) index++;
-    if (code < 0x80) hash.byte(code);
-    else if (code < 0x800) {
-      hash.byte(0xc0 | (code >>> 6));
-      hash.byte(0x80 | (code & 0x3f));
-    } else {
-      if (code < 0x10000) hash.byte(0xe0 | (code >>> 12));
-      else {
-        hash.byte(0xf0 | (code >>> 18));
-        hash.byte(0x80 | ((code >>> 12) & 0x3f));
-      }
-      hash.byte(0x80 | ((code >>> 6) & 0x3f));
-      hash.byte(0x80 | (code & 0x3f));
-    }
-  }
-  return hash.hex();
+  return new Fnv64().add(text).hex();
 }
 
 const rotated = (word: number, by: number): number => (word << by) | (word >>> (32 - by));

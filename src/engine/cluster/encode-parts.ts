@@ -1,4 +1,4 @@
-import type { Json, JsonRecord } from '../../base/canonical.ts';
+import { type Json, type JsonRecord, LazyList, type LazyRecord } from '../../base/canonical.ts';
 import { type Configuration, sameConfiguration } from '../../raft/configuration.ts';
 import {
   type Installing,
@@ -36,10 +36,11 @@ function encodeEntries(range: EntryRange): readonly Json[] | undefined {
   return filled(entriesOf(range).map(encodeEntry));
 }
 
-function encodeLog(log: Log): JsonRecord {
+function encodeLog(log: Log): LazyRecord {
+  const entryAt = (index: number): Json => encodeEntry(log.entryAt(log.baseIndex + index + 1) as Entry);
   return {
     base: log.baseIndex === 0 ? undefined : [log.baseIndex, log.baseTerm],
-    log: filled(log.toArray().map(encodeEntry)),
+    log: lazy(log.lastIndex - log.baseIndex, entryAt),
   };
 }
 
@@ -52,7 +53,7 @@ function encodeSnapshot(snapshot: Snapshot | null, servers: number): JsonRecord 
 }
 
 /** `servers` is the number of servers. A configuration of all of them is the default. */
-export function encodeDurable(durable: Durable, servers: number): JsonRecord {
+export function encodeDurable(durable: Durable, servers: number): LazyRecord {
   const { configuration, baseConfiguration } = durable;
   return {
     currentTerm: unless(durable.currentTerm, 0),
@@ -222,11 +223,11 @@ function encodeResponse(message: Extract<Wire, { readonly type: 'ClientResponse'
   }
 }
 
-export function encodeClient(client: ClientMember): JsonRecord {
+export function encodeClient(client: ClientMember): LazyRecord {
   const { pending, finished, session, sessionExpired, errand, queued } = client;
   return {
     pending: filled([...pending].map(encodePending)),
-    finished: filled(finished.toArray().map(encodeFinished)),
+    finished: lazy(finished.length, (index) => encodeFinished(finished.get(index) as FinishedOperation)),
     session: unless(session, 0),
     sessionExpired: sessionExpired || undefined,
     errand: errand === null ? undefined : { kind: errand.kind, ...encodeCall(errand) },
@@ -283,8 +284,13 @@ export function unless<T extends Json>(value: T, standard: Json): T | undefined 
   return value === standard ? undefined : value;
 }
 
-export function filled(list: readonly Json[]): readonly Json[] | undefined {
+export function filled<T>(list: readonly T[]): readonly T[] | undefined {
   return list.length === 0 ? undefined : list;
+}
+
+/** For what grows as long as the run does. */
+function lazy(length: number, at: (index: number) => Json): LazyList | undefined {
+  return length === 0 ? undefined : new LazyList(length, at);
 }
 
 /** The reads that wait at a server. Left out if there are none. */

@@ -1,5 +1,6 @@
-import { canonical, type Json, type JsonRecord } from '../../base/canonical.ts';
-import { hash64 } from '../../base/hash.ts';
+import { canonical, canonicalParts, type Json, type JsonRecord, type LazyRecord } from '../../base/canonical.ts';
+import { Fnv64, hash64 } from '../../base/hash.ts';
+import type { Durable } from '../../raft/server.ts';
 import { type Clock, readingAt, TRUE_RATE_PPM } from '../simulation/clock.ts';
 import type { Envelope, PendingWrite } from '../simulation/types.ts';
 import { messageName, messagesInFlight } from '../simulation/world.ts';
@@ -24,6 +25,10 @@ const STATE_HASH_VERSION = 1;
  * writes, clients, cut connections. The same state has the same encoding, however the run got there.
  */
 export function encodeWorld(world: World): Json {
+  return JSON.parse(JSON.stringify(lazyWorld(world))) as Json;
+}
+
+function lazyWorld(world: World): LazyRecord {
   const servers = world.hosts.filter((host) => host.state.kind === 'server').length;
   const hosts = world.hosts.map(
     (host, index) => [nameOf(host.address), encodeHost(world, host, index, servers)] as const,
@@ -39,8 +44,20 @@ export function encodeWorld(world: World): Json {
 
 /** The hash of `encodeWorld`, 16 hexadecimal digits. */
 export function stateHash(world: World): string {
-  return hash64(canonical(encodeWorld(world)));
+  return hash64(canonical(lazyWorld(world)));
 }
+
+/** The same hash, with a pause after each part: long logs take a second. */
+export async function stateHashWith(world: World, pause: (done: number) => Promise<unknown>): Promise<string> {
+  const hash = new Fnv64();
+  for (const part of canonicalParts(lazyWorld(world))) {
+    hash.add(part);
+    if (part.length > SHORT_PART) await pause(0);
+  }
+  return hash.hex();
+}
+
+const SHORT_PART = 200;
 
 function cutLinks(world: World): string[] {
   const names = world.hosts.map((host) => nameOf(host.address));
@@ -53,7 +70,7 @@ function cutLinks(world: World): string[] {
   return cut;
 }
 
-function encodeHost(world: World, host: ClusterHost, index: number, servers: number): JsonRecord {
+function encodeHost(world: World, host: ClusterHost, index: number, servers: number): LazyRecord {
   const running: JsonRecord = {
     up: host.up ? undefined : false,
     paused: host.paused || undefined,
@@ -73,8 +90,7 @@ function encodeHost(world: World, host: ClusterHost, index: number, servers: num
   return {
     ...running,
     disk,
-    // A server's memory usually equals its disk.
-    memory: canonical(memory) === canonical(disk) ? undefined : memory,
+    memory: isSaved(host.disk, raft, disk, memory) ? undefined : memory,
     ...encodeVolatile(raft),
     contents: filled(itemsOf(machine)),
     ...encodeSessions(machine),
@@ -83,13 +99,19 @@ function encodeHost(world: World, host: ClusterHost, index: number, servers: num
   };
 }
 
+/** A server's memory usually equals its disk, and then both have the very same log. */
+function isSaved(disk: Disk, { log }: Durable, saved: LazyRecord, known: LazyRecord): boolean {
+  if (disk?.log === log) return canonical({ ...saved, log: undefined }) === canonical({ ...known, log: undefined });
+  return (disk?.log.lastIndex ?? 0) === log.lastIndex && canonical(saved) === canonical(known);
+}
+
 /** Left out if the clock has always been right. */
 function encodeClock(clock: Clock, nowUs: number): JsonRecord | undefined {
   if (clock === null) return undefined;
   return { ratePpm: unless(clock.ratePpm, TRUE_RATE_PPM), localUs: readingAt(clock, nowUs) };
 }
 
-function encodeDisk(disk: Disk, servers: number): JsonRecord {
+function encodeDisk(disk: Disk, servers: number): LazyRecord {
   return disk === null ? {} : encodeDurable(disk, servers);
 }
 
@@ -105,7 +127,7 @@ function encodeTimers(world: World, index: number): JsonRecord | undefined {
   return Object.keys(timers).length === 0 ? undefined : timers;
 }
 
-function encodeWrite(write: PendingWrite<Disk, Wire>, servers: number): Json {
+function encodeWrite(write: PendingWrite<Disk, Wire>, servers: number): LazyRecord {
   return {
     startedAtUs: write.startedAtUs,
     // A hanging disk finishes no write.

@@ -18,11 +18,11 @@ function isPlaced<O, P extends ActionPlace>(
   return key in placed.place;
 }
 
-type TimedAction<O> = PlacedAction<O> & { readonly place: ActionTime };
+/** `repeated`: the action of the list that this is one time of. */
+type TimedAction<O> = PlacedAction<O> & { readonly place: ActionTime; readonly repeated?: TimedAction<O> };
 
-/** Each time of an action that is repeated, and the action that it is one time of. Plans that share the action share them. */
+/** Each time of an action that is repeated. Plans that share the action share them. */
 const timesOf = new WeakMap<object, readonly TimedAction<never>[]>();
-const repeatedIn = new WeakMap<object, PlacedAction<never>>();
 
 function everyTimeOf<O>(placed: TimedAction<O>): readonly TimedAction<O>[] {
   const { atUs: firstUs, repeat } = placed.place;
@@ -30,18 +30,20 @@ function everyTimeOf<O>(placed: TimedAction<O>): readonly TimedAction<O>[] {
   const known = timesOf.get(placed) as readonly TimedAction<O>[] | undefined;
   if (known !== undefined) return known;
   const times: TimedAction<O>[] = [];
-  for (let atUs = firstUs; atUs <= repeat.untilUs; atUs += repeat.everyUs) {
-    const time = { place: { atUs }, action: placed.action };
-    repeatedIn.set(time, placed as PlacedAction<never>);
-    times.push(time);
-  }
+  for (let atUs = firstUs; atUs <= repeat.untilUs; atUs += repeat.everyUs)
+    times.push({ place: { atUs }, action: placed.action, repeated: placed });
   timesOf.set(placed, times as TimedAction<never>[]);
   return times;
 }
 
 /** The actions of a list, without the single times of those that are repeated. */
 export function asListed<O>(taken: readonly PlacedAction<O>[]): PlacedAction<O>[] {
-  return [...new Set(taken.map((placed) => (repeatedIn.get(placed) as PlacedAction<O> | undefined) ?? placed))];
+  const listed: PlacedAction<O>[] = [];
+  for (const placed of taken as readonly TimedAction<O>[]) {
+    const { repeated } = placed;
+    if (repeated === undefined || repeated.place.atUs === placed.place.atUs) listed.push(repeated ?? placed);
+  }
+  return listed;
 }
 
 /** Actions that are switched off are left out. */
@@ -54,11 +56,12 @@ export function planOf<O>(all: readonly PlacedAction<O>[]): Plan<O> {
     if (others === undefined) waiting.set(place.when.type, [index]);
     else others.push(index);
   }
+  // `flatMap` would take ten times as long for the 100,000 times of a steady load.
+  const byTime: TimedAction<O>[] = [];
+  for (const placed of actions)
+    if (isPlaced<O, ActionTime>(placed, 'atUs')) for (const time of everyTimeOf(placed)) byTime.push(time);
   return {
-    byTime: actions
-      .filter((placed) => isPlaced<O, ActionTime>(placed, 'atUs'))
-      .flatMap(everyTimeOf)
-      .sort((a, b) => a.place.atUs - b.place.atUs),
+    byTime: byTime.sort((a, b) => a.place.atUs - b.place.atUs),
     byStep: actions
       .filter((placed) => isPlaced<O, { afterStep: number }>(placed, 'afterStep'))
       .sort((a, b) => a.place.afterStep - b.place.afterStep),
@@ -82,11 +85,9 @@ export function matchesPredicate(
 /** The actions that a run has taken by now, in the order of the plan's lists. */
 export function takenActions<O>(plan: Plan<O>, done: ActionsDone): PlacedAction<O>[] {
   const ready = new Set(done.ready);
-  return [
-    ...plan.byTime.slice(0, done.byTime),
-    ...plan.byStep.slice(0, done.byStep),
-    ...plan.byEvent.filter((_, index) => done.taken[index] === true && !ready.has(index)),
-  ];
+  const byEvent = plan.byEvent.filter((_, index) => done.taken[index] === true && !ready.has(index));
+  const byTime: PlacedAction<O>[] = plan.byTime.slice(0, done.byTime);
+  return byTime.concat(plan.byStep.slice(0, done.byStep), byEvent);
 }
 
 /** The progress in a plan of which exactly these actions are taken. */

@@ -53,7 +53,7 @@ export class StopSearch {
     this.place = step;
     this.limits = { atUs: timeline.index.atUs(Math.min(step, timeline.steps)) + ahead.us, steps: step + ahead.steps };
     // A step that has to be explained takes several times as long.
-    this.sliceSteps = this.breakpoints.some(({ query }) => query.usesEvents) ? 1024 : 4096;
+    this.sliceSteps = this.breakpoints.some(({ query }) => query.usesEvents) ? 352 : 704;
   }
 
   /** Where it has come to, 0 to 1. */

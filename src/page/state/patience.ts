@@ -3,7 +3,7 @@ import type { Playhead } from './playhead.ts';
 import type { App } from './store.ts';
 
 /** Work may keep the page from drawing and listening for so long, in real milliseconds. */
-const PATIENCE_MS = 30;
+const PATIENCE_MS = 15;
 
 /** Pauses for work that nobody waits for. */
 export function quietPauses(): Pause {
@@ -38,7 +38,7 @@ class ShownPauses {
   }
 
   next(done: number): Promise<boolean> {
-    if (performance.now() - this.sinceMs < PATIENCE_MS) return Promise.resolve(this.isWanted);
+    if (!this.isWanted || performance.now() - this.sinceMs < PATIENCE_MS) return Promise.resolve(this.isWanted);
     this.done = done;
     const answer = new Promise<boolean>((resolve) => {
       this.goOn = resolve;

@@ -53,8 +53,8 @@ function nextOf(index: StepIndex, host: number | null, from: number): number | n
 
 /** How far a run is played in search of a hit: so much virtual time, and so many steps. */
 const AHEAD = { us: 60 * US_PER_SECOND, steps: 200_000 };
-/** So many slices are looked at in one go; if that is not enough, one comes with every frame. */
-const SLICES_AT_ONCE = 4;
+/** A search goes on for so many real milliseconds at once; if that is not enough, it goes on with every frame. */
+const SLICE_MS = 15;
 
 /** To the next or previous hit of a breakpoint; forward it plays on until one comes (at most 60 virtual seconds). */
 export function runTo(app: App, direction: 1 | -1): void {
@@ -96,17 +96,13 @@ export function runToDifferingLogs(app: App): void {
 }
 
 function follow(app: App, search: StopSearch, direction: 1 | -1, arrive: (found: number | null) => void): void {
-  for (let nth = 0; nth < SLICES_AT_ONCE; nth++) {
-    const found = search.slice(direction);
-    if (found !== undefined) return arrive(found);
-  }
-  app.playhead.begin({
-    slice: () => {
-      const found = search.slice(direction);
-      if (found === undefined) return search.progress(direction);
-      arrive(found);
-      return null;
-    },
-    stop: () => undefined,
-  });
+  const slice = (): number | null => {
+    const untilMs = performance.now() + SLICE_MS;
+    let found = search.slice(direction);
+    while (found === undefined && performance.now() < untilMs) found = search.slice(direction);
+    if (found === undefined) return search.progress(direction);
+    arrive(found);
+    return null;
+  };
+  if (slice() !== null) app.playhead.begin({ slice, stop: () => undefined });
 }

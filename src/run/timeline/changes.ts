@@ -1,4 +1,12 @@
-import type { ClusterHost, Member, Step, TraceEvent, Wire } from '../../engine/cluster/types.ts';
+import {
+  type ClusterAction,
+  type ClusterHost,
+  isEditOrder,
+  type Member,
+  type Step,
+  type TraceEvent,
+  type Wire,
+} from '../../engine/cluster/types.ts';
 import { StepKind } from '../../engine/simulation/stage.ts';
 import type { Address, Link } from '../../engine/simulation/types.ts';
 import type { Role, Server } from '../../raft/server.ts';
@@ -151,4 +159,8 @@ export function pairName(a: Address, b: Address): string {
 export function isRefusal({ fact }: TraceEvent): boolean {
   if (fact.type === 'ChangeAnswered') return fact.status !== 'OK';
   return fact.type === 'ActionIgnored' || fact.type === 'EditRefused';
+}
+
+export function isMeddling(action: ClusterAction): boolean {
+  return action.do === 'tell' ? isEditOrder(action.order) : action.do === 'wipe' || action.do === 'decide';
 }

@@ -81,14 +81,14 @@ function byTime(timeline: Timeline, placed: ClusterPlacedAction, sharedStep: num
 
 /** The first step at or before `step` in which a value was set by hand: from there on it is not Raft. Null: none was. */
 export function editedSince(timeline: Timeline, step: number): number | null {
-  const first = timeline.deeds.find(({ action }) => action.do === 'tell' && isEditOrder(action.order));
+  const first = timeline.meddling.find(({ action }) => action.do === 'tell' && isEditOrder(action.order));
   return first !== undefined && first.step <= step ? first.step : null;
 }
 
 /** The steps up to `step` in which an action made a server decide against a rule. */
 export function overruledUntil(timeline: Timeline, step: number): number[] {
   const isOverruled = ({ fact }: TraceEvent): boolean => 'decision' in fact && fact.decision.brokenBy === TOLD;
-  return timeline.deeds
+  return timeline.meddling
     .filter(
       (deed) => deed.action.do === 'decide' && deed.step <= step && timeline.eventsOf(deed.step).some(isOverruled),
     )

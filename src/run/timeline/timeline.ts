@@ -18,6 +18,7 @@ import {
   type CutChange,
   cutPairs,
   isHeartbeat,
+  isMeddling,
   type LaneChange,
   laneChangeOf,
   laneOf,
@@ -83,6 +84,8 @@ export class Timeline {
   readonly cutChanges: CutChange[];
   /** Ascending by step. */
   readonly deeds: TakenAction[];
+  /** The few among them that Raft does not provide for: values set by hand, emptied disks, and dictated decisions. */
+  readonly meddling: TakenAction[];
   readonly index: StepIndex;
   /** The run ends here, because it has become too large. */
   isFull = false;
@@ -124,6 +127,7 @@ export class Timeline {
       this.cutChanges = shared.cutChanges.filter((change) => change.step <= step);
       this.deeds = shared.deeds.filter((deed) => deed.step <= step);
     }
+    this.meddling = this.deeds.filter(({ action }) => isMeddling(action));
   }
 
   /** The run of a spec, at its start. */
@@ -201,7 +205,9 @@ export class Timeline {
     this.commitments.see(record);
     const lane = laneChangeOf(record);
     if (lane !== null) this.laneChanges.push(lane);
-    if (record.action !== null) this.deeds.push({ step: record.step, action: record.action });
+    const { step, action } = record;
+    if (action !== null) this.deeds.push({ step, action });
+    if (action !== null && isMeddling(action)) this.meddling.push({ step, action });
     if (mayCut(record)) this.cutChanges.push({ step: record.step, atUs: record.atUs, cut: this.cutNow() });
   }
 

@@ -17,12 +17,12 @@ export interface Doubts {
 
 /** Null as long as the run is Raft, with all that Raft relies on. */
 export function doubtsAt(timeline: Timeline, { step, fact }: Pick<TraceEvent, 'step' | 'fact'>): Doubts | null {
-  const { spec, violations, deeds } = timeline;
+  const { spec, violations, meddling } = timeline;
   const fallen = violations.filter((violation) => violation.step <= step).map(({ invariant }) => invariant);
   const isByLease = fact.type === 'LeaseChecked' || (fact.type === 'ReadServed' && fact.mode === 'lease');
   const isRaft =
     spec.broken.length + fallen.length === 0 &&
-    !deeds.some((deed) => deed.step <= step && departs(deed, timeline)) &&
+    !meddling.some((deed) => deed.step <= step && departs(deed, timeline)) &&
     overruledUntil(timeline, step).length === 0 &&
     !(isByLease && isLeaseUnsafe(spec, timeline.worldAt(step)));
   if (isRaft) return null;

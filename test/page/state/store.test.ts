@@ -1,4 +1,4 @@
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterPlacedAction } from '../../../src/engine/cluster/types.ts';
 import { breakpointOf } from '../../../src/page/state/breakpoints.ts';
@@ -163,6 +163,15 @@ function at(source: string, fromHit = 1): Breakpoint {
 describe('breakpoints', () => {
   beforeAll(() => loadMessages('en'));
 
+  /** So much real time passes whenever somebody looks at the clock. */
+  let tickMs = 0;
+  beforeEach(() => {
+    let nowMs = 0;
+    tickMs = 0;
+    vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += tickMs));
+  });
+  afterEach(() => vi.restoreAllMocks());
+
   const leads = (step: number, id: number): boolean => {
     const host = currentTimeline(state()).worldAt(step).hosts[id - 1];
     return host?.state.kind === 'server' && host.state.raft.role === 'leader';
@@ -208,6 +217,7 @@ describe('breakpoints', () => {
   });
 
   it('a long search goes on frame by frame, says how far it is, and can be stopped', () => {
+    tickMs = 5;
     state().setBreakpoints([at('event.type == "OperationFinished"')]);
     runTo(app, 1);
     expect(state().progress).toBe(0);
