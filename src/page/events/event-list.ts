@@ -45,6 +45,7 @@ export class EventList {
   private readonly events: number[] = [];
   /** Steps, or of a search things found, below this one have been looked at. */
   private seen = 0;
+  private foundLines = 0;
 
   constructor(timeline: Timeline, choice: ListChoice) {
     this.timeline = timeline;
@@ -79,12 +80,15 @@ export class EventList {
     for (; this.seen <= step; this.seen++) if (this.isChosen(this.seen)) this.add(this.seen, -1);
   }
 
-  /** Takes in what has been found, which only grows. */
-  growBy(found: readonly FoundEvent[]): void {
+  /** Takes in what has been found, which only grows. What is known `ahead` of it stands after it, until the next time. */
+  growBy(found: readonly FoundEvent[], ahead: readonly FoundEvent[] = []): void {
+    for (const list of [this.from, this.to, this.events]) list.length = this.foundLines;
     for (; this.seen < found.length; this.seen++) {
       const one = found[this.seen];
       if (one !== undefined && this.isChosen(one.step)) this.add(one.step, one.i);
     }
+    this.foundLines = this.count;
+    for (const { step, i } of ahead) if (this.isChosen(step)) this.add(step, i);
   }
 
   private isChosen(step: number): boolean {

@@ -3,6 +3,7 @@ import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { parseCondition, type Query } from '../../run/query/compile.ts';
 import { completionsAt } from '../../run/query/complete.ts';
+import { Glance } from '../../run/query/glance.ts';
 import { hitScanOf, Scan } from '../../run/query/scan.ts';
 import type { Scope } from '../../run/query/scope.ts';
 import type { QueryProblem } from '../../run/query/syntax.ts';
@@ -202,6 +203,9 @@ function useFocusWhenWanted(input: { readonly current: HTMLInputElement | null }
 interface EventSearch {
   readonly scan: Scan;
   readonly found: () => readonly FoundEvent[];
+  readonly glance: Glance;
+  /** What the glance has found where the scan has not been yet. */
+  readonly ahead: () => readonly FoundEvent[];
 }
 
 /** What a text without a sign of these kinds means is looked for in the words of events. */
@@ -221,13 +225,22 @@ export function searchOf(
   if (words.length === 0) return { search: null, problem: null };
   if (!SIGNS.test(written) && written.trim() !== 'logsDiffer') {
     const scan = new WordScan(timeline, words, (event) => textOf(event, text, name));
-    return { search: { scan, found: () => scan.hits }, problem: null };
+    const glance = new Glance(timeline, EVERY_EVENT, (step) => {
+      let hits: FoundEvent[] = [];
+      timeline.visitEvents(step, step, (_, events) => (hits = scan.hitsIn(step, events)));
+      return hits;
+    });
+    return { search: searchBy(scan, glance), problem: null };
   }
   const parsed = parseCondition(written, timeline.spec.servers);
   if ('problem' in parsed) return { search: null, problem: parsed.problem };
-  const scan = hitScanOf(timeline, parsed.query);
-  const isOfEvents = parsed.query.usesEvents;
-  return { search: { scan, found: () => (isOfEvents ? scan.hits : scan.hits.map(stepAlone)) }, problem: null };
+  return { search: searchBy(hitScanOf(timeline, parsed.query), new Glance(timeline, parsed.query)), problem: null };
+}
+
+function searchBy(scan: Scan & { readonly hits: readonly FoundEvent[] }, glance: Glance): EventSearch {
+  const listed = (hits: readonly FoundEvent[]) => (scan.query.usesEvents ? hits : hits.map(stepAlone));
+  const ahead = () => listed(glance.hits.filter(({ step }) => step > scan.step));
+  return { scan, glance, found: () => listed(scan.hits), ahead };
 }
 
 /** A condition about the state is met by a step, not by one of its events. */
@@ -263,9 +276,13 @@ class WordScan extends Scan {
   }
 
   protected see({ step }: Scope, events: readonly TraceEvent[]): undefined {
-    for (const event of events) {
+    this.hits.push(...this.hitsIn(step, events));
+  }
+
+  hitsIn(step: number, events: readonly TraceEvent[]): FoundEvent[] {
+    return events.flatMap((event) => {
       const said = this.textOf(event);
-      if (this.words.every((word) => said.includes(word))) this.hits.push({ step, i: event.i });
-    }
+      return this.words.every((word) => said.includes(word)) ? { step, i: event.i } : [];
+    });
   }
 }

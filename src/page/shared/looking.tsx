@@ -19,11 +19,14 @@ export function Looking({ scanning }: { readonly scanning: Scanning }) {
   );
 }
 
-/** Steps at a time: what events are looked at for takes several times as long. */
-const SLICE = 4096;
-const SLICE_OF_EVENTS = 1024;
-/** A run that has just grown a little is looked at without a rest. */
-const AT_ONCE = 256;
+/** A slice takes so long, in real milliseconds. What has been found is drawn only after several, as that takes as long. */
+const SLICE_MS = 12;
+const SHOWN_EVERY_MS = 100;
+
+/** So many steps take a few milliseconds, and a run that has grown by no more is looked at without a rest. */
+function stepsAtOnce({ query }: Scan): number {
+  return query.usesEvents ? 64 : 512;
+}
 
 export interface Scanning {
   /** 0 to 1; 1 when all of them are there. */
@@ -37,15 +40,20 @@ export interface Scanning {
 export function useScans(scans: readonly Scan[], step: number): Scanning {
   const [, showMore] = useReducer((count: number) => count + 1, 0);
   const [isStopped, setStopped] = useState(false);
-  for (const scan of scans) if (!isStopped) scan.goTo(step, AT_ONCE);
+  for (const scan of scans) if (!isStopped) scan.goTo(step, stepsAtOnce(scan));
   const behind = scans.find((scan) => scan.step < step);
   const least = Math.min(step, ...scans.map((scan) => scan.step));
   useEffect(() => {
     if (behind === undefined || isStopped) return;
-    const timer = setTimeout(() => {
-      behind.goTo(step, behind.query.usesEvents ? SLICE_OF_EVENTS : SLICE);
-      showMore();
-    });
+    const showAtMs = performance.now() + SHOWN_EVERY_MS;
+    const slice = (): void => {
+      const untilMs = performance.now() + SLICE_MS;
+      let isThere = false;
+      while (!isThere && performance.now() < untilMs) isThere = behind.goTo(step, stepsAtOnce(behind));
+      if (isThere || untilMs > showAtMs) showMore();
+      else timer = setTimeout(slice);
+    };
+    let timer = setTimeout(slice);
     return () => clearTimeout(timer);
   });
   const progress = step <= 0 || behind === undefined ? 1 : (least + 1) / (step + 1);

@@ -34,7 +34,7 @@ function visitScopes(timeline: Timeline, query: Query, from: number, to: number,
 }
 
 /** What a question is asked of after a step. */
-function scopeAt(timeline: Timeline, step: number): Scope {
+export function scopeAt(timeline: Timeline, step: number): Scope {
   const { nowUs, hosts } = timeline.worldAt(step);
   return { step, nowUs, hosts, event: null, broken: brokenAt(timeline, step) };
 }
