@@ -200,7 +200,7 @@ async function benchDiagram(browser) {
   await openFile(page, { raftlight: 1, title: 'Diagram', seed: 10, servers: 5, clients: 1, actions: busy });
   await goTo(page, String(DIAGRAM_EVENTS));
   await page.waitForFunction((step) => window.raftlight.position().step === step, DIAGRAM_EVENTS, { timeout: 120_000 });
-  const whole = page.getByRole('button', { name: 'The whole run' });
+  const whole = page.getByRole('button', { name: 'Whole run' });
   const zoomIn = page.getByRole('button', { name: 'Zoom in' });
   await whole.click();
   for (const [label, clicks] of [

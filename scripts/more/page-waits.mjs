@@ -1,0 +1,291 @@
+// npm run more -- page-waits: how long the built page makes somebody wait, in Chromium. Figures, no assertions.
+// A word after it chooses one part:
+//
+//   start     a first visit with the processor slowed down four times
+//   answers   from a key or a click until something is to be seen, the first time that it is asked for
+//   tasks     the longest task of the main thread in a run of 160,000 events, act by act
+//   search    from the last key until the first hits, in a run of a million events
+//
+// The page comes from a host that compresses, sends 1.6 Mbit/s, and answers after 150 ms. The host does that itself, as the
+// browser would not slow down its service worker.
+import { readdirSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { extname } from 'node:path';
+import { setTimeout as rest } from 'node:timers/promises';
+import { gzipSync } from 'node:zlib';
+import { startChromium } from '../lib/chromium.mjs';
+
+const DIST = process.env.PAGE_DIST ?? 'dist';
+const [BYTES_A_MS, LATENCY_MS, PACKET] = [200, 150, 4000];
+const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml' };
+
+/** Answers share the line packet by packet. `sent` has every file with the bytes that have left. */
+async function slowHost() {
+  const names = readdirSync(DIST, { recursive: true }).filter((name) => extname(name) !== '');
+  const files = new Map(names.map((name) => [`/${name}`, gzipSync(readFileSync(`${DIST}/${name}`))]));
+  const sent = [];
+  let freeAtMs = 0;
+  const answer = async (url, response) => {
+    const name = url === '/' ? '/index.html' : url;
+    const [body, file] = [files.get(name), { name, bytes: 0 }];
+    sent.push(file);
+    await rest(LATENCY_MS);
+    if (body === undefined) return response.writeHead(404).end();
+    const type = TYPES[extname(name)] ?? 'application/octet-stream';
+    response.writeHead(200, { 'content-type': type, 'content-encoding': 'gzip', 'cache-control': 'max-age=600' });
+    while (file.bytes < body.length) {
+      const packet = body.subarray(file.bytes, file.bytes + PACKET);
+      freeAtMs = Math.max(freeAtMs, performance.now()) + packet.length / BYTES_A_MS;
+      await rest(freeAtMs - performance.now());
+      response.write(packet);
+      file.bytes += packet.length;
+    }
+    return response.end();
+  };
+  const server = createServer(({ url }, response) => void answer(url, response));
+  await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
+  return { url: `http://127.0.0.1:${server.address().port}/`, sent, server };
+}
+
+const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
+const tell = (what, figure) => console.log(`  ${what.padEnd(58)}${figure}`);
+const newPage = (width, height) => browser.newPage({ viewport: { width, height } });
+
+/** In the page: the time of the frame that follows the one in which the selector first fits, or the words change. */
+function shown(selector) {
+  const words = () => document.querySelector('#root').textContent;
+  const before = selector === null && words();
+  return new Promise((resolve) => {
+    const look = () => {
+      const isThere = selector === null ? words() !== before : document.querySelector(selector) !== null;
+      requestAnimationFrame(isThere ? () => resolve(performance.now()) : look);
+    };
+    look();
+  });
+}
+
+/** In the page: when each thing shows. It tells where S3 is, as Playwright's own ways to find it would keep a slow page busy. */
+function watchFirstVisit(whenShown) {
+  const times = ['.first-hint', '[data-server="3"]', '.first-hint small'].map((selector) => whenShown(selector));
+  void times[1].then(() => {
+    const { x, y, width, height } = document.querySelector('[data-server="3"]').getBoundingClientRect();
+    console.log(JSON.stringify([x + width / 2, y + height / 2]));
+  });
+  return Promise.all(times);
+}
+
+/** Somebody bets on S3 as soon as it can be seen. */
+async function firstVisit() {
+  const page = await newPage(1366, 768);
+  await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  host.sent.length = 0;
+  await page.addInitScript(`window.times = (${watchFirstVisit})(${shown})`);
+  const aim = page.waitForEvent('console');
+  await page.goto(host.url, { waitUntil: 'commit' });
+  await page.mouse.click(...JSON.parse((await aim).text()));
+  const [sentence, picture, answered] = await page.evaluate(() => window.times);
+  const [bytes, files] = [host.sent.reduce((sum, file) => sum + file.bytes, 0), host.sent.length];
+  if (process.env.FILES) console.log(host.sent.map((file) => `${file.name} ${file.bytes}`).join('\n'));
+  await page.close();
+  return { sentence, picture, answered, bytes, files };
+}
+
+async function start() {
+  const visits = [];
+  for (let nth = 0; nth < 5; nth++) visits.push(await firstVisit());
+  const middle = (name) => Math.round(median(visits.map((visit) => visit[name])));
+  tell('the first sentence shows after', `${middle('sentence')} ms`);
+  tell('the cluster can be clicked after', `${middle('picture')} ms`);
+  tell('the first click is answered after', `${middle('answered')} ms`);
+  tell('until then arrive', `${Math.round(middle('bytes') / 1000)} kB in ${middle('files')} files`);
+}
+
+/** A page that somebody has looked at for a while. */
+async function opened(hash = '') {
+  const page = await newPage(1920, 1080);
+  await page.goto(host.url + hash);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  await rest(1000);
+  return page;
+}
+
+/** From the last key or press of a deed until the selector fits. */
+async function timed(page, deed, selector = null) {
+  await page.evaluate(() => {
+    for (const type of ['keydown', 'pointerup', 'input'])
+      addEventListener(type, (event) => (window.askedMs = event.timeStamp), true);
+  });
+  const seen = page.evaluate(shown, selector);
+  await deed();
+  return `${Math.round((await seen) - (await page.evaluate(() => window.askedMs)))} ms`;
+}
+
+async function answers() {
+  const page = await opened('#/scene/split-vote');
+  const [key, click] = [(name) => () => page.keyboard.press(name), (what) => () => page.locator(what).first().click()];
+  const panel = (title) => click(`.panel-row button:text-is("${title}")`);
+  const toQuestions = () => click('.topbar a[href="#/practise"]')().then(click('.place a[href$="questions"]'));
+  for (const [what, deed, selector, end] of [
+    ['→ in a scene', key('ArrowRight'), null, key('ArrowRight')],
+    ['← in a scene', key('ArrowLeft'), null],
+    ['the menu of a server', click('[data-server="2"]'), '[role=menu]', key('Escape')],
+    ['the menu More', click('.topbar [aria-haspopup]'), '[role=menu]', key('Escape')],
+    ['Find or do', key('Control+k'), 'dialog[open] [role=option]', key('Escape')],
+    ['the panel Logs', panel('Logs'), '.region-logs svg, .region-logs table', panel('Logs')],
+    ['the panel Space and time', panel('Space and time'), '.st-view svg', panel('Space and time')],
+    ['the panel Events', panel('Events'), '.event-row', panel('Events')],
+    ['the panel Details', panel('Details'), '.inspector', panel('Details')],
+    ['Practise', click('.topbar a[href="#/practise"]'), '.place h1', click('.place a[href$="questions"]')],
+    ['a question of a scene', click('.place .primary'), '.headline', toQuestions],
+    ['the next one', click('.place .primary'), '.headline', toQuestions],
+    ['a random question', click('.place .primary'), '.headline'],
+  ]) {
+    tell(what, await timed(page, deed, selector));
+    await rest(400);
+    await end?.();
+    await rest(800);
+  }
+  await page.close();
+}
+
+/** A thousand commands a second. */
+const LOAD = { at: 500, every: 1, until: 99_000, do: 'submit', client: 'C1', command: 'set k 1' };
+const scenarioOf = (title, actions) => ({ raftlight: 1, title, seed: 10, servers: 5, clients: 1, actions });
+
+/** Makes the files in the page, and returns the deed that drops them. */
+async function toDrop(page, files) {
+  const dataTransfer = await page.evaluateHandle((all) => {
+    const carried = new DataTransfer();
+    for (const [name, text] of all) carried.items.add(new File([text], name));
+    return carried;
+  }, files);
+  return () => page.dispatchEvent('body', 'drop', { dataTransfer });
+}
+
+async function toOpen(page, scenario) {
+  const drop = await toDrop(page, [['run.json', JSON.stringify(scenario)]]);
+  return () => drop().then(() => page.locator(`.topbar-title:text-is("${scenario.title}")`).waitFor());
+}
+
+async function ask(page, words) {
+  await page.keyboard.press('Control+k');
+  await page.locator('.palette-input').fill(words);
+  await page.keyboard.press('Enter');
+}
+
+/** Waits without asking the page often: that would be work for it, too. */
+const until = (page, holds, given) => page.waitForFunction(holds, given, { timeout: 300_000, polling: 200 });
+const atStep = (page, step) => until(page, (wanted) => window.raftlight.position().step === wanted, step);
+const whenDone = (page) => rest(300).then(() => until(page, () => document.querySelector('progress') === null));
+
+async function pressed(page, key, times = 1) {
+  for (let nth = 0; nth < times; nth++) await page.keyboard.press(key).then(() => rest(350));
+  await whenDone(page);
+}
+
+async function actsIn(page) {
+  const search = (words) =>
+    page
+      .locator('.events input[type=search]')
+      .fill(words)
+      .then(() => whenDone(page));
+  const breakAt = async (condition, key) => {
+    await ask(page, 'Breakpoints');
+    await page.locator('dialog:not(:has(.palette-input)) input:focus').fill(condition);
+    await pressed(page, 'Enter');
+    await pressed(page, 'Escape');
+    await pressed(page, key);
+  };
+  const zoom = (name) =>
+    page
+      .getByRole('button', { name })
+      .click()
+      .then(() => rest(500));
+  const sample = 'test/tools/diagnose/logs/etcd-restarts';
+  const logs = readdirSync(sample).map((name) => [name, readFileSync(`${sample}/${name}`, 'utf8').repeat(100)]);
+  const single = Array.from({ length: 20_000 }, (_, nth) => ({
+    ...LOAD,
+    every: undefined,
+    until: undefined,
+    at: 500 + nth,
+  }));
+  const dropLogs = await toDrop(page, logs);
+  return {
+    'opening a file': await toOpen(page, scenarioOf('Load', [LOAD])),
+    'opening all panels': () => pressed(page, 'p'),
+    'playing to event 160,000': () => ask(page, '#160000').then(() => atStep(page, 160_000)),
+    'going back, event by event': () => pressed(page, 'ArrowLeft', 3),
+    stepping: () => pressed(page, 'ArrowRight', 5),
+    'to the start and to the end': () => pressed(page, 'Home').then(() => pressed(page, 'End')),
+    'playing on': () =>
+      pressed(page, 'Space')
+        .then(() => rest(1500))
+        .then(() => pressed(page, 'Space')),
+    'the diagram of the whole run, and closer': async () => {
+      await zoom('Whole run');
+      for (let nth = 0; nth < 12; nth++) await zoom('Zoom in');
+    },
+    'searching for words': () => search('vote'),
+    'searching for a condition': () => search('event.type == "VoteDecided"').then(() => search('')),
+    'back to a breakpoint on events': () => breakAt('event.type == "VoteDecided"', 'Shift+F8'),
+    'on to a breakpoint on the state': () => breakAt('S1.commitIndex > 9000', 'F8'),
+    'a crash in the past': () => ask(page, 'S2: Crash').then(() => whenDone(page)),
+    'opening a file with 20,000 actions': await toOpen(page, scenarioOf('Single', single)),
+    'opening logs': () => dropLogs().then(() => page.locator('.diagnose-report').waitFor()),
+  };
+}
+
+/** The longest task of the page's main thread during an act: by the clock, and without the time in which others had the processor. */
+async function longestTask(page, act) {
+  await browser.startTracing(page, { categories: ['toplevel'] });
+  await act();
+  await rest(700);
+  const { traceEvents } = JSON.parse(String(await browser.stopTracing()));
+  const isMain = ({ name, args }) => name === 'thread_name' && args.name === 'CrRendererMain';
+  const threads = new Set(traceEvents.filter(isMain).map(({ tid }) => tid));
+  const all = traceEvents.filter(({ tid, name }) => threads.has(tid) && name.endsWith('RunTask'));
+  const [clock, own] = ['dur', 'tdur'].map((name) => all.reduce((most, task) => Math.max(most, task[name] ?? 0), 0));
+  return `${Math.round(own / 1000)} ms of its own, ${Math.round(clock / 1000)} ms by the clock`;
+}
+
+async function tasks() {
+  const page = await opened('#/scene/split-vote');
+  for (const [what, act] of Object.entries(await actsIn(page))) tell(what, await longestTask(page, act));
+  await page.close();
+}
+
+async function search() {
+  const page = await opened('#/scene/split-vote');
+  await (await toOpen(page, scenarioOf('Load', [LOAD, { at: 60_000, do: 'crash', server: 'leader' }])))();
+  await ask(page, '#1000000');
+  await atStep(page, 1_000_000);
+  await pressed(page, 'e');
+  const field = page.locator('.events input[type=search]');
+  for (const words of [
+    'vote',
+    'committed',
+    'crash',
+    'event.type == "Crashed"',
+    'event.type == "RoleChanged"',
+    'S1.commitIndex > 100',
+    'S2.commitIndex > 70000',
+  ]) {
+    await field.fill('nothing < <');
+    await rest(500);
+    tell(words, await timed(page, () => field.fill(words), '.events:has([aria-invalid=false]) .event-row'));
+  }
+  await page.close();
+}
+
+const [host, browser] = await Promise.all([slowHost(), startChromium()]);
+try {
+  for (const [name, part] of Object.entries({ start, answers, tasks, search })) {
+    if (process.argv.length > 2 && !process.argv.includes(name)) continue;
+    console.log(name);
+    await part();
+  }
+} finally {
+  await browser.close();
+  host.server.closeAllConnections();
+  host.server.close();
+}
