@@ -230,8 +230,8 @@ async function actsIn(page) {
     'back to a breakpoint on events': () => breakAt('event.type == "VoteDecided"', 'Shift+F8'),
     'on to a breakpoint on the state': () => breakAt('S1.commitIndex > 9000', 'F8'),
     'a crash in the past': () => ask(page, 'S2: Crash').then(() => whenDone(page)),
-    'opening a file with 20,000 actions': await toOpen(page, scenarioOf('Single', single)),
     'opening logs': () => dropLogs().then(() => page.locator('.diagnose-report').waitFor()),
+    'opening a file with 20,000 actions': await toOpen(page, scenarioOf('Single', single)),
   };
 }
 

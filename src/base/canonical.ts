@@ -7,14 +7,14 @@ export type LazyRecord = { readonly [key: string]: LazyJson | undefined };
 
 export class LazyList {
   readonly length: number;
-  readonly at: (index: number) => Json;
+  readonly at: (index: number) => LazyJson;
 
-  constructor(length: number, at: (index: number) => Json) {
+  constructor(length: number, at: LazyList['at']) {
     this.length = length;
     this.at = at;
   }
 
-  toJSON(): Json[] {
+  toJSON(): LazyJson[] {
     return Array.from({ length: this.length }, (_, index) => this.at(index));
   }
 }
@@ -49,6 +49,8 @@ export function* canonicalParts(value: LazyJson): Generator<string> {
     }
     yield value.length === 0 ? '[]' : ']';
   } else if (value === null || typeof value !== 'object') yield canonical(value);
+  else if (Array.isArray(value) && value.length > ITEMS)
+    yield* canonicalParts(new LazyList(value.length, (index) => value[index]));
   else {
     const isList = Array.isArray(value);
     const members = isList ? [...(value as LazyJson[]).entries()] : membersOf(value as LazyRecord);

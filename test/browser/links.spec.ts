@@ -77,7 +77,9 @@ async function sessionOf(page: Page): Promise<unknown> {
 async function expectSettled(page: Page): Promise<void> {
   const { step } = await positionOf(page);
   const kept = () =>
-    page.evaluate(() => (history.state as { raftlight?: { cursor: { step: number } } } | null)?.raftlight?.cursor.step);
+    page.evaluate(
+      () => (JSON.parse(history.state) as { raftlight?: { cursor: { step: number } } } | null)?.raftlight?.cursor.step,
+    );
   await expect.poll(kept, 'the step that the history entry keeps').toBe(step);
 }
 

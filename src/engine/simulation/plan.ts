@@ -1,4 +1,5 @@
 import { at } from '../../base/assert.ts';
+import { onceFor } from '../../base/once.ts';
 import type { ActionPlace, ActionTime, PlacedAction, Predicate } from './types.ts';
 import type { ActionsDone } from './world.ts';
 
@@ -36,14 +37,22 @@ function everyTimeOf<O>(placed: TimedAction<O>): readonly TimedAction<O>[] {
   return times;
 }
 
-/** The actions of a list, without the single times of those that are repeated. */
-export function asListed<O>(taken: readonly PlacedAction<O>[]): PlacedAction<O>[] {
-  const listed: PlacedAction<O>[] = [];
-  for (const placed of taken as readonly TimedAction<O>[]) {
-    const { repeated } = placed;
-    if (repeated === undefined || repeated.place.atUs === placed.place.atUs) listed.push(repeated ?? placed);
+/** Where in a plan each action by time stands, and one that is repeated for the first time. */
+const firstTimesIn = onceFor(({ byTime }: Plan<unknown>) => {
+  const places: number[] = [];
+  for (let nth = 0; nth < byTime.length; nth++) {
+    const { repeated, place } = byTime[nth] as TimedAction<unknown>;
+    if (repeated === undefined || repeated.place.atUs === place.atUs) places.push(nth);
   }
-  return listed;
+  return places;
+});
+
+/** The actions that a run has taken by now as they were listed, without the single times of those that are repeated. */
+export function listedActions<O>(plan: Plan<O>, done: ActionsDone): PlacedAction<O>[] {
+  const times = firstTimesIn(plan)
+    .filter((nth) => nth < done.byTime)
+    .map((nth) => plan.byTime[nth] as TimedAction<O>);
+  return [...times.map((time) => time.repeated ?? time), ...takenActions(plan, { ...done, byTime: 0 })];
 }
 
 /** Actions that are switched off are left out. */
@@ -92,10 +101,13 @@ export function takenActions<O>(plan: Plan<O>, done: ActionsDone): PlacedAction<
 
 /** The progress in a plan of which exactly these actions are taken. */
 export function doneOf<O>(plan: Plan<O>, taken: readonly PlacedAction<O>[]): ActionsDone {
-  const isTaken = new Set(taken);
+  // A steady load is a long row of actions with which both lists begin.
+  let same = 0;
+  while (same < taken.length && taken[same] === plan.byTime[same]) same++;
+  const isTaken = new Set(taken.slice(same));
   const count = (list: readonly PlacedAction<O>[]): number => list.filter((placed) => isTaken.has(placed)).length;
   return {
-    byTime: count(plan.byTime),
+    byTime: same + count(plan.byTime.slice(same)),
     byStep: count(plan.byStep),
     matches: plan.byEvent.map((placed) => (isTaken.has(placed) ? placed.place.when.nth : 0)),
     taken: plan.byEvent.map((placed) => isTaken.has(placed)),

@@ -5,6 +5,7 @@ import { partingOf } from '../../run/timeline/edit.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { Button } from '../shared/button.tsx';
 import { conesIn } from '../shared/cones.ts';
+import { useGrowth } from '../shared/paced.ts';
 import { appStore, useApp, useAppObject } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
@@ -199,7 +200,7 @@ function Way({ timeline, links }: { readonly timeline: Timeline; readonly links:
 export function ConeSection({ timeline, step }: { readonly timeline: Timeline; readonly step: number }) {
   const { order } = useText();
   const isPlaying = useApp((state) => state.playing);
-  useApp((state) => (state.playing ? -1 : state.revision));
+  useGrowth();
   const cones = isPlaying ? null : conesIn(timeline, step);
   if (cones === null) return null;
   const own = timeline.index.server(step);

@@ -117,8 +117,6 @@ const countOn = (tally: ClauseTally): void => tally.extend(64);
 /** Where each clause was at work in the run on show, as far as has been counted. */
 function useTally(): ClauseTally {
   const tally = tallyOf(useTimeline());
-  // The timeline grows in place; its revision says when. While it plays, the paced step does.
-  useApp((state) => (state.playing ? -1 : state.revision));
   useInSlices(tally, countOn);
   return tally;
 }

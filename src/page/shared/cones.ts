@@ -31,7 +31,7 @@ function selectedIn(state: AppStore): number | null {
 /** The cones of the event that is selected; null while none is, and while the run plays. */
 export function useSelectedCones(): Cones | null {
   const step = useApp(selectedIn);
-  useApp((state) => (state.playing ? -1 : state.revision));
+  useApp((state) => (selectedIn(state) === null ? -1 : state.revision));
   return step === null ? null : conesIn(currentTimeline(appStore.getState()), step);
 }
 

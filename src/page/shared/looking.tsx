@@ -40,7 +40,7 @@ export interface Scanning {
 export function useScans(scans: readonly Scan[], step: number): Scanning {
   const [, showMore] = useReducer((count: number) => count + 1, 0);
   const [isStopped, setStopped] = useState(false);
-  for (const scan of scans) if (!isStopped) scan.goTo(step, stepsAtOnce(scan));
+  for (const scan of scans) if (!isStopped && step - scan.step <= 4 * stepsAtOnce(scan)) scan.goTo(step, Infinity);
   const behind = scans.find((scan) => scan.step < step);
   const least = Math.min(step, ...scans.map((scan) => scan.step));
   useEffect(() => {

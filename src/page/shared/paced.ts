@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { subscribeFrame } from '../state/frame.ts';
-import { appStore } from '../state/hooks.ts';
+import { appStore, useApp } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
 import type { AppStore, Moment } from '../state/types.ts';
 
@@ -15,6 +15,9 @@ export interface PacedStep {
 /** While playing, the longest that one view waits after another for its turn, in real milliseconds. */
 const TURN_MS = 50;
 
+/** In a run of so many steps, all views together would keep the page from answering. */
+const LONG_RUN = 20_000;
+
 /**
  * Views that have to show something new, one per frame: all of them in one frame would make it a slow one. Frames that
  * carry no step have room and come first.
@@ -23,6 +26,7 @@ class Turns {
   private readonly waiting = new Set<() => void>();
   private world: World | null = null;
   private lastAt = 0;
+  private timer: ReturnType<typeof setTimeout> | undefined;
   /** Whether a view takes its turn in the frame on show. */
   taken = false;
 
@@ -42,12 +46,23 @@ class Turns {
     for (const listener of all) listener();
   }
 
+  /** One after the other, without waiting for frames. */
+  readonly spread = (): void => {
+    clearTimeout(this.timer);
+    const [first] = this.waiting;
+    if (first === undefined) return;
+    this.timer = setTimeout(() => {
+      if (this.waiting.delete(first)) first();
+      this.spread();
+    });
+  };
+
   readonly onFrame = ({ world }: Moment): void => {
     const hasStep = world !== this.world;
     this.world = world;
     this.taken = false;
     const [first] = this.waiting;
-    if (first === undefined) return;
+    if (first === undefined || !appStore.getState().playing) return;
     const now = performance.now();
     if (hasStep && now - this.lastAt < TURN_MS) return;
     this.lastAt = now;
@@ -72,10 +87,13 @@ export function isTurnTaken(): boolean {
 function pacer(ms: number) {
   const stepOf = (state: AppStore): PacedStep => ({ timeline: currentTimeline(state), step: state.cursor.step });
   let shown: PacedStep | null = null;
+  let steps = 0;
   let timer: ReturnType<typeof setTimeout> | null = null;
   const listeners = new Set<() => void>();
   const current = (): PacedStep => {
-    shown ??= stepOf(appStore.getState());
+    if (shown !== null) return shown;
+    shown = stepOf(appStore.getState());
+    steps = shown.timeline.steps;
     return shown;
   };
   const update = (): void => {
@@ -83,11 +101,14 @@ function pacer(ms: number) {
     timer = null;
     const state = appStore.getState();
     const next = stepOf(state);
-    if (next.step !== current().step || next.timeline !== current().timeline) {
-      shown = next;
+    const hasGrown = state.progress === null && next.timeline.steps !== steps;
+    if (hasGrown || next.step !== current().step || next.timeline !== current().timeline) {
+      [shown, steps] = [next, next.timeline.steps];
       turns.add(listeners);
     }
-    if (!state.playing) turns.finish();
+    if (state.playing) return;
+    if (steps < LONG_RUN) turns.finish();
+    else turns.spread();
   };
   let stop: (() => void) | null = null;
   return {
@@ -118,9 +139,14 @@ function pacer(ms: number) {
 const forEyes = pacer(500);
 const forEars = pacer(3000);
 
-/** The step to show words for. */
+/** The step to show words for. It is another object, too, when the run has grown. */
 export function usePacedStep(): PacedStep {
   return useSyncExternalStore(forEyes.subscribe, forEyes.current);
+}
+
+/** For a view without a paced step: a run grows in place, and this draws the view again when it has come to rest. */
+export function useGrowth(): void {
+  useApp((state) => (state.playing || state.progress !== null ? -1 : state.revision));
 }
 
 /** The step to speak about: slower, so that a screen reader can keep up. */

@@ -80,7 +80,7 @@ export async function keepAddress(app: App, startFresh: () => void, isStarted: b
   };
 
   addEventListener('popstate', (event) => {
-    const state = event.state as EntryState | null;
+    const state = entryIn(event.state);
     const place = placeAt(location.hash);
     const isKept = keepsRun(app, place, state);
     openedPlace.setState(place, true);
@@ -92,7 +92,7 @@ export async function keepAddress(app: App, startFresh: () => void, isStarted: b
   });
   beforeReload(() => entry.opening === null && keepEntry(false, leavingState(app), location.href));
   const left = takenUp();
-  const state = left ?? (history.state as EntryState | null);
+  const state = left ?? entryIn(history.state);
   if (isStarted && !isUnderWay(left)) entry.shown = currentTimeline(app.getState());
   else await open(location.hash, state);
   follow();
@@ -255,7 +255,9 @@ function forgetLeft(): void {
  * the address alone is tried, and then the page goes on without.
  */
 function keepEntry(isNew: boolean, state: EntryState, address: string): void {
-  for (const kept of [state, null]) {
+  const text = JSON.stringify(state);
+  if (!isNew && text === history.state && address === location.href.slice(location.origin.length)) return;
+  for (const kept of [text, null]) {
     try {
       if (isNew) history.pushState(kept, '', address);
       else history.replaceState(kept, '', address);
@@ -264,6 +266,11 @@ function keepEntry(isNew: boolean, state: EntryState, address: string): void {
       // The next one, or none.
     }
   }
+}
+
+/** An entry is kept as text, which browsers copy ten times as fast. One that is an object opens, too. */
+function entryIn(kept: unknown): EntryState | null {
+  return (typeof kept === 'string' ? JSON.parse(kept) : kept) as EntryState | null;
 }
 
 async function openFresh(app: App, hash: string, startFresh: () => void): Promise<void> {

@@ -21,7 +21,9 @@ export function startFrameLoop(app: App): () => void {
       return;
     }
     pending = true;
-    requestAnimationFrame(frame);
+    // Long work gets a task of its own, apart from the one in which the browser draws.
+    if (app.getState().progress === null) requestAnimationFrame(frame);
+    else requestAnimationFrame((now) => setTimeout(frame, 0, now));
   };
   app.playhead.onWake(request);
   document.addEventListener('visibilitychange', request);

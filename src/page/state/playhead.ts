@@ -30,14 +30,13 @@ interface Glide {
   readonly elapsedMs: number;
 }
 
-/** Plays on for as long as a frame may take. False: the rest comes in the next ones. */
-function growForAFrame(timeline: Timeline, limit: GrowthLimit): boolean {
+/** Plays on for as long as a frame may take. The rest comes in the next ones. */
+function growForAFrame(timeline: Timeline, limit: GrowthLimit): void {
   const beginMs = performance.now();
   while (timeline.extendTo({ ...limit, maxSteps: STEPS_BETWEEN_LOOKS }) === STEPS_BETWEEN_LOOKS) {
     lookAtAll(timeline);
-    if (performance.now() - beginMs > GROWTH_MS) return false;
+    if (performance.now() - beginMs > GROWTH_MS) return;
   }
-  return true;
 }
 
 /** A cursor that exists in a run: not beyond its end, and at a time at which its step was the last one. */
@@ -111,9 +110,10 @@ export class Playhead {
     const timeline = this.timeline();
     this.begin({
       slice: () => {
-        if (!growForAFrame(timeline, { steps: goal.step, atUs: untilUs })) {
-          return Math.max(timeline.steps / goal.step, timeline.endUs / untilUs);
-        }
+        const before = timeline.steps;
+        growForAFrame(timeline, { steps: goal.step, atUs: untilUs });
+        // To show the goal takes a frame of its own.
+        if (timeline.steps > before) return Math.max(timeline.steps / goal.step, timeline.endUs / untilUs);
         this.arriveFar(goal, offsetUs);
         return null;
       },

@@ -1,3 +1,4 @@
+import { onceFor } from '../../base/once.ts';
 import { placedActionToJson } from '../../run/scenario/action-json.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
@@ -27,10 +28,12 @@ interface SessionBranch extends Omit<Branch, 'timeline'> {
   readonly actions: readonly PlacedActionJson[];
 }
 
+const actionsOf = onceFor(({ actions }: Timeline['spec']) => actions.map(placedActionToJson));
+
 /** The scenario of a branch: what a file or a link of it carries. */
 export function scenarioOf(scenario: Scenario, timeline: Timeline): Scenario {
   const { actions: _, ...rest } = scenario;
-  const actions = timeline.spec.actions.map(placedActionToJson);
+  const actions = actionsOf(timeline.spec);
   return actions.length === 0 ? rest : { ...rest, actions };
 }
 
@@ -47,7 +50,7 @@ export function sessionOf(state: AppState, cursor: Cursor): Session {
   const { scenario, source, view, branchId, firstVisit, guesses, told } = state;
   const branches = state.branches.map(({ timeline, ...branch }) => ({
     ...branch,
-    actions: timeline.spec.actions.map(placedActionToJson),
+    actions: actionsOf(timeline.spec),
   }));
   const recorded = state.branches[0]?.timeline.spec.recorded?.hashAt(cursor.step);
   if (recorded !== undefined) lastRecorded = state;

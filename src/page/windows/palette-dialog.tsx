@@ -82,7 +82,8 @@ export default function PaletteDialog() {
             className="palette-item"
             ref={(element) => {
               if (row === current && element !== null && 'scrollIntoView' in element) {
-                element.scrollIntoView({ block: 'nearest' });
+                // At once it would lay the page out, which the next frame does anyway.
+                requestAnimationFrame(() => element.scrollIntoView({ block: 'nearest' }));
               }
             }}
             onClick={() => take(item)}

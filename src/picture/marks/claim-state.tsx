@@ -1,6 +1,7 @@
 import './claims.css';
 import { Button } from '../../page/shared/button.tsx';
 import { Looking, useScans } from '../../page/shared/looking.tsx';
+import { useGrowth } from '../../page/shared/paced.ts';
 import { appStore, useApp, useTimeline } from '../../page/state/hooks.ts';
 import { useText } from '../../page/state/text.ts';
 import type { Query } from '../../run/query/compile.ts';
@@ -24,8 +25,7 @@ export function marksHolding({ claim }: Query): boolean {
 export function ClaimState({ claim, onGo = () => undefined }: Props) {
   const { claims: words, verdictText } = useText();
   const timeline = useTimeline();
-  // The timeline grows in place; its revision says when. While it plays, the paced words do.
-  useApp((state) => (state.playing ? -1 : state.revision));
+  useGrowth();
   const scan = claimScanOf(timeline, claim);
   const scanning = useScans([scan], timeline.steps);
   const { verdict } = scan;

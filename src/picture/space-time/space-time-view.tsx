@@ -56,8 +56,6 @@ function hidesFuture(state: AppState): boolean {
 function useDiagram(size: Size) {
   const [text, name, stamps] = [useText(), useNames(), useStamps()];
   const { timeline, step } = usePacedStep();
-  // The timeline grows in place; its revision says when. While it plays, the paced step does.
-  useApp((state) => (state.playing ? -1 : state.revision));
   // While the run plays, a veil hides the future instead, because it can move in every frame.
   const nowUs = useApp((state) => (!state.playing && hidesFuture(state) ? state.cursor.atUs : null));
   const [lastStep, atUs] = nowUs === null ? [timeline.steps, timeline.endUs] : [step, nowUs];

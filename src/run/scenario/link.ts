@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { canonical, type Json } from '../../base/canonical.ts';
+import { canonicalParts, type Json } from '../../base/canonical.ts';
 import { hash64 } from '../../base/hash.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { decoded, type LinkProblem, partAfter, problem, runReadings } from './arrived-link.ts';
@@ -18,7 +18,7 @@ import {
   type SceneLink,
   viewSchema,
 } from './scene-link.ts';
-import type { Scenario } from './types.ts';
+import type { PlacedActionJson, Scenario } from './types.ts';
 import { readWrittenLink, type WrittenLink } from './written-link.ts';
 
 /**
@@ -76,9 +76,9 @@ export async function runLink(
 ): Promise<string> {
   const { position, fingerprint, branch } = link;
   const { list: _, ...view } = link.view;
-  const scenario = canonicalScenario(link.scenario);
+  const scenario = await canonicalWith(link.scenario, pause);
   const packedChoices = await packChoices(scenario, pause);
-  const payload = canonical({
+  const payload = canonicalParts({
     scenario: (packedChoices?.scenario ?? scenario) as unknown as Json,
     choices: packedChoices?.choices as unknown as Json | undefined,
     engine: ENGINE_VERSION,
@@ -88,9 +88,30 @@ export async function runLink(
     branch: branch ?? undefined,
     view: Object.keys(view).length === 0 ? undefined : view,
   });
-  const packed = toBase64url(await compression.deflate(asciiBytes(payload)));
+  let json = '';
+  for (const part of payload) {
+    json += part;
+    if (part.length > 1000) await pause(0);
+  }
+  const packed = toBase64url(await compression.deflate(asciiBytes(json)));
+  await pause(1);
   const version = packedChoices === null ? LINK_VERSION : LINK_VERSION_WITH_CHOICES;
   return `#/run/v${version}.${packed}.${checksumOf(packed)}`;
+}
+
+const ACTIONS_AT_ONCE = 500;
+
+/** The canonical form, with pauses between the actions: a script may have written 20,000 of them. */
+async function canonicalWith(scenario: Scenario, pause: Pause): Promise<Scenario> {
+  const { actions: all = [] } = scenario;
+  if (all.length <= ACTIONS_AT_ONCE) return canonicalScenario(scenario);
+  const actions: PlacedActionJson[] = [];
+  for (let first = 0; first < all.length; first += ACTIONS_AT_ONCE) {
+    const some = all.slice(first, first + ACTIONS_AT_ONCE);
+    actions.push(...(canonicalScenario({ ...scenario, actions: some }).actions ?? []));
+    await pause(0);
+  }
+  return { ...canonicalScenario({ ...scenario, actions: [] }), actions };
 }
 
 function checksumOf(packed: string): string {
@@ -100,7 +121,9 @@ function checksumOf(packed: string): string {
 /** JSON needs no character beyond ASCII: the others are written as \uXXXX. */
 function asciiBytes(json: string): Uint8Array {
   const ascii = json.replace(/[^ -~]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
-  return Uint8Array.from(ascii, (character) => character.charCodeAt(0));
+  const bytes = new Uint8Array(ascii.length);
+  for (let at = 0; at < ascii.length; at++) bytes[at] = ascii.charCodeAt(at);
+  return bytes;
 }
 
 /** Reads what stands after the address, `#` included. Whatever it is, the outcome is a link or a sentence. */

@@ -77,7 +77,7 @@ export class LogicalClocks {
 
   private row(step: number): Int32Array {
     const from = (step % ROWS) * this.width;
-    return (this.chunks[Math.floor(step / ROWS)] as Int32Array).subarray(from, from + this.width);
+    return this.chunkOf(step).subarray(from, from + this.width);
   }
 
   private grow(): void {
@@ -88,18 +88,27 @@ export class LogicalClocks {
     if (address === null) return;
     let place = addresses.indexOf(address);
     if (place < 0) place = addresses.push(address) - 1;
-    const row = this.row(step);
-    const own = latest[place];
-    if (own !== undefined) row.set(this.row(own));
-    const told = index.toldBy(step);
-    if (told !== null) {
-      const teller = this.row(told);
-      for (let at = 0; at < width; at++)
-        if ((teller[at] as number) > (row[at] as number)) row[at] = teller[at] as number;
-    }
-    row[0] = (row[0] as number) + 1;
-    row[1 + place] = (row[1 + place] as number) + 1;
+    // Rows are read in place: an object for each of them would take five times as long.
+    const rows = this.chunkOf(step);
+    const from = (step % ROWS) * width;
+    this.takeIn(rows, from, latest[place] ?? null);
+    this.takeIn(rows, from, index.toldBy(step));
+    rows[from] = (rows[from] as number) + 1;
+    rows[from + 1 + place] = (rows[from + 1 + place] as number) + 1;
     latest[place] = step;
+  }
+
+  /** Raises a row to what an earlier event knew. */
+  private takeIn(rows: Int32Array, from: number, earlier: number | null): void {
+    if (earlier === null) return;
+    const known = this.chunkOf(earlier);
+    const start = (earlier % ROWS) * this.width;
+    for (let at = 0; at <= this.addresses.length; at++)
+      rows[from + at] = Math.max(rows[from + at] as number, known[start + at] as number);
+  }
+
+  private chunkOf(step: number): Int32Array {
+    return this.chunks[Math.floor(step / ROWS)] as Int32Array;
   }
 }
 

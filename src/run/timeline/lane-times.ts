@@ -19,9 +19,7 @@ export class LaneTimes {
     for (; this.seen <= index.steps; this.seen++) {
       const host = index.server(this.seen);
       if (host === null) continue;
-      const own = times.get(host) ?? [];
-      times.set(host, own);
-      own.push(index.atUs(this.seen));
+      if (times.get(host)?.push(index.atUs(this.seen)) === undefined) times.set(host, [index.atUs(this.seen)]);
     }
     return this;
   }

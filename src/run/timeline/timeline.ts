@@ -11,7 +11,7 @@ import type {
 } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import { type Monitor, type MonitorMark, openMonitor } from '../../engine/safety/monitor.ts';
-import { asListed, doneOf, takenActions } from '../../engine/simulation/plan.ts';
+import { doneOf, listedActions, takenActions } from '../../engine/simulation/plan.ts';
 import { resolveCauses } from './causes.ts';
 import {
   arrivedFrom,
@@ -337,7 +337,7 @@ export class Timeline {
 
   /** The actions that were taken up to and including a step; one that is repeated from its first time on. */
   actionsUntil(step: number): ClusterPlacedAction[] {
-    return asListed(this.takenUntil(step));
+    return listedActions(this.segmentOf(step).engine.plan, this.worldAt(step).actionsDone);
   }
 
   private takenUntil(step: number): ClusterPlacedAction[] {

@@ -7,7 +7,7 @@ import type {
   FinishedOperation,
   World,
 } from '../../engine/cluster/types.ts';
-import { asListed, doneOf, planOf, takenActions } from '../../engine/simulation/plan.ts';
+import { doneOf, listedActions, planOf, takenActions } from '../../engine/simulation/plan.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
 import { hasEntry } from './replication.ts';
@@ -37,7 +37,7 @@ export function replanned(
 
 /** What is left of the plan when somebody acts, as in a what-if: only what is being repeated goes on. */
 export function takenOver(outset: Outset): Outset {
-  const begun = new Set(asListed(takenActions(planOf(outset.spec.actions), outset.world.actionsDone)));
+  const begun = new Set(listedActions(planOf(outset.spec.actions), outset.world.actionsDone));
   return replanned(outset, (placed) => begun.has(placed));
 }
 
