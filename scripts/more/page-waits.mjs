@@ -2,7 +2,6 @@
 // A word after it chooses one part:
 //
 //   start     a first visit with the processor slowed down four times
-//   answers   from a key or a click until something is to be seen, the first time that it is asked for
 //   tasks     the longest task of the main thread in a run of 160,000 events, act by act
 //   search    from the last key until the first hits, in a run of a million events
 //
@@ -51,14 +50,11 @@ const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 const tell = (what, figure) => console.log(`  ${what.padEnd(58)}${figure}`);
 const newPage = (width, height) => browser.newPage({ viewport: { width, height } });
 
-/** In the page: the time of the frame that follows the one in which the selector first fits, or the words change. */
+/** In the page: the time of the frame that follows the one in which the selector first fits. */
 function shown(selector) {
-  const words = () => document.querySelector('#root').textContent;
-  const before = selector === null && words();
   return new Promise((resolve) => {
     const look = () => {
-      const isThere = selector === null ? words() !== before : document.querySelector(selector) !== null;
-      requestAnimationFrame(isThere ? () => resolve(performance.now()) : look);
+      requestAnimationFrame(document.querySelector(selector) === null ? look : () => resolve(performance.now()));
     };
     look();
   });
@@ -109,43 +105,12 @@ async function opened(hash = '') {
   return page;
 }
 
-/** From the last key or press of a deed until the selector fits. */
-async function timed(page, deed, selector = null) {
-  await page.evaluate(() => {
-    for (const type of ['keydown', 'pointerup', 'input'])
-      addEventListener(type, (event) => (window.askedMs = event.timeStamp), true);
-  });
+/** From the last letter of a deed until the selector fits. */
+async function timed(page, deed, selector) {
+  await page.evaluate(() => addEventListener('input', (event) => (window.askedMs = event.timeStamp), true));
   const seen = page.evaluate(shown, selector);
   await deed();
   return `${Math.round((await seen) - (await page.evaluate(() => window.askedMs)))} ms`;
-}
-
-async function answers() {
-  const page = await opened('#/scene/split-vote');
-  const [key, click] = [(name) => () => page.keyboard.press(name), (what) => () => page.locator(what).first().click()];
-  const panel = (title) => click(`.panel-row button:text-is("${title}")`);
-  const toQuestions = () => click('.topbar a[href="#/practise"]')().then(click('.place a[href$="questions"]'));
-  for (const [what, deed, selector, end] of [
-    ['→ in a scene', key('ArrowRight'), null, key('ArrowRight')],
-    ['← in a scene', key('ArrowLeft'), null],
-    ['the menu of a server', click('[data-server="2"]'), '[role=menu]', key('Escape')],
-    ['the menu More', click('.topbar [aria-haspopup]'), '[role=menu]', key('Escape')],
-    ['Find or do', key('Control+k'), 'dialog[open] [role=option]', key('Escape')],
-    ['the panel Logs', panel('Logs'), '.region-logs svg, .region-logs table', panel('Logs')],
-    ['the panel Space and time', panel('Space and time'), '.st-view svg', panel('Space and time')],
-    ['the panel Events', panel('Events'), '.event-row', panel('Events')],
-    ['the panel Details', panel('Details'), '.inspector', panel('Details')],
-    ['Practise', click('.topbar a[href="#/practise"]'), '.place h1', click('.place a[href$="questions"]')],
-    ['a question of a scene', click('.place .primary'), '.headline', toQuestions],
-    ['the next one', click('.place .primary'), '.headline', toQuestions],
-    ['a random question', click('.place .primary'), '.headline'],
-  ]) {
-    tell(what, await timed(page, deed, selector));
-    await rest(400);
-    await end?.();
-    await rest(800);
-  }
-  await page.close();
 }
 
 /** A thousand commands a second. */
@@ -279,7 +244,7 @@ async function search() {
 
 const [host, browser] = await Promise.all([slowHost(), startChromium()]);
 try {
-  for (const [name, part] of Object.entries({ start, answers, tasks, search })) {
+  for (const [name, part] of Object.entries({ start, tasks, search })) {
     if (process.argv.length > 2 && !process.argv.includes(name)) continue;
     console.log(name);
     await part();

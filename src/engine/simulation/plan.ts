@@ -107,7 +107,7 @@ export function doneOf<O>(plan: Plan<O>, taken: readonly PlacedAction<O>[]): Act
   const isTaken = new Set(taken.slice(same));
   const count = (list: readonly PlacedAction<O>[]): number => list.filter((placed) => isTaken.has(placed)).length;
   return {
-    byTime: same + count(plan.byTime.slice(same)),
+    byTime: same + (isTaken.size === 0 ? 0 : count(plan.byTime.slice(same))),
     byStep: count(plan.byStep),
     matches: plan.byEvent.map((placed) => (isTaken.has(placed) ? placed.place.when.nth : 0)),
     taken: plan.byEvent.map((placed) => isTaken.has(placed)),

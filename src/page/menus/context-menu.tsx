@@ -186,19 +186,22 @@ function usePlaced(request: MenuRequest, isSmall: boolean, path: readonly string
   return menu;
 }
 
+/** The sides of a box are read thousands of times, and a DOMRect answers slowly. */
+const plain = ({ left, right, top, bottom }: DOMRect) => ({ left, right, top, bottom });
+
 /** The place near the thing at which its menu covers least. To cover something costs as much as a long way. */
 function freeCorner(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest['at'] {
   const { offsetWidth: width, offsetHeight: height } = menu;
-  const thing = beside?.getBoundingClientRect() ?? new DOMRect(at.x, at.y, 1, 1);
+  const thing = plain(beside?.getBoundingClientRect() ?? new DOMRect(at.x, at.y, 1, 1));
   const others = [...document.querySelectorAll(KEPT_FREE)]
     .filter((other) => !menu.contains(other))
     // Where something has to be covered, let it be neither the picture nor its headline.
-    .map((other) => ({ box: other.getBoundingClientRect(), weight: other.matches('svg *, h2') ? 3 : 0.3 }))
-    .filter(({ box }) => box.width > 1);
+    .map((other) => ({ box: plain(other.getBoundingClientRect()), weight: other.matches('svg *, h2') ? 3 : 0.3 }))
+    .filter(({ box }) => box.right - box.left > 1);
   let best = { ...at, cost: Infinity };
   for (let x = MARGIN; x + width + MARGIN <= innerWidth; x += MARGIN) {
     for (let y = MARGIN; y + height + MARGIN <= innerHeight; y += MARGIN) {
-      const gapTo = (box: DOMRect): number =>
+      const gapTo = (box: typeof thing): number =>
         Math.max(box.left - x - width, x - box.right, box.top - y - height, y - box.bottom);
       const offCentre = Math.hypot(x + width / 2 - at.x, y + height / 2 - at.y);
       let cost = gapTo(thing) < MARGIN ? Infinity : gapTo(thing) + offCentre / 4;

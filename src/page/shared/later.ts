@@ -2,7 +2,7 @@ import { type ComponentType, createElement, type FunctionComponent, useEffect, u
 import { loadMessages } from '../../texts/index.ts';
 import { loadEngine } from '../state/engine.ts';
 import { appStore } from '../state/hooks.ts';
-import { keepTrying, type Thing, useMissing } from '../state/missing.ts';
+import { awaited, keepTrying, type Thing, useMissing } from '../state/missing.ts';
 import { Coming, ComingDrawn, Missing, Part } from './part.tsx';
 
 /**
@@ -28,7 +28,7 @@ export function later<P extends object>(
   const Waiting = ({ onLoaded }: { readonly onLoaded: () => void }) => {
     useEffect(() => {
       loading ??= keepTrying(thing, loadAll);
-      void loading.then(onLoaded);
+      void (hasPlace || thing === 'window' ? awaited(loading) : loading).then(onLoaded);
     }, [onLoaded]);
     const isMissing = useMissing(({ things }) => things.has(loadAll));
     return hasPlace && isMissing ? createElement(Missing, { thing }) : createElement(Fallback);

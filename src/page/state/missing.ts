@@ -114,9 +114,21 @@ export class NotLoaded extends Error {
   }
 }
 
+let waiting = 0;
+
+/** Shows at once, by a line at the top of the page, that something is on its way. */
+export function awaited<T>(loading: Promise<T>): Promise<T> {
+  const count = (more: number): void => {
+    waiting += more;
+    document.documentElement.toggleAttribute('data-awaited', waiting > 0);
+  };
+  count(1);
+  return loading.finally(() => count(-1));
+}
+
 /** Names what a person asked for, should it not come. Nobody has to catch that: src/page/start/later.ts tells it. */
 export function naming<T>(thing: Thing, loading: Promise<T>): Promise<T> {
-  return loading.catch((error: unknown) => {
+  return awaited(loading).catch((error: unknown) => {
     throw new NotLoaded(thing, error);
   });
 }

@@ -16,8 +16,8 @@ export interface EntryFact {
 
 /** Every entry that was ever in a log, found by (index, term). */
 export class SeenEntries {
-  private readonly heads: (EntryFact | null)[] = [];
-  private readonly journal: EntryFact[] = [];
+  private heads: (EntryFact | null)[] = [];
+  private journal: EntryFact[] = [];
 
   get count(): number {
     return this.journal.length;
@@ -46,8 +46,8 @@ export class SeenEntries {
 
   copy(): SeenEntries {
     const copy = new SeenEntries();
-    for (const head of this.heads) copy.heads.push(head);
-    for (const fact of this.journal) copy.journal.push(fact);
+    copy.heads = this.heads.slice();
+    copy.journal = this.journal.slice();
     return copy;
   }
 }

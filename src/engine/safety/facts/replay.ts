@@ -40,8 +40,8 @@ const UNKNOWN: CommandResult = { ok: true, value: null };
 /** What the log makes of every entry and every key, whatever servers say. Index 1 is at place 0. */
 export class Replay {
   /** Null where it explains no answer: only the state machine after it is known, or its result belongs to another. */
-  private readonly entries: (Entry | null)[] = [];
-  private readonly results: CommandResult[] = [];
+  private entries: (Entry | null)[] = [];
+  private results: CommandResult[] = [];
   private readonly keys = new Map<string, { last: Version }>();
 
   get count(): number {
@@ -86,8 +86,8 @@ export class Replay {
 
   copy(): Replay {
     const copy = new Replay();
-    for (const entry of this.entries) copy.entries.push(entry);
-    for (const result of this.results) copy.results.push(result);
+    copy.entries = this.entries.slice();
+    copy.results = this.results.slice();
     for (const [key, { last }] of this.keys) copy.keys.set(key, { last });
     return copy;
   }
@@ -191,7 +191,7 @@ const KEPT = 64;
 export class Machines {
   readonly rules: MachineRules;
   /** What is applied at index 1 is at place 0; null where that is not known any more. */
-  private readonly commands: (Command | null)[] = [];
+  private commands: (Command | null)[] = [];
   /** By index. */
   private readonly known = new Map<number, Machine>();
 
@@ -244,7 +244,7 @@ export class Machines {
 
   copy(): Machines {
     const copy = new Machines(this.rules);
-    for (const command of this.commands) copy.commands.push(command);
+    copy.commands = this.commands.slice();
     for (const [index, machine] of this.known) copy.known.set(index, machine);
     return copy;
   }

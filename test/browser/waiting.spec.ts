@@ -1,0 +1,100 @@
+import type { Page } from '@playwright/test';
+import { en } from '../../src/texts/en/index.ts';
+import { zhHans } from '../../src/texts/zh-Hans/index.ts';
+import { expect, test } from './fixture.ts';
+import { openScene } from './raftlight.ts';
+
+/**
+ * Nobody waits for the network to see an answer: the tests hold back every file that is asked for. They also print how many
+ * milliseconds each answer takes, which means something only with `--workers 1` on a quiet machine.
+ */
+
+test.use({ viewport: { width: 1920, height: 1080 } });
+
+/** Holds back the files that fit, until the function that it returns is called. */
+async function holdBack(page: Page, files: string): Promise<() => void> {
+  let letGo = (): void => undefined;
+  const isLetGo = new Promise<void>((resolve) => {
+    letGo = resolve;
+  });
+  await page.route(files, (route) => isLetGo.then(() => route.continue()));
+  return letGo;
+}
+
+test('the first sentence stands before the program has come, in the language of the visitor', async ({ page }) => {
+  const letGo = await holdBack(page, '**/assets/*.js');
+  const sentence = page.locator('.first-hint:visible');
+  await page.goto('./?l=zh-Hans', { waitUntil: 'commit' });
+  await expect(sentence).toHaveText(zhHans.shell.hint('S1').replace('S1', await leaderNamedIn(page)));
+  await page.goto('./#/scene/split-vote', { waitUntil: 'commit' });
+  await expect(page.locator('#early')).toHaveCSS('position', 'fixed');
+  await expect(sentence).toHaveCount(0);
+  await page.goto('about:blank');
+  await page.goto('./', { waitUntil: 'commit' });
+  const leader = await leaderNamedIn(page);
+  await expect(sentence).toHaveText(en.shell.hint(leader));
+  letGo();
+  await expect(page.locator('main .first-hint')).toContainText(en.shell.hint(leader));
+  await expect(page.locator('#early')).toHaveCount(0);
+});
+
+async function leaderNamedIn(page: Page): Promise<string> {
+  return /S\d/.exec((await page.locator('#early > :lang(en)').textContent()) ?? '')?.[0] ?? '';
+}
+
+/** In the page: from the next key or click until the frame after the one in which the selector fits, or the words change. */
+function untilShown(selector: string | null): Promise<number> {
+  const before = document.body.textContent;
+  let askedMs = 0;
+  for (const type of ['keydown', 'pointerup']) addEventListener(type, (event) => (askedMs = event.timeStamp), true);
+  return new Promise((resolve) => {
+    const look = (): void => {
+      const isThere = selector === null ? document.body.textContent !== before : document.querySelector(selector);
+      requestAnimationFrame(isThere && askedMs > 0 ? () => resolve(performance.now() - askedMs) : look);
+    };
+    look();
+  });
+}
+
+type Deed = () => Promise<void>;
+
+test('keys, menus, panels and a practice question show something at once', async ({ page }) => {
+  const loadedAhead = page.waitForResponse(/practise-place.*\.js/);
+  await openScene(page, '#/scene/split-vote');
+  await loadedAhead;
+  await page.waitForLoadState('networkidle');
+  const letGo = await holdBack(page, '**/assets/*.js');
+  const key = (name: string) => () => page.keyboard.press(name);
+  const click = (what: string) => () => page.locator(what).first().click();
+  const panel = (title: string) => click(`.panel-row button:text-is("${title}")`);
+  const times: string[] = [];
+  const measure = async (what: string, deed: Deed, selector: string | null, end?: Deed): Promise<void> => {
+    const seen = page.evaluate(untilShown, selector);
+    await deed();
+    times.push(`${what}: ${Math.round(await seen)} ms`);
+    await end?.();
+  };
+  await measure('→ in a scene', key('ArrowRight'), null, key('ArrowRight'));
+  await measure('← in a scene', key('ArrowLeft'), null);
+  await measure('the menu of a server', click('[data-server="2"]'), '[role=menu]', key('Escape'));
+  await measure('the menu More', click('.topbar [aria-haspopup]'), '[role=menu]', key('Escape'));
+  await measure('Find or do', key('Control+k'), 'dialog[open] [role=option]', key('Escape'));
+  for (const [title, selector] of [
+    ['Logs', '.region-logs svg, .region-logs table'],
+    ['Space and time', '.st-view svg'],
+    ['Events', '.event-row'],
+    ['Details', '.inspector'],
+  ] as const)
+    await measure(`the panel ${title}`, panel(title), selector, panel(title));
+  const toQuestions = click('.place a[href$="questions"]');
+  await measure('Practise', click('.topbar a[href="#/practise"]'), '.place h1', toQuestions);
+  await measure('the sign that a question is on its way', click('.place .primary'), '[data-awaited]');
+  letGo();
+  await expect(page.locator('.headline')).toBeVisible();
+  await expect(page.locator('[data-awaited]')).toHaveCount(0);
+  for (const what of ['a question of a scene', 'a random question']) {
+    await click('.topbar a[href="#/practise"]')().then(toQuestions);
+    await measure(what, click('.place .primary'), '.headline');
+  }
+  console.log(times.join('\n'));
+});
