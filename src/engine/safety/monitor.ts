@@ -79,7 +79,8 @@ export class Monitor {
         noteClocks(run.hosts, this.atUs, hasJumped(before, after, this.atUs), this.facts);
     }
     if (after !== null) {
-      for (const envelope of sent) {
+      for (let nth = 0; nth < sent.length; nth++) {
+        const envelope = sent[nth] as (typeof sent)[number];
         // No rule is about a leader's requests, and most messages are requests.
         if (envelope.message.type !== 'AppendEntriesRequest') this.checkSent(envelope, after);
       }
@@ -174,7 +175,8 @@ export class Monitor {
 
   private checkSent(envelope: ClusterRun['record']['sent'][number], sender: ClusterHost): void {
     const { facts, report } = this;
-    for (const { name, checkSent } of this.checks.sent) {
+    for (let nth = 0; nth < this.checks.sent.length; nth++) {
+      const { name, checkSent } = this.checks.sent[nth] as Checks['sent'][number];
       this.checking = name;
       checkSent(envelope, sender, facts, report);
     }

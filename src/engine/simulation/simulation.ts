@@ -287,10 +287,12 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
   private honour(address: Address, effects: readonly SimEffect<M, N>[]): void {
     let persisted: D | null = null;
     let waiting: { to: Address; message: M }[] | null = null;
-    for (const effect of effects) {
+    // Loops that run in every step count by hand: before the compiler helps, iterators make a first run 8 % slower.
+    for (let nth = 0; nth < effects.length; nth++) {
+      const effect = effects[nth] as SimEffect<M, N>;
       switch (effect.type) {
         case 'Send':
-          if (waiting === null && this.host(address).writes.length > 0 && this.settings.sendsWaitForDisk) waiting = [];
+          if (waiting === null && this.settings.sendsWaitForDisk && this.host(address).writes.length > 0) waiting = [];
           if (effect.leaves !== undefined) this.sendEarly(address, effect);
           else if (waiting !== null) waiting.push(effect);
           else this.launch(address, effect.to, effect.message);
