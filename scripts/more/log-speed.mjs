@@ -2,7 +2,7 @@
 // for how long it does not answer meanwhile. `log-speed 100000` takes another number of lines. Figures, no assertions.
 //
 // The logs are those of test/tools/diagnose/logs/etcd-restarts, again and again with later times and higher terms: once with
-// hours of ordinary lines between the incidents, and once without.
+// hours of ordinary lines between the incidents, and once without. The third logs tell only of elections.
 import { createWriteStream, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -17,27 +17,47 @@ const lineCount = Number(process.argv[2] ?? 1_000_000);
 const INCIDENT_MS = 45_000;
 const TERMS = 7;
 
-/** One log for each server; `quiet` ordinary lines, one a second, follow each incident. */
-async function writeLogs(quiet) {
+const SAMPLES = readdirSync(SAMPLE).map((name) => readFileSync(`${SAMPLE}/${name}`, 'utf8').trim().split('\n'));
+const START_MS = Date.parse(JSON.parse(SAMPLES[0][0]).ts);
+
+/** One log for each server. `roundOf` gives the lines that a server writes in a round. */
+async function writeLogs(roundOf) {
   rmSync(FOLDER, { recursive: true, force: true });
   mkdirSync(FOLDER, { recursive: true });
-  const names = readdirSync(SAMPLE);
-  for (const name of names) {
-    const sample = readFileSync(`${SAMPLE}/${name}`, 'utf8').trim().split('\n');
-    const startMs = Date.parse(JSON.parse(sample[0]).ts);
-    const file = createWriteStream(`${FOLDER}/${name}`);
-    for (let lines = 0, round = 0; lines < lineCount / names.length; lines += sample.length + quiet, round++) {
-      const laterMs = round * (INCIDENT_MS + quiet * 1000);
-      const incident = sample.map((line) => later(line, laterMs, round * TERMS));
-      const rest = Array.from({ length: quiet }, (_, nth) =>
-        ordinaryLine(startMs + laterMs + INCIDENT_MS + nth * 1000, nth),
-      );
-      const hasRoom = file.write(`${[...incident, ...rest].join('\n')}\n`);
-      if (!hasRoom) await new Promise((go) => file.once('drain', go));
+  const files = SAMPLES.map((_, server) => createWriteStream(`${FOLDER}/n${server + 1}.log`));
+  for (let lines = 0, round = 0; lines < lineCount; round++) {
+    for (const [server, file] of files.entries()) {
+      const written = roundOf(server, round);
+      lines += written.length;
+      if (!file.write(`${written.join('\n')}\n`)) await new Promise((go) => file.once('drain', go));
     }
-    await new Promise((go) => file.end(go));
   }
-  return names.map((name) => `${FOLDER}/${name}`);
+  await Promise.all(files.map((file) => new Promise((go) => file.end(go))));
+  return files.map(({ path }) => path);
+}
+
+/** `quiet` ordinary lines, one a second, follow each incident. */
+const incidents = (quiet) => (server, round) => {
+  const laterMs = round * (INCIDENT_MS + quiet * 1000);
+  const incident = SAMPLES[server].map((line) => later(line, laterMs, round * TERMS));
+  const rest = Array.from({ length: quiet }, (_, nth) =>
+    ordinaryLine(START_MS + laterMs + INCIDENT_MS + nth * 1000, nth),
+  );
+  return [...incident, ...rest];
+};
+
+const IDS = ['b71f75320dc06a6c', 'cc4a03f30001902d', '23284278a2d8a0e6'];
+
+/** No server reaches another one, and each starts one election after the other. */
+function lostElections(server, round) {
+  const [id, ts] = [IDS[server], new Date(START_MS + round * 1500 + server * 300).toISOString()];
+  const asks = (peer) => `[logterm: 1, index: 3] sent MsgVote request to ${peer} at term ${round + 2}`;
+  return [
+    `is starting a new election at term ${round + 1}`,
+    `became candidate at term ${round + 2}`,
+    `received MsgVoteResp from ${id} at term ${round + 2}`,
+    ...IDS.filter((peer) => peer !== id).map(asks),
+  ].map((text) => `{"level":"info","ts":"${ts}","caller":"raft/raft.go:706","msg":"${id} ${text}"}`);
 }
 
 function later(line, ms, terms) {
@@ -92,8 +112,8 @@ function isBelow(id, ancestor) {
   return false;
 }
 
-async function bench(label, quiet) {
-  const files = await writeLogs(quiet);
+async function bench(label, roundOf) {
+  const files = await writeLogs(roundOf);
   const browser = await startChromium();
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   await page.goto(`${pathToFileURL(resolve(PAGE)).href}#/diagnose`);
@@ -117,6 +137,7 @@ async function bench(label, quiet) {
   await browser.close();
 }
 
-await bench('an incident every hour', 3600);
-await bench('one incident after the other', 0);
+await bench('an incident every hour', incidents(3600));
+await bench('one incident after the other', incidents(0));
+await bench('one lost election after the other', lostElections);
 rmSync(FOLDER, { recursive: true, force: true });

@@ -51,6 +51,7 @@ export const logsWindow = {
   notRunning: 'not running',
   /** Where the logs do not show how long a cut lasted. */
   endUnknown: 'end unknown',
+  counted: 'only counted',
   unknown: 'unknown',
   noLog: 'no log',
   cutOff: 'cut off',

@@ -229,6 +229,13 @@ const summary = {
     '{file}: none of its {lines} {lines:line|lines} says anything about Raft. Logs of etcd, Consul, Nomad, Vault, rqlite and Kafka (KRaft) are understood. Archives such as .zip have to be unpacked first.',
 } as const;
 
+const counted = {
+  times: 'These logs are too long to be told in full. For {duration} in all, the report only counts what they say.',
+  elections: 'In that time the servers started {elections} {elections:election|elections} and won {won}.',
+  starts: 'Their processes started {starts} {starts:time|times}.',
+  longest: 'The longest search for a leader that ended in that time took {duration}.',
+} as const;
+
 /** The report about the logs of a real cluster. */
 export const clusterLogs = {
   found,
@@ -240,6 +247,7 @@ export const clusterLogs = {
   elections,
   losses,
   slow,
+  counted,
   violations,
   summary,
 } as const;

@@ -45,6 +45,7 @@ export const logsWindow = {
   noLeader: '没有领导者',
   notRunning: '未运行',
   endUnknown: '何时恢复未知',
+  counted: '只做了计数',
   unknown: '未知',
   noLog: '没有日志',
   cutOff: '失去联系',

@@ -63,6 +63,7 @@ function wrongOf(finding: LogFinding, truth: Truth): string | null {
     case 'neverLed':
     case 'complaint':
     case 'clockMeasured':
+    case 'counted':
       return null;
     default:
       return finding.servers.every((server) => isTrouble(server, finding, truth)) ? null : finding.type;

@@ -121,8 +121,25 @@ type ProcessFact =
   | { readonly type: 'timeoutSet'; readonly timeoutUs: number }
   | { readonly type: 'complaint'; readonly what: Complaint }
   | SlowFact
+  /** For so long from here on, the lines of all servers were only counted. */
+  | ({ readonly type: 'counted'; readonly lengthUs: number } & Readonly<Count>)
   /** The server measured that its clock and the one of the peer differ by this much. */
   | { readonly type: 'clockDiffers'; readonly peer: ServerKey; readonly byUs: number };
+
+/** What lines say that were only counted. `longestUs`: the longest search for a leader that ended in them. */
+export type Count = Record<'elections' | 'won' | 'leadersFound' | 'starts' | 'longestUs', number>;
+
+export function sumOf(counts: readonly Count[]): Count {
+  const sum = (name: keyof Count): number => counts.reduce((all, count) => all + count[name], 0);
+  const longestUs = counts.reduce((most, count) => Math.max(most, count.longestUs), 0);
+  return {
+    elections: sum('elections'),
+    won: sum('won'),
+    leadersFound: sum('leadersFound'),
+    starts: sum('starts'),
+    longestUs,
+  };
+}
 
 /** `dataLost`: its disk lacks what it had. `damaged`: it cannot read it. `shutDown`: in good order, for whatever reason. */
 export type EndReason = 'diskFull' | 'killed' | 'outOfMemory' | 'removed' | 'dataLost' | 'damaged' | 'shutDown';

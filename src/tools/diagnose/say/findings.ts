@@ -52,6 +52,8 @@ export function findingText(finding: LogFinding, speaker: Speaker): string {
       const by = durationText(finding.byUs);
       return fill(found[finding.type], { server: name(finding.server), peer: name(finding.peer), by });
     }
+    case 'counted':
+      return countedText(finding, texts);
     case 'startedAgain':
     case 'outsider':
       return fill(found[finding.type], { server: name(finding.server) });
@@ -61,6 +63,17 @@ export function findingText(finding: LogFinding, speaker: Speaker): string {
 }
 
 type Of<Type extends LogFinding['type']> = Extract<LogFinding, { readonly type: Type }>;
+
+function countedText({ times, elections, won, starts, longestUs }: Of<'counted'>, texts: Texts): string {
+  const { counted } = texts.clusterLogs;
+  const duration = durationText(times.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0));
+  return [
+    fill(counted.times, { duration }),
+    fill(counted.elections, { elections, won }),
+    ...(starts > 0 ? [fill(counted.starts, { starts })] : []),
+    ...(longestUs > 0 ? [fill(counted.longest, { duration: durationText(longestUs) })] : []),
+  ].join(texts.betweenSentences);
+}
 
 type TroubleFinding = Extract<LogFinding, { readonly servers: unknown; readonly peers: unknown }>;
 
@@ -129,8 +142,8 @@ export function lengthText(change: LeaderChange, endUs: number, texts: Texts): s
   const least = durationText(leastUs);
   if (latestUs === null || (before === null && earliestUs === fromUs))
     return leastUs < BRIEF_US ? lengths.unknown : fill(lengths.atLeast, { least });
-  if (mostUs - leastUs < ABOUT_US) return least;
   const most = durationText(mostUs);
+  if (mostUs - leastUs < ABOUT_US || most === least) return least;
   if (leastUs < BRIEF_US) return fill(lengths.atMost, { most });
   return fill(lengths.between, { least: /^\S+ s$/.test(most) ? least.replace(/ s$/, '') : least, most });
 }

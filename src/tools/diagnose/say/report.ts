@@ -112,9 +112,9 @@ export function alarmsOf(report: LogReport): LogFinding[] {
     // A server that is removed goes on for a moment.
     if (finding.type === 'complaint')
       return finding.what !== 'removedPeer' || (finding.toUs ?? 0) - finding.fromUs > 5 * report.timeoutUs;
-    return finding.type === 'outsider' && report.reigns.length === 0;
+    return finding.type === 'counted' || (finding.type === 'outsider' && report.reigns.length === 0);
   };
-  const rankOf = ({ type }: LogFinding): number => (type === 'complaint' ? 0 : 1);
+  const rankOf = ({ type }: LogFinding): number => (type === 'complaint' ? 0 : type === 'counted' ? -1 : 1);
   return report.findings
     .filter(isAlarm)
     .sort((a, b) => rankOf(a) - rankOf(b))

@@ -120,6 +120,7 @@ export function LanesDrawing({
       widest: { fromUs: finding.earliestUs - startUs, toUs: (finding.latestUs ?? toUs) - startUs },
     }));
   }, [report]);
+  const counted = useMemo(() => countedTimes(report), [report]);
   const widest = gaps.map((gap) => gap.widest);
   const drawn = useMemo(() => {
     const story = { ...lanes, laneChanges: changesInSight(frame, lanes.laneChanges) };
@@ -148,6 +149,12 @@ export function LanesDrawing({
           </text>
         ))}
         {drawn}
+        <path className="diagnose-counted" d={barsPath(frame, counted)} />
+        {headingsOf(frame, counted, () => logsWindow.counted).map(({ x, text }) => (
+          <text key={x} className="diagnose-tick" x={x} y={(frame.bottom + 24) / 2}>
+            {text}
+          </text>
+        ))}
         {unknownEnds(frame, report, endUs).map(({ x, y }) => (
           <text key={`${x} ${y}`} className="diagnose-unknown-end" x={Math.min(x + 6, frame.right - ROOM)} y={y + 4.5}>
             {logsWindow.endUnknown}
@@ -171,6 +178,12 @@ export function LanesDrawing({
       ))}
     </g>
   );
+}
+
+/** What each server was is not known where lines were only counted. */
+function countedTimes({ findings, fromUs: startUs }: LogReport): TimeSpan[] {
+  const times = findings.flatMap((finding) => (finding.type === 'counted' ? finding.times : []));
+  return times.map(({ fromUs, toUs }) => ({ fromUs: fromUs - (startUs ?? 0), toUs: toUs - (startUs ?? 0) }));
 }
 
 /** Where cuts are drawn until the next contact although they may have ended before. Cuts lie between neighbouring lanes. */

@@ -1,7 +1,7 @@
 import { boundOf, CLOSE_US } from '../evidence/clocks.ts';
 import { type ClusterEvent, is, takes, within } from '../evidence/events.ts';
 import type { Evidence } from '../evidence/evidence.ts';
-import { placesOf, type ServerKey } from '../recording.ts';
+import { placesOf, type ServerKey, sumOf } from '../recording.ts';
 import type { LostElections } from './lost-elections.ts';
 import type { FindingDetail, LogFinding } from './report.ts';
 import { hasEnded, type Trouble } from './troubles.ts';
@@ -20,6 +20,7 @@ export function findingsFrom(
     ...groupsOf(troubles.filter((one) => !isOnlyStart(one))).flatMap((group) => troubleFindings(group, changes)),
     ...lost.filter(matters).map((elections) => lostFinding(elections, evidence)),
     ...complaintsOf(evidence),
+    ...countedIn(evidence),
     ...evidence.events.flatMap(toldOutright(evidence)),
     ...slownessOf(evidence),
     ...clockFindings(evidence),
@@ -139,6 +140,13 @@ function complaintsOf({ events }: Evidence): LogFinding[] {
     const servers = [...new Set(lines.map(({ server }) => server))];
     return findingAt({ type: 'complaint', what, servers }, lines[0], lines.at(-1));
   });
+}
+
+function countedIn({ events }: Evidence): LogFinding[] {
+  const lines = events.filter((event) => is(event, 'counted'));
+  const times = lines.map(({ us, fact }) => ({ fromUs: us, toUs: us + fact.lengthUs }));
+  const finding = findingAt({ type: 'counted', times, ...sumOf(lines.map(({ fact }) => fact)) }, lines[0]);
+  return lines.length === 0 ? [] : [{ ...finding, toUs: times.at(-1)?.toUs ?? null }];
 }
 
 /** Slow disks, late heartbeats and the like come by the dozen: one finding for each server and kind. */

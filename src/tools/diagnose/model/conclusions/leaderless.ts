@@ -23,7 +23,14 @@ export interface Search extends Stretch {
  * When each server looked for a leader. Such a server writes a line every few election timeouts, so each line proves only
  * the time until the next one is due: where lines are missing, the times become shorter, and never wrong.
  */
-export function searchesIn({ logs, timeoutUs, missing }: Evidence, reigns: readonly Reign[]): Search[] {
+export function searchesIn({ logs, events, timeoutUs, missing }: Evidence, reigns: readonly Reign[]): Search[] {
+  const inVain = events.filter((event) => is(event, 'counted')).filter(({ fact }) => fact.leadersFound === 0);
+  /** Where lines were only counted, and none of them found a leader, no time passes for a search. */
+  const waitOf = (fromUs: number, toUs: number): number =>
+    inVain.reduce(
+      (left, { us, fact }) => left - Math.max(0, Math.min(toUs, us + fact.lengthUs) - Math.max(fromUs, us)),
+      toUs - fromUs,
+    );
   const searches: Search[] = [];
   for (const [server, log] of logs) {
     let open: Search | null = null;
@@ -31,7 +38,10 @@ export function searchesIn({ logs, timeoutUs, missing }: Evidence, reigns: reado
       const isFound = is(event, 'leaderKnown') || takes(event, 'leader');
       if (!isFound && !is(event, 'role', 'electionTimeout', 'started', 'quorumLost', 'voteAsked', 'voteGranted'))
         continue;
-      if (open !== null && !goesOn(open.last, event, timeoutUs, missing.noneNear(event.us, event.us))) open = null;
+      const waitUs = waitOf(open?.toUs ?? event.us, event.us);
+      // Before and after such lines, a server may wait once each.
+      const isWhole = missing.noneNear(event.us, event.us) || waitUs < event.us - (open?.toUs ?? 0);
+      if (open !== null && !goesOn(open.last, event, waitUs, timeoutUs, isWhole)) open = null;
       // A voter need not write that its candidate has won.
       if (
         open !== null &&
@@ -70,8 +80,7 @@ function hasFound(first: ClusterEvent, log: Lines, nth: number): boolean {
 }
 
 /** Whether the server had no leader between two of its lines. */
-function goesOn(last: ClusterEvent, event: ClusterEvent, timeoutUs: number, isWhole: boolean): boolean {
-  const waitUs = event.us - last.us;
+function goesOn(last: ClusterEvent, event: ClusterEvent, waitUs: number, timeoutUs: number, isWhole: boolean): boolean {
   if (is(event, 'started') || (leaderIn(event) !== null && !is(event, 'leaderKnown'))) return false;
   // Whoever becomes a candidate without a timeout was asked to by its leader.
   if (takes(event, 'candidate') && takes(last, 'follower')) return false;

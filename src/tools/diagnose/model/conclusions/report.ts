@@ -1,5 +1,15 @@
-import type { Complaint, LinePlace, MemberChange, ServerKey, ServerNames, SlowFact, SourceFile } from '../recording.ts';
+import type {
+  Complaint,
+  Count,
+  LinePlace,
+  MemberChange,
+  ServerKey,
+  ServerNames,
+  SlowFact,
+  SourceFile,
+} from '../recording.ts';
 import type { SafetyReport } from '../safety/violations.ts';
+import type { Stretch } from './leaderless.ts';
 import type { LostElections } from './lost-elections.ts';
 import type { Reign } from './reigns.ts';
 import type { Trouble, TroubleKind } from './troubles.ts';
@@ -90,6 +100,8 @@ export type FindingDetail =
   | { readonly type: 'clocksDiffer'; readonly server: ServerKey; readonly peer: ServerKey; readonly byUs: number }
   /** The server itself measured it. */
   | { readonly type: 'clockMeasured'; readonly server: ServerKey; readonly peer: ServerKey; readonly byUs: number }
+  /** The times in which the logs repeat themselves, and were only counted. */
+  | ({ readonly type: 'counted'; readonly times: readonly Stretch[] } & Count)
   /** The server runs, but is no member, or not yet. */
   | { readonly type: 'outsider'; readonly server: ServerKey };
 

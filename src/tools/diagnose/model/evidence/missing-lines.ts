@@ -31,7 +31,9 @@ export class MissingLines {
         ),
       ),
     );
-    this.found = gaps.sort((a, b) => a.us - b.us);
+    const counted = [...logs.values()].flatMap((log) => log.filter((event) => is(event, 'counted')));
+    const ends = counted.map(({ us, fact }) => ({ us: us + fact.lengthUs }));
+    this.found = [...gaps, ...counted, ...ends].sort((a, b) => a.us - b.us);
   }
 
   /** Whether nothing shows that lines are missing at this time, or near it. */

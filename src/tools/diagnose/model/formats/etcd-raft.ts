@@ -139,11 +139,14 @@ function reasonOf(asked: VoteDecision, own: OwnState): RefusalReason | null {
   return asked.isPre || own.votedFor === undefined || own.votedFor === null ? null : 'votedForOther';
 }
 
+const STATE_PART = /([a-z]+):? ([^\s,]+)/g;
+
 /** `logterm: 3, index: 18, vote: 0`: what a server says about its own state, or about the log of another one. */
 function stateOf(text: string): OwnState {
   const state: { -readonly [Member in keyof OwnState]: OwnState[Member] } = {};
-  for (const part of text.split(',')) {
-    const [name, value = ''] = part.trim().split(/:? /);
+  STATE_PART.lastIndex = 0;
+  for (let part = STATE_PART.exec(text); part !== null; part = STATE_PART.exec(text)) {
+    const [, name, value = ''] = part;
     if (name === 'logterm' || name === 'lastterm') state.lastTerm = Number(value);
     else if (name === 'index' || name === 'lastindex') state.lastIndex = Number(value);
     else if (name === 'term') state.term = Number(value);
@@ -166,5 +169,5 @@ function configurationOf(text: string) {
 }
 
 function idsOf(list: string): string[] {
-  return list.split(' ').flatMap((id) => (id === '' ? [] : [BigInt(id).toString(16)]));
+  return (list.match(/\d+/g) ?? []).map((id) => BigInt(id).toString(16));
 }

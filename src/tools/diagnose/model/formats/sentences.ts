@@ -32,11 +32,13 @@ export function noteSentence({ text, fields, isFatal }: ServerLine, notes: Notes
   }
   const at = findSentence(text)?.index;
   if (at === undefined) return null;
+  // A name that is cut out of the line itself would keep in memory the whole part of the file that the line is from.
+  const copy = `${text}\n`.trimEnd();
   for (const { format, expression, note } of ALL) {
     expression.lastIndex = at;
-    const found = expression.exec(text);
+    const found = expression.exec(copy);
     if (found === null) continue;
-    const rest = text.slice(at);
+    const rest = copy.slice(at);
     const value: ValueOf = (...names) =>
       names.reduce((known, name) => known || (found.groups?.[name] ?? valueIn(rest, fields, name)), '');
     const said = note(value, notes, rest);

@@ -24,6 +24,7 @@ export class LogReader {
   private readonly files: SourceFile[] = [];
   private readonly traces: TraceFile[] = [];
   private readonly described: LogFormat | null;
+  private hasTrace = false;
 
   /** `described`: how lines look that no reader here knows. It comes first where both know a line. */
   constructor(described: LogFormat | null = null) {
@@ -60,6 +61,8 @@ export class LogReader {
       readServerLines(table.read(text, line) ?? text, (serverLine) => {
         const found = this.noteLine(serverLine, { file, line }, serverLine.source.split(/[ /]/)[0] || label);
         if (format === null || format === 'systemd') format = found ?? format;
+        this.hasTrace ||= found === 'etcdRaftTrace';
+        if (found !== null && !this.hasTrace && this.described === null) this.notes.makeRoom();
         if (found !== null) see(found === 'systemd' ? null : serverLine.time, line);
       });
       if (isLast) this.notes.dropIfCut({ file, line }, text);
@@ -136,7 +139,7 @@ class WrappedLines {
 
   push(text: string, line: number): void {
     const [first = ''] = this.parts;
-    if (/^\S+ std(?:out|err) P /.test(first) && line - this.line < MOST_PARTS) {
+    if (/^\d\S+ std(?:out|err) P /.test(first) && line - this.line < MOST_PARTS) {
       const start = first.indexOf(' P ') + 3;
       this.parts = [text.replace(/(?<= [FP] )/, () => first.slice(start))];
       return;

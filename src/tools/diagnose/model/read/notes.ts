@@ -23,18 +23,26 @@ import {
   timeAfter,
 } from './log-stream.ts';
 import { Names } from './names.ts';
+import { MOST_FACTS, Repeats } from './repeats.ts';
 import type { ServerLine } from './server-line.ts';
+
+/** Later lines may still change so many of the last drafts. */
+const RECENT = 1000;
 
 /** Collects what the lines of all files say. The readers of the formats write into it. */
 export class Notes {
   readonly names = new Names();
-  private readonly drafts: Draft[] = [];
+  private drafts: Draft[] = [];
+  /** Takes the older drafts of logs that are too long. */
+  private repeats: Repeats | null = null;
   private readonly streams = new Map<string, LogStream>();
   private place = { file: 0, line: 0 };
   private stream: LogStream = newStream('');
+  private streamKey = '';
+  private source: string | null = null;
   private signature: Signature = { server: null };
   /** How owners call their servers. `isSigned`: one line tells both the name and the server. */
-  private readonly called: { stream: LogStream; server: string; name: string; isSigned: boolean }[] = [];
+  private readonly called = new Map<string, { stream: LogStream; server: string; name: string; isSigned: boolean }>();
   /** The files in which lines of several servers are mixed, and some do not say which server wrote them. */
   readonly mixedFiles = new Set<number>();
   private atUs: number | null = null;
@@ -42,11 +50,14 @@ export class Notes {
 
   /** From here on, everything noted is from this line. `origin` names its server if no line does. */
   turnTo({ time, source }: Pick<ServerLine, 'time' | 'source'>, place: LinePlace, origin: string): void {
+    if (source !== this.source || place.file !== this.place.file) {
+      // The program `dockerd` is the service `docker`.
+      this.streamKey = `${place.file} ${source.replace(/( \S+?)(?:d|-server\S*)$/, '$1')}`;
+      this.stream = kept(this.streams, this.streamKey, () => newStream(origin));
+      this.source = source;
+    }
     this.place = place;
-    // The program `dockerd` is the service `docker`.
-    const key = `${place.file} ${source.replace(/( \S+?)(?:d|-server\S*)$/, '$1')}`;
-    const stream = kept(this.streams, key, () => newStream(origin));
-    this.stream = stream;
+    const { stream } = this;
     this.signature = { server: null };
     this.atUs = time === null ? null : timeAfter(stream, time);
     stream.place = place;
@@ -59,6 +70,14 @@ export class Notes {
     this.drafts.push(draft);
     this.stream.early?.push(draft);
     this.stream.pause = null;
+  }
+
+  /** To be called between the lines of logs, but not of traces, whose checks need every event. */
+  makeRoom(): void {
+    if (this.drafts.length < (this.repeats === null ? MOST_FACTS : 2 * RECENT)) return;
+    this.repeats ??= new Repeats();
+    this.repeats.take(this.drafts.splice(0, this.drafts.length - RECENT));
+    for (const stream of this.streams.values()) stream.early = stream.early?.slice(-RECENT) ?? null;
   }
 
   private draftOf(fact: Fact, own?: OwnState): Draft {
@@ -151,7 +170,7 @@ export class Notes {
     if (process.server === null) process.server = server;
     else stream.process = { ...newProcess(process), server };
     stream.writers.set(server, server);
-    if (process.name !== null) this.called.push({ stream, server, name: process.name, isSigned: false });
+    if (process.name !== null) this.call(server, process.name, false);
   }
 
   /** The line says how the owner of the server that writes calls it. */
@@ -159,7 +178,14 @@ export class Notes {
     const { stream, signature } = this;
     const { process } = stream;
     if (process.server === null) process.name = name;
-    else this.called.push({ stream, server: process.server, name, isSigned: signature.server !== null });
+    else this.call(process.server, name, signature.server !== null);
+  }
+
+  private call(server: string, name: string, isSigned: boolean): void {
+    const key = `${this.streamKey} ${server} ${name} ${isSigned}`;
+    // The last line that tells a name counts.
+    this.called.delete(key);
+    this.called.set(key, { stream: this.stream, server, name, isSigned });
   }
 
   /** The line says at which address others reach the server that writes. */
@@ -174,7 +200,9 @@ export class Notes {
 
   /** All observations, each with the key of its server, in the order in which each server wrote them. */
   finish(): Observation[] {
-    for (const { stream, server, name, isSigned } of this.called) {
+    this.repeats?.take(this.drafts);
+    this.drafts = this.repeats?.finish() ?? this.drafts;
+    for (const { stream, server, name, isSigned } of this.called.values()) {
       if (isSigned || !isMixed(stream)) this.names.know(server, { name });
     }
     for (const stream of [...this.streams.values()].filter(isMixed)) {

@@ -26,7 +26,7 @@ const TIME_MEMBERS = ['ts', '@timestamp', 'time', 'timestamp', '__REALTIME_TIMES
 /** Several pods may run on one machine, so the name of the pod comes first. */
 const SOURCE_MEMBERS = ['@logstream', 'logStreamName', 'kubernetes.pod.name', 'pod', 'pod_name', 'instance'];
 const MACHINE_MEMBERS = ['_HOSTNAME', 'hostname', 'host', 'container'];
-const ORIGIN_MEMBERS = [...SOURCE_MEMBERS, ...MACHINE_MEMBERS, 'labels', 'stream', 'kubernetes', 'fields'];
+const ORIGINS = new Set([...SOURCE_MEMBERS, ...MACHINE_MEMBERS, 'labels', 'stream', 'kubernetes', 'fields']);
 
 const ESCAPE = String.fromCharCode(27);
 const COLOURS = new RegExp(`(?:${ESCAPE}|#033)\\[[0-9;?]*[A-Za-z]`, 'g');
@@ -57,7 +57,7 @@ export function withoutColours(line: string): string {
 }
 
 function readValue(value: unknown, outer: Wrapping, tell: Tell): void {
-  const wrapping = { ...outer, depth: outer.depth + 1 };
+  const wrapping = { times: outer.times, source: outer.source, fields: outer.fields, depth: outer.depth + 1 };
   if (wrapping.depth > DEEPEST) return;
   if (typeof value === 'string') return readText(withoutColours(value).trimEnd(), wrapping, tell);
   if (isRecord(value)) return readObject(value, wrapping, tell);
@@ -89,7 +89,8 @@ function mayHoldLine(value: unknown): boolean {
 }
 
 function sourceOf(value: Json, isInner = false): string {
-  for (const member of ORIGIN_MEMBERS) {
+  if (!Object.keys(value).some((member) => ORIGINS.has(member))) return '';
+  for (const member of ORIGINS) {
     const origin = value[member];
     const source = isRecord(origin) && !isInner ? (origin['name'] ?? sourceOf(origin, true)) : origin;
     if (typeof source === 'string' && !/^(?:std(?:out|err))?$/.test(source)) return source;

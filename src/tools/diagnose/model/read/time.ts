@@ -18,8 +18,7 @@ const QUARTER_US = 900 * US_PER_SECOND;
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 /** `2026-12-18T03:45:09.893Z`, `2026-12-18 03:45:09,893`, `2026/12/18 03:45:09`, with a zone or without. */
-export const TIME =
-  /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(?: ?(Z|UTC\b|[+-]\d\d:?\d\d\b))?/y;
+export const TIME = /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,](\d{1,9}))?(?: ?(Z|UTC\b|[+-]\d\d:?\d\d\b))?/y;
 
 /** `Dec 18 03:45:09`, as journald and syslog write it: without a year. */
 export const SYSLOG_TIME = /([A-Z][a-z]{2}) {1,2}(\d{1,2}) (\d\d):(\d\d):(\d\d)(?:\.(\d{1,6}))?(?= )/y;
@@ -38,8 +37,10 @@ export function lacksYear(us: number): boolean {
 
 /** The time that a match of `TIME` found. */
 export function timeOf(match: RegExpExecArray): LogTime {
-  const [, year, month, day, hour, minute, second, fraction, zone] = match;
-  const seconds = secondsOf(Number(year), Number(month), Number(day), Number(hour), Number(minute), Number(second));
+  const [text, fraction, zone] = match;
+  // Every line has a time, so its digits are read in place.
+  const pair = (at: number): number => 10 * text.charCodeAt(at) + text.charCodeAt(at + 1) - 11 * 48;
+  const seconds = secondsOf(100 * pair(0) + pair(2), pair(5), pair(8), pair(11), pair(14), pair(17));
   return {
     us: (seconds - zoneSeconds(zone)) * US_PER_SECOND + microsecondsOf(fraction),
     hasZone: zone !== undefined,
@@ -121,7 +122,10 @@ function zoneSeconds(zone: string | undefined): number {
 }
 
 function microsecondsOf(fraction = ''): number {
-  return Number(fraction.slice(0, 6).padEnd(6, '0'));
+  let us = 0;
+  for (let place = 0; place < 6; place++)
+    us = 10 * us + (place < fraction.length ? fraction.charCodeAt(place) - 48 : 0);
+  return us;
 }
 
 /** What a plain number counts, since the start of the program or since 1970. */
