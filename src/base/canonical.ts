@@ -50,7 +50,7 @@ export function* canonicalParts(value: LazyJson): Generator<string> {
     yield value.length === 0 ? '[]' : ']';
   } else if (value === null || typeof value !== 'object') yield canonical(value);
   else if (Array.isArray(value) && value.length > ITEMS)
-    yield* canonicalParts(new LazyList(value.length, (index) => value[index]));
+    yield* canonicalParts(new LazyList(value.length, (index) => value[index] as LazyJson));
   else {
     const isList = Array.isArray(value);
     const members = isList ? [...(value as LazyJson[]).entries()] : membersOf(value as LazyRecord);

@@ -78,7 +78,9 @@ async function expectSettled(page: Page): Promise<void> {
   const { step } = await positionOf(page);
   const kept = () =>
     page.evaluate(
-      () => (JSON.parse(history.state) as { raftlight?: { cursor: { step: number } } } | null)?.raftlight?.cursor.step,
+      () =>
+        (JSON.parse(String(history.state)) as { raftlight?: { cursor: { step: number } } } | null)?.raftlight?.cursor
+          .step,
     );
   await expect.poll(kept, 'the step that the history entry keeps').toBe(step);
 }

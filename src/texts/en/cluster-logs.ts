@@ -232,6 +232,7 @@ const summary = {
 const counted = {
   times: 'These logs are too long to be told in full. For {duration} in all, the report only counts what they say.',
   elections: 'In that time the servers started {elections} {elections:election|elections} and won {won}.',
+  noneWon: 'In that time the servers started {elections} {elections:election|elections} and won none.',
   starts: 'Their processes started {starts} {starts:time|times}.',
   longest: 'The longest search for a leader that ended in that time took {duration}.',
 } as const;

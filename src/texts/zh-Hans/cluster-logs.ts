@@ -230,6 +230,7 @@ export const clusterLogs = {
   counted: {
     times: '这些日志太长，无法全部讲述。其中共有 {duration} 的内容，报告只做了计数。',
     elections: '在这段时间里，服务器发起了 {elections} 次选举，赢得了 {won} 次。',
+    noneWon: '在这段时间里，服务器发起了 {elections} 次选举，一次也没有赢得。',
     starts: '它们的进程启动了 {starts} 次。',
     longest: '在这段时间里结束的寻找领导者的过程，最长的一次用了 {duration}。',
   },

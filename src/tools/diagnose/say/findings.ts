@@ -69,7 +69,7 @@ function countedText({ times, elections, won, starts, longestUs }: Of<'counted'>
   const duration = durationText(times.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0));
   return [
     fill(counted.times, { duration }),
-    fill(counted.elections, { elections, won }),
+    won > 0 ? fill(counted.elections, { elections, won }) : fill(counted.noneWon, { elections }),
     ...(starts > 0 ? [fill(counted.starts, { starts })] : []),
     ...(longestUs > 0 ? [fill(counted.longest, { duration: durationText(longestUs) })] : []),
   ].join(texts.betweenSentences);

@@ -26,11 +26,15 @@ export interface Search extends Stretch {
 export function searchesIn({ logs, events, timeoutUs, missing }: Evidence, reigns: readonly Reign[]): Search[] {
   const inVain = events.filter((event) => is(event, 'counted')).filter(({ fact }) => fact.leadersFound === 0);
   /** Where lines were only counted, and none of them found a leader, no time passes for a search. */
-  const waitOf = (fromUs: number, toUs: number): number =>
-    inVain.reduce(
-      (left, { us, fact }) => left - Math.max(0, Math.min(toUs, us + fact.lengthUs) - Math.max(fromUs, us)),
-      toUs - fromUs,
+  const lasts = ({ last }: Search, event: ClusterEvent): boolean => {
+    const countedUs = inVain.reduce(
+      (sum, { us, fact }) => sum + Math.max(0, Math.min(event.us, us + fact.lengthUs) - Math.max(last.us, us)),
+      0,
     );
+    // Before and after such lines, a server may wait once each.
+    const isWhole = countedUs > 0 || missing.noneNear(event.us, event.us);
+    return goesOn(last, event, event.us - last.us - countedUs, timeoutUs, isWhole);
+  };
   const searches: Search[] = [];
   for (const [server, log] of logs) {
     let open: Search | null = null;
@@ -38,10 +42,7 @@ export function searchesIn({ logs, events, timeoutUs, missing }: Evidence, reign
       const isFound = is(event, 'leaderKnown') || takes(event, 'leader');
       if (!isFound && !is(event, 'role', 'electionTimeout', 'started', 'quorumLost', 'voteAsked', 'voteGranted'))
         continue;
-      const waitUs = waitOf(open?.toUs ?? event.us, event.us);
-      // Before and after such lines, a server may wait once each.
-      const isWhole = missing.noneNear(event.us, event.us) || waitUs < event.us - (open?.toUs ?? 0);
-      if (open !== null && !goesOn(open.last, event, waitUs, timeoutUs, isWhole)) open = null;
+      if (open !== null && !lasts(open, event)) open = null;
       // A voter need not write that its candidate has won.
       if (
         open !== null &&

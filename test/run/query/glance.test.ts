@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { stateHash, stateHashWith } from '../../../src/engine/cluster/encode.ts';
+import { parseCondition } from '../../../src/run/query/compile.ts';
+import { Glance } from '../../../src/run/query/glance.ts';
+import { hitsBetween } from '../../../src/run/query/scan.ts';
+import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { Timeline } from '../../../src/run/timeline/timeline.ts';
+
+const timeline = Timeline.of(
+  toSpec({
+    raftlight: 1,
+    seed: 10,
+    servers: 5,
+    clients: 1,
+    actions: [
+      { at: 500, every: 2, until: 3000, do: 'submit', client: 'C1', command: 'set k 1' },
+      { at: 2500, do: 'crash', server: 'leader' },
+    ],
+  }),
+);
+timeline.extendTo({ atUs: 3_000_000 });
+
+it.each(['event.type == "Crashed"', 'S2.commitIndex > 700'])('a glance finds %s in a few looks', (written) => {
+  const parsed = parseCondition(written, 5);
+  if ('problem' in parsed) throw new Error(written);
+  const glance = new Glance(timeline, parsed.query);
+  for (let looks = 0; looks < 64; looks++) glance.goOn();
+  const all = hitsBetween(timeline, parsed.query, 0, timeline.steps);
+  expect(all[0]?.step).toBeGreaterThan(2000);
+  expect(glance.hits).toEqual(all);
+});
+
+it('the hash of a long run is the same with pauses', async () => {
+  const world = timeline.worldAt(timeline.steps);
+  let pauses = 0;
+  expect(await stateHashWith(world, () => Promise.resolve(pauses++))).toBe(stateHash(world));
+  expect(pauses).toBeGreaterThan(10);
+});

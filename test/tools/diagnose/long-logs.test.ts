@@ -1,0 +1,53 @@
+import { expect, it } from 'vitest';
+import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
+import { byWeight, outages } from '../../../src/tools/diagnose/model/conclusions/report.ts';
+import { MOST_FACTS } from '../../../src/tools/diagnose/model/read/repeats.ts';
+import { recordingOf, wordsOf } from './samples.ts';
+
+const IDS = ['aa01', 'bb02', 'cc03'];
+const ELECTIONS = 45_000;
+/** Before this election, nobody wins for an hour. */
+const LATE = 20_000;
+const LOST = 2400;
+
+/** A leader leads for five seconds, again and again. */
+function flappingLogs() {
+  const lines = IDS.map((): string[] => []);
+  let [ms, term] = [Date.parse('2026-03-01T00:00:00Z'), 1];
+  const write = (server: number, text: string): void =>
+    void lines[server]?.push(`${new Date(ms).toISOString()} ${IDS[server]} ${text}`);
+  const ask = (server: number): void => {
+    write(server, `is starting a new election at term ${term - 1}`);
+    write(server, `became candidate at term ${term}`);
+    write(server, `received MsgVoteResp from ${IDS[server]} at term ${term}`);
+  };
+  for (let nth = 0; nth < ELECTIONS; nth++) {
+    for (let lost = 0; nth === LATE && lost < LOST; lost++) {
+      [ms, term] = [ms + 1500, term + 1];
+      for (const server of IDS.keys()) ask(server);
+    }
+    [ms, term] = [ms + (nth === LATE ? 1500 : 5000), term + 1];
+    const leader = nth % IDS.length;
+    ask(leader);
+    for (const server of IDS.keys()) {
+      write(server, `became ${server === leader ? 'leader' : 'follower'} at term ${term}`);
+      write(server, `elected leader ${IDS[leader]} at term ${term}`);
+    }
+    if (nth === ELECTIONS - LATE) write(2, 'A tick missed to fire');
+  }
+  return lines.map((own, server) => ({ name: `n${server + 1}.log`, lines: own }));
+}
+
+it('of logs that are too long, the report tells the longest failure and what is rare, and counts the rest', () => {
+  const recording = recordingOf(flappingLogs());
+  expect(recording.observations.length).toBeLessThan(MOST_FACTS / 3);
+  const report = investigate(recording);
+  const [longest] = byWeight(outages(report));
+  expect(((longest?.toUs ?? 0) - (longest?.fromUs ?? 0)) / 1e6).toBeCloseTo(LOST * 1.5, -1);
+  expect(report.findings.filter(({ type }) => type === 'slow')).toHaveLength(1);
+  const [counted] = report.findings.filter((finding) => finding.type === 'counted');
+  expect((counted?.won ?? 0) + report.reigns.filter(({ isHearsay }) => !isHearsay).length).toBe(ELECTIONS);
+  expect(report.reigns.at(-1)).toMatchObject({ leader: 'cc03', term: 1 + ELECTIONS + LOST });
+  expect(report.safety.violations).toEqual([]);
+  expect(wordsOf(report).summary).toContain(`elections and won ${counted?.won}.`);
+});
