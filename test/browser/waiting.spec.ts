@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { expect, test } from './fixture.ts';
-import { openScene } from './raftlight.ts';
+import { openScene, positionOf } from './raftlight.ts';
 
 /**
  * Nobody waits for the network to see an answer: the tests hold back every file that is asked for. They also print how many
@@ -43,17 +43,18 @@ async function leaderNamedIn(page: Page): Promise<string> {
 }
 
 /** In the page: from the next key or click until the frame after the one in which the selector fits, or the words change. */
-function untilShown(selector: string | null): Promise<number> {
+function untilShown(selector: string | null): { readonly ms: Promise<number> } {
   const before = document.body.textContent;
   let askedMs = 0;
   for (const type of ['keydown', 'pointerup']) addEventListener(type, (event) => (askedMs = event.timeStamp), true);
-  return new Promise((resolve) => {
+  const ms = new Promise<number>((resolve) => {
     const look = (): void => {
       const isThere = selector === null ? document.body.textContent !== before : document.querySelector(selector);
       requestAnimationFrame(isThere && askedMs > 0 ? () => resolve(performance.now() - askedMs) : look);
     };
     look();
   });
+  return { ms };
 }
 
 type Deed = () => Promise<void>;
@@ -69,12 +70,13 @@ test('keys, menus, panels and a practice question show something at once', async
   const panel = (title: string) => click(`.panel-row button:text-is("${title}")`);
   const times: string[] = [];
   const measure = async (what: string, deed: Deed, selector: string | null, end?: Deed): Promise<void> => {
-    const seen = page.evaluate(untilShown, selector);
+    const seen = await page.evaluateHandle(untilShown, selector);
     await deed();
-    times.push(`${what}: ${Math.round(await seen)} ms`);
+    times.push(`${what}: ${Math.round(await seen.evaluate(({ ms }) => ms))} ms`);
     await end?.();
   };
-  await measure('→ in a scene', key('ArrowRight'), null, key('ArrowRight'));
+  const atRest = () => expect.poll(async () => (await positionOf(page)).playing).toBe(false);
+  await measure('→ in a scene', key('ArrowRight'), null, atRest);
   await measure('← in a scene', key('ArrowLeft'), null);
   await measure('the menu of a server', click('[data-server="2"]'), '[role=menu]', key('Escape'));
   await measure('the menu More', click('.topbar [aria-haspopup]'), '[role=menu]', key('Escape'));
