@@ -12,7 +12,7 @@ test('the same build works from a sub-path of a host, as an app of its own', asy
   });
   // All that comes after the first picture, too.
   await page.goto(elsewhere, { waitUntil: 'networkidle' });
-  await expect(page.locator('#root')).not.toBeEmpty();
+  await expect(page.locator('#root main')).toBeVisible();
   const browser = await context.newCDPSession(page);
   expect(await browser.send('Page.getAppId')).toMatchObject({ appId: elsewhere });
 });
