@@ -24,7 +24,8 @@ export function firstMomentOf(): Plugin {
 
 /** Runs before anything is drawn. Whoever comes by a link, or comes back, will see another sentence. */
 const CHOOSING = `document.documentElement.dataset.early = location.hash.length > 2 || history.state ? '' :
-  /^zh/i.test(/[?&]l=([\\w-]+)/.exec(location.href)?.[1] ?? navigator.language) ? 'zh-Hans' : 'en';`;
+  /^zh/i.test(/[?&]l=([\\w-]+)/.exec(location.href)?.[1] ?? navigator.language) ? 'zh-Hans' : 'en';
+if (matchMedia('(prefers-color-scheme: dark)').matches) document.documentElement.dataset.theme = 'dark';`;
 
 /** Writes the first sentence into index.html, where it shows before any of the program has come. */
 export function firstSentence(): Plugin {
