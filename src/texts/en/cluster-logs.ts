@@ -230,11 +230,11 @@ const summary = {
 } as const;
 
 const counted = {
-  times: 'These logs are too long to be told in full. For {duration} in all, the report only counts what they say.',
+  times: 'These logs are too long to list every event. For {duration} of them, the report only counts the events.',
   elections: 'In that time the servers started {elections} {elections:election|elections} and won {won}.',
   noneWon: 'In that time the servers started {elections} {elections:election|elections} and won none.',
-  starts: 'Their processes started {starts} {starts:time|times}.',
-  longest: 'The longest search for a leader that ended in that time took {duration}.',
+  starts: 'A server was started {starts} {starts:time|times}.',
+  longest: 'In that time a server needed up to {duration} to find a leader.',
 } as const;
 
 /** The report about the logs of a real cluster. */

@@ -232,7 +232,7 @@ export const clusterLogs = {
     elections: '在这段时间里，服务器发起了 {elections} 次选举，赢得了 {won} 次。',
     noneWon: '在这段时间里，服务器发起了 {elections} 次选举，一次也没有赢得。',
     starts: '它们的进程启动了 {starts} 次。',
-    longest: '在这段时间里结束的寻找领导者的过程，最长的一次用了 {duration}。',
+    longest: '在这段时间里，一台服务器找到领导者最多用了 {duration}。',
   },
   violations,
   summary,
