@@ -3,7 +3,7 @@ import { formatMs, US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
 import { patternFill, termStyle } from '../../picture/figure/term-pattern.ts';
 import type { BeatJson } from '../../run/scenario/types.ts';
 import type { Stop } from '../../run/timeline/beats.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
 import { usePacedStep } from '../shared/paced.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { useSize } from '../shared/use-size.ts';
@@ -169,6 +169,9 @@ interface Scale {
   readonly xOf: (us: number) => number;
 }
 
+/** Where the bar has no room for all terms, it shows the last of those that begin within so many px. */
+const TERM_WIDTH = 8;
+
 /** The terms, twice: pale as what is to come, and solid up to the handle, which moves by reference. */
 function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; readonly span: number }) {
   const { run, endUs, span, width, xOf } = props;
@@ -185,9 +188,20 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
       thumb.current?.setAttribute('transform', `translate(${x} 0)`);
     });
   }, [span, width]);
-  const terms = run.termChanges.map(({ term, atUs }, place, all) => {
+  const partOf = (change?: TermChange): number => (change ? Math.floor(xOf(change.atUs) / TERM_WIDTH) : Infinity);
+  const { termChanges } = run;
+  const isCrowded = termChanges.length * TERM_WIDTH > width;
+  const shown = termChanges.filter((change, place) => !isCrowded || partOf(change) < partOf(termChanges[place + 1]));
+  // Terms that are left out between two of the same colour must not look like one long term.
+  const gap = isCrowded ? 1.5 : 0;
+  const terms = shown.map(({ term, atUs }, place, all) => {
     const x = xOf(atUs);
-    const band = { x, y: TERMS_Y - 7, width: xOf(Math.min(endUs, all[place + 1]?.atUs ?? endUs)) - x, height: 14 };
+    const band = {
+      x,
+      y: TERMS_Y - 7,
+      width: xOf(Math.min(endUs, all[place + 1]?.atUs ?? endUs)) - x - gap,
+      height: 14,
+    };
     if (term === 0 || band.width < 1) return null;
     const pattern = patternFill(term);
     return (

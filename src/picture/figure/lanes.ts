@@ -11,9 +11,9 @@ import {
   termStations,
   xOf,
 } from '../layout/space-time.ts';
-import type { Mark } from './mark.ts';
+import { type Look, linePath, type Mark, type PathMark, tenth } from './mark.ts';
 import { levelLine, widthOf, wordsAt } from './subject.ts';
-import { patternOver } from './term-pattern.ts';
+import { HUES, patternOver } from './term-pattern.ts';
 
 /** What became of servers and connections: in a run, or as the logs of a real cluster tell it. */
 interface LaneStory {
@@ -30,20 +30,41 @@ type Words = Pick<Messages['spacetime'], 'cut' | 'down' | 'paused'>;
 export function laneMarks(frame: SpaceTimeFrame, story: LaneStory, text: Words): [lanes: Mark[], signs: Mark[]] {
   const [lanes, signs]: [Mark[], Mark[]] = [cutMarks(frame, story, text), []];
   const [from, to] = [Math.max(frame.left, xOf(frame, 0)), Math.min(frame.right, xOf(frame, story.endUs))];
+  const crowded: Mark[] = [];
   for (const address of frame.addresses) {
     const y = laneY(frame, address);
     const bands = bandsOf(frame, story.laneChanges, address, story.endsUs?.get(address) ?? story.endUs);
     if (!isClient(address)) {
-      lanes.push({
-        kind: 'group',
-        x: 0,
-        y: 0,
-        marks: bands.flatMap((band) => bandMarks(band, y, frame.laneGap, text)),
-      });
+      const marks = bands.flatMap((band) => bandMarks(band, y, frame.laneGap, text));
+      if (bands.length > FEW_BANDS) crowded.push(...marks);
+      else lanes.push({ kind: 'group', x: 0, y: 0, marks });
       signs.push(...signMarks(bands, y, Math.max(7, Math.min(9.5, frame.laneGap / 2 - 1))));
     } else if (to > from) lanes.push(levelLine(from, to, y, { stroke: 'line-strong', thickness: 1.5 }));
   }
-  return [lanes, signs];
+  return [[...lanes, ...joined(crowded)], signs];
+}
+
+const FEW_BANDS = 30;
+
+/** Shapes that look the same become one path, so that a thousand cost little more than ten. Lines and words lie on top. */
+function joined(marks: readonly Mark[]): Mark[] {
+  const paths = new Map<string, PathMark>();
+  const add = (look: Look, d: string): void => {
+    const key = [look.fill, look.pattern, look.thickness].join();
+    paths.set(key, { ...look, kind: 'path', key, d: (paths.get(key)?.d ?? '') + d });
+  };
+  for (const mark of marks) {
+    if (mark.kind !== 'rect') continue;
+    const { x, y, width, height } = mark;
+    add(mark, `M${tenth(x)} ${tenth(y)}h${width}v${tenth(height)}h${-width}z`);
+  }
+  for (const mark of marks) {
+    if (mark.kind !== 'line') continue;
+    const [from, to] = mark.points;
+    // The first gap of a broken lane would cover all of a short stretch.
+    if (from && to && to.x - from.x > 8) add(mark, linePath([from, to], false));
+  }
+  return [...paths.values(), ...marks.filter(({ kind }) => kind === 'text')];
 }
 
 /** A dotted line between neighbouring lanes for as long as nothing passes between them. */
@@ -73,7 +94,7 @@ function bandMarks({ change, x, width }: Band, y: number, gap: number, text: Wor
     return [{ kind: 'rect', x, y: y - 5, width, height: 10, ...look }, ...note(text.down, y)];
   }
   const height = Math.min(THICKNESS[role], gap * 0.5);
-  const hue = state === 'paused' ? (`tint-${term}` as const) : (`term-${term}` as const);
+  const hue = state === 'paused' ? (`tint-${term % HUES}` as const) : (`term-${term % HUES}` as const);
   const marks: Mark[] = [
     { kind: 'rect', x, y: y - height / 2, width, height, fill: hue, ...patternOver(term), stroke: 'text' },
   ];

@@ -194,7 +194,7 @@ function filled(tag: string, place: Attributes, look: Look, { colour, patternPre
   return [body, { tag, looks: { ...place, fill: `url(#${patternPrefix}${pattern})` }, onPage: {} }];
 }
 
-function linePath(points: readonly Point[], hasArrow: boolean): string {
+export function linePath(points: readonly Point[], hasArrow: boolean): string {
   const path = points.map(({ x, y }, nth) => `${nth === 0 ? 'M' : 'L'}${tenth(x)} ${tenth(y)}`).join('');
   const [before, end] = points.slice(-2);
   if (!hasArrow || before === undefined || end === undefined) return path;

@@ -1,9 +1,11 @@
 const PATTERNS = ['none', 'stripe', 'dots', 'grid'] as const;
 export type PatternName = (typeof PATTERNS)[number];
 
+export const HUES = 8;
+
 /** From term 8 on a pattern lies over the hue: stripes, dots, grid, and plain again from 32 on. */
 function patternOf(term: number): PatternName {
-  return PATTERNS[Math.floor(term / 8) % PATTERNS.length] ?? 'none';
+  return PATTERNS[Math.floor(term / HUES) % PATTERNS.length] ?? 'none';
 }
 
 /** The same as part of a look; nothing where there is none. */
@@ -25,7 +27,7 @@ export const ROLE_LETTERS: { readonly [look in RoleLook]: string } = {
 
 /** The custom properties that give a mark the hue of its term, and the ink that is readable on it. */
 export function termStyle(term: number): object {
-  const hue = term % 8;
+  const hue = term % HUES;
   return { '--t': `var(--term-${hue})`, '--on': `var(--on-term-${hue})` };
 }
 

@@ -81,18 +81,33 @@ export interface Band {
   readonly width: number;
 }
 
-/** The pieces of one server's lane inside the window; `untilUs` is where the run ends so far. */
+/** Pieces of a lane that are narrower than this, px, cannot be made out. */
+const NARROWEST = 3;
+
+/**
+ * The pieces of one server's lane inside the window; `untilUs` is where the run ends so far. Where the lane has no room for
+ * them all, only the last one stays of those that begin in the same few pixels.
+ */
 export function bandsOf(
   frame: SpaceTimeFrame,
   changes: readonly LaneChange[],
   address: number,
   untilUs: number,
 ): readonly Band[] {
+  const { left, right } = frame;
   const own = changes.filter((change) => change.address === address);
-  return own.flatMap((change, place) => {
-    const from = Math.max(frame.left, xOf(frame, change.atUs));
-    const to = Math.min(frame.right, xOf(frame, own[place + 1]?.atUs ?? untilUs));
-    return to > from ? [{ change, x: from, width: tenth(to - from) }] : [];
+  const startOf = (change: LaneChange | undefined): number =>
+    Math.max(left, Math.min(right, xOf(frame, change?.atUs ?? untilUs)));
+  const inSight = own.filter((change, place) => startOf(own[place + 1]) > startOf(change));
+  const partOf = (change: LaneChange): number => Math.floor(startOf(change) / NARROWEST);
+  const isLast = (change: LaneChange, place: number): boolean => {
+    const next = inSight[place + 1];
+    return next === undefined || partOf(next) > partOf(change);
+  };
+  const kept = inSight.length * NARROWEST <= right - left ? inSight : inSight.filter(isLast);
+  return kept.map((change, place) => {
+    const x = startOf(place === 0 ? inSight[0] : change);
+    return { change, x, width: tenth(startOf(kept[place + 1] ?? own[own.lastIndexOf(change) + 1]) - x) };
   });
 }
 

@@ -1,14 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { spaceTimeFrame } from '../../../src/picture/layout/space-time.ts';
+import { bandsOf, spaceTimeFrame } from '../../../src/picture/layout/space-time.ts';
 import type { LaneChange } from '../../../src/run/timeline/changes.ts';
-import {
-  barsPath,
-  cellsFor,
-  changesInSight,
-  clockTicks,
-  wholeWindow,
-  windowAbout,
-} from '../../../src/tools/diagnose/view/layout.ts';
+import { barsPath, cellsFor, clockTicks, wholeWindow, windowAbout } from '../../../src/tools/diagnose/view/layout.ts';
 
 const HOUR_US = 3_600_000_000;
 const size = { width: 900, height: 300 };
@@ -27,14 +20,18 @@ describe('a day of logs', () => {
   );
 
   it('is drawn with no more pieces than can be told apart', () => {
-    const seen = changesInSight(frameOf(0, 24 * HOUR_US), changes);
-    expect(seen.length).toBeLessThan(600);
-    expect(seen.filter(({ address }) => address === 1).at(-1)?.term).toBe(49_999);
+    const frame = frameOf(0, 24 * HOUR_US);
+    const seen = bandsOf(frame, changes, 1, 24 * HOUR_US);
+    expect(seen.length).toBeLessThan(300);
+    expect(seen.at(-1)?.change.term).toBe(49_999);
+    expect(seen[0]?.x).toBe(frame.left);
+    for (const [place, { x, width }] of seen.entries())
+      expect(x + width).toBeCloseTo(seen[place + 1]?.x ?? frame.right, 5);
   });
 
   it('shows every change of a few seconds, and what was before them', () => {
-    const seen = changesInSight(frameOf(10_500_000, 5_000_000), changes);
-    expect(seen.filter(({ address }) => address === 2).map(({ term }) => term)).toEqual([10, 11, 12, 13, 14, 15]);
+    const seen = bandsOf(frameOf(10_500_000, 5_000_000), changes, 2, 24 * HOUR_US);
+    expect(seen.map(({ change }) => change.term)).toEqual([10, 11, 12, 13, 14, 15]);
   });
 
   it('shows a short time without a leader as a bar that can be seen', () => {

@@ -1,4 +1,14 @@
-import { type MouseEvent, type ReactNode, type RefObject, useCallback, useEffect, useId, useMemo, useRef } from 'react';
+import {
+  type MouseEvent,
+  type ReactNode,
+  type RefObject,
+  useCallback,
+  useDeferredValue,
+  useEffect,
+  useId,
+  useMemo,
+  useRef,
+} from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { useSize } from '../../../page/shared/use-size.ts';
 import { useText } from '../../../page/state/text.ts';
@@ -19,7 +29,7 @@ import { usePatterns } from '../../../picture/marks/patterns.ts';
 import { byWeight, type LogReport, leaderlessTimes } from '../model/conclusions/report.ts';
 import { lengthText } from '../say/findings.ts';
 import type { ClusterLanes, TimeSpan } from '../state/lanes.ts';
-import { barsPath, changesInSight, clockTicks, LETTER, shortened, wholeWindow } from './layout.ts';
+import { barsPath, clockTicks, LETTER, shortened, wholeWindow } from './layout.ts';
 
 interface Props extends LanesShown {
   readonly atUs: number;
@@ -38,6 +48,8 @@ export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow, ch
   const svg = useRef<SVGSVGElement>(null);
   usePatterns();
   const frame = useMemo(() => logFrame(size, { report, window }), [size, report, window]);
+  // The lanes follow the sentences in a task of their own, when their width is known.
+  const isDrawn = useDeferredValue(true, false);
   const zoomBy = useTimeZoom(svg, frame, onWindow);
   const choose = ({ currentTarget, clientX }: MouseEvent): void => {
     const us = timeAtX(frame, clientX - currentTarget.getBoundingClientRect().left);
@@ -60,7 +72,7 @@ export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow, ch
       </div>
       <div ref={box} title={logsWindow.legend} style={{ height: 60 + Math.min(240, 34 * report.servers.length) }}>
         <Drawing ref={svg} {...size} {...roleProps('img', logsWindow.lanesAbout)} onClick={choose}>
-          <LanesDrawing report={report} lanes={lanes} frame={frame} />
+          {isDrawn && <LanesDrawing report={report} lanes={lanes} frame={frame} />}
           {x >= frame.left && <line className="diagnose-now" x1={x} x2={x} y1={20} y2={frame.bottom} />}
         </Drawing>
       </div>
@@ -122,10 +134,10 @@ export function LanesDrawing({
   }, [report]);
   const counted = useMemo(() => countedTimes(report), [report]);
   const widest = gaps.map((gap) => gap.widest);
-  const drawn = useMemo(() => {
-    const story = { ...lanes, laneChanges: changesInSight(frame, lanes.laneChanges) };
-    return <Marks marks={laneMarks(frame, story, { ...spacetime, down: logsWindow.notRunning }).flat()} />;
-  }, [frame, lanes, spacetime, logsWindow]);
+  const drawn = useMemo(
+    () => <Marks marks={laneMarks(frame, lanes, { ...spacetime, down: logsWindow.notRunning }).flat()} />,
+    [frame, lanes, spacetime, logsWindow],
+  );
   const headings = useMemo(
     () => headingsOf(frame, byWeight(gaps), ({ finding }) => lengthText(finding, report.toUs ?? 0, texts)),
     [frame, gaps, report, texts],

@@ -1,7 +1,7 @@
 import { utcTicks } from 'd3';
 import type { Point, Size } from '../../../picture/layout/point.ts';
 import { type SpaceTimeFrame, type TimeWindow, xOf } from '../../../picture/layout/space-time.ts';
-import { type LaneChange, pairName } from '../../../run/timeline/changes.ts';
+import { pairName } from '../../../run/timeline/changes.ts';
 import type { TimeSpan } from '../state/lanes.ts';
 
 /** Logs go on for hours or days, and what matters in them takes a second. These say what a diagram shows of them. */
@@ -23,26 +23,6 @@ export function windowAbout(window: TimeWindow, { fromUs, toUs }: TimeSpan): Tim
   const isInside = fromUs >= window.fromUs && toUs <= window.fromUs + window.spanUs;
   if (isInside && window.spanUs <= spanUs * WIDE) return window;
   return { fromUs: (fromUs + toUs - spanUs) / 2, spanUs };
-}
-
-/** Pieces of lanes that are narrower than this, px, cannot be made out. */
-const NARROWEST = 3;
-
-/** The changes that can be told apart in a window. `changes` are by server, and then by time. */
-export function changesInSight({ window, left, right }: SpaceTimeFrame, changes: readonly LaneChange[]): LaneChange[] {
-  const { fromUs, spanUs } = window;
-  const partUs = (spanUs * NARROWEST) / (right - left);
-  const kept: LaneChange[] = [];
-  let last = -1;
-  for (const change of changes) {
-    if (change.atUs > fromUs + spanUs) continue;
-    // All that happened before the window is one part.
-    const part = Math.max(-1, Math.floor((change.atUs - fromUs) / partUs));
-    if (kept.at(-1)?.address === change.address && part === last) kept.pop();
-    kept.push(change);
-    last = part;
-  }
-  return kept;
 }
 
 /** Upright bars from the top of the drawing to the axis, however short the stretches are. One path: there may be thousands. */
