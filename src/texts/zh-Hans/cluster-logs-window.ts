@@ -20,6 +20,8 @@ export const logsWindow = {
   copy: '复制到工单',
   copyAbout: '同时保存一张各服务器随时间变化的图片，文本会引用它。',
   copied: (picture: string) => `文本已复制。图片已保存为 ${picture}。`,
+  copiedPart: (some: number, all: number) =>
+    `共有 ${all} 个事件，这里列出图中时间前后的 ${some} 个。命令 raftlight logs --markdown 会列出全部。`,
   savedInstead: (text: string, picture: string) =>
     `浏览器不允许本页复制，所以文本已保存为 ${text}，图片已保存为 ${picture}。`,
   showLines: '显示日志行',

@@ -1,8 +1,10 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import { messagesOf } from '../../../src/texts/index.ts';
 import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import { LogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
 import { lanesOf } from '../../../src/tools/diagnose/state/lanes.ts';
+import { ticketText } from '../../../src/tools/diagnose/view/copy-report.tsx';
 import { LanesDrawing, logFrame } from '../../../src/tools/diagnose/view/lanes.tsx';
 import { firstFound, openRun } from '../../page/page.tsx';
 
@@ -19,14 +21,18 @@ const IS_CUT_OFF = [
   '20.5Z [WARN]  raft: failed to contact quorum of nodes, stepping down',
 ];
 
-function draw(lines: readonly string[]): void {
+function incidentOf(lines: readonly string[]) {
   const reader = new LogReader();
   const file = reader.open('s1.log');
   file.push(new TextEncoder().encode(lines.map((line) => `2026-01-02T03:04:${line}\n`).join('')));
   file.end();
   const recording = reader.finish();
   const report = investigate(recording);
-  const lanes = lanesOf(recording, report);
+  return { report, lanes: lanesOf(recording, report) };
+}
+
+function draw(lines: readonly string[]): void {
+  const { report, lanes } = incidentOf(lines);
   const frame = logFrame({ width: 800, height: 300 }, { report, window: { fromUs: 0, spanUs: lanes.endUs } });
   render(
     <svg role="img" aria-label="lanes">
@@ -40,6 +46,21 @@ it('says where the logs do not show how long a cut lasted', () => {
   expect(screen.queryByText('end unknown')).toBeNull();
   draw([...LEADS, ...IS_CUT_OFF]);
   expect(screen.getAllByText('end unknown')).not.toHaveLength(0);
+});
+
+it('copies for a ticket the 500 events around the time in sight, and says that there are more', () => {
+  const { report } = incidentOf(LEADS);
+  const startUs = report.fromUs ?? 0;
+  const findings = report.findings
+    .slice(0, 1)
+    .flatMap((first) => Array.from({ length: 2000 }, (_, nth) => ({ ...first, fromUs: startUs + nth * 1_000_000 })));
+  const copied = (fromUs: number) =>
+    ticketText({ report: { ...report, findings }, window: { fromUs, spanUs: 2_000_000 } }, messagesOf('en'));
+  const times = copied(999_000_000).findings.map(({ time }) => time);
+  expect([times.length, times[0], times.at(-1)]).toEqual([500, '03:16:40.0', '03:24:59.0']);
+  expect(copied(0).findings).toHaveLength(500);
+  expect(copied(0).about).toContain('Of 2000 events, this lists the 500');
+  expect(ticketText({ report, window: { fromUs: 0, spanUs: 1 } }, messagesOf('en')).about).not.toContain('this lists');
 });
 
 it('is found by the names of the systems whose logs it reads', async () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
-import { byWeight, outages } from '../../../src/tools/diagnose/model/conclusions/report.ts';
+import { worstOutages } from '../../../src/tools/diagnose/model/conclusions/report.ts';
 import { MOST_FACTS } from '../../../src/tools/diagnose/model/read/repeats.ts';
 import { recordingOf, wordsOf } from './samples.ts';
 
@@ -42,7 +42,7 @@ it('of logs that are too long, the report tells the longest failure and what is 
   const recording = recordingOf(flappingLogs());
   expect(recording.observations.length).toBeLessThan(MOST_FACTS / 3);
   const report = investigate(recording);
-  const [longest] = byWeight(outages(report));
+  const [longest] = worstOutages(report);
   expect(((longest?.toUs ?? 0) - (longest?.fromUs ?? 0)) / 1e6).toBeCloseTo(LOST * 1.5, -1);
   expect(report.findings.filter(({ type }) => type === 'slow')).toHaveLength(1);
   const [counted] = report.findings.filter((finding) => finding.type === 'counted');

@@ -1,7 +1,7 @@
 import { listText } from '../../../texts/say/scene.ts';
 import { fill } from '../../../texts/text.ts';
 import type { Texts } from '../../../texts/texts.ts';
-import { byWeight, isOrdered, type LogFinding, type LogReport, outages } from '../model/conclusions/report.ts';
+import { isOrdered, type LogFinding, type LogReport, outages, worstOutages } from '../model/conclusions/report.ts';
 import type { LinePlace, ServerKey, SourceFile } from '../model/recording.ts';
 import {
   causeText,
@@ -63,7 +63,7 @@ export function speakerOf({ servers, fromUs, toUs }: LogReport, texts: Texts): S
   };
 }
 
-function summaryText(report: LogReport, speaker: Speaker): string {
+export function summaryText(report: LogReport, speaker: Speaker): string {
   const { texts } = speaker;
   const { summary } = texts.clusterLogs;
   const safety = safetySummary(report, texts);
@@ -77,7 +77,7 @@ function summaryText(report: LogReport, speaker: Speaker): string {
   return [...told, ...safety].join(texts.betweenSentences);
 }
 
-function aboutText(report: LogReport, { texts, names }: Speaker): string {
+export function aboutText(report: LogReport, { texts, names }: Speaker): string {
   const { summary } = texts.clusterLogs;
   const { fromUs, toUs, servers, files, areClocksKnown } = report;
   if (fromUs === null || toUs === null) return safetySummary(report, texts).length === 0 ? '' : summary.noTimes;
@@ -100,7 +100,7 @@ function aboutText(report: LogReport, { texts, names }: Speaker): string {
 
 /** What lines say outright to be wrong, besides what the times without a leader tell. It belongs to the answer. */
 export function alarmsOf(report: LogReport): LogFinding[] {
-  const [main] = byWeight(outages(report));
+  const [main] = worstOutages(report);
   const isOpen = main === undefined || ['unknown', 'unheard', 'challenged'].includes(main.finding.cause.kind);
   const isAlarm = (finding: LogFinding): boolean => {
     if (finding.type === 'leaderChange')
@@ -134,7 +134,7 @@ function leaderlessText(report: LogReport, speaker: Speaker): string[] {
   const { summary } = speaker.texts.clusterLogs;
   const { findings, showsEveryGap, shutdownFromUs } = report;
   const times = outages(report);
-  const main = byWeight(times)[0];
+  const [main] = worstOutages(report);
   if (main === undefined) {
     const isKnown = findings.some(({ type }) => type === 'leaderChange' || type === 'firstLeader');
     if (!isKnown) return [];
@@ -147,8 +147,7 @@ function leaderlessText(report: LogReport, speaker: Speaker): string[] {
   if (times.length === 1)
     return [fill(summary.leaderlessOnce, time), ...whole, ...(showsEveryGap ? [] : [summary.more])];
   const total = times.reduce((sum, one) => sum + one.toUs - one.fromUs, 0);
-  const causes = times.map(({ finding: other }) => causeText(other, speaker));
-  const again = causes.filter((other) => other === cause).length;
+  const again = times.filter(({ finding: other }) => causeText(other, speaker) === cause).length;
   const which = finding.toUs === null ? summary.lasting : isOrdered(main) ? summary.longest : summary.longestFailure;
   return [
     fill(showsEveryGap ? summary.leaderless : summary.leaderlessAtLeast, {

@@ -7,7 +7,7 @@ import { saveFile } from '../../../page/windows/save-file.ts';
 import { Drawing } from '../../../picture/marks/drawing.tsx';
 import { PATTERNS } from '../../../picture/marks/patterns.ts';
 import { pngOf, writeLooks } from '../../../picture/marks/svg-file.ts';
-import { markdownReport, reportText } from '../say/report.ts';
+import { markdownReport, type ReportText, reportText } from '../say/report.ts';
 import { LanesDrawing, type LanesShown, logFrame } from './lanes.tsx';
 
 /** Copies the report as Markdown, and saves the picture of the lanes to which it refers. */
@@ -19,7 +19,7 @@ export function CopyReport(shown: LanesShown) {
     const { report, window } = shown;
     const from = new Date(((report.fromUs ?? 0) + Math.max(0, window.fromUs)) / 1000).toISOString();
     const name = `cluster-${from.slice(0, 19).replaceAll(':', '-')}`;
-    const markdown = markdownReport(reportText(report, text), report.files, `${name}.png`);
+    const markdown = markdownReport(ticketText(shown, text), report.files, `${name}.png`);
     // First, as a browser allows it only right after the click.
     const isCopied = await copied(markdown);
     if (!isCopied) saveFile(`${name}.md`, markdown, 'text/markdown');
@@ -34,6 +34,26 @@ export function CopyReport(shown: LanesShown) {
       <span role="status">{said}</span>
     </>
   );
+}
+
+/** Logs of a bad week tell of 50,000 things, which no ticket takes and nobody reads. */
+const MOST_FINDINGS = 500;
+
+/** The report with the findings that are nearest to the time in sight, which the picture shows. */
+export function ticketText(
+  { report, window }: Omit<LanesShown, 'lanes'>,
+  text: ReturnType<typeof useText>,
+): ReportText {
+  const { findings } = report;
+  if (findings.length <= MOST_FINDINGS) return reportText(report, text);
+  const middleUs = (report.fromUs ?? 0) + window.fromUs + window.spanUs / 2;
+  const before = findings.filter(({ fromUs }) => fromUs < middleUs).length;
+  const first = Math.max(0, Math.min(before - MOST_FINDINGS / 2, findings.length - MOST_FINDINGS));
+  const told = reportText(report, text, findings.slice(first, first + MOST_FINDINGS));
+  return {
+    ...told,
+    about: told.about + text.betweenSentences + text.logsWindow.copiedPart(MOST_FINDINGS, findings.length),
+  };
 }
 
 /** Pages that came over a network without encryption have no clipboard. */

@@ -1,6 +1,6 @@
 import { Code, FirstTrace, OneOf } from './first-trace.tsx';
 import './diagnose.css';
-import { useEffect, useRef, useState } from 'react';
+import { useDeferredValue, useEffect, useRef, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { PlaceHead } from '../../../page/shell/place-page.tsx';
 import { useText } from '../../../page/state/text.ts';
@@ -13,7 +13,8 @@ import { IncidentView } from './incident-view.tsx';
 export default function DiagnosePlace() {
   const text = useText();
   const { logsWindow: words } = text;
-  const now = useOpenedLogs();
+  // Deferred, so that React draws a report about thousands of outages in slices.
+  const now = useDeferredValue(useOpenedLogs());
   // A person may also describe more lines of logs that have a report already.
   const [describedAgain, describeAgain] = useState<Incident | null>(null);
   const hasReport = now.kind === 'ready' && now.incident.report.fromUs !== null;

@@ -6,10 +6,17 @@ import { useText } from '../../../page/state/text.ts';
 import { CheckField } from '../../../page/windows/fields.tsx';
 import { parseScenario } from '../../../run/scenario/parse.ts';
 import { fill } from '../../../texts/text.ts';
-import { byWeight, type LeaderChange, type LogFinding, type LogReport, outages } from '../model/conclusions/report.ts';
+import {
+  type LeaderChange,
+  type LogFinding,
+  type LogReport,
+  outages,
+  worstOutages,
+} from '../model/conclusions/report.ts';
 import { neutralReport } from '../model/recording.ts';
 import { causeText, type FindingText, findingText, lengthText, sequelText } from '../say/findings.ts';
-import { alarmsOf, type ReportText, reportText, speakerOf } from '../say/report.ts';
+import { aboutText, alarmsOf, speakerOf, summaryText } from '../say/report.ts';
+import { violationTexts } from '../say/violations.ts';
 import type { Incident, QuotedLines } from '../state/incident.ts';
 import { membersAt } from '../state/lanes.ts';
 import { MOST_SERVERS, scenarioAt } from '../state/scenario.ts';
@@ -38,13 +45,17 @@ export function IncidentView({ incident, quoted, children }: Props) {
   const [isNeutral, setNeutral] = useState(false);
   const [showsLines, showLines] = useState(false);
   const report = useMemo(() => (isNeutral ? neutralReport(incident.report) : incident.report), [incident, isNeutral]);
-  const told = useMemo(() => reportText(report, text, []), [report, text]);
+  const speaker = speakerOf(report, text);
+  const violations = useMemo(() => violationTexts(report.safety, speakerOf(report, text)), [report, text]);
   const { inTime, chosen, choose, step, ...time } = useChoice(incident);
   const head = useRef<HTMLElement>(null);
   // What was pressed to open the logs is gone. The answer is what a screen reader should read.
   useEffect(() => head.current?.focus(), []);
-  const clock = speakerOf(report, text).clock((report.fromUs ?? 0) + time.atUs);
-  const said = useMemo(() => headOf(chosen, inTime, report, told, text), [chosen, inTime, report, told, text]);
+  const clock = speaker.clock((report.fromUs ?? 0) + time.atUs);
+  const said = useMemo(
+    () => headOf(chosen, inTime, report, violations, text),
+    [chosen, inTime, report, violations, text],
+  );
   // A full stop in a number or an address has no blank after it.
   const [, headline = said.text, rest = ''] = /^(.*?(?:\. |。))(.*)/.exec(said.text) ?? [];
   const place = (inTime as readonly Chosen[]).indexOf(chosen);
@@ -58,7 +69,7 @@ export function IncidentView({ incident, quoted, children }: Props) {
         </h1>
       </hgroup>
       <MomentPicture report={report} lanes={lanes} atUs={time.atUs} />
-      <section className="diagnose-report" aria-label={told.title}>
+      <section className="diagnose-report" aria-label={text.clusterLogs.summary.title}>
         <p>{rest}</p>
         <div className="place-row">
           <Button
@@ -77,7 +88,7 @@ export function IncidentView({ incident, quoted, children }: Props) {
         <div hidden={showsLines}>
           <Others
             report={report}
-            told={told}
+            violations={violations}
             chosen={chosen}
             onChoose={(next) => {
               choose(next);
@@ -86,7 +97,7 @@ export function IncidentView({ incident, quoted, children }: Props) {
           />
         </div>
         <p>
-          <small>{told.about}</small>
+          <small>{aboutText(report, speaker)}</small>
         </p>
         <div className="place-row">
           {children}
@@ -132,7 +143,7 @@ function useChoice({ report, lanes }: Incident) {
     };
   };
   const [view, setView] = useState(() =>
-    viewOf(report.safety.violations.length > 0 ? 0 : (byWeight(outages(report))[0]?.finding ?? null)),
+    viewOf(report.safety.violations.length > 0 ? 0 : (worstOutages(report)[0]?.finding ?? null)),
   );
   const choose = (chosen: Chosen): void => setView(viewOf(chosen, view.window));
   const step = (by: 1 | -1): void => {
@@ -159,14 +170,20 @@ function headOf(
   chosen: Chosen,
   inTime: readonly LeaderChange[],
   report: LogReport,
-  told: ReportText,
+  violations: readonly FindingText[],
   texts: ReturnType<typeof useText>,
 ): FindingText & { readonly length?: string } {
+  const speaker = speakerOf(report, texts);
   if (chosen === null || typeof chosen === 'number') {
     const evidence = [...alarmsOf(report), ...report.findings.slice(-3)].flatMap((finding) => finding.evidence);
-    return told.violations[chosen ?? -1] ?? { time: told.title, text: told.summary, evidence };
+    return (
+      violations[chosen ?? -1] ?? {
+        time: texts.clusterLogs.summary.title,
+        text: summaryText(report, speaker),
+        evidence,
+      }
+    );
   }
-  const speaker = speakerOf(report, texts);
   const [time, { evidence }] = [speaker.clock(chosen.fromUs), chosen];
   if (chosen.type !== 'leaderChange' || !inTime.includes(chosen))
     return { time, text: findingText(chosen, speaker), evidence };
@@ -184,15 +201,15 @@ function headOf(
 /** What else matters: broken rules, what lines say to be wrong, and the other outages. All else is behind one line. */
 function Others(props: {
   readonly report: LogReport;
-  readonly told: ReportText;
+  readonly violations: readonly FindingText[];
   readonly chosen: Chosen;
   readonly onChoose: (chosen: Chosen) => void;
 }) {
-  const { report, told, chosen, onChoose } = props;
+  const { report, violations, chosen, onChoose } = props;
   const texts = useText();
   const speaker = speakerOf(report, texts);
   const [longest, alarms, rest] = useMemo(() => {
-    const main = byWeight(outages(report)).map(({ finding }) => finding);
+    const main = worstOutages(report).map(({ finding }) => finding);
     const urgent = main.length === 0 ? [] : alarmsOf(report);
     const shown = new Set([...main, ...urgent]);
     return [main, urgent, report.findings.filter((finding) => !shown.has(finding))] as const;
@@ -203,9 +220,9 @@ function Others(props: {
     <>
       <div className="diagnose-violation">
         <Findings
-          things={[...told.violations.keys()].filter((nth) => nth !== chosen)}
+          things={[...violations.keys()].filter((nth) => nth !== chosen)}
           first={5}
-          wordsOf={(nth) => [told.violations[nth]?.time ?? '', told.violations[nth]?.text ?? '']}
+          wordsOf={(nth) => [violations[nth]?.time ?? '', violations[nth]?.text ?? '']}
           onChoose={onChoose}
         />
       </div>

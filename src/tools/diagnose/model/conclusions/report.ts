@@ -1,3 +1,4 @@
+import { onceFor } from '../../../../base/once.ts';
 import type {
   Complaint,
   Count,
@@ -152,14 +153,12 @@ export interface LeaderlessTime {
 }
 
 /** When there was no leader, by time. */
-export function leaderlessTimes({ findings, toUs: endUs }: LogReport): readonly LeaderlessTime[] {
-  return findings.flatMap((finding) => {
-    if (finding.type !== 'leaderChange') return [];
-    const { fromUs, toUs } = finding;
-    const time = { finding, fromUs, toUs: toUs ?? endUs ?? fromUs };
-    return isOutage(finding, time.toUs) ? [time] : [];
-  });
-}
+export const leaderlessTimes = onceFor(({ findings, toUs: endUs }: LogReport): readonly LeaderlessTime[] =>
+  findings
+    .filter((finding) => finding.type === 'leaderChange')
+    .map((finding) => ({ finding, fromUs: finding.fromUs, toUs: finding.toUs ?? endUs ?? finding.fromUs }))
+    .filter(({ finding, toUs }) => isOutage(finding, toUs)),
+);
 
 /**
  * What people open logs for comes first: a time without a leader that has not ended, then the longest. Where a leader was told to
@@ -178,6 +177,9 @@ export function outages(report: LogReport): readonly LeaderlessTime[] {
   const shutdownFromUs = report.shutdownFromUs ?? Infinity;
   return leaderlessTimes(report).filter((time) => time.fromUs < shutdownFromUs || !isOrdered(time));
 }
+
+/** The outages, the one that matters most first. */
+export const worstOutages = onceFor((report: LogReport): readonly LeaderlessTime[] => byWeight(outages(report)));
 
 export function isOrdered({ finding }: Pick<LeaderlessTime, 'finding'>): boolean {
   const { cause } = finding;
