@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useReducer, useRef } from 'react';
 import { assertNever } from '../../base/assert.ts';
 import { formatMs } from '../../base/time.ts';
 import { leaderIn } from '../../engine/cluster/leader.ts';
@@ -48,13 +48,13 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
   const leader = leaderIn(world)?.raft.id ?? null;
   const sentence = (): string => {
     const committed = timeline.commitments.inFact(timeline.spec, world);
-    if (outlook !== null) return text.answerText({ ...answer, outlook, leader, committed }, name);
+    if (outlook?.isKnown === true) return text.answerText({ ...answer, outlook, leader, committed }, name);
     const head = text.questionText(question, happened, name);
-    return happened ? head : `${head} ${reasonOf(conditions, text, name)}`;
+    return happened || outlook !== null ? head : `${head} ${reasonOf(conditions, text, name)}`;
   };
   const holding = conditions.filter(({ holds }) => holds).length;
   return (
-    <section className="whynot" aria-label={whyNot.region}>
+    <section className="whynot" aria-label={whyNot.region} aria-busy={outlook?.isKnown === false}>
       <p className="text-buttons insp-back">
         <Button onClick={() => closeAnswer()}>{whyNot.close}</Button>
       </p>
@@ -62,6 +62,7 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
         {whyNot.title}
       </h2>
       <p className="insp-why">{sentence()}</p>
+      {outlook?.isKnown === false && <p className="insp-note">{whyNot.outlook.playing}</p>}
       {(!happened || question.kind === 'anyLeader') && outlook !== null && (
         <OutlookPart outlook={outlook} nowUs={world.nowUs} />
       )}
@@ -85,27 +86,42 @@ function reasonOf(conditions: readonly Condition[], text: Messages, name: NameOf
   return first === undefined ? text.whyNot.nothingMissing : text.claimText(first.claim, false, name);
 }
 
-/** What comes of it if everybody waits. Null for votes and candidates. Repairs are looked for bit by bit. */
-export function useOutlook(timeline: Timeline, step: number, question: WhyNotQuestion): Outlook | null {
-  const isAsked = question.kind !== 'stand' && question.kind !== 'vote';
-  const outlook = useMemo(
-    () => (isAsked ? new Outlook(timeline.spec, timeline.worldAt(step), question) : null),
-    [timeline, step, isAsked, question],
-  );
-  const [, setFound] = useState(0);
+/** Searches go on in slices of so many real milliseconds. */
+const SLICE_MS = 10;
+
+function lookForASlice(search: Outlook | SinceWhen, isEnough: () => boolean): void {
+  const untilMs = performance.now() + SLICE_MS;
+  while (!isEnough() && performance.now() < untilMs) search.look();
+}
+
+/** Goes on with a search in slices, and draws again whenever it has found more. */
+function useSearch<S extends Outlook | SinceWhen>(search: S | null, countFound: (search: S) => number): void {
+  const [, show] = useReducer((count: number) => count + 1, 0);
   useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | null = null;
-    const look = (): void => {
-      const { length } = outlook?.repairs ?? [];
-      outlook?.look();
-      if (outlook?.isDone === true || outlook?.repairs.length !== length) setFound((count) => count + 1);
-      timer = outlook === null || outlook.isDone ? null : setTimeout(look, 0);
+    if (search === null || search.isDone) return;
+    const slice = (): void => {
+      const found = countFound(search);
+      lookForASlice(search, () => search.isDone);
+      if (search.isDone || countFound(search) > found) show();
+      if (!search.isDone) timer = setTimeout(slice);
     };
-    look();
-    return () => {
-      if (timer !== null) clearTimeout(timer);
-    };
-  }, [outlook]);
+    let timer = setTimeout(slice);
+    return () => clearTimeout(timer);
+  }, [search, countFound]);
+}
+
+const foundBy = ({ isKnown, repairs }: Outlook): number => Number(isKnown) + repairs.length;
+
+/** What comes of it if everybody waits. Null for votes and candidates. It is found out bit by bit. */
+export function useOutlook(timeline: Timeline, step: number, question: WhyNotQuestion): Outlook | null {
+  const outlook = useMemo(() => {
+    if (question.kind === 'stand' || question.kind === 'vote') return null;
+    const begun = new Outlook(timeline.spec, timeline.worldAt(step), question);
+    // Mostly one slice is enough to say what comes.
+    lookForASlice(begun, () => begun.isKnown);
+    return begun;
+  }, [timeline, step, question]);
+  useSearch(outlook, foundBy);
   return outlook;
 }
 
@@ -140,26 +156,13 @@ function OutlookPart({ outlook, nowUs }: OutlookProps) {
   );
 }
 
-const NONE: Since = new Map();
+const settledBy = ({ found }: SinceWhen): number => found.size;
 
-/** Looks back from where the answer was given, a little at a time, so that the page stays free in between. */
+/** Looks back from where the answer was given. */
 function useSince(timeline: Timeline, step: number, answer: WhyNot): Since {
-  const [found, setFound] = useState<{ readonly answer: WhyNot; readonly since: Since } | null>(null);
-  useEffect(() => {
-    const search = new SinceWhen(timeline, step, answer);
-    let timer: ReturnType<typeof setTimeout> | null = null;
-    const look = (): void => {
-      const { size } = search.found;
-      search.look();
-      if (search.found.size > size) setFound({ answer, since: new Map(search.found) });
-      timer = search.isDone ? null : setTimeout(look, 0);
-    };
-    timer = setTimeout(look, 0);
-    return () => {
-      if (timer !== null) clearTimeout(timer);
-    };
-  }, [timeline, step, answer]);
-  return found?.answer === answer ? found.since : NONE;
+  const search = useMemo(() => new SinceWhen(timeline, step, answer), [timeline, step, answer]);
+  useSearch(search, settledBy);
+  return search.found;
 }
 
 /** The steps since when the conditions of an answer have been as they are, as far as they were found. */

@@ -3,7 +3,7 @@ import type { ClusterAction, ClusterEnvelope, ClusterHost, ClusterRun, World } f
 import { StepKind } from '../../engine/simulation/stage.ts';
 import { type Configuration, isQuorum, membersOf, type ServerId } from '../../raft/configuration.ts';
 import type { Leader } from '../../raft/server.ts';
-import { MOST_STEPS, type Outset } from './future.ts';
+import { MOST_STEPS, type Outset, type Playing, STEPS_IN_SLICE } from './future.ts';
 
 /** For so many election timeouts a run is watched to tell whether it has a leader that works. */
 const WATCHED_TIMEOUTS = 20;
@@ -66,17 +66,23 @@ export class Course {
   private readonly starters = new Map<number, ServerId>();
   private readonly changes = new Map<string, Flapping>();
   private links: World['links'];
-  private readonly middleUs: number;
+  private middleUs = 0;
 
-  constructor(outset: Outset) {
+  private constructor(outset: Outset) {
     const { spec, world } = outset;
     this.outset = outset;
     this.run = openRun(spec, world);
     this.links = world.links;
     for (const host of world.hosts) this.seeHost(host, null);
+  }
+
+  static *of(outset: Outset): Playing<Course> {
+    const { spec, world } = outset;
+    const course = new Course(outset);
     const untilUs = world.nowUs + WATCHED_TIMEOUTS * spec.electionTimeout.highUs;
-    const endUs = this.play(untilUs, () => false) ? untilUs : this.run.nowUs;
-    this.middleUs = (world.nowUs + endUs) / 2;
+    const endUs = (yield* course.play(untilUs, () => false)) ? untilUs : course.run.nowUs;
+    course.middleUs = (world.nowUs + endUs) / 2;
+    return course;
   }
 
   /** Where the watching has ended. */
@@ -122,15 +128,16 @@ export class Course {
   }
 
   /** Plays on until a majority has answered some leader, at most until this time. */
-  awaitLeader(untilUs: number): void {
+  *awaitLeader(untilUs: number): Playing<void> {
     const isFound = () => [...this.leading.values()].some(({ rounds }) => rounds.length > 0);
-    if (this.first === null) this.play(untilUs, isFound);
+    if (this.first === null) yield* this.play(untilUs, isFound);
   }
 
   /** False if it took too many steps. */
-  private play(untilUs: number, isEnough: () => boolean): boolean {
+  private *play(untilUs: number, isEnough: () => boolean): Playing<boolean> {
     const { run } = this;
     for (let steps = 0; steps < MOST_STEPS; steps++) {
+      if (steps % STEPS_IN_SLICE === 0) yield;
       if (isEnough() || !run.advance(untilUs)) return true;
       const { action, after, kind, envelope } = run.record;
       if (action !== null) this.seeAction(action);

@@ -20,8 +20,12 @@ export interface Outset {
   readonly world: World;
 }
 
-/** No trial takes more steps, so that a cluster under heavy load does not stop the page. */
+/** No trial takes more steps, so that an answer comes within seconds for a cluster under heavy load, too. */
 export const MOST_STEPS = 150_000;
+
+/** Work that plays runs. It yields after every `STEPS_IN_SLICE` steps, so that a page can draw in between. */
+export type Playing<T> = Generator<void, T, void>;
+export const STEPS_IN_SLICE = 250;
 
 /** The same moment with only some of the planned actions, and with `now` before them. */
 export function replanned(
@@ -66,7 +70,7 @@ export function isGoal(question: WhyNotQuestion): question is GoalQuestion {
 }
 
 /** Plays the run on for so long, or until what was asked about has come about. */
-export function playOn({ spec, world }: Outset, question: GoalQuestion, forUs: number): Future {
+export function* playOn({ spec, world }: Outset, question: GoalQuestion, forUs: number): Playing<Future> {
   const run = openRun(spec, world);
   const reaches = goalOf(question);
   let isPlanned = false;
@@ -74,6 +78,7 @@ export function playOn({ spec, world }: Outset, question: GoalQuestion, forUs: n
     isPlanned ||= run.record.action !== null;
     const reached = reaches(run);
     if (reached !== null) return { reached: { ...reached, isPlanned }, world: run.world() };
+    if (run.step % STEPS_IN_SLICE === 0) yield;
   }
   return { reached: null, world: run.world() };
 }

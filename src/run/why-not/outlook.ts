@@ -3,7 +3,7 @@ import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import { planOf, takenActions } from '../../engine/simulation/plan.ts';
 import { type Condition, missingOf } from './condition.ts';
 import { Course, Health } from './course.ts';
-import { isGoal, type Outset, playOn, type Reached, replanned, takenOver } from './future.ts';
+import { isGoal, type Outset, type Playing, playOn, type Reached, replanned, takenOver } from './future.ts';
 import { type Repair, repairsIn, trialsOf } from './repairs.ts';
 import { leadershipIn } from './standstill.ts';
 import { type Trouble, troublesOf } from './troubles.ts';
@@ -42,78 +42,91 @@ export interface Waiting extends Reached {
  * leader stays: why, and the smallest repairs. The run is played to find out, so the answer is what would happen.
  */
 export class Outlook {
+  /** Whether the run has been played on. Until then the other members say nothing. */
+  isKnown = false;
   /** Null if it does not come about by itself. */
-  readonly waiting: Waiting | null = null;
+  waiting: Waiting | null = null;
   /** Why no leader stays. Empty if one does, or if a leader alone would not be enough. */
-  readonly causes: readonly Trouble[] = [];
+  causes: readonly Trouble[] = [];
   /** What is still missing when everybody has waited. */
-  readonly lasting: readonly Condition[] = [];
+  lasting: readonly Condition[] = [];
   /** It would come about, but actions that the scenario plans prevent it. Causes are then those after these actions. */
-  readonly isPrevented: boolean = false;
+  isPrevented = false;
   /** What repairs are for: that it comes about at all, or that a leader stays. Null if none is needed, or can help. */
-  readonly aim: 'comes' | 'stays' | null = null;
+  aim: 'comes' | 'stays' | null = null;
   /** The smallest repairs, each of which is enough alone. Empty until they are found. */
   readonly repairs: Repair[] = [];
-  isDone = true;
-  /** The moment as it is for somebody who acts. */
-  private readonly own: Outset;
+  isDone = false;
   private readonly question: WhyNotQuestion;
-  /** What can still be tried, single repairs first. */
-  private readonly trials: Iterator<Repair, void> = [].values();
-  private tried = 0;
+  private readonly work: Playing<void>;
 
   constructor(spec: ClusterSpec, world: World, question: WhyNotQuestion) {
-    const planned = { spec, world };
-    this.own = takenOver(planned);
     this.question = question;
-    const now = whyNot(spec, world, question).conditions;
-    if (isOver(now)) {
-      this.lasting = missingOf(now);
-      return;
-    }
-    const { waiting, later } = foresee(planned, question);
+    this.work = this.findOut({ spec, world });
+  }
+
+  /** Plays a few hundred steps more. */
+  look(): void {
+    this.isDone = this.work.next().done === true;
+  }
+
+  private *findOut(planned: Outset): Playing<void> {
+    const { spec, world } = planned;
+    // The moment as it is for somebody who acts.
+    const own = takenOver(planned);
+    yield;
+    const now = whyNot(spec, world, this.question).conditions;
+    if (isOver(now)) this.lasting = missingOf(now);
+    else yield* this.wait(planned, own);
+    this.isKnown = true;
+    if (this.aim === null) return;
+    const repairs = repairsIn(spec, world, this.question, this.causes);
+    yield* this.tryOut(this.aim === 'comes' ? trialsOf(repairs) : repairs, own);
+  }
+
+  private *wait(planned: Outset, taken: Outset): Playing<void> {
+    const { question } = this;
+    const { spec } = planned;
+    const { waiting, later } = yield* foresee(planned, question);
     this.waiting = waiting;
     if (waiting === null) {
-      const own = hasMoreActions(planned) ? foresee(this.own, question) : { waiting, later };
+      const own = hasMoreActions(planned) ? yield* foresee(taken, question) : { waiting, later };
       this.isPrevented = own.waiting !== null;
       this.lasting = missingOf(whyNot(spec, this.isPrevented ? later : own.later, question).conditions);
-      const course = courseAt(this.isPrevented ? { spec, world: later } : planned);
+      const course = yield* courseAt(this.isPrevented ? { spec, world: later } : planned);
       // Where leaders come and go, that none leads in the end is chance, and no reason.
       const isLeaderless = this.lasting[0]?.claim.key === 'leads';
-      this.causes = isGoal(question) && course.works && !isLeaderless ? [] : troublesOf(course);
+      this.causes = isGoal(question) && course.works && !isLeaderless ? [] : yield* troublesOf(course);
       this.aim = this.isPrevented ? null : 'comes';
     } else {
-      this.causes = isWell(waiting, planned, question) ? [] : troublesOf(courseAt(planned));
+      this.causes = (yield* isWell(waiting, planned, question)) ? [] : yield* troublesOf(yield* courseAt(planned));
       this.aim = this.causes.length > 0 && !isGoal(question) ? 'stays' : null;
     }
-    if (this.aim === null) return;
-    const repairs = repairsIn(spec, world, question, this.causes);
-    this.trials = this.aim === 'comes' ? trialsOf(repairs) : repairs.values();
-    this.isDone = false;
   }
 
-  /** Tries one more repair, or two together if none is enough alone. */
-  look(): void {
-    if (this.isDone) return;
-    const next = this.trials.next();
-    const size = this.repairs[0]?.size ?? 0;
-    const hasEnough = this.repairs.length === ENOUGH[size] || ++this.tried > MOST_TRIALS;
-    if (next.done === true || hasEnough || (size > 0 && next.value.size > size)) {
-      this.isDone = true;
-      return;
-    }
-    const { spec, world } = replanned(this.own, () => true, next.value.actions);
-    // Where messages are lost, a repair may help by luck. It has to help with other luck, too.
-    const seeds = world.links.some(({ lossPpm }) => lossPpm > 0) ? [0, 1, 2] : [0];
-    if (seeds.every((more) => this.isReached({ spec: { ...spec, seed: spec.seed + more }, world }))) {
-      this.repairs.push(next.value);
+  /** Single repairs come first, and two together only count if none is enough alone. */
+  private *tryOut(trials: Iterable<Repair>, own: Outset): Playing<void> {
+    let tried = 0;
+    for (const repair of trials) {
+      const size = this.repairs[0]?.size ?? 0;
+      if (this.repairs.length === ENOUGH[size] || ++tried > MOST_TRIALS || (size > 0 && repair.size > size)) return;
+      yield;
+      if (yield* this.helps(replanned(own, () => true, repair.actions))) this.repairs.push(repair);
     }
   }
 
-  private isReached(outset: Outset): boolean {
+  /** Where messages are lost, a repair may help by luck. It has to help with other luck, too. */
+  private *helps({ spec, world }: Outset): Playing<boolean> {
+    for (const more of world.links.some(({ lossPpm }) => lossPpm > 0) ? [0, 1, 2] : [0]) {
+      if (!(yield* this.isReached({ spec: { ...spec, seed: spec.seed + more }, world }))) return false;
+    }
+    return true;
+  }
+
+  private *isReached(outset: Outset): Playing<boolean> {
     const { question, aim } = this;
-    if (!isGoal(question)) return new Course(outset).health >= (aim === 'stays' ? Health.calm : Health.works);
-    const { reached } = playOn(outset, question, REPAIRED_TIMEOUTS * outset.spec.electionTimeout.highUs);
+    if (!isGoal(question)) return (yield* Course.of(outset)).health >= (aim === 'stays' ? Health.calm : Health.works);
+    const { reached } = yield* playOn(outset, question, REPAIRED_TIMEOUTS * outset.spec.electionTimeout.highUs);
     return reached !== null && (reached.outcome ?? 'ok') === 'ok';
   }
 }
@@ -124,8 +137,12 @@ function hasMoreActions({ spec, world }: Outset): boolean {
 }
 
 /** What comes soon and well needs no cause. */
-function isWell({ outcome = 'ok', atUs, leads }: Waiting, planned: Outset, question: WhyNotQuestion): boolean {
-  if (!isGoal(question)) return leads === 'now' && new Course(planned).health === Health.calm;
+function* isWell(
+  { outcome = 'ok', atUs, leads }: Waiting,
+  planned: Outset,
+  question: WhyNotQuestion,
+): Playing<boolean> {
+  if (!isGoal(question)) return leads === 'now' && (yield* Course.of(planned)).health === Health.calm;
   return outcome === 'ok' && atUs <= planned.world.nowUs + LATE_TIMEOUTS * planned.spec.electionTimeout.highUs;
 }
 
@@ -133,23 +150,23 @@ function isWell({ outcome = 'ok', atUs, leads }: Waiting, planned: Outset, quest
  * The run in which causes are looked for. A single fault that is yet to come is no cause of what is now, so it is left out.
  * But a connection that comes and goes may be written as many single actions.
  */
-function courseAt(planned: Outset): Course {
-  const course = new Course(planned);
+function* courseAt(planned: Outset): Playing<Course> {
+  const course = yield* Course.of(planned);
   if (course.flapping.length > 0 || course.firstActionUs === Infinity) return course;
-  return new Course(takenOver(planned));
+  return yield* Course.of(takenOver(planned));
 }
 
 /** What comes about in this run, and its world by then or after a long time. */
-function foresee(outset: Outset, question: WhyNotQuestion): { waiting: Waiting | null; later: World } {
+function* foresee(outset: Outset, question: WhyNotQuestion): Playing<{ waiting: Waiting | null; later: World }> {
   const { spec, world } = outset;
   const timeoutUs = spec.electionTimeout.highUs;
   const forUs = Math.max(WAITING.leastUs, WAITING.electionTimeouts * timeoutUs);
   if (isGoal(question)) {
-    const { reached, world: later } = playOn(outset, question, forUs);
+    const { reached, world: later } = yield* playOn(outset, question, forUs);
     return { waiting: reached, later };
   }
-  const course = new Course(outset);
-  course.awaitLeader(world.nowUs + forUs);
+  const course = yield* Course.of(outset);
+  yield* course.awaitLeader(world.nowUs + forUs);
   if (course.first === null) return { waiting: leaderWithoutTime(outset), later: course.world };
   const { server, electedAtUs, rounds, end, asked } = course.first;
   const atUs = electedAtUs ?? rounds[0] ?? world.nowUs;

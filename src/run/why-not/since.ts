@@ -22,7 +22,7 @@ function allOf({ conditions }: WhyNot): Conditions {
 }
 
 /**
- * Finds the step since which each condition of an answer has not changed, one stretch of the run at a time. What is true
+ * Finds the step since which each condition of an answer has not changed, one earlier state at a time. What is true
  * or not by itself is looked up in earlier states. For the rest the same question is asked there, and a condition that was
  * no part of the answer then has changed since.
  */
@@ -35,6 +35,8 @@ export class SinceWhen {
   private readonly open: Set<string>;
   /** No condition in `open` has changed since this step. */
   private from: number;
+  /** The states right before that step, as far back as the checkpoint from which they were played. */
+  private readonly before: World[] = [];
 
   constructor(timeline: Timeline, step: number, answer: WhyNot) {
     this.timeline = timeline;
@@ -48,33 +50,37 @@ export class SinceWhen {
     return this.open.size === 0;
   }
 
-  /** Goes back to the checkpoint before, because the run can be played from there. */
+  /** Goes back one step. */
   look(): void {
     if (this.isDone) return;
     if (this.from === 0) return this.end();
-    const last = this.from - 1;
-    const first = Math.floor(last / CHECKPOINT_EVERY) * CHECKPOINT_EVERY;
-    const different = new Map<string, number>();
-    const see = (step: number, world: World): void => {
-      const sight = new Sight(this.timeline.spec, world);
-      let then: Conditions | null = null;
-      for (const id of this.open) {
-        const now = this.now.get(id);
-        let held = now === undefined ? null : isTrueIn(sight, now.claim);
-        if (held === null) {
-          then ??= allOf(whyNot(this.timeline.spec, world, this.question));
-          held = then.get(id)?.holds ?? null;
-        }
-        if (held !== now?.holds) different.set(id, step);
+    const { spec } = this.timeline;
+    const world = this.worldBefore();
+    const sight = new Sight(spec, world);
+    let then: Conditions | null = null;
+    for (const id of this.open) {
+      const now = this.now.get(id);
+      let held = now === undefined ? null : isTrueIn(sight, now.claim);
+      if (held === null) {
+        then ??= allOf(whyNot(spec, world, this.question));
+        held = then.get(id)?.holds ?? null;
       }
-    };
-    if (first === 0) see(0, this.timeline.worldAt(0));
-    this.timeline.visitRuns(Math.max(1, first), last, (run): undefined => {
-      see(run.step, run.world());
-    });
-    for (const [id, step] of different) this.settle(id, step + 1);
-    this.from = first;
-    if (first === 0) this.end();
+      if (held !== now?.holds) this.settle(id, this.from);
+    }
+    this.from--;
+  }
+
+  private worldBefore(): World {
+    const { timeline, before } = this;
+    const last = this.from - 1;
+    if (before.length === 0) {
+      timeline.visitRuns(
+        last - ((last - 1) % CHECKPOINT_EVERY),
+        last,
+        (run): undefined => void before.push(run.world()),
+      );
+    }
+    return before.pop() ?? timeline.worldAt(0);
   }
 
   private end(): void {

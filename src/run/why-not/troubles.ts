@@ -11,7 +11,7 @@ import { planOf, takenActions } from '../../engine/simulation/plan.ts';
 import type { Link } from '../../engine/simulation/types.ts';
 import { isQuorum, type ServerId } from '../../raft/configuration.ts';
 import { Course, Health, type ServerPair } from './course.ts';
-import { type Outset, replanned } from './future.ts';
+import { type Outset, type Playing, replanned } from './future.ts';
 import { Sight } from './sight.ts';
 import { causeIn, type StandstillCause } from './standstill.ts';
 
@@ -53,34 +53,33 @@ interface Suspect {
  * Why no leader stays in this run. A suspect is named only if the run, played again without it, goes better.
  * So a network that loses little is not blamed for what a removed server does.
  */
-export function troublesOf(course: Course): readonly Trouble[] {
+export function* troublesOf(course: Course): Playing<readonly Trouble[]> {
   if (course.health === Health.calm) return [];
   const { outset, world } = course;
   const suspects = SUSPECTS.flatMap((find) => find(course));
-  const blamed = blame(course, suspects);
+  const blamed = yield* blame(course, suspects);
   if (blamed.length > 0) return blamed;
   // To silence a candidate also takes away its vote, which another one may need. So it is tried apart.
   const hopeless = hopelessCandidates(course);
-  const silenced = hopeless.length === 0 ? [] : blame(course, [...hopeless, ...suspects]);
+  const silenced = hopeless.length === 0 ? [] : yield* blame(course, [...hopeless, ...suspects]);
   if (silenced.length > 0) return silenced;
   const lasting = course.works ? null : causeIn(outset.spec, withSoundLinks(course, world));
   if (lasting !== null) return [lasting];
   // A cut that leaves some server a majority forbids nothing, but it can make most elections fail.
-  const withCuts = blame(course, [...suspects, ...cutLinks(course)]);
+  const withCuts = yield* blame(course, [...suspects, ...cutLinks(course)]);
   if (withCuts.length > 0 || course.works) return withCuts;
   return [{ key: outset.spec.holdMessages ? 'messagesHeld' : 'unexplained' }];
 }
 
 /** The fewest suspects without which the run goes as well as without all. None if it goes no better without them. */
-function blame({ outset, health }: Course, suspects: readonly Suspect[]): Trouble[] {
-  const healthWithout = (some: readonly Suspect[]) =>
-    new Course(some.reduce((at, one) => one.without(at), outset)).health;
-  const best = suspects.length === 0 ? health : healthWithout(suspects);
+function* blame({ outset, health }: Course, suspects: readonly Suspect[]): Playing<Trouble[]> {
+  const without = (some: readonly Suspect[]) => Course.of(some.reduce((at, one) => one.without(at), outset));
+  const best = suspects.length === 0 ? health : (yield* without(suspects)).health;
   if (best <= health) return [];
   let needed = suspects;
   for (const suspect of suspects.toReversed()) {
     const others = needed.filter((other) => other !== suspect);
-    if (others.length > 0 && healthWithout(others) >= best) needed = others;
+    if (others.length > 0 && (yield* without(others)).health >= best) needed = others;
   }
   return needed.map(({ trouble }) => trouble);
 }

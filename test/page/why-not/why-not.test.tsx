@@ -25,7 +25,7 @@ beforeEach(() => {
   render(<Inspector />);
 });
 
-const answer = () => screen.findByRole('region', { name: en.whyNot.region });
+const answer = () => screen.findByRole('region', { name: en.whyNot.region, busy: false });
 
 function askAbout(thing: Selection, question: string): void {
   const asking = commandsFor(thing, contextOf(world(), app())).filter(({ label }) => label === question);

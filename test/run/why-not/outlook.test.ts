@@ -22,6 +22,15 @@ describe('who leads if everybody waits', () => {
     expect([waiting?.server, repairs]).toEqual([2, []]);
   });
 
+  test('is found out a few hundred steps at a time', () => {
+    const timeline = played({ raftlight: 1, servers: 5, actions: crash('S1', 'S2', 'S3') }, { atUs: 1_000_000 });
+    const outlook = new Outlook(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
+    let looks = 0;
+    for (; !outlook.isKnown; looks++) outlook.look();
+    expect(looks).toBeGreaterThan(10);
+    expect([outlook.causes.length, outlook.repairs.length, outlook.isDone]).toEqual([1, 0, false]);
+  });
+
   test('nobody, where most servers have crashed: one of them has to come back', () => {
     const { waiting, repairs } = outlookAt(1000, { servers: 5, actions: crash('S1', 'S2', 'S3') });
     expect(waiting).toBeNull();
