@@ -152,7 +152,7 @@ export class Schedule<O> {
 
   /** The action that comes now, after `step` steps and before the next item at `nextItemAtUs`. */
   next(step: number, nextItemAtUs: number): PlacedAction<O> | null {
-    const [first] = this.ready;
+    const first = this.ready[0];
     if (first !== undefined) return at(this.plan.byEvent, first);
     const byStep = this.plan.byStep[this.stepsDone];
     if (byStep !== undefined && byStep.place.afterStep <= step) return byStep;

@@ -70,7 +70,8 @@ function isBeat(message: Wire): boolean {
 function isSame(before: ClusterHost | null, after: ClusterHost | null): boolean {
   if (before === after && before?.state.kind === 'server') return true;
   if (before?.state.kind !== 'server' || after?.state.kind !== 'server') return false;
-  const [old, now] = [before.state.raft, after.state.raft];
+  const old = before.state.raft;
+  const now = after.state.raft;
   if (old === now) return true;
   if (old.currentTerm !== now.currentTerm || old.log !== now.log || old.commitIndex !== now.commitIndex) return false;
   if (old.role !== now.role || old.leaderId !== now.leaderId) return false;

@@ -32,6 +32,9 @@ import { Mark, type MarkName, StepIndex } from './step-index.ts';
 export const CHECKPOINT_EVERY = 176;
 const KEPT_EXPLANATIONS = 256;
 const KEPT_WORLDS = 4;
+/** Where steps were looked at last, worlds are kept this much closer together: to explain a step, its causes are played, too. */
+const WAYPOINT_EVERY = 16;
+const KEPT_WAYPOINTS = 128;
 
 /** An action that was taken, by the step in which it was. */
 export interface TakenAction {
@@ -96,6 +99,7 @@ export class Timeline {
   private viewer: ClusterRun;
   /** The worlds asked for last, so that asking again gives the same object. */
   private readonly worlds = new Map<number, World>();
+  private readonly waypoints = new Map<number, World>();
   private readonly explained = new Map<number, readonly TraceEvent[]>();
 
   private constructor(segments: readonly Segment[], monitor: Monitor, shared: Timeline | null) {
@@ -240,14 +244,18 @@ export class Timeline {
 
   /** A quiet run that stands right after `step`; `near` is used if it can get there by a short walk. */
   private runAt(step: number, near: ClusterRun | null): ClusterRun {
-    const {
-      segment,
-      start: { world },
-    } = this.startFor(step);
+    const { segment, start } = this.startFor(step);
+    const waypoint = this.waypoints.get(step - (step % WAYPOINT_EVERY));
+    const world = waypoint !== undefined && waypoint.step > start.world.step ? waypoint : start.world;
     const usable =
       near !== null && near.step <= step && near.step >= world.step && this.segmentOf(near.step) === segment;
     const run = usable ? near : segment.engine.open(world, false);
-    while (run.step < step) run.advance();
+    if (this.waypoints.size >= KEPT_WAYPOINTS) this.waypoints.clear();
+    while (run.step < step) {
+      run.advance();
+      if (run.step % WAYPOINT_EVERY === 0 && step - run.step < CHECKPOINT_EVERY)
+        this.waypoints.set(run.step, run.world());
+    }
     return run;
   }
 
