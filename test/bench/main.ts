@@ -136,13 +136,14 @@ function idleHistory(): void {
 
 function load(): void {
   const rates: number[] = [];
-  for (let round = 0; round < 4; round++) {
+  for (let round = 0; round < 16; round++) {
     const timeline = Timeline.of(loaded(20, 1000));
     const { ms, value: steps } = timed(() => timeline.extendTo({ atUs: 20 * SECOND }));
     rates.push((steps / ms) * 1000);
   }
   print('load 1,000 commands/s, 1 % loss: steps/s, first run', (rates[0] ?? 0).toFixed(0), '');
-  print('load, steps/s, median of the next three', median(rates.slice(1)).toFixed(0), 'wanted 300,000');
+  print('load, steps/s, median of the next 15', median(rates.slice(1)).toFixed(0), 'wanted 300,000');
+  print('load, steps/s, best of them', percentile(rates, 1).toFixed(0), '');
 }
 
 function loadHistory(): void {
@@ -261,7 +262,7 @@ function whatIfs(): void {
     });
     branching.push(branched.ms);
     const compared = timed(() => [
-      partingOf(short, branched.value, half),
+      partingOf(short, branched.value),
       worldDifferences(short.worldAt(short.steps), branched.value.worldAt(branched.value.steps)),
     ]);
     comparing.push(compared.ms);

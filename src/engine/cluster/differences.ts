@@ -1,13 +1,17 @@
-import { canonical, type Json, type JsonRecord } from '../../base/canonical.ts';
-import { encodeWorld } from './encode.ts';
+import type { LazyJson, LazyList, LazyRecord } from '../../base/canonical.ts';
+import type { Operation } from '../../raft/command.ts';
+import type { Entry, Log } from '../../raft/log.ts';
+import { formatOperation } from './command-text.ts';
+import { lazyWorld } from './encode.ts';
+import { encodeEntry } from './encode-parts.ts';
 import { nameOf } from './names.ts';
-import type { World } from './types.ts';
+import type { ClusterHost, World } from './types.ts';
 
 /** A value that differs between two worlds. Null if one of them does not have it. */
 export interface Difference {
   /** The name of a host, or `network`. */
   readonly where: string;
-  /** Where in the state (docs/traces.md) the value is: `memory.log[5]`. The first log entry is 1. */
+  /** Where in the state (docs/traces.md) the value is: `memory.log[5]`, or `memory.log[21..900]`. The first log entry is 1. */
   readonly path: string;
   readonly one: string | null;
   readonly other: string | null;
@@ -18,12 +22,18 @@ const TIMES = ['timers', 'heardUs', 'heardLeaderUs', 'clock'];
 
 /** Every difference between two worlds except times: first the hosts, then messages on their way and cut connections. */
 export function worldDifferences(one: World, other: World): Difference[] {
-  const [a, b] = [encodeWorld(one) as JsonRecord, encodeWorld(other) as JsonRecord];
+  const [a, b] = [lazyWorld(one), lazyWorld(other)];
   const found: Difference[] = [];
-  const [hostsOfA, hostsOfB] = [a['hosts'] as JsonRecord, b['hosts'] as JsonRecord];
-  for (const where of new Set([...one.hosts, ...other.hosts].map(({ address }) => nameOf(address)))) {
+  const [hostsOfA, hostsOfB] = [a['hosts'] as LazyRecord, b['hosts'] as LazyRecord];
+  for (const address of new Set([...one.hosts, ...other.hosts].map((host) => host.address))) {
+    const where = nameOf(address);
     const differing: Difference[] = [];
-    compare(where, '', comparable(hostsOfA[where]), comparable(hostsOfB[where]), differing);
+    const encoded = [hostsOfA[where], hostsOfB[where]] as (LazyRecord | undefined)[];
+    const hasMemory = encoded.some((host) => host?.['memory'] !== undefined);
+    const [ofOne, ofOther] = encoded.map((host) => host && comparable(host, hasMemory));
+    compare(where, '', ofOne, ofOther, differing);
+    const [own, facing] = [one, other].map(({ hosts }) => hosts.find((host) => host.address === address));
+    if (own !== undefined && facing !== undefined) differing.push(...listDifferences(own, facing));
     found.push(...differing.filter((difference) => !isEchoOfDisk(difference, differing)));
   }
   compare('network', 'messages', byName(a['messages']), byName(b['messages']), found);
@@ -31,51 +41,115 @@ export function worldDifferences(one: World, other: World): Difference[] {
   return found;
 }
 
-/** Logs are compared by index and requests by number. The encoding leaves memory out if it equals the disk. */
-function comparable(host: Json | undefined): Json | undefined {
-  if (host === undefined) return undefined;
-  const { disk, memory = disk, pending, finished, ...rest } = host as JsonRecord;
+/** A host without the lists that grow with the run. The encoding leaves memory out if it equals the disk. */
+function comparable(host: LazyRecord, hasMemory: boolean): LazyRecord {
+  const { disk, memory = disk, pending, finished: _, writes, ...rest } = host;
   const kept = Object.fromEntries(Object.entries(rest).filter(([key]) => !TIMES.includes(key)));
-  const operations = { pending: byRequest(pending), finished: byRequest(finished) };
-  if (disk === undefined) return { ...kept, ...operations };
+  if (disk === undefined) return { ...kept, pending: byRequest(pending) };
   const { up = true, role = 'follower', commitIndex = 0, ...others } = kept;
-  return { up, disk: withLog(disk as JsonRecord), memory: withLog(memory as JsonRecord), role, commitIndex, ...others };
+  const [saved, known] = [disk, memory].map((durable) => ({ ...(durable as LazyRecord), log: undefined }));
+  const unfinished = (writes as readonly LazyRecord[] | undefined)?.map(withLengthOfLog);
+  return { up, disk: saved, memory: hasMemory ? known : undefined, role, commitIndex, ...others, writes: unfinished };
 }
 
-function withLog({ log, ...rest }: JsonRecord): JsonRecord {
-  const [base = 0] = (rest['base'] ?? []) as readonly number[];
-  const entries = (log ?? []) as readonly Json[];
-  const named = entries.map(
-    (entry, place) => [base + place + 1, Array.isArray(entry) ? entry.map(String).join(': ') : entry] as const,
-  );
-  return { ...rest, log: Object.fromEntries(named) };
+function withLengthOfLog(write: LazyRecord): LazyRecord {
+  const { log, ...disk } = write['disk'] as LazyRecord;
+  return { ...write, disk: { ...disk, entries: (log as LazyList | undefined)?.length } };
 }
 
-function byRequest(operations: Json | undefined): JsonRecord {
+/** A list that grows with the run, by the numbers from `first` to `last`. */
+interface Numbered<T> {
+  readonly first: number;
+  readonly last: number;
+  readonly at: (number: number) => T | undefined;
+}
+
+/** Logs are compared by index, and finished operations by request. */
+function listDifferences(one: ClusterHost, other: ClusterHost): Difference[] {
+  const where = nameOf(one.address);
+  const logs = (path: string, a: Log, b: Log) => compareLists(where, path, entriesIn(a), entriesIn(b), entryText);
+  if (one.state.kind === 'client') return compareLists(where, 'finished', doneBy(one), doneBy(other), formatOperation);
+  if (one.state.kind !== 'server' || other.state.kind !== 'server' || !one.disk || !other.disk) return [];
+  const [own, facing] = [one.state.raft.log, other.state.raft.log];
+  const isSaved = own === one.disk.log && facing === other.disk.log;
+  return [...logs('disk.log', one.disk.log, other.disk.log), ...(isSaved ? [] : logs('memory.log', own, facing))];
+}
+
+function entriesIn(log: Log): Numbered<Entry> {
+  return { first: log.baseIndex + 1, last: log.lastIndex, at: (index) => log.entryAt(index) };
+}
+
+function entryText(entry: Entry): string {
+  return [encodeEntry(entry)].flat().map(String).join(': ');
+}
+
+function doneBy({ state }: ClusterHost): Numbered<Operation> {
+  const operations: Operation[] = [];
+  for (const { request, operation } of state.kind === 'client' ? state.finished.toArray() : [])
+    operations[request] = operation;
+  return { first: 1, last: operations.length - 1, at: (request) => operations[request] };
+}
+
+/** Of a long list, so many differences are told one by one from each end. All that lies between them is one difference. */
+const TOLD_SINGLY = 20;
+
+function compareLists<T>(
+  where: string,
+  path: string,
+  one: Numbered<T>,
+  other: Numbered<T>,
+  textOf: (item: T) => string,
+) {
+  const textAt = ({ at }: Numbered<T>, number: number): string | null => {
+    const item = at(number);
+    return item === undefined ? null : textOf(item);
+  };
+  const differs = (number: number): boolean =>
+    one.at(number) !== other.at(number) && textAt(one, number) !== textAt(other, number);
+  const stretch = (first: number, last = first): Difference => {
+    const [a = null, b = null] = [one, other]
+      .map((list) => {
+        const ends = [...new Set([Math.max(first, list.first), Math.min(last, list.last)])];
+        return first > list.last || last < list.first ? [] : ends.flatMap((number) => textAt(list, number) ?? []);
+      })
+      .map((texts) => texts.join(' … ') || null);
+    return { where, path: `${path}[${first === last ? first : `${first}..${last}`}]`, one: a, other: b };
+  };
+  let [low, high] = [Math.min(one.first, other.first), Math.max(one.last, other.last)];
+  const [head, tail]: [Difference[], Difference[]] = [[], []];
+  for (; low <= high && head.length < TOLD_SINGLY; low++) if (differs(low)) head.push(stretch(low));
+  for (; low <= high && tail.length < TOLD_SINGLY; high--) if (differs(high)) tail.unshift(stretch(high));
+  while (low <= high && !differs(low)) low++;
+  while (low <= high && !differs(high)) high--;
+  return [...head, ...(low <= high ? [stretch(low, high)] : []), ...tail];
+}
+
+function byRequest(operations: LazyJson | undefined): LazyRecord {
   const list = (operations ?? []) as readonly { readonly request: number; readonly operation: string }[];
   return Object.fromEntries(list.map(({ request, operation }) => [request, operation]));
 }
 
 /** Messages are compared by name only: either a message is on its way or it is not. */
-function byName(messages: Json | undefined): JsonRecord {
+function byName(messages: LazyJson | undefined): LazyRecord {
   const list = (messages ?? []) as readonly { readonly name: string; readonly type: string }[];
   return Object.fromEntries(list.map(({ name, type }) => [name, type]));
 }
 
-function asSet(links: Json | undefined): JsonRecord {
+function asSet(links: LazyJson | undefined): LazyRecord {
   return Object.fromEntries(((links ?? []) as readonly string[]).map((link) => [link, 'cut']));
 }
 
 function compare(
   where: string,
   path: string,
-  one: Json | undefined,
-  other: Json | undefined,
+  one: LazyJson | undefined,
+  other: LazyJson | undefined,
   found: Difference[],
 ): void {
-  if (one === other || (one !== undefined && other !== undefined && canonical(one) === canonical(other))) return;
+  if (one === other) return;
   if (!isBranch(one) || !isBranch(other)) {
-    found.push({ where, path, one: told(one), other: told(other) });
+    const difference = { where, path, one: told(one), other: told(other) };
+    if (difference.one !== difference.other) found.push(difference);
     return;
   }
   for (const key of new Set([...Object.keys(one), ...Object.keys(other)])) {
@@ -86,12 +160,12 @@ function compare(
 }
 
 /** Whether the value has members, which are compared one by one. */
-function isBranch(value: Json | undefined): value is JsonRecord {
+function isBranch(value: LazyJson | undefined): value is LazyRecord {
   return value !== null && typeof value === 'object' && !Array.isArray(value);
 }
 
-function told(value: Json | undefined): string | null {
-  return value === undefined ? null : typeof value === 'string' ? value : canonical(value);
+function told(value: LazyJson | undefined): string | null {
+  return value === undefined ? null : typeof value === 'string' ? value : JSON.stringify(value);
 }
 
 /** Whether the same difference is in the memory and on the disk. It is shown once. */

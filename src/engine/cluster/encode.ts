@@ -28,7 +28,8 @@ export function encodeWorld(world: World): Json {
   return JSON.parse(JSON.stringify(lazyWorld(world))) as Json;
 }
 
-function lazyWorld(world: World): LazyRecord {
+/** The same, but logs and finished operations are encoded only when somebody asks for them. */
+export function lazyWorld(world: World): LazyRecord {
   const servers = world.hosts.filter((host) => host.state.kind === 'server').length;
   const hosts = world.hosts.map(
     (host, index) => [nameOf(host.address), encodeHost(world, host, index, servers)] as const,
@@ -99,10 +100,16 @@ function encodeHost(world: World, host: ClusterHost, index: number, servers: num
   };
 }
 
-/** A server's memory usually equals its disk, and then both have the very same log. */
-function isSaved(disk: Disk, { log }: Durable, saved: LazyRecord, known: LazyRecord): boolean {
-  if (disk?.log === log) return canonical({ ...saved, log: undefined }) === canonical({ ...known, log: undefined });
-  return (disk?.log.lastIndex ?? 0) === log.lastIndex && canonical(saved) === canonical(known);
+/** A server's memory usually equals its disk, and then both have the very same log and snapshot. */
+function isSaved(disk: Disk, { log, snapshot }: Durable, saved: LazyRecord, known: LazyRecord): boolean {
+  const same = {
+    ...(disk?.log === log && { log: undefined }),
+    ...(disk?.snapshot === snapshot && { snapshot: undefined }),
+  };
+  return (
+    (disk?.log.lastIndex ?? 0) === log.lastIndex &&
+    canonical({ ...saved, ...same }) === canonical({ ...known, ...same })
+  );
 }
 
 /** Left out if the clock has always been right. */

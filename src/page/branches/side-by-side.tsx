@@ -13,6 +13,7 @@ import { roleProps } from '../../picture/gestures/pointing.ts';
 import { grown } from '../../picture/layout/point.ts';
 import { OUTER_RADIUS } from '../../picture/layout/ring.ts';
 import { Drawing, Marks } from '../../picture/marks/drawing.tsx';
+import { entriesOf } from '../../raft/log.ts';
 import { partingOf } from '../../run/timeline/edit.ts';
 import { DifferenceTable } from '../details/parts.tsx';
 import { sentenceOf } from '../headline/said.ts';
@@ -34,7 +35,7 @@ export default function SideBySide({ request }: { readonly request: SideBySideRe
   const one = useApp(currentBranch);
   const other = branches.find(({ id }) => id === request.other) ?? one;
   const [atUs, setTime] = useState(() => appStore.getState().cursor.atUs);
-  const parting = useMemo(() => partingStep(branches, one, other), [branches, one, other]);
+  const parting = useMemo(() => partingOf(one.timeline, other.timeline), [one, other]);
   const stepsAt = [one, other].map(({ timeline }) => timeline.index.stepAt(atUs));
   const [step = 0, otherStep = 0] = stepsAt;
   const differences = useMemo(
@@ -218,6 +219,8 @@ interface LogsProps extends Pick<Props, 'twin' | 'differing'> {
 
 const ROW_HEIGHT = 44;
 const HEAD_AND_FOOT = 54;
+/** A screen reader is told so many entries at the end of a log. */
+const TOLD_ENTRIES = 40;
 
 /** The logs of a moment; a cell that the other side has otherwise, or has not, is outlined. */
 function SideLogs({ drawn, twin, differing }: LogsProps) {
@@ -228,16 +231,16 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
   const picture = logsPicture({ ...drawn, twins: [twin], name: names, text, hasState: true }, { width, height });
   const { rows } = picture;
   const told = rows.map(({ address, member: { raft } }) => {
-    const terms = raft.log.toArray().map(({ term }) => term);
-    const cells = [...differing.cells].filter((cell) => cell.startsWith(`${nameOf(address)} `));
-    return text.branches.side.log(
-      names(address),
-      terms.join(' '),
-      cells.map((cell) => Number(cell.split(' ')[1])),
-    );
+    const first = Math.max(raft.log.baseIndex, raft.log.lastIndex - TOLD_ENTRIES) + 1;
+    const terms = entriesOf(raft.log.range(first, TOLD_ENTRIES)).map(({ term }) => term);
+    const indexes = differing.cells.filter(({ where }) => where === nameOf(address)).map(({ written }) => written);
+    const before = first > raft.log.baseIndex + 1 ? '… ' : '';
+    return text.branches.side.log(names(address), before + terms.join(' '), [...new Set(indexes)]);
   });
   const marked = rows.flatMap(({ address, cells }) =>
-    cells.filter(({ index }) => differing.cells.has(`${nameOf(address)} ${index}`)),
+    cells.filter(({ index }) =>
+      differing.cells.some(({ where, first, last }) => where === nameOf(address) && first <= index && index <= last),
+    ),
   );
   return (
     <div ref={box} className="side-logs" style={{ height }} {...roleProps('img', told.join(text.common.signs.saying))}>
@@ -258,54 +261,24 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
   );
 }
 
-/** Up to which step two branches are known to be one: where the way from one to the other turns. */
-function sharedSteps(branches: readonly Branch[], one: Branch, other: Branch): number {
-  const way = wayUp(branches, one);
-  let least = Infinity;
-  for (const branch of wayUp(branches, other)) {
-    const place = way.indexOf(branch);
-    if (place >= 0) return Math.min(least, ...way.slice(0, place).map(({ forkStep }) => forkStep));
-    least = Math.min(least, branch.forkStep);
-  }
-  return 0;
-}
-
-/** The branch, the one it left, and so on to the root. */
-function wayUp(branches: readonly Branch[], from: Branch): Branch[] {
-  const way = [from];
-  for (let parent = from.parent; parent !== null; ) {
-    const branch = branches.find(({ id }) => id === parent);
-    if (branch === undefined) break;
-    way.push(branch);
-    parent = branch.parent;
-  }
-  return way;
-}
-
-/** The first event that two branches do not share; null when what was played of them is the same. */
-function partingStep(branches: readonly Branch[], one: Branch, other: Branch): number | null {
-  const shared = sharedSteps(branches, one, other);
-  return partingOf(one.timeline, other.timeline, Math.min(shared, one.timeline.steps, other.timeline.steps));
-}
-
 /** The differences of two worlds, by what is drawn: hosts, log cells, messages. */
 interface Differing {
   readonly hosts: ReadonlySet<string>;
-  /** `S1 5`: the entry at index 5 of S1, in memory or on disk. */
-  readonly cells: ReadonlySet<string>;
+  /** Entries of a server, in memory or on disk: `5`, or `21..16980`. */
+  readonly cells: readonly { where: string; written: string; first: number; last: number }[];
   /** By name: `S1>S2#5`. */
   readonly messages: ReadonlySet<string>;
 }
 
 function differingIn(differences: readonly Difference[]): Differing {
   const hosts = new Set<string>();
-  const cells = new Set<string>();
+  const cells: Differing['cells'][number][] = [];
   const messages = new Set<string>();
   for (const { where, path } of differences) {
-    const cell = /log\[(\d+)\]$/.exec(path)?.[1];
+    const [, written, first, last = first] = /log\[((\d+)(?:\.\.(\d+))?)\]$/.exec(path) ?? [];
     const message = /^messages\[(.+)\]$/.exec(path)?.[1];
     if (where !== 'network') hosts.add(where);
-    if (cell !== undefined) cells.add(`${where} ${cell}`);
+    if (written !== undefined) cells.push({ where, written, first: Number(first), last: Number(last) });
     if (message !== undefined) messages.add(message);
   }
   return { hosts, cells, messages };

@@ -5,7 +5,7 @@ import { partingOf } from '../../run/timeline/edit.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { Button } from '../shared/button.tsx';
 import { conesIn } from '../shared/cones.ts';
-import { useGrowth } from '../shared/paced.ts';
+import { isRunLong, useGrowth, useInTurn, useOwnTask } from '../shared/paced.ts';
 import { appStore, useApp, useAppObject } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
@@ -72,17 +72,19 @@ export function CompareButton({ step }: Pick<Props, 'step'>) {
 
 /** What the worlds after two events do not have in common, and where their runs part if they are of two branches. */
 function Differences(props: Props & { readonly other: Branch; readonly otherStep: number }) {
-  const { timeline, step, other, otherStep } = props;
+  const { timeline, step, other, otherStep } = useInTurn(props);
+  const isDue = useOwnTask(isRunLong());
   const { order } = useText();
   const found = useMemo(
-    () => worldDifferences(other.timeline.worldAt(otherStep), timeline.worldAt(step)),
-    [timeline, step, other, otherStep],
+    () => (isDue ? worldDifferences(other.timeline.worldAt(otherStep), timeline.worldAt(step)) : null),
+    [isDue, timeline, step, other, otherStep],
   );
   const parting = useMemo(
-    () => (other.timeline === timeline ? null : partingOf(other.timeline, timeline, 0)),
+    () => (other.timeline === timeline ? null : partingOf(other.timeline, timeline)),
     [timeline, other],
   );
   const { seekStep } = appStore.getState();
+  if (found === null) return null;
   return (
     <Section title={order.differs}>
       {parting !== null && (

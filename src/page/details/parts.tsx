@@ -141,6 +141,9 @@ export function EventLinks({ links, current }: { readonly links: readonly EventL
 /** So many are listed; the others are counted. */
 const MOST_DIFFERENCES = 40;
 
+/** The sessions of a state machine can fill pages. */
+const shortened = (value: string): string => (value.length > 200 ? `${value.slice(0, 200)}…` : value);
+
 /** Every value that two moments do not have in common, side by side. */
 export function DifferenceTable(props: {
   readonly found: readonly Difference[];
@@ -157,8 +160,8 @@ export function DifferenceTable(props: {
         head={[order.difference, ...titles]}
         rows={shown.map(({ where, path, one, other }) => [
           `${where === 'network' ? order.network : where} ${path}`,
-          one ?? common.none,
-          other ?? common.none,
+          shortened(one ?? common.none),
+          shortened(other ?? common.none),
         ])}
       />
       {found.length > shown.length && <p className="insp-note">{order.moreDifferences(found.length - shown.length)}</p>}

@@ -1,4 +1,5 @@
-import { useSyncExternalStore } from 'react';
+import { useDeferredValue, useEffect, useState, useSyncExternalStore } from 'react';
+import { flushSync } from 'react-dom';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { subscribeFrame } from '../state/frame.ts';
@@ -17,6 +18,27 @@ const TURN_MS = 50;
 
 /** In a run of so many steps, all views together would keep the page from answering. */
 const LONG_RUN = 20_000;
+
+export function isRunLong(): boolean {
+  return currentTimeline(appStore.getState()).steps >= LONG_RUN;
+}
+
+/** In a long run that stands still, a new value follows in a task of its own. While a run plays, frames would leave no time. */
+export function useInTurn<T>(value: T): T {
+  const isDeferred = useApp((state) => !state.playing) && isRunLong();
+  const earlier = useDeferredValue(isDeferred ? value : null);
+  return isDeferred && earlier !== null ? earlier : value;
+}
+
+/** Lets a part of a view wait for a task in which nothing else is drawn: false until then. */
+export function useOwnTask(isNeeded: boolean): boolean {
+  const [isDue, setDue] = useState(!isNeeded);
+  useEffect(() => {
+    const timer = isDue ? undefined : setTimeout(() => flushSync(() => setDue(true)));
+    return () => clearTimeout(timer);
+  }, [isDue]);
+  return isDue;
+}
 
 /**
  * Views that have to show something new, one per frame: all of them in one frame would make it a slow one. Frames that

@@ -4,12 +4,11 @@ import { advance, engineOf } from '../../engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterPlacedAction,
-  type ClusterRun,
   isEditOrder,
   type TraceEvent,
 } from '../../engine/cluster/types.ts';
-import { messageName, NOTHING_DONE } from '../../engine/simulation/world.ts';
-import type { Timeline } from './timeline.ts';
+import { NOTHING_DONE } from '../../engine/simulation/world.ts';
+import type { TakenAction, Timeline } from './timeline.ts';
 
 /** An action of a run's list, and the step in which it was taken; null when it was not (yet). */
 export interface PlannedAction {
@@ -104,28 +103,22 @@ export function previewOf(timeline: Timeline, step: number, action: ClusterActio
   return advance(engine, { ...timeline.worldAt(step), actionsDone: NOTHING_DONE })?.events ?? [];
 }
 
-/** What a step did, in words that two runs share. */
-function deedOf({ record }: ClusterRun): string {
-  const { atUs, kind, address, envelope, action } = record;
-  const message = envelope === null ? '' : messageName(envelope, String);
-  return `${atUs} ${kind} ${address} ${message} ${JSON.stringify(action)}`;
+/**
+ * The first step at which two runs do not do the same; null when they are one as far as they have been played. Nothing is
+ * played again: runs that were one so far can only part by an action, or at another time or host.
+ */
+export function partingOf(one: Timeline, other: Timeline): number | null {
+  const [own, facing] = [one.index, other.index];
+  const nth = one.deeds.findIndex((deed, place) => !isSameDeed(deed, other.deeds[place]));
+  const differing = nth < 0 ? one.deeds.length : nth;
+  const end = Math.min(...[one, other].map(({ deeds, steps }) => deeds[differing]?.step ?? steps + 1));
+  for (let step = 1; step < end; step++) {
+    const isSame = own.atUs(step) === facing.atUs(step) && own.server(step) === facing.server(step);
+    if (!isSame || own.kind(step) !== facing.kind(step)) return step;
+  }
+  return end > Math.max(one.steps, other.steps) ? null : end;
 }
 
-/**
- * The first step at which two runs that share a beginning do not do the same; null when neither has been played that far.
- * `shared`: up to here they are known to be one. Walks both in blocks, as far as the shorter one goes.
- */
-export function partingOf(one: Timeline, other: Timeline, shared: number): number | null {
-  const BLOCK = 512;
-  const end = Math.min(one.steps, other.steps);
-  for (let from = shared + 1; from <= end; from += BLOCK) {
-    const to = Math.min(end, from + BLOCK - 1);
-    const deeds: string[] = [];
-    one.visitRuns(from, to, (run): undefined => void deeds.push(deedOf(run)));
-    const facing: string[] = [];
-    other.visitRuns(from, to, (run): undefined => void facing.push(deedOf(run)));
-    const place = deeds.findIndex((deed, nth) => deed !== facing[nth]);
-    if (place >= 0) return from + place;
-  }
-  return one.steps === other.steps ? null : end + 1;
+function isSameDeed({ step, action }: TakenAction, other: TakenAction | undefined): boolean {
+  return step === other?.step && (action === other.action || JSON.stringify(action) === JSON.stringify(other.action));
 }

@@ -96,7 +96,7 @@ export const branches = {
       `${name}, ${role}, ${term}${differs ? ', differs' : ''}`,
     ring: (servers: readonly string[], messages: number) =>
       `${servers.join('; ')}; ${messages === 1 ? '1 message' : `${messages} messages`} on the way`,
-    log: (name: string, terms: string, differing: readonly number[]) =>
+    log: (name: string, terms: string, differing: readonly string[]) =>
       `${name}: ${terms === '' ? 'empty log' : `terms ${terms}`}${differing.length === 0 ? '' : `, differs at index ${differing.join(', ')}`}`,
     differences: (count: number) => (count === 1 ? '1 value differs' : `${count} values differ`),
   },

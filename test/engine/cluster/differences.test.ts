@@ -32,6 +32,20 @@ describe('what two worlds do not have in common', () => {
     expect(early).toContain('S1 disk.log[1]: null 1');
     expect(early.filter((line) => line.startsWith('S1 memory.log'))).toEqual([]);
   });
+
+  test('of a long stretch of entries or requests, the ends one by one and the rest as one difference', () => {
+    const actions = [{ at: 1000, every: 10, until: 3990, do: 'submit', client: 'C1', command: 'set k 1' }];
+    const timeline = played({ ...scenario, actions }, { atUs: 5_000_000 });
+    const differences = told(worldDifferences(timeline.worldAt(0), timeline.worldAt(timeline.steps)));
+    const ofLog = differences.filter((line) => line.startsWith('S1 disk.log'));
+    expect(ofLog).toHaveLength(41);
+    expect(ofLog.slice(19, 22)).toEqual([
+      'S1 disk.log[20]: null 1: set k 1',
+      'S1 disk.log[21..281]: null 1: set k 1 … 1: set k 1',
+      'S1 disk.log[282]: null 1: set k 1',
+    ]);
+    expect(differences).toContain('C1 finished[21..280]: null set k 1 … set k 1');
+  });
 });
 
 describe('where two runs part', () => {
@@ -39,8 +53,22 @@ describe('where two runs part', () => {
     const timeline = cluster();
     const branch = timeline.branch(100, [{ place: { afterStep: 100 }, action: { do: 'crash', server: 3 } }]);
     branch.extendTo({ steps: 150 });
-    expect(partingOf(timeline, branch, 0)).toBe(101);
-    expect(partingOf(timeline, branch, 90)).toBe(101);
-    expect(partingOf(timeline, timeline, 0)).toBeNull();
+    expect(partingOf(timeline, branch)).toBe(101);
+    expect(partingOf(branch, timeline)).toBe(101);
+    expect(partingOf(timeline, timeline)).toBeNull();
+  });
+
+  test('tells two actions at the same time and on the same server apart', () => {
+    const [crashed, again, paused] = (['crash', 'crash', 'pause'] as const).map((what) => {
+      const branch = cluster().branch(100, [{ place: { afterStep: 100 }, action: { do: what, server: 3 } }]);
+      branch.extendTo({ steps: 101 });
+      return branch;
+    });
+    expect(crashed && paused && partingOf(crashed, paused)).toBe(101);
+    expect(crashed && again && partingOf(crashed, again)).toBeNull();
+  });
+
+  test('is after the end of the shorter one, if that is all', () => {
+    expect(partingOf(cluster(), played(scenario, { steps: 50 }))).toBe(51);
   });
 });
