@@ -62,7 +62,10 @@ export function seek(atMs: number): void {
 }
 
 export function seekStep(step: number): void {
-  act(() => app().seekStep(step));
+  act(() => {
+    app().seekStep(step);
+    while (app().progress !== null) appStore.playhead.frame(0);
+  });
 }
 
 /** Goes to the first step with an event of a kind. */

@@ -13,6 +13,7 @@ import type { PlacedActionJson } from '../../run/scenario/types.ts';
 import { edited, type PlannedAction, plannedIn } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
+import { isRunLong, useOwnTask } from '../shared/paced.ts';
 import { useSize } from '../shared/use-size.ts';
 import { appStore, useApp } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
@@ -29,6 +30,7 @@ export default function BranchesWindow() {
   const shown = useApp((state) => state.branchId);
   const current = branches.find(({ id }) => id === shown);
   const [told, setTold] = useState('');
+  const isListed = useOwnTask(isRunLong());
   return (
     <Window title={words.title} wide>
       <p className="window-note">{words.about}</p>
@@ -36,7 +38,7 @@ export default function BranchesWindow() {
       <p role="status" className="window-note">
         {told}
       </p>
-      {current !== undefined && <DeedList branch={current} onEdited={setTold} />}
+      {current !== undefined && isListed && <DeedList branch={current} onEdited={setTold} />}
     </Window>
   );
 }
@@ -140,23 +142,19 @@ interface LineProps {
 function Line({ map, line, branch, isShown }: LineProps) {
   const { timeline, forkStep, parent } = branch;
   const y = line.y;
-  const own = timeline.deeds.filter(({ step }) => parent === null || step > forkStep);
-  const broken = timeline.violations.filter(({ step }) => parent === null || step > forkStep);
+  // Thousands of commands fall on the same few hundred pixels.
+  const placesOf = (things: readonly { readonly step: number }[]): number[] => {
+    const own = things.filter(({ step }) => parent === null || step > forkStep);
+    return [...new Set(own.map(({ step }) => Math.round(map.xOf(timeline.index.atUs(step)))))];
+  };
   return (
     <g className={isShown ? 'branch-line shown' : 'branch-line'}>
       <path d={line.path} />
-      {own.map(({ step }) => (
-        <circle key={step} cx={map.xOf(timeline.index.atUs(step))} cy={y} r={4} />
+      {placesOf(timeline.deeds).map((x) => (
+        <circle key={x} cx={x} cy={y} r={4} />
       ))}
-      {broken.map(({ step, invariant }) => (
-        <rect
-          key={`${step} ${invariant}`}
-          className="branch-broken"
-          x={map.xOf(timeline.index.atUs(step)) - 2}
-          y={y - 9}
-          width={4}
-          height={18}
-        />
+      {placesOf(timeline.violations).map((x) => (
+        <rect key={x} className="branch-broken" x={x - 2} y={y - 9} width={4} height={18} />
       ))}
       {isShown && <circle className="branch-end" cx={line.endX} cy={y} r={6} />}
     </g>

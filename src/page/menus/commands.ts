@@ -1,9 +1,10 @@
 import { assertNever } from '../../base/assert.ts';
+import { onceFor } from '../../base/once.ts';
 import { encodeWorld } from '../../engine/cluster/encode.ts';
 import { nameOf } from '../../engine/cluster/names.ts';
 import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
 import { type Address, isClient, type MessageRef } from '../../engine/simulation/types.ts';
-import { messagesInFlight } from '../../engine/simulation/world.ts';
+import { messageName, messagesInFlight } from '../../engine/simulation/world.ts';
 import { parseCondition } from '../../run/query/compile.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
 import { Mark } from '../../run/timeline/step-index.ts';
@@ -116,13 +117,13 @@ export function thingOf(target: MenuTarget, { world, text, name }: CommandContex
 
 /** The message on its way that a reference names; null when it has arrived or is lost. */
 export function findMessage(world: World, ref: MessageRef): ClusterEnvelope | null {
-  return (
-    messagesInFlight(world).find(
-      ({ from, to, ordinal, copy }) =>
-        from === ref.from && to === ref.to && ordinal === ref.ordinal && copy === ref.copy,
-    ) ?? null
-  );
+  return messagesByName(world).get(messageName(ref, String)) ?? null;
 }
+
+/** The palette asks about every message, and there can be thousands. */
+const messagesByName = onceFor(
+  (world: World) => new Map(messagesInFlight(world).map((envelope) => [messageName(envelope, String), envelope])),
+);
 
 function clientCommands(client: Address, { item }: CommandContext): readonly Command[] {
   return [item('sendCommand', () => openDialog({ kind: 'command', client, server: null }))];

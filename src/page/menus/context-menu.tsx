@@ -198,15 +198,23 @@ function freeCorner(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest
     // Where something has to be covered, let it be neither the picture nor its headline.
     .map((other) => ({ box: plain(other.getBoundingClientRect()), weight: other.matches('svg *, h2') ? 3 : 0.3 }))
     .filter(({ box }) => box.right - box.left > 1);
+  const gapTo = (box: typeof thing, x: number, y: number): number =>
+    Math.max(box.left - x - width, x - box.right, box.top - y - height, y - box.bottom);
   let best = { ...at, cost: Infinity };
-  for (let x = MARGIN; x + width + MARGIN <= innerWidth; x += MARGIN) {
+  const columns = Array.from({ length: (innerWidth - width) / MARGIN - 1 }, (_, nth) => (nth + 1) * MARGIN);
+  const offCentre = (x: number): number => Math.abs(x + width / 2 - at.x);
+  // The nearest columns come first, so that most others are too far to be looked at.
+  for (const x of columns.sort((a, b) => offCentre(a) - offCentre(b))) {
+    if (Math.max(thing.left - x - width, x - thing.right, 0) + offCentre(x) / 4 >= best.cost) continue;
+    const inColumn = others.filter(({ box }) => box.left < x + width && box.right > x);
     for (let y = MARGIN; y + height + MARGIN <= innerHeight; y += MARGIN) {
-      const gapTo = (box: typeof thing): number =>
-        Math.max(box.left - x - width, x - box.right, box.top - y - height, y - box.bottom);
-      const offCentre = Math.hypot(x + width / 2 - at.x, y + height / 2 - at.y);
-      let cost = gapTo(thing) < MARGIN ? Infinity : gapTo(thing) + offCentre / 4;
-      if (cost >= best.cost) continue;
-      for (const { box, weight } of others) if (gapTo(box) < 0) cost += weight * (width - gapTo(box));
+      const gap = gapTo(thing, x, y);
+      if (gap < MARGIN || gap >= best.cost) continue;
+      let cost = gap + Math.hypot(x + width / 2 - at.x, y + height / 2 - at.y) / 4;
+      for (const { box, weight } of inColumn) {
+        if (cost >= best.cost) break;
+        if (box.top < y + height && box.bottom > y) cost += weight * (width - gapTo(box, x, y));
+      }
       if (cost < best.cost) best = { x, y, cost };
     }
   }

@@ -74,7 +74,7 @@ export default function LivePicture({ layout: given }: { readonly layout?: Layou
       {slots.length > 0 && (
         <div className="live-panels">
           {slots.map((views) => (
-            <Slot key={views[0]} views={views} />
+            <Slot key={views[0]} views={views} isOneOfMany={slots.length > 1} />
           ))}
         </div>
       )}

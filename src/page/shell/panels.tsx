@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { ClusterView } from '../../picture/cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
 import { later, soon } from '../shared/later.ts';
+import { useOwnTask } from '../shared/paced.ts';
 import { Part } from '../shared/part.tsx';
 import { passedBeat } from '../state/beats.ts';
 import { planOf } from '../state/branching.ts';
@@ -155,7 +156,9 @@ interface SlotProps {
 }
 
 /** A part of the picture that shows one of its views at a time. */
-export function Slot({ views, isMain = false }: SlotProps) {
+export function Slot({ views, isMain = false, isOneOfMany = false }: SlotProps & { readonly isOneOfMany?: boolean }) {
+  // All panels of the debugger together would hold the page for a tenth of a second.
+  const isDue = useOwnTask(isOneOfMany);
   const front = useFront(views);
   const title = useTitles()[front];
   const box = useArrival<HTMLElement>(isMain ? null : 'opened', fromTheRight);
@@ -164,9 +167,7 @@ export function Slot({ views, isMain = false }: SlotProps) {
     <section ref={box} className={`region region-${front.toLowerCase()}`} aria-label={title}>
       {!isMain && (views.length > 1 ? <ViewTabs views={views} /> : <h3 className="region-title">{title}</h3>)}
       <div className="region-content" id={`view-${views[0]}`} role={views.length > 1 ? 'tabpanel' : undefined}>
-        <Part key={front}>
-          <Content />
-        </Part>
+        <Part key={front}>{isDue && <Content />}</Part>
       </div>
     </section>
   );

@@ -4,7 +4,6 @@ import { US_PER_SECOND } from '../../base/time.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { Stop } from '../../run/timeline/beats.ts';
-import type { MarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language, Messages } from '../../texts/index.ts';
 import { afterActions, branchOf, onBranch, type Snapshot, withBranch, without } from './branching.ts';
@@ -18,9 +17,9 @@ const JUMP_LIMIT_US = 10 * US_PER_SECOND;
 const BEAT_LIMIT_US = 60 * US_PER_SECOND;
 const KEPT_UNDO = 200;
 /** A way of so many steps is gone at once; a longer one in slices, with progress. */
-const STEPS_AT_ONCE = 5_000;
+const STEPS_AT_ONCE = 2_000;
 /** Further ahead nothing is looked for, however little time has passed. */
-export const MOST_STEPS_AHEAD = 50_000;
+const MOST_STEPS_AHEAD = 50_000;
 
 /** Sentences and names that the store itself has to give, in the person's language. */
 export type StoreTexts = Pick<
@@ -154,12 +153,15 @@ function navigation(app: App, texts: () => StoreTexts) {
     },
     stepBack: () => seekStep(Math.max(0, playhead.settle().step - 1)),
     jump: (kinds, direction) => {
-      const found = findStep(timeline(), playhead.settle().step, kinds, direction);
-      if (found !== null) {
+      const arrive = (found: number | null): void => {
+        if (found === null) return notify(direction === 1 ? texts().noSuchEventAhead : texts().noSuchEventBefore);
         seekStep(found);
         const { selection, select } = app.getState();
         if (kinds.includes('violation') || !concerns(selection, timeline().eventsOf(found))) select(null);
-      } else notify(direction === 1 ? texts().noSuchEventAhead : texts().noSuchEventBefore);
+      };
+      const find = (seen: number): number | null => timeline().nearest(seen, kinds, direction);
+      if (direction === 1) lookAhead(app, find, arrive);
+      else arrive(find(playhead.settle().step));
     },
     setBreakpoints: (breakpoints) => app.setState({ breakpoints }),
     jumpBeat: (direction) => {
@@ -191,10 +193,30 @@ function concerns(selection: Selection | null, events: readonly TraceEvent[]): b
   return selection?.kind === 'entry' || selection?.kind === 'link';
 }
 
-/** The next or previous step of one of these kinds. Forward it plays on. */
-function findStep(timeline: Timeline, from: number, kinds: readonly MarkName[], direction: 1 | -1): number | null {
-  const find = (): number | null => timeline.nearest(from, kinds, direction);
-  return direction === 1 ? playUntil(timeline, JUMP_LIMIT_US, find) : find();
+/**
+ * Looks for a step after the cursor and plays on until it comes, but not for ever. What is far is played in slices, with
+ * progress. `find` is given the last step that it has seen.
+ */
+export function lookAhead(
+  app: App,
+  find: (seen: number) => number | null,
+  arrive: (found: number | null) => void,
+): void {
+  const timeline = currentTimeline(app.getState());
+  const { steps: first, endUs } = timeline;
+  const limit = { atUs: endUs + JUMP_LIMIT_US, steps: first + MOST_STEPS_AHEAD, maxSteps: STEPS_AT_ONCE / 10 };
+  let found = find(app.playhead.settle().step);
+  const slice = (): number | null => {
+    const untilStep = timeline.steps + STEPS_AT_ONCE;
+    for (let seen = timeline.steps; found === null && timeline.extendTo(limit) > 0; seen = timeline.steps) {
+      found = find(seen);
+      if (found === null && timeline.steps >= untilStep)
+        return Math.max((timeline.steps - first) / MOST_STEPS_AHEAD, (timeline.endUs - endUs) / JUMP_LIMIT_US);
+    }
+    arrive(found);
+    return null;
+  };
+  if (slice() !== null) app.playhead.begin({ slice, stop: () => undefined });
 }
 
 /** The next or previous stop of a scene. Forward it plays on. */

@@ -7,6 +7,7 @@ import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { messagesOf } from '../../texts/index.ts';
 import { commandsFor, thingOf } from '../menus/commands.ts';
 import { type Findable, find, findableScene } from '../shared/find.ts';
+import { isRunLong, useOwnTask } from '../shared/paced.ts';
 import { keepOrCompare } from '../shell/keys.ts';
 import { contextOf } from '../state/command.ts';
 import { appStore, useMoment } from '../state/hooks.ts';
@@ -31,14 +32,17 @@ export default function PaletteDialog() {
   const [query, setQuery] = useState('');
   const [place, setPlace] = useState(0);
   const list = useId();
-  const items = useMemo(() => paletteItems(world, appStore.getState()), [world]);
+  // To open or close a window takes long over a page full of messages, so the list and the deed get tasks of their own.
+  const isListed = useOwnTask(isRunLong()) || query !== '';
+  const items = useMemo(() => (isListed ? paletteItems(world, appStore.getState()) : []), [world, isListed]);
   const { found, isNear } = findItems(items, query, appStore.getState());
   const current = Math.min(place, found.length - 1);
   const take = (item: PaletteItem | undefined): void => {
     if (item?.enabled !== true) return;
     closeDialog();
     if (!ON_ANY_PAGE.test(item.id)) closePlace();
-    item.run();
+    if (isRunLong()) setTimeout(item.run);
+    else item.run();
   };
   const onKey = (event: KeyboardEvent): void => {
     if (event.key === 'ArrowDown') setPlace(Math.min(found.length - 1, current + 1));
@@ -67,7 +71,7 @@ export default function PaletteDialog() {
         }}
       />
       <p className={isNear ? 'window-note' : 'visually-hidden'} role="status">
-        {found.length === 0 ? palette.noMatch : isNear ? palette.near : palette.found(found.length)}
+        {isListed && (found.length === 0 ? palette.noMatch : isNear ? palette.near : palette.found(found.length))}
       </p>
       <div id={list} role="listbox" aria-label={palette.title} className="palette-list" tabIndex={-1}>
         {found.map((item, row) => (

@@ -61,6 +61,9 @@ class MessageNode {
   }
 }
 
+/** A frame hardly ever plays so many steps. */
+const FAR_STEPS = 5000;
+
 /** Everything in the cluster that moves in every frame, without React: messages, timers, leases, and disks that fill. */
 export class MovingParts {
   /** The server whose messages Tab goes through. */
@@ -75,6 +78,8 @@ export class MovingParts {
   private marked: ReadonlySet<string> | undefined;
   /** Messages in a crowd stand still until the next event. */
   private isStill = false;
+  /** After a far jump every message is another one, and they are drawn in a task of their own. */
+  private isWaiting = false;
 
   /** Follows the frames of the page, and what is selected on it. Returns how to stop. */
   start(): () => void {
@@ -95,16 +100,17 @@ export class MovingParts {
     this.taken = taken ?? takenByHosts(setting.scene);
     this.isStill = false;
     // While the run plays, the next frame places the messages anyway.
-    if (taken === undefined || !appStore.getState().playing) this.showMessages();
+    if (!this.isWaiting && (taken === undefined || !appStore.getState().playing)) this.showMessages();
   }
 
   /** `marked`: the names of messages that get an outline. */
   show(moment: Moment, marked?: ReadonlySet<string>): void {
     const isSame = this.isStill && moment.world === this.moment?.world && marked === this.marked;
+    if (Math.abs(moment.world.step - (this.moment ?? moment).world.step) > FAR_STEPS) this.showMessagesLater();
     this.moment = moment;
     this.marked = marked;
     for (const [element, gauge] of this.gauges) this.fill(element, gauge);
-    if (!isSame) this.showMessages();
+    if (!isSame && !this.isWaiting) this.showMessages();
   }
 
   /** Keeps the element of a gauge up to date. Returns how to stop. */
@@ -118,6 +124,14 @@ export class MovingParts {
   private fill(element: SVGElement, gauge: Gauge): void {
     const dash = this.moment === null ? '0 1' : dashOf(gauge, this.moment.world, this.moment.displayUs).join(' ');
     if (dash !== element.getAttribute('stroke-dasharray')) element.setAttribute('stroke-dasharray', dash);
+  }
+
+  private showMessagesLater(): void {
+    this.isWaiting = true;
+    setTimeout(() => {
+      this.isWaiting = false;
+      this.showMessages();
+    });
   }
 
   private showMessages(): void {

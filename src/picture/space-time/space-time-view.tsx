@@ -5,7 +5,7 @@ import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { conesIn, useSelectedCones } from '../../page/shared/cones.ts';
-import { type PacedStep, usePacedStep } from '../../page/shared/paced.ts';
+import { type PacedStep, useInTurn, usePacedStep } from '../../page/shared/paced.ts';
 import { useSize } from '../../page/shared/use-size.ts';
 import { appStore, useApp } from '../../page/state/hooks.ts';
 import { openMenu } from '../../page/state/open-menu.ts';
@@ -55,24 +55,27 @@ function hidesFuture(state: AppState): boolean {
 
 function useDiagram(size: Size) {
   const [text, name, stamps] = [useText(), useNames(), useStamps()];
-  const { timeline, step } = usePacedStep();
+  const paced = usePacedStep();
   // While the run plays, a veil hides the future instead, because it can move in every frame.
   const nowUs = useApp((state) => (!state.playing && hidesFuture(state) ? state.cursor.atUs : null));
-  const [lastStep, atUs] = nowUs === null ? [timeline.steps, timeline.endUs] : [step, nowUs];
   const svg = useRef<SVGSVGElement>(null);
-  const addresses = addressesIn({ timeline, step });
+  const addresses = addressesIn(paced);
   const [lanes, left] = [addresses.join(), lanesLeft(addresses.map((address) => name(address)))];
   const right = Math.max(left + 40, size.width - 10);
   const claims = useClaims().length;
-  const { window, show, zoomBy } = useTimeWindow(svg, { left, right });
+  const { window: wanted, show, zoomBy } = useTimeWindow(svg, { left, right });
+  const [lastStep, atUs] = nowUs === null ? [paced.timeline.steps, paced.timeline.endUs] : [paced.step, nowUs];
+  const shown = useInTurn({ ...paced, lastStep, atUs, window: wanted });
+  const { timeline, step, window } = shown;
   const frame = useMemo(
     () => ({ ...spaceTimeFrame(size, lanes.split(',').map(Number), window, claims, 12), left, right }),
     [size, lanes, window, claims, left, right],
   );
   const drawn = useMemo(() => {
-    const stretch = stretchOf(timeline, lastStep, frame);
-    return { stretch, picture: diagramPicture({ timeline, step: lastStep, atUs, name, stamps, text }, frame, stretch) };
-  }, [timeline, lastStep, atUs, name, stamps, text, frame]);
+    const stretch = stretchOf(timeline, shown.lastStep, frame);
+    const run = { timeline, step: shown.lastStep, atUs: shown.atUs, name, stamps, text };
+    return { stretch, picture: diagramPicture(run, frame, stretch) };
+  }, [timeline, shown.lastStep, shown.atUs, name, stamps, text, frame]);
   const whole = (): void => show({ fromUs: -atUs * 0.02, spanUs: Math.max(1000, atUs * 1.06) });
   return { ...drawn, timeline, step, frame, svg, stamps, zoom: { zoomBy, whole } };
 }
