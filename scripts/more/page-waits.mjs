@@ -2,7 +2,7 @@
 // A word after it chooses one part:
 //
 //   start     a first visit with the processor slowed down four times
-//   tasks     the longest task of the main thread in a run of 160,000 events, act by act
+//   tasks     the longest task of the main thread, act by act, in three runs of 160,000 events; or in that of RUN=FILE
 //   search    from the last key until the first hits, in a run of a million events
 //
 // The page comes from a host that compresses, sends 1.6 Mbit/s, and answers after 150 ms. The host does that itself, as the
@@ -62,12 +62,12 @@ function shown(selector) {
 
 /** In the page: when each thing shows. It tells where S3 is, as Playwright's own ways to find it would keep a slow page busy. */
 function watchFirstVisit(whenShown) {
-  const times = ['.first-hint', '[data-server="3"]', '.first-hint small'].map((selector) => whenShown(selector));
-  void times[1].then(() => {
+  const moments = ['.first-hint', '[data-server="3"]', '.first-hint small'].map((selector) => whenShown(selector));
+  void moments[1].then(() => {
     const { x, y, width, height } = document.querySelector('[data-server="3"]').getBoundingClientRect();
     console.log(JSON.stringify([x + width / 2, y + height / 2]));
   });
-  return Promise.all(times);
+  return Promise.all(moments);
 }
 
 /** Somebody bets on S3 as soon as it can be seen. */
@@ -117,6 +117,30 @@ async function timed(page, deed, selector) {
 const LOAD = { at: 500, every: 1, until: 99_000, do: 'submit', client: 'C1', command: 'set k 1' };
 const scenarioOf = (title, actions) => ({ raftlight: 1, title, seed: 10, servers: 5, clients: 1, actions });
 
+const times = (count, make) => Array.from({ length: count }, (_, nth) => make(nth));
+
+/** Each is dense in another way: with entries, with crashes, with terms. */
+const RUNS = [
+  scenarioOf('Load', [LOAD]),
+  {
+    ...scenarioOf('Crashes', [
+      ...times(3, (nth) => ({ ...LOAD, every: 15, client: `C${nth + 1}`, command: `add k${nth} 1` })),
+      ...times(40, (nth) => ({ at: 2000 + 2500 * nth, do: 'crash', server: 'leader' })),
+      ...times(9, (nth) => ({ at: 3200, every: 2500, until: 99_000, do: 'restart', server: `S${nth + 1}` })),
+    ]),
+    servers: 9,
+    clients: 3,
+    raft: { preVote: true, checkQuorum: true, sessions: 'sessions', clientRetries: 3, snapshotEntries: 200 },
+    network: { latencyMs: [5, 30], lossPercent: 3 },
+  },
+  {
+    ...scenarioOf('Elections', []),
+    servers: 7,
+    raft: { electionTimeoutMs: [20, 25], heartbeatMs: 10 },
+    network: { latencyMs: [10, 30] },
+  },
+];
+
 /** Makes the files in the page, and returns the deed that drops them. */
 async function toDrop(page, files) {
   const dataTransfer = await page.evaluateHandle((all) => {
@@ -143,12 +167,12 @@ const until = (page, holds, given) => page.waitForFunction(holds, given, { timeo
 const atStep = (page, step) => until(page, (wanted) => window.raftlight.position().step === wanted, step);
 const whenDone = (page) => rest(300).then(() => until(page, () => document.querySelector('progress') === null));
 
-async function pressed(page, key, times = 1) {
-  for (let nth = 0; nth < times; nth++) await page.keyboard.press(key).then(() => rest(350));
+async function pressed(page, key, count = 1) {
+  for (let nth = 0; nth < count; nth++) await page.keyboard.press(key).then(() => rest(350));
   await whenDone(page);
 }
 
-async function actsIn(page) {
+async function actsIn(page, run) {
   const search = (words) =>
     page
       .locator('.events input[type=search]')
@@ -168,19 +192,23 @@ async function actsIn(page) {
       .then(() => rest(500));
   const sample = 'test/tools/diagnose/logs/etcd-restarts';
   const logs = readdirSync(sample).map((name) => [name, readFileSync(`${sample}/${name}`, 'utf8').repeat(100)]);
-  const single = Array.from({ length: 20_000 }, (_, nth) => ({
-    ...LOAD,
-    every: undefined,
-    until: undefined,
-    at: 500 + nth,
-  }));
+  const single = times(20_000, (nth) => ({ ...LOAD, every: undefined, until: undefined, at: 500 + nth }));
+  const done = (words) =>
+    ask(page, words)
+      .then(() => rest(500))
+      .then(() => whenDone(page));
   const dropLogs = await toDrop(page, logs);
   return {
-    'opening a file': await toOpen(page, scenarioOf('Load', [LOAD])),
+    'opening a file': await toOpen(page, run),
     'opening all panels': () => pressed(page, 'p'),
     'playing to event 160,000': () => ask(page, '#160000').then(() => atStep(page, 160_000)),
     'going back, event by event': () => pressed(page, 'ArrowLeft', 3),
     stepping: () => pressed(page, 'ArrowRight', 5),
+    'to the next event of a kind': () => pressed(page, 'F10').then(() => done('Next role change')),
+    'asking why not': () =>
+      pressed(page, 'w')
+        .then(() => rest(1000))
+        .then(() => pressed(page, 'Escape')),
     'to the start and to the end': () => pressed(page, 'Home').then(() => pressed(page, 'End')),
     'playing on': () =>
       pressed(page, 'Space')
@@ -194,7 +222,10 @@ async function actsIn(page) {
     'searching for a condition': () => search('event.type == "VoteDecided"').then(() => search('')),
     'back to a breakpoint on events': () => breakAt('event.type == "VoteDecided"', 'Shift+F8'),
     'on to a breakpoint on the state': () => breakAt('S1.commitIndex > 9000', 'F8'),
-    'a crash in the past': () => ask(page, 'S2: Crash').then(() => whenDone(page)),
+    'comparing two moments': () => pressed(page, '=').then(() => done('#80000')),
+    'a crash in the past': () => done('S2: Crash'),
+    'the map of what-ifs': () => done('All what-ifs').then(() => pressed(page, 'Escape')),
+    'to another place and back': () => done('Experiment').then(() => pressed(page, 'Escape')),
     'opening logs': () => dropLogs().then(() => page.locator('.diagnose-report').waitFor()),
     'opening a file with 20,000 actions': await toOpen(page, scenarioOf('Single', single)),
   };
@@ -210,13 +241,21 @@ async function longestTask(page, act) {
   const threads = new Set(traceEvents.filter(isMain).map(({ tid }) => tid));
   const all = traceEvents.filter(({ tid, name }) => threads.has(tid) && name.endsWith('RunTask'));
   const [clock, own] = ['dur', 'tdur'].map((name) => all.reduce((most, task) => Math.max(most, task[name] ?? 0), 0));
-  return `${Math.round(own / 1000)} ms of its own, ${Math.round(clock / 1000)} ms by the clock`;
+  return `${Math.round(own / 1000)} (${Math.round(clock / 1000)})`.padEnd(12);
 }
 
 async function tasks() {
-  const page = await opened('#/scene/split-vote');
-  for (const [what, act] of Object.entries(await actsIn(page))) tell(what, await longestTask(page, act));
-  await page.close();
+  const runs = process.env.RUN ? [JSON.parse(readFileSync(process.env.RUN, 'utf8'))] : RUNS;
+  const rows = new Map([
+    ['ms of the processor (and by the clock)', runs.map(({ title }) => title.padEnd(12)).join('')],
+  ]);
+  for (const run of runs) {
+    const page = await opened('#/scene/split-vote');
+    for (const [what, act] of Object.entries(await actsIn(page, run)))
+      rows.set(what, (rows.get(what) ?? '') + (await longestTask(page, act)));
+    await page.close();
+  }
+  for (const [what, figures] of rows) tell(what, figures);
 }
 
 async function search() {
