@@ -138,10 +138,10 @@ export interface Engine {
   open(world: World | null, explain: boolean): ClusterRun;
 }
 
-export function engineOf(spec: ClusterSpec): Engine {
+/** `plan` is that of the spec's actions, for whoever has it already. */
+export function engineOf(spec: ClusterSpec, plan = planOf(spec.actions)): Engine {
   const protocol = protocolOf(spec);
   const settings = settingsOf(spec);
-  const plan = planOf(spec.actions);
   const open = (world: World | null, explain: boolean): ClusterRun => {
     const from = world ?? firstWorld(spec);
     const run = spec.recorded?.open(protocol, settings, plan, from) ?? new Simulation(protocol, settings, plan, from);

@@ -146,10 +146,10 @@ export class Timeline {
     return at(this.segments, this.segments.length - 1).engine.spec;
   }
 
-  /** The spec by which a step was taken, and the world before it, which counts its actions in the plan of that spec. */
-  outsetOf(step: number): readonly [ClusterSpec, World] {
+  /** The engine that took a step, and the world before it, which counts its actions in the plan of that engine. */
+  outsetOf(step: number): readonly [Engine, World] {
     const { engine, fromStep, world } = this.segmentOf(step);
-    return [engine.spec, step - 1 === fromStep ? world : this.runAt(step - 1, null).world()];
+    return [engine, step - 1 === fromStep ? world : this.runAt(step - 1, null).world()];
   }
 
   /** The number of the last step played so far. */

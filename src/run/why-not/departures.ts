@@ -1,6 +1,7 @@
+import { type LazyJson, LazyList, type LazyRecord } from '../../base/canonical.ts';
 import { type BrokenRuleName, brokenRule } from '../../engine/broken-rules/broken-rules.ts';
 import { advance, engineOf, raftConfigOf } from '../../engine/cluster/cluster.ts';
-import { stateHash } from '../../engine/cluster/encode.ts';
+import { lazyWorld } from '../../engine/cluster/encode.ts';
 import { type ClusterSpec, isEditOrder, type TraceEvent, type World } from '../../engine/cluster/types.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
 import { traceLine } from '../scenario/trace-json.ts';
@@ -57,10 +58,26 @@ export function brokenIn(timeline: Timeline, step: number): readonly BrokenRuleN
   const named = namedIn(spec);
   if (step === 0 || named.length === 0 || spec.recorded !== undefined) return [];
   const [own, world] = timeline.outsetOf(step);
-  const played = (broken: readonly BrokenRuleName[]): string => {
-    const taken = advance(engineOf({ ...own, broken }), world);
-    return taken === null ? '' : JSON.stringify([taken.events.map(traceLine), stateHash(taken.world)]);
+  const played = (broken: readonly BrokenRuleName[]): LazyJson => {
+    const taken = advance(engineOf({ ...own.spec, broken }, own.plan), world);
+    return taken && [JSON.stringify(taken.events.map(traceLine)), lazyWorld(taken.world)];
   };
   const real = played(named);
-  return named.filter((name) => played(named.filter((other) => other !== name)) !== real);
+  return named.filter((name) => !isAlike(played(named.filter((other) => other !== name)), real));
+}
+
+/** So many items at the end of a log are compared. The events of a step tell what it did to the others. */
+const END = 20;
+
+/** A step changes a log only at its end, and to compare all of a long one takes a quarter of a second. */
+function isAlike(one: LazyJson | undefined, other: LazyJson | undefined): boolean {
+  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return one === other;
+  if (one instanceof LazyList && other instanceof LazyList) {
+    const places = Array.from({ length: Math.min(END, one.length) }, (_, nth) => one.length - 1 - nth);
+    return one.length === other.length && places.every((place) => isAlike(one.at(place), other.at(place)));
+  }
+  const [own, facing] = [one, other] as [LazyRecord, LazyRecord];
+  for (const key in own) if (!isAlike(own[key], facing[key])) return false;
+  for (const key in facing) if (own[key] === undefined && facing[key] !== undefined) return false;
+  return true;
 }
