@@ -19,13 +19,13 @@ const TURN_MS = 50;
 /** In a run of so many steps, all views together would keep the page from answering. */
 const LONG_RUN = 20_000;
 
-export function isRunLong(): boolean {
-  return currentTimeline(appStore.getState()).steps >= LONG_RUN;
+export function isRunLong(state = appStore.getState()): boolean {
+  return currentTimeline(state).steps >= LONG_RUN;
 }
 
 /** In a long run that stands still, a new value follows in a task of its own. While a run plays, frames would leave no time. */
 export function useInTurn<T>(value: T): T {
-  const isDeferred = useApp((state) => !state.playing) && isRunLong();
+  const isDeferred = useApp((state) => !state.playing && isRunLong(state));
   const earlier = useDeferredValue(isDeferred ? value : null);
   return isDeferred && earlier !== null ? earlier : value;
 }

@@ -1,5 +1,6 @@
 import { linkTooLong } from '../../run/scenario/link.ts';
 import { loadMessages, type Messages, messagesOf } from '../../texts/index.ts';
+import { isRunLong } from '../shared/paced.ts';
 import { keyOf } from '../state/kept.ts';
 import { beforeReload, keepTrying, tryAgain } from '../state/missing.ts';
 import { closePlace, hashOfPlace, type OpenedPlace, openedPlace, placeAt } from '../state/place.ts';
@@ -52,7 +53,8 @@ export async function keepAddress(app: App, startFresh: () => void, isStarted: b
   const follow = (): void => {
     if (isFollowing) return;
     isFollowing = true;
-    openedPlace.subscribe(() => update(0));
+    // The link of a long run is not made in the task that draws the page.
+    openedPlace.subscribe(() => update(isRunLong(app.getState()) ? 1 : 0));
     app.subscribe((now, before) => {
       // Whoever changes the run from a place, by the menu or with a file, wants to see it.
       const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;

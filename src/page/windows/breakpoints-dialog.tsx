@@ -8,6 +8,7 @@ import { toldBy } from '../events/event-list.ts';
 import { sentenceOf } from '../headline/said.ts';
 import { Button } from '../shared/button.tsx';
 import { Looking, useScans } from '../shared/looking.tsx';
+import { isRunLong, useOwnTask } from '../shared/paced.ts';
 import { breakpointOf } from '../state/breakpoints.ts';
 import { appStore, useApp, useTimeline } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
@@ -26,6 +27,7 @@ export default function BreakpointsDialog() {
   const timeline = useTimeline();
   const scans = breakpoints.map(({ query }) => hitScanOf(timeline, query));
   const scanning = useScans(scans, timeline.steps);
+  const isListed = useOwnTask(isRunLong());
   const { setBreakpoints } = appStore.getState();
   const run = (direction: 1 | -1): void => {
     closeDialog();
@@ -78,7 +80,9 @@ export default function BreakpointsDialog() {
               {words.forward}
             </Button>
           </div>
-          <BreakpointHits timeline={timeline} breakpoints={breakpoints} hits={scans.map(({ hits }) => hits)} />
+          {isListed && (
+            <BreakpointHits timeline={timeline} breakpoints={breakpoints} hits={scans.map(({ hits }) => hits)} />
+          )}
         </>
       )}
     </QuestionWindow>

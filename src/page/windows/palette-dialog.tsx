@@ -33,7 +33,7 @@ export default function PaletteDialog() {
   const [place, setPlace] = useState(0);
   const list = useId();
   // To open or close a window takes long over a page full of messages, so the list and the deed get tasks of their own.
-  const isListed = useOwnTask(isRunLong()) || query !== '';
+  const isListed = useOwnTask(true) || query !== '';
   const items = useMemo(() => (isListed ? paletteItems(world, appStore.getState()) : []), [world, isListed]);
   const { found, isNear } = findItems(items, query, appStore.getState());
   const current = Math.min(place, found.length - 1);

@@ -69,10 +69,10 @@ export interface Promised {
  * index speaks for all before it, so an election asks for one entry only.
  */
 export class Promises {
-  private readonly list: Promised[] = [];
+  private list: Promised[] = [];
   /** By place: the highest sinceTerm, and the promise with the highest index, up to there. */
-  private readonly highestTerm: number[] = [];
-  private readonly highest: Promised[] = [];
+  private highestTerm: number[] = [];
+  private highest: Promised[] = [];
 
   get count(): number {
     return this.list.length;
@@ -120,9 +120,9 @@ export class Promises {
 
   copy(): Promises {
     const copy = new Promises();
-    for (const promised of this.list) copy.list.push(promised);
-    for (const term of this.highestTerm) copy.highestTerm.push(term);
-    for (const promised of this.highest) copy.highest.push(promised);
+    copy.list = this.list.slice();
+    copy.highestTerm = this.highestTerm.slice();
+    copy.highest = this.highest.slice();
     return copy;
   }
 }
