@@ -91,6 +91,7 @@ export default defineConfig(({ mode }) => ({
   ],
   build: {
     target: 'es2022',
+    chunkSizeWarningLimit: 600, // the Chinese texts take three bytes a character, and only who chooses them loads them
     manifest: true, // read by scripts/more/page-size.mjs
     rolldownOptions: { output: mode === 'single' ? { codeSplitting: false } : served },
   },

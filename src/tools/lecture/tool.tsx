@@ -1,6 +1,7 @@
 import { later } from '../../page/shared/later.ts';
 import { whyNotAgain } from '../../page/state/command.ts';
 import { openDialog } from '../../page/state/open-dialog.ts';
+import { present } from '../../page/state/presenting.ts';
 import type { Tool } from '../../page/state/tool.ts';
 
 declare module '../../page/state/open-dialog.ts' {
@@ -15,12 +16,8 @@ export const lecture: Tool = {
   parts: { speaker: later(() => import('./speaker-shell.tsx')) },
   commands: ({ kind }, { item, store, why }) => {
     if (kind !== 'cluster') return [];
-    const speak = async (): Promise<void> => {
-      const { present } = await import('../../page/state/presenting.ts');
-      present('speaker');
-    };
     return [
-      item('speaker', () => void speak(), whyNotAgain({ store, why })),
+      item('speaker', () => present('speaker'), whyNotAgain({ store, why })),
       item('author', () => openDialog({ kind: 'author' }), whyNotAgain({ store, why })),
     ];
   },
