@@ -95,6 +95,22 @@ test('what somebody does while the run plays is in the address at once', async (
   expect((await scenarioOf(other)).actions).toMatchObject([{ do: 'crash', server: 'S1' }]);
 });
 
+test('an entry of the history that is an object instead of a text opens whole', async ({ page }) => {
+  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 300));
+  await page.keyboard.press('ArrowLeft');
+  await expectSettled(page);
+  await handOf('pointer', page).choose(server(2), 'Crash');
+  await expect.poll(async () => (await positionOf(page)).branch).toBe(2);
+  await expectSettled(page);
+  const session = await sessionOf(page);
+  await page.evaluate(() => history.replaceState(JSON.parse(String(history.state)), ''));
+  await page.goBack();
+  await expect.poll(async () => (await positionOf(page)).branch).toBe(1);
+  await page.goForward();
+  await expect.poll(async () => (await positionOf(page)).branch).toBe(2);
+  expect(await sessionOf(page)).toEqual(session);
+});
+
 test('reload, back and forward lose nothing, not even branches', async ({ page }) => {
   await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 300));
   const before = await hashOf(page);
