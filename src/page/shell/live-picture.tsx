@@ -36,11 +36,17 @@ function onResize(listener: () => void): () => void {
   return () => removeEventListener('resize', listener);
 }
 
+interface Props {
+  readonly layout?: Layout;
+  /** The whole picture is drawn anew then, which is too much for one task. */
+  readonly isAfterPlace?: boolean;
+}
+
 /**
  * The one picture: a headline, the cluster, and beside it panels and answers. A desk, a room, a phone and a frame differ
  * only in the size of its letters and in where its parts stand.
  */
-export default function LivePicture({ layout: given }: { readonly layout?: Layout }) {
+export default function LivePicture({ layout: given, isAfterPlace = false }: Props) {
   const ofWindow = useSyncExternalStore(onResize, layoutOfWindow);
   const layout = given ?? ofWindow;
   const isRoom = useApp(isInRoom);
@@ -57,7 +63,7 @@ export default function LivePicture({ layout: given }: { readonly layout?: Layou
           <ToolParts at="head" />
         </Part>
       </div>
-      <Slot views={main} isMain />
+      <Slot views={main} isMain waits={isAfterPlace} />
       <div className="live-asks">
         <Part>
           <AnswersOrTool />
@@ -74,7 +80,7 @@ export default function LivePicture({ layout: given }: { readonly layout?: Layou
       {slots.length > 0 && (
         <div className="live-panels">
           {slots.map((views) => (
-            <Slot key={views[0]} views={views} isOneOfMany={slots.length > 1} />
+            <Slot key={views[0]} views={views} waits={isAfterPlace || slots.length > 1} />
           ))}
         </div>
       )}

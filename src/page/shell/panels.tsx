@@ -155,10 +155,9 @@ interface SlotProps {
   readonly isMain?: boolean;
 }
 
-/** A part of the picture that shows one of its views at a time. */
-export function Slot({ views, isMain = false, isOneOfMany = false }: SlotProps & { readonly isOneOfMany?: boolean }) {
-  // All panels of the debugger together would hold the page for a tenth of a second.
-  const isDue = useOwnTask(isOneOfMany);
+/** A part of the picture that shows one of its views at a time. It `waits` for a task of its own where many are drawn at once. */
+export function Slot({ views, isMain = false, waits = false }: SlotProps & { readonly waits?: boolean }) {
+  const isDue = useOwnTask(waits);
   const front = useFront(views);
   const title = useTitles()[front];
   const box = useArrival<HTMLElement>(isMain ? null : 'opened', fromTheRight);

@@ -1,5 +1,5 @@
 import './shell.css';
-import type { MouseEvent } from 'react';
+import { type MouseEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { leaderIn } from '../../engine/cluster/leader.ts';
 import { ClusterView } from '../../picture/cluster/cluster-view.tsx';
@@ -35,6 +35,7 @@ function kindOf({ view: { mode }, firstVisit }: AppState) {
 export function Shell() {
   const ofPicture = useApp(kindOf);
   const kind = usePlace() === null ? ofPicture : 'place';
+  const hadPlace = useHasBeen(kind === 'place');
   return (
     <div
       className={kind === 'place' ? 'shell-place' : `shell shell-${kind}`}
@@ -46,7 +47,7 @@ export function Shell() {
       {kind === 'speaker' && <ToolParts at="speaker" />}
       {(kind === 'first' || kind === 'desk' || kind === 'embed') && (
         <>
-          <main className="work">{kind === 'first' ? <FirstVisit /> : <LivePicture />}</main>
+          <main className="work">{kind === 'first' ? <FirstVisit /> : <LivePicture isAfterPlace={hadPlace} />}</main>
           <Part>
             <TransportBar />
           </Part>
@@ -62,6 +63,12 @@ export function Shell() {
       </div>
     </div>
   );
+}
+
+function useHasBeen(isSo: boolean): boolean {
+  const [hasBeen, setHasBeen] = useState(isSo);
+  if (isSo && !hasBeen) setHasBeen(true);
+  return hasBeen;
 }
 
 function rememberCard({ target }: MouseEvent): void {

@@ -17,7 +17,7 @@ export type OpenedTrace = Checked & Awaited<ReturnType<typeof recordedRun>> & { 
 /** By the record of a run, so that undo brings back both. */
 const traces = new WeakMap<object, OpenedTrace>();
 /** The page can draw after so many bytes, or so many steps. */
-const SLICE = { bytes: 65_536, steps: 200 };
+const SLICE = { bytes: 32_768, steps: 200 };
 
 export function traceOf(state: AppState): OpenedTrace | undefined {
   return traces.get(currentTimeline(state).spec.recorded ?? state);
@@ -28,6 +28,10 @@ function reading<T>(files: readonly File[], read: (sources: TraceSource[], other
   const total = files.reduce((sum, { size }) => sum + size, 1);
   const progress = { bytes: 0, isWanted: true };
   return withProgress(appStore, async (pause) => {
+    const rest = async (): Promise<boolean> => {
+      progress.isWanted &&= await pause(Math.min(0.99, progress.bytes / total));
+      return progress.isWanted;
+    };
     async function* partsOf(file: File): AsyncIterable<Uint8Array> {
       const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
       const isPacked = first === 0x1f && second === 0x8b;
@@ -37,13 +41,12 @@ function reading<T>(files: readonly File[], read: (sources: TraceSource[], other
       for (let part = await reader.read(); !part.done && progress.isWanted; part = await reader.read()) {
         // A trace shrinks to about a thirtieth.
         progress.bytes += part.value.length / (isPacked ? 30 : 1);
-        for (let from = 0; from < part.value.length && progress.isWanted; from += SLICE.bytes) {
-          progress.isWanted = await pause(Math.min(0.99, progress.bytes / total));
+        for (let from = 0; from < part.value.length && (await rest()); from += SLICE.bytes) {
           yield part.value.subarray(from, from + SLICE.bytes);
         }
       }
     }
-    const sources = files.map((file) => new TraceSource(file.name, partsOf(file)));
+    const sources = files.map((file) => new TraceSource(file.name, partsOf(file), rest));
     const others: string[] = [];
     for (const source of sources) if (!(await source.begin())) others.push(source.name);
     const result = await read(sources, others);
@@ -94,6 +97,8 @@ export async function showLine({ files, clusters }: Checked, cluster: ClusterRes
     spec.recorded.isWhole = false;
     timeline = await playedToEnd(spec, played.length);
   }
+  // The page is drawn in a task of its own, not in that of the last slice.
+  await new Promise((resolve) => setTimeout(resolve));
   traces.set(spec.recorded, { ...run, files, clusters, cluster });
   appStore.getState().openScenario(scenario, { kind: 'trace', openedMs: Date.now() }, timeline);
   appStore.getState().seekStep(stepOfLine(run.played, nth));

@@ -134,10 +134,11 @@ export function LanesDrawing({
   }, [report]);
   const counted = useMemo(() => countedTimes(report), [report]);
   const widest = gaps.map((gap) => gap.widest);
-  const drawn = useMemo(
-    () => <Marks marks={laneMarks(frame, lanes, { ...spacetime, down: logsWindow.notRunning }).flat()} />,
-    [frame, lanes, spacetime, logsWindow],
-  );
+  const [bands, signs] = useMemo(() => {
+    const marks = laneMarks(frame, lanes, { ...spacetime, down: logsWindow.notRunning });
+    return [<Marks key="bands" marks={marks[0]} />, <Marks key="signs" marks={marks[1]} />];
+  }, [frame, lanes, spacetime, logsWindow]);
+  const isWide = ({ fromUs, toUs }: TimeSpan): boolean => xOf(frame, toUs) - xOf(frame, fromUs) > ROOM;
   const headings = useMemo(
     () => headingsOf(frame, byWeight(gaps), ({ finding }) => lengthText(finding, report.toUs ?? 0, texts)),
     [frame, gaps, report, texts],
@@ -160,9 +161,10 @@ export function LanesDrawing({
             {text}
           </text>
         ))}
-        {drawn}
+        {bands}
         <path className="diagnose-counted" d={barsPath(frame, counted)} />
-        {headingsOf(frame, counted, () => logsWindow.counted).map(({ x, text }) => (
+        {signs}
+        {headingsOf(frame, counted.filter(isWide), () => logsWindow.counted).map(({ x, text }) => (
           <text key={x} className="diagnose-tick" x={x} y={(frame.bottom + 24) / 2}>
             {text}
           </text>
@@ -211,7 +213,7 @@ function unknownEnds(frame: SpaceTimeFrame, { servers, troubles, fromUs }: LogRe
   return ends.filter(({ x, y }, nth) => ends.findIndex((end) => end.x === x && end.y === y) === nth);
 }
 
-/** For the words after a cut, px. */
+/** For the words after a cut or over counted time, px. */
 const ROOM = 90;
 
 /** What stands above stretches of time. Where two texts would touch, the earlier in the list stays. */

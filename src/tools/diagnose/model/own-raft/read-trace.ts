@@ -11,6 +11,8 @@ const TRACE_LINE = new RegExp(`"type"\\s*:\\s*"(${TYPES.join('|')})"`);
 const BEGINS_LINE = /^\{\s*"(atUs|type)"/;
 /** So much of a file tells what it is, and how it counts. */
 const SAMPLE_BYTES = 500_000;
+/** Between two pauses so many lines are worked on. */
+export const LINES_AT_ONCE = 100;
 const QUOTED = 600;
 
 interface RawLine {
@@ -33,9 +35,12 @@ export class TraceSource {
   private next = 0;
   private count = 0;
   private isOver = false;
+  readonly pause: (() => Promise<unknown>) | undefined;
 
-  constructor(name: string, parts: AsyncIterable<Uint8Array>) {
+  /** `pause` is awaited after every few lines: the first megabyte is read ahead, and to check it takes a tenth of a second. */
+  constructor(name: string, parts: AsyncIterable<Uint8Array>, pause?: () => Promise<unknown>) {
     this.name = name;
+    this.pause = pause;
     this.parts = parts[Symbol.asyncIterator]();
   }
 
@@ -67,12 +72,14 @@ export class TraceSource {
     return servers.size === 1 ? String([...servers][0]) : null;
   }
 
-  /** False if the next line has still to be read. */
+  /** False if `readOn` has to come first. */
   advance(): boolean {
-    return ++this.next < this.lines.length;
+    return ++this.next < this.lines.length && this.next % LINES_AT_ONCE !== 0;
   }
 
   async readOn(): Promise<void> {
+    await this.pause?.();
+    if (this.head !== undefined) return;
     [this.lines, this.next] = [[], 0];
     while (this.lines.length === 0 && !this.isOver) await this.readPart();
   }

@@ -31,7 +31,7 @@ export async function recordedRun(
     return true;
   });
   const marked = [nth, ...cluster.dangers.map(({ place }) => place.nth)];
-  const played = eventsOf(frames, first, marked);
+  const played = await eventsOf(frames, first, marked, sources[0]?.pause);
   const timing = toSpec(scenario);
   const spec = {
     ...timing,

@@ -15,6 +15,7 @@ import { StepKind } from '../../../../engine/simulation/stage.ts';
 import { durableOf, fromDisk, type Server } from '../../../../raft/server.ts';
 import { keyOf } from './answers.ts';
 import { isYes, type Line, type Rpc } from './lines.ts';
+import { LINES_AT_ONCE, type TraceSource } from './read-trace.ts';
 import { asMeant } from './steps.ts';
 
 /** A line, and its server after it. */
@@ -36,7 +37,12 @@ export interface Played extends Frame {
 const SOON_US = 3_000;
 
 /** The events of the lines. Those with a `marked` place get one even if they change nothing. */
-export function eventsOf(frames: readonly Frame[], first: Replay['first'], marked: readonly number[]): Played[] {
+export async function eventsOf(
+  frames: readonly Frame[],
+  first: Replay['first'],
+  marked: readonly number[],
+  pause: TraceSource['pause'],
+): Promise<Played[]> {
   const played: Played[] = [];
   const latest = new Map<number, Played>();
   const counts = new Map<string, number>();
@@ -67,7 +73,7 @@ export function eventsOf(frames: readonly Frame[], first: Replay['first'], marke
     event.sends.push(flight);
     equalTo(from, to, message, request).push(flight);
   };
-  for (const { line, server } of frames) {
+  for await (const { line, server } of withPauses(frames, pause)) {
     const { type, peer, message, request, answer } = line;
     const atUs = line.atUs - startUs;
     const equal = type === 'MessageReceived' && message !== null ? equalTo(peer, server.id, message, request) : null;
@@ -199,5 +205,12 @@ export class Replay extends Simulation<Member, Disk, Wire, ClusterNote, ClusterO
     if (toIndex > log.baseIndex)
       this.emit(server.id, { type: 'LogDiscarded', toIndex, count: toIndex - log.baseIndex }, []);
     return state;
+  }
+}
+
+async function* withPauses(frames: readonly Frame[], pause: TraceSource['pause']): AsyncIterable<Frame> {
+  for (const [nth, frame] of frames.entries()) {
+    if (nth % LINES_AT_ONCE === 0) await pause?.();
+    yield frame;
   }
 }
