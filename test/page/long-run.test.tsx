@@ -1,5 +1,6 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import type { TraceEvent } from '../../src/engine/cluster/types.ts';
 import BranchesWindow from '../../src/page/branches/branches-window.tsx';
 import { appStore } from '../../src/page/state/hooks.ts';
 import { TransportBar } from '../../src/page/timeline-bar/timeline-bar.tsx';
@@ -26,6 +27,18 @@ it('looks far ahead in slices, and can be stopped', () => {
   app().jump(['upOrDown'], 1);
   while (app().progress !== null) appStore.playhead.frame(16);
   expect(app().cursor.atUs).toBe(3_000_000);
+});
+
+it('gives each of the thousands of events in which a server catches up the cause of that step', () => {
+  open({ actions: [LOAD, { at: 2000, do: 'crash', server: 'S1' }, { at: 2010, do: 'restart', server: 'S1' }] });
+  seekStep(12_000);
+  let longest: readonly TraceEvent[] = [];
+  timeline().visitEvents(1, 12_000, (_, events) => {
+    if (events.length > longest.length) longest = [...events];
+  });
+  const applied = longest.filter(({ fact }) => fact.type === 'Applied');
+  expect(applied.length).toBeGreaterThan(1000);
+  expect(new Set(applied.map(({ causes }) => causes[0]?.i))).toEqual(new Set([0]));
 });
 
 it('draws thousands of commands on the map of what-ifs as one dot for each pixel', () => {

@@ -100,19 +100,19 @@ export function causesOf<F>(
   return [reason, ...causes.filter((cause) => cause.step !== step || cause.i !== i)];
 }
 
+/**
+ * Looks back only as far as an event of the same sort, which has the same reason: a server that catches up applies thousands of
+ * entries in one step. The first event of a host is its start, as only the start of a run is about several hosts.
+ */
 function reasonFor<F>(events: readonly SimTraceEvent<F>[], fact: F): number {
-  const first = firstOfHost(events);
-  if (!FOLLOWS_A_DECISION.includes(typeOf(fact))) return first;
-  for (let i = events.length - 1; i > first; i--) {
-    const earlier = events[i]?.fact as { readonly decision?: unknown } | undefined;
-    if (earlier?.decision !== undefined) return i;
+  const followsDecision = FOLLOWS_A_DECISION.includes(typeOf(fact));
+  for (let i = events.length - 1; i > 0; i--) {
+    const { fact: earlier, causes } = events[i] as SimTraceEvent<F>;
+    const type = typeOf(earlier);
+    if (type === 'Started' || (followsDecision && (earlier as { readonly decision?: unknown }).decision !== undefined))
+      return i;
+    if (FOLLOWS_A_DECISION.includes(type) === followsDecision) return causes[0]?.i ?? 0;
   }
-  return first;
-}
-
-/** The first event of the same host in this step. Only the start of a run is about several hosts. */
-function firstOfHost<F>(events: readonly SimTraceEvent<F>[]): number {
-  for (let i = events.length - 1; i > 0; i--) if (typeOf(events[i]?.fact) === 'Started') return i;
   return 0;
 }
 

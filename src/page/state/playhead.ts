@@ -10,8 +10,8 @@ const GLIDE_MS = 320;
 /** A frame never plays more than this (real milliseconds), so that a sleeping tab does not leap. */
 const LONGEST_FRAME_MS = 100;
 /** A frame plays on for so long (real milliseconds), and looks at the clock after so many steps. */
-const GROWTH_MS = 15;
-const STEPS_BETWEEN_LOOKS = 400;
+export const GROWTH_MS = 15;
+export const STEPS_BETWEEN_LOOKS = 100;
 
 /** Work that takes longer than a frame has. */
 export interface LongWork {

@@ -8,7 +8,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language, Messages } from '../../texts/index.ts';
 import { afterActions, branchOf, onBranch, type Snapshot, withBranch, without } from './branching.ts';
 import { beatsIn, runOf } from './engine.ts';
-import { Playhead, within } from './playhead.ts';
+import { GROWTH_MS, Playhead, STEPS_BETWEEN_LOOKS, within } from './playhead.ts';
 import { keptPreferences, languageAtStart } from './preferences.ts';
 import type { AppActions, AppState, AppStore, Branch, Cursor, Preferences, Selection, Source } from './types.ts';
 
@@ -18,6 +18,8 @@ const BEAT_LIMIT_US = 60 * US_PER_SECOND;
 const KEPT_UNDO = 200;
 /** A way of so many steps is gone at once; a longer one in slices, with progress. */
 const STEPS_AT_ONCE = 2_000;
+/** What is no further away is found at once, however busy the machine is. */
+const NEAR = 200;
 /** Further ahead nothing is looked for, however little time has passed. */
 const MOST_STEPS_AHEAD = 50_000;
 
@@ -204,13 +206,16 @@ export function lookAhead(
 ): void {
   const timeline = currentTimeline(app.getState());
   const { steps: first, endUs } = timeline;
-  const limit = { atUs: endUs + JUMP_LIMIT_US, steps: first + MOST_STEPS_AHEAD, maxSteps: STEPS_AT_ONCE / 10 };
+  const limit = { atUs: endUs + JUMP_LIMIT_US, steps: first + MOST_STEPS_AHEAD, maxSteps: STEPS_BETWEEN_LOOKS };
   let found = find(app.playhead.settle().step);
   const slice = (): number | null => {
-    const untilStep = timeline.steps + STEPS_AT_ONCE;
+    const [untilStep, untilMs] = [timeline.steps + STEPS_AT_ONCE, performance.now() + GROWTH_MS];
     for (let seen = timeline.steps; found === null && timeline.extendTo(limit) > 0; seen = timeline.steps) {
       found = find(seen);
-      if (found === null && timeline.steps >= untilStep)
+      if (
+        found === null &&
+        (timeline.steps >= untilStep || (timeline.steps > first + NEAR && performance.now() > untilMs))
+      )
         return Math.max((timeline.steps - first) / MOST_STEPS_AHEAD, (timeline.endUs - endUs) / JUMP_LIMIT_US);
     }
     arrive(found);

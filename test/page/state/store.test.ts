@@ -248,6 +248,7 @@ describe('breakpoints', () => {
 
   it('a jump that finds nothing says so too', () => {
     state().jump(['violation'], 1);
+    finishGlide();
     expect(state().notice?.text).toBe('none ahead');
   });
 });
