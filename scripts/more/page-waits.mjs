@@ -225,7 +225,10 @@ async function actsIn(page, run) {
     'comparing two moments': () => pressed(page, '=').then(() => done('#80000')),
     'a crash in the past': () => done('S2: Crash'),
     'the map of what-ifs': () => done('All what-ifs').then(() => pressed(page, 'Escape')),
-    'to another place and back': () => done('Experiment').then(() => pressed(page, 'Escape')),
+    'to another place and back': () =>
+      ask(page, 'Experiment')
+        .then(() => rest(1500))
+        .then(() => pressed(page, 'Escape')),
     'opening logs': () => dropLogs().then(() => page.locator('.diagnose-report').waitFor()),
     'opening a file with 20,000 actions': await toOpen(page, scenarioOf('Single', single)),
   };
