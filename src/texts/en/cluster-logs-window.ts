@@ -24,7 +24,7 @@ export const logsWindow = {
   copyAbout: 'Copies Markdown, and saves a picture of the servers over time, to which the text refers.',
   copied: (picture: string) => `The text is copied. Its picture is saved as ${picture}.`,
   copiedPart: (some: number, all: number) =>
-    `Of ${all} events, this lists the ${some} around the time in the picture. The command raftlight logs --markdown lists all.`,
+    `The logs hold ${all} events. This text lists the ${some} around the time in the picture. To list them all, run raftlight logs --markdown.`,
   savedInstead: (text: string, picture: string) =>
     `Your browser does not let this page copy, so the text is saved as ${text}, and its picture as ${picture}.`,
   showLines: 'Show the log lines',

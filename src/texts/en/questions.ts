@@ -308,7 +308,7 @@ export const whyNot = {
     goThere: (ms: string) => `Go on to ${ms} ms, when that happens`,
     repairs: 'Waiting does not help. Each of these alone does:',
     steadying: 'Each of these alone brings a leader that keeps its majority:',
-    playing: 'Playing the run on, to see what comes of waiting…',
+    playing: 'Checking what happens if you just wait…',
     searching: 'Waiting does not help. Looking for what would…',
     noRepair: 'Waiting does not help, and no single repair does, nor any two together.',
   },

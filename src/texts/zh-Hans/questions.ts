@@ -298,7 +298,7 @@ export const whyNot: Messages['whyNot'] = {
     goThere: (ms) => `推进到 ${ms} ms，届时会发生`,
     repairs: '等待没有用。下面每一项单独就有用：',
     steadying: '下面每一项单独就能带来一个能保住多数派的领导者：',
-    playing: '正在继续运行，看看等待会带来什么…',
+    playing: '正在检查只是等待会发生什么…',
     searching: '等待没有用。正在寻找什么有用…',
     noRepair: '等待没有用，任何一项或任意两项修复也没有用。',
   },

@@ -59,8 +59,10 @@ it('copies for a ticket the 500 events around the time in sight, and says that t
   const times = copied(999_000_000).findings.map(({ time }) => time);
   expect([times.length, times[0], times.at(-1)]).toEqual([500, '03:16:40.0', '03:24:59.0']);
   expect(copied(0).findings).toHaveLength(500);
-  expect(copied(0).about).toContain('Of 2000 events, this lists the 500');
-  expect(ticketText({ report, window: { fromUs: 0, spanUs: 1 } }, messagesOf('en')).about).not.toContain('this lists');
+  expect(copied(0).about).toContain('The logs hold 2000 events. This text lists the 500');
+  expect(ticketText({ report, window: { fromUs: 0, spanUs: 1 } }, messagesOf('en')).about).not.toContain(
+    'This text lists',
+  );
 });
 
 it('is found by the names of the systems whose logs it reads', async () => {
