@@ -2,7 +2,7 @@
 // A word after it chooses one part:
 //
 //   start     a first visit with the processor slowed down four times
-//   tasks     the longest task of the main thread, act by act, in three runs of 160,000 events; or in that of RUN=FILE
+//   tasks     the longest task of the main thread, act by act, in five runs of 160,000 events; or in that of RUN=FILE
 //   search    from the last key until the first hits, in a run of a million events
 //
 // The page comes from a host that compresses, sends 1.6 Mbit/s, and answers after 150 ms. The host does that itself, as the
@@ -117,15 +117,17 @@ async function timed(page, deed, selector) {
 const LOAD = { at: 500, every: 1, until: 99_000, do: 'submit', client: 'C1', command: 'set k 1' };
 const scenarioOf = (title, actions) => ({ raftlight: 1, title, seed: 10, servers: 5, clients: 1, actions });
 
+const S1_FIRST = { at: 0, do: 'fireTimer', server: 'S1', timer: 'election' };
+const crash = (at, server) => ({ at, do: 'crash', server });
 const times = (count, make) => Array.from({ length: count }, (_, nth) => make(nth));
 
-/** Each is dense in another way: with entries, with crashes, with terms. */
+/** Each is dense in another way: with entries, crashes, terms, reads that wait, and entries applied in one step. */
 const RUNS = [
   scenarioOf('Load', [LOAD]),
   {
     ...scenarioOf('Crashes', [
       ...times(3, (nth) => ({ ...LOAD, every: 15, client: `C${nth + 1}`, command: `add k${nth} 1` })),
-      ...times(40, (nth) => ({ at: 2000 + 2500 * nth, do: 'crash', server: 'leader' })),
+      ...times(40, (nth) => crash(2000 + 2500 * nth, 'leader')),
       ...times(9, (nth) => ({ at: 3200, every: 2500, until: 99_000, do: 'restart', server: `S${nth + 1}` })),
     ]),
     servers: 9,
@@ -138,6 +140,16 @@ const RUNS = [
     servers: 7,
     raft: { electionTimeoutMs: [20, 25], heartbeatMs: 10 },
     network: { latencyMs: [10, 30] },
+  },
+  {
+    ...scenarioOf('Reads', [S1_FIRST, { ...LOAD, command: 'get k', server: 'S1' }, crash(900, 'S2'), crash(900, 'S3')]),
+    servers: 3,
+    raft: { reads: 'readIndex', noOpOnElection: true },
+  },
+  {
+    ...scenarioOf('Catching up', [S1_FIRST, LOAD, crash(30_000, 'S3'), { at: 30_100, do: 'restart', server: 'S3' }]),
+    servers: 3,
+    raft: { sessions: 'scanLog', clientRetries: 2 },
   },
 ];
 
@@ -165,19 +177,17 @@ async function ask(page, words) {
 /** Waits without asking the page often: that would be work for it, too. */
 const until = (page, holds, given) => page.waitForFunction(holds, given, { timeout: 300_000, polling: 200 });
 const atStep = (page, step) => until(page, (wanted) => window.raftlight.position().step === wanted, step);
-const whenDone = (page) => rest(300).then(() => until(page, () => document.querySelector('progress') === null));
+const whenDone = (page, ms = 300) =>
+  rest(ms).then(() => until(page, () => document.querySelector('progress') === null));
 
-async function pressed(page, key, count = 1) {
+async function pressed(page, key, count = 1, waitMs = 300) {
   for (let nth = 0; nth < count; nth++) await page.keyboard.press(key).then(() => rest(350));
-  await whenDone(page);
+  await whenDone(page, waitMs);
 }
 
 async function actsIn(page, run) {
-  const search = (words) =>
-    page
-      .locator('.events input[type=search]')
-      .fill(words)
-      .then(() => whenDone(page));
+  const field = page.locator('.events input[type=search]');
+  const search = (words) => field.fill(words).then(() => whenDone(page));
   const breakAt = async (condition, key) => {
     await ask(page, 'Breakpoints');
     await page.locator('dialog:not(:has(.palette-input)) input:focus').fill(condition);
@@ -185,18 +195,14 @@ async function actsIn(page, run) {
     await pressed(page, 'Escape');
     await pressed(page, key);
   };
-  const zoom = (name) =>
-    page
-      .getByRole('button', { name })
-      .click()
-      .then(() => rest(500));
+  const click = (thing) => thing.click({ force: true }).then(() => rest(500));
+  const zoom = (name) => click(page.getByRole('button', { name }));
+  const detailsOf = (host) => click(page.locator(host).first()).then(() => pressed(page, 'Escape', 2));
   const sample = 'test/tools/diagnose/logs/etcd-restarts';
   const logs = readdirSync(sample).map((name) => [name, readFileSync(`${sample}/${name}`, 'utf8').repeat(100)]);
   const single = times(20_000, (nth) => ({ ...LOAD, every: undefined, until: undefined, at: 500 + nth }));
-  const done = (words) =>
-    ask(page, words)
-      .then(() => rest(500))
-      .then(() => whenDone(page));
+  const beats = [0, 4000, 8000].map((at) => ({ at, text: { en: `This is at ${at} ms.` } }));
+  const done = (words) => ask(page, words).then(() => whenDone(page, 800));
   const dropLogs = await toDrop(page, logs);
   return {
     'opening a file': await toOpen(page, run),
@@ -205,15 +211,10 @@ async function actsIn(page, run) {
     'going back, event by event': () => pressed(page, 'ArrowLeft', 3),
     stepping: () => pressed(page, 'ArrowRight', 5),
     'to the next event of a kind': () => pressed(page, 'F10').then(() => done('Next role change')),
-    'asking why not': () =>
-      pressed(page, 'w')
-        .then(() => rest(1000))
-        .then(() => pressed(page, 'Escape')),
+    'details of a server and of a client': () => detailsOf('[data-server="1"]').then(() => detailsOf('[data-client]')),
+    'asking why not': () => pressed(page, 'w', 1, 1000).then(() => pressed(page, 'Escape')),
     'to the start and to the end': () => pressed(page, 'Home').then(() => pressed(page, 'End')),
-    'playing on': () =>
-      pressed(page, 'Space')
-        .then(() => rest(1500))
-        .then(() => pressed(page, 'Space')),
+    'playing on': () => pressed(page, 'Space', 1, 1500).then(() => pressed(page, 'Space')),
     'the diagram of the whole run, and closer': async () => {
       await zoom('Whole run');
       for (let nth = 0; nth < 12; nth++) await zoom('Zoom in');
@@ -225,12 +226,13 @@ async function actsIn(page, run) {
     'comparing two moments': () => pressed(page, '=').then(() => done('#80000')),
     'a crash in the past': () => done('S2: Crash'),
     'the map of what-ifs': () => done('All what-ifs').then(() => pressed(page, 'Escape')),
-    'to another place and back': () =>
-      ask(page, 'Experiment')
-        .then(() => rest(1500))
-        .then(() => pressed(page, 'Escape')),
+    'to another place and back': () => done('Experiment').then(() => pressed(page, 'Escape')),
+    'another language and back': () => done('中文').then(() => done('English')),
     'opening logs': () => dropLogs().then(() => page.locator('.diagnose-report').waitFor()),
     'opening a file with 20,000 actions': await toOpen(page, scenarioOf('Single', single)),
+    'opening a scene with far stops': await toOpen(page, { ...scenarioOf('Far', [LOAD]), beats }),
+    'skipping to its stops': () => pressed(page, 'ArrowRight', 2).then(() => pressed(page, 'ArrowRight', 2)),
+    'loading the page again': () => page.reload().then(() => whenDone(page, 1500)),
   };
 }
 
@@ -263,7 +265,7 @@ async function tasks() {
 
 async function search() {
   const page = await opened('#/scene/split-vote');
-  await (await toOpen(page, scenarioOf('Load', [LOAD, { at: 60_000, do: 'crash', server: 'leader' }])))();
+  await (await toOpen(page, scenarioOf('Load', [LOAD, crash(60_000, 'leader')])))();
   await ask(page, '#1000000');
   await atStep(page, 1_000_000);
   await pressed(page, 'e');

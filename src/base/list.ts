@@ -98,9 +98,23 @@ export class List<T> {
     return rest;
   }
 
-  toArray(): T[] {
+  /**
+   * The last place from `first` on whose item fits, or -1. `mayFit` can rule out a whole leaf. It is only asked about leaves
+   * that never change, so it may remember what it has found out.
+   */
+  findLastIndex(first: number, fits: (item: T) => boolean, mayFit: (leaf: readonly T[]) => boolean): number {
+    const start = this.tailStart();
+    for (let index = this.length - 1; index >= Math.max(0, first); index--) {
+      const leaf = index >= start ? this.tail : getLeaf<T>(this.root, this.shift, index);
+      if (index < start && (index & MASK) === MASK && !mayFit(leaf)) index -= MASK;
+      else if (fits(leaf[index & MASK] as T)) return index;
+    }
+    return -1;
+  }
+
+  toArray(first = 0): T[] {
     const items: T[] = [];
-    for (let index = 0; index < this.length; index++) items.push(this.get(index) as T);
+    for (let index = first; index < this.length; index++) items.push(this.get(index) as T);
     return items;
   }
 }

@@ -92,6 +92,12 @@ export class Log {
     return first;
   }
 
+  /** The last index above `after` whose entry fits, or null. `mayFit` rules out many entries at once. */
+  lastIndexOf(after: number, fits: (entry: Entry) => boolean, mayFit: (entries: readonly Entry[]) => boolean) {
+    const place = this.entries.findLastIndex(after - this.baseIndex, fits, mayFit);
+    return place < 0 ? null : this.baseIndex + place + 1;
+  }
+
   toArray(): Entry[] {
     return this.entries.toArray();
   }

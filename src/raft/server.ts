@@ -1,3 +1,4 @@
+import type { List } from '../base/list.ts';
 import { type Configuration, isVoter, membersOf, type ServerId, union, votersOf } from './configuration.ts';
 import {
   type InFlight,
@@ -68,7 +69,7 @@ class CommonShape implements Durable {
   /** Entries were replaced while they were being written. Null if every unfinished write still counts. */
   superseded: Superseded | null;
   /** Reads that wait for an answer, in the order in which they came. */
-  reads: readonly WaitingRead[];
+  reads: List<WaitingRead>;
   /** The chunks of an unfinished snapshot. */
   partial: PartialSnapshot | null;
 

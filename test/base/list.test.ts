@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { List } from '../../src/base/list.ts';
 
 /** What can be done to a version of a list: push an item, or keep its first n. Applied to any version made so far. */
@@ -16,6 +16,22 @@ describe('List', () => {
       expect(list.length).toBe(size);
       expect(list.toArray()).toEqual(numbers(size));
     }
+  });
+
+  test('finds the last item that fits from any place on, and looks into no leaf that is ruled out', () => {
+    const search = fc.record({
+      items: fc.array(fc.nat(300), { size: 'xlarge' }),
+      first: fc.nat(200),
+      wanted: fc.nat(300),
+    });
+    const property = fc.property(search, ({ items, first, wanted }) => {
+      const last = items.lastIndexOf(wanted);
+      const fits = vi.fn((item: number) => item === wanted);
+      const found = List.of(items).findLastIndex(first, fits, (leaf) => leaf.includes(wanted));
+      expect(found).toBe(last >= first ? last : -1);
+      expect(fits.mock.calls.length).toBeLessThanOrEqual(64);
+    });
+    fc.assert(property, { seed: 7 });
   });
 
   test('has nothing outside', () => {

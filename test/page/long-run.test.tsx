@@ -1,20 +1,40 @@
-import { render, screen } from '@testing-library/react';
-import { expect, it } from 'vitest';
+import { act, fireEvent, render, screen, within } from '@testing-library/react';
+import { beforeEach, expect, it, vi } from 'vitest';
 import type { TraceEvent } from '../../src/engine/cluster/types.ts';
 import BranchesWindow from '../../src/page/branches/branches-window.tsx';
+import Inspector from '../../src/page/details/inspector.tsx';
+import { searchOf } from '../../src/page/events/event-search.tsx';
 import { appStore } from '../../src/page/state/hooks.ts';
+import { goToBeat } from '../../src/page/state/presenting.ts';
+import { guess } from '../../src/page/state/quiz.ts';
+import { namesOf } from '../../src/page/state/text.ts';
 import { TransportBar } from '../../src/page/timeline-bar/timeline-bar.tsx';
 import { laneMarks } from '../../src/picture/figure/lanes.ts';
 import { spaceTimeFrame } from '../../src/picture/layout/space-time.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { app, seekStep, timeline } from './page.tsx';
+import { messagesOf } from '../../src/texts/index.ts';
+import { app, raftOf, seekStep, timeline } from './page.tsx';
 
 const LOAD = { at: 500, every: 1, until: 9000, do: 'submit', client: 'C1', command: 'set k 1' } as const;
 
 function open(members: Partial<Scenario>): void {
   app().openScenario({ raftlight: 1, seed: 10, servers: 5, clients: 1, ...members }, { kind: 'custom' });
 }
+
+function arrive(deed?: () => void): void {
+  act(() => {
+    deed?.();
+    while (app().progress !== null) appStore.playhead.frame(16);
+  });
+}
+
+// A slice ends by the clock. This one goes on by a millisecond whenever it is read.
+beforeEach(() => {
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs++);
+  return () => clock.mockRestore();
+});
 
 it('looks far ahead in slices, and can be stopped', () => {
   open({ actions: [LOAD, { at: 3000, do: 'crash', server: 'leader' }] });
@@ -29,16 +49,82 @@ it('looks far ahead in slices, and can be stopped', () => {
   expect(app().cursor.atUs).toBe(3_000_000);
 });
 
-it('gives each of the thousands of events in which a server catches up the cause of that step', () => {
+/** Plays a run in which S1 applies more than a thousand entries in one step, and gives the events of that step. */
+function catchUp(): readonly TraceEvent[] {
   open({ actions: [LOAD, { at: 2000, do: 'crash', server: 'S1' }, { at: 2010, do: 'restart', server: 'S1' }] });
   seekStep(12_000);
   let longest: readonly TraceEvent[] = [];
   timeline().visitEvents(1, 12_000, (_, events) => {
     if (events.length > longest.length) longest = [...events];
   });
-  const applied = longest.filter(({ fact }) => fact.type === 'Applied');
+  return longest;
+}
+
+const isApplied = ({ fact }: TraceEvent): boolean => fact.type === 'Applied';
+
+it('gives each of the thousands of events in which a server catches up the cause of that step', () => {
+  const applied = catchUp().filter(isApplied);
   expect(applied.length).toBeGreaterThan(1000);
   expect(new Set(applied.map(({ causes }) => causes[0]?.i))).toEqual(new Set([0]));
+});
+
+it('searches the words of such a step in several goes, and finds each event once', () => {
+  const applied = catchUp().filter(isApplied);
+  const step = applied[0]?.step ?? 0;
+  const { search } = searchOf(`#${step} applied`, timeline(), messagesOf('en'), namesOf(app().scenario));
+  if (search === null) throw new Error('nothing is searched');
+  while (!search.scan.goTo(step - 1, 64));
+  expect([search.scan.goTo(step), search.scan.step, search.found()]).toEqual([false, step - 1, []]);
+  while (!search.scan.goTo(step));
+  expect(search.found()).toEqual(applied.map(({ i }) => ({ step, i })));
+});
+
+it('lists the events of such a step fifty at a time', () => {
+  const events = catchUp();
+  seekStep(events[0]?.step ?? 0);
+  render(<Inspector />);
+  const list = within(screen.getByRole('region', { name: en.inspector.alsoInStep }));
+  expect(list.getAllByRole('listitem')).toHaveLength(50);
+  fireEvent.click(list.getByText(`Show 50 of the other ${events.length - 51}`));
+  expect(list.getAllByRole('listitem')).toHaveLength(100);
+});
+
+it('keeps thousands of reads waiting at a leader without a majority, and answers all when it has one again', () => {
+  const away = (at: number, deed: 'pause' | 'resume') => ['S2', 'S3'].map((server) => ({ at, do: deed, server }));
+  const reading = { ...LOAD, until: 3000, command: 'get k', server: 'S1' };
+  const first = { at: 0, do: 'fireTimer', server: 'S1', timer: 'election' } as const;
+  const raft = { reads: 'readIndex', noOpOnElection: true, electionTimeoutMs: [9000, 9500] } as const;
+  open({ servers: 3, raft, actions: [first, reading, ...away(900, 'pause'), ...away(3500, 'resume')] });
+  arrive(() => app().seekTime(3_400_000));
+  const waiting = raftOf(1)
+    .reads.toArray()
+    .map(({ tag }) => tag.request);
+  expect(new Set(waiting).size).toBeGreaterThan(2000);
+  act(() => app().select({ kind: 'server', id: 1 }));
+  render(<Inspector />);
+  expect(screen.getByText(`Show 50 of the other ${waiting.length - 50}`)).toBeInTheDocument();
+  arrive(() => app().seekTime(4_000_000));
+  expect([raftOf(1).role, raftOf(1).reads.length]).toEqual(['leader', 0]);
+});
+
+it('goes to the far stops of a scene, and to where its question is decided, in slices', () => {
+  const [text, choices] = [{ en: 'Commands come.' }, [{ en: 'Yes' }, { en: 'No' }]];
+  const asked = { at: 4000, text, question: { en: 'Does the leader stay?' }, choices, reveal: { at: 8000 } };
+  open({ actions: [LOAD], beats: [{ at: 0, text }, asked] });
+  goToBeat(appStore, 1);
+  expect([app().progress, timeline().steps < 8000]).toEqual([0, true]);
+  arrive();
+  expect(app().cursor.atUs).toBe(4_000_000);
+  guess(appStore, 1, 0);
+  expect([app().progress, app().guesses]).toEqual([0, {}]);
+  arrive();
+  expect([app().guesses, app().playUntil?.atUs]).toEqual([{ 1: 0 }, 8_000_000]);
+});
+
+it('goes to a stop that comes minutes after the start', () => {
+  open({ servers: 1, beats: [50_000, 100_000, 150_000].map((at) => ({ at, text: { en: 'Nothing happens.' } })) });
+  arrive(() => goToBeat(appStore, 2));
+  expect(app().cursor.atUs).toBe(150_000_000);
 });
 
 it('draws thousands of commands on the map of what-ifs as one dot for each pixel', () => {

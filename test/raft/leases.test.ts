@@ -37,7 +37,7 @@ describe('leases', () => {
     const fresh = deepFreeze({ ...leased(120), commitIndex: 1, lastApplied: 1 });
     const { server, effects } = asksToRead(fresh, 130, 'lease', { ...config, explain: true });
     expect(served(effects)).toBe(false);
-    expect(server.reads).toMatchObject([{ mode: 'readIndex', readIndex: null }]);
+    expect(server.reads.toArray()).toMatchObject([{ mode: 'readIndex', readIndex: null }]);
     const values = {
       termAtCommitIndex: 1,
       currentTerm: 2,

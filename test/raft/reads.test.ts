@@ -46,7 +46,7 @@ describe('ReadIndex', () => {
     expect(stage.of('ReadServed')).toMatchObject([
       { server: 1, fact: { decision: { rule: 'readIndexRule', values } } },
     ]);
-    expect(stage.raft(1).reads).toEqual([]);
+    expect(stage.raft(1).reads.toArray()).toEqual([]);
     expect(stage.broken).toEqual([]);
     expect(ledWithX({ servers: 1 }).read(1, 'readIndex').until(600).finished.at(-1)).toMatchObject({ outcome: 'ok' });
   });
@@ -56,7 +56,8 @@ describe('ReadIndex', () => {
     const stage = byHand({ raft: { noOpOnElection: false }, initial: [start, { ...start, commitIndex: 2 }, start] });
     stage.elect(1, 3).settle(1, 3).read(1, 'readIndex').deliver(CLIENT, 1).heartbeat(1).settle(1, 3);
     // Index 2 is committed, as S2 knows; S1 does not.
-    expect(stage.raft(1)).toMatchObject({ commitIndex: 1, reads: [{ readIndex: null }] });
+    expect(stage.raft(1)).toMatchObject({ commitIndex: 1 });
+    expect(stage.raft(1).reads.toArray()).toMatchObject([{ readIndex: null }]);
     expect(stage.between(1, CLIENT)).toEqual([]);
     stage.command(1, set('x', 8)).settle(1, 3);
     expect(stage.of('ReadServed')).toMatchObject([{ fact: { index: 3, decision: { values: { readIndex: 3 } } } }]);
@@ -75,7 +76,7 @@ describe('ReadIndex', () => {
     const stage = standing().command(1, set('x', 4)).read(1, 'readIndex').deliver(CLIENT, 1);
     stage.drop(1, 2).drop(1, 3).heartbeat(1).deliver(1, 2);
     expect(stage.of('ReadServed')).toEqual([]);
-    const [read] = stage.raft(1).reads;
+    const [read] = stage.raft(1).reads.toArray();
     expect(read).toMatchObject({ readIndex: 2, round: 1 });
   });
 
@@ -122,7 +123,8 @@ describe('ReadIndex', () => {
 
   test('readIndexRule: a deposed leader does not answer; it refuses when it learns of the next one', () => {
     const stage = deposedS1().read(1, 'readIndex').until(1700);
-    expect(stage.raft(1)).toMatchObject({ role: 'leader', reads: [{ confirmed: false }] });
+    expect(stage.raft(1)).toMatchObject({ role: 'leader' });
+    expect(stage.raft(1).reads.toArray()).toMatchObject([{ confirmed: false }]);
     expect(stage.finished.at(-1)?.operation.kind).toBe('set');
     stage.heal().until(2200);
     expect(stage.of('ReadRefused')).toMatchObject([{ server: 1, fact: { reason: 'leadershipLost' } }]);
@@ -170,7 +172,8 @@ describe('reads at a follower', () => {
       .deliver(CLIENT, 3)
       .deliver(3, 1);
     stage.exchange(1, 2).deliver(1, 3, 'ReadIndexResponse');
-    expect(stage.raft(3)).toMatchObject({ lastApplied: 2, reads: [{ readIndex: 3, confirmed: true }] });
+    expect(stage.raft(3)).toMatchObject({ lastApplied: 2 });
+    expect(stage.raft(3).reads.toArray()).toMatchObject([{ readIndex: 3, confirmed: true }]);
     expect(stage.between(3, CLIENT)).toEqual([]);
     stage.settle(1, 3);
     expect(stage.between(3, CLIENT)).toMatchObject([{ message: { result: { value: 4 }, index: 3 } }]);
@@ -193,7 +196,7 @@ describe('reads at a follower', () => {
     // S1 is no leader any more when the question comes.
     moved.timeOut(2).deliver(2, 1).deliver(3, 1).deliver(1, 3, 'ReadIndexResponse');
     expect(moved.of('ReadRefused').map(({ server }) => server)).toEqual([3, 3]);
-    expect(moved.raft(3).reads).toEqual([]);
+    expect(moved.raft(3).reads.toArray()).toEqual([]);
   });
 
   test('followerReadRule: nobody vouches for an older term, or for a leader of another', () => {
@@ -207,7 +210,7 @@ describe('reads at a follower', () => {
     const right = receive(waits, 2, reply);
     expect(served(right.effects)).toBe(true);
     const late = receive(waits, 3, append({ term: 2, leader: 3 }));
-    expect(late.server.reads).toEqual([]);
+    expect(late.server.reads.toArray()).toEqual([]);
     expect(late.effects).toContainEqual({
       type: 'Refuse',
       tag: { client: CLIENT, request: 7 },

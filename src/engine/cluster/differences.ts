@@ -1,4 +1,4 @@
-import type { LazyJson, LazyList, LazyRecord } from '../../base/canonical.ts';
+import { type LazyJson, LazyList, type LazyRecord } from '../../base/canonical.ts';
 import type { Operation } from '../../raft/command.ts';
 import type { Entry, Log } from '../../raft/log.ts';
 import { formatOperation } from './command-text.ts';
@@ -161,15 +161,18 @@ function compare(
 
 /** Whether the value has members, which are compared one by one. */
 function isBranch(value: LazyJson | undefined): value is LazyRecord {
-  return value !== null && typeof value === 'object' && !Array.isArray(value);
+  return value !== null && typeof value === 'object' && !Array.isArray(value) && !(value instanceof LazyList);
 }
 
 function told(value: LazyJson | undefined): string | null {
+  if (value instanceof LazyList && value.length > TOLD_SINGLY)
+    return `${value.length}: ${told(value.at(0))} … ${told(value.at(value.length - 1))}`;
   return value === undefined ? null : typeof value === 'string' ? value : JSON.stringify(value);
 }
 
 /** Whether the same difference is in the memory and on the disk. It is shown once. */
 function isEchoOfDisk({ path, one, other }: Difference, all: readonly Difference[]): boolean {
-  const onDisk = path.startsWith('memory.') ? `disk.${path.slice('memory.'.length)}` : null;
+  if (!path.startsWith('memory.')) return false;
+  const onDisk = `disk.${path.slice('memory.'.length)}`;
   return all.some((known) => known.path === onDisk && known.one === one && known.other === other);
 }

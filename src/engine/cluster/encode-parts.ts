@@ -79,15 +79,15 @@ function encodeVoters({ voters, learners, old }: Configuration, servers: number)
 }
 
 /** What a server has only in memory. */
-export function encodeVolatile(server: Server): JsonRecord {
-  const common: JsonRecord = {
+export function encodeVolatile(server: Server): LazyRecord {
+  const common: LazyRecord = {
     role: unless(server.role, 'follower'),
     commitIndex: unless(server.commitIndex, 0),
     lastApplied: unless(server.lastApplied, server.commitIndex),
     durableIndex: unless(server.durableIndex, server.log.lastIndex),
     leaderId: nameOrNull(server.leaderId),
     heardLeaderUs: server.heardLeaderUs ?? undefined,
-    reads: encodeReads(server.reads),
+    reads: lazy(server.reads.length, (index) => encodeRead(server.reads.get(index) as WaitingRead)),
     partial: encodePartial(server.partial),
   };
   switch (server.role) {
@@ -291,11 +291,6 @@ export function filled<T>(list: readonly T[]): readonly T[] | undefined {
 /** For what grows as long as the run does. */
 function lazy(length: number, at: (index: number) => Json): LazyList | undefined {
   return length === 0 ? undefined : new LazyList(length, at);
-}
-
-/** The reads that wait at a server. Left out if there are none. */
-function encodeReads(reads: readonly WaitingRead[]): readonly Json[] | undefined {
-  return reads.length === 0 ? undefined : reads.map(encodeRead);
 }
 
 function encodeRead({ asker, tag, mode, leader, term, readIndex, round, confirmed }: WaitingRead): Json {

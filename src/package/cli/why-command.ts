@@ -66,7 +66,7 @@ function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
   }
   const answer = whyNot(spec, world, question.value);
   const outlook = new Outlook(spec, world, question.value);
-  while (!outlook.isDone) outlook.look();
+  while (!outlook.isComplete) outlook.look();
   const [leader, committed] = [leaderIn(world)?.raft.id ?? null, commitments.inFact(spec, world)];
   const sentence = speech.answerText({ ...answer, outlook, leader, committed }, name);
   // A leader whom no majority answers is a leader, too.

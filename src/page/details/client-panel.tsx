@@ -1,14 +1,15 @@
 import { memo } from 'react';
+import { List } from '../../base/list.ts';
 import { formatMs } from '../../base/time.ts';
 import { formatOperation } from '../../engine/cluster/command-text.ts';
-import type { ClientMember, FinishedOperation } from '../../engine/cluster/types.ts';
+import type { ClientMember, FinishedOperation, PendingOperation, QueuedOperation } from '../../engine/cluster/types.ts';
 import { clientsIn, historyOf } from '../../engine/safety/history.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import { type HistoryStrip, historyStrip } from '../../picture/layout/plot.ts';
 import { useApp, useMoment } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
 import { useNames, useText } from '../state/text.ts';
-import { Head, Section } from './parts.tsx';
+import { Head, Section, useBeginning } from './parts.tsx';
 
 const SHOWN_OPERATIONS = 20;
 
@@ -17,6 +18,7 @@ export function ClientPanel({ client }: { readonly client: ClientMember }) {
   const { inspector } = useText();
   const name = useNames();
   const finished = latest(client);
+  const [waiting, more] = useBeginning([...client.pending, ...client.queued]);
   return (
     <>
       <Head title={name(client.address)} />
@@ -26,24 +28,16 @@ export function ClientPanel({ client }: { readonly client: ClientMember }) {
         </p>
       )}
       <Section title={inspector.pending}>
-        {client.pending.size + client.queued.length === 0 ? (
+        {waiting.length === 0 ? (
           <p className="insp-note">{inspector.nothingPending}</p>
         ) : (
           <ul className="insp-operations">
-            {[...client.pending].map((operation) => (
-              <li key={operation.request}>
-                <code>{formatOperation(operation.operation)}</code>{' '}
-                <span>{operation.resting ? inspector.rests : inspector.asks(name(operation.server))}</span>
-                {operation.retries > 0 && <span>{inspector.attempt(operation.retries)}</span>}
-              </li>
-            ))}
-            {client.queued.map(({ request, order }) => (
-              <li key={request}>
-                <code>{formatOperation(order.operation)}</code> <span>{inspector.waitsForSession}</span>
-              </li>
+            {waiting.map((operation) => (
+              <Waiting key={operation.request} operation={operation} />
             ))}
           </ul>
         )}
+        {more}
       </Section>
       <Section title={inspector.finished}>
         {finished.length === 0 ? (
@@ -69,6 +63,24 @@ function latest(client: ClientMember): FinishedOperation[] {
     if (operation !== undefined) shown.push(operation);
   }
   return shown;
+}
+
+function Waiting({ operation }: { readonly operation: PendingOperation | QueuedOperation }) {
+  const { inspector } = useText();
+  const name = useNames();
+  if ('order' in operation)
+    return (
+      <li>
+        <code>{formatOperation(operation.order.operation)}</code> <span>{inspector.waitsForSession}</span>
+      </li>
+    );
+  return (
+    <li>
+      <code>{formatOperation(operation.operation)}</code>{' '}
+      <span>{operation.resting ? inspector.rests : inspector.asks(name(operation.server))}</span>
+      {operation.retries > 0 && <span>{inspector.attempt(operation.retries)}</span>}
+    </li>
+  );
 }
 
 function Finished({ operation }: { readonly operation: FinishedOperation }) {
@@ -131,10 +143,16 @@ interface HistoryProps {
   readonly nowUs: number;
 }
 
+/** The operations that began last are among those that ended last, and a long run has a hundred thousand. */
+function lately(client: ClientMember): ClientMember {
+  const { finished } = client;
+  return { ...client, finished: List.of(finished.toArray(Math.max(0, finished.length - 1000))) };
+}
+
 /** Drawn again only when a client has seen something new. */
 const History = memo(
   function History({ clients, nowUs }: HistoryProps) {
-    return <Strip strip={historyStrip(historyOf(clients), nowUs, SHOWN_SPANS)} />;
+    return <Strip strip={historyStrip(historyOf(clients.map(lately)), nowUs, SHOWN_SPANS)} />;
   },
   (was, is) =>
     was.clients.length === is.clients.length && is.clients.every((client, index) => client === was.clients[index]),

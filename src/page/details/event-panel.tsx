@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useCallback, useMemo } from 'react';
 import { formatMs } from '../../base/time.ts';
 import { citedBy } from '../../engine/cluster/cited.ts';
 import { HEARTBEAT_TIMER, type TraceEvent, type World } from '../../engine/cluster/types.ts';
@@ -12,7 +12,8 @@ import { principalOf } from '../../texts/principal.ts';
 import type { Ruling } from '../../texts/types.ts';
 import { headlineOf, useWords } from '../headline/said.ts';
 import { Button } from '../shared/button.tsx';
-import type { PacedStep } from '../shared/paced.ts';
+import { isRunLong, type PacedStep } from '../shared/paced.ts';
+import { type Steps, useResult } from '../shared/slices.ts';
 import { appStore, useApp } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
 import { showRule } from '../state/panels.ts';
@@ -21,7 +22,7 @@ import { useNames, useText } from '../state/text.ts';
 import { type ChangedValue, changesOf, diskValues, memoryValues } from './changes.ts';
 import { WrongAnswer } from './client-panel.tsx';
 import { CompareButton, ComparedSection, ConeSection, OrderSection } from './order-section.tsx';
-import { DiskAndMemory, EventLinks, Head, Section, ValueSection } from './parts.tsx';
+import { DiskAndMemory, EventLinks, Head, Section, useBeginning, ValueSection } from './parts.tsx';
 import { reasonOf } from './reason.ts';
 
 /** An event: what it was, why, what was compared, what it changed, what led to it and what it leads to. */
@@ -177,7 +178,7 @@ function Changed(props: {
 function AlsoInStep({ events, shown }: { readonly events: readonly TraceEvent[]; readonly shown: TraceEvent }) {
   const text = useText();
   const name = useNames();
-  const others = events.filter((event) => event !== shown);
+  const [others, more] = useBeginning(events.filter((event) => event !== shown));
   if (others.length === 0) return null;
   return (
     <Section title={text.inspector.alsoInStep}>
@@ -190,6 +191,7 @@ function AlsoInStep({ events, shown }: { readonly events: readonly TraceEvent[];
           </li>
         ))}
       </ul>
+      {more}
     </Section>
   );
 }
@@ -205,11 +207,10 @@ function Chain({ event, timeline }: { readonly event: TraceEvent; readonly timel
   // What is still to come grows with the run.
   const steps = useApp((state) => (state.revision >= 0 ? Math.min(timeline.steps, event.step + LOOK_AHEAD) : 0));
   // Explaining dozens of steps takes longer than a frame has.
-  const causes = useMemo(() => (isPlaying ? [] : causesOf(event, timeline)), [isPlaying, event, timeline]);
-  const effects = useMemo(
-    () => (isPlaying ? [] : effectsOf(event, timeline, steps)),
-    [isPlaying, event, timeline, steps],
-  );
+  const findCauses = useCallback(() => causesOf(event, timeline), [event, timeline]);
+  const findEffects = useCallback(() => effectsOf(event, timeline, steps), [event, timeline, steps]);
+  const causes = useResult(isPlaying ? null : findCauses) ?? [];
+  const effects = useResult(isPlaying ? null : findEffects) ?? [];
   return (
     <>
       {causes.length > 0 && (
@@ -237,18 +238,19 @@ function Links({ events }: { readonly events: readonly TraceEvent[] }) {
  * The causes of an event in other steps, followed back: the most telling one of each step, the first cause first. Where a
  * server heard nothing, what silenced the other one is a cause, and the way ends there.
  */
-function causesOf(event: TraceEvent, timeline: Timeline): TraceEvent[] {
+function* causesOf(event: TraceEvent, timeline: Timeline): Steps<TraceEvent[]> {
   const found = new Map<number, TraceEvent[]>();
   const seen = new Set<string>();
   const open = [event];
   while (open.length > 0 && found.size <= 4 * SHOWN) {
-    const next = open.shift();
-    const silencer = next === undefined ? null : silencedBy(next, timeline);
+    if (isRunLong()) yield;
+    const next = open.shift() as TraceEvent;
+    const silencer = silencedBy(next, timeline);
     if (silencer !== null) {
       found.set(silencer.step, [silencer]);
       continue;
     }
-    for (const cause of next?.causes ?? []) {
+    for (const cause of next.causes) {
       const key = `${cause.step}.${cause.i}`;
       const told = timeline.eventsOf(cause.step)[cause.i];
       if (told === undefined || seen.has(key)) continue;
@@ -258,6 +260,10 @@ function causesOf(event: TraceEvent, timeline: Timeline): TraceEvent[] {
       if (told.fact.type !== 'TimerFired' || told.fact.timer !== HEARTBEAT_TIMER) open.push(told);
     }
   }
+  return mostTelling(found);
+}
+
+function mostTelling(found: ReadonlyMap<number, TraceEvent[]>): TraceEvent[] {
   const steps = [...found.keys()].sort((a, b) => a - b);
   // The first cause is worth more than what lies in between.
   const shown = steps.length <= SHOWN ? steps : [...steps.slice(0, 1), ...steps.slice(1 - SHOWN)];
@@ -267,13 +273,14 @@ function causesOf(event: TraceEvent, timeline: Timeline): TraceEvent[] {
 }
 
 /** The events in later steps that name this one, or one that followed from it in its own step, as a cause. */
-function effectsOf(event: TraceEvent, timeline: Timeline, untilStep: number): TraceEvent[] {
+function* effectsOf(event: TraceEvent, timeline: Timeline, untilStep: number): Steps<TraceEvent[]> {
   const own = new Set<number>([event.i]);
   for (const other of timeline.eventsOf(event.step)) {
     if (other.causes.some((cause) => cause.step === event.step && own.has(cause.i))) own.add(other.i);
   }
   const found: TraceEvent[] = [];
   for (let step = event.step + 1; step <= untilStep && found.length < SHOWN; step++) {
+    if (isRunLong()) yield;
     for (const later of timeline.eventsOf(step)) {
       if (later.causes.some((cause) => cause.step === event.step && own.has(cause.i))) {
         found.push(later);

@@ -1,6 +1,6 @@
 import '../windows/controls.css';
 import './inspector.css';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { formatMs } from '../../base/time.ts';
 import type { Difference } from '../../engine/cluster/differences.ts';
 import { Button } from '../shared/button.tsx';
@@ -28,6 +28,22 @@ export function Section(props: { readonly title: string; readonly end?: string; 
       {props.children}
     </section>
   );
+}
+
+/** A list shows so many lines at first, and so many more with each click. */
+const LINES = 50;
+
+/** The beginning of a list that can have thousands of lines, and the button that shows more. */
+export function useBeginning<T>(items: readonly T[]): readonly [shown: readonly T[], more: ReactNode] {
+  const { dialogs } = useText();
+  const [count, setCount] = useState(LINES);
+  const left = items.length - count;
+  const more = left > 0 && (
+    <Button className="button" onClick={() => setCount(count + LINES)}>
+      {dialogs.showMore(Math.min(LINES, left), left)}
+    </Button>
+  );
+  return [items.slice(0, count), more];
 }
 
 export type Row = readonly [name: string, value: ReactNode];
@@ -119,22 +135,26 @@ interface EventLink {
 /** Events, one a line; a click goes there. */
 export function EventLinks({ links, current }: { readonly links: readonly EventLink[]; readonly current?: number }) {
   const { seekStep, select } = appStore.getState();
+  const [shown, more] = useBeginning(links);
   return (
-    <ol className="row-buttons">
-      {links.map(({ step, i, title, atUs }) => (
-        <li key={`${step}.${i}`}>
-          <Button
-            aria-current={step === current || undefined}
-            onClick={() => {
-              seekStep(step);
-              select({ kind: 'event', step, i });
-            }}
-          >
-            <b>#{step}</b> <span>{title}</span> {atUs !== undefined && <i>{formatMs(atUs)}</i>}
-          </Button>
-        </li>
-      ))}
-    </ol>
+    <>
+      <ol className="row-buttons">
+        {shown.map(({ step, i, title, atUs }) => (
+          <li key={`${step}.${i}`}>
+            <Button
+              aria-current={step === current || undefined}
+              onClick={() => {
+                seekStep(step);
+                select({ kind: 'event', step, i });
+              }}
+            >
+              <b>#{step}</b> <span>{title}</span> {atUs !== undefined && <i>{formatMs(atUs)}</i>}
+            </Button>
+          </li>
+        ))}
+      </ol>
+      {more}
+    </>
   );
 }
 

@@ -12,7 +12,7 @@ import { useMoment } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
 import { diskValues, memoryValues, snapshotValues, timerLeftUs, type ValueTable } from './changes.ts';
 import { SINGLE_VALUES, useEditor } from './edit-form.tsx';
-import { DiskAndMemory, Head, Section, Table, Values } from './parts.tsx';
+import { DiskAndMemory, Head, Section, Table, useBeginning, Values } from './parts.tsx';
 import {
   ConfigurationSection,
   DiskPart,
@@ -143,18 +143,20 @@ function KeyValues(props: { readonly host: ClusterHost; readonly contents: Reado
   const { host, contents } = props;
   const { inspector, edits } = useText();
   const editor = useEditor(host);
+  const [shown, more] = useBeginning([...contents]);
   return (
     <Section title={inspector.keyValue}>
       {contents.size === 0 ? (
         <p className="insp-note">{inspector.noKeys}</p>
       ) : (
         <Values
-          rows={[...contents].map(
+          rows={shown.map(
             ([key, value]) =>
               [key, editor.value({ field: 'contents', key }, `${edits.contents} ${key}`, String(value))] as const,
           )}
         />
       )}
+      {more}
       {editor.form}
     </Section>
   );

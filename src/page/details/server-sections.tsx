@@ -16,7 +16,7 @@ import type { NameOf } from '../../texts/types.ts';
 import { subscribeFrame } from '../state/frame.ts';
 import { useApp, useTimeline } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
-import { type Row, Section, Table, ValueSection, Values } from './parts.tsx';
+import { type Row, Section, Table, useBeginning, ValueSection, Values } from './parts.tsx';
 
 /** Who counts for a server, whether it knows that for sure, and how far a change is. */
 export function ConfigurationSection({ server }: { readonly server: Server }) {
@@ -91,13 +91,20 @@ export function ReadsSection({ server, localUs }: { readonly server: Server; rea
   const keepsLease = useApp((state) => state.scenario.raft?.reads === 'lease');
   const { inspector } = text;
   const leads = server.role === 'leader';
-  const rows = server.reads.map((read) => [askedBy(read, name), waitsFor(read, server, text, name)] as const);
+  const [reads, more] = useBeginning(server.reads.toArray());
+  const rows = reads.map((read) => [askedBy(read, name), waitsFor(read, server, text, name)] as const);
   const rounds =
     leads && server.rounds.started > 0
       ? [[inspector.readRound, inspector.roundOf(server.rounds.confirmed, server.rounds.started)] as const]
       : [];
   const lease = leads && keepsLease ? [[inspector.lease, leaseText(server, localUs, text)] as const] : [];
-  return <ValueSection title={inspector.reads} rows={[...lease, ...rounds, ...rows]} />;
+  if (lease.length + rounds.length + rows.length === 0) return null;
+  return (
+    <Section title={inspector.reads}>
+      <Values rows={[...lease, ...rounds, ...rows]} />
+      {more}
+    </Section>
+  );
 }
 
 function leaseText(leader: Leader, localUs: number, { inspector }: Messages): string {
@@ -192,14 +199,16 @@ type Write = ClusterHost['writes'][number];
 /** The writes under way in their order, how far each is, and what may not leave before it is durable. */
 export function DiskPart({ host }: { readonly host: ClusterHost }) {
   const { inspector } = useText();
+  const [writes, more] = useBeginning(host.writes);
   if (!host.up || host.writes.length === 0) return null;
   return (
     <Section title={inspector.diskQueue} end={inspector.pendingWrite(host.writes.length)}>
       <ol className="insp-operations">
-        {host.writes.map((write) => (
+        {writes.map((write) => (
           <WriteItem key={write.ordinal} write={write} />
         ))}
       </ol>
+      {more}
     </Section>
   );
 }

@@ -227,7 +227,7 @@ export function searchOf(
     const scan = new WordScan(timeline, words, (event) => textOf(event, text, name));
     const glance = new Glance(timeline, EVERY_EVENT, (step) => {
       let hits: FoundEvent[] = [];
-      timeline.visitEvents(step, step, (_, events) => (hits = scan.hitsIn(step, events)));
+      timeline.visitEvents(step, step, (_, events) => (hits = scan.hitsIn(events.slice(0, EVENTS_AT_ONCE))));
       return hits;
     });
     return { search: searchBy(scan, glance), problem: null };
@@ -263,11 +263,18 @@ const EVERY_EVENT: Query = {
   read: () => true,
 };
 
+/** To put so many events into words takes a few milliseconds. One step can have ten thousand. */
+const EVENTS_AT_ONCE = 1000;
+
 /** Finds the events that have all of some words. */
 class WordScan extends Scan {
   readonly hits: FoundEvent[] = [];
   private readonly words: readonly string[];
   private readonly textOf: (event: TraceEvent) => string;
+  /** The events after step `readTo` that have been played, and the hits among those that have been read. */
+  private readonly unread: TraceEvent[] = [];
+  private readonly found: FoundEvent[] = [];
+  private readTo = -1;
 
   constructor(timeline: Timeline, words: readonly string[], textOf: (event: TraceEvent) => string) {
     super(timeline, EVERY_EVENT);
@@ -275,14 +282,27 @@ class WordScan extends Scan {
     this.textOf = textOf;
   }
 
-  protected see({ step }: Scope, events: readonly TraceEvent[]): undefined {
-    this.hits.push(...this.hitsIn(step, events));
+  override get step(): number {
+    return this.readTo;
   }
 
-  hitsIn(step: number, events: readonly TraceEvent[]): FoundEvent[] {
+  override goTo(step: number, most?: number): boolean {
+    if (this.unread.length === 0) super.goTo(step, most);
+    this.found.push(...this.hitsIn(this.unread.splice(0, EVENTS_AT_ONCE)));
+    if (this.unread.length > 0) return false;
+    for (const hit of this.found.splice(0)) this.hits.push(hit);
+    this.readTo = super.step;
+    return this.readTo >= step;
+  }
+
+  protected see(_: Scope, events: readonly TraceEvent[]): undefined {
+    for (const event of events) this.unread.push(event);
+  }
+
+  hitsIn(events: readonly TraceEvent[]): FoundEvent[] {
     return events.flatMap((event) => {
       const said = this.textOf(event);
-      return this.words.every((word) => said.includes(word)) ? { step, i: event.i } : [];
+      return this.words.every((word) => said.includes(word)) ? { step: event.step, i: event.i } : [];
     });
   }
 }

@@ -12,7 +12,7 @@ import { Button } from '../shared/button.tsx';
 import { useSelectedCones } from '../shared/cones.ts';
 import { useScans } from '../shared/looking.tsx';
 import { usePacedStep } from '../shared/paced.ts';
-import { useInSlices } from '../shared/use-in-slices.ts';
+import { useInSlices } from '../shared/slices.ts';
 import { useSize } from '../shared/use-size.ts';
 import { appStore } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
@@ -91,7 +91,6 @@ export default function EventsView() {
   );
 }
 
-const NO_GLANCE = { isComplete: true, goOn: () => undefined };
 const glanceOn = (glance: { readonly goOn: () => void }): void => glance.goOn();
 
 /** The lines of the list, and what has been opened in it. */
@@ -101,7 +100,7 @@ function useLines(timeline: Timeline, choice: ListChoice, written: string) {
   const [open, setOpen] = useState<ReadonlySet<number>>(new Set());
   const { search, problem } = useMemo(() => searchOf(written, timeline, text, name), [written, timeline, text, name]);
   const scanning = useScans(search === null ? [] : [search.scan], timeline.steps);
-  useInSlices(search?.glance ?? NO_GLANCE, glanceOn, scanning.progress === 1 || scanning.isStopped);
+  useInSlices(search?.glance ?? null, glanceOn, scanning.progress === 1 || scanning.isStopped);
   const list = useMemo(() => {
     // What is looked for is listed event by event, even where heartbeats would be folded.
     const chosen = search === null ? choice : { ...choice, folds: false };

@@ -338,7 +338,11 @@ function languageCommands({ store, text }: CommandContext): readonly Command[] {
     .filter((language) => language !== store.language)
     .map((language) =>
       command(`language.${language}`, text.menus.language(LANGUAGE_NAMES[language]), () => {
-        void naming('language', loadLanguage(language)).then(() => store.setPreferences({ language }));
+        void naming('language', loadLanguage(language)).then(() => {
+          // The browser looks for the fonts of a language when it is named. That and the words are too much for one frame.
+          document.documentElement.lang = language;
+          requestAnimationFrame(() => setTimeout(() => store.setPreferences({ language })));
+        });
       }),
     );
 }

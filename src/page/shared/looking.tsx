@@ -2,6 +2,7 @@ import { useEffect, useReducer, useState } from 'react';
 import type { Scan } from '../../run/query/scan.ts';
 import { useText } from '../state/text.ts';
 import { Button } from './button.tsx';
+import { SHOWN_EVERY_MS, workForASlice } from './slices.ts';
 
 /** How far a run has been looked through, and a way out; nothing when all of it has. */
 export function Looking({ scanning }: { readonly scanning: Scanning }) {
@@ -18,10 +19,6 @@ export function Looking({ scanning }: { readonly scanning: Scanning }) {
     </p>
   );
 }
-
-/** A slice takes so long, in real milliseconds. What has been found is drawn only after several, as that takes as long. */
-const SLICE_MS = 12;
-const SHOWN_EVERY_MS = 100;
 
 /** So many steps take a few milliseconds, and a run that has grown by no more is looked at without a rest. */
 function stepsAtOnce({ query }: Scan): number {
@@ -47,10 +44,8 @@ export function useScans(scans: readonly Scan[], step: number): Scanning {
     if (behind === undefined || isStopped) return;
     const showAtMs = performance.now() + SHOWN_EVERY_MS;
     const slice = (): void => {
-      const untilMs = performance.now() + SLICE_MS;
-      let isThere = false;
-      while (!isThere && performance.now() < untilMs) isThere = behind.goTo(step, stepsAtOnce(behind));
-      if (isThere || untilMs > showAtMs) showMore();
+      workForASlice(() => behind.goTo(step, stepsAtOnce(behind)));
+      if (behind.step >= step || performance.now() > showAtMs) showMore();
       else timer = setTimeout(slice);
     };
     let timer = setTimeout(slice);

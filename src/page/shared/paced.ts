@@ -23,6 +23,12 @@ export function isRunLong(state = appStore.getState()): boolean {
   return currentTimeline(state).steps >= LONG_RUN;
 }
 
+/** Does something at once or, in a long run, in a task of its own. */
+export function soonIfLong(deed: () => void): void {
+  if (isRunLong()) setTimeout(deed);
+  else deed();
+}
+
 /** In a long run that stands still, a new value follows in a task of its own. While a run plays, frames would leave no time. */
 export function useInTurn<T>(value: T): T {
   const isDeferred = useApp((state) => !state.playing && isRunLong(state));

@@ -1,14 +1,14 @@
 import type { SceneRef } from '../../run/scenario/playlist.ts';
 import type { Stop } from '../../run/timeline/beats.ts';
 import { isFollowing } from './audience.ts';
-import { beatsOf, stopOf } from './beats.ts';
+import { beatsOf } from './beats.ts';
 import { planOf } from './branching.ts';
 import { display } from './display.ts';
 import { appStore } from './hooks.ts';
 import { naming } from './missing.ts';
 import { neighbourOf, openRef, withMode } from './playlist.ts';
 import { comparePlaces, type OnQuestion, questionAt, SHOWN, showWithoutGuess } from './quiz.ts';
-import { type App, goTo, isEmbedded, isInRoom } from './store.ts';
+import { type App, currentTimeline, goTo, isEmbedded, isInRoom, lookAhead, TO_A_STOP } from './store.ts';
 import { nextOf, tools } from './tool.ts';
 import type { AppState } from './types.ts';
 
@@ -198,11 +198,16 @@ export function backToScene(app: App): void {
 
 /** Goes to a stop by its number. */
 export function goToBeat(app: App, beat: number): void {
-  const stop = stopOf(beatsOf(app.getState()), beat);
-  if (stop !== null) return goTo(app, stop);
-  // Not played so far: from stop to stop until it is there.
-  for (let nth = 0; nth <= beat; nth++) {
-    if (beatsOf(app.getState()).at(app.playhead.position()) === beat) return;
-    app.getState().jumpBeat(1);
-  }
+  const beats = beatsOf(app.getState());
+  const known = beats.all().length;
+  // A stop at a time is only settled when all of that time has been played.
+  const isSettled = (stop: Stop): boolean => stop.atUs < currentTimeline(app.getState()).nextAtUs;
+  const find = (): Stop | null => beats.all().find((stop) => stop.beat === beat && isSettled(stop)) ?? null;
+  const arrive = (found: Stop | null): void => {
+    const stop = found ?? beats.all().at(-1);
+    // The search gives up after a minute, but a scene may take longer from its first stop to its last.
+    if (found === null && beats.all().length > known) goToBeat(app, beat);
+    else if (stop !== undefined) goTo(app, stop);
+  };
+  lookAhead(app, find, arrive, TO_A_STOP);
 }

@@ -7,7 +7,16 @@ import { beatsOf, revealsOf, stopOf } from './beats.ts';
 import { planOf } from './branching.ts';
 import { runOf } from './engine.ts';
 import { scenarioOf } from './session.ts';
-import { type App, currentBranch, currentTimeline, goTo, isEmbedded, playUntil } from './store.ts';
+import {
+  type App,
+  currentBranch,
+  currentTimeline,
+  goTo,
+  isEmbedded,
+  lookAhead,
+  playUntil,
+  TO_A_STOP,
+} from './store.ts';
 import { nextOf, tools } from './tool.ts';
 import type { AppState, Cursor, Guesses } from './types.ts';
 
@@ -20,12 +29,20 @@ export interface OnQuestion {
   readonly stage: Stage;
 }
 
-/** As far as a scene is played to find where its question is decided, in virtual microseconds. */
-const RESOLVE_LIMIT_US = 60_000_000;
+function atOnce<T>(search: Generator<number, T>): T {
+  let next = search.next();
+  while (next.done !== true) next = search.next();
+  return next.value;
+}
 
 /** Where a question is decided; the run is played on as far as needed. Null when that moment does not come. */
 function resolvedAt(state: AppState, beat: number): Stop | null {
-  return playUntil(currentTimeline(state), RESOLVE_LIMIT_US, () => stopOf(revealsOf(state), beat));
+  return atOnce(playUntil(currentTimeline(state), () => stopOf(revealsOf(state), beat)));
+}
+
+/** The same for somebody who waits: a long way shows progress, and can be stopped. */
+function whenResolved(app: App, beat: number, goOn: (stop: Stop | null) => void): void {
+  lookAhead(app, () => stopOf(revealsOf(app.getState()), beat), goOn, TO_A_STOP);
 }
 
 /** The question at the cursor, or the one whose run is on its way there; null when there is none. */
@@ -80,7 +97,7 @@ export function comparePlaces(a: Cursor, b: Cursor): number {
 export function stopsOf(scene: AppState): readonly Stop[] {
   const count = scene.scenario.beats?.length ?? 0;
   const finder = beatsOf(scene);
-  playUntil(currentTimeline(scene), RESOLVE_LIMIT_US, () => (finder.all().length < count ? null : true));
+  atOnce(playUntil(currentTimeline(scene), () => (finder.all().length < count ? null : true)));
   return finder.all();
 }
 
@@ -119,15 +136,20 @@ export function inPlaceOf(state: AppState, scenario: Scenario): AppState {
 
 /** Commits to an answer, and lets the run go to where it is decided. */
 export function guess(app: App, beat: number, guessed: Guesses[number]): void {
+  whenResolved(app, beat, (stop) => {
+    judge(app, beat, guessed, stop && rightAnswer(app.getState(), beat));
+    playTo(app, stop);
+  });
+}
+
+function judge(app: App, beat: number, guessed: Guesses[number], answer: RightAnswer | null): void {
   const state = app.getState();
-  const answer = rightAnswer(state, beat);
   const { source } = state;
   if (source.kind === 'scene' && answer !== null && !isEmbedded(state)) {
     keepAnswer(source.id, source.variant, beat, isRight(answer, guessed));
   }
   if (answer !== null) for (const { answered } of tools()) answered?.(source, isRight(answer, guessed));
   app.setState({ guesses: { ...state.guesses, [beat]: guessed } });
-  showAnswer(app, beat);
 }
 
 /** Stands for a guess where the answer was shown to a room that had made its own. */
@@ -135,14 +157,15 @@ export const SHOWN = -1;
 
 /** Shows what is so although nobody has answered here. */
 export function showWithoutGuess(app: App, beat: number): void {
-  const { guesses } = app.getState();
-  if (guesses[beat] === undefined) app.setState({ guesses: { ...guesses, [beat]: SHOWN } });
-  showAnswer(app, beat);
+  whenResolved(app, beat, (stop) => {
+    const { guesses } = app.getState();
+    if (guesses[beat] === undefined) app.setState({ guesses: { ...guesses, [beat]: SHOWN } });
+    playTo(app, stop);
+  });
 }
 
 /** Plays to where a question is decided. */
-export function showAnswer(app: App, beat: number): void {
-  const stop = resolvedAt(app.getState(), beat);
+function playTo(app: App, stop: Stop | null): void {
   const cursor = app.playhead.settle();
   if (stop === null || comparePlaces(stop, cursor) <= 0) return;
   app.getState().play();

@@ -7,19 +7,17 @@ import type { Stop } from '../../run/timeline/beats.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language, Messages } from '../../texts/index.ts';
 import { afterActions, branchOf, onBranch, type Snapshot, withBranch, without } from './branching.ts';
-import { beatsIn, runOf } from './engine.ts';
+import { beatsIn, lookAtAll, runOf } from './engine.ts';
 import { GROWTH_MS, Playhead, STEPS_BETWEEN_LOOKS, within } from './playhead.ts';
 import { keptPreferences, languageAtStart } from './preferences.ts';
 import type { AppActions, AppState, AppStore, Branch, Cursor, Preferences, Selection, Source } from './types.ts';
 
-/** How much virtual time a jump may play through before it gives up. */
-const JUMP_LIMIT_US = 10 * US_PER_SECOND;
-const BEAT_LIMIT_US = 60 * US_PER_SECOND;
+/** How much virtual time a search plays through before it gives up, and how many steps it takes at once in any case. */
+const TO_AN_EVENT = { mostUs: 10 * US_PER_SECOND, near: 200 };
+export const TO_A_STOP = { mostUs: 60 * US_PER_SECOND, near: 1_500 };
 const KEPT_UNDO = 200;
 /** A way of so many steps is gone at once; a longer one in slices, with progress. */
 const STEPS_AT_ONCE = 2_000;
-/** What is no further away is found at once, however busy the machine is. */
-const NEAR = 200;
 /** Further ahead nothing is looked for, however little time has passed. */
 const MOST_STEPS_AHEAD = 50_000;
 
@@ -166,10 +164,7 @@ function navigation(app: App, texts: () => StoreTexts) {
       else arrive(find(playhead.settle().step));
     },
     setBreakpoints: (breakpoints) => app.setState({ breakpoints }),
-    jumpBeat: (direction) => {
-      const stop = findStop(app, playhead.settle(), direction);
-      if (stop !== null) moveTo({ step: stop.step, atUs: stop.atUs });
-    },
+    jumpBeat: (direction) => findStop(app, direction, moveTo),
     seekStep,
     openAt: (step, offsetUs) => {
       if (step > timeline().steps + STEPS_AT_ONCE) {
@@ -196,46 +191,54 @@ function concerns(selection: Selection | null, events: readonly TraceEvent[]): b
 }
 
 /**
- * Looks for a step after the cursor and plays on until it comes, but not for ever. What is far is played in slices, with
+ * Looks for something after the cursor and plays on until it comes, but not for ever. What is far is played in slices, with
  * progress. `find` is given the last step that it has seen.
  */
-export function lookAhead(
+export function lookAhead<T>(
   app: App,
-  find: (seen: number) => number | null,
-  arrive: (found: number | null) => void,
+  find: (seen: number) => T | null,
+  arrive: (found: T | null) => void,
+  reach = TO_AN_EVENT,
 ): void {
-  const timeline = currentTimeline(app.getState());
-  const { steps: first, endUs } = timeline;
-  const limit = { atUs: endUs + JUMP_LIMIT_US, steps: first + MOST_STEPS_AHEAD, maxSteps: STEPS_BETWEEN_LOOKS };
-  let found = find(app.playhead.settle().step);
+  const search = playUntil(currentTimeline(app.getState()), find, reach, app.playhead.settle().step);
   const slice = (): number | null => {
-    const [untilStep, untilMs] = [timeline.steps + STEPS_AT_ONCE, performance.now() + GROWTH_MS];
-    for (let seen = timeline.steps; found === null && timeline.extendTo(limit) > 0; seen = timeline.steps) {
-      found = find(seen);
-      if (
-        found === null &&
-        (timeline.steps >= untilStep || (timeline.steps > first + NEAR && performance.now() > untilMs))
-      )
-        return Math.max((timeline.steps - first) / MOST_STEPS_AHEAD, (timeline.endUs - endUs) / JUMP_LIMIT_US);
-    }
-    arrive(found);
+    const untilMs = performance.now() + GROWTH_MS;
+    let next = search.next();
+    while (next.done !== true && performance.now() < untilMs) next = search.next();
+    if (next.done !== true) return next.value;
+    arrive(next.value);
     return null;
   };
   if (slice() !== null) app.playhead.begin({ slice, stop: () => undefined });
 }
 
-/** The next or previous stop of a scene. Forward it plays on. */
-function findStop(app: App, from: Cursor, direction: 1 | -1): Stop | null {
-  const beats = beatsIn(app.getState());
+/** Goes to the next or previous stop of a scene, if there is one. Forward it plays on. */
+function findStop(app: App, direction: 1 | -1, moveTo: (cursor: Cursor) => void): void {
+  const [from, beats] = [app.playhead.settle(), beatsIn(app.getState())];
   const find = (): Stop | null => beats.nearest(from, direction);
-  return direction === 1 ? playUntil(currentTimeline(app.getState()), BEAT_LIMIT_US, find) : find();
+  const arrive = (stop: Stop | null): void => {
+    if (stop !== null) moveTo({ step: stop.step, atUs: stop.atUs });
+  };
+  if (direction === 1) lookAhead(app, find, arrive, TO_A_STOP);
+  else arrive(find());
 }
 
-/** Plays on until something is found, but no longer than so many virtual microseconds. */
-export function playUntil<T>(timeline: Timeline, mostUs: number, find: () => T | null): T | null {
-  const limit = { atUs: timeline.endUs + mostUs, steps: timeline.steps + MOST_STEPS_AHEAD, maxSteps: 256 };
-  let found = find();
-  while (found === null && timeline.extendTo(limit) > 0) found = find();
+/** Plays on until something is found. Beyond what is near it rests now and then, and tells how far it is, from 0 to 1. */
+export function* playUntil<T>(
+  timeline: Timeline,
+  find: (seen: number) => T | null,
+  { mostUs, near } = TO_A_STOP,
+  seen = 0,
+): Generator<number, T | null> {
+  const { steps: first, endUs } = timeline;
+  const limit = { atUs: endUs + mostUs, steps: first + MOST_STEPS_AHEAD, maxSteps: STEPS_BETWEEN_LOOKS };
+  let found = find(seen);
+  for (let before = first; found === null && timeline.extendTo(limit) > 0; before = timeline.steps) {
+    found = find(before);
+    if (found !== null || timeline.steps <= first + near) continue;
+    lookAtAll(timeline);
+    yield Math.max((timeline.steps - first) / MOST_STEPS_AHEAD, (timeline.endUs - endUs) / mostUs);
+  }
   return found;
 }
 

@@ -5,6 +5,7 @@ import type { BeatJson } from '../../run/scenario/types.ts';
 import type { Stop } from '../../run/timeline/beats.ts';
 import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
 import { usePacedStep } from '../shared/paced.ts';
+import { type Steps, useResult } from '../shared/slices.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { useSize } from '../shared/use-size.ts';
 import { planOf } from '../state/branching.ts';
@@ -42,9 +43,11 @@ export function usePlan(): Plan | null {
   const current = useApp(currentBranch);
   const { id: branchId, timeline } = left ?? current;
   const beats = useApp((state) => left?.beats ?? state.scenario.beats);
-  const ahead = useMemo(() => beats && playAhead(timeline, beats), [timeline, beats]);
+  const ahead = useResult(
+    useMemo(() => (beats === undefined ? null : () => playAhead(timeline, beats)), [timeline, beats]),
+  );
   return useAppObject(({ cursor, guesses }) => {
-    if (ahead === undefined || ahead.stops.length === 0) return null;
+    if (ahead === null || ahead.stops.length === 0) return null;
     const { step, atUs } = left?.cursor ?? cursor;
     const passed = ahead.stops.filter((stop) => (stop.fromStep ?? stop.step) <= step && stop.atUs <= atUs).length;
     const last = ahead.stops[passed - 1];
@@ -56,12 +59,12 @@ export function usePlan(): Plan | null {
 }
 
 /** Plays a copy, because the panels show all that was played of the run itself. */
-function playAhead(timeline: Timeline, beats: readonly BeatJson[]): Pick<Plan, 'run' | 'stops'> {
+function* playAhead(timeline: Timeline, beats: readonly BeatJson[]): Steps<Pick<Plan, 'run' | 'stops'>> {
   const state = appStore.getState();
   const run = timeline.follow(timeline.steps, timeline.spec.actions);
   const branches = [{ ...currentBranch(state), timeline: run }];
   const finder = beatsIn({ ...state, scenario: { ...state.scenario, beats }, branches });
-  playUntil(run, 60 * US_PER_SECOND, () => finder.all()[beats.length - 1] ?? null);
+  yield* playUntil(run, () => finder.all()[beats.length - 1] ?? null);
   return { run, stops: finder.all() };
 }
 

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useReducer, useRef } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { assertNever } from '../../base/assert.ts';
 import { formatMs } from '../../base/time.ts';
 import { leaderIn } from '../../engine/cluster/leader.ts';
@@ -15,6 +15,7 @@ import { Section } from '../details/parts.tsx';
 import { findMessage } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
 import { usePacedStep } from '../shared/paced.ts';
+import { useInSlices, workForASlice } from '../shared/slices.ts';
 import { appStore, useMoment } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { useNames, useText } from '../state/text.ts';
@@ -86,31 +87,7 @@ function reasonOf(conditions: readonly Condition[], text: Messages, name: NameOf
   return first === undefined ? text.whyNot.nothingMissing : text.claimText(first.claim, false, name);
 }
 
-/** Searches go on in slices of so many real milliseconds. */
-const SLICE_MS = 10;
-
-function lookForASlice(search: Outlook | SinceWhen, isEnough: () => boolean): void {
-  const untilMs = performance.now() + SLICE_MS;
-  while (!isEnough() && performance.now() < untilMs) search.look();
-}
-
-/** Goes on with a search in slices, and draws again whenever it has found more. */
-function useSearch<S extends Outlook | SinceWhen>(search: S | null, countFound: (search: S) => number): void {
-  const [, show] = useReducer((count: number) => count + 1, 0);
-  useEffect(() => {
-    if (search === null || search.isDone) return;
-    const slice = (): void => {
-      const found = countFound(search);
-      lookForASlice(search, () => search.isDone);
-      if (search.isDone || countFound(search) > found) show();
-      if (!search.isDone) timer = setTimeout(slice);
-    };
-    let timer = setTimeout(slice);
-    return () => clearTimeout(timer);
-  }, [search, countFound]);
-}
-
-const foundBy = ({ isKnown, repairs }: Outlook): number => Number(isKnown) + repairs.length;
+const lookOn = (search: Outlook | SinceWhen): void => search.look();
 
 /** What comes of it if everybody waits. Null for votes and candidates. It is found out bit by bit. */
 export function useOutlook(timeline: Timeline, step: number, question: WhyNotQuestion): Outlook | null {
@@ -118,10 +95,13 @@ export function useOutlook(timeline: Timeline, step: number, question: WhyNotQue
     if (question.kind === 'stand' || question.kind === 'vote') return null;
     const begun = new Outlook(timeline.spec, timeline.worldAt(step), question);
     // Mostly one slice is enough to say what comes.
-    lookForASlice(begun, () => begun.isKnown);
+    workForASlice(() => {
+      begun.look();
+      return begun.isKnown;
+    });
     return begun;
   }, [timeline, step, question]);
-  useSearch(outlook, foundBy);
+  useInSlices(outlook, lookOn);
   return outlook;
 }
 
@@ -156,12 +136,10 @@ function OutlookPart({ outlook, nowUs }: OutlookProps) {
   );
 }
 
-const settledBy = ({ found }: SinceWhen): number => found.size;
-
 /** Looks back from where the answer was given. */
 function useSince(timeline: Timeline, step: number, answer: WhyNot): Since {
   const search = useMemo(() => new SinceWhen(timeline, step, answer), [timeline, step, answer]);
-  useSearch(search, settledBy);
+  useInSlices(search, lookOn);
   return search.found;
 }
 

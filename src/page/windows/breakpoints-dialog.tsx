@@ -4,11 +4,12 @@ import { formatMs } from '../../base/time.ts';
 import { parseCondition } from '../../run/query/compile.ts';
 import { type Hit, hitScanOf } from '../../run/query/scan.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
+import { useBeginning } from '../details/parts.tsx';
 import { toldBy } from '../events/event-list.ts';
 import { sentenceOf } from '../headline/said.ts';
 import { Button } from '../shared/button.tsx';
 import { Looking, useScans } from '../shared/looking.tsx';
-import { isRunLong, useOwnTask } from '../shared/paced.ts';
+import { isRunLong, soonIfLong, useOwnTask } from '../shared/paced.ts';
 import { breakpointOf } from '../state/breakpoints.ts';
 import { appStore, useApp, useTimeline } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
@@ -31,7 +32,7 @@ export default function BreakpointsDialog() {
   const { setBreakpoints } = appStore.getState();
   const run = (direction: 1 | -1): void => {
     closeDialog();
-    runTo(appStore, direction);
+    soonIfLong(() => runTo(appStore, direction));
   };
   return (
     <QuestionWindow
@@ -124,9 +125,6 @@ function FromHit(props: { readonly breakpoint: Breakpoint; readonly onChange: (f
   );
 }
 
-/** So many lines at a time. */
-const PAGE = 200;
-
 interface Props {
   readonly timeline: Timeline;
   readonly breakpoints: readonly Breakpoint[];
@@ -139,15 +137,15 @@ function BreakpointHits({ timeline, breakpoints, hits }: Props) {
   const text = useText();
   const name = useNames();
   const words = text.dialogs.breakpoints;
-  const [shown, setShown] = useState(PAGE);
   const all = hitsOfAll(breakpoints, hits);
-  const steps = [...new Set(all.slice(0, shown).map(({ step }) => step))];
+  const [shown, more] = useBeginning(all);
+  const steps = [...new Set(shown.map(({ step }) => step))];
   const events = new Map(toldBy(timeline, steps).map((event, place) => [steps[place], event] as const));
   return (
     <>
       <h3>{words.hits(all.length)}</h3>
       <ol className="row-buttons">
-        {all.slice(0, shown).map(({ step, i, nth, place }) => (
+        {shown.map(({ step, i, nth, place }) => (
           <li key={`${step}.${i}.${place}`}>
             <Button
               onClick={() => {
@@ -162,11 +160,7 @@ function BreakpointHits({ timeline, breakpoints, hits }: Props) {
           </li>
         ))}
       </ol>
-      {all.length > shown && (
-        <Button className="button" onClick={() => setShown(shown + PAGE)}>
-          {words.more(Math.min(PAGE, all.length - shown))}
-        </Button>
-      )}
+      {more}
     </>
   );
 }

@@ -7,7 +7,7 @@ import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { messagesOf } from '../../texts/index.ts';
 import { commandsFor, thingOf } from '../menus/commands.ts';
 import { type Findable, find, findableScene } from '../shared/find.ts';
-import { isRunLong, useOwnTask } from '../shared/paced.ts';
+import { soonIfLong, useOwnTask } from '../shared/paced.ts';
 import { keepOrCompare } from '../shell/keys.ts';
 import { contextOf } from '../state/command.ts';
 import { appStore, useMoment } from '../state/hooks.ts';
@@ -41,8 +41,7 @@ export default function PaletteDialog() {
     if (item?.enabled !== true) return;
     closeDialog();
     if (!ON_ANY_PAGE.test(item.id)) closePlace();
-    if (isRunLong()) setTimeout(item.run);
-    else item.run();
+    soonIfLong(item.run);
   };
   const onKey = (event: KeyboardEvent): void => {
     if (event.key === 'ArrowDown') setPlace(Math.min(found.length - 1, current + 1));

@@ -229,7 +229,7 @@ export function windowAround(window: TimeWindow, atUs: number, isPlaying = true)
   return { ...window, fromUs: Math.max(-window.spanUs * 0.02, Math.round(atUs - window.spanUs * place)) };
 }
 
-/** Two stations stand at least this far apart, px: of terms that race each other the last one of a crowd is named. */
+/** Two stations stand at least this far apart, px: of terms that race each other the last one of a crowd is named. Long numbers need more room. */
 const APART = 22;
 
 /** Where a lane's term changes, and at its left end; the last of several that would cover each other. */
@@ -242,7 +242,7 @@ export function termStations(
     if (change.state === 'down' || change.term === term || change.term === 0) continue;
     term = change.term;
     const last = stations[stations.length - 1];
-    if (last !== undefined && x - last.x < APART) stations.pop();
+    if (last !== undefined && x - last.x < (term < 100 ? APART : 3 * APART)) stations.pop();
     stations.push({ x, term, step: change.step });
   }
   return stations;

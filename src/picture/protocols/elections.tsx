@@ -10,7 +10,7 @@ import {
   patienceUs,
 } from '../../engine/safety/elections.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { useInSlices } from '../../page/shared/use-in-slices.ts';
+import { useInSlices } from '../../page/shared/slices.ts';
 import { useSize } from '../../page/shared/use-size.ts';
 import { useTimeline } from '../../page/state/hooks.ts';
 import { useText } from '../../page/state/text.ts';

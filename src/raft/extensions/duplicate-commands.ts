@@ -1,4 +1,6 @@
+import { onceFor } from '../../base/once.ts';
 import type { Command, RequestTag } from '../command.ts';
+import type { Entry } from '../log.ts';
 import type { Leader } from '../server.ts';
 import { decideBy, note, type Turn } from '../turn.ts';
 
@@ -8,7 +10,7 @@ import { decideBy, note, type Turn } from '../turn.ts';
  * what its log still holds, and a copy of an older term waits until an entry of the current term is committed.
  */
 export function isInLog(turn: Turn, leader: Leader, command: Command): boolean {
-  const tag = command.kind === 'client' ? command.tag : undefined;
+  const tag = tagOf(command);
   if (tag === undefined) return false;
   const index = indexOfCopy(leader, tag);
   if (index === null) return false;
@@ -19,12 +21,23 @@ export function isInLog(turn: Turn, leader: Leader, command: Command): boolean {
   return true;
 }
 
-function indexOfCopy({ log, snapshot }: Leader, tag: RequestTag): number | null {
-  const covered = snapshot?.lastIndex ?? log.baseIndex;
-  for (let index = log.lastIndex; index > covered; index--) {
-    const command = log.entryAt(index)?.command;
-    if (command?.kind !== 'client' || command.tag === undefined) continue;
-    if (command.tag.client === tag.client && command.tag.request === tag.request) return index;
-  }
-  return null;
+function tagOf(command: Command): RequestTag | undefined {
+  return command.kind === 'client' ? command.tag : undefined;
 }
+
+function indexOfCopy({ log, snapshot }: Leader, { client, request }: RequestTag): number | null {
+  return log.lastIndexOf(
+    snapshot?.lastIndex ?? log.baseIndex,
+    ({ command }) => tagOf(command)?.client === client && tagOf(command)?.request === request,
+    (entries) => request <= (highestRequests(entries).get(client) ?? -1),
+  );
+}
+
+/** By client. A request is mostly higher than all earlier ones, so most of a long log need not be read again. */
+const highestRequests = onceFor((entries: readonly Entry[]) => {
+  const highest = new Map<number, number>();
+  for (const { client, request } of entries.flatMap(({ command }) => tagOf(command) ?? [])) {
+    highest.set(client, Math.max(request, highest.get(client) ?? request));
+  }
+  return highest;
+});

@@ -1,4 +1,4 @@
-import { appended } from '../../base/arrays.ts';
+import { List } from '../../base/list.ts';
 import { adoptNewerTerm, isStaleRequest, isStaleResponse } from '../basic/all-servers.ts';
 import { sendHeartbeats } from '../basic/leader.ts';
 import type { Command, DirectRead, RequestTag } from '../command.ts';
@@ -28,7 +28,14 @@ export function readReceived(turn: Turn, mode: DirectRead, command: Command, tag
 
 function keep(turn: Turn, read: WaitingRead): void {
   const { server } = turn;
-  replaceByCopy(turn, server).reads = appended(server.reads, read);
+  replaceByCopy(turn, server).reads = server.reads.push(changed(read, {}));
+}
+
+/** Gives all reads one shape. Spreading would give them many, and thousands of those take ten times as long to look at. */
+function changed(read: WaitingRead, change: Partial<Pick<WaitingRead, 'readIndex' | 'round' | 'confirmed'>>) {
+  const { asker, tag, mode, leader, term } = read;
+  const { readIndex = read.readIndex, round = read.round, confirmed = read.confirmed } = change;
+  return { asker, tag, mode, leader, term, readIndex, round, confirmed };
 }
 
 /** A follower asks its leader for a readIndex. If it knows no leader, it refuses the read. */
@@ -91,41 +98,54 @@ export function readIndexResponseReceived(turn: Turn, from: ServerId, response: 
   const { client, request } = response.read;
   const isMeant = ({ tag, leader, confirmed }: WaitingRead): boolean =>
     !confirmed && leader === from && tag.client === client && tag.request === request;
-  const meant = server.reads.filter(isMeant);
+  const reads = server.reads.toArray();
+  const meant = reads.filter(isMeant);
   if (meant.length === 0) return;
   const { readIndex } = response;
   if (readIndex === null) {
-    replaceByCopy(turn, server).reads = server.reads.filter((read) => !isMeant(read));
+    replaceByCopy(turn, server).reads = List.of(reads.filter((read) => !isMeant(read)));
     for (const read of meant) refuseRead(turn, read);
     return;
   }
-  const confirm = (read: WaitingRead): WaitingRead => (isMeant(read) ? { ...read, readIndex, confirmed: true } : read);
-  replaceByCopy(turn, server).reads = server.reads.map(confirm);
+  const confirm = (read: WaitingRead) => (isMeant(read) ? changed(read, { readIndex, confirmed: true }) : read);
+  replaceByCopy(turn, server).reads = List.of(reads.map(confirm));
   note(turn, () => ({ type: 'ReadIndexKnown', readIndex }));
 }
 
 /** Takes every waiting read as far as it can go by now. Called at the end of each step while reads wait. */
 export function advanceReads(turn: Turn): void {
-  if (turn.server.role === 'leader') confirmReads(turn, turn.server);
-  const { reads } = turn.server;
-  const waiting = reads.filter((read) => !isSettled(turn, read));
-  if (waiting.length === reads.length) return;
-  replaceByCopy(turn, turn.server).reads = waiting.length === 0 ? NO_READS : waiting;
+  const { before, server } = turn;
+  const stuck = areEarlierReadsStuck(turn) ? before.reads : NO_READS;
+  const others = server.reads.toArray(stuck.length);
+  const confirmed = server.role === 'leader' ? confirmReads(turn, server, others) : others;
+  const waiting = confirmed.filter((read) => !isSettled(turn, read));
+  if (confirmed === others && waiting.length === others.length) return;
+  replaceByCopy(turn, turn.server).reads = waiting.reduce((reads, read) => reads.push(read), stuck);
 }
 
-/** One round confirms all reads that came before it began. */
-function confirmReads(turn: Turn, leader: Leader): void {
+/**
+ * Thousands of reads can wait at a leader that has no majority. The step before took them as far as they could go, so they
+ * need no look unless this step has changed something that they wait for.
+ */
+function areEarlierReadsStuck({ before, server, input, protocol }: Turn): boolean {
+  if (before.reads.length === 0 || input.type === 'StateGiven') return false;
+  if (before.role !== 'leader' || server.role !== 'leader') return false;
+  const hasSameProgress = before.rounds === server.rounds && before.lastApplied === server.lastApplied;
+  return hasSameProgress && protocol.hasCommittedInTerm(before) === protocol.hasCommittedInTerm(server);
+}
+
+type Reads = readonly WaitingRead[];
+
+/** One round confirms all reads that came before it began. Gives the same array if no read has changed. */
+function confirmReads(turn: Turn, leader: Leader, asked: Reads): Reads {
   const { protocol } = turn;
-  if (protocol.hasCommittedInTerm(leader)) takeReadIndexes(turn, leader);
-  const current = turn.server as Leader;
-  const needed = current.reads.some(({ round }) => round > current.rounds.started);
+  const reads = protocol.hasCommittedInTerm(leader) ? takeReadIndexes(turn, leader, asked) : asked;
+  const needed = reads.some(({ round }) => round > leader.rounds.started);
   if (needed && beginRound(turn)) sendHeartbeats(turn);
   const confirming = turn.server as Leader;
-  const { reads } = confirming;
   const isDue = ({ round, confirmed }: WaitingRead): boolean =>
     !confirmed && round > 0 && protocol.isRoundAnswered(confirming, round);
-  if (!reads.some(isDue)) return;
-  replaceByCopy(turn, confirming).reads = reads.map((read) => (isDue(read) ? { ...read, confirmed: true } : read));
+  return reads.some(isDue) ? reads.map((read) => (isDue(read) ? changed(read, { confirmed: true }) : read)) : reads;
 }
 
 /** Before that, the leader's commitIndex may miss entries that an earlier leader has committed. */
@@ -142,12 +162,12 @@ export function isApplied({ lastApplied }: Server, index: number): boolean {
 }
 
 /** A new read has to see everything that is committed by now. The round that confirms it begins later. */
-function takeReadIndexes(turn: Turn, leader: Leader): void {
+function takeReadIndexes(turn: Turn, leader: Leader, reads: Reads): Reads {
   const isNew = ({ readIndex, leader: by }: WaitingRead): boolean => readIndex === null && by === leader.id;
-  if (!leader.reads.some(isNew)) return;
+  if (!reads.some(isNew)) return reads;
   const taken = { readIndex: leader.commitIndex, round: leader.rounds.started + 1 };
-  replaceByCopy(turn, leader).reads = leader.reads.map((read) => (isNew(read) ? { ...read, ...taken } : read));
   note(turn, () => ({ type: 'ReadIndexKnown', readIndex: taken.readIndex }));
+  return reads.map((read) => (isNew(read) ? changed(read, taken) : read));
 }
 
 /** Answers the read or refuses it. False if it has to wait. */

@@ -1,3 +1,4 @@
+import { List } from '../../base/list.ts';
 import type { Command, DirectRead, RequestTag } from '../command.ts';
 import type { Configuration, ServerId } from '../configuration.ts';
 
@@ -133,7 +134,7 @@ export interface Rounds {
   readonly leaseUntilUs: number;
 }
 
-export const NO_READS: readonly WaitingRead[] = [];
+export const NO_READS: List<WaitingRead> = List.empty();
 
 export const NO_ROUNDS: Rounds = {
   started: 0,

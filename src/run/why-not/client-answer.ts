@@ -239,7 +239,7 @@ function readConditions(
 type Tag = WaitingRead['tag'];
 
 function readAt(sight: Sight, server: ServerId, client: Address, request: number): WaitingRead | null {
-  const reads = sight.server(server)?.reads ?? [];
+  const reads = sight.server(server)?.reads.toArray() ?? [];
   return reads.find(({ tag }) => tag.client === client && tag.request === request) ?? null;
 }
 

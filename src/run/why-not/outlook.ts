@@ -56,7 +56,7 @@ export class Outlook {
   aim: 'comes' | 'stays' | null = null;
   /** The smallest repairs, each of which is enough alone. Empty until they are found. */
   readonly repairs: Repair[] = [];
-  isDone = false;
+  isComplete = false;
   private readonly question: WhyNotQuestion;
   private readonly work: Playing<void>;
 
@@ -67,7 +67,7 @@ export class Outlook {
 
   /** Plays a few hundred steps more. */
   look(): void {
-    this.isDone = this.work.next().done === true;
+    this.isComplete = this.work.next().done === true;
   }
 
   private *findOut(planned: Outset): Playing<void> {

@@ -38,10 +38,14 @@ export function partsShown(condition: Condition): readonly Condition[] {
 }
 
 /** What is said above the repairs, or in their place. */
-export function helpOf({ aim, repairs, isDone }: Outlook): 'repairs' | 'steadying' | 'noRepair' | 'searching' | null {
+export function helpOf({
+  aim,
+  repairs,
+  isComplete,
+}: Outlook): 'repairs' | 'steadying' | 'noRepair' | 'searching' | null {
   if (repairs.length > 0) return aim === 'stays' ? 'steadying' : 'repairs';
   if (aim !== 'comes') return null;
-  return isDone ? 'noRepair' : 'searching';
+  return isComplete ? 'noRepair' : 'searching';
 }
 
 /** The servers that would be enough for a majority that is missing. */

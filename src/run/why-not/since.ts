@@ -46,13 +46,13 @@ export class SinceWhen {
     this.from = step;
   }
 
-  get isDone(): boolean {
+  get isComplete(): boolean {
     return this.open.size === 0;
   }
 
   /** Goes back one step. */
   look(): void {
-    if (this.isDone) return;
+    if (this.isComplete) return;
     if (this.from === 0) return this.end();
     const { spec } = this.timeline;
     const world = this.worldBefore();

@@ -6,6 +6,8 @@ import { eventWords } from './event-words.ts';
 export const dialogs = {
   close: 'Close',
   cancel: 'Cancel',
+  showMore: (count: number, left: number) =>
+    count < left ? `Show ${count} of the other ${left}` : `Show ${count} more`,
 
   command: {
     title: 'Send a command',
@@ -165,7 +167,6 @@ export const dialogs = {
     back: 'Run back to the last (Shift F8)',
     hits: (count: number) => (count === 0 ? 'No hit in the run so far' : `All hits of the run so far: ${count}`),
     hitNumber: (hit: number, breakpoint: number) => `hit ${hit} of breakpoint ${breakpoint}`,
-    more: (count: number) => `Show ${count} more`,
     looking: (percent: number) => `Looking through the run: ${percent} %`,
     stopLooking: 'Stop looking',
     goOnLooking: 'Keep looking',

@@ -120,7 +120,7 @@ export const transport = {
     clientAnswered: 'client’s answer',
     violation: 'broken safety rule',
   },
-  eventOf: (step: number, steps: number) => `Event ${step} of ${steps}`,
+  eventOf: (step: number, steps: number) => `${steps < 10_000 ? 'Event ' : '#'}${step} of ${steps}`,
   previousStop: 'Previous stop',
   nextStop: 'Next stop',
   stop: (passed: number, all: number, isThere: boolean) =>

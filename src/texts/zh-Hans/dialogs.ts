@@ -6,6 +6,7 @@ import { eventWords } from './event-words.ts';
 export const dialogs: Messages['dialogs'] = {
   close: '关闭',
   cancel: '取消',
+  showMore: (count, left) => (count < left ? `显示其余 ${left} 个中的 ${count} 个` : `再显示 ${count} 个`),
 
   command: {
     title: '发送命令',
@@ -159,7 +160,6 @@ export const dialogs: Messages['dialogs'] = {
     fromHitOf: (source) => `从 ${source} 的第几次命中起停下`,
     count: (count, before) => (count === 0 ? '没有命中' : `${count} 次命中，到此处为止 ${before} 次`),
     hitNumber: (hit, breakpoint) => `断点 ${breakpoint} 的第 ${hit} 次命中`,
-    more: (count) => `再显示 ${count} 个`,
     looking: (percent) => `正在检查运行：${percent} %`,
     stopLooking: '停止检查',
     goOnLooking: '继续检查',

@@ -110,7 +110,7 @@ export const transport: Messages['transport'] = {
     clientAnswered: '客户端得到应答',
     violation: '违反安全规则',
   },
-  eventOf: (step, steps) => `事件 ${step} / ${steps}`,
+  eventOf: (step, steps) => `${steps < 10_000 ? '事件 ' : '#'}${step} / ${steps}`,
   previousStop: '上一站',
   nextStop: '下一站',
   stop: (passed, all, isThere) => (passed === 0 ? '第 1 站之前' : `第 ${passed} / ${all} 站${isThere ? '' : '之后'}`),

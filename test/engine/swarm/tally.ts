@@ -299,7 +299,7 @@ function tallyLeases(was: Server, is: Server, atUs: number, add: Add): void {
   const before = was.rounds.leaseUntilUs;
   const after = is.rounds.leaseUntilUs;
   if (before !== after && before <= atUs && after > atUs) add(before === 0 ? 'leases gained' : 'leases regained');
-  if (is.reads.length > was.reads.length && is.reads.at(-1)?.readIndex === null) {
+  if (is.reads.length > was.reads.length && is.reads.get(is.reads.length - 1)?.readIndex === null) {
     add('reads that waited for a first commit');
   }
 }

@@ -5,7 +5,7 @@ import Room from '../../../src/page/shell/room.tsx';
 import { currentBeat } from '../../../src/page/state/beats.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { presentNext } from '../../../src/page/state/presenting.ts';
-import { guess, questionAt, showAnswer } from '../../../src/page/state/quiz.ts';
+import { guess, questionAt, showWithoutGuess } from '../../../src/page/state/quiz.ts';
 import type { BeatJson } from '../../../src/run/scenario/types.ts';
 import { textOfChoice } from '../../../src/run/scenario/types.ts';
 import { everythingMeasures } from '../measured.ts';
@@ -87,7 +87,7 @@ describe.each(MODES)('on %s', (_, mode, View) => {
     await settle();
     // Where a stop lies on the way, it goes on from there.
     for (let nth = 0; nth < 3 && questionAt(app())?.stage === 'running'; nth++) {
-      act(() => showAnswer(appStore, on.beat));
+      act(() => showWithoutGuess(appStore, on.beat));
       watch();
       await settle();
     }

@@ -37,7 +37,7 @@ export function questionsFor(timeline: Timeline, seed: number): WhyNotQuestion[]
 export function judge(timeline: Timeline, question: WhyNotQuestion): Verdict {
   const { spec, world } = endOf(timeline);
   const outlook = new Outlook(spec, world, question);
-  while (!outlook.isDone) outlook.look();
+  while (!outlook.isComplete) outlook.look();
   const leader = leaderIn(world)?.raft.id ?? null;
   const committed = timeline.commitments.inFact(spec, world);
   const answer = speech.answerText({ ...whyNot(spec, world, question), outlook, leader, committed }, nameOf);

@@ -28,7 +28,7 @@ function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wro
   for (const question of questions) {
     const answer = whyNot(timeline.spec, world, question);
     const since = new SinceWhen(timeline, step, answer);
-    while (withSince && !since.isDone) since.look();
+    while (withSince && !since.isComplete) since.look();
     for (const condition of all(answer.conditions)) {
       const { claim, holds } = condition;
       const truth = plainTruth(claim, world);

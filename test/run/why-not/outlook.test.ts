@@ -8,7 +8,7 @@ import { outageOf } from './outages.ts';
 function outlookAt(ms: number, members: object): Outlook {
   const timeline = played({ raftlight: 1, ...members }, { atUs: ms * 1000 });
   const outlook = new Outlook(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
-  while (!outlook.isDone) outlook.look();
+  while (!outlook.isComplete) outlook.look();
   return outlook;
 }
 
@@ -28,7 +28,7 @@ describe('who leads if everybody waits', () => {
     let looks = 0;
     for (; !outlook.isKnown; looks++) outlook.look();
     expect(looks).toBeGreaterThan(10);
-    expect([outlook.causes.length, outlook.repairs.length, outlook.isDone]).toEqual([1, 0, false]);
+    expect([outlook.causes.length, outlook.repairs.length, outlook.isComplete]).toEqual([1, 0, false]);
   });
 
   test('nobody, where most servers have crashed: one of them has to come back', () => {

@@ -24,7 +24,7 @@ it('says that a cut link has been cut since the step in which it was', () => {
   const other = leader === 1 ? 2 : 1;
   const answer = whyNot(cut.spec, cut.worldAt(cut.steps), { kind: 'lead', server: other });
   const since = new SinceWhen(cut, cut.steps, answer);
-  while (!since.isDone) since.look();
+  while (!since.isComplete) since.look();
   const links = all(answer.conditions).filter(({ claim }) => claim.key === 'linked');
   expect(links.length).toBeGreaterThan(0);
   for (const link of links) expect(since.found.get(idOf(link))).toBe(steps + 1);

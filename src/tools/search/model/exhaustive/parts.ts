@@ -1,4 +1,4 @@
-import type { Json } from '../../../../base/canonical.ts';
+import type { Json, JsonRecord } from '../../../../base/canonical.ts';
 import { encodeDurable, encodeEntry, encodeMessage, encodeVolatile } from '../../../../engine/cluster/encode-parts.ts';
 import { nameOf } from '../../../../engine/cluster/names.ts';
 import type { Configuration, ServerId } from '../../../../raft/configuration.ts';
@@ -28,7 +28,8 @@ export function encodeStanding({ server, up }: Standing, remembers: boolean): Js
   const disk = { ...encodeDurable(durableOf(server), 0), log: server.log.toArray().map(encodeEntryWithNames) };
   const id = nameOf(server.id);
   if (!up) return { id, down: true, ...disk };
-  const { votesGranted, leaderId, ...memory } = encodeVolatile(server);
+  // Only waiting reads are encoded lazily, and nobody reads here.
+  const { votesGranted, leaderId, ...memory } = encodeVolatile(server) as JsonRecord;
   return {
     id,
     ...disk,
