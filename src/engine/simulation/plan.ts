@@ -55,8 +55,14 @@ export function listedActions<O>(plan: Plan<O>, done: ActionsDone): PlacedAction
   return [...times.map((time) => time.repeated ?? time), ...takenActions(plan, { ...done, byTime: 0 })];
 }
 
-/** Actions that are switched off are left out. */
+const knownPlanOf = onceFor(planAnew<unknown>);
+
+/** Actions that are switched off are left out. A list never changes, so it is put in order only once. */
 export function planOf<O>(all: readonly PlacedAction<O>[]): Plan<O> {
+  return knownPlanOf(all) as Plan<O>;
+}
+
+function planAnew<O>(all: readonly PlacedAction<O>[]): Plan<O> {
   const actions = all.filter(({ off }) => off !== true);
   const byEvent = actions.filter((placed) => isPlaced<O, { when: Predicate }>(placed, 'when'));
   const waiting = new Map<string, number[]>();

@@ -12,7 +12,7 @@ import { principalOf } from '../../texts/principal.ts';
 import type { Ruling } from '../../texts/types.ts';
 import { headlineOf, useWords } from '../headline/said.ts';
 import { Button } from '../shared/button.tsx';
-import { isRunLong, type PacedStep } from '../shared/paced.ts';
+import { type GrownStep, isRunLong, type PacedStep } from '../shared/paced.ts';
 import { type Steps, useResult } from '../shared/slices.ts';
 import { appStore, useApp } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
@@ -26,7 +26,7 @@ import { DiskAndMemory, EventLinks, Head, Section, useBeginning, ValueSection } 
 import { reasonOf } from './reason.ts';
 
 /** An event: what it was, why, what was compared, what it changed, what led to it and what it leads to. */
-export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: number | null }) {
+export function EventPanel({ timeline, step, steps, i }: GrownStep & { readonly i: number | null }) {
   const words = useWords();
   const { text, name } = words;
   const isComparing = useApp(({ compared }) => compared !== null);
@@ -63,8 +63,8 @@ export function EventPanel({ timeline, step, i }: PacedStep & { readonly i: numb
       <ComparedSection timeline={timeline} step={step} />
       {isComparing && reason}
       <Changed event={event} worlds={worlds} />
-      {!isWithheld && <Chain event={event} timeline={timeline} />}
-      <ConeSection timeline={timeline} step={step} />
+      {!isWithheld && <Chain event={event} timeline={timeline} played={steps} />}
+      <ConeSection timeline={timeline} step={step} steps={steps} />
       <OrderSection timeline={timeline} step={step} />
       <AlsoInStep events={events} shown={event} />
     </>
@@ -201,11 +201,12 @@ const LOOK_AHEAD = 60;
 const SHOWN = 6;
 
 /** What led to an event, back to where it began, and what came of it so far. Each line jumps there. */
-function Chain({ event, timeline }: { readonly event: TraceEvent; readonly timeline: Timeline }) {
+function Chain(props: { readonly event: TraceEvent; readonly timeline: Timeline; readonly played: number }) {
+  const { event, timeline, played } = props;
   const { inspector } = useText();
   const isPlaying = useApp((state) => state.playing);
   // What is still to come grows with the run.
-  const steps = useApp((state) => (state.revision >= 0 ? Math.min(timeline.steps, event.step + LOOK_AHEAD) : 0));
+  const steps = Math.min(played, event.step + LOOK_AHEAD);
   // Explaining dozens of steps takes longer than a frame has.
   const findCauses = useCallback(() => causesOf(event, timeline), [event, timeline]);
   const findEffects = useCallback(() => effectsOf(event, timeline, steps), [event, timeline, steps]);

@@ -73,13 +73,12 @@ export default function Inspector() {
 }
 
 function CurrentEvent() {
-  const { timeline, step } = usePacedStep();
-  return <EventPanel timeline={timeline} step={step} i={null} />;
+  return <EventPanel {...usePacedStep()} i={null} />;
 }
 
 function Selected({ selection }: { readonly selection: Selection }) {
   const { world } = useMoment();
-  const { timeline } = usePacedStep();
+  const { timeline, steps } = usePacedStep();
   switch (selection.kind) {
     case 'server':
     case 'client': {
@@ -96,7 +95,7 @@ function Selected({ selection }: { readonly selection: Selection }) {
       return <EntryPanel index={selection.index} term={selection.term} />;
     case 'event':
       return selection.step <= timeline.steps ? (
-        <EventPanel timeline={timeline} step={selection.step} i={selection.i} />
+        <EventPanel timeline={timeline} step={selection.step} steps={steps} i={selection.i} />
       ) : (
         <CurrentEvent />
       );

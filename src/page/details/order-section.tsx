@@ -5,7 +5,7 @@ import { partingOf } from '../../run/timeline/edit.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { Button } from '../shared/button.tsx';
 import { conesIn } from '../shared/cones.ts';
-import { isRunLong, useGrowth, useInTurn, useOwnTask } from '../shared/paced.ts';
+import { type GrownStep, isRunLong, useInTurn, useOwnTask } from '../shared/paced.ts';
 import { appStore, useApp, useAppObject } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
@@ -199,11 +199,13 @@ function Way({ timeline, links }: { readonly timeline: Timeline; readonly links:
 }
 
 /** How far the past of an event reaches, and its future so far: by host, each a way there. Nothing while the run plays. */
-export function ConeSection({ timeline, step }: { readonly timeline: Timeline; readonly step: number }) {
+export function ConeSection({ timeline, step, steps }: GrownStep) {
   const { order } = useText();
   const isPlaying = useApp((state) => state.playing);
-  useGrowth();
-  const cones = isPlaying ? null : conesIn(timeline, step);
+  const cones = useMemo(
+    () => (isPlaying || step > steps ? null : conesIn(timeline, step)),
+    [isPlaying, timeline, step, steps],
+  );
   if (cones === null) return null;
   const own = timeline.index.server(step);
   const others = timeline

@@ -1,4 +1,4 @@
-import { useDeferredValue, useEffect, useState, useSyncExternalStore } from 'react';
+import { useDeferredValue, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { flushSync } from 'react-dom';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
@@ -13,11 +13,16 @@ export interface PacedStep {
   readonly step: number;
 }
 
+/** The same, and how many steps had been played by then. */
+export interface GrownStep extends PacedStep {
+  readonly steps: number;
+}
+
 /** While playing, the longest that one view waits after another for its turn, in real milliseconds. */
 const TURN_MS = 50;
 
 /** In a run of so many steps, all views together would keep the page from answering. */
-const LONG_RUN = 20_000;
+const LONG_RUN = 5_000;
 
 export function isRunLong(state = appStore.getState()): boolean {
   return currentTimeline(state).steps >= LONG_RUN;
@@ -108,20 +113,21 @@ export function isTurnTaken(): boolean {
   return turns.taken;
 }
 
+function stepOf(state: AppStore): GrownStep {
+  const timeline = currentTimeline(state);
+  return { timeline, step: state.cursor.step, steps: timeline.steps };
+}
+
 /**
  * The cursor's step at a pace that can be read: at once while the run stands still, and at most once in `ms` real
  * milliseconds while it plays; then all views show the same step, one after the other.
  */
 function pacer(ms: number) {
-  const stepOf = (state: AppStore): PacedStep => ({ timeline: currentTimeline(state), step: state.cursor.step });
-  let shown: PacedStep | null = null;
-  let steps = 0;
+  let shown: GrownStep | null = null;
   let timer: ReturnType<typeof setTimeout> | null = null;
   const listeners = new Set<() => void>();
-  const current = (): PacedStep => {
-    if (shown !== null) return shown;
-    shown = stepOf(appStore.getState());
-    steps = shown.timeline.steps;
+  const current = (): GrownStep => {
+    shown ??= stepOf(appStore.getState());
     return shown;
   };
   const update = (): void => {
@@ -129,13 +135,13 @@ function pacer(ms: number) {
     timer = null;
     const state = appStore.getState();
     const next = stepOf(state);
-    const hasGrown = state.progress === null && next.timeline.steps !== steps;
+    const hasGrown = state.progress === null && next.steps !== current().steps;
     if (hasGrown || next.step !== current().step || next.timeline !== current().timeline) {
-      [shown, steps] = [next, next.timeline.steps];
+      shown = next;
       turns.add(listeners);
     }
     if (state.playing) return;
-    if (steps < LONG_RUN) turns.finish();
+    if (current().steps < LONG_RUN) turns.finish();
     else turns.spread();
   };
   let stop: (() => void) | null = null;
@@ -168,8 +174,25 @@ const forEyes = pacer(500);
 const forEars = pacer(3000);
 
 /** The step to show words for. It is another object, too, when the run has grown. */
-export function usePacedStep(): PacedStep {
-  return useSyncExternalStore(forEyes.subscribe, forEyes.current);
+export function usePacedStep(): GrownStep {
+  const { subscribe, current } = useMemo(() => inOwnTurn(), []);
+  return useSyncExternalStore(subscribe, current);
+}
+
+/** A view keeps its step until its turn comes, also if something else draws it again. Another run shows at once. */
+function inOwnTurn() {
+  let own = forEyes.current();
+  return {
+    current: (): GrownStep => (own.timeline === forEyes.current().timeline ? own : forEyes.current()),
+    subscribe: (listener: () => void): (() => void) => {
+      const stop = forEyes.subscribe(() => {
+        own = forEyes.current();
+        listener();
+      });
+      own = forEyes.current();
+      return stop;
+    },
+  };
 }
 
 /** For a view without a paced step: a run grows in place, and this draws the view again when it has come to rest. */

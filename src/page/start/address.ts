@@ -236,7 +236,7 @@ function takenUp(): EntryState | null {
 /** Not an untouched first visit. A run that is too long for a link has the same address. */
 function isUnderWay(left: EntryState | null): boolean {
   const { firstVisit, branches = [] } = (left?.raftlight ?? {}) as Partial<Session>;
-  return firstVisit === false || branches.some(({ actions }) => actions.length > 0);
+  return firstVisit === false || branches.some(({ actions }) => actions?.length !== 0);
 }
 
 function placeInHistory(): string {

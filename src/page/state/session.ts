@@ -25,10 +25,18 @@ export interface Session {
 }
 
 interface SessionBranch extends Omit<Branch, 'timeline'> {
-  readonly actions: readonly PlacedActionJson[];
+  /** Left out where they are those of the scenario: the history takes long to copy thousands. */
+  readonly actions?: readonly PlacedActionJson[];
 }
 
 const actionsOf = onceFor(({ actions }: Timeline['spec']) => actions.map(placedActionToJson));
+
+function isSameAction(one: Record<string, unknown>, other: Record<string, unknown> = {}): boolean {
+  for (const key in one)
+    if (one[key] !== other[key] && JSON.stringify(one[key]) !== JSON.stringify(other[key])) return false;
+  for (const key in other) if (!(key in one)) return false;
+  return true;
+}
 
 /** The scenario of a branch: what a file or a link of it carries. */
 export function scenarioOf(scenario: Scenario, timeline: Timeline): Scenario {
@@ -48,10 +56,14 @@ function recordOf({ source }: Session): Timeline | undefined {
 
 export function sessionOf(state: AppState, cursor: Cursor): Session {
   const { scenario, source, view, branchId, firstVisit, guesses, told } = state;
-  const branches = state.branches.map(({ timeline, ...branch }) => ({
-    ...branch,
-    actions: actionsOf(timeline.spec),
-  }));
+  const branches = state.branches.map(({ timeline, ...branch }) => {
+    const actions = actionsOf(timeline.spec);
+    const isAsWritten =
+      actions.length > 0 &&
+      actions.length === scenario.actions?.length &&
+      scenario.actions.every((written, nth) => isSameAction(written, actions[nth]));
+    return isAsWritten ? branch : { ...branch, actions };
+  });
   const recorded = state.branches[0]?.timeline.spec.recorded?.hashAt(cursor.step);
   if (recorded !== undefined) lastRecorded = state;
   const read = { ...(told !== null && { told }), ...(recorded !== undefined && { recorded }) };
@@ -71,7 +83,7 @@ export function restoreSession(kept: unknown): RestoredSession | null {
   const branches: Branch[] = [];
   const record = recordOf(session);
   if (session.recorded !== undefined && !record) return null;
-  for (const { actions, ...branch } of session.branches) {
+  for (const { actions = session.scenario.actions, ...branch } of session.branches) {
     const parsed = parseScenario({ ...session.scenario, actions });
     if (!parsed.ok) return null;
     const spec = toSpec(parsed.value);

@@ -201,11 +201,13 @@ export function lookAhead<T>(
   reach = TO_AN_EVENT,
 ): void {
   const search = playUntil(currentTimeline(app.getState()), find, reach, app.playhead.settle().step);
+  let next = search.next();
   const slice = (): number | null => {
-    const untilMs = performance.now() + GROWTH_MS;
-    let next = search.next();
-    while (next.done !== true && performance.now() < untilMs) next = search.next();
+    const [wasFound, beginMs] = [next.done === true, performance.now()];
+    while (next.done !== true && performance.now() < beginMs + GROWTH_MS) next = search.next();
     if (next.done !== true) return next.value;
+    // After some work, to show what was found takes a frame of its own.
+    if (!wasFound && performance.now() > beginMs + GROWTH_MS / 3) return 1;
     arrive(next.value);
     return null;
   };

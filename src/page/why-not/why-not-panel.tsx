@@ -14,7 +14,7 @@ import type { NameOf } from '../../texts/types.ts';
 import { Section } from '../details/parts.tsx';
 import { findMessage } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
-import { usePacedStep } from '../shared/paced.ts';
+import { isRunLong, usePacedStep } from '../shared/paced.ts';
 import { useInSlices, workForASlice } from '../shared/slices.ts';
 import { appStore, useMoment } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
@@ -94,11 +94,12 @@ export function useOutlook(timeline: Timeline, step: number, question: WhyNotQue
   const outlook = useMemo(() => {
     if (question.kind === 'stand' || question.kind === 'vote') return null;
     const begun = new Outlook(timeline.spec, timeline.worldAt(step), question);
-    // Mostly one slice is enough to say what comes.
-    workForASlice(() => {
-      begun.look();
-      return begun.isKnown;
-    });
+    // Mostly one slice is enough to say what comes. In a long run the answer itself has taken its time.
+    if (!isRunLong())
+      workForASlice(() => {
+        begun.look();
+        return begun.isKnown;
+      });
     return begun;
   }, [timeline, step, question]);
   useInSlices(outlook, lookOn);

@@ -33,7 +33,7 @@ export const CHECKPOINT_EVERY = 176;
 const KEPT_EXPLANATIONS = 256;
 const KEPT_WORLDS = 4;
 /** Where steps were looked at last, worlds are kept this much closer together: to explain a step, its causes are played, too. */
-const WAYPOINT_EVERY = 16;
+export const WAYPOINT_EVERY = 16;
 const KEPT_WAYPOINTS = 128;
 
 /** An action that was taken, by the step in which it was. */

@@ -1,6 +1,6 @@
 import type { World } from '../../engine/cluster/types.ts';
 import { isVoter } from '../../raft/configuration.ts';
-import { CHECKPOINT_EVERY, type Timeline } from '../timeline/timeline.ts';
+import { type Timeline, WAYPOINT_EVERY } from '../timeline/timeline.ts';
 import { type Condition, type ConditionClaim, idOf } from './condition.ts';
 import { hasEntry } from './replication.ts';
 import { Sight } from './sight.ts';
@@ -35,7 +35,7 @@ export class SinceWhen {
   private readonly open: Set<string>;
   /** No condition in `open` has changed since this step. */
   private from: number;
-  /** The states right before that step, as far back as the checkpoint from which they were played. */
+  /** The states right before that step, as far back as the waypoint from which they were played. */
   private readonly before: World[] = [];
 
   constructor(timeline: Timeline, step: number, answer: WhyNot) {
@@ -74,11 +74,7 @@ export class SinceWhen {
     const { timeline, before } = this;
     const last = this.from - 1;
     if (before.length === 0) {
-      timeline.visitRuns(
-        last - ((last - 1) % CHECKPOINT_EVERY),
-        last,
-        (run): undefined => void before.push(run.world()),
-      );
+      timeline.visitRuns(last - ((last - 1) % WAYPOINT_EVERY), last, (run): undefined => void before.push(run.world()));
     }
     return before.pop() ?? timeline.worldAt(0);
   }

@@ -1,5 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { restoreSession, sessionOf } from '../../../src/page/state/session.ts';
 import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
+import type { Branch } from '../../../src/page/state/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 
 let app: App;
@@ -43,4 +45,16 @@ describe('a long way', () => {
     expect(state().cursor.step).toBe(steps);
     expect(app.playhead.isMoving).toBe(false);
   });
+});
+
+it('a session holds the actions of a scenario once, and still gives each branch its own', () => {
+  const actions = [{ at: 777, do: 'crash', server: 'S2' }] as const;
+  state().openScenario({ ...state().scenario, actions }, { kind: 'custom' });
+  state().seekTime(900_000);
+  state().seekStep(5);
+  state().act({ do: 'crash', server: 1 });
+  const kept = sessionOf(state(), state().cursor);
+  expect(JSON.stringify(kept).match(/"at":777\b/g)).toHaveLength(1);
+  const actionsIn = (branches: readonly Branch[] = []) => branches.map(({ timeline }) => timeline.spec.actions);
+  expect(actionsIn(restoreSession(kept)?.branches)).toEqual(actionsIn(state().branches));
 });
