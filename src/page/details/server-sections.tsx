@@ -133,10 +133,8 @@ export function SnapshotPart({ server }: { readonly server: Server }) {
   const name = useNames();
   const raft = useApp((state) => state.scenario.raft);
   const { snapshot, partial } = server;
-  const rows: Row[] = [];
-  if (snapshot !== null) {
-    for (const [key, value] of itemsOf(machineOf(snapshot.data))) rows.push([key, String(value)]);
-  }
+  const [items, more] = useBeginning(snapshot === null ? [] : itemsOf(machineOf(snapshot.data)));
+  const rows = items.map(([key, value]): Row => [key, String(value)]);
   if (partial !== null) {
     const part = inspector.snapshotPart(partial.received, partial.snapshot.data.size);
     rows.push([inspector.partialSnapshot(name(partial.leaderId)), part]);
@@ -157,6 +155,7 @@ export function SnapshotPart({ server }: { readonly server: Server }) {
   return (
     <Section title={inspector.snapshot} {...(end !== undefined && { end })}>
       <Values rows={rows} />
+      {more}
     </Section>
   );
 }

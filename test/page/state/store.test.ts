@@ -7,7 +7,7 @@ import { restoreSession, sessionOf } from '../../../src/page/state/session.ts';
 import { openFile } from '../../../src/page/state/share.ts';
 import { runTo } from '../../../src/page/state/stepping.ts';
 import { type App, createApp, currentBranch, currentTimeline } from '../../../src/page/state/store.ts';
-import type { AppState, Branch, Breakpoint } from '../../../src/page/state/types.ts';
+import type { AppState, Breakpoint } from '../../../src/page/state/types.ts';
 import { parseCondition } from '../../../src/run/query/compile.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { edited } from '../../../src/run/timeline/edit.ts';
