@@ -1,6 +1,6 @@
 import { defaultScenario } from '../../run/scenario/defaults.ts';
 import { messagesOf } from '../../texts/index.ts';
-import { loadEngine } from '../state/engine.ts';
+import { loadEngine, whenEngineComes } from '../state/engine.ts';
 import { FIRST_MOMENT_US } from '../state/first-moment.ts';
 import { keepTrying } from '../state/missing.ts';
 import type { App } from '../state/store.ts';
@@ -50,9 +50,13 @@ const NEEDS_ENGINE = [
  */
 export async function takeOver(app: App): Promise<void> {
   const actions = app.getState();
-  const ready = keepTrying('simulator', loadEngine).then(() => {
-    app.setState(Object.fromEntries(NEEDS_ENGINE.map((name) => [name, actions[name]])));
-    goOn(app);
+  // After a failure a panel may get the engine first, and it cannot show the recorded start.
+  const ready = new Promise<void>((resolve) => {
+    whenEngineComes(() => {
+      app.setState(Object.fromEntries(NEEDS_ENGINE.map((name) => [name, actions[name]])));
+      goOn(app);
+      resolve();
+    });
   });
   let lastAct = '';
   const later = (name: (typeof NEEDS_ENGINE)[number]) => {
@@ -65,7 +69,7 @@ export async function takeOver(app: App): Promise<void> {
     };
   };
   app.setState(Object.fromEntries(NEEDS_ENGINE.map((name) => [name, later(name)])));
-  await ready;
+  await keepTrying('simulator', loadEngine);
 }
 
 function goOn(app: App): void {

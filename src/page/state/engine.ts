@@ -25,6 +25,14 @@ export function provideEngine(loaded: Engine): void {
 /** To be waited for before a run is played, branched or explained. */
 export async function loadEngine(): Promise<void> {
   await import('./whole-engine.ts');
+  for (const deed of firstDeeds.splice(0)) deed();
+}
+
+const firstDeeds: (() => void)[] = [];
+
+/** Does something when the engine comes, before whoever has loaded it goes on. */
+export function whenEngineComes(deed: () => void): void {
+  firstDeeds.push(deed);
 }
 
 /** The run of a scenario. Before the engine is loaded there is only the recorded start of the first visit's run. */
