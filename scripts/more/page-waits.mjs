@@ -224,7 +224,7 @@ async function actsIn(page, run) {
     'back to a breakpoint on events': () => breakAt('event.type == "VoteDecided"', 'Shift+F8'),
     'on to a breakpoint on the state': () => breakAt('S1.commitIndex > 9000', 'F8'),
     'comparing two moments': () => pressed(page, '=').then(() => done('#80000')),
-    'a crash in the past': () => done('S2: Crash'),
+    'a crash in the past': () => done('S1: Crash'),
     'the map of what-ifs': () => done('All what-ifs').then(() => pressed(page, 'Escape')),
     'to another place and back': () => done('Experiment').then(() => pressed(page, 'Escape')),
     'another language and back': () => done('中文').then(() => done('English')),

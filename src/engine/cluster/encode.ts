@@ -28,17 +28,29 @@ export function encodeWorld(world: World): Json {
   return JSON.parse(JSON.stringify(lazyWorld(world))) as Json;
 }
 
-/** The same, but logs and finished operations are encoded only when somebody asks for them. */
-export function lazyWorld(world: World): LazyRecord {
+/**
+ * The same, but logs and finished operations are encoded only when somebody asks for them. To compare two worlds, name the
+ * `other` one: hosts and messages that are the very same objects there are left out, but for their timers.
+ */
+export function lazyWorld(world: World, other: World | null = null): LazyRecord {
   const servers = world.hosts.filter((host) => host.state.kind === 'server').length;
-  const hosts = world.hosts.map(
-    (host, index) => [nameOf(host.address), encodeHost(world, host, index, servers)] as const,
-  );
+  const hosts = world.hosts.map((host, index) => {
+    const isShared = host === other?.hosts[index];
+    return [
+      nameOf(host.address),
+      isShared ? encodeTimers(world, index) : encodeHost(world, host, index, servers),
+    ] as const;
+  });
+  const shared = new Set(other === null ? [] : messagesInFlight(other));
   return {
     version: STATE_HASH_VERSION,
     nowUs: world.nowUs,
     hosts: Object.fromEntries(hosts),
-    messages: filled(messagesInFlight(world).map(encodeEnvelope)),
+    messages: filled(
+      messagesInFlight(world)
+        .filter((one) => !shared.has(one))
+        .map(encodeEnvelope),
+    ),
     cut: filled(cutLinks(world)),
   };
 }

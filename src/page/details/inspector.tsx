@@ -14,7 +14,7 @@ import { scheduling } from '../choices/scheduling.ts';
 import { Button } from '../shared/button.tsx';
 import { later } from '../shared/later.ts';
 import { Looking, useScans } from '../shared/looking.tsx';
-import { usePacedStep } from '../shared/paced.ts';
+import { useInTurn, usePacedStep } from '../shared/paced.ts';
 import { appStore, useApp, useMoment } from '../state/hooks.ts';
 import { useClaims, useWatches } from '../state/questions.ts';
 import { isAsking } from '../state/quiz.ts';
@@ -36,7 +36,7 @@ const WhyNotPanel = later(() => import('../why-not/why-not-panel.tsx'));
  */
 export default function Inspector() {
   const { inspector } = useText();
-  const selection = useApp((state) => state.selection);
+  const selection = useInTurn(useApp((state) => state.selection));
   const question = useStore(asked)?.question ?? null;
   const isScheduling = useStore(scheduling);
   const instead =

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useCallback, useMemo } from 'react';
 import { worldDifferences } from '../../engine/cluster/differences.ts';
 import { type ChainLink, clocksOf, type Stamp, shortestChain } from '../../run/timeline/causality.ts';
 import { partingOf } from '../../run/timeline/edit.ts';
@@ -6,6 +6,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import { Button } from '../shared/button.tsx';
 import { conesIn } from '../shared/cones.ts';
 import { type GrownStep, isRunLong, useInTurn, useOwnTask } from '../shared/paced.ts';
+import { type Steps, useResult } from '../shared/slices.ts';
 import { appStore, useApp, useAppObject } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
@@ -24,11 +25,29 @@ function useKept(): { readonly step: number; readonly branch: Branch } | null {
   });
 }
 
+/** So many steps get their clocks in a few milliseconds. */
+const CLOCKS_AT_ONCE = 5000;
+
+function* growClocks(timeline: Timeline, step: number): Steps<true> {
+  for (let to = CLOCKS_AT_ONCE; to < step; to += CLOCKS_AT_ONCE) {
+    clocksOf(timeline).growTo(to);
+    yield;
+  }
+  return true;
+}
+
+/** Whether the run stands still and its clocks are known up to a step. A what-if works them out from the start. */
+function useHasClocks(timeline: Timeline, step: number): boolean {
+  const grow = useCallback(() => growClocks(timeline, step), [timeline, step]);
+  return useResult(useApp((state) => state.playing) ? null : grow) !== null;
+}
+
 /** Which of two events came first, and what differs between their moments, also in two what-ifs. Nothing while it plays. */
 export function ComparedSection({ timeline, step }: Props) {
   const { order } = useText();
   const kept = useKept();
-  if (useApp((state) => state.playing) || kept === null) return null;
+  const hasClocks = useHasClocks(timeline, kept === null ? 0 : step);
+  if (!hasClocks || kept === null) return null;
   const isSameRun = kept.branch.timeline === timeline;
   if (isSameRun && kept.step === step) return <p className="insp-note">{order.kept(step)}</p>;
   const stamp = clocksOf(timeline).stampOf(step);
@@ -50,7 +69,7 @@ export function OrderSection({ timeline, step }: Props) {
   const { order } = useText();
   const kept = useKept();
   const isCompared = kept?.branch.timeline === timeline && kept.step !== step;
-  const stamp = useApp((state) => state.playing) || isCompared ? null : clocksOf(timeline).stampOf(step);
+  const stamp = !useHasClocks(timeline, step) || isCompared ? null : clocksOf(timeline).stampOf(step);
   if (stamp === null) return null;
   return (
     <Section title={order.title} end={order.lamport(stamp.lamport)}>

@@ -93,11 +93,7 @@ function ownHeadline(state: AppStore, words: Words, paced: PacedStep): Said {
 
 /** The safety rule that was broken last, up to the moment on show. */
 export function lastBroken(state: AppState): Violation | null {
-  return (
-    currentTimeline(state)
-      .violations.filter(({ step }) => step <= state.cursor.step)
-      .pop() ?? null
-  );
+  return currentTimeline(state).violations.findLast(({ step }) => step <= state.cursor.step) ?? null;
 }
 
 /** What a scene has planned to say here. */

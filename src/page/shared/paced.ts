@@ -37,8 +37,8 @@ export function soonIfLong(deed: () => void): void {
 /** In a long run that stands still, a new value follows in a task of its own. While a run plays, frames would leave no time. */
 export function useInTurn<T>(value: T): T {
   const isDeferred = useApp((state) => !state.playing && isRunLong(state));
-  const earlier = useDeferredValue(isDeferred ? value : null);
-  return isDeferred && earlier !== null ? earlier : value;
+  const earlier = useDeferredValue(useMemo(() => (isDeferred ? { value } : null), [isDeferred, value]));
+  return isDeferred && earlier !== null ? earlier.value : value;
 }
 
 /** Lets a part of a view wait for a task in which nothing else is drawn: false until then. */

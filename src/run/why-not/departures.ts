@@ -58,12 +58,14 @@ export function brokenIn(timeline: Timeline, step: number): readonly BrokenRuleN
   const named = namedIn(spec);
   if (step === 0 || named.length === 0 || spec.recorded !== undefined) return [];
   const [own, world] = timeline.outsetOf(step);
-  const played = (broken: readonly BrokenRuleName[]): LazyJson => {
-    const taken = advance(engineOf({ ...own.spec, broken }, own.plan), world);
-    return taken && [JSON.stringify(taken.events.map(traceLine)), lazyWorld(taken.world)];
-  };
+  const played = (broken: readonly BrokenRuleName[]) => advance(engineOf({ ...own.spec, broken }, own.plan), world);
   const real = played(named);
-  return named.filter((name) => !isAlike(played(named.filter((other) => other !== name)), real));
+  const told = (taken: typeof real, beside: typeof real): LazyJson =>
+    taken && [JSON.stringify(taken.events.map(traceLine)), lazyWorld(taken.world, beside?.world)];
+  return named.filter((name) => {
+    const without = played(named.filter((other) => other !== name));
+    return !isAlike(told(without, real), told(real, without));
+  });
 }
 
 /** So many items at the end of a log are compared. The events of a step tell what it did to the others. */
