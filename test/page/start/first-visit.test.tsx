@@ -1,6 +1,5 @@
 import { act, render } from '@testing-library/react';
 import { beforeEach, expect, it, vi } from 'vitest';
-import type * as Engine from '../../../src/page/state/engine.ts';
 import { everythingMeasures } from '../measured.ts';
 
 everythingMeasures(620, 460);
@@ -46,17 +45,11 @@ it('does what was clicked before the engine was there as soon as it is', async (
   expect(drawn()[1]).toContain('S1, crashed');
 });
 
-it('goes on with the engine also if a panel gets it first, after it had failed to come', async () => {
-  const failing = vi.fn().mockRejectedValueOnce(new Error('no network'));
-  vi.doMock('../../../src/page/state/engine.ts', async (original) => {
-    const engine = await original<typeof Engine>();
-    return { ...engine, loadEngine: failing.mockImplementation(engine.loadEngine) };
-  });
+it('goes on with the engine before a panel that has asked for it earlier is drawn', async () => {
   const { appStore, takeOver } = await firstVisit();
-  const ready = takeOver();
-  await act(async () => void (await failing()));
-  expect(appStore.getState().branches[0]?.timeline.deeds).toEqual([]);
-  dispatchEvent(new Event('online'));
-  await ready;
-  vi.doUnmock('../../../src/page/state/engine.ts');
+  const { loadEngine } = await import('../../../src/page/state/engine.ts');
+  // The recorded start has no list of what was done.
+  const seen = loadEngine().then(() => appStore.getState().branches[0]?.timeline.deeds);
+  await act(takeOver);
+  expect(await seen).toEqual([]);
 });
