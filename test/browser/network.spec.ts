@@ -161,9 +161,12 @@ const MOMENTS: readonly Moment[] = [
   {
     name: 'another language',
     deed: (person) => person.command(menus.language('中文')),
-    shows: 'html[lang="zh-Hans"]',
+    shows: `html[lang="zh-Hans"] :text-is("${zhHans.topbar.more}")`,
     isDoneAgain: true,
-    end: (person) => person.command(zhHans.menus.language('English')),
+    end: async (person) => {
+      await person.command(zhHans.menus.language('English'));
+      await expect(person.frame.locator(`:text-is("${en.topbar.more}")`).first()).toBeVisible();
+    },
   },
   { name: 'another theme', deed: (person) => person.command(menus.theme), shows: 'html[data-theme="dark"]' },
   { name: 'the stage', deed: (person) => person.press('f'), shows: '.stage-enlarged .headline', end: leaveStage },

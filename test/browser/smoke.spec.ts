@@ -15,6 +15,8 @@ test('the same build works from a sub-path of a host, as an app of its own', asy
   await expect(page.locator('#root main')).toBeVisible();
   const browser = await context.newCDPSession(page);
   expect(await browser.send('Page.getAppId')).toMatchObject({ appId: elsewhere });
+  // The page goes on loading what it may need later.
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
 test.describe('the guard of every test', () => {
