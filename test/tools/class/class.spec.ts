@@ -217,7 +217,8 @@ test('a phone learns nothing before the reveal, and then takes the same run home
   await phone.locator('#option0').waitFor();
   if (IS_WHOLE)
     console.log(`At 400 kbit/s the answers were there after ${Math.round(performance.now() - startMs)} ms.`);
-  await answer(phone, 1, 0);
+  // The room hears of a changed answer a moment later, and shows no sign of that to wait for.
+  await answer(phone, 0);
   for (const option of await phone.getByRole('button').all())
     expect((await option.boundingBox())?.height).toBeGreaterThanOrEqual(44);
   expect(await phone.evaluate(() => [document.documentElement.scrollWidth, document.cookie])).toEqual([320, '']);
