@@ -85,7 +85,7 @@ it('lists the events of such a step fifty at a time', () => {
   render(<Inspector />);
   const list = within(screen.getByRole('region', { name: en.inspector.alsoInStep }));
   expect(list.getAllByRole('listitem')).toHaveLength(50);
-  fireEvent.click(list.getByText(`Show 50 of the other ${events.length - 51}`));
+  fireEvent.click(list.getByText(`Show 50 more (${events.length - 51} left)`));
   expect(list.getAllByRole('listitem')).toHaveLength(100);
 });
 
@@ -102,7 +102,7 @@ it('keeps thousands of reads waiting at a leader without a majority, and answers
   expect(new Set(waiting).size).toBeGreaterThan(2000);
   act(() => app().select({ kind: 'server', id: 1 }));
   render(<Inspector />);
-  expect(screen.getByText(`Show 50 of the other ${waiting.length - 50}`)).toBeInTheDocument();
+  expect(screen.getByText(`Show 50 more (${waiting.length - 50} left)`)).toBeInTheDocument();
   arrive(() => app().seekTime(4_000_000));
   expect([raftOf(1).role, raftOf(1).reads.length]).toEqual(['leader', 0]);
 });

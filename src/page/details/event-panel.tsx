@@ -13,7 +13,7 @@ import type { Ruling } from '../../texts/types.ts';
 import { headlineOf, useWords } from '../headline/said.ts';
 import { Button } from '../shared/button.tsx';
 import { type GrownStep, isRunLong, type PacedStep } from '../shared/paced.ts';
-import { type Steps, useResult } from '../shared/slices.ts';
+import { type SlicedWork, useResult } from '../shared/slices.ts';
 import { appStore, useApp } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
 import { showRule } from '../state/panels.ts';
@@ -239,7 +239,7 @@ function Links({ events }: { readonly events: readonly TraceEvent[] }) {
  * The causes of an event in other steps, followed back: the most telling one of each step, the first cause first. Where a
  * server heard nothing, what silenced the other one is a cause, and the way ends there.
  */
-function* causesOf(event: TraceEvent, timeline: Timeline): Steps<TraceEvent[]> {
+function* causesOf(event: TraceEvent, timeline: Timeline): SlicedWork<TraceEvent[]> {
   const found = new Map<number, TraceEvent[]>();
   const seen = new Set<string>();
   const open = [event];
@@ -274,7 +274,7 @@ function mostTelling(found: ReadonlyMap<number, TraceEvent[]>): TraceEvent[] {
 }
 
 /** The events in later steps that name this one, or one that followed from it in its own step, as a cause. */
-function* effectsOf(event: TraceEvent, timeline: Timeline, untilStep: number): Steps<TraceEvent[]> {
+function* effectsOf(event: TraceEvent, timeline: Timeline, untilStep: number): SlicedWork<TraceEvent[]> {
   const own = new Set<number>([event.i]);
   for (const other of timeline.eventsOf(event.step)) {
     if (other.causes.some((cause) => cause.step === event.step && own.has(cause.i))) own.add(other.i);

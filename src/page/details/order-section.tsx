@@ -6,7 +6,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import { Button } from '../shared/button.tsx';
 import { conesIn } from '../shared/cones.ts';
 import { type GrownStep, isRunLong, useInTurn, useOwnTask } from '../shared/paced.ts';
-import { type Steps, useResult } from '../shared/slices.ts';
+import { type SlicedWork, useResult } from '../shared/slices.ts';
 import { appStore, useApp, useAppObject } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
@@ -28,7 +28,7 @@ function useKept(): { readonly step: number; readonly branch: Branch } | null {
 /** So many steps get their clocks in a few milliseconds. */
 const CLOCKS_AT_ONCE = 5000;
 
-function* growClocks(timeline: Timeline, step: number): Steps<true> {
+function* growClocks(timeline: Timeline, step: number): SlicedWork<true> {
   for (let to = CLOCKS_AT_ONCE; to < step; to += CLOCKS_AT_ONCE) {
     clocksOf(timeline).growTo(to);
     yield;

@@ -46,29 +46,29 @@ export function useInSlices<W extends { readonly isComplete: boolean }>(
 }
 
 /** Work that can rest wherever it yields. */
-export type Steps<T> = Generator<unknown, T>;
+export type SlicedWork<T> = Generator<unknown, T>;
 
 interface Working<T> {
-  readonly steps: Steps<T>;
+  readonly bits: SlicedWork<T>;
   result: T | null;
   isComplete: boolean;
 }
 
-function takeStep<T>(work: Working<T>): boolean {
-  const next = work.steps.next();
+function doNextBit<T>(work: Working<T>): boolean {
+  const next = work.bits.next();
   work.isComplete = next.done === true;
   if (next.done === true) work.result = next.value;
   return work.isComplete;
 }
 
-/** What comes of some steps. Null for as long as they need more slices than the first one. */
-export function useResult<T>(begin: (() => Steps<T>) | null): T | null {
+/** What comes of some work. Null for as long as it needs more slices than the first one. */
+export function useResult<T>(begin: (() => SlicedWork<T>) | null): T | null {
   const work = useMemo(() => {
     if (begin === null) return null;
-    const begun: Working<T> = { steps: begin(), result: null, isComplete: false };
-    workForASlice(() => takeStep(begun), SLICE_MS / 2);
+    const begun: Working<T> = { bits: begin(), result: null, isComplete: false };
+    workForASlice(() => doNextBit(begun), SLICE_MS / 2);
     return begun;
   }, [begin]);
-  useInSlices(work, takeStep);
+  useInSlices(work, doNextBit);
   return work?.result ?? null;
 }

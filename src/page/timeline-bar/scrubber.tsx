@@ -5,7 +5,7 @@ import type { BeatJson } from '../../run/scenario/types.ts';
 import type { Stop } from '../../run/timeline/beats.ts';
 import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
 import { usePacedStep } from '../shared/paced.ts';
-import { type Steps, useResult } from '../shared/slices.ts';
+import { type SlicedWork, useResult } from '../shared/slices.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { useSize } from '../shared/use-size.ts';
 import { planOf } from '../state/branching.ts';
@@ -59,7 +59,7 @@ export function usePlan(): Plan | null {
 }
 
 /** Plays a copy, because the panels show all that was played of the run itself. */
-function* playAhead(timeline: Timeline, beats: readonly BeatJson[]): Steps<Pick<Plan, 'run' | 'stops'>> {
+function* playAhead(timeline: Timeline, beats: readonly BeatJson[]): SlicedWork<Pick<Plan, 'run' | 'stops'>> {
   const state = appStore.getState();
   const run = timeline.follow(timeline.steps, timeline.spec.actions);
   const branches = [{ ...currentBranch(state), timeline: run }];

@@ -7,7 +7,7 @@ export const dialogs = {
   close: 'Close',
   cancel: 'Cancel',
   showMore: (count: number, left: number) =>
-    count < left ? `Show ${count} of the other ${left}` : `Show ${count} more`,
+    count < left ? `Show ${count} more (${left} left)` : `Show ${count} more`,
 
   command: {
     title: 'Send a command',

@@ -6,7 +6,7 @@ import { eventWords } from './event-words.ts';
 export const dialogs: Messages['dialogs'] = {
   close: '关闭',
   cancel: '取消',
-  showMore: (count, left) => (count < left ? `显示其余 ${left} 个中的 ${count} 个` : `再显示 ${count} 个`),
+  showMore: (count, left) => (count < left ? `再显示 ${count} 个（还剩 ${left} 个）` : `再显示 ${count} 个`),
 
   command: {
     title: '发送命令',
