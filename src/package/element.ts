@@ -35,6 +35,12 @@ type Listening<Options> = <Name extends keyof RaftLightEvents>(
   options?: boolean | Options,
 ) => void;
 
+/** A command for the page in the frame (src/page/start/host.ts). */
+interface FrameMessage {
+  readonly raftlight: string;
+  readonly text?: string;
+}
+
 /** The package has this file three times, because each kind of use finds the page in another way. */
 declare const USED_AS: 'module' | 'script' | 'bundled';
 
@@ -89,7 +95,11 @@ export class RaftLight extends Element {
   /** What the attributes ask for, until the page in the frame has answered. */
   private opening: readonly object[] = [];
   /** What was asked for before the page in the frame was there. Null once it is. */
-  private waiting: object[] | null = [];
+  private waiting: FrameMessage[] | null = [];
+  /** The calls that were sent right after `opening`. They are lost with the frame if the page refuses the scenario. */
+  private sentAtStart: readonly FrameMessage[] = [];
+  /** Whether the frame is empty because its scene or scenario could not be opened. Only `open()` can fill it again. */
+  private hasFailed = false;
 
   connectedCallback(): void {
     if (window.name === FRAME_NAME) return parent.postMessage({ raftlight: 'stranger' }, '*');
@@ -133,6 +143,7 @@ export class RaftLight extends Element {
   /** Opens a scenario: an object, or the text of a file. */
   open(scenario: string | object): void {
     this.ask('open', { text: typeof scenario === 'string' ? scenario : JSON.stringify(scenario) });
+    void this.recover();
   }
 
   private empty(): HTMLIFrameElement {
@@ -141,6 +152,8 @@ export class RaftLight extends Element {
     frame.allow = 'fullscreen; clipboard-write';
     this.frame = frame;
     this.isSettled = false;
+    this.hasFailed = false;
+    this.sentAtStart = [];
     this.waiting ??= [];
     this.sentence.hidden = true;
     this.inside.replaceChildren(frame, this.sentence);
@@ -150,20 +163,42 @@ export class RaftLight extends Element {
   private async show(): Promise<void> {
     const frame = this.empty();
     const scenario = this.getAttribute('scenario');
-    const [page, text] = await Promise.all([
-      this.getAttribute('page') ?? ownPage().catch(() => null),
-      scenario === null || /^\s*(\{|```)/.test(scenario) ? scenario : textAt(scenario),
-    ]);
+    const isInline = scenario === null || /^\s*(\{|```)/.test(scenario);
+    const [page, text] = await Promise.all([this.pageUrl(), isInline ? scenario : textAt(scenario)]);
     if (frame !== this.frame) return;
-    if (page === null) this.say('Raftlight could not be loaded. Check the connection and reload this page.');
-    else if (scenario !== null && text === null)
-      this.say(`The scenario at ${scenario} could not be loaded. Check its address.`);
-    else this.load(frame, page, text);
+    if (scenario !== null && text === null)
+      this.fail(`The scenario at ${scenario} could not be loaded. Check its address.`);
+    else this.load(frame, page, text, this.getAttribute('at')?.trim() ?? '');
+  }
+
+  private async pageUrl(): Promise<string | null> {
+    return this.getAttribute('page') ?? ownPage().catch(() => null);
+  }
+
+  /** Shows a message in place of the cluster. An empty frame keeps the element's size. */
+  private fail(message: string): void {
+    this.waiting = [...this.sentAtStart, ...(this.waiting ?? [])];
+    this.empty();
+    this.hasFailed = true;
+    this.say(message);
+    void this.recover();
+  }
+
+  /** After a failure, loads the scenario of the first pending `open()`. Earlier calls were meant for the failed scenario. */
+  private async recover(): Promise<void> {
+    const calls = this.waiting ?? [];
+    const index = calls.findIndex(({ raftlight }) => raftlight === 'open');
+    const text = calls[index]?.text;
+    if (!this.hasFailed || text === undefined) return;
+    this.waiting = calls.slice(index + 1);
+    const frame = this.empty();
+    const page = await this.pageUrl();
+    if (frame === this.frame) this.load(frame, page, text, '');
   }
 
   /** `text` is that of the scenario, if the element has one. */
-  private load(frame: HTMLIFrameElement, page: string, text: string | null): void {
-    const at = this.getAttribute('at')?.trim() ?? '';
+  private load(frame: HTMLIFrameElement, page: string | null, text: string | null, at: string): void {
+    if (page === null) return this.fail('Raftlight could not be loaded. Check the connection and reload this page.');
     const place = placeOf(at);
     if (place === null && at !== '')
       this.say(`at="${at}" cannot be read. Write the number of an event, such as 84, or a time, such as 500ms.`);
@@ -191,18 +226,17 @@ export class RaftLight extends Element {
     if (raftlight === 'stranger') return this.sayNoAnswer();
     this.isSettled = true;
     if (raftlight === 'loading') return;
-    if (raftlight === 'refused') {
-      // An empty frame keeps the place.
-      this.empty();
-      this.say(detail.message ?? '');
-    } else if (raftlight === 'ready') this.begin(frame);
+    if (raftlight === 'refused') this.fail(detail.message ?? '');
+    else if (raftlight === 'ready') this.begin(frame);
     else if (raftlight === 'problem') this.say(detail.message ?? '');
     else if (typeof raftlight === 'string') this.dispatchEvent(new CustomEvent(raftlight, { detail, bubbles: true }));
   };
 
   private begin(frame: HTMLIFrameElement): void {
-    const messages = [...this.opening, ...(this.waiting ?? [])];
-    [this.opening, this.waiting] = [[], null];
+    this.sentAtStart = this.waiting ?? [];
+    const messages = [...this.opening, ...this.sentAtStart];
+    this.opening = [];
+    this.waiting = null;
     frame.className = '';
     if (this.sentence.textContent === this.noAnswer()) this.sentence.hidden = true;
     for (const message of messages) frame.contentWindow?.postMessage(message, '*');
