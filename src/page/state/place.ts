@@ -14,7 +14,9 @@ export interface OpenedPlace {
 
 /** The place that an address such as `#/learn/elections` names; null for every other address. */
 export function placeAt(hash: string): OpenedPlace | null {
-  const [, name, part = ''] = /^#\/(\w+)\/?([\w-]*)/.exec(hash) ?? [];
+  // Chat programs percent-encode slashes, and Markdown escapes hyphens.
+  const unescaped = hash.replace(/%(25)*2F/gi, '/').replace(/\\|%5C/gi, '');
+  const [, name, part = ''] = /^#\/(\w+)\/?([\w-]*)/.exec(unescaped) ?? [];
   const place = PLACES.find((one) => one === name);
   return place === undefined ? null : { place, part };
 }

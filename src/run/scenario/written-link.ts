@@ -3,6 +3,7 @@ import { ok, type Result } from '../../base/result.ts';
 import { BROKEN_RULE_NAMES } from '../../engine/broken-rules/broken-rules.ts';
 import { SWITCH_NAMES, SWITCHES, type SwitchName } from '../../raft/switches.ts';
 import { decoded, type LinkProblem, partAfter } from './arrived-link.ts';
+import { cleanWrittenLink, isTrackingParameter } from './clean-written-link.ts';
 import { emptyCluster } from './defaults.ts';
 import { parseScenario } from './parse.ts';
 import { PRESETS } from './presets.ts';
@@ -60,8 +61,6 @@ const NAMES = {
 };
 type Kind = keyof typeof NAMES;
 const LISTS = ['break', 'do'];
-/** What sites add to every link in order to count clicks. */
-const TRACKING = /^(?:utm_\w*|\w*clid|ref|sa|source|ust|usg|mc_\w+)$/i;
 /** Longer links are not written by hand. */
 const LONGEST = 10_000;
 
@@ -85,7 +84,7 @@ class Parts {
     for (const written of query.split(/&+(?=\s*[\w-]+\s*=(?!=))|(?<!&)&(?!&)|[;?]/).map((part) => part.trim())) {
       const [, given = '', value = ''] = /^([^=:]*)[=:]?(.*)$/s.exec(written) ?? [];
       const name = wordAmong(SHORT.get(plain(given)) ?? given, names);
-      if (written === '' || TRACKING.test(given)) continue;
+      if (written === '' || isTrackingParameter(given)) continue;
       const before = this.values.get(name ?? '');
       if (name === undefined) this.slips.push({ kind: 'name', written, known, meant: nearestName(given, names) });
       else if (before === undefined) this.values.set(name, value.trim());
@@ -129,25 +128,12 @@ function nearestName(given: string, names: readonly string[]): string | null {
   );
 }
 
-/** Without the full stop, the quotes or the bracket of the sentence in which the link stood. */
-function withoutPunctuation(text: string): string {
-  const count = (of: string, sign: string): number => of.split(sign).length - 1;
-  let rest = text.trim();
-  while (
-    /[.,;:!?>'*/。，”’\s\]]$/.test(rest) ||
-    (rest.endsWith(')') && count(rest, ')') > count(rest, '(')) ||
-    (rest.endsWith('"') && count(rest, '"') % 2 === 1)
-  )
-    rest = rest.slice(0, -1);
-  return rest;
-}
-
 const FORM = /^#\/?(run|search|scene|task)s?(?:\/([^?&=]*))?(?:[?&/](.*))?$/is;
 
 /** Null for every link that was not written by hand, also for that of a scene as the page makes it. */
 export function readWrittenLink(hash: string): Result<WrittenLink, LinkProblem> | null {
   if (hash.length > LONGEST) return null;
-  const alone = withoutPunctuation(decoded(hash).replace(/(?<=.)(?:#|:~:).*/s, ''));
+  const alone = cleanWrittenLink(hash);
   const [, word = '', path = '', query = ''] = FORM.exec(alone) ?? [];
   const kind = wordAmong(word, ['run', 'search', 'scene', 'task'] as const);
   // What stands behind `#/run/` is a packed run, or what is left of one.
@@ -182,7 +168,7 @@ function linkOf(kind: Exclude<Kind, 'scene'>, path: string, parts: Parts): Writt
 /** A mail can break a line in the middle of a name. */
 function hasOnlyMadeNames(query: string): boolean {
   const names = [...query.matchAll(/(?:^|[&?])([A-Za-z_]+)=(?![\r\n])/g)].map(([, name = '']) => name);
-  return names.every((name) => [...MADE, 'l', 'm', 't'].includes(name) || TRACKING.test(name));
+  return names.every((name) => [...MADE, 'l', 'm', 't'].includes(name) || isTrackingParameter(name));
 }
 
 function sceneOf(name: string, parts: Parts): Result<WrittenLink, LinkProblem> {

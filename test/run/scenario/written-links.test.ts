@@ -124,3 +124,37 @@ it('writes every act as it is read', () => {
   ).toBe(acts);
   expect(actsText([{ at: 1, do: 'submit', client: 'C1', command: 'set x -5' }], 5)).toBeNull();
 });
+
+describe('a hand-written link that went through chat or mail', () => {
+  const LINKS = [
+    '#/run?servers=4&seed=12&do=set-y-2@1s,crash-leader@1.5s&at=3s',
+    '#/run?break=voteTwice&do=crash-S1@200ms',
+    '#/scene/old-term-trap/off?stop=2',
+    '#/task/two-leaders',
+    '#/search?servers=3&find=leader(S2)||leader(S3)',
+  ];
+  const quotedPrintable = (link: string) => link.replaceAll('=', '=3D');
+  const CHANGES: Record<string, (link: string) => string> = {
+    'a Chinese comma and text': (link) => `${link}，你试试。`,
+    'a Chinese bracket, as a browser encodes it': (link) => link + encodeURI('）里有说明'),
+    'Chinese text after a digit or letter': (link) => link.replace(/\w$/, '$&这个'),
+    'a Slack label': (link) => `${link}|this run>`,
+    'a Slack label that repeats the link': (link) => `${link}%7Chttps://example.org/${link}%3E`,
+    'Markdown escapes': (link) => link.replace(/[&@()-]/g, '\\$&'),
+    'quoted-printable': quotedPrintable,
+    'quoted-printable with a stripped soft line break': (link) => quotedPrintable(link).replace(/3D\w/, '$&='),
+    'an encoded first slash': (link) => link.replace('#/', '#%2F'),
+    'percent-encoding throughout': (link) => `#${encodeURIComponent(link.slice(1))}`,
+    'tracking parameters': (link) =>
+      `${link}${link.includes('?') ? '&' : '?'}utm_campaign=a%26b&igshid=1&mkt_tok=x&_hsenc=p2&si=7&from=groupmessage`,
+    'the next sentence': (link) => (link.includes('find=') ? link : `${link}). Then press play`),
+  };
+
+  it.each(Object.entries(CHANGES))('opens like the clean one with %s', (_, change) => {
+    for (const link of LINKS) expect(read(change(link)), change(link)).toEqual({ ...read(link), slips: [] });
+  });
+
+  it('is not cut silently where the link goes on behind Chinese punctuation', () => {
+    expect(read('#/run?do=crash-S1@1s，crash-S2@2s&at=3s')).toMatchObject({ moment: { atMs: 3000 }, slips: [{}] });
+  });
+});
