@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import manifest from './package.json' with { type: 'json' };
 import { scenes } from './scripts/lib/scenes.mjs';
+import { BUILD_TARGET } from './scripts/vite/browsers.ts';
 import { firstMomentOf, firstSentence } from './scripts/vite/first-moment.ts';
 import { hosting } from './scripts/vite/hosting.ts';
 import { jsonSchema } from './scripts/vite/json-schema.ts';
@@ -45,11 +46,19 @@ const TEST_TIMEOUT_MS = 120_000;
 /** Tests that need a page in which something can be drawn and clicked. */
 const WITH_A_PAGE = ['test/page/**/*.test.ts', 'test/**/*.test.tsx'];
 
+/** Scenes and their translations get folders of their own, because the class server withholds them from phones. */
+function chunkFolder(moduleId: string): string {
+  if (moduleId.includes('virtual:sayings/')) return 'assets/scene-translations';
+  return /\/src\/scenes\/[^/]+\.json$/.test(moduleId) ? 'assets/scenes' : 'assets';
+}
+
 /**
  * The first picture does not wait for the engine, which comes meanwhile and answers the first click. Then comes all
  * that a link or a key needs, and the panels after it.
  */
 const served = {
+  chunkFileNames: ({ facadeModuleId }: { readonly facadeModuleId?: string | null }): string =>
+    `${chunkFolder(facadeModuleId ?? '')}/[name]-[hash].js`,
   codeSplitting: {
     groups: [
       together('first', 5, 'page/main.tsx'),
@@ -90,7 +99,7 @@ export default defineConfig(({ mode }) => ({
     ...(mode === 'single' ? [singleFile()] : [contentSecurityPolicy(), firstSentence(), jsonSchema(), offline()]),
   ],
   build: {
-    target: 'es2022',
+    target: BUILD_TARGET,
     chunkSizeWarningLimit: 600, // the Chinese texts take three bytes a character, and only who chooses them loads them
     manifest: true, // read by scripts/more/page-size.mjs
     rolldownOptions: { output: mode === 'single' ? { codeSplitting: false } : served },

@@ -4,6 +4,7 @@ import type { World } from '../../src/engine/cluster/types.ts';
 import { FIRST_MOMENT_US, firstMoment } from '../../src/page/state/first-moment.ts';
 import { shell as english } from '../../src/texts/en/first.ts';
 import { shell as chinese } from '../../src/texts/zh-Hans/first.ts';
+import { BROWSER_CHECK } from './browsers.ts';
 
 const MODULE = '/src/page/state/first-moment.ts';
 
@@ -22,9 +23,9 @@ export function firstMomentOf(): Plugin {
   };
 }
 
-/** Runs before anything is drawn. Whoever comes by a link, or comes back, will see another sentence. */
+/** Picks the first sentence before the first paint; links and restored sessions show none. ES5, as it ships with the browser check. */
 const CHOOSING = `document.documentElement.dataset.early = location.hash.length > 2 || history.state ? '' :
-  /^zh/i.test(/[?&]l=([\\w-]+)/.exec(location.href)?.[1] ?? navigator.language) ? 'zh-Hans' : 'en';
+  /^zh/i.test((/[?&]l=([\\w-]+)/.exec(location.href) || [])[1] || navigator.language) ? 'zh-Hans' : 'en';
 if (matchMedia('(prefers-color-scheme: dark)').matches) document.documentElement.dataset.theme = 'dark';`;
 
 /** Writes the first sentence into index.html, where it shows before any of the program has come. */
@@ -39,7 +40,7 @@ export function firstSentence(): Plugin {
     apply: 'build',
     buildStart() {
       // The page allows no script inside itself. This one comes together with the styles, and so costs no time.
-      this.emitFile({ type: 'asset', fileName: 'early.js', source: CHOOSING });
+      this.emitFile({ type: 'asset', fileName: 'early.js', source: `${BROWSER_CHECK}\n${CHOOSING}` });
     },
     transformIndexHtml: (html) => ({
       html: html.replace('<div id="root">', `$&<div id="early" class="first-words">${sentences.join('')}</div>`),

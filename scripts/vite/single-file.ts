@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import type { Plugin } from 'vite';
+import { BROWSER_CHECK } from './browsers.ts';
 import { singleFilePolicy } from './policy.ts';
 
 /** The page in one file. */
@@ -49,11 +50,12 @@ interface Parts {
 function assemble({ html, script, styles }: Parts): string {
   const code = unmarked(script);
   const loader = loaderOf(code);
-  const { 'http-equiv': name, content } = singleFilePolicy(loader, code);
+  const { 'http-equiv': name, content } = singleFilePolicy(BROWSER_CHECK, loader, code);
   const icon = Buffer.from(readFileSync('public/favicon.svg')).toString('base64');
   const head = [
     `<meta http-equiv="${name}" content="${content}">`,
     `<link rel="icon" type="image/svg+xml" href="data:image/svg+xml;base64,${icon}">`,
+    `<script>${BROWSER_CHECK}</script>`,
     `<style>${withoutWoff(styles)}</style>`,
   ];
   const page = html

@@ -11,6 +11,7 @@ const FOLDERS = {
   'zh-Hans': {
     first: () => import('./zh-Hans/first.ts'),
     whole: async () => (await import('./zh-Hans/index.ts')).zhHans,
+    scenes: () => import('virtual:sayings/zh-Hans'),
   },
 };
 
@@ -45,5 +46,12 @@ export async function loadFirstMessages(language: Language): Promise<void> {
 
 /** Brings the words that the first picture does not need. Whoever shows them waits for it. */
 export async function loadMessages(language: Language): Promise<void> {
-  tables[language] = language === 'en' ? (await import('./en/index.ts')).en : await FOLDERS[language].whole();
+  if (language === 'en') {
+    tables.en = (await import('./en/index.ts')).en;
+    return;
+  }
+  const [messages, { scenes }] = await Promise.all([FOLDERS[language].whole(), FOLDERS[language].scenes()]);
+  // The table is loaded for every lazy component, and the translations need merging only once.
+  if (tables[language] !== messages) Object.assign(messages.sayings, scenes);
+  tables[language] = messages;
 }

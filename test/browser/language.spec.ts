@@ -1,3 +1,4 @@
+import { scenes } from 'virtual:sayings/zh-Hans';
 import type { Locator, Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { zhHans } from '../../src/texts/zh-Hans/index.ts';
@@ -49,7 +50,7 @@ test.describe('a browser that asks for Chinese', () => {
 
   test('gets a scene in Chinese, and axe finds nothing serious', async ({ page }) => {
     await open(page, SCENE);
-    await expect(page.getByText(zhHans.sayings[TITLE] ?? '')).toBeVisible();
+    await expect(page.getByText(scenes[TITLE] ?? '')).toBeVisible();
     await expect(page.locator('.headline-main')).toHaveCSS('opacity', '1'); // it fades in
     expect(await complaints(page)).toEqual([]);
   });

@@ -1,15 +1,15 @@
 import { spawn } from 'node:child_process';
-import { createServer, type RequestListener, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { createServer } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
-import sirv from 'sirv';
 import { openRun } from '../../engine/cluster/cluster.ts';
 import { stateHash } from '../../engine/cluster/encode.ts';
 import { runLink } from '../../run/scenario/link.ts';
 import type { LinkView } from '../../run/scenario/scene-link.ts';
 import { toSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
+import { listen, type RequestHandler, requestPath, sendFile, withErrorHandling } from './http.ts';
 import { Exit, type Io, type PageArguments } from './io.ts';
+import { launchPage } from './launch-page.ts';
 
 /** What browsers have stored for the page belongs to its port, so it is the same one every time if it is free. */
 export const USUAL_PORT = 4175;
@@ -22,35 +22,30 @@ export async function showPage(
   io: Io,
 ): Promise<Exit> {
   const hash = scenario === null ? '' : await linkOf(scenario);
-  const server = createServer(pageListener(folder, hash));
+  const server = createServer(withErrorHandling(pageHandler(folder, hash)));
   const used = await listen(server, port ?? USUAL_PORT, port === null);
   if (used === null) {
     io.err(`--port: the port ${port} is in use or not allowed; expected another one\n`);
     return Exit.badInput;
   }
-  const address = `http://127.0.0.1:${used}/`;
-  io.out(`Raftlight is at ${address}${hash === '' ? '' : 'open'} (Ctrl+C stops it)\n`);
-  if (opens) openInBrowser(hash === '' ? address : `${address}open`);
+  const address = `http://127.0.0.1:${used}/open`;
+  io.out(`Raftlight is at ${address} (Ctrl+C stops it)\n`);
+  if (opens) openInBrowser(address);
   await new Promise((resolve) => server.on('close', resolve));
   return Exit.ok;
 }
 
 /** Serves the files of the page. `/open` leads to the link `hash`. */
-export function pageListener(folder: string, hash: string): RequestListener {
-  const serveFile = sirv(folder, { etag: true });
-  return (request, response) => {
-    if (request.url === '/open') {
-      // A scenario can be too long for the address that a browser is started with.
-      response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' });
-      response.end(`<!doctype html><title>Raftlight</title><script>location.replace('./${hash}')</script>`);
-    } else if (request.url?.startsWith('/%23')) {
-      // Some chat programs write the # of a link in this way.
-      response.writeHead(302, { location: request.url.replace('%23', '#') }).end();
-    } else {
-      serveFile(request, response, () => {
-        response.writeHead(404).end('There is no such file here.\n');
-      });
-    }
+export function pageHandler(folder: string, hash: string): RequestHandler {
+  return async (request, response) => {
+    const path = requestPath(request);
+    if (path === '/open') {
+      response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' });
+      response.end(launchPage(hash));
+    } else if (path.startsWith('/%23')) {
+      // Some chat programs percent-encode the # of a link.
+      response.writeHead(302, { location: request.url?.replace('%23', '#') }).end();
+    } else await sendFile(folder, path, request, response);
   };
 }
 
@@ -64,17 +59,6 @@ export async function linkOf(scenario: Scenario, view: LinkView = {}): Promise<s
       inflate: () => Promise.reject(new Error('a link is only written here')),
     },
   );
-}
-
-/** The port that the server listens to; null if it may not. `orAny`: any free one will do. */
-export function listen(server: Server, port: number, orAny: boolean, host = '127.0.0.1'): Promise<number | null> {
-  return new Promise((resolve) => {
-    server.once('error', () => {
-      if (orAny) void listen(server, 0, false, host).then(resolve);
-      else resolve(null);
-    });
-    server.listen(port, host, () => resolve((server.address() as AddressInfo).port));
-  });
 }
 
 /** Where no browser can be started, the printed address is there to be opened by hand. */

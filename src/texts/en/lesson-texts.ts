@@ -141,6 +141,3 @@ export const lessonTexts = {
 } as const;
 
 export type LessonTexts = typeof lessonTexts;
-
-/** The scenes of the library are written in English. */
-export const sayings = {};

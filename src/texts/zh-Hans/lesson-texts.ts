@@ -134,5 +134,3 @@ const own = {
 } as const;
 
 export const lessonTexts = own satisfies Translated<LessonTexts, typeof own> as unknown as LessonTexts;
-
-export { scenes as sayings } from 'virtual:sayings/zh-Hans/lessons';

@@ -6,6 +6,7 @@ import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import { type Choice, NO, YES } from '../../../src/tools/class/model/decisions.ts';
 import { complaints } from '../../browser/axe.ts';
 import { test as base, expect } from '../../browser/fixture.ts';
@@ -233,6 +234,27 @@ test('a phone learns nothing before the reveal, and then takes the same run home
   await goOnUntil(room, isRevealed(room));
   await expect(status(phone)).toHaveText(words.phone.right);
   await expectSameRun(await phoneAt(browser, 'about:blank'), await homeOf(phone), await hashOf(room));
+});
+
+test('the take-home page of a lecture in Chinese is complete, and in Chinese', async ({ browser, server }) => {
+  const context = await browser.newContext({ locale: 'zh-CN', reducedMotion: 'reduce', serviceWorkers: 'block' });
+  const room = await context.newPage();
+  await room.goto(`${server.page}#/scene/first-election?p=class`);
+  const code = (await room.locator('.class-invitation strong').innerText()).replace(/\D/g, '');
+  await button(room, zhHans.menus.present).click();
+  await toQuestion(room);
+  const phone = await (await browser.newContext({ locale: 'zh-CN', viewport: PHONE })).newPage();
+  const failed: string[] = [];
+  phone.on('response', (response) => response.status() >= 400 && failed.push(response.url()));
+  await phone.goto(`${server.phones}${code}/`);
+  await answer(phone, 0);
+  await goOnUntil(room, () => phone.getByRole('link').isVisible());
+  await phone.getByRole('link').click();
+  await expect(phone).toHaveURL(/\/run\/\w+\/#\/run\//);
+  await expect.poll(async () => (await scenarioOf(phone).catch(() => null))?.title).toBe('第一次选举');
+  expect(JSON.stringify(await scenarioOf(phone))).toContain('这让候选人有时间胜出');
+  await expect(phone.getByRole('button', { name: zhHans.topbar.share })).toBeVisible();
+  expect(failed).toEqual([]);
 });
 
 if (IS_WHOLE) {

@@ -1,28 +1,37 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener, request } from 'node:http';
 import { type NetworkInterfaceInfo, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterAll, describe, expect, it } from 'vitest';
-import { listen } from '../../../src/package/cli/page.ts';
+import { afterAll, assert, describe, expect, it } from 'vitest';
+import { listen, withErrorHandling } from '../../../src/package/cli/http.ts';
+import { pageHandler } from '../../../src/package/cli/page.ts';
 import { Classes } from '../../../src/tools/class/command/classes.ts';
 import { ownListener, publicListener } from '../../../src/tools/class/command/server.ts';
 import { addressesOf, greetingOf } from '../../../src/tools/class/command.ts';
 import type { LecturerHears, PhoneHears } from '../../../src/tools/class/model/wire.ts';
 import { sim } from '../../package/cli/desk.ts';
+import { sendRandomRequests } from '../../package/cli/random-requests.ts';
 import { nonsenseFor, post } from './hall.ts';
 import { KEY, screenOf } from './support.ts';
 
 const PASSWORD = 'a long password';
 const folder = mkdtempSync(join(tmpdir(), 'class-page-'));
-mkdirSync(join(folder, 'assets'));
 const FILES = {
   'index.html': 'the page',
   'raftlight.html': 'the page with all scenes',
   'assets/engine.js': 'export{e as engine}',
-  'assets/scene.js': 'export{c as beats,e as raftlight}',
+  'early.js': 'the first script',
+  'assets/scenes/scene.js': 'an answer',
+  'assets/scene-translations/zh-Hans.js': 'a translated answer',
 };
-for (const [file, text] of Object.entries(FILES)) writeFileSync(join(folder, file), text);
+function writeFiles(): void {
+  for (const [file, text] of Object.entries(FILES)) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
+    writeFileSync(join(folder, file), text);
+  }
+}
+writeFiles();
 afterAll(() => rmSync(folder, { recursive: true }));
 
 async function served(listener: RequestListener): Promise<string> {
@@ -38,6 +47,8 @@ const serving = { classes: new Classes(Date.now), folder, hash: '', addresses: (
 const own = await served(ownListener(serving));
 const phones = await served(publicListener(serving));
 const hosted = await served(publicListener({ ...serving, password: PASSWORD }));
+const plain = await served(withErrorHandling(pageHandler(folder, '')));
+const failing = await served(ownListener({ ...serving, addresses: () => assert.fail('no network interfaces') }));
 
 const lead = async (screen = screenOf('one')) =>
   (await post(`${own}class`, { key: KEY, isDoorOpen: true, screen })).body as LecturerHears;
@@ -50,6 +61,10 @@ describe('a phone', () => {
     expect(gzipSync(html).length).toBeLessThan(15_000);
     expect(response.headers.get('set-cookie')).toBeNull();
     expect(html).not.toMatch(/input|textarea|innerHTML/);
+  });
+
+  it('is redirected to that page from an address with a trailing slash', async () => {
+    expect(await fetch(`${phones}123456/`)).toMatchObject({ status: 200, url: `${phones}123456` });
   });
 
   it('reaches neither the page, nor a scene, nor the requests of a lecturer', async () => {
@@ -70,8 +85,16 @@ describe('a phone', () => {
     const { code } = await lead({ ...screenOf('one'), home: '#/run/abc' });
     const { screen } = (await post(`${phones}phone`, { class: code })).body as PhoneHears;
     const home = phones + (screen?.home?.split('#')[0] ?? '');
-    const paths = ['', 'assets/engine.js', 'assets/scene.js', 'raftlight.html', 'assets/%73cene.js'];
-    expect(await Promise.all(paths.map((path) => statusOf(home + path)))).toEqual([200, 200, 404, 404, 404]);
+    const paths = [
+      '',
+      'early.js',
+      'assets/engine.js',
+      'assets/scenes/scene.js',
+      'raftlight.html',
+      'assets/scenes%2Fscene.js',
+    ];
+    expect(await Promise.all(paths.map((path) => statusOf(home + path)))).toEqual([200, 200, 200, 404, 404, 404]);
+    expect(await (await fetch(`${home}assets/scene-translations/zh-Hans.js`)).text()).toBe('export const scenes = {};');
     await post(`${own}class`, { key: KEY, isDoorOpen: true, screen: null });
     expect(await statusOf(home)).toBe(404);
   });
@@ -91,7 +114,9 @@ describe('a lecturer', () => {
   it('gets the page on another computer only with the password', async () => {
     const withPassword = (password: string) => ({ authorization: `Basic ${btoa(`me:${password}`)}` });
     const tries = [{}, withPassword(''), withPassword('a wrong password'), withPassword(PASSWORD)];
-    const statuses = await Promise.all(tries.map((headers) => statusOf(`${hosted}lecture/assets/scene.js`, headers)));
+    const statuses = await Promise.all(
+      tries.map((headers) => statusOf(`${hosted}lecture/assets/scenes/scene.js`, headers)),
+    );
     expect(statuses).toEqual([401, 401, 401, 200]);
   });
 
@@ -102,6 +127,48 @@ describe('a lecturer', () => {
     expect([await statusOf(own), status]).toEqual([200, 403]);
     const body = JSON.stringify({ key: KEY, isDoorOpen: true, screen: screenOf('one') });
     expect((await fetch(`${own}class`, { method: 'POST', body })).status).toBe(400);
+  });
+});
+
+describe('the servers', () => {
+  it('ignore a range that ends before it starts', async () => {
+    expect(await (await fetch(own, { headers: { range: 'bytes=5-2' } })).text()).toBe('the page');
+  });
+
+  it('serve the files that replace those of the start', async () => {
+    rmSync(folder, { recursive: true });
+    expect(await statusOf(own)).toBe(404);
+    writeFiles();
+    writeFileSync(join(folder, 'assets/upgraded.js'), 'new');
+    expect(await (await fetch(`${own}assets/upgraded.js`)).text()).toBe('new');
+  });
+
+  it('serve nothing outside the folder', async () => {
+    const path = `/assets/../../${basename(folder)}/index.html`;
+    const status = await new Promise((resolve) => {
+      request(own, { path }, (response) => resolve(response.resume().statusCode)).end();
+    });
+    expect(status).toBe(404);
+  });
+
+  it('answer 500 when a handler throws', async () => {
+    expect((await post(`${failing}class`, { key: KEY, isDoorOpen: true, screen: screenOf('one') })).status).toBe(500);
+  });
+
+  it('survive random requests, which change no count', async () => {
+    const { code } = await lead(screenOf('random'));
+    const { token } = (await post(`${phones}phone`, { class: code, answer: { poll: 'random', value: 2 } }))
+      .body as PhoneHears;
+    const statuses = await sendRandomRequests({
+      seed: 1,
+      count: 1000,
+      ports: [own, phones, hosted, plain].map((url) => Number(new URL(url).port)),
+      paths: ['/', '/open', '/class', '/phone', '/assets/engine.js', '/lecture/', `/${code}`, '/%23'],
+      bodies: nonsenseFor(code, token, 'random'),
+    });
+    expect(statuses).toEqual(expect.arrayContaining([0, 200, 302, 400, 404]));
+    expect(statuses).not.toContain(500);
+    expect((await lead(screenOf('random'))).counts).toEqual([{ 2: 1 }]);
   });
 });
 

@@ -1,9 +1,16 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { gzipSync } from 'node:zlib';
 import type { Result } from '../../../base/result.ts';
-import { pageListener } from '../../../package/cli/page.ts';
+import {
+  PRIVATE_HEADERS,
+  type RequestHandler,
+  requestPath,
+  sendFile,
+  sendText,
+  withErrorHandling,
+} from '../../../package/cli/http.ts';
+import { pageHandler } from '../../../package/cli/page.ts';
 import { LIMITS, REFUSALS, type Refusal } from '../model/wire.ts';
 import type { Classes } from './classes.ts';
 import { PHONE_POLICY, phonePage } from './phone-page.ts';
@@ -19,23 +26,21 @@ export interface Serving {
   readonly password: string | null;
 }
 
-const PRIVATE = { 'cache-control': 'no-store', 'referrer-policy': 'no-referrer', 'x-content-type-options': 'nosniff' };
-
 /** For this computer only: the whole page, and the requests that lead a class. */
 export function ownListener(serving: Serving): RequestListener {
-  const lecturer = lecturerListener(serving);
-  return (request, response) => {
-    // A foreign site can let its own name point to this computer. The browser then still sends that name.
-    if (/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(request.headers.host ?? '')) lecturer(request, response);
-    else say(response, 403, 'Open this page at 127.0.0.1.');
-  };
+  const lecturer = lecturerHandler(serving);
+  return withErrorHandling(async (request, response) => {
+    // Guards against DNS rebinding: the browser then still sends the foreign site's name as the host.
+    if (/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(request.headers.host ?? '')) await lecturer(request, response);
+    else sendText(response, 403, 'Open this page at 127.0.0.1.');
+  });
 }
 
-function lecturerListener({ classes, folder, hash, addresses }: Serving): RequestListener {
-  const page = pageListener(folder, hash);
+function lecturerHandler({ classes, folder, hash, addresses }: Serving): RequestHandler {
+  const page = pageHandler(folder, hash);
   return (request, response) => {
     if (request.url !== '/class') return page(request, response);
-    answerJson(request, response, LIMITS.lecturerBytes, (body) => {
+    return answerJson(request, response, LIMITS.lecturerBytes, (body) => {
       const led = classes.lead(body);
       return led.ok ? { ok: true, value: led.value && { ...led.value, addresses: addresses() } } : led;
     });
@@ -45,43 +50,61 @@ function lecturerListener({ classes, folder, hash, addresses }: Serving): Reques
 /** For everybody else: the page of the phones, its one request, and the page for a run that is taken home. */
 export function publicListener(serving: Serving): RequestListener {
   const { classes, folder, password } = serving;
+  const phone = phonePageHandler();
+  const lecturer = lecturerHandler(serving);
+  return withErrorHandling((request, response) => {
+    const path = requestPath(request);
+    if (path === '/phone') return answerJson(request, response, LIMITS.phoneBytes, (body) => classes.answer(body));
+    if (/^\/\d*$/.test(path)) return phone(request, response);
+    // The phone page uses relative URLs. Redirects are relative too, because a proxy may serve all this under a prefix.
+    if (/^\/\d+\/$/.test(path)) return redirect(response, `..${path.slice(0, -1)}`);
+    const [, pass, file = ''] = /^\/run\/(\w+)(\/.*)$/.exec(path) ?? [];
+    if (pass !== undefined && classes.hasPass(pass)) return sendTakeHomeFile(folder, file, request, response);
+    if (password === null || !/^\/lecture(\/|$)/.test(path)) return sendText(response, 404, NOTHING_HERE);
+    if (path === '/lecture') return redirect(response, 'lecture/');
+    if (knows(request, password))
+      return lecturer(Object.assign(request, { url: path.slice('/lecture'.length) }), response);
+    response.setHeader('www-authenticate', 'Basic realm="Raftlight", charset="UTF-8"');
+    return sendText(response, 401, 'This page is for lecturers. Give any name, and the password of this server.');
+  });
+}
+
+const NOTHING_HERE = 'There is nothing here. The room shows the address of your class.';
+
+function redirect(response: ServerResponse, location: string): void {
+  response.writeHead(308, { location }).end();
+}
+
+function phonePageHandler(): RequestHandler {
   const html = phonePage();
-  const packed = gzipSync(html);
-  const lecturer = lecturerListener(serving);
-  const page = pageListener(folder, '');
-  const program = programIn(folder);
+  const gzipped = gzipSync(html);
+  const headers = {
+    ...PRIVATE_HEADERS,
+    'content-type': 'text/html; charset=utf-8',
+    'content-security-policy': PHONE_POLICY,
+  };
   return (request, response) => {
-    const [path = ''] = (request.url ?? '').split('?');
-    const [, pass = '', file = ''] = /^\/run\/(\w+)(\/.*)$/.exec(path) ?? [];
-    if (path === '/phone') answerJson(request, response, LIMITS.phoneBytes, (body) => classes.answer(body));
-    else if (/^\/\d*$/.test(path)) {
-      const packs = /\bgzip\b/.test(String(request.headers['accept-encoding']));
-      const headers = {
-        ...PRIVATE,
-        'content-type': 'text/html; charset=utf-8',
-        'content-security-policy': PHONE_POLICY,
-      };
-      response.writeHead(200, { ...headers, ...(packs && { 'content-encoding': 'gzip' }) }).end(packs ? packed : html);
-    } else if (program.has(file) && classes.hasPass(pass)) page(Object.assign(request, { url: file }), response);
-    else if (password === null || !/^\/lecture(\/|$)/.test(path)) {
-      say(response, 404, 'There is nothing here. The room shows the address of your class.');
-    } else if (path === '/lecture') response.writeHead(308, { location: 'lecture/' }).end();
-    else if (knows(request, password))
-      lecturer(Object.assign(request, { url: path.slice('/lecture'.length) }), response);
-    else {
-      response.setHeader('www-authenticate', 'Basic realm="Raftlight", charset="UTF-8"');
-      say(response, 401, 'This page is for lecturers. Give any name, and the password of this server.');
-    }
+    if (/\bgzip\b/.test(String(request.headers['accept-encoding'])))
+      response.writeHead(200, { ...headers, 'content-encoding': 'gzip' }).end(gzipped);
+    else response.writeHead(200, headers).end(html);
   };
 }
 
-/** The paths of the page without its scenes, which hold the answers to questions that are still to come. */
-function programIn(folder: string): ReadonlySet<string> {
-  const isScene = (file: string): boolean =>
-    file.endsWith('.js') && /\bas raftlight\b/.test(readFileSync(`${folder}/assets/${file}`, 'utf8'));
-  const assets = readdirSync(`${folder}/assets`).filter((file) => !isScene(file));
-  const icons = readdirSync(folder).filter((file) => /\.(png|svg|webmanifest)$/.test(file));
-  return new Set(['', ...icons, ...assets.map((file) => `assets/${file}`)].map((file) => `/${file}`));
+/** The page without the subfolders of `assets`, where the build puts scenes and their translations (vite.config.ts). */
+const TAKE_HOME_FILE = /^\/(|index\.html|early\.js|[\w-]+\.(png|svg|webmanifest)|assets\/[\w.-]+)$/;
+
+/** Serves the page for a take-home link. Scenes hold the answers to questions that are still to come, so they are withheld. */
+async function sendTakeHomeFile(
+  folder: string,
+  path: string,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  if (TAKE_HOME_FILE.test(path)) await sendFile(folder, path, request, response);
+  else if (path.startsWith('/assets/scene-translations/')) {
+    // The page cannot switch language without these modules, so it gets empty ones. The link has the translations it needs.
+    response.writeHead(200, { ...PRIVATE_HEADERS, 'content-type': 'text/javascript' }).end('export const scenes = {};');
+  } else sendText(response, 404, NOTHING_HERE);
 }
 
 function knows({ headers }: IncomingMessage, password: string): boolean {
@@ -90,29 +113,24 @@ function knows({ headers }: IncomingMessage, password: string): boolean {
   return timingSafeEqual(digest(given.slice(given.indexOf(':') + 1)), digest(password));
 }
 
-function say(response: ServerResponse, status: number, sentence: string): void {
-  response.writeHead(status, { ...PRIVATE, 'content-type': 'text/plain; charset=utf-8' }).end(`${sentence}\n`);
-}
-
 /** A browser sends JSON to another site only if that site agrees, so no foreign page can speak for a lecturer. */
-function answerJson(
+async function answerJson(
   request: IncomingMessage,
   response: ServerResponse,
-  mostBytes: number,
+  maxBytes: number,
   answer: (body: unknown) => Result<object | null, Refusal>,
-): void {
+): Promise<void> {
   const isJson = request.method === 'POST' && request.headers['content-type'] === 'application/json';
-  const send = (result: Result<object | null, Refusal>): void => {
-    response.writeHead(result.ok ? 200 : REFUSALS[result.error], { ...PRIVATE, 'content-type': 'application/json' });
-    response.end(JSON.stringify(result.ok ? result.value : { refused: result.error }));
-  };
-  const parts: Buffer[] = [];
+  const chunks: Buffer[] = [];
   let bytes = 0;
-  request.on('data', (part: Buffer) => {
-    bytes += part.length;
-    if (bytes <= mostBytes) parts.push(part);
-  });
-  request.on('end', () => send(answer(isJson && bytes <= mostBytes ? parsed(Buffer.concat(parts).toString()) : null)));
+  for await (const chunk of request as AsyncIterable<Buffer>) {
+    bytes += chunk.length;
+    if (bytes <= maxBytes) chunks.push(chunk);
+  }
+  const result = answer(isJson && bytes <= maxBytes ? parsed(Buffer.concat(chunks).toString()) : null);
+  const status = result.ok ? 200 : REFUSALS[result.error];
+  response.writeHead(status, { ...PRIVATE_HEADERS, 'content-type': 'application/json' });
+  response.end(JSON.stringify(result.ok ? result.value : { refused: result.error }));
 }
 
 function parsed(text: string): unknown {

@@ -6,9 +6,11 @@ import { appStore } from '../../../page/state/hooks.ts';
 import { comparePlaces } from '../../../page/state/quiz.ts';
 import { scenarioOf } from '../../../page/state/session.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
+import { sayIn } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { linkTooLong, runLink } from '../../../run/scenario/link.ts';
-import { messagesOf } from '../../../texts/index.ts';
+import type { Scenario, TextJson } from '../../../run/scenario/types.ts';
+import { type Language, messagesOf } from '../../../texts/index.ts';
 import { totalOf } from '../model/poll.ts';
 import type { Counts, LecturerAsks, LecturerHears, Screen } from '../model/wire.ts';
 import { pollOf, rightOf } from './questions.ts';
@@ -39,8 +41,27 @@ async function homeLink(state: AppState): Promise<string | null> {
   const scenario = coming > last ? scenarioOf(told, whole.branch(cursor.step, [])) : scenarioOf(state.scenario, whole);
   const position = { step: cursor.step, offsetUs: cursor.atUs - whole.index.atUs(cursor.step) };
   const fingerprint = stateHash(whole.worldAt(cursor.step));
-  const link = await runLink({ scenario, position, fingerprint, branch: null, view: {} }, compression);
-  return linkTooLong(link) ? null : link;
+  const link = { scenario, position, fingerprint, branch: null, view: {} };
+  const hash = await runLink(link, compression);
+  if (linkTooLong(hash)) return null;
+  if (state.language === 'en') return hash;
+  return runLink({ ...link, scenario: withTranslations(scenario, state.language) }, compression);
+}
+
+/** Embeds the translations of a scenario's texts, because the class server withholds those of the library from phones. */
+function withTranslations(scenario: Scenario, language: Language): Scenario {
+  const translate = sayIn(language);
+  const { title, about, beats } = scenario;
+  const embed = (_: string, value: unknown): unknown =>
+    typeof value === 'object' && value !== null && 'en' in value
+      ? { ...value, [language]: translate(value as TextJson) }
+      : value;
+  return {
+    ...scenario,
+    ...(beats !== undefined && { beats: JSON.parse(JSON.stringify(beats), embed) as typeof beats }),
+    ...(title !== undefined && { title: translate(title) }),
+    ...(about !== undefined && { about: translate(about) }),
+  };
 }
 
 /** The last run that the class has seen revealed. It stays on the phones until the next question. */

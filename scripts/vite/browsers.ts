@@ -1,0 +1,38 @@
+/** The oldest supported browsers: the first versions with the Popover API, which is the newest feature that the page needs. */
+export const OLDEST_BROWSERS = { chrome: 114, firefox: 125, safari: 17 };
+
+const { chrome, firefox, safari } = OLDEST_BROWSERS;
+
+export const BUILD_TARGET = [
+  `chrome${chrome}`,
+  `edge${chrome}`,
+  `firefox${firefox}`,
+  `safari${safari}`,
+  `ios${safari}`,
+];
+
+const MESSAGES = {
+  en: `This browser is too old for Raftlight. Use Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, or a newer version.`,
+  zh: `此浏览器版本过旧，无法运行 Raftlight。请使用 Chrome 或 Edge ${chrome}、Firefox ${firefox}、Safari ${safari} 或更新的版本。`,
+};
+
+/**
+ * A classic ES5 script that tells the user of an older browser so, in place of the advice to check the connection. It must
+ * not be part of the bundle, which such a browser may fail to parse. The page still tries to start below the message.
+ */
+export const BROWSER_CHECK = `if (!('popover' in HTMLElement.prototype)) (function () {
+  var messages = ${JSON.stringify(MESSAGES)};
+  var message = /^zh/i.test(navigator.language) ? messages.zh : messages.en;
+  if (parent !== window) parent.postMessage({ raftlight: 'problem', message: message }, '*');
+  function show() {
+    var style = document.createElement('style');
+    style.textContent = '#late, #early { display: none }';
+    document.head.appendChild(style);
+    var alert = document.createElement('p');
+    alert.setAttribute('role', 'alert');
+    alert.style.cssText = 'margin: 0; padding: 1em; background: #fff3c4; color: #000; font: 16px sans-serif';
+    alert.textContent = message;
+    document.body.insertBefore(alert, document.body.firstChild);
+  }
+  document.addEventListener('readystatechange', function () { if (document.readyState === 'interactive') show(); });
+})();`;
