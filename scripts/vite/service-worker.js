@@ -1,21 +1,27 @@
 // The page without a network. The build writes VERSION and FILES above this line: every file of the page, relative to
 // its folder, where './' is the page itself.
 //
-// Each version keeps its own files, all or none. A new version waits until the last page of the old one is closed: a
-// lecture that runs goes on with the version it began with, and nothing ever reloads by itself.
+// Each version has its own cache, filled completely or not at all. On a web host, a new version waits until the last page
+// of the old one is closed, so a running lecture keeps its version. On this machine, the installed version always wins:
+// a new worker takes over at once, and the cache is only a fallback. The worker never reloads a page.
 const MINE = `raftlight ${registration.scope} `;
 const CACHE = MINE + VERSION;
 const PAGE = registration.scope;
 const KNOWN = new Set(FILES.map((file) => new URL(file, PAGE).href));
+const IS_LOCAL = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
 
-addEventListener('install', (event) => event.waitUntil(fill()));
+addEventListener('install', (event) => event.waitUntil(fill().then(() => IS_LOCAL && skipWaiting())));
 addEventListener('activate', (event) => event.waitUntil(takeOver()));
 addEventListener('fetch', (event) => {
-  const url = fileOf(event.request);
+  const { request } = event;
+  const url = fileOf(request);
   // Some chat programs write the # of a link as %23. Not every host serves 404.html, which undoes that.
-  if (event.request.mode === 'navigate' && url.includes('%23'))
-    event.respondWith(Response.redirect(event.request.url.replace('%23', '#')));
-  else if (event.request.method === 'GET' && KNOWN.has(url)) event.respondWith(answer(event.request, url));
+  if (request.mode === 'navigate' && url.includes('%23'))
+    event.respondWith(Response.redirect(request.url.replace('%23', '#')));
+  else if (request.method !== 'GET') return;
+  else if (url.startsWith(`${PAGE}assets/`)) event.respondWith(fromAnyCache(request, url));
+  else if (KNOWN.has(url)) event.respondWith(IS_LOCAL ? networkFirst(request, url) : cacheFirst(request, url));
+  if (request.mode === 'navigate') event.waitUntil(deleteUnusedCaches(event.resultingClientId));
 });
 
 async function fill() {
@@ -26,10 +32,19 @@ async function fill() {
 }
 
 async function takeOver() {
-  const names = await caches.keys();
-  await Promise.all(names.filter((name) => name.startsWith(MINE) && name !== CACHE).map((name) => caches.delete(name)));
+  await deleteUnusedCaches();
   // The first visit has its panels from here, too: it may lose the network at any moment.
   await clients.claim();
+}
+
+/** Deletes the caches of earlier versions, unless a page other than `ownClientId` is open and may still load from them. */
+async function deleteUnusedCaches(ownClientId) {
+  const pages = await clients.matchAll({ includeUncontrolled: true });
+  if (pages.some(({ id, url }) => id !== ownClientId && url.startsWith(PAGE))) return;
+  // A version that is installing or waiting has a cache, too.
+  if (registration.installing !== null || registration.waiting !== null) return;
+  const names = await caches.keys();
+  await Promise.all(names.filter((name) => name.startsWith(MINE) && name !== CACHE).map((name) => caches.delete(name)));
 }
 
 function fileOf(request) {
@@ -37,8 +52,16 @@ function fileOf(request) {
   return url === `${PAGE}index.html` ? PAGE : url;
 }
 
-/** The browser may have thrown the files away; then the network is asked. */
-async function answer(request, url) {
-  const cache = await caches.open(CACHE);
-  return (await cache.match(url, { ignoreVary: true })) ?? fetch(request);
+/** An asset's name contains its hash, so any version's cache can serve it. Open pages of earlier versions rely on that. */
+async function fromAnyCache(request, url) {
+  return (await caches.match(url, { ignoreVary: true })) ?? fetch(request);
+}
+
+/** Falls back to the network, because the browser may have evicted the cache. */
+async function cacheFirst(request, url) {
+  return (await caches.match(url, { cacheName: CACHE, ignoreVary: true })) ?? fetch(request);
+}
+
+function networkFirst(request, url) {
+  return fetch(request, { cache: 'no-cache' }).catch(() => cacheFirst(request, url));
 }

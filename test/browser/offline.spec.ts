@@ -5,20 +5,22 @@ import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { findHarmOf, take } from './palette.ts';
 import { hashOf, positionOf, stepOf } from './raftlight.ts';
-import { serve } from './serve.ts';
+import { expectControlled, serve } from './serve.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'allow' });
 
 const SINGLE = 'dist/raftlight.html';
 
-/** Waits until the page has kept itself, and answers its own requests. */
-function expectKept(page: Page): Promise<void> {
-  return page.evaluate(async () => {
-    await navigator.serviceWorker.ready;
-    const { serviceWorker } = navigator;
-    if (serviceWorker.controller !== null) return;
-    await new Promise((resolve) => serviceWorker.addEventListener('controllerchange', resolve, { once: true }));
-  });
+/** The service worker treats 127.0.0.1 as this machine. Browsers resolve `*.localhost` to it too, and allow service workers. */
+async function serveAsWebHost() {
+  const host = await serve('dist');
+  return { ...host, url: host.url.replace('127.0.0.1', 'host.localhost') };
+}
+
+function publishNextVersion(files: Map<string, string | null>): void {
+  const worker = readFileSync('dist/service-worker.js', 'utf8');
+  files.set('service-worker.js', worker.replace(/VERSION = '\w+'/, "VERSION = 'next'"));
+  files.set('index.html', readFileSync('dist/index.html', 'utf8').replace('<title>Raftlight', '<title>Next Raftlight'));
 }
 
 async function openScene(page: Page, url: string, title: string): Promise<void> {
@@ -30,7 +32,7 @@ async function openScene(page: Page, url: string, title: string): Promise<void> 
 
 test('once opened, the whole page is there without a network', async ({ page, context, baseURL }) => {
   await page.goto('./#/scene/figure-3-8');
-  await expectKept(page);
+  await expectControlled(page);
   await test.step('it can be taken along as one file', async () => {
     await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
     const taken = page.waitForEvent('download');
@@ -68,17 +70,14 @@ test('once opened, the whole page is there without a network', async ({ page, co
 });
 
 test('a new version waits until the lecture is over', async ({ browser }) => {
-  const host = await serve('dist');
+  const host = await serveAsWebHost();
   const context = await browser.newContext({ serviceWorkers: 'allow' });
   const page = await context.newPage();
   await openScene(page, `${host.url}#/scene/figure-3-8`, 'Figure 3.8: elections keep committed entries');
-  await expectKept(page);
+  await expectControlled(page);
   await page.evaluate(() => document.body.setAttribute('data-untouched', ''));
   await test.step('the host has other files now, and the old ones are gone', async () => {
-    const worker = readFileSync('dist/service-worker.js', 'utf8');
-    host.changed.set('service-worker.js', worker.replace(/VERSION = '\w+'/, "VERSION = 'next'"));
-    const html = readFileSync('dist/index.html', 'utf8');
-    host.changed.set('index.html', html.replace('<title>Raftlight', '<title>Next Raftlight'));
+    publishNextVersion(host.changed);
     await page.evaluate(async () => {
       const registration = await navigator.serviceWorker.ready;
       await registration.update();
@@ -110,6 +109,60 @@ test('a new version waits until the lecture is over', async ({ browser }) => {
   }).toPass();
   await context.close();
   host.close();
+});
+
+test('a hosted page updates itself for a link that it does not understand, and leaves other tabs alone', async ({
+  browser,
+}) => {
+  const host = await serveAsWebHost();
+  const context = await browser.newContext({ serviceWorkers: 'allow' });
+  const lecture = await context.newPage();
+  await openScene(lecture, `${host.url}#/scene/first-election`, 'The first election');
+  await expectControlled(lecture);
+  const link = `${host.url}#/future/kind-of-link`;
+  const page = await context.newPage();
+  await test.step('without a newer version it says what is wrong', async () => {
+    await page.goto(link);
+    await expect(page.getByText(en.links.problems.foreign)).toBeVisible();
+    await page.goto('about:blank');
+  });
+  publishNextVersion(host.changed);
+  const loaded: string[] = [];
+  page.on('domcontentloaded', () => loaded.push(page.url()));
+  await page.goto(link);
+  await expect(page).toHaveTitle('Next Raftlight');
+  await expectControlled(page);
+  expect(loaded).toEqual([link, link]);
+  await expect(lecture).toHaveTitle('Raftlight');
+  await context.close();
+  host.close();
+});
+
+test('a page from this machine is the installed version at once', async ({ browser }) => {
+  const host = await serve('dist');
+  const context = await browser.newContext({ serviceWorkers: 'allow' });
+  const page = await context.newPage();
+  await openScene(page, `${host.url}#/scene/first-election`, 'The first election');
+  await expectControlled(page);
+  publishNextVersion(host.changed);
+  await page.reload();
+  await expect(page).toHaveTitle('Next Raftlight');
+  await context.close();
+  host.close();
+});
+
+test('an old browser is told that it is too old, not to check the connection', async ({ browser, baseURL }) => {
+  const page = await browser.newPage();
+  await page.addInitScript('delete HTMLElement.prototype.popover; delete window.DecompressionStream');
+  await page.route('**/assets/*.js', (route) => route.abort());
+  for (const url of [baseURL ?? '', pathToFileURL(SINGLE).href]) {
+    await page.goto(url);
+    await expect(page.getByRole('alert')).toHaveText(
+      /^This browser is too old .* Chrome or Edge 114, Firefox 125, Safari 17/,
+    );
+    await expect(page.locator('#late')).toHaveCSS('display', 'none');
+  }
+  await page.close();
 });
 
 test('one file holds everything, and plays from a disk', async ({ browser }) => {

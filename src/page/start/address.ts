@@ -11,6 +11,7 @@ import { linkHash, type Opening, openHash, speak } from '../state/share.ts';
 import { type App, currentTimeline, isEmbedded } from '../state/store.ts';
 import { tools } from '../state/tool.ts';
 import type { AppState } from '../state/types.ts';
+import { reloadIfOutdated } from './offline.ts';
 
 /** How long the page stands still before its address is brought up to date, in real milliseconds. */
 const SETTLE_MS = 250;
@@ -277,7 +278,10 @@ function entryIn(kept: unknown): EntryState | null {
 
 async function openFresh(app: App, hash: string, startFresh: () => void): Promise<void> {
   // Behind a place stands the cluster of a first visit.
+  const wasPresenting = ['stage', 'speaker'].includes(app.getState().view.mode ?? '');
   const outcome = await openHash(app, placeAt(hash) === null ? hash : '#/');
+  // Never settles during the reload, so that the address keeps the link.
+  if (mayNeedNewerVersion(outcome) && !wasPresenting && (await reloadIfOutdated())) return new Promise(() => undefined);
   if (!['fine', 'differs', 'written'].includes(outcome.kind)) startFresh();
   if (outcome.kind !== 'home') await loadMessages(app.getState().language);
   const words = messagesOf(app.getState().language);
@@ -286,6 +290,13 @@ async function openFresh(app: App, hash: string, startFresh: () => void): Promis
   for (const { openLink } of tools()) said.push((await openLink?.(app.getState().view, request)) ?? null);
   const text = said.filter(Boolean).join(' ');
   if (text !== '') app.getState().setNotice({ kind: 'problem', text });
+}
+
+/** Whether the link has something that this version does not know: a route, a scene, a parameter or a scenario member. */
+function mayNeedNewerVersion(outcome: Opening): boolean {
+  if (outcome.kind === 'written') return outcome.slips.length > 0;
+  if (outcome.kind === 'badLink') return ['foreign', 'newer', 'noScene'].includes(outcome.problem.kind);
+  return outcome.kind === 'problem';
 }
 
 /** What has to be said about a link; null when it opened as it should. */

@@ -12,6 +12,7 @@ export { listenToKeys } from '../shell/keys.ts';
 export { keepAddress } from './address.ts';
 export { offerConsole } from './console.ts';
 export { listenToHost } from './host.ts';
+export { keepOffline } from './offline.ts';
 
 /**
  * What a person does may need files that come only then: a scene, a language, the protocol of a lesson. If they do not
@@ -57,19 +58,6 @@ async function open(app: App, files: readonly File[]): Promise<void> {
   for (const { openFiles } of tools()) if ((await openFiles?.(files)) === true) return;
   if (file === undefined || outcome === null) return;
   app.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
-}
-
-/**
- * Keeps all of the page for times without a network, where it is served with a service worker (scripts/vite): not by the
- * development server, nor where the page is one file that needs nothing else. Without it the page is the same.
- */
-export function keepOffline(): void {
-  if (document.querySelector('link[rel="manifest"]') === null) return;
-  try {
-    navigator.serviceWorker.register('./service-worker.js').catch(() => undefined);
-  } catch {
-    // Not over plain http, nor in a frame without an origin.
-  }
 }
 
 /** What a person chooses in one tab holds in all. Returns how to stop following. */
