@@ -51,7 +51,7 @@ const mayUse = {
   zustand: DRAWN,
   valibot: ['run/scenario', 'run/timeline', 'tools/class'],
   'jsonc-parser': ['run/scenario'],
-  sirv: ['package/cli'],
+  fflate: ['tools/diagnose'],
   uqr: ['page'],
   gifenc: ['tools/pictures'],
   mediabunny: ['tools/pictures'],

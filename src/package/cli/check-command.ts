@@ -9,7 +9,7 @@ import { placedActionToJson } from '../../run/scenario/action-json.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
 import { toSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
-import { Exit, type Io } from './io.ts';
+import { Exit, type Io, showRunProgress } from './io.ts';
 import { fileIn, Misuse, type Verb } from './verb.ts';
 
 interface CheckArguments {
@@ -67,7 +67,8 @@ function checkCommand(scenario: Scenario, args: CheckArguments, io: Io): Exit {
   const spec = toSpec(scenario);
   const failures: SeedOutcome[] = [];
   for (let seed = args.firstSeed; seed <= args.lastSeed; seed++) {
-    const outcome = args.faults ? withFaults(spec, seed) : withoutFaults(spec, seed);
+    io.progress?.(`Seed ${seed} of ${args.firstSeed}..${args.lastSeed}, ${failures.length} failed`);
+    const outcome = args.faults ? withFaults(spec, seed) : withoutFaults(spec, seed, io);
     if (outcome.violations.length === 0 && outcome.healing.ok) continue;
     failures.push(outcome);
     if (!args.json) io.out(`${failureText(outcome)}\n`);
@@ -87,14 +88,18 @@ function withFaults(spec: ClusterSpec, seed: number): SeedOutcome {
 }
 
 /** The scenario's own actions are all there is; it is healed ten election timeouts after the last of them that is timed. */
-function withoutFaults(spec: ClusterSpec, seed: number): SeedOutcome {
+function withoutFaults(spec: ClusterSpec, seed: number, io: Io): SeedOutcome {
   const own = { ...spec, seed };
   const run = openRun(own);
   const monitor = openMonitor(own, run.world());
   const violations: Violation[] = [...monitor.atStart];
   const times = own.actions.map(({ place }) => ('atUs' in place ? place.atUs : 0));
   const lastUs = times.reduce((latest, atUs) => Math.max(latest, atUs), 0);
-  while (run.advance(lastUs + 10 * own.electionTimeout.highUs)) violations.push(...monitor.observe(run));
+  const untilUs = lastUs + 10 * own.electionTimeout.highUs;
+  while (run.advance(untilUs)) {
+    violations.push(...monitor.observe(run));
+    showRunProgress(io, run.step, run.nowUs, untilUs);
+  }
   const healing = healAndDemand(own, run.world(), monitor);
   return { seed, violations: [...violations, ...healing.violations], healing, faults: [] };
 }

@@ -1,4 +1,6 @@
+import { US_PER_SECOND } from '../../base/time.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
 
 /** How the page is to be shown. */
 export interface PageArguments {
@@ -11,9 +13,9 @@ export interface PageArguments {
 export interface Io {
   out(text: string): void;
   err(text: string): void;
-  /** Shows how far a long command is, in place of what it showed before. Absent where nobody watches. */
+  /** Replaces the progress line. Calls are throttled, and any output clears the line. Absent without a terminal. */
   readonly progress?: (text: string) => void;
-  /** The bytes of a file; throws an error with a `code` when there is none. */
+  /** Reads a whole file. Throws an error with a `code` if it is missing or larger than `MAX_FILE_BYTES`. */
   read(path: string): Uint8Array;
   /** The bytes of a file or, for `-`, of the standard input, part by part; a file compressed with gzip is unpacked. */
   parts(path: string): AsyncIterable<Uint8Array>;
@@ -25,6 +27,30 @@ export interface Io {
   readonly showPage?: (args: PageArguments, scenario: Scenario | null) => Promise<Exit>;
   /** Where the built page is, if it is at hand. */
   readonly pageFolder?: string;
+}
+
+/** A scenario has at most 8 million characters, and no supported encoding takes more than three bytes for one. */
+export const MAX_FILE_BYTES = 24_000_000;
+
+/** Progress is offered to the terminal once per this many events. */
+const EVENTS_PER_PROGRESS = 256;
+
+/** Shows how far a simulation is. To be called after every event; `untilUs` may be infinite. */
+export function showRunProgress({ progress }: Io, step: number, nowUs: number, untilUs: number): void {
+  if (progress === undefined || step % EVENTS_PER_PROGRESS !== 0) return;
+  const seconds = (us: number): string => Math.floor(us / US_PER_SECOND).toLocaleString('en');
+  const end = untilUs < Infinity ? ` of ${seconds(untilUs)}` : '';
+  progress(`Playing: ${seconds(nowUs)}${end} s, ${step.toLocaleString('en')} events. Ctrl+C stops it.`);
+}
+
+/** Extends a timeline to a limit, showing progress on the way. */
+export function extendWithProgress(
+  timeline: Timeline,
+  limit: { readonly atUs: number; readonly steps?: number },
+  io: Io,
+): void {
+  while (timeline.extendTo({ ...limit, maxSteps: EVENTS_PER_PROGRESS }) > 0)
+    showRunProgress(io, timeline.steps, timeline.endUs, limit.atUs);
 }
 
 export interface Sink {

@@ -1,4 +1,4 @@
-import { closeSync, createReadStream, existsSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { closeSync, createReadStream, existsSync, openSync, readSync, statSync, writeSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
@@ -6,8 +6,9 @@ import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { createGunzip } from 'node:zlib';
 import { COMMANDS } from '../../tools/commands.ts';
 import { command } from './command.ts';
-import type { Io, Sink } from './io.ts';
+import { type Io, MAX_FILE_BYTES, type Sink } from './io.ts';
 import { showPage } from './page.ts';
+import { createTerminal } from './terminal.ts';
 
 /** Lines are collected before they go to the disk. */
 const CHUNK = 65_536;
@@ -29,6 +30,24 @@ function openFile(path: string): Sink {
       closeSync(file);
     },
   };
+}
+
+/** Pipes and devices report no size, so the limit is also enforced while reading. */
+function readSmallFile(path: string): Uint8Array {
+  const tooLarge = Object.assign(new Error(path), { code: 'EFBIG' });
+  if (statSync(path).size > MAX_FILE_BYTES) throw tooLarge;
+  const buffer = Buffer.allocUnsafe(MAX_FILE_BYTES + 1);
+  const file = openSync(path, 'r');
+  try {
+    for (let length = 0; length < buffer.length; ) {
+      const count = readSync(file, buffer, length, buffer.length - length, null);
+      if (count === 0) return buffer.subarray(0, length);
+      length += count;
+    }
+    throw tooLarge;
+  } finally {
+    closeSync(file);
+  }
 }
 
 /** Large enough that the number of parts does not matter, and small beside the memory. */
@@ -53,6 +72,15 @@ async function* readParts(path: string): AsyncIterable<Uint8Array> {
   yield* unpacked as AsyncIterable<Uint8Array>;
 }
 
+async function* readPartsWithProgress(path: string): AsyncIterable<Uint8Array> {
+  let bytes = 0;
+  for await (const part of readParts(path)) {
+    bytes += part.length;
+    terminal.progress?.(`Reading ${path === '-' ? 'standard input' : path}: ${Math.floor(bytes / 1e6)} MB`);
+    yield part;
+  }
+}
+
 async function* chained(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncIterable<Uint8Array> {
   yield first;
   for (let next = await rest.next(); next.done !== true; next = await rest.next()) yield next.value;
@@ -67,12 +95,12 @@ const beside: NonNullable<Io['beside']> = (verb, task, hear) => {
   return { stop: () => void worker.off('message', hear).terminate() };
 };
 
+const terminal = createTerminal(process.stdout, process.stderr, () => performance.now());
+
 const io: Io = {
-  out: (text) => void process.stdout.write(text),
-  err: (text) => void process.stderr.write(text),
-  ...(process.stderr.isTTY && { progress: (text) => void process.stderr.write(`\r\x1b[K${text}`) }),
-  read: (path) => readFileSync(path),
-  parts: readParts,
+  ...terminal,
+  read: readSmallFile,
+  parts: readPartsWithProgress,
   open: openFile,
   beside,
   ...(existsSync(`${pageFolder}/index.html`) && {
@@ -87,8 +115,10 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   process.exit();
 });
 
-if (parentPort === null) process.exitCode = await command(process.argv.slice(2), io, COMMANDS);
-else {
+if (parentPort === null) {
+  process.exitCode = await command(process.argv.slice(2), io, COMMANDS);
+  terminal.clearProgress();
+} else {
   const { verb, task } = workerData as { readonly verb: string; readonly task: unknown };
   COMMANDS.find(({ name }) => name === verb)?.work?.(task, (news) => parentPort?.postMessage(news));
 }

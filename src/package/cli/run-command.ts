@@ -18,7 +18,7 @@ import { Timeline } from '../../run/timeline/timeline.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { findingOf } from '../../texts/say/violations.ts';
 import { speechOf } from '../../texts/speech.ts';
-import { Exit, type Io, tell } from './io.ts';
+import { Exit, extendWithProgress, type Io, showRunProgress, tell } from './io.ts';
 import { openRecorders } from './recorders.ts';
 import { stateText } from './state.ts';
 import { DEFAULT_UNTIL_US, fileIn, Misuse, readTime, type Verb } from './verb.ts';
@@ -84,6 +84,7 @@ function runCommand(scenario: Scenario, args: RunArguments, io: Io): Exit {
   while (run.step < args.steps) {
     actions.next(run);
     if (!run.advance(args.untilUs)) break;
+    showRunProgress(io, run.step, run.nowUs, args.untilUs);
     actions.see(run);
     for (const recorder of recorders) recorder.write(run);
     violations.push(...monitor.observe(run));
@@ -94,7 +95,7 @@ function runCommand(scenario: Scenario, args: RunArguments, io: Io): Exit {
   const found: RunFindings = { violations, staleReads: monitor.staleReads, broken };
   const undone: Undone = {
     undone: actions.found,
-    unreachedStops: unreachedStops(scenario, { atUs: run.nowUs, steps: run.step }),
+    unreachedStops: unreachedStops(scenario, { atUs: run.nowUs, steps: run.step }, io),
   };
   const told = args.json
     ? JSON.stringify({ ...report(scenario, world, found), ...undone }, null, 2)
@@ -200,11 +201,15 @@ class UndoneActions {
 }
 
 /** The stops of a story that a run does not reach by then, counted from 1. */
-function unreachedStops(scenario: Scenario, until: { readonly atUs: number; readonly steps: number }): number[] {
+function unreachedStops(
+  scenario: Scenario,
+  until: { readonly atUs: number; readonly steps: number },
+  io: Io,
+): number[] {
   const { beats = [] } = scenario;
   if (beats.length === 0) return [];
   const timeline = Timeline.of(toSpec(scenario));
-  timeline.extendTo(until);
+  extendWithProgress(timeline, until, io);
   const reached = new Set(new BeatFinder(timeline, beats.map(placeFromJson)).all().map(({ beat }) => beat));
   return beats.flatMap((_, beat) => (reached.has(beat) ? [] : [beat + 1]));
 }

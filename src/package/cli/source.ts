@@ -60,6 +60,7 @@ function readyScenario(
 export function reasonOf(error: unknown): string {
   const code = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
   if (code === 'ENOENT') return 'there is no such file';
+  if (code === 'EFBIG') return 'this file is too large: the limit is 8 MB';
   if (code === 'EISDIR') return 'this is a folder';
   if (code.startsWith('Z_')) return 'the compressed data is damaged or ends too early';
   if (code === 'EACCES') return 'this file may not be read';

@@ -15,7 +15,7 @@ import { entryQuestion, type WhyNotQuestion, whyNot } from '../../run/why-not/wh
 import { whyNot as words } from '../../texts/en/questions.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { speechOf } from '../../texts/speech.ts';
-import { Exit, type Io } from './io.ts';
+import { Exit, type Io, showRunProgress } from './io.ts';
 import { DEFAULT_UNTIL_US, fileIn, readTime, type Verb } from './verb.ts';
 
 const speech = speechOf(texts);
@@ -56,7 +56,10 @@ function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
   const spec = toSpec(scenario);
   const run = openRun(spec);
   const commitments = Commitments.of(run.world());
-  while (run.advance(args.atUs)) commitments.see(run.record);
+  while (run.advance(args.atUs)) {
+    commitments.see(run.record);
+    showRunProgress(io, run.step, run.nowUs, args.atUs);
+  }
   const world = run.world();
   const name = (address: number): string => labelOfAddress(scenario, address);
   const question = questionAbout(args.about, world, name);
@@ -66,7 +69,10 @@ function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
   }
   const answer = whyNot(spec, world, question.value);
   const outlook = new Outlook(spec, world, question.value);
-  while (!outlook.isComplete) outlook.look();
+  while (!outlook.isComplete) {
+    outlook.look();
+    io.progress?.('Trying what would help');
+  }
   const [leader, committed] = [leaderIn(world)?.raft.id ?? null, commitments.inFact(spec, world)];
   const sentence = speech.answerText({ ...answer, outlook, leader, committed }, name);
   // A leader whom no majority answers is a leader, too.

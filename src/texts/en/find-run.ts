@@ -59,6 +59,8 @@ export const findRun = {
   again: 'Search again',
 
   searching: (events: number, seconds: number) => `Searching: ${number(events)} events in ${seconds} s`,
+  seekingHarm: 'Searching on for a run in which a client sees the harm. Ctrl+C stops it; --rule NAME skips this.',
+  noFurtherHarm: 'No such run was found. The run above is the result.',
   resting: (events: number, seconds: number) => `Paused after ${number(events)} events in ${seconds} s`,
   pace: (perSecond: number) => `${number(perSecond)} events a second`,
   states: (states: number) => `${number(states)} different states`,

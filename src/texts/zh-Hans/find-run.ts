@@ -50,6 +50,8 @@ export const findRun: Messages['findRun'] = {
   again: '再次搜索',
 
   searching: (events, seconds) => `正在搜索：${seconds} 秒内 ${number(events)} 个事件`,
+  seekingHarm: '继续搜索客户端能看到损害的运行。按 Ctrl+C 停止；使用 --rule NAME 可跳过这一步。',
+  noFurtherHarm: '没有找到这样的运行。上面的运行就是结果。',
   resting: (events, seconds) => `已暂停：${seconds} 秒内 ${number(events)} 个事件`,
   pace: (perSecond) => `每秒 ${number(perSecond)} 个事件`,
   states: (states) => `${number(states)} 个不同的状态`,

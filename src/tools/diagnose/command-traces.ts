@@ -1,9 +1,9 @@
-import { basename } from 'node:path';
 import { Exit, type Io } from '../../package/cli/io.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { fill } from '../../texts/text.ts';
 import { byUrgency, type ClusterResult, type Counted, type Kind, tally } from './model/own-raft/findings.ts';
 import { checkTraces, TraceSource } from './model/own-raft/read-trace.ts';
+import { shortName } from './model/read/file-lines.ts';
 import { clusterName, differenceText, mistakeText, verdictOf } from './say/own-raft.ts';
 
 type Wanted = { readonly files: readonly string[] } & Readonly<Record<'json' | 'markdown' | 'neutral', boolean>>;
@@ -13,7 +13,7 @@ const { ownRaft: words } = texts;
 /** Checks traces of somebody's own Raft. For other files it gives a way to read them again, also from a pipe. */
 export async function checkIfTrace({ files, json, markdown, neutral }: Wanted, io: Io): Promise<Exit | Io> {
   const sources = files.map(
-    (path) => new TraceSource(path === '-' ? 'standard input' : basename(path), io.parts(path)),
+    (path) => new TraceSource(path === '-' ? 'standard input' : shortName(path), io.parts(path)),
   );
   const others: TraceSource[] = [];
   for (const source of sources) if (!(await source.begin())) others.push(source);

@@ -70,6 +70,7 @@ async function logsCommand(args: LogsArguments, given: Io): Promise<Exit> {
     io.err(`${args.format === null ? describe : fill(noneFits, { format: args.format })}\n`);
   }
   if (unknown.length === read.value.files.length) return Exit.badInput;
+  io.progress?.('Looking for what happened');
   const report = investigate(args.neutral ? neutral(read.value) : read.value);
   const text = reportText(report, texts);
   if (args.json) io.out(`${JSON.stringify(asJson(report, text), null, 2)}\n`);
@@ -95,7 +96,11 @@ async function readLogs(
 ): Promise<Result<Recording, string>> {
   const reader = new LogReader(format);
   for (const path of paths) {
-    const file = reader.open(path === '-' ? 'standard input' : shortName(path));
+    const file = reader.open(path === '-' ? 'standard input' : shortName(path), {
+      onProgress: (name, lines) => io.progress?.(`Reading ${name}: ${lines.toLocaleString('en')} lines`),
+      onDamaged: (name) =>
+        io.err(`${path}: only the first part of ${name} could be read: its compressed data is damaged\n`),
+    });
     let isEmpty = true;
     try {
       for await (const bytes of io.parts(path)) {

@@ -18,7 +18,6 @@ import { adviceText, experimentProblemText, savedText } from './say.ts';
 const words = en.experiments;
 /** So many runs are played between two looks at the clock. */
 const CHUNK = 50;
-const PROGRESS_MS = 200;
 const SIZE = { width: 900, height: 520 };
 const STANDARD_RUNS = 1000;
 
@@ -151,19 +150,15 @@ function experimentOf(
 }
 
 function playAll({ measure, runs }: Experiment, combinations: readonly Combination[], io: Io): readonly Float64Array[] {
-  let toldMs = performance.now();
   const all = combinations.length * runs;
   const numbers = combinations.map((combination, place) => {
     const own = new Float64Array(runs);
     for (let first = 0; first < runs; first += CHUNK) {
       own.set(play(combination, measure, first, Math.min(CHUNK, runs - first)), first);
-      if (performance.now() - toldMs < PROGRESS_MS) continue;
-      toldMs = performance.now();
       io.progress?.(fill(words.playing, { done: place * runs + first, all }));
     }
     return own;
   });
-  io.progress?.('');
   return numbers;
 }
 

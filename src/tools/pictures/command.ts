@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import { formatMs } from '../../base/time.ts';
-import { Exit, type Io, save } from '../../package/cli/io.ts';
+import { Exit, extendWithProgress, type Io, save } from '../../package/cli/io.ts';
 import { DEFAULT_UNTIL_US, fileIn, Misuse, readTime, type Verb } from '../../package/cli/verb.ts';
 import type { Theme } from '../../picture/figure/mark.ts';
 import { FIGURES, type FigureName, FORMATS, type FormatName, startOf } from '../../picture/figure/picture.ts';
@@ -54,7 +54,7 @@ async function pictureCommand(scenario: Scenario, args: PictureArguments, io: Io
   const isLesson = scenario.lesson !== undefined;
   const view = args.view ?? (isLesson ? 'cluster' : 'logs');
   const timeline = Timeline.of(toSpec(scenario));
-  timeline.extendTo({ atUs });
+  extendWithProgress(timeline, { atUs }, io);
   if (timeline.isFull) {
     io.err(`--at: the run has become too large at ${formatMs(timeline.endUs)} ms; expected an earlier time\n`);
     return Exit.badInput;

@@ -3,7 +3,7 @@ import { nearest } from '../../base/near.ts';
 import { BROKEN_RULE_NAMES, type BrokenRuleName, isRecovering } from '../../engine/broken-rules/broken-rules.ts';
 import { openRun } from '../../engine/cluster/cluster.ts';
 import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
-import { Exit, type Io, save, tell } from '../../package/cli/io.ts';
+import { Exit, type Io, save, showRunProgress, tell } from '../../package/cli/io.ts';
 import { fileIn, Misuse, readTime, type Verb } from '../../package/cli/verb.ts';
 import { parseClaim } from '../../run/query/compile.ts';
 import { type Goal, goalOf, judgeOf } from '../../run/query/goal.ts';
@@ -132,7 +132,7 @@ function readProperty(source: string): Goal {
 /** `search`: looks for a run that breaks a rule or a property, and tells how it goes. */
 async function searchCommand(scenario: Scenario, args: SearchArguments, io: Io): Promise<Exit> {
   const { goal, json, out } = args;
-  const task = taskOf(scenario, args);
+  const task = taskOf(scenario, args, io);
   if (task === null) {
     io.err(`${'source' in goal ? words.already[goal.kind] : ''}\n`);
     return Exit.unsafe;
@@ -142,40 +142,72 @@ async function searchCommand(scenario: Scenario, args: SearchArguments, io: Io):
     io.out(`${json ? JSON.stringify({ ...report({}, null), reason }, null, 2) : reason}\n`);
     return Exit.ok;
   }
-  const reports = await searchFor(task, args.seconds, io);
+  let firstText = null as string | null;
+  const reports = await searchFor(task, args.seconds, io, (first) => {
+    firstText = runText(printed(task, first, goal));
+    const text = `${firstText}\n${words.seekingHarm}\n`;
+    if (!json && out !== '-') io.out(text);
+    else if (io.progress !== undefined) io.err(text);
+  });
   const best = bestIn(reports);
   const found = best && printed(task, best, goal);
   if (found !== null && out !== null && !save(formatScenario(found.scenario), out, io)) return Exit.badInput;
-  const lines = found === null ? noneText(task, goal, reports) : [found.head, ...found.events, ...found.settings];
-  tell(json ? JSON.stringify(report(reports, found), null, 2) : lines.join('\n'), [out], io);
+  const text = found === null ? noneText(task, goal, reports).join('\n') : runText(found);
+  if (json) tell(JSON.stringify(report(reports, found), null, 2), [out], io);
+  else tell(text === firstText && out !== '-' ? words.noFurtherHarm : text, [out], io);
   return found === null ? Exit.ok : Exit.unsafe;
 }
 
+function runText({ head, events, settings }: PrintedRun): string {
+  return [head, ...events, ...settings].join('\n');
+}
+
 /** Null if there is nothing to look for, as what is to be found is there already. */
-function taskOf(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArguments): SearchTask | null {
+function taskOf(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArguments, io: Io): SearchTask | null {
   // Whoever says what to find, or from where on, means this run. Else the search may choose the settings that a rule needs.
   const mayChoose = atUs === null && (aim.kind === 'anyRule' || (aim.kind === 'rule' && !isHarmless(breaking)));
   if (breaking !== null && mayChoose) return { ...taskWithout(breaking, aim), seed };
   const scenario = breaking === null ? file : { ...file, broken: [...new Set([...(file.broken ?? []), breaking])] };
   const run = openRun(toSpec(scenario));
-  while (atUs !== null && run.advance(atUs));
+  while (atUs !== null && run.advance(atUs)) showRunProgress(io, run.step, run.nowUs, atUs);
   return judgeOf(aim).isReachedAt(run.world()) ? null : { aim, scenario, step: run.step, breaking: null, seed };
 }
 
-/** Searches until the time is up or nothing better is to be expected. */
-function searchFor(task: SearchTask, seconds: number, { beside, progress }: Io): Promise<Reports> {
+/**
+ * Searches until the time is up or nothing better is to be expected. If the search goes on from a violation to harm that
+ * a client can see, which takes much longer, `onFirstViolation` is called once before that.
+ */
+function searchFor(
+  task: SearchTask,
+  seconds: number,
+  { beside, progress }: Io,
+  onFirstViolation: (found: FoundScenario) => void,
+): Promise<Reports> {
   const startWay: StartWay = (way, hear) =>
     beside?.(search.name, way, (news) => hear(news as SearchReport)) ?? searchInSlices(way, SLICE_MS, hear);
+  let awaitsFirst = task.aim.kind === 'anyRule' && !isHarmless(task.breaking);
   return new Promise((resolve) => {
     const work = searchAllWays(task, startWay, (reports, isDone) => {
       const spentMs = spentMsOf(reports);
-      const isOver = isDone || spentMs >= seconds * 1000;
-      progress?.(isOver ? '' : words.searching(eventsIn(reports), Math.floor(spentMs / 1000)));
-      if (!isOver) return;
-      work.stop();
-      resolve(reports);
+      if (isDone || spentMs >= seconds * 1000) {
+        work.stop();
+        return resolve(reports);
+      }
+      const first = awaitsFirst ? shortestIn(reports) : undefined;
+      if (first !== undefined) {
+        awaitsFirst = false;
+        onFirstViolation(first);
+      }
+      progress?.(words.searching(eventsIn(reports), Math.floor(spentMs / 1000)));
     });
   });
+}
+
+/** The shortest run found so far. Undefined until both strategies have reported, which takes a fraction of a second. */
+function shortestIn(reports: Reports): FoundScenario | undefined {
+  const all = Object.values(reports);
+  if (all.length < 2) return undefined;
+  return all.flatMap(({ found }) => found ?? []).sort((a, b) => a.length - b.length)[0];
 }
 
 function eventsIn(reports: Reports): number {

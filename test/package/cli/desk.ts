@@ -15,6 +15,9 @@ class Desk implements Io {
   readonly err = (text: string): void => {
     this.errors += text;
   };
+  readonly progressLines: string[] = [];
+  progress?: (text: string) => void;
+
   read(path: string): Uint8Array {
     const text = this.files.get(path);
     if (text === undefined) throw Object.assign(new Error(path), { code: 'ENOENT' });
@@ -35,8 +38,13 @@ class Desk implements Io {
 }
 
 /** Carries out a command line, whose words stand between spaces or in a list. */
-export async function sim(line: string | readonly string[], files: Record<string, unknown> = {}) {
+export async function sim(
+  line: string | readonly string[],
+  files: Record<string, unknown> = {},
+  { isTerminal = false } = {},
+) {
   const desk = new Desk();
+  if (isTerminal) desk.progress = (text) => void desk.progressLines.push(text);
   for (const [path, value] of Object.entries(files)) {
     desk.files.set(
       path,

@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import { LogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
@@ -14,8 +15,8 @@ import { type Log, logsOf, recordingOf, reportOf, sentencesOf, utf8 } from './sa
 const LOGS = logsOf('hashicorp-cluster');
 
 /** A block that describes a file, and its content, filled up to whole blocks. */
-function packed(name: string, text: string, type = '0'): Uint8Array[] {
-  const content = utf8(text);
+function packed(name: string, data: string | Uint8Array, type = '0'): Uint8Array[] {
+  const content = typeof data === 'string' ? utf8(data) : data;
   const header = new Uint8Array(512);
   header.set(utf8(name));
   header.set(utf8(`${content.length.toString(8).padStart(11, '0')}\0`), 124);
@@ -36,6 +37,44 @@ const ARCHIVE = new Uint8Array(
     new Uint8Array(1024),
   ] as BlobPart[]).arrayBuffer(),
 );
+
+function readArchive(members: readonly Uint8Array[][], size = 1_000_000) {
+  const archive = Buffer.concat(members.flat());
+  const damaged: string[] = [];
+  const reader = new LogReader();
+  const file = reader.open('logs.tar', { onDamaged: (name) => damaged.push(name) });
+  for (let at = 0; at < archive.length; at += size) file.push(archive.subarray(at, at + size));
+  file.end();
+  return { report: investigate(reader.finish()), damaged };
+}
+
+it.each([7, 1_000_000])('gzipped members of an archive are unpacked, in parts of %i bytes', (size) => {
+  const { report, damaged } = readArchive(
+    LOGS.map((log) => packed(`${log.name}.1.gz`, gzipSync(textOf(log)))),
+    size,
+  );
+  expect(damaged).toEqual([]);
+  expect(sentencesOf(report)).toEqual(sentencesOf(reportOf(LOGS)));
+});
+
+it('a .tar.gz inside an archive is unpacked', () => {
+  const { report } = readArchive([packed('all.tar.gz', gzipSync(ARCHIVE))]);
+  expect(sentencesOf(report)).toEqual(sentencesOf(reportOf(LOGS)));
+});
+
+it('a truncated gzipped member is reported, and read as far as it goes', () => {
+  const members = LOGS.map((log, index) =>
+    packed(log.name, gzipSync(textOf(log)).subarray(0, index === 0 ? -100 : undefined)),
+  );
+  const { report, damaged } = readArchive(members);
+  expect(damaged).toEqual([LOGS[0]?.name]);
+  expect(report.files.map(({ telling }) => telling > 0)).toEqual([true, true, true]);
+});
+
+it('control characters in the name of a member are replaced', () => {
+  const { report } = readArchive([packed('a\x1b[2Jb\x9b\u202e.log', 'text\n')]);
+  expect(report.files.map(({ name }) => name)).toEqual(['a�[2Jb��.log']);
+});
 
 it.each([1, 511, 1000, 1_000_000])('the logs in an archive are read like files, in parts of %i bytes', (size) => {
   const reader = new LogReader();

@@ -22,6 +22,14 @@ test('without a rule it finds a run, and saves it as a scenario that breaks the 
   expect(played.exit).toBe(3);
 });
 
+test('prints the first violation before it searches on for harm that a client can see', async () => {
+  const { exit, output } = await sim('search cluster.json --break voteTwice --seconds 2', THREE_SERVERS);
+  const [first, rest] = output.split(findRun.seekingHarm);
+  expect(first).toMatch(/^Found a run of \d+ events\. Its last event breaks the safety rule “Terms and votes”/);
+  expect(rest).toMatch(/^\n(Found a run|No such run)/);
+  expect(exit).toBe(3);
+});
+
 test('finds a run that breaks a property, from a moment on', async () => {
   const property = 'always all(currentTerm < 3)';
   const line = ['search', 'cluster.json', '--at', '1s', '--property', property, '--json'];

@@ -1,3 +1,5 @@
+import { Gunzip } from 'fflate';
+
 /** A file that is being read, part by part, so that a large one needs no memory. */
 export interface OpenFile {
   push(bytes: Uint8Array): void;
@@ -12,12 +14,26 @@ const [SIZE_AT, SIZE_END, TYPE_AT] = [124, 136, 156];
 /** macOS puts beside each file another one about it, whose name begins so. */
 const ABOUT_ANOTHER = '._';
 
-/** Opens a file with `open`. If it turns out to be an archive made by tar, opens each file in it instead. */
-export function openUnpacked(name: string, open: (name: string) => OpenFile): OpenFile {
+/** Archives nested deeper than this are read as text, because a gzip file can contain itself. */
+const MAX_NESTING = 4;
+
+/**
+ * Opens a file with `open`. If it turns out to be a tar archive, opens each member instead. Members may be gzipped or
+ * archives themselves. `onDamaged` is called for a gzipped member that could be read only in part.
+ */
+export function openUnpacked(
+  name: string,
+  open: (name: string) => OpenFile,
+  onDamaged?: (name: string) => void,
+  depth = 0,
+): OpenFile {
+  if (depth > MAX_NESTING) return open(name);
+  const openNested = (inner: string): OpenFile => openUnpacked(inner, open, onDamaged, depth + 1);
   let first: Uint8Array = new Uint8Array(0);
   let file: OpenFile | null = null;
   const start = (): OpenFile => {
-    file = textAt(first, MAGIC_AT, MAGIC_AT + MAGIC.length) === MAGIC ? new Archive(open) : open(name);
+    if (first[0] === 0x1f && first[1] === 0x8b) file = gunzipInto(openNested(name), () => onDamaged?.(name));
+    else file = textAt(first, MAGIC_AT, MAGIC_AT + MAGIC.length) === MAGIC ? new Archive(openNested) : open(name);
     file.push(first);
     return file;
   };
@@ -28,6 +44,35 @@ export function openUnpacked(name: string, open: (name: string) => OpenFile): Op
       if (first.length >= BLOCK) start();
     },
     end: () => (file ?? start()).end(),
+  };
+}
+
+/** Deflate expands at most about a thousandfold, so this bounds the output of one call to some 16 MB. */
+const GUNZIP_CHUNK_BYTES = 16_384;
+
+/** Decompresses synchronously, which the platform's streams cannot. Keeps what was decoded before any damage. */
+function gunzipInto(target: OpenFile, onDamaged: () => void): OpenFile {
+  const output: Uint8Array[] = [];
+  const gunzip = new Gunzip((bytes) => output.push(bytes));
+  let isDamaged = false;
+  const decode = (bytes: Uint8Array, isLast: boolean): void => {
+    try {
+      if (!isDamaged) gunzip.push(bytes, isLast);
+    } catch {
+      isDamaged = true;
+      onDamaged();
+    }
+    for (const decoded of output.splice(0)) target.push(decoded);
+  };
+  return {
+    push: (bytes) => {
+      for (let from = 0; from < bytes.length; from += GUNZIP_CHUNK_BYTES)
+        decode(bytes.subarray(from, from + GUNZIP_CHUNK_BYTES), false);
+    },
+    end: () => {
+      decode(new Uint8Array(0), true);
+      target.end();
+    },
   };
 }
 
@@ -84,12 +129,16 @@ class Archive implements OpenFile {
   }
 }
 
+/** These could drive a terminal, or reorder the text around a file name. */
+const CONTROL_CHARACTERS = /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
+
 /** A path without its folders. Kubernetes only numbers its files, so there the pod and the container stay. */
 export function shortName(path: string): string {
   return path
     .split(/[\\/]/)
     .slice(/_[\w-]+.[\w-]+[\\/]\d+\.log[\w.-]*$/.test(path) ? -3 : -1)
-    .join('/');
+    .join('/')
+    .replace(CONTROL_CHARACTERS, '\ufffd');
 }
 
 /** Text ends with a zero. */

@@ -17,6 +17,14 @@ const ENDED =
   /^(\S+)\.service:? (?:main process exited|.{0,50}OOM killer|Failed with result 'oom)|^Stopping "?(?:HashiCorp )?([\w@-]+)|Killed process \d+ \((\S+)\)/i;
 const SERVICE = /^(etcd|consul|nomad|vault|rqlite|kafka)(?:d|\d|-server|-member|@.*)?$/;
 
+const LINES_PER_PROGRESS = 4096;
+
+/** Both get the name of a file, or of a member of an archive. */
+interface ReadListeners {
+  readonly onProgress?: (name: string, lines: number) => void;
+  readonly onDamaged?: (name: string) => void;
+}
+
 /** Reads the logs of a cluster: any number of files, one after the other, in any order. */
 export class LogReader {
   private readonly notes = new Notes();
@@ -32,11 +40,11 @@ export class LogReader {
   }
 
   /** `name` is the name of the file without its folder. It must be at its end before the next one is opened. */
-  open(name: string): OpenFile {
-    return openUnpacked(name, (inner) => this.openLog(inner));
+  open(name: string, { onProgress, onDamaged }: ReadListeners = {}): OpenFile {
+    return openUnpacked(name, (inner) => this.openLog(inner, onProgress), onDamaged);
   }
 
-  private openLog(name: string): OpenFile {
+  private openLog(name: string, onProgress: ReadListeners['onProgress']): OpenFile {
     const file = this.files.length;
     const label = POD.exec(name)?.[1] ?? name.replace(/(?:\.(?:log|txt|json|jsonl|gz|\d+))+$/, '');
     let lines = 0;
@@ -68,7 +76,7 @@ export class LogReader {
       if (isLast) this.notes.dropIfCut({ file, line }, text);
     });
     const reader = new LineReader((text) => {
-      lines++;
+      if (++lines % LINES_PER_PROGRESS === 0) onProgress?.(name, lines);
       const known = described?.read(text, lines) ?? null;
       if (known !== null) {
         format ??= 'described';

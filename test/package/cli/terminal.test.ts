@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest';
+import { createTerminal } from '../../../src/package/cli/terminal.ts';
+import { sim } from './desk.ts';
+
+function fakeTerminal(isTTY: boolean) {
+  const written: string[] = [];
+  const clock = { ms: 0 };
+  const stream = { isTTY, write: (text: string) => written.push(text) };
+  return { written, clock, ...createTerminal(stream, stream, () => clock.ms) };
+}
+
+describe('the terminal', () => {
+  it('shows progress after a second, throttled, and clears it before other output', () => {
+    const { written, clock, progress, out } = fakeTerminal(true);
+    for (const ms of [900, 1000, 1050, 1100]) {
+      clock.ms = ms;
+      progress?.(`at ${ms}`);
+    }
+    out('done\n');
+    expect(written).toEqual(['\r\x1b[Kat 1000', '\r\x1b[Kat 1100', '\r\x1b[K', 'done\n']);
+  });
+
+  it('gets no control characters from a file', () => {
+    const { written, out } = fakeTerminal(true);
+    out('a\x1b[2J\rb\tc\r\n');
+    expect(written).toEqual(['a�[2J�b\tc\r\n']);
+  });
+
+  it('leaves a pipe alone', () => {
+    const { written, progress, out } = fakeTerminal(false);
+    out('\x7f');
+    expect({ written, progress }).toEqual({ written: ['\x7f'], progress: undefined });
+  });
+});
+
+it.each([
+  ['run cluster.json --until 30s', /^Playing: \d+ of 30 s, 512 events/m],
+  ['run cluster.json --steps 600', /^Playing: \d+ s, 512 events/m],
+  ['why cluster.json --at 30s', /^Playing: \d+ of 30 s/m],
+  ['picture cluster.json --at 30s', /^Playing: \d+ of 30 s/m],
+  ['check cluster.json --seeds 1..2', /^Seed 2 of 1\.\.2, 0 failed$/m],
+  ['logs empty.log', /^Reading empty\.log: 8,192 lines$/m],
+])('%s reports its progress', async (line, expected) => {
+  const { desk } = await sim(line, { 'cluster.json': {}, 'empty.log': '\n'.repeat(10_000) }, { isTerminal: true });
+  expect(desk.progressLines.join('\n')).toMatch(expected);
+});
