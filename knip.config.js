@@ -5,6 +5,7 @@ export default {
     // Programs that other programs run: see scripts/more/commands.json.
     'scripts/{lib,more}/*.mjs',
     'test/**/{main,*-main}.ts',
+    'test/compat/*.setup.ts',
   ],
   project: ['src/**/*.{ts,tsx,css}', 'test/**/*.{ts,tsx}', 'scripts/**/*.mjs'],
   // What the package is built into names the frameworks of those who use it.

@@ -15,6 +15,8 @@ interface Browsers {
 const MAIN_WAYS = 'main.spec.ts';
 /** About full screens, frames of other hosts, files on a disk and installed apps: only a browser with a window has all that. */
 const IN_A_WINDOW = ['embed.spec.ts', 'offline.spec.ts', 'smoke.spec.ts', 'whole-lecture.spec.ts'];
+/** The current build against the released versions. */
+const COMPAT = 'compat/*.spec.ts';
 
 const chromium = (browser: Browsers['chromium'] | undefined) => ({
   ...devices['Desktop Chrome'],
@@ -74,9 +76,11 @@ export default defineConfig({
     // What is about motion asks for it. To draw it is a third of the work of a step.
     {
       name: 'rest',
-      testIgnore: [MAIN_WAYS, ...IN_A_WINDOW],
+      testIgnore: [MAIN_WAYS, ...IN_A_WINDOW, COMPAT],
       use: { ...chromium(browsers?.headless ?? browsers?.chromium), contextOptions: { reducedMotion: 'reduce' } },
     },
+    { name: 'releases', testMatch: 'compat/build.setup.ts' },
+    { name: 'compat', testMatch: COMPAT, dependencies: ['releases'], use: chromium(browsers?.chromium) },
     // Without a Firefox the project has no tests, so that it can always be named.
     { name: 'firefox', testMatch: firefox ? [MAIN_WAYS, 'picture-texts.spec.ts'] : [], use: firefox ?? {} },
   ],

@@ -1,6 +1,5 @@
-// npm runs this when the package is packed, and when somebody installs it from git. `npm ci` in a copy of the project needs
-// no build, and `npm install` there only the first time. The script is not called `prepare` in package.json, because npm
-// then warns everybody who installs the finished package.
+// Builds the page and the package. Package managers run this when they pack the project or install it from git; Yarn 1
+// runs no other script than `prepare` then. In a checkout, `npm ci` needs no build, and `npm install` only the first time.
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 

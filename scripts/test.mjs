@@ -55,9 +55,14 @@ const rest = [
   vitest('whole', 'run'),
   { name: 'headless', cores: 0, needs: ['browsers'], commands: [node('scripts/lib/ensure-browsers.mjs')] },
   playwright('page', '--project=window', '--project=rest', '--project=firefox'),
+  playwright('compat', '--project=compat'),
   // Whether each tool can be taken out.
   { name: 'tools', commands: [node('scripts/more/without-tool.mjs')] },
-  { name: 'package', needs: ['build', 'browsers'], commands: [node('scripts/more/installed-package.mjs')] },
+  {
+    name: 'package',
+    needs: ['build', 'browsers', 'compat'],
+    commands: [node('scripts/more/installed-package.mjs', '--git')],
+  },
   {
     name: 'engines',
     needs: ['browsers'],

@@ -1,11 +1,11 @@
 // npm run more -- installed-package: packs the project, installs it in an empty folder, and uses it there as somebody
-// who has nothing else: the command line, the engine, and the element in a plain page and in an app of React.
+// who has nothing else, with npm, pnpm and Yarn 1: the command line, the engine, and the element in a plain page and in an app of React.
 //
 //   --apps all, --apps vue,next   builds these apps instead of that one
-//   --git                         installs from git as well, which builds all of the package once more
+//   --git                         installs from git as well, which builds the last commit once for each package manager
 import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
@@ -27,7 +27,9 @@ if (!apps.every((name) => name in APPS)) {
 
 /** A limit, not a measure: a server for development compiles its app when it is first asked for it. */
 const expect = quickly.configure({ timeout: 180_000 });
-const env = { ...process.env, NEXT_TELEMETRY_DISABLED: '1', npm_config_loglevel: 'warn' };
+// Yarn 1 would otherwise ask a registry of its own.
+const YARN_REGISTRY = execFileSync('npm', ['config', 'get', 'registry'], { encoding: 'utf8' }).trim();
+const env = { ...process.env, YARN_REGISTRY, NEXT_TELEMETRY_DISABLED: '1', npm_config_loglevel: 'warn' };
 const scratch = mkdtempSync(join(tmpdir(), 'raftlight-'));
 const browser = await startChromium();
 const tally = { passed: 0, failed: 0 };
@@ -102,7 +104,26 @@ async function running(cwd, command, work) {
 
 const leaderIn = (page) => page.frameLocator('raft-light iframe').getByRole('button', { name: /^S\d, leader/ });
 
-async function tryFrom(name, ...source) {
+const npx = (folder, ...args) => run(folder, 'npx', '--yes', ...args);
+
+/** How each package manager installs the package from a tarball or a git URL, as docs/package.md describes it. */
+const INSTALLERS = {
+  npm: (folder, source) => install(folder, '--allow-git=root', source),
+  pnpm: (folder, source) => {
+    const args = ['--yes', 'pnpm@10.34.10', 'add', source];
+    const { status, stdout, stderr } = spawnSync('npx', args, { cwd: folder, env, encoding: 'utf8' });
+    if (status === 0) return;
+    const [, name] =
+      /^\s+(?:- )?"?(raftlight[^"\s]*?)"?(?:: true)?$/m.exec(stdout + stderr) ?? assert.fail(stdout + stderr);
+    write(folder, { 'pnpm-workspace.yaml': `allowBuilds:\n  "${name}": true\n` });
+    run(folder, 'npx', ...args);
+  },
+  // Yarn caches a tarball by its path and version, so each run gets a cache of its own.
+  'Yarn 1': (folder, source) =>
+    npx(folder, 'yarn@1.22.22', 'add', source, '--cache-folder', join(scratch, 'yarn-cache')),
+};
+
+async function tryFrom(name, installInto) {
   const folder = mkdtempSync(join(scratch, 'plain-'));
   write(folder, {
     'package.json': '{ "type": "module" }',
@@ -111,9 +132,10 @@ async function tryFrom(name, ...source) {
     'index.html': example('index.html'),
     'module.html': '<!doctype html><script type="module" src="node_modules/raftlight/lib/element.js"></script><body>',
   });
-  await check(`${name}: is installed without a warning, brings nothing else, and has what its README links to`, () => {
-    assert.doesNotMatch(install(folder, ...source), /npm warn (?!.*env config)/i);
-    assert.match(run(folder, 'npm', 'ls', '--all', '--parseable'), /^[^\n]*\n[^\n]*raftlight\s*$/m);
+  await check(`${name}: is installed, brings nothing else, and has what its README links to`, () => {
+    installInto(folder);
+    const packages = readdirSync(join(folder, 'node_modules')).filter((entry) => !entry.startsWith('.'));
+    assert.deepEqual(packages, ['raftlight']);
     const own = join(folder, 'node_modules', 'raftlight');
     const links = [...readFileSync(join(own, 'README.md'), 'utf8').matchAll(/\]\((?!https:)([^)#]+)/g)];
     assert.deepEqual(
@@ -241,8 +263,11 @@ try {
   const [packed] = /\S+\.tgz$/m.exec(
     run('.', 'npm', 'pack', '--ignore-scripts', '--silent', '--pack-destination', scratch),
   );
-  await tryFrom('from a file', join(scratch, packed));
-  if (asked.git) await tryFrom('from git', '--allow-git=root', `git+${pathToFileURL(resolve('.'))}`);
+  const sources = { 'a file': join(scratch, packed), ...(asked.git && { git: `git+${pathToFileURL(resolve('.'))}` }) };
+  for (const [manager, installer] of Object.entries(INSTALLERS)) {
+    for (const [kind, source] of Object.entries(sources))
+      await tryFrom(`${manager} from ${kind}`, (folder) => installer(folder, source));
+  }
   for (const name of apps) await tryApp(name, join(scratch, packed));
 } finally {
   await browser.close();

@@ -1,0 +1,40 @@
+import { expect, test } from '@playwright/test';
+import { serve } from '../browser/serve.ts';
+import { CURRENT } from './releases.ts';
+
+const FAILURES = {
+  'a missing file': 'scenario="missing.json"',
+  'an invalid scenario': `scenario='{ "raftlight": 1, "servers": 30 }'`,
+  'an unknown scene': 'scene="no-such-scene"',
+};
+const CALLS = {
+  'in a problem listener': "cluster.addEventListener('problem', recover, { once: true })",
+  'before the failure is known': 'recover()',
+};
+
+for (const [failure, attribute] of Object.entries(FAILURES)) {
+  for (const [moment, call] of Object.entries(CALLS)) {
+    test(`after ${failure}, open() works ${moment}`, async ({ page }) => {
+      const host = await serve(CURRENT, {
+        'index.html': `<!doctype html>
+          <script type="module" src="lib/element.js"></script>
+          <raft-light ${attribute} style="height: 480px"></raft-light>
+          <script type="module">
+            const cluster = document.querySelector('raft-light');
+            function recover() {
+              cluster.open({ raftlight: 1, servers: 2 });
+              cluster.act({ do: 'crash', server: 'S2' });
+            }
+            ${call};
+          </script>`,
+      });
+      await page.goto(host.url);
+      const frame = page.frameLocator('raft-light iframe');
+      await expect(frame.getByRole('button', { name: /^S2, .*crashed/ })).toBeVisible();
+      await expect(frame.locator('[data-server]')).toHaveCount(2);
+      await expect(page.locator('raft-light iframe')).toHaveCSS('opacity', '1');
+      await expect(page.getByRole('alert')).toHaveCount(0);
+      host.close();
+    });
+  }
+}

@@ -1,0 +1,50 @@
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+
+/** The commits that count as released, oldest first. Add each new release here. */
+export const RELEASES = ['5a562a50', '939acb1f'];
+
+/** The folder of the current build: it has `lib` and `dist`, like that of a release. */
+export const CURRENT = resolve('.');
+
+export const releaseFolder = (release: string): string => resolve('.cache/releases', release);
+
+/** Builds a release from the git history with its own dependencies, unless that has been done before. */
+export function buildRelease(release: string): void {
+  const cwd = releaseFolder(release);
+  if (existsSync(join(cwd, 'lib/element.d.ts'))) return;
+  if (spawnSync('git', ['cat-file', '-e', release]).status !== 0)
+    throw new Error(`The commit ${release} is not in this clone. Run "git fetch --unshallow" first.`);
+  mkdirSync(cwd, { recursive: true });
+  execFileSync('tar', ['-x'], { cwd, input: execFileSync('git', ['archive', release], { maxBuffer: 1e9 }) });
+  execFileSync('npm', ['ci', '--ignore-scripts', '--prefer-offline'], { cwd });
+  execFileSync(process.execPath, ['scripts/prepare.mjs'], { cwd, env: { ...process.env, npm_command: 'pack' } });
+  rmSync(join(cwd, 'node_modules'), { recursive: true });
+}
+
+/** The fenced code blocks of a release's README and manual. `file` is the name that follows the language. */
+export function manualBlocks(release: string) {
+  const folder = releaseFolder(release);
+  const pages = readdirSync(join(folder, 'docs')).filter((name) => name.endsWith('.md'));
+  return ['README.md', ...pages.map((name) => `docs/${name}`)].flatMap((page) =>
+    [...readFileSync(join(folder, page), 'utf8').matchAll(/^```(\w*) ?(\S*)\n([\s\S]*?)^```/gm)].map(
+      ([, language = '', file = '', text = '']) => ({ page, language, file, text }),
+    ),
+  );
+}
+
+/** Starts a version's `raftlight` as a server, and resolves with the first address that it prints. */
+export async function startServer(folder: string, args: readonly string[]) {
+  const child = spawn(process.execPath, [join(folder, 'lib/raftlight.js'), ...args, '--no-open']);
+  const exited = once(child, 'exit');
+  const [printed] = (await Promise.race([once(child.stdout, 'data'), once(child.stderr, 'data')])) as [Buffer];
+  const [url] = /http:\/\/127\.0\.0\.1:\d+\/\w*/.exec(printed.toString()) ?? [];
+  if (url === undefined) throw new Error(`The server has not started: ${printed.toString()}`);
+  const stop = async (): Promise<void> => {
+    child.kill();
+    await exited;
+  };
+  return { url, port: new URL(url).port, stop };
+}

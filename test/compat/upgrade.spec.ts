@@ -1,0 +1,68 @@
+import { expect, type Page, test } from '@playwright/test';
+import { en } from '../../src/texts/en/index.ts';
+import { expectControlled } from '../browser/serve.ts';
+import { CURRENT, RELEASES, releaseFolder, startServer } from './releases.ts';
+
+test.use({ serviceWorkers: 'allow', viewport: { width: 1366, height: 768 } });
+
+/** As both releases wrote them. */
+const STORED = {
+  'raftlight.answers': '{"first-election":{"1":true}}',
+  'raftlight.playlist': 'split-vote,lease',
+  'raftlight.preferences': '{"theme":"dark","language":null,"singleKeys":true}',
+};
+
+const entryScript = (page: Page) => page.locator('script[type="module"]').getAttribute('src');
+
+async function currentEntryScript(url: string): Promise<string | undefined> {
+  return /type="module"[^>]* src="([^"]+)"/.exec(await (await fetch(new URL('./', url))).text())?.[1];
+}
+
+const COMMANDS = {
+  raftlight: (port: string) => ['--port', port],
+  'raftlight class': (port: string) => ['class', '--host', '127.0.0.1', '--port', '0', '--page-port', port],
+};
+
+for (const release of RELEASES) {
+  for (const [name, args] of Object.entries(COMMANDS)) {
+    test(`after a visit to ${release}, ${name} opens the installed page`, async ({ context, page: lecture }) => {
+      const old = await startServer(releaseFolder(release), ['--port', '0']);
+      await lecture.goto(`${old.url}#/scene/first-election`);
+      await expectControlled(lecture);
+      await lecture.evaluate((stored) => {
+        for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, value);
+        document.body.dataset['untouched'] = '';
+      }, STORED);
+      await old.stop();
+
+      const current = await startServer(CURRENT, args(old.port));
+      const page = await context.newPage();
+      await page.goto(current.url);
+      await page.waitForFunction(() => 'raftlight' in window);
+      expect(await entryScript(page)).toBe(await currentEntryScript(current.url));
+      if (name === 'raftlight class') await expect(page.locator('.class-invitation')).toBeVisible();
+
+      await test.step('progress, playlist and preferences are intact', async () => {
+        await page.goto(`${old.url}#/learn`);
+        await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+        const lists = page.getByRole('region', { name: en.playlists.heading });
+        await expect(lists.locator('details[open] li')).toHaveCount(2);
+        expect(await page.evaluate(() => Object.fromEntries(Object.entries(localStorage)))).toMatchObject(STORED);
+      });
+
+      await test.step('the old tab is not reloaded, and still gets files of its own version', async () => {
+        await expectControlled(page);
+        await lecture.evaluate(() => location.assign('#/scene/lease'));
+        await expect(lecture.locator('.topbar-title')).toContainText(/lease/i);
+        await expect(lecture.locator('[data-untouched]')).toHaveCount(1);
+      });
+
+      await test.step('without the server, the installed page comes from the cache', async () => {
+        const script = await entryScript(page);
+        await current.stop();
+        await page.reload();
+        expect(await entryScript(page)).toBe(script);
+      });
+    });
+  }
+}
