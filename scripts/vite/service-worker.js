@@ -12,6 +12,8 @@ const IS_LOCAL = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
 
 addEventListener('install', (event) => event.waitUntil(fill().then(() => IS_LOCAL && skipWaiting())));
 addEventListener('activate', (event) => event.waitUntil(takeOver()));
+// Sent by a tab that needs the new version to open a link (src/page/start/offline.ts).
+addEventListener('message', (event) => event.data === 'skipWaiting' && event.waitUntil(skipWaiting()));
 addEventListener('fetch', (event) => {
   const { request } = event;
   const url = fileOf(request);

@@ -1,15 +1,27 @@
+/** The update normally takes a second or two. If it never ends, the page opens anyway. */
+const UPDATE_TIMEOUT_MS = 20_000;
+
 /**
  * The HTML served at `/open`, which redirects to the page with the link `hash`, or with its own fragment if it has one.
  *
- * It exists for two reasons. A link can be too long for the command line that starts a browser. And a service worker of an
- * earlier version would answer `/` from its cache, so it is unregistered first. That leaves storage and open tabs untouched.
+ * It exists for two reasons. A link can be too long for the command line that starts a browser. And an earlier version's
+ * service worker, or the HTTP cache, would answer `/` with the earlier page, so both are updated first.
  */
 export function launchPage(hash: string): string {
   return `<!doctype html>
 <title>Raftlight</title>
 <script>
-  Promise.resolve(navigator.serviceWorker && navigator.serviceWorker.getRegistration())
-    .then((found) => found && found.scope === new URL('./', location.href).href && found.unregister())
+  async function updateCaches() {
+    const registration = navigator.serviceWorker && (await navigator.serviceWorker.getRegistration());
+    if (registration) await registration.update();
+    const worker = registration && (registration.installing || registration.waiting);
+    while (worker && worker.state !== 'activated' && worker.state !== 'redundant') {
+      if (worker.state === 'installed') worker.postMessage('skipWaiting');
+      await new Promise((resolve) => (worker.onstatechange = resolve));
+    }
+    for (const url of ['./', 'early.js']) await (await fetch(url, { cache: 'reload' })).blob();
+  }
+  Promise.race([updateCaches(), new Promise((resolve) => setTimeout(resolve, ${UPDATE_TIMEOUT_MS}))])
     .finally(() => location.replace('./' + (location.hash || ${JSON.stringify(hash)})));
 </script>
 `;

@@ -17,22 +17,34 @@ export function keepOffline(): void {
 const UPDATE_CHECK_TIMEOUT_MS = 5000;
 
 /**
- * Reloads this tab from the network if it came from the offline cache and the host has a newer version. Other tabs keep
- * running their version. Returns whether the reload has started.
+ * Reloads this tab if it came from the offline cache and the host has a newer version. Other tabs keep running their
+ * version. Returns whether the reload has started.
  */
 export async function reloadIfOutdated(): Promise<boolean> {
   try {
-    // A page without a controller came from the network. That includes the reloaded one, so this cannot loop.
+    // A page without a controller came from the network.
     if (navigator.serviceWorker.controller === null) return false;
     const registration = await navigator.serviceWorker.ready;
-    const timeout = new Promise<null>((resolve) => setTimeout(() => resolve(null), UPDATE_CHECK_TIMEOUT_MS));
-    const hasAnswered = (await awaited(Promise.race([registration.update(), timeout]))) !== null;
-    if (!hasAnswered || (registration.installing ?? registration.waiting) === null) return false;
-    await awaited(registration.unregister());
+    const timeout = new Promise((resolve) => setTimeout(resolve, UPDATE_CHECK_TIMEOUT_MS));
+    await awaited(Promise.race([registration.update(), timeout]));
+    const worker = registration.installing ?? registration.waiting;
+    if (worker === null || !(await awaited(activate(worker)))) return false;
     location.reload();
     return true;
   } catch {
     // Offline, or without service workers.
     return false;
   }
+}
+
+/** Makes a new worker take over as soon as it has cached its version. False if that fails. */
+function activate(worker: ServiceWorker): Promise<boolean> {
+  return new Promise((resolve) => {
+    const proceed = (): void => {
+      if (worker.state === 'installed') worker.postMessage('skipWaiting');
+      else if (worker.state === 'activated' || worker.state === 'redundant') resolve(worker.state === 'activated');
+    };
+    worker.addEventListener('statechange', proceed);
+    proceed();
+  });
 }

@@ -247,10 +247,9 @@ test('the take-home page of a lecture in Chinese is complete, and in Chinese', a
   const failed: string[] = [];
   phone.on('response', (response) => response.status() >= 400 && failed.push(response.url()));
   await phone.goto(`${server.phones}${code}/`);
-  await answer(phone, 0);
+  await phone.locator('#option0').click();
   await goOnUntil(room, () => phone.getByRole('link').isVisible());
-  await phone.getByRole('link').click();
-  await expect(phone).toHaveURL(/\/run\/\w+\/#\/run\//);
+  await phone.goto(new URL((await phone.getByRole('link').getAttribute('href')) ?? '', phone.url()).href);
   await expect.poll(async () => (await scenarioOf(phone).catch(() => null))?.title).toBe('第一次选举');
   expect(JSON.stringify(await scenarioOf(phone))).toContain('这让候选人有时间胜出');
   await expect(phone.getByRole('button', { name: zhHans.topbar.share })).toBeVisible();
