@@ -248,7 +248,8 @@ test('the take-home page of a lecture in Chinese is complete, and in Chinese', a
   phone.on('response', (response) => response.status() >= 400 && failed.push(response.url()));
   await phone.goto(`${server.phones}${code}/`);
   await phone.locator('#option0').click();
-  await goOnUntil(room, () => phone.getByRole('link').isVisible());
+  await expect(room.locator('.class-head')).toContainText(zhHans.theClass.answers(1));
+  await goOnUntil(room, isRevealed(room));
   await phone.goto(new URL((await phone.getByRole('link').getAttribute('href')) ?? '', phone.url()).href);
   await expect.poll(async () => (await scenarioOf(phone).catch(() => null))?.title).toBe('第一次选举');
   expect(JSON.stringify(await scenarioOf(phone))).toContain('这让候选人有时间胜出');
