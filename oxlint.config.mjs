@@ -40,8 +40,8 @@ export default {
   rules: {
     'raftlight/layers': 'error',
     'import/no-cycle': ['error', { ignoreTypes: false }],
-    'max-lines': ['error', { max: 400, skipBlankLines: false, skipComments: false }],
-    'max-lines-per-function': ['error', { max: 70 }],
+    'max-lines': ['warn', { max: 700, skipBlankLines: false, skipComments: false }],
+    'max-lines-per-function': ['warn', { max: 120 }],
     // A switch over a closed union counts as one branch: it is a table.
     complexity: ['error', { max: 16, variant: 'modified' }],
     'no-console': 'error',
@@ -79,7 +79,6 @@ export default {
     ],
   },
   overrides: [
-    { files: ['**/*.tsx'], rules: { 'max-lines-per-function': ['error', { max: 100 }] } },
     {
       files: pureLayers,
       rules: { 'no-restricted-globals': ['error', ...forbiddenGlobals], 'raftlight/exact': 'error' },

@@ -82,12 +82,18 @@ const pure = [
 
 const pureLayers = ['base', 'raft', 'engine/simulation', 'engine/cluster', 'run/timeline', 'tools/experiment/model'];
 
+const tooLong = {
+  'src/raft/long-file.ts': `export const x = [\n${'1,\n'.repeat(700)}];\n`,
+  'src/raft/long-function.ts': `export function f() {\n  return [\n${'1,\n'.repeat(120)}];\n}\n`,
+};
+
 interface Report {
-  readonly diagnostics: readonly { readonly filename: string; readonly message: string }[];
+  readonly diagnostics: readonly { readonly filename: string; readonly message: string; readonly severity: string }[];
 }
 
 const root = mkdtempSync(join(tmpdir(), 'planted-'));
 const complaints = new Map<string, string>(); // by file
+const severities = new Map<string, string>();
 
 /** All that is planted is looked at in one run, by the rules of the project. */
 beforeAll(() => {
@@ -107,12 +113,16 @@ beforeAll(() => {
     write(`src/raft/pure${nth}.ts`, code);
   });
   for (const layer of [...pureLayers, 'page']) write(`src/${layer}/chance.ts`, 'export const x = Date.now();');
+  for (const [file, code] of Object.entries(tooLong)) write(file, code);
 
   for (const file of ['oxlint.config.mjs', 'scripts/lint-rules.mjs']) cpSync(file, join(root, file));
   const args = [resolveOxlint(), '-c', 'oxlint.config.mjs', '-f', 'json'];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   if (!stdout.startsWith('{')) throw new Error(stdout + stderr);
-  for (const { filename, message } of (JSON.parse(stdout) as Report).diagnostics) complaints.set(filename, message);
+  for (const { filename, message, severity } of (JSON.parse(stdout) as Report).diagnostics) {
+    complaints.set(filename, message);
+    severities.set(filename, severity);
+  }
 });
 
 afterAll(() => {
@@ -145,4 +155,8 @@ it.each(pure.map((code, nth) => [code, nth] as const))('a pure layer may say: %s
 
 it('the page may read the clock', () => {
   expect(complaints.get('src/page/chance.ts')).toBeUndefined();
+});
+
+it.each(Object.keys(tooLong))('%s gets a warning, not an error', (file) => {
+  expect(severities.get(file)).toBe('warning');
 });
