@@ -1,4 +1,4 @@
-import { openRun } from '../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../src/engine/cluster/cluster.ts';
 import type { ClusterSpec, TraceEvent } from '../src/engine/cluster/types.ts';
 import { runSwarm } from '../src/engine/safety/swarm/swarm.ts';
 import { toSpec } from '../src/run/scenario/spec.ts';
@@ -43,7 +43,7 @@ const EMPTIED = toSpec({
 const SEEDS = [41, 59, 65, 67, 80, 128, 131, 136, 143, 187];
 
 function stepsOf(spec: ClusterSpec, count: number): readonly TraceEvent[][] {
-  const run = openRun(spec, null, true);
+  const run = openClusterRun(spec, null, true);
   const steps = [[...run.events]];
   while (run.step < count && run.advance()) steps.push([...run.events]);
   return steps;

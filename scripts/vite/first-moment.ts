@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite';
-import { leaderIn } from '../../src/engine/cluster/leader.ts';
+import { findCurrentLeader } from '../../src/engine/cluster/leader.ts';
 import type { World } from '../../src/engine/cluster/types.ts';
 import { FIRST_MOMENT_US, firstMoment } from '../../src/page/state/first-moment.ts';
 import { shell as english } from '../../src/texts/en/first.ts';
@@ -31,7 +31,7 @@ if (matchMedia('(prefers-color-scheme: dark)').matches) document.documentElement
 /** Writes the first sentence into index.html, where it shows before any of the program has come. */
 export function firstSentence(): Plugin {
   const { world } = JSON.parse(firstMoment) as { readonly world: World };
-  const leader = `S${leaderIn(world)?.host.address}`;
+  const leader = `S${findCurrentLeader(world)?.host.address}`;
   const sentences = Object.entries({ en: english, 'zh-Hans': chinese }).map(
     ([language, { hint }]) => `<p class="first-hint" lang="${language}">${hint(leader)}</p>`,
   );

@@ -1,5 +1,5 @@
 /** A copy of the array with another value at `index`. Some engines that we support lack Array.prototype.with. */
-export function withAt<T>(array: readonly T[], index: number, value: T): T[] {
+export function replacedAt<T>(array: readonly T[], index: number, value: T): T[] {
   const copy = array.slice();
   copy[index] = value;
   return copy;
@@ -14,7 +14,7 @@ export function appended<T>(array: readonly T[], value: T): readonly T[] {
 }
 
 /** The first place from `low` on, below `high`, that is not before what is looked for; `high` if all are. */
-export function firstPlace(low: number, high: number, isBefore: (place: number) => boolean): number {
+export function lowerBound(low: number, high: number, isBefore: (index: number) => boolean): number {
   let [first, end] = [low, high];
   while (first < end) {
     const middle = (first + end) >> 1;

@@ -23,41 +23,41 @@ export class LazyList {
  * JSON without white space, with sorted keys and without `undefined` members. Equal values always give the same text, in
  * whatever order their members were written.
  */
-export function canonical(value: LazyJson): string {
+export function canonicalJson(value: LazyJson): string {
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
-  if (value instanceof LazyList) return canonical(value.toJSON());
-  if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
-  return `{${membersOf(value as LazyRecord)
-    .map(([key, member]) => `${JSON.stringify(key)}:${canonical(member)}`)
+  if (value instanceof LazyList) return canonicalJson(value.toJSON());
+  if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
+  return `{${sortedEntries(value as LazyRecord)
+    .map(([key, member]) => `${JSON.stringify(key)}:${canonicalJson(member)}`)
     .join(',')}}`;
 }
 
-function membersOf(record: LazyRecord): [string, LazyJson][] {
+function sortedEntries(record: LazyRecord): [string, LazyJson][] {
   const keys = Object.keys(record).filter((key) => record[key] !== undefined);
   return keys.sort().map((key) => [key, record[key] ?? null]);
 }
 
 /** So many items of a list are one part. */
-const ITEMS = 200;
+const ITEMS_PER_CHUNK = 200;
 
 /** The same text part by part, none of which takes long. */
-export function* canonicalParts(value: LazyJson): Generator<string> {
+export function* canonicalJsonChunks(value: LazyJson): Generator<string> {
   if (value instanceof LazyList) {
-    for (let first = 0; first < value.length; first += ITEMS) {
-      const items = new LazyList(Math.min(ITEMS, value.length - first), (index) => value.at(first + index));
-      yield (first === 0 ? '[' : ',') + canonical(items).slice(1, -1);
+    for (let first = 0; first < value.length; first += ITEMS_PER_CHUNK) {
+      const items = new LazyList(Math.min(ITEMS_PER_CHUNK, value.length - first), (index) => value.at(first + index));
+      yield (first === 0 ? '[' : ',') + canonicalJson(items).slice(1, -1);
     }
     yield value.length === 0 ? '[]' : ']';
-  } else if (value === null || typeof value !== 'object') yield canonical(value);
-  else if (Array.isArray(value) && value.length > ITEMS)
-    yield* canonicalParts(new LazyList(value.length, (index) => value[index] as LazyJson));
+  } else if (value === null || typeof value !== 'object') yield canonicalJson(value);
+  else if (Array.isArray(value) && value.length > ITEMS_PER_CHUNK)
+    yield* canonicalJsonChunks(new LazyList(value.length, (index) => value[index] as LazyJson));
   else {
     const isList = Array.isArray(value);
-    const members = isList ? [...(value as LazyJson[]).entries()] : membersOf(value as LazyRecord);
+    const members = isList ? [...(value as LazyJson[]).entries()] : sortedEntries(value as LazyRecord);
     yield isList ? '[' : '{';
-    for (const [nth, [key, member]] of members.entries()) {
-      yield (nth === 0 ? '' : ',') + (isList ? '' : `${JSON.stringify(key)}:`);
-      yield* canonicalParts(member);
+    for (const [position, [key, member]] of members.entries()) {
+      yield (position === 0 ? '' : ',') + (isList ? '' : `${JSON.stringify(key)}:`);
+      yield* canonicalJsonChunks(member);
     }
     yield isList ? ']' : '}';
   }

@@ -102,12 +102,12 @@ export class List<T> {
    * The last place from `first` on whose item fits, or -1. `mayFit` can rule out a whole leaf. It is only asked about leaves
    * that never change, so it may remember what it has found out.
    */
-  findLastIndex(first: number, fits: (item: T) => boolean, mayFit: (leaf: readonly T[]) => boolean): number {
+  findLastIndex(first: number, matches: (item: T) => boolean, mayMatch: (leaf: readonly T[]) => boolean): number {
     const start = this.tailStart();
     for (let index = this.length - 1; index >= Math.max(0, first); index--) {
       const leaf = index >= start ? this.tail : getLeaf<T>(this.root, this.shift, index);
-      if (index < start && (index & MASK) === MASK && !mayFit(leaf)) index -= MASK;
-      else if (fits(leaf[index & MASK] as T)) return index;
+      if (index < start && (index & MASK) === MASK && !mayMatch(leaf)) index -= MASK;
+      else if (matches(leaf[index & MASK] as T)) return index;
     }
     return -1;
   }

@@ -1,6 +1,6 @@
 import { msToUs, usToMs } from '../base/time.ts';
 import { stateHash } from '../engine/cluster/encode.ts';
-import { nameOf } from '../engine/cluster/names.ts';
+import { formatAddress } from '../engine/cluster/names.ts';
 import { INVARIANTS } from '../engine/safety/invariants.ts';
 import { placedActionFromJson, placedActionToJson } from '../run/scenario/action-json.ts';
 import { parseScenario } from '../run/scenario/parse.ts';
@@ -21,7 +21,14 @@ export function playedRun(scenario: Scenario, timeline: Timeline = Timeline.of(t
     },
     get violations() {
       return timeline.violations.map(({ invariant: rule, step, atUs, servers, values }) => {
-        return { rule, title: INVARIANTS[rule].title, step, ms: usToMs(atUs), servers: servers.map(nameOf), values };
+        return {
+          rule,
+          title: INVARIANTS[rule].title,
+          step,
+          ms: usToMs(atUs),
+          servers: servers.map(formatAddress),
+          values,
+        };
       });
     },
     get scenario() {

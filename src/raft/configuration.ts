@@ -59,7 +59,7 @@ export function majority(configuration: Configuration): number {
 }
 
 /** How many of the voters are among `servers`, which has no duplicates. */
-export function countIn(voters: readonly ServerId[], servers: readonly ServerId[]): number {
+export function countVotersAmong(voters: readonly ServerId[], servers: readonly ServerId[]): number {
   let count = 0;
   for (const id of servers) if (voters.includes(id)) count++;
   return count;
@@ -70,8 +70,8 @@ export function countIn(voters: readonly ServerId[], servers: readonly ServerId[
  * majority of the old voters is needed, too.
  */
 export function isQuorum({ voters, old }: Configuration, servers: readonly ServerId[]): boolean {
-  if (countIn(voters, servers) < majorityOf(voters.length)) return false;
-  return old === null || countIn(old, servers) >= majorityOf(old.length);
+  if (countVotersAmong(voters, servers) < majorityOf(voters.length)) return false;
+  return old === null || countVotersAmong(old, servers) >= majorityOf(old.length);
 }
 
 /** The largest index that `needed` of the `counted` servers hold. `heldBy` says how much a server holds. */
@@ -108,7 +108,10 @@ export type ConfigurationChange =
 export type ChangeStatus = 'OK' | 'NOT_LEADER' | 'TIMEOUT' | 'RETRY' | 'REFUSED' | 'UNKNOWN';
 
 /** The configuration that an order asks for. Null if it changes nothing or leaves no voter. */
-export function targetOf(configuration: Configuration, change: ConfigurationChange): Configuration | null {
+export function getTargetConfiguration(
+  configuration: Configuration,
+  change: ConfigurationChange,
+): Configuration | null {
   const target = changed(configuration, change);
   return target.voters.length === 0 || sameConfiguration(target, configuration) ? null : target;
 }

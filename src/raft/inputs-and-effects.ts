@@ -1,4 +1,4 @@
-import type { Variants } from '../base/variants.ts';
+import type { TaggedUnion } from '../base/variants.ts';
 import type { Command, DirectRead, Order, RequestTag } from './command.ts';
 import type { ServerId } from './configuration.ts';
 import type { SnapshotData } from './extensions/state.ts';
@@ -7,7 +7,7 @@ import type { Message } from './messages.ts';
 import type { Note } from './notes.ts';
 
 /** What a server can be told. `localUs` is what its own clock says, which may run too fast or too slow. */
-export type Input = Variants<'type', Inputs> & { readonly localUs: number };
+export type Input = TaggedUnion<'type', Inputs> & { readonly localUs: number };
 
 interface Inputs {
   MessageReceived: { from: ServerId; message: Message };
@@ -40,14 +40,14 @@ interface Inputs {
 export type WriteCompleted = Extract<Input, { readonly type: 'WriteCompleted' }>;
 
 /** Whether a message waits for no write at all, or for all but the write of this step. */
-export type Leaves = 'atOnce' | 'afterEarlierWrites';
+export type SendTiming = 'atOnce' | 'afterEarlierWrites';
 
 /** What has to be done after a step, in this order. */
-export type Effect = Variants<'type', Effects>;
+export type Effect = TaggedUnion<'type', Effects>;
 
 interface Effects {
   /** Unless `leaves` says otherwise, the message waits until all writes that were ordered before are on disk. */
-  Send: { to: ServerId; message: Message; leaves?: Leaves };
+  Send: { to: ServerId; message: Message; leaves?: SendTiming };
   /** Write the durable part of the server. */
   Persist: object;
   ResetElectionTimer: object;

@@ -93,8 +93,8 @@ export class Log {
   }
 
   /** The last index above `after` whose entry fits, or null. `mayFit` rules out many entries at once. */
-  lastIndexOf(after: number, fits: (entry: Entry) => boolean, mayFit: (entries: readonly Entry[]) => boolean) {
-    const place = this.entries.findLastIndex(after - this.baseIndex, fits, mayFit);
+  lastIndexOf(after: number, matches: (entry: Entry) => boolean, mayMatch: (entries: readonly Entry[]) => boolean) {
+    const place = this.entries.findLastIndex(after - this.baseIndex, matches, mayMatch);
     return place < 0 ? null : this.baseIndex + place + 1;
   }
 
@@ -113,7 +113,7 @@ export function entriesOf(range: EntryRange): Entry[] {
 }
 
 /** A configuration and the index of its entry, or the log's baseIndex if it comes from before the log. */
-export interface PlacedConfiguration {
+export interface IndexedConfiguration {
   readonly configuration: Configuration;
   readonly index: number;
 }
@@ -125,7 +125,7 @@ export function configurationAt(log: Log, index: number): Configuration | null {
 }
 
 /** The latest configuration in the log up to `upTo`. If there is none: `base`, from before the log. */
-export function latestConfiguration(log: Log, upTo: number, base: Configuration): PlacedConfiguration {
+export function latestConfiguration(log: Log, upTo: number, base: Configuration): IndexedConfiguration {
   for (let index = upTo; index > log.baseIndex; index--) {
     const configuration = configurationAt(log, index);
     if (configuration !== null) return { configuration, index };

@@ -1,11 +1,11 @@
-import type { Variants } from '../base/variants.ts';
+import type { TaggedUnion } from '../base/variants.ts';
 import type { RequestTag } from './command.ts';
 import type { Configuration, ServerId } from './configuration.ts';
 import type { SnapshotPart } from './extensions/state.ts';
 import type { EntryRange } from './log.ts';
 
 /** Every message names a term. It is the sender's own, unless the message says otherwise. */
-export type Message = Variants<'type', Messages> & { readonly term: number };
+export type Message = TaggedUnion<'type', Messages> & { readonly term: number };
 type MessageOf<T extends Message['type']> = Extract<Message, { readonly type: T }>;
 
 interface Messages {

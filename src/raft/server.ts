@@ -2,14 +2,14 @@ import type { List } from '../base/list.ts';
 import { type Configuration, isVoter, membersOf, type ServerId, union, votersOf } from './configuration.ts';
 import {
   type InFlight,
-  type Installing,
   type MayVote,
   NO_READS,
   type PartialSnapshot,
   type PendingChange,
   type Rounds,
   type Snapshot,
-  type Superseded,
+  type SnapshotTransfer,
+  type SupersededEntries,
   type Transfer,
   type WaitingRead,
 } from './extensions/state.ts';
@@ -44,7 +44,7 @@ export interface Durable {
  * sees only four kinds of server objects, and reads them fast (docs/decisions.md). Fields are only written in a copy that
  * nobody else has seen yet: by `replaceByCopy`, and where one role becomes another.
  */
-class CommonShape implements Durable {
+class MutableServerBase implements Durable {
   id: ServerId;
   currentTerm: number;
   votedFor: ServerId | null;
@@ -67,13 +67,13 @@ class CommonShape implements Durable {
   /** The log is known to be on the server's own disk up to this index. */
   durableIndex: number;
   /** Entries were replaced while they were being written. Null if every unfinished write still counts. */
-  superseded: Superseded | null;
+  superseded: SupersededEntries | null;
   /** Reads that wait for an answer, in the order in which they came. */
   reads: List<WaitingRead>;
   /** The chunks of an unfinished snapshot. */
   partial: PartialSnapshot | null;
 
-  constructor(from: Readonly<CommonShape>) {
+  constructor(from: Readonly<MutableServerBase>) {
     this.id = from.id;
     this.currentTerm = from.currentTerm;
     this.votedFor = from.votedFor;
@@ -94,25 +94,25 @@ class CommonShape implements Durable {
   }
 }
 
-export class FollowerShape extends CommonShape {
+export class MutableFollower extends MutableServerBase {
   readonly role = 'follower';
 }
 
 /** With `preVote`: the election timer ran out, and the server asks whether it could win. Its term and vote are unchanged. */
-export class PreCandidateShape extends CommonShape {
+export class MutablePreCandidate extends MutableServerBase {
   readonly role = 'pre-candidate';
   /** In the order of arrival, beginning with the server itself: nothing has to be written for a pre-vote. */
   preVotesGranted: readonly ServerId[];
   preVotesRefused: readonly ServerId[];
 
-  constructor(from: Readonly<CommonShape>, own: Own<PreCandidateShape>) {
+  constructor(from: Readonly<MutableServerBase>, own: Own<MutablePreCandidate>) {
     super(from);
     this.preVotesGranted = own.preVotesGranted;
     this.preVotesRefused = own.preVotesRefused;
   }
 }
 
-export class CandidateShape extends CommonShape {
+export class MutableCandidate extends MutableServerBase {
   readonly role = 'candidate';
   /** In the order of arrival. The server's own vote is among them once it is on disk. */
   votesGranted: readonly ServerId[];
@@ -120,7 +120,7 @@ export class CandidateShape extends CommonShape {
   /** The leader told it to start this election. Its vote requests say so. */
   byTransfer: boolean;
 
-  constructor(from: Readonly<CommonShape>, own: Own<CandidateShape>) {
+  constructor(from: Readonly<MutableServerBase>, own: Own<MutableCandidate>) {
     super(from);
     this.votesGranted = own.votesGranted;
     this.votesRefused = own.votesRefused;
@@ -128,7 +128,7 @@ export class CandidateShape extends CommonShape {
   }
 }
 
-export class LeaderShape extends CommonShape {
+export class MutableLeader extends MutableServerBase {
   readonly role = 'leader';
   /** By server id. Place 0 and the leader's own place are unused (0). */
   nextIndex: readonly number[];
@@ -147,12 +147,12 @@ export class LeaderShape extends CommonShape {
   change: PendingChange | null;
   rounds: Rounds;
   /** By server id: the snapshot that it is being sent. Empty if there is none. */
-  installing: readonly (Installing | null)[];
+  installing: readonly (SnapshotTransfer | null)[];
   transfer: Transfer | null;
   /** By server id: it may obey a TimeoutNow while its last index is below this. 0 if none was sent in this term. */
   obeysBelow: readonly number[];
 
-  constructor(from: Readonly<CommonShape>, own: Own<LeaderShape>) {
+  constructor(from: Readonly<MutableServerBase>, own: Own<MutableLeader>) {
     super(from);
     this.nextIndex = own.nextIndex;
     this.matchIndex = own.matchIndex;
@@ -169,47 +169,47 @@ export class LeaderShape extends CommonShape {
 }
 
 /** The fields that a role adds. */
-type Own<Shape extends CommonShape> = Readonly<Omit<Shape, keyof CommonShape | 'role'>>;
+type Own<Shape extends MutableServerBase> = Readonly<Omit<Shape, keyof MutableServerBase | 'role'>>;
 
-export type Follower = Readonly<FollowerShape>;
-export type PreCandidate = Readonly<PreCandidateShape>;
-export type Candidate = Readonly<CandidateShape>;
-export type Leader = Readonly<LeaderShape>;
+export type Follower = Readonly<MutableFollower>;
+export type PreCandidate = Readonly<MutablePreCandidate>;
+export type Candidate = Readonly<MutableCandidate>;
+export type Leader = Readonly<MutableLeader>;
 
 export type Server = Follower | PreCandidate | Candidate | Leader;
 export type Role = Server['role'];
 
 /** A copy of a server that may still be written to. */
 export type Draft<S extends Server> = S extends Leader
-  ? LeaderShape
+  ? MutableLeader
   : S extends Candidate
-    ? CandidateShape
+    ? MutableCandidate
     : S extends PreCandidate
-      ? PreCandidateShape
+      ? MutablePreCandidate
       : S extends Follower
-        ? FollowerShape
+        ? MutableFollower
         : never;
 
 /** A copy that the caller may write to until it passes it on. */
-export function copyOf<S extends Server>(server: S): Draft<S> {
+export function cloneServer<S extends Server>(server: S): Draft<S> {
   return shaped(server) as Draft<S>;
 }
 
-function shaped(server: Server): FollowerShape | PreCandidateShape | CandidateShape | LeaderShape {
+function shaped(server: Server): MutableFollower | MutablePreCandidate | MutableCandidate | MutableLeader {
   switch (server.role) {
     case 'follower':
-      return new FollowerShape(server);
+      return new MutableFollower(server);
     case 'leader':
-      return new LeaderShape(server, server);
+      return new MutableLeader(server, server);
     case 'candidate':
-      return new CandidateShape(server, server);
+      return new MutableCandidate(server, server);
     case 'pre-candidate':
-      return new PreCandidateShape(server, server);
+      return new MutablePreCandidate(server, server);
   }
 }
 
 /** A server as it starts up for the first time. */
-export function freshDurable(configuration: Configuration): Durable {
+export function createDurableState(configuration: Configuration): Durable {
   return {
     currentTerm: 0,
     votedFor: null,
@@ -226,11 +226,11 @@ export function freshDurable(configuration: Configuration): Durable {
  * A server as it comes back from its disk: a follower without volatile state. What its snapshot covers is applied, and is
  * not in the log any more, even if the crash came before it could be discarded.
  */
-export function fromDisk(id: ServerId, disk: Durable): Follower {
+export function restoreFromDisk(id: ServerId, disk: Durable): Follower {
   const { snapshot } = disk;
   const log = snapshot === null ? disk.log : disk.log.coveredBy(snapshot.lastIndex, snapshot.lastTerm);
   const { configuration, configurationIndex, baseConfiguration } = snapshot === null ? disk : withLog(disk, log);
-  return new FollowerShape({
+  return new MutableFollower({
     id,
     currentTerm: disk.currentTerm,
     votedFor: disk.votedFor,
@@ -252,7 +252,7 @@ export function fromDisk(id: ServerId, disk: Durable): Follower {
 }
 
 /** What a Persist effect writes. */
-export function durableOf(server: Server): Durable {
+export function extractDurableState(server: Server): Durable {
   return {
     currentTerm: server.currentTerm,
     votedFor: server.votedFor,
@@ -287,7 +287,7 @@ export function followersOf(leader: Leader): ServerId[] {
 }
 
 /** Whether a leader sends entries to a server. The response of a removed server may still arrive. */
-export function isFollowed({ configuration, change }: Leader, id: ServerId): boolean {
+export function isReplicationTarget({ configuration, change }: Leader, id: ServerId): boolean {
   return (
     isVoter(configuration, id) ||
     configuration.learners.includes(id) ||

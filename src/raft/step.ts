@@ -42,7 +42,7 @@ import type { Candidate, PreCandidate, Server } from './server.ts';
 import type { RaftConfig } from './switches.ts';
 import { type Protocol, Turn } from './turn.ts';
 
-export interface Outcome {
+export interface RaftStepOutcome {
   readonly server: Server;
   readonly effects: readonly Effect[];
   /** False if the outcome is the same at any other time. */
@@ -56,7 +56,7 @@ export interface Outcome {
  *
  * Who has the Raft paper at hand begins with figure 2: README.md says where each part of it is.
  */
-export function step(server: Server, input: Input, config: RaftConfig, protocol: Protocol = RAFT): Outcome {
+export function step(server: Server, input: Input, config: RaftConfig, protocol: Protocol = RAFT): RaftStepOutcome {
   const turn = new Turn(server, input, config, protocol);
   switch (input.type) {
     case 'MessageReceived':

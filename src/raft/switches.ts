@@ -13,7 +13,7 @@ interface Flag {
 }
 
 /** A whole number from `least` to `most`. */
-interface Whole {
+interface IntegerSwitch {
   readonly kind: 'whole';
   readonly rule: string;
   readonly absent: number;
@@ -29,13 +29,13 @@ interface Choice<O extends string> {
   readonly options: readonly O[];
 }
 
-export type Switch = Flag | Whole | Choice<string>;
+export type Switch = Flag | IntegerSwitch | Choice<string>;
 
 function flag(rule: string): Flag {
   return { kind: 'flag', rule, absent: false };
 }
 
-function whole(rule: string, absent: number, least: number, most: number): Whole {
+function whole(rule: string, absent: number, least: number, most: number): IntegerSwitch {
   return { kind: 'whole', rule, absent, least, most };
 }
 
@@ -109,7 +109,7 @@ export const SWITCHES = {
 type Table = typeof SWITCHES;
 export type SwitchName = keyof Table;
 
-type ValueOf<S> = S extends Flag ? boolean : S extends Whole ? number : S extends Choice<infer O> ? O : never;
+type ValueOf<S> = S extends Flag ? boolean : S extends IntegerSwitch ? number : S extends Choice<infer O> ? O : never;
 
 /** A value for every switch. */
 export type Switches = { readonly [K in SwitchName]: ValueOf<Table[K]> };
@@ -128,7 +128,7 @@ export function pickFlags(record: Partial<Flags>): Partial<Flags> {
 }
 
 /** What it means that a scenario names no switch at all. */
-export const ABSENT_SWITCHES: Switches = pickSwitches({});
+export const DEFAULT_SWITCHES: Switches = pickSwitches({});
 
 /** The switches among the members of a record; what it does not name is as when absent. */
 export function pickSwitches(record: Partial<Switches>): Switches {

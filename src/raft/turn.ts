@@ -1,11 +1,11 @@
 import type { Command } from './command.ts';
 import type { Configuration, ServerId } from './configuration.ts';
-import type { Effect, Input, Leaves } from './inputs-and-effects.ts';
-import type { Entry, Log, PlacedConfiguration } from './log.ts';
+import type { Effect, Input, SendTiming } from './inputs-and-effects.ts';
+import type { Entry, IndexedConfiguration, Log } from './log.ts';
 import type { AppendEntriesRequest, AppendEntriesResponse, Message } from './messages.ts';
-import type { Edge, Note } from './notes.ts';
+import type { Note, RoleTransition } from './notes.ts';
 import { type Decision, decide, type RuleId, type rules } from './rules.ts';
-import { type CandidateShape, copyOf, type Draft, type Leader, type Server } from './server.ts';
+import { cloneServer, type Draft, type Leader, type MutableCandidate, type Server } from './server.ts';
 import type { RaftConfig } from './switches.ts';
 
 /** One call of `step` in progress. It never outlives the call. */
@@ -51,7 +51,7 @@ export interface Protocol {
 
   // Elections
   /** A server that starts an election. */
-  readonly asCandidate: (server: Server, edge: Edge) => CandidateShape;
+  readonly asCandidate: (server: Server, edge: RoleTransition) => MutableCandidate;
   /** The largest index that a majority holds, as the server `self` counts. `heldBy` says how much each server holds. */
   readonly majorityIndex: (configuration: Configuration, heldBy: (id: ServerId) => number, self: ServerId) => number;
 
@@ -63,7 +63,7 @@ export interface Protocol {
   /** What stays of the log behind a snapshot that a leader sent. */
   readonly logBehindSnapshot: (log: Log, lastIndex: number, lastTerm: number) => Log;
   /** The configuration that a server returns to when the entry of its present one is removed. Null if it keeps that. */
-  readonly configurationBefore: (server: Server, log: Log, index: number) => PlacedConfiguration | null;
+  readonly configurationBefore: (server: Server, log: Log, index: number) => IndexedConfiguration | null;
 
   // The leader's log, and what it knows about the others
   readonly newEntry: (leader: Leader, command: Command) => Entry;
@@ -111,7 +111,7 @@ export function recordsDecisions({ config, protocol }: Turn): boolean {
  * yet, and it has the one shape of its role.
  */
 export function replaceByCopy<S extends Server>(turn: Turn, server: S): Draft<S> {
-  const draft = copyOf(server);
+  const draft = cloneServer(server);
   turn.server = draft;
   return draft;
 }
@@ -121,7 +121,7 @@ export function send(turn: Turn, to: ServerId, message: Message): void {
 }
 
 /** Sends a message that need not wait until everything is on disk. */
-export function sendEarly(turn: Turn, to: ServerId, message: Message, leaves: Leaves): void {
+export function sendEarly(turn: Turn, to: ServerId, message: Message, leaves: SendTiming): void {
   turn.effects.push({ type: 'Send', to, message, leaves });
 }
 

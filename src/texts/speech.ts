@@ -1,7 +1,7 @@
 import type { BrokenRuleName } from '../engine/broken-rules/broken-rules.ts';
-import type { Edit, EditProblem } from '../engine/cluster/edit.ts';
+import type { EditProblem, ServerEdit } from '../engine/cluster/edit.ts';
 import type { CommandResult } from '../engine/cluster/sessions.ts';
-import type { ClusterAction, FinishedOperation, TraceEvent, Wire } from '../engine/cluster/types.ts';
+import type { ClusterAction, FinishedOperation, TraceEvent, WireMessage } from '../engine/cluster/types.ts';
 import type { ProcessValues as Remembered } from '../engine/protocols/process.ts';
 import type { Violation } from '../engine/safety/invariants.ts';
 import type { Address } from '../engine/simulation/types.ts';
@@ -33,12 +33,12 @@ export function speechOf(texts: Texts) {
   return {
     describe: (event: Pick<TraceEvent, 'server' | 'fact'>, name: NameOf, doubts: Doubts | null = null): EventText =>
       describe(event, name, texts, doubts),
-    thingOf: (message: Wire) => thingOf(message, texts),
-    nounOf: (message: Wire) => nounOf(message, texts),
+    thingOf: (message: WireMessage) => thingOf(message, texts),
+    nounOf: (message: WireMessage) => nounOf(message, texts),
     resultOf: (result: CommandResult) => resultOf(result, texts),
     reasonOf: (reason: FinishedOperation['reason']) => texts.reasons[reason],
     clockRate: (ratePpm: number) => clockRate(ratePpm, texts),
-    actionText: (action: ClusterAction, name: NameOf, wire?: Wire) => actionText(action, name, texts, wire),
+    actionText: (action: ClusterAction, name: NameOf, wire?: WireMessage) => actionText(action, name, texts, wire),
     outcomeText: (events: readonly TraceEvent[], name: NameOf) => outcomeText(events, name, texts),
     findingOf: (violation: Violation, name: NameOf) => findingOf(violation, name, texts),
     questionText: (question: WhyNotQuestion, hasHappened: boolean, name: NameOf) =>
@@ -53,7 +53,7 @@ export function speechOf(texts: Texts) {
     slipsText: (slips: readonly Slip[]) => slipsText(slips, texts),
     namesText: (ids: readonly Address[], name: NameOf) => namesText(ids, { name, texts }),
     costOf: (broken: BrokenRuleName) => costText(broken, texts),
-    editProblem: (edit: Edit, problem: EditProblem, who: string, name: NameOf) =>
+    editProblem: (edit: ServerEdit, problem: EditProblem, who: string, name: NameOf) =>
       editProblemText(edit, problem, { who, name, texts }),
     actText: (what: string, to: string | null) => lessonSpeech().actText(what, to, texts),
     headlineOf: (values: Remembered, leads: boolean, name: NameOf) =>

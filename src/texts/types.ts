@@ -1,5 +1,5 @@
 import type { Address } from '../engine/simulation/types.ts';
-import type { Weight } from '../raft/rules/explain.ts';
+import type { ComparisonRole } from '../raft/rules/explain.ts';
 import type { RuleId } from '../raft/rules.ts';
 
 /** What the page calls a server, client or process. */
@@ -15,7 +15,7 @@ export interface ComparedRow {
   readonly theirs: string | number;
   readonly own: string | number;
   readonly verdict: string;
-  readonly weight: Weight;
+  readonly weight: ComparisonRole;
 }
 
 /** How a rule decided, in words. */

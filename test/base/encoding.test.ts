@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { canonical, type Json } from '../../src/base/canonical.ts';
-import { hash64, sha1End } from '../../src/base/hash.ts';
+import { canonicalJson, type Json } from '../../src/base/canonical.ts';
+import { hash64, sha1Low32Bits } from '../../src/base/hash.ts';
 
 /** FNV-1a of 64 bits, over the UTF-8 bytes, as its authors state it. */
 function fnv1a(text: string): string {
@@ -53,15 +53,15 @@ test('sha1End ends as SHA-1 does, whatever the length and the letters', () => {
     ...[54, 55, 56, 63, 64, 200].map((length) => 'x'.repeat(length)),
   ];
   const known = texts.map((text) => createHash('sha1').update(text).digest().readUInt32BE(16));
-  expect(texts.map(sha1End)).toEqual(known);
+  expect(texts.map(sha1Low32Bits)).toEqual(known);
 });
 
 describe('canonical', () => {
   test('writes keys in code-unit order, without space, and leaves undefined out', () => {
-    expect(canonical({ b: 1, a: [true, null, 'x"'], Z: { y: 1, x: undefined }, 10: 0, 9: 0 })).toBe(
+    expect(canonicalJson({ b: 1, a: [true, null, 'x"'], Z: { y: 1, x: undefined }, 10: 0, 9: 0 })).toBe(
       '{"10":0,"9":0,"Z":{"y":1},"a":[true,null,"x\\""],"b":1}',
     );
-    expect([canonical(null), canonical(-1), canonical('←'), canonical([]), canonical({})]).toEqual([
+    expect([canonicalJson(null), canonicalJson(-1), canonicalJson('←'), canonicalJson([]), canonicalJson({})]).toEqual([
       'null',
       '-1',
       '"←"',
@@ -74,8 +74,8 @@ describe('canonical', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 4 }), (value) => {
         const plain = JSON.parse(JSON.stringify(value)) as Json;
-        expect(canonical(shuffled(plain))).toBe(canonical(plain));
-        expect(JSON.parse(canonical(plain))).toEqual(plain);
+        expect(canonicalJson(shuffled(plain))).toBe(canonicalJson(plain));
+        expect(JSON.parse(canonicalJson(plain))).toEqual(plain);
       }),
       { seed: 17, numRuns: 500 },
     );

@@ -1,6 +1,6 @@
 import { array, assert, constantFrom, integer, property, record } from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Pages } from '../../src/base/pages.ts';
+import { PagedMap } from '../../src/base/paged-map.ts';
 import { many } from '../whole.ts';
 
 /** What `Pages` promises, kept by a plain Map. */
@@ -16,8 +16,8 @@ const deeds = array(
   },
 );
 
-function play(story: readonly Deed[]): { pages: Pages<string>; map: Map<number, string> }[] {
-  let pages = Pages.empty<string>();
+function play(story: readonly Deed[]): { pages: PagedMap<string>; map: Map<number, string> }[] {
+  let pages = PagedMap.empty<string>();
   let map = new Map<number, string>();
   return story.map((deed, nth) => {
     map = new Map(map);
@@ -58,10 +58,10 @@ describe('pages', () => {
         const b = play(two).at(-1);
         if (a === undefined || b === undefined) return;
         const expected = JSON.stringify([...a.map].sort()) === JSON.stringify([...b.map].sort());
-        expect(a.pages.isLike(b.pages, same, null)).toBe(expected);
-        let rebuilt = Pages.empty<string>();
+        expect(a.pages.equals(b.pages, same, null)).toBe(expected);
+        let rebuilt = PagedMap.empty<string>();
         for (const [number, value] of a.map) rebuilt = rebuilt.with(number, value);
-        expect(a.pages.isLike(rebuilt, same, null)).toBe(true);
+        expect(a.pages.equals(rebuilt, same, null)).toBe(true);
       }),
       { numRuns: many(100, 300) },
     );
@@ -69,8 +69,8 @@ describe('pages', () => {
 
   test('what was agreed on is not compared again, what is new since is', () => {
     const both = Array.from({ length: 100 }, (_, number) => number);
-    const built = (): Pages<number> =>
-      both.reduce((pages, number) => pages.with(number, number), Pages.empty<number>());
+    const built = (): PagedMap<number> =>
+      both.reduce((pages, number) => pages.with(number, number), PagedMap.empty<number>());
     const one = built();
     const other = built();
     let compared = 0;
@@ -78,8 +78,8 @@ describe('pages', () => {
       compared++;
       return a === b;
     };
-    expect(one.with(100, 1).isLike(other.with(100, 1), same, { one, other })).toBe(true);
+    expect(one.with(100, 1).equals(other.with(100, 1), same, { one, other })).toBe(true);
     expect(compared).toBeLessThan(33);
-    expect(one.with(100, 1).isLike(other.with(100, 2), same, { one, other })).toBe(false);
+    expect(one.with(100, 1).equals(other.with(100, 2), same, { one, other })).toBe(false);
   });
 });

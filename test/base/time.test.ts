@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { withAt } from '../../src/base/arrays.ts';
+import { replacedAt } from '../../src/base/arrays.ts';
 import { assert, at } from '../../src/base/assert.ts';
 import { fail, ok } from '../../src/base/result.ts';
 import { formatMs, msToUs, usToMs } from '../../src/base/time.ts';
@@ -49,9 +49,9 @@ describe('assertions', () => {
     expect(() => at(['a'], 1)).toThrow('index 1 is outside of 0..0');
   });
 
-  test('withAt leaves the array as it was', () => {
+  test('replacedAt leaves the array as it was', () => {
     const before = [1, 2, 3];
-    expect(withAt(before, 1, 9)).toEqual([1, 9, 3]);
+    expect(replacedAt(before, 1, 9)).toEqual([1, 9, 3]);
     expect(before).toEqual([1, 2, 3]);
   });
 

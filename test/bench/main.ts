@@ -6,12 +6,12 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { List } from '../../src/base/list.ts';
-import { openRun } from '../../src/engine/cluster/cluster.ts';
-import { worldDifferences } from '../../src/engine/cluster/differences.ts';
+import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
+import { diffWorlds } from '../../src/engine/cluster/differences.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '../../src/engine/cluster/types.ts';
-import { INVARIANTS_AS_CHECKED } from '../../src/engine/safety/invariants.ts';
-import { openMonitor } from '../../src/engine/safety/monitor.ts';
-import { CLIENT_BASE } from '../../src/engine/simulation/types.ts';
+import { INVARIANTS_IN_CHECK_ORDER } from '../../src/engine/safety/invariants.ts';
+import { createInvariantMonitor } from '../../src/engine/safety/monitor.ts';
+import { CLIENT_ADDRESS_BASE } from '../../src/engine/simulation/types.ts';
 import { parseCondition } from '../../src/run/query/compile.ts';
 import { hitsBetween } from '../../src/run/query/scan.ts';
 import { parseScenario } from '../../src/run/scenario/parse.ts';
@@ -50,7 +50,7 @@ function specOf(scenario: Scenario): ClusterSpec {
 function loaded(seconds: number, perSecond: number): ClusterSpec {
   const spec = specOf({ ...RAFTSCOPE, clients: 1, network: { latencyMs: [10, 15], lossPercent: 1 } });
   const actions: ClusterPlacedAction[] = [];
-  const client = CLIENT_BASE + 1;
+  const client = CLIENT_ADDRESS_BASE + 1;
   for (let nth = 0; nth < seconds * perSecond; nth++) {
     const operation = { kind: 'set', key: `k${nth % 10}`, value: nth } as const;
     const atUs = SECOND + Math.floor((nth * SECOND) / perSecond);
@@ -161,13 +161,13 @@ function loadHistory(): void {
  * two equal runs differ by up to a tenth.
  */
 function answers(): void {
-  const others = INVARIANTS_AS_CHECKED.filter(({ name }) => name !== 'linearizability');
+  const others = INVARIANTS_IN_CHECK_ORDER.filter(({ name }) => name !== 'linearizability');
   const asChosen = loaded(10, 1000);
   const raft = { ...asChosen.raft, sessions: 'sessions', clientRetries: 10 } as const;
   for (const [name, spec] of Object.entries({ load: asChosen, 'load, with sessions': { ...asChosen, raft } })) {
     const ratios = Array.from({ length: 13 }, () => {
-      const [all = 0, without = 1] = costs(spec, [INVARIANTS_AS_CHECKED, others]);
-      const [withoutFirst = 1, allSecond = 0] = costs(spec, [others, INVARIANTS_AS_CHECKED]);
+      const [all = 0, without = 1] = costs(spec, [INVARIANTS_IN_CHECK_ORDER, others]);
+      const [withoutFirst = 1, allSecond = 0] = costs(spec, [others, INVARIANTS_IN_CHECK_ORDER]);
       return (all + allSecond) / (without + withoutFirst);
     });
     print(`${name}: time with / without checked answers`, median(ratios.slice(2)).toFixed(2), 'wanted at most 1.10');
@@ -175,10 +175,10 @@ function answers(): void {
 }
 
 /** The processor's time for the same run under each of these lists. They take turns: a busy machine is not always as fast. */
-function costs(spec: ClusterSpec, lists: readonly (typeof INVARIANTS_AS_CHECKED)[]): number[] {
+function costs(spec: ClusterSpec, lists: readonly (typeof INVARIANTS_IN_CHECK_ORDER)[]): number[] {
   const runs = lists.map((invariants) => {
-    const run = openRun(spec);
-    return { run, monitor: openMonitor(spec, run.world(), invariants), us: 0 };
+    const run = openClusterRun(spec);
+    return { run, monitor: createInvariantMonitor(spec, run.world(), invariants), us: 0 };
   });
   collectGarbage();
   for (let atUs = 0; atUs <= 10 * SECOND; atUs += SECOND / 20) {
@@ -263,7 +263,7 @@ function whatIfs(): void {
     branching.push(branched.ms);
     const compared = timed(() => [
       partingOf(short, branched.value),
-      worldDifferences(short.worldAt(short.steps), branched.value.worldAt(branched.value.steps)),
+      diffWorlds(short.worldAt(short.steps), branched.value.worldAt(branched.value.steps)),
     ]);
     comparing.push(compared.ms);
     const long = Timeline.of({ ...loaded(10, 1000), seed: round + 1 });

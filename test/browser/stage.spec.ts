@@ -1,6 +1,6 @@
 import { SCENES } from 'virtual:scenes';
 import type { Page } from '@playwright/test';
-import { labelOf } from '../../src/engine/cluster/command-text.ts';
+import { formatCommandLabel } from '../../src/engine/cluster/command-text.ts';
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import type { World } from '../../src/engine/cluster/types.ts';
 import { messagesInFlight } from '../../src/engine/simulation/world.ts';
@@ -43,7 +43,7 @@ function namedIn({ scenario, timeline, stop, beat }: Told): { readonly said: str
   const indexes = [...text.matchAll(/(?:entry|entries|index|indexes) (\d+)(?: (?:to|and) (\d+))?/g)]
     .flatMap(([, from, to]) => [from, to].filter((index) => index !== undefined).map(Number))
     .filter((index) => index >= first && index <= last);
-  const commands = logs.flatMap((log) => log.toArray().map(({ command }) => labelOf(command)));
+  const commands = logs.flatMap((log) => log.toArray().map(({ command }) => formatCommandLabel(command)));
   const values = [...words].filter(
     (word) => /^[b-rt-z]$/i.test(word) && !servers.includes(word) && commands.some((label) => label.includes(word)),
   );

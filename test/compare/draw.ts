@@ -1,5 +1,5 @@
 import type { BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.ts';
-import { Dice } from '../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
 import { SWITCHES, type Switch } from '../../src/raft/switches.ts';
 import { placedActionToJson } from '../../src/run/scenario/action-json.ts';
@@ -9,7 +9,7 @@ import { toSpec } from '../../src/run/scenario/spec.ts';
 /** The random stream of these draws, apart from those of the swarm. */
 const STREAM = 20;
 
-function drawSwitch(choice: Switch, dice: Dice): boolean | number | string {
+function drawSwitch(choice: Switch, dice: RandomStream): boolean | number | string {
   if (choice.kind === 'flag') return dice.chance(50);
   if (choice.kind === 'choice') return dice.pick(choice.options);
   // Small limits are reached within a short run; most of the range would never be.
@@ -24,7 +24,7 @@ export interface Known {
 
 /** A cluster in which every setting varies, up to three rules are broken, and faults and commands come at random. */
 export function drawScenario(seed: number, known: Known): unknown {
-  const dice = new Dice(seed, STREAM);
+  const dice = new RandomStream(seed, STREAM);
   const lowMs = dice.between(100, 300);
   const switches = Object.entries(SWITCHES).filter(([name]) => known.switches.includes(name));
   const raft = Object.fromEntries(switches.map(([name, choice]) => [name, drawSwitch(choice, dice)]));

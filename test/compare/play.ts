@@ -1,5 +1,5 @@
 import { hash64 } from '../../src/base/hash.ts';
-import { openRun } from '../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { loadLesson } from '../../src/run/scenario/lessons.ts';
 import { parseScenario } from '../../src/run/scenario/parse.ts';
@@ -14,7 +14,7 @@ export async function play(scenario: unknown, steps: number, traced: boolean): P
   const parsed = parseScenario(scenario);
   if (!parsed.ok) return [`refused: ${JSON.stringify(parsed.error)}`];
   await loadLesson(parsed.value);
-  const run = openRun(toSpec(parsed.value), null, traced);
+  const run = openClusterRun(toSpec(parsed.value), null, traced);
   const hashes = [stateHash(run.world())];
   while (run.step < steps && run.advance()) {
     const events = traced ? ` ${hash64(run.events.map((event) => JSON.stringify(traceLine(event))).join('\n'))}` : '';

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { type BrokenRuleName, brokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
+import { type BrokenRuleName, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
 import { INVARIANTS } from '../../src/engine/safety/invariants.ts';
 import { helpOf } from '../../src/package/cli/command.ts';
-import { codeOf, type RuleName, sourcesOf } from '../../src/raft/rules/catalog.ts';
+import { getRuleCode, getRuleSources, type RuleName } from '../../src/raft/rules/catalog.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
 import { FACT_FIELDS } from '../../src/run/scenario/facts.ts';
 import { PRESETS } from '../../src/run/scenario/presets.ts';
@@ -78,7 +78,7 @@ function rulesTable(): string {
     ['Rule', 'Code', 'What it asks for', 'Source'],
     ({ name, comment }) => {
       const rule = name as RuleName;
-      return [`\`${name}\``, codeOf(rule), comment, sourcesOf(rule)];
+      return [`\`${name}\``, getRuleCode(rule), comment, getRuleSources(rule)];
     },
   );
 }
@@ -113,7 +113,7 @@ function brokenTable(): string {
       const found = files.find(({ source }) => heading.test(source));
       if (found === undefined) throw new Error(`no file of ${folder} says what "${group}" is about`);
       const rows = membersOf(found.file, group).map(({ name, comment }) => {
-        const { breaks, falls = [] } = brokenRule(name as BrokenRuleName);
+        const { breaks, falls = [] } = getBrokenRule(name as BrokenRuleName);
         return [`\`${name}\``, comment, `\`${breaks}\``, falls.map(titleOf).join(', ')];
       });
       const [, title = group] = heading.exec(found.source) ?? [];

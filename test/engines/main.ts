@@ -3,21 +3,21 @@
  * Firefox, SpiderMonkey and JavaScriptCore and compares the lines. Uses nothing of Node or the page.
  */
 import { hash64 } from '../../src/base/hash.ts';
-import { openRun } from '../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec } from '../../src/engine/cluster/types.ts';
-import { accounts } from '../../src/engine/protocols/accounts.ts';
-import { bully } from '../../src/engine/protocols/bully.ts';
-import { chord } from '../../src/engine/protocols/chord.ts';
-import { averagingClocks, driftingClocks } from '../../src/engine/protocols/clocks.ts';
-import { namedEvents } from '../../src/engine/protocols/events.ts';
-import { fileParts } from '../../src/engine/protocols/file-parts.ts';
-import { fileSearch } from '../../src/engine/protocols/file-search.ts';
-import { settingOf } from '../../src/engine/protocols/index.ts';
-import { lockServer } from '../../src/engine/protocols/lock-server.ts';
-import { paxos } from '../../src/engine/protocols/paxos.ts';
-import type { LessonSetting, SmallProtocol } from '../../src/engine/protocols/process.ts';
-import { replicas } from '../../src/engine/protocols/replicas.ts';
-import { ring } from '../../src/engine/protocols/ring.ts';
+import { accountsProtocol } from '../../src/engine/protocols/accounts.ts';
+import { bullyElectionProtocol } from '../../src/engine/protocols/bully.ts';
+import { chordProtocol } from '../../src/engine/protocols/chord.ts';
+import { averagingClocksProtocol, driftingClocksProtocol } from '../../src/engine/protocols/clocks.ts';
+import { namedEventsProtocol } from '../../src/engine/protocols/events.ts';
+import { bitTorrentProtocol } from '../../src/engine/protocols/file-parts.ts';
+import { fileSearchProtocol } from '../../src/engine/protocols/file-search.ts';
+import { resolveLessonSetting } from '../../src/engine/protocols/index.ts';
+import { lockServerProtocol } from '../../src/engine/protocols/lock-server.ts';
+import { paxosProtocol } from '../../src/engine/protocols/paxos.ts';
+import type { LessonProtocol, LessonSetting } from '../../src/engine/protocols/process.ts';
+import { primaryBackupProtocol } from '../../src/engine/protocols/replicas.ts';
+import { ringElectionProtocol } from '../../src/engine/protocols/ring.ts';
 import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
 import { toSpec } from '../../src/run/scenario/spec.ts';
 import { internalHash } from '../engine/cluster/internal-hash.ts';
@@ -32,7 +32,7 @@ export function scenarioOfSeed(seed: number): ClusterSpec {
 
 /** The internal hash after every step, each chained to the ones before, so that one line stands for all of them. */
 export function chainOf(spec: ClusterSpec, steps: number): string {
-  const run = openRun(spec);
+  const run = openClusterRun(spec);
   let chain = internalHash(run.world());
   let taken = 0;
   while (taken < steps && run.advance()) {
@@ -42,25 +42,30 @@ export function chainOf(spec: ClusterSpec, steps: number): string {
   return `${taken} steps ${chain}`;
 }
 
-type Protocol = (setting: LessonSetting) => SmallProtocol;
+type Protocol = (setting: LessonSetting) => LessonProtocol;
 
 /** S2 has the whole file. */
 const owner = (address: number): number => (address === 2 ? 15 : 0);
 
 /** Every small protocol, with what its processes are told: `3 notice`, after that many steps each. */
 const LESSONS: readonly (readonly [name: string, protocol: Protocol, ...acts: readonly string[]])[] = [
-  ['events', namedEvents, '1 a', '2 b', '3 c'],
-  ['bully', bully, '1 notice', '3 notice'],
-  ['ring', ring, '2 notice', '4 notice'],
-  ['drifting-clocks', driftingClocks, '2 x', '3 y'],
-  ['averaging-clocks', averagingClocks, '3 lie', '1 poll'],
-  ['lock-server', lockServer, '2 enter', '3 enter', '2 leave'],
-  ['accounts', accounts, '1 pay', '2 snapshot'],
-  ['replicas', replicas, '1 add 2', '1 random'],
-  ['paxos', paxos, '1 propose x=1', '3 propose x=2', '2 lead'],
-  ['chord', chord, '2 put FOO 5', '4 get FOO'],
-  ['file-search', (setting) => fileSearch({ ...setting, start: owner }), '1 search'],
-  ['file-parts', (setting) => fileParts({ ...setting, numbers: { tracker: 4 }, start: owner }), '1 search', '3 search'],
+  ['events', namedEventsProtocol, '1 a', '2 b', '3 c'],
+  ['bully', bullyElectionProtocol, '1 notice', '3 notice'],
+  ['ring', ringElectionProtocol, '2 notice', '4 notice'],
+  ['drifting-clocks', driftingClocksProtocol, '2 x', '3 y'],
+  ['averaging-clocks', averagingClocksProtocol, '3 lie', '1 poll'],
+  ['lock-server', lockServerProtocol, '2 enter', '3 enter', '2 leave'],
+  ['accounts', accountsProtocol, '1 pay', '2 snapshot'],
+  ['replicas', primaryBackupProtocol, '1 add 2', '1 random'],
+  ['paxos', paxosProtocol, '1 propose x=1', '3 propose x=2', '2 lead'],
+  ['chord', chordProtocol, '2 put FOO 5', '4 get FOO'],
+  ['file-search', (setting) => fileSearchProtocol({ ...setting, start: owner }), '1 search'],
+  [
+    'file-parts',
+    (setting) => bitTorrentProtocol({ ...setting, numbers: { tracker: 4 }, start: owner }),
+    '1 search',
+    '3 search',
+  ],
 ];
 
 function lessonOf(protocol: Protocol, acts: readonly string[]): ClusterSpec {
@@ -70,7 +75,7 @@ function lessonOf(protocol: Protocol, acts: readonly string[]): ClusterSpec {
   });
   const spec = toSpec({ raftlight: 1, servers: 4, clients: 0, clocks: { S2: { ratePpm: 1_010_000 } }, actions });
   const names = ['S1', 'S2', 'S3', 'S4'];
-  return { ...spec, lesson: protocol(settingOf({}, names, (address, nth) => (address * 7 + nth) % 99)) };
+  return { ...spec, lesson: protocol(resolveLessonSetting({}, names, (address, nth) => (address * 7 + nth) % 99)) };
 }
 
 /** One line per scenario. */

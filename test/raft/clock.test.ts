@@ -5,9 +5,9 @@ import { ELECTION_TIMER } from '../../src/engine/cluster/types.ts';
 import {
   clockAtRate,
   clockWithRate,
-  readingAt,
-  TRUE_RATE_PPM,
-  whenItReads,
+  localToVirtualTime,
+  NOMINAL_CLOCK_RATE_PPM,
+  readClockAt,
 } from '../../src/engine/simulation/clock.ts';
 import type { Leader } from '../../src/raft/server.ts';
 import { internalHash } from '../engine/cluster/internal-hash.ts';
@@ -74,8 +74,8 @@ describe('clocks', () => {
     // 50 ms are left of 100, and take 62.5.
     expect(firings(stage, 1)).toEqual([112.5]);
     expect(stage.of('ClockSet')).toMatchObject([{ server: 1, atUs: 50_000, fact: { ratePpm: SLOW } }]);
-    expect(readingAt(stage.run.host(1).clock, 112_500)).toBe(100_000);
-    const back = new Stage(alone).until(50).act(setClock(1, SLOW)).until(75).act(setClock(1, TRUE_RATE_PPM));
+    expect(readClockAt(stage.run.host(1).clock, 112_500)).toBe(100_000);
+    const back = new Stage(alone).until(50).act(setClock(1, SLOW)).until(75).act(setClock(1, NOMINAL_CLOCK_RATE_PPM));
     expect(firings(back.until(200), 1)).toEqual([105]);
     expect(stage.act(setClock(1, SLOW)).of('ActionIgnored')).toMatchObject([{ server: 1 }]);
   });
@@ -95,7 +95,7 @@ describe('clocks', () => {
   test('localClocks: a clock runs on while its server is down, and a disk does not write by it', () => {
     const stage = new Stage({ ...alone, clocks: [FAST] }).crash(1).until(1000).restart(1).until(1200);
     expect(firings(stage, 1)).toEqual([1080, 1160]);
-    expect(readingAt(stage.run.host(1).clock, 1_000_000)).toBe(1_250_000);
+    expect(readClockAt(stage.run.host(1).clock, 1_000_000)).toBe(1_250_000);
     const down = new Stage(alone).crash(1).act(setClock(1, FAST)).until(100).restart(1).until(200);
     expect(firings(down, 1)).toEqual([180]);
     const written = new Stage({ ...alone, clocks: [FAST], write: [7, 7] }).until(100).of('WriteStarted');
@@ -112,39 +112,39 @@ describe('clocks', () => {
         let nowUs = 0;
         for (const [pauseUs, ratePpm] of later) {
           nowUs += pauseUs;
-          const before = readingAt(clock, nowUs);
+          const before = readClockAt(clock, nowUs);
           clock = clockWithRate(clock, nowUs, ratePpm);
-          expect(readingAt(clock, nowUs)).toBe(before);
+          expect(readClockAt(clock, nowUs)).toBe(before);
         }
-        const reading = readingAt(clock, nowUs + a);
+        const reading = readClockAt(clock, nowUs + a);
         expect(Number.isSafeInteger(reading)).toBe(true);
-        expect(readingAt(clock, nowUs + a + 1)).toBeGreaterThanOrEqual(reading);
-        const due = whenItReads(clock, reading + b);
+        expect(readClockAt(clock, nowUs + a + 1)).toBeGreaterThanOrEqual(reading);
+        const due = localToVirtualTime(clock, reading + b);
         expect(Number.isSafeInteger(due)).toBe(true);
-        expect(readingAt(clock, due)).toBeGreaterThanOrEqual(reading + b);
-        if (b > 0) expect(readingAt(clock, due - 1)).toBeLessThan(reading + b);
+        expect(readClockAt(clock, due)).toBeGreaterThanOrEqual(reading + b);
+        if (b > 0) expect(readClockAt(clock, due - 1)).toBeLessThan(reading + b);
       }),
       { seed: 59, numRuns: 2000 },
     );
     // Exactly, where a product in floating point would not be.
     const exact = BigInt(1_999_999_999_999) * BigInt(1_234_567);
-    expect(BigInt(readingAt(clockAtRate(1_234_567), 1_999_999_999_999))).toBe(exact / 1_000_000n);
+    expect(BigInt(readClockAt(clockAtRate(1_234_567), 1_999_999_999_999))).toBe(exact / 1_000_000n);
   });
 
   test('localClocks: a clock that runs true leaves no trace in hashes, and one that does not is told from it', () => {
     const world = (clocks?: readonly number[]) => new Stage({ ...alone, ...(clocks && { clocks }) }).run.world();
     const plain = world();
-    expect(stateHash(world([TRUE_RATE_PPM]))).toBe(stateHash(plain));
-    expect(internalHash(world([TRUE_RATE_PPM]))).toBe(internalHash(plain));
+    expect(stateHash(world([NOMINAL_CLOCK_RATE_PPM]))).toBe(stateHash(plain));
+    expect(internalHash(world([NOMINAL_CLOCK_RATE_PPM]))).toBe(internalHash(plain));
     const off = { ...plain, hosts: plain.hosts.map((host) => ({ ...host, clock: clockAtRate(SLOW) })) };
     expect(stateHash(off)).not.toBe(stateHash(plain));
     // Back to true before it was off by anything, it is as if nothing had been.
     const stage = new Stage(alone).until(50);
-    const there = stage.act(setClock(1, SLOW), setClock(1, TRUE_RATE_PPM)).run.world();
+    const there = stage.act(setClock(1, SLOW), setClock(1, NOMINAL_CLOCK_RATE_PPM)).run.world();
     expect(there.hosts[0]?.clock).toBeNull();
     // What it has lost stays lost.
-    const late = new Stage(alone).act(setClock(1, SLOW)).until(50).act(setClock(1, TRUE_RATE_PPM)).run.world();
-    expect(late.hosts[0]?.clock).toMatchObject({ ratePpm: TRUE_RATE_PPM });
-    expect(readingAt(late.hosts[0]?.clock ?? null, 50_000)).toBe(40_000);
+    const late = new Stage(alone).act(setClock(1, SLOW)).until(50).act(setClock(1, NOMINAL_CLOCK_RATE_PPM)).run.world();
+    expect(late.hosts[0]?.clock).toMatchObject({ ratePpm: NOMINAL_CLOCK_RATE_PPM });
+    expect(readClockAt(late.hosts[0]?.clock ?? null, 50_000)).toBe(40_000);
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { VoteValues } from '../../src/raft/rules/basic.ts';
 import { type Comparison, isComposed } from '../../src/raft/rules/comparisons.ts';
-import { COMPARED_VALUES, type ComparisonName, comparisonsOf } from '../../src/raft/rules/explain.ts';
+import { COMPARED_VALUES, type ComparisonName, explainComparisons } from '../../src/raft/rules/explain.ts';
 import { type Decision, evaluate, type RuleId, type RuleValue, rules } from '../../src/raft/rules.ts';
 import { EVERY_STEP } from '../every-step.ts';
 import { byHand } from './stage.ts';
@@ -120,7 +120,7 @@ describe('an explanation', () => {
   const weights = (values: Partial<VoteValues>): readonly string[] => {
     const same = { requestTerm: 3, currentTerm: 3, votedFor: null, candidateId: 2 };
     const logs = { candidateLastLogTerm: 2, lastLogTerm: 2, candidateLastLogIndex: 5, lastLogIndex: 5 };
-    const lines = comparisonsOf({ rule: 'voteRule', values: { ...same, ...logs, ...values } });
+    const lines = explainComparisons({ rule: 'voteRule', values: { ...same, ...logs, ...values } });
     return lines.map(({ weight }) => weight);
   };
 
@@ -139,7 +139,7 @@ describe('an explanation', () => {
     const wrong = new Set<string>();
     for (const decision of all) {
       const { rule, values } = decision;
-      const deciding = comparisonsOf(decision).filter(({ weight }) => weight === 'decides');
+      const deciding = explainComparisons(decision).filter(({ weight }) => weight === 'decides');
       if (deciding.length !== 1) wrong.add(`${rule}: ${deciding.length} decide`);
       for (const [name, comparison] of singleComparisons(rule, rules[rule])) {
         const shown = name === 'lastEntryIsOfSameTerm' ? 'lastEntryIsOfNewerTerm' : (name as ComparisonName);

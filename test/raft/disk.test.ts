@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { openRun } from '../../src/engine/cluster/cluster.ts';
-import { writeTimeUs } from '../../src/engine/simulation/disk.ts';
+import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
+import { sampleWriteLatencyUs } from '../../src/engine/simulation/disk.ts';
 import { CLIENT, Stage, specOf } from './stage.ts';
 import {
   append,
@@ -62,8 +62,8 @@ describe('a disk that takes its time', () => {
     const plain = { lowUs: 1000, highUs: 3000 };
     const slow = { ...plain, slow: { ppm: 50_000, lowUs: 20_000, highUs: 60_000 } };
     const times = Array.from({ length: 4000 }, (_, place) => place + 1).map((ordinal) => ({
-      without: writeTimeUs(1, plain, 1, ordinal),
-      with: writeTimeUs(1, slow, 1, ordinal),
+      without: sampleWriteLatencyUs(1, plain, 1, ordinal),
+      with: sampleWriteLatencyUs(1, slow, 1, ordinal),
     }));
     const late = times.filter((time) => time.with !== time.without);
     expect(late.length / times.length).toBeCloseTo(0.05, 1);
@@ -76,7 +76,7 @@ describe('a disk that takes its time', () => {
   test('diskLatency: writes end in the order in which they began, however long they take', () => {
     const spec = specOf({ timeouts: QUIET, write: [1, 1] });
     const slow = { lowUs: 1000, highUs: 1000, slow: { ppm: 500_000, lowUs: 100_000, highUs: 300_000 } };
-    const run = openRun({ ...spec, writeLatency: [slow, slow, slow] }, null, true);
+    const run = openClusterRun({ ...spec, writeLatency: [slow, slow, slow] }, null, true);
     const ended: number[] = [];
     while (run.nowUs < 8_000_000 && run.advance()) {
       for (const { server, fact } of run.events) {

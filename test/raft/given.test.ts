@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Edit } from '../../src/engine/cluster/edit.ts';
+import type { ServerEdit } from '../../src/engine/cluster/edit.ts';
 import { byHand, type Cast, type Stage } from './stage.ts';
 
 /** Nobody sends again what a state says already, so what follows from it has to happen at once. */
@@ -14,7 +14,7 @@ function led(log: readonly number[], matchIndex: number, cast: Cast = {}): Stage
   return byHand({ initial: [leader, { ...LED, log: log.slice(0, matchIndex) }, LED], ...cast });
 }
 
-function edit(stage: Stage, change: Edit): Stage {
+function edit(stage: Stage, change: ServerEdit): Stage {
   return stage.act({ do: 'tell', address: 1, order: { type: 'Edit', edit: change } });
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { canDecideApart } from '../../src/engine/safety/invariants/configurations.ts';
+import { haveDisjointQuorums } from '../../src/engine/safety/invariants/configurations.ts';
 import { type Configuration, isQuorum, majority } from '../../src/raft/configuration.ts';
 import { answers, byHandLed, joint, ledByS1, only, votersOf } from './membership-stage.ts';
 import { byHand, type Stage } from './stage.ts';
@@ -221,9 +221,9 @@ describe('joint consensus', () => {
     for (const old of sets) {
       for (const voters of sets) {
         const both: Configuration = { voters, learners: [], old };
-        if (canDecideApart(only(...old), only(...voters))) apart++;
-        expect(canDecideApart(only(...old), both)).toBe(false);
-        expect(canDecideApart(both, only(...voters))).toBe(false);
+        if (haveDisjointQuorums(only(...old), only(...voters))) apart++;
+        expect(haveDisjointQuorums(only(...old), both)).toBe(false);
+        expect(haveDisjointQuorums(both, only(...voters))).toBe(false);
       }
     }
     expect(apart).toBeGreaterThan(100);
@@ -241,7 +241,7 @@ test('majoritiesOverlap: is about neighbours in a log: an open change and the co
   stage.change(2, { kind: 'removeServer', server: 1 }).settle(2, 3, 4);
   const [open, committed] = [stage.raft(1), stage.raft(2)];
   expect(committed.commitIndex).toBe(committed.configurationIndex);
-  expect(canDecideApart(open.configuration, committed.configuration)).toBe(true);
+  expect(haveDisjointQuorums(open.configuration, committed.configuration)).toBe(true);
   // The votes decide: S3 and S4 have a no-op that S1 has not, so that only S5 is left to it.
   stage.reboot(1).timeOut(1).dropAll().timeOut(1).exchange(1, 3).exchange(1, 4).exchange(1, 5);
   expect(stage.raft(1)).toMatchObject({ role: 'candidate', currentTerm: 3, votesGranted: [1, 5] });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { canDecideApart } from '../../src/engine/safety/invariants/configurations.ts';
+import { haveDisjointQuorums } from '../../src/engine/safety/invariants/configurations.ts';
 import type { Configuration } from '../../src/raft/configuration.ts';
 import { answers, byHandLed, ledByS1, only, single, votersOf } from './membership-stage.ts';
 import { byHand } from './stage.ts';
@@ -43,8 +43,8 @@ describe('a configuration in the log', () => {
     ] as const;
     const all = [1, 2, 3, 4, 5];
     for (const [from, to] of sizes)
-      expect(canDecideApart(only(...all.slice(0, from)), only(...all.slice(0, to)))).toBe(false);
-    expect(canDecideApart(only(1, 2, 3), only(1, 2, 3, 4, 5))).toBe(true);
+      expect(haveDisjointQuorums(only(...all.slice(0, from)), only(...all.slice(0, to)))).toBe(false);
+    expect(haveDisjointQuorums(only(1, 2, 3), only(1, 2, 3, 4, 5))).toBe(true);
     const stage = ledByS1(3, 5).change(1, { kind: 'setVoters', voters: [1, 2, 3, 4, 5] });
     expect(answers(stage)).toEqual(['REFUSED']);
     stage.change(1, { kind: 'addServer', server: 4 }).until(800);

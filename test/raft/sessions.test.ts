@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { type MachineRules, NO_SESSIONS } from '../../src/engine/cluster/sessions.ts';
-import { CLIENT_BASE } from '../../src/engine/simulation/types.ts';
+import { DEFAULT_SESSION_RULES, type SessionRules } from '../../src/engine/cluster/sessions.ts';
+import { CLIENT_ADDRESS_BASE } from '../../src/engine/simulation/types.ts';
 import { type Command, NO_OP, type Operation } from '../../src/raft/command.ts';
 import { applyAll } from '../engine/cluster/apply-command.ts';
 import { byHand, type Cast, CLIENT, Stage } from './stage.ts';
 import { set } from './support.ts';
 
-const OTHER = CLIENT_BASE + 2;
+const OTHER = CLIENT_ADDRESS_BASE + 2;
 const add = (amount: number): Operation => ({ kind: 'add', key: 'x', amount });
 const cas = (expected: string, value: string): Operation => ({ kind: 'cas', key: 'lock', expected, value });
 
@@ -247,7 +247,7 @@ describe('several requests in flight', () => {
     expect(session?.firstKept).toBe(3);
     expect([...(session?.responses ?? [])]).toMatchObject([{ sequence: 3, index: 3 }]);
     expect(applyAll([register, stamped(2, 2), stamped(1, 1)]).results).toEqual([1, 1, 'sessionExpired']);
-    const broken: MachineRules = { ...NO_SESSIONS, keepsResponses: 'last' };
+    const broken: SessionRules = { ...DEFAULT_SESSION_RULES, keepsResponses: 'last' };
     expect(applyAll([register, stamped(1, 1), stamped(2, 1), stamped(1, 1)], broken).results).toEqual([1, 1, 2, 3]);
   });
 
@@ -302,8 +302,8 @@ describe('several requests in flight', () => {
 });
 
 describe('the end of a session', () => {
-  const limit = (sessionLimit: number): MachineRules => ({ ...NO_SESSIONS, sessionLimit });
-  const timeout = (sessionTimeoutUs: number): MachineRules => ({ ...NO_SESSIONS, sessionTimeoutUs });
+  const limit = (sessionLimit: number): SessionRules => ({ ...DEFAULT_SESSION_RULES, sessionLimit });
+  const timeout = (sessionTimeoutUs: number): SessionRules => ({ ...DEFAULT_SESSION_RULES, sessionTimeoutUs });
   const at = (leaderUs: number, command: Command): Command => ({ ...command, leaderUs }) as Command;
 
   test('sessionExpiryRule: when there are too many, the one goes that was used least recently', () => {

@@ -1,4 +1,4 @@
-import { itemsOf } from '../../src/engine/cluster/machine.ts';
+import { listSortedKeyValues } from '../../src/engine/cluster/machine.ts';
 import type { ServerId } from '../../src/raft/configuration.ts';
 import type { Snapshot } from '../../src/raft/extensions/state.ts';
 import type { Effect } from '../../src/raft/inputs-and-effects.ts';
@@ -43,7 +43,7 @@ export function askAll(stage: Stage, count: number, from = 1): Stage {
 }
 
 export function contents(stage: Stage, server: ServerId) {
-  return itemsOf(stage.member(server).machine);
+  return listSortedKeyValues(stage.member(server).machine);
 }
 
 /** S3 misses `missed` commands, and the others have discarded what they were by the time that it hears again. */

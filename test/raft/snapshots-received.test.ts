@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { itemsOf, machineOf } from '../../src/engine/cluster/machine.ts';
+import { listSortedKeyValues, machineFromSnapshotData } from '../../src/engine/cluster/machine.ts';
 import { configurationOfVoters, type ServerId } from '../../src/raft/configuration.ts';
-import { freshDurable, fromDisk } from '../../src/raft/server.ts';
+import { createDurableState, restoreFromDisk } from '../../src/raft/server.ts';
 import { askAll, contents, fallenBehind, restored } from './snapshot-words.ts';
 import { byHand, ledByS1 } from './stage.ts';
 import {
@@ -161,14 +161,18 @@ describe('receiving snapshots', () => {
   });
 
   test('restartFromSnapshot: a restarted server is its snapshot, and goes on with its log', () => {
-    const disk = { ...freshDurable(configurationOfVoters([1, 2, 3])), currentTerm: 3 };
+    const disk = { ...createDurableState(configurationOfVoters([1, 2, 3])), currentTerm: 3 };
     const log = follower({ log: [1, 1, 2, 2, 3, 3] }).log;
-    const between = fromDisk(1, { ...disk, log, snapshot: snapshot(4, 2) });
+    const between = restoreFromDisk(1, { ...disk, log, snapshot: snapshot(4, 2) });
     expect(between).toMatchObject({ commitIndex: 4, lastApplied: 4, durableIndex: 6 });
     expect([between.log.baseIndex, between.log.baseTerm, termsOf(between.log)]).toEqual([4, 2, [3, 3]]);
-    const wrong = fromDisk(1, { ...disk, log: follower({ log: [1, 1] }).log, snapshot: snapshot(4, 2) });
+    const wrong = restoreFromDisk(1, { ...disk, log: follower({ log: [1, 1] }).log, snapshot: snapshot(4, 2) });
     expect([wrong.log.baseIndex, wrong.log.lastIndex, wrong.durableIndex]).toEqual([4, 4, 4]);
-    const other = fromDisk(1, { ...disk, log: follower({ log: [1, 1, 1, 1, 1] }).log, snapshot: snapshot(4, 2) });
+    const other = restoreFromDisk(1, {
+      ...disk,
+      log: follower({ log: [1, 1, 1, 1, 1] }).log,
+      snapshot: snapshot(4, 2),
+    });
     expect([other.log.baseTerm, other.log.lastIndex]).toEqual([2, 4]);
     const stage = askAll(ledByS1({ raft: { snapshotEntries: 3 } }), 8);
     const before = stage.servers.map(({ id }) => contents(stage, id));
@@ -176,7 +180,9 @@ describe('receiving snapshots', () => {
     for (const { id } of stage.servers) stage.restart(id);
     for (const { id, snapshot: kept, lastApplied, commitIndex } of stage.servers) {
       expect([kept?.lastIndex, lastApplied, commitIndex]).toEqual([9, 9, 9]);
-      expect(contents(stage, id)).toEqual(itemsOf(machineOf(kept?.data ?? snapshot(0, 0).data)));
+      expect(contents(stage, id)).toEqual(
+        listSortedKeyValues(machineFromSnapshotData(kept?.data ?? snapshot(0, 0).data)),
+      );
     }
     stage.until(stage.run.nowUs / 1000 + 2000);
     expect(stage.servers.map(({ id }) => contents(stage, id))).toEqual(before);

@@ -1,6 +1,6 @@
 import { at } from '../../src/base/assert.ts';
 import { BROKEN_RULE_NAMES, type BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -14,11 +14,11 @@ import {
   type InitialServer,
   type ServerMember,
   type TraceEvent,
-  type Wire,
+  type WireMessage,
 } from '../../src/engine/cluster/types.ts';
 import type { Violation } from '../../src/engine/safety/invariants.ts';
-import { type Monitor, openMonitor } from '../../src/engine/safety/monitor.ts';
-import { CLIENT_BASE, type Link } from '../../src/engine/simulation/types.ts';
+import { createInvariantMonitor, type InvariantMonitor } from '../../src/engine/safety/monitor.ts';
+import { CLIENT_ADDRESS_BASE, type NetworkLink } from '../../src/engine/simulation/types.ts';
 import { messagesInFlight } from '../../src/engine/simulation/world.ts';
 import type { Operation, ReadMode } from '../../src/raft/command.ts';
 import type { Configuration, ConfigurationChange, ServerId } from '../../src/raft/configuration.ts';
@@ -29,7 +29,7 @@ import { basics, deepFreeze, entries, set, termsOf } from './support.ts';
 
 /** The words in which the tests of this folder speak of a whole cluster: a spec in milliseconds, and a stage to play it on. */
 
-export const CLIENT = CLIENT_BASE + 1;
+export const CLIENT = CLIENT_ADDRESS_BASE + 1;
 
 export interface Cast {
   readonly servers?: number;
@@ -100,7 +100,7 @@ export function specOf(cast: Cast = {}): ClusterSpec {
     electionTimeout: range(cast.election ?? [150, 300]),
     heartbeatUs: us(cast.heartbeat ?? 50),
     clientTimeoutUs: us(cast.clientTimeout ?? 1000),
-    links: new Array<Link>(hosts * hosts).fill(linkOf(cast)),
+    links: new Array<NetworkLink>(hosts * hosts).fill(linkOf(cast)),
     newcomer: { link: linkOf(cast), writeLatency: range(write) },
     writeLatency: Array.from({ length: servers }, (_value, place) => range(writes[place] ?? write)),
     scriptedTimeouts: Array.from({ length: servers }, (_value, place) => (timeouts[place] ?? []).map(us)),
@@ -113,7 +113,7 @@ export function specOf(cast: Cast = {}): ClusterSpec {
   };
 }
 
-function linkOf({ latency = [10, 10], lossPpm = 0, duplicatePpm = 0 }: Cast): Link {
+function linkOf({ latency = [10, 10], lossPpm = 0, duplicatePpm = 0 }: Cast): NetworkLink {
   return { ...range(latency), lossPpm, duplicatePpm, cut: false, scriptedUs: [] };
 }
 
@@ -143,12 +143,12 @@ export class Stage {
   private clockUs = 0;
   /** All broken promises so far. */
   readonly violations: Violation[] = [];
-  private readonly monitor: Monitor;
+  private readonly monitor: InvariantMonitor;
 
   constructor(cast: Cast = {}) {
     this.spec = specOf(cast);
-    this.run = openRun(this.spec, null, true);
-    this.monitor = openMonitor(this.spec, this.run.world());
+    this.run = openClusterRun(this.spec, null, true);
+    this.monitor = createInvariantMonitor(this.spec, this.run.world());
     this.events.push(...this.run.events);
   }
 
@@ -189,7 +189,7 @@ export class Stage {
       const place = this.clockUs > nowUs ? { atUs: this.clockUs } : { afterStep: step };
       const placed: ClusterPlacedAction = { place, action };
       this.spec = { ...this.spec, actions: [...this.spec.actions, placed] };
-      this.run = openRun(this.spec, this.run.world(), true);
+      this.run = openClusterRun(this.spec, this.run.world(), true);
       this.run.advance();
       this.note();
     }
@@ -260,7 +260,7 @@ export class Stage {
   }
 
   /** Messages between two hosts, oldest first. */
-  between(from: number, to: number, type?: Wire['type']): ClusterEnvelope[] {
+  between(from: number, to: number, type?: WireMessage['type']): ClusterEnvelope[] {
     return messagesInFlight(this.run.world()).filter(
       (envelope) =>
         envelope.from === from && envelope.to === to && (type === undefined || envelope.message.type === type),
@@ -268,7 +268,7 @@ export class Stage {
   }
 
   /** Delivers the oldest message between two hosts. */
-  deliver(from: number, to: number, type?: Wire['type']): this {
+  deliver(from: number, to: number, type?: WireMessage['type']): this {
     return this.act({ do: 'deliver', message: at(this.between(from, to, type), 0) });
   }
 
@@ -277,7 +277,7 @@ export class Stage {
     return this.deliver(a, b).deliver(b, a);
   }
 
-  drop(from: number, to: number, type?: Wire['type']): this {
+  drop(from: number, to: number, type?: WireMessage['type']): this {
     return this.act({ do: 'drop', message: at(this.between(from, to, type), 0) });
   }
 

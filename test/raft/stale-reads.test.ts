@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { formatOperation } from '../../src/engine/cluster/command-text.ts';
-import { historyOf } from '../../src/engine/safety/history.ts';
+import { buildClientHistory } from '../../src/engine/safety/history.ts';
 import { checkLinearizable } from '../../src/engine/safety/linearizability.ts';
 import type { ReadMode } from '../../src/raft/command.ts';
 import { answers, deposedS1, ledWithX } from './readers.ts';
@@ -10,7 +10,7 @@ import { type Cast, CLIENT, type Stage } from './stage.ts';
 function verdictOn(stage: Stage) {
   const { state } = stage.run.host(CLIENT);
   if (state.kind !== 'client') throw new Error('there is no client');
-  return checkLinearizable(historyOf([state]));
+  return checkLinearizable(buildClientHistory([state]));
 }
 
 /** S1 led and was cut off; S2 leads, and x is 9 there. x is read at S1, and the network heals later. */

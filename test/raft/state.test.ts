@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { openRun } from '../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
 import { configurationOfVoters } from '../../src/raft/configuration.ts';
-import { freshDurable, fromDisk } from '../../src/raft/server.ts';
+import { createDurableState, restoreFromDisk } from '../../src/raft/server.ts';
 import { byHand, type Cast, CLIENT, type Stage, specOf } from './stage.ts';
 import {
   answerOf,
@@ -44,8 +44,8 @@ describe('state and persistence', () => {
       lastApplied: 0,
       leaderId: null,
     };
-    expect(fromDisk(1, freshDurable(configurationOfVoters([1, 2, 3])))).toMatchObject(fresh);
-    for (const host of openRun(specOf({ servers: 5 }))
+    expect(restoreFromDisk(1, createDurableState(configurationOfVoters([1, 2, 3])))).toMatchObject(fresh);
+    for (const host of openClusterRun(specOf({ servers: 5 }))
       .world()
       .hosts.slice(0, 5)) {
       expect(host.state).toMatchObject({ kind: 'server', raft: fresh });

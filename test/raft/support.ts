@@ -1,10 +1,10 @@
 import { List } from '../../src/base/list.ts';
-import { behaviourWith } from '../../src/engine/broken-rules/behaviour.ts';
+import { createServerBehaviour } from '../../src/engine/broken-rules/behaviour.ts';
 import type { BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.ts';
-import { snapshotDataWith } from '../../src/engine/cluster/machine.ts';
+import { createSnapshotData } from '../../src/engine/cluster/machine.ts';
 import type { Operation } from '../../src/raft/command.ts';
 import { configurationOfVoters, type ServerId } from '../../src/raft/configuration.ts';
-import { NO_INSTALLING, NO_ROUNDS, type Snapshot } from '../../src/raft/extensions/state.ts';
+import { NO_ROUNDS, NO_SNAPSHOT_TRANSFERS, type Snapshot } from '../../src/raft/extensions/state.ts';
 import type { Effect, Input } from '../../src/raft/inputs-and-effects.ts';
 import { type Entry, Log } from '../../src/raft/log.ts';
 import type {
@@ -20,15 +20,15 @@ import type {
 } from '../../src/raft/messages.ts';
 import {
   type Candidate,
+  createDurableState,
   type Follower,
-  freshDurable,
-  fromDisk,
   type Leader,
   type PreCandidate,
+  restoreFromDisk,
   type Server,
   withLog,
 } from '../../src/raft/server.ts';
-import { ABSENT_SWITCHES, type RaftConfig } from '../../src/raft/switches.ts';
+import { DEFAULT_SWITCHES, type RaftConfig } from '../../src/raft/switches.ts';
 
 /** The words in which the tests of this folder speak of one server: a server from terms, a message, one step. */
 
@@ -39,7 +39,7 @@ export interface Settings extends RaftConfig {
 
 export const basics: Settings = {
   electionTimeoutUs: 150_000,
-  ...ABSENT_SWITCHES,
+  ...DEFAULT_SWITCHES,
   noOpOnElection: true,
   explain: false,
 };
@@ -109,14 +109,16 @@ function logAndSnapshot({ log = [], snapshot = null }: Shape) {
 export function removedS1(): Follower {
   const configuration = configurationOfVoters([2, 3]);
   const log = Log.of([{ term: 1, command: { kind: 'configuration', configuration } }]);
-  return deepFreeze(fromDisk(1, withLog({ ...freshDurable(configurationOfVoters(upTo(3))), currentTerm: 1 }, log)));
+  return deepFreeze(
+    restoreFromDisk(1, withLog({ ...createDurableState(configurationOfVoters(upTo(3))), currentTerm: 1 }, log)),
+  );
 }
 
 export function follower(shape: Shape = {}): Follower {
   const { id = 1, term = 1, vote = null, voters = 3, knows = null } = shape;
-  const blank = freshDurable(configurationOfVoters(typeof voters === 'number' ? upTo(voters) : voters));
+  const blank = createDurableState(configurationOfVoters(typeof voters === 'number' ? upTo(voters) : voters));
   const { log, snapshot } = logAndSnapshot(shape);
-  const server = fromDisk(id, withLog({ ...blank, currentTerm: term, votedFor: vote, snapshot }, log));
+  const server = restoreFromDisk(id, withLog({ ...blank, currentTerm: term, votedFor: vote, snapshot }, log));
   const commit = Math.max(server.commitIndex, shape.commit ?? 0);
   return deepFreeze({
     ...server,
@@ -160,7 +162,7 @@ export function leader(shape: Shape = {}): Leader {
     heardUs: filled(0),
     change: null,
     rounds: NO_ROUNDS,
-    installing: NO_INSTALLING,
+    installing: NO_SNAPSHOT_TRANSFERS,
     transfer: null,
     obeysBelow: filled(0),
   });
@@ -182,7 +184,7 @@ export interface Turnout {
 
 /** One step on frozen state. */
 export function tell(server: Server, input: Input, config: Settings = basics): Turnout {
-  const { server: next, effects } = behaviourWith(config.broken ?? []).step(
+  const { server: next, effects } = createServerBehaviour(config.broken ?? []).step(
     deepFreeze(server),
     deepFreeze(input),
     config,
@@ -288,7 +290,12 @@ export function refused(
 /** A snapshot up to (lastIndex, lastTerm) with as many items as its index, unless said otherwise. */
 export function snapshot(lastIndex: number, lastTerm: number, size = lastIndex, voters = 3): Snapshot {
   const contents = new Map(Array.from({ length: size }, (_, place) => [`i${place + 1}`, lastTerm]));
-  return { lastIndex, lastTerm, configuration: configurationOfVoters(upTo(voters)), data: snapshotDataWith(contents) };
+  return {
+    lastIndex,
+    lastTerm,
+    configuration: configurationOfVoters(upTo(voters)),
+    data: createSnapshotData(contents),
+  };
 }
 
 /** A chunk of a snapshot, the whole of it unless said otherwise, from S2. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { canonical } from '../../src/base/canonical.ts';
-import { encodeMessage, encodeVolatile } from '../../src/engine/cluster/encode-parts.ts';
+import { canonicalJson } from '../../src/base/canonical.ts';
+import { encodeMessage, encodeVolatileState } from '../../src/engine/cluster/encode-parts.ts';
 import { configurationOfVoters, type ServerId } from '../../src/raft/configuration.ts';
 import { mayBeReplacedByOrder } from '../../src/raft/extensions/transfer.ts';
 import type { Leader, Server } from '../../src/raft/server.ts';
@@ -292,11 +292,11 @@ describe('the target of a transfer', () => {
     expect(plain.server).toMatchObject({ role: 'candidate', byTransfer: false });
     const again = tell(candidate({ id: 3 }), { type: 'ElectionTimerFired', localUs: 0 }, handing);
     expect(again.server).toMatchObject({ byTransfer: false });
-    for (const { message } of plain.sent) expect(canonical(encodeMessage(message))).not.toContain('byTransfer');
-    expect(canonical(encodeVolatile(plain.server))).not.toContain('byTransfer');
+    for (const { message } of plain.sent) expect(canonicalJson(encodeMessage(message))).not.toContain('byTransfer');
+    expect(canonicalJson(encodeVolatileState(plain.server))).not.toContain('byTransfer');
     const told = receive(follower({ id: 3 }), 2, timeoutNow());
-    for (const { message } of told.sent) expect(canonical(encodeMessage(message))).toContain('byTransfer');
-    expect(canonical(encodeVolatile(told.server))).toContain('byTransfer');
+    for (const { message } of told.sent) expect(canonicalJson(encodeMessage(message))).toContain('byTransfer');
+    expect(canonicalJson(encodeVolatileState(told.server))).toContain('byTransfer');
     // Who was told to stand and was not elected in time stands like everybody else.
     const late = tell(told.server, { type: 'ElectionTimerFired', localUs: 0 }, handing);
     expect(late.server).toMatchObject({ role: 'candidate', currentTerm: 3, byTransfer: false });

@@ -1,4 +1,4 @@
-import { labelOf, labelOfConfiguration } from '../../src/engine/cluster/command-text.ts';
+import { formatCommandLabel, formatConfigurationLabel } from '../../src/engine/cluster/command-text.ts';
 import { ELECTION_TIMER, type FactType } from '../../src/engine/cluster/types.ts';
 import { fieldsOf } from '../../src/run/scenario/facts.ts';
 import { traceLine } from '../../src/run/scenario/trace-json.ts';
@@ -14,11 +14,11 @@ const WORDS: { readonly [word: string]: (scene: Played, about: string) => readon
   at: (scene, ms) => scene.at(Number(ms)),
   /** By server, whom it takes for the voters at a time. */
   voters: (scene, ms) =>
-    serversAt(scene, ms).map(({ raft }) => labelOfConfiguration(raft.configuration).slice(2) || 'none'),
+    serversAt(scene, ms).map(({ raft }) => formatConfigurationLabel(raft.configuration).slice(2) || 'none'),
   /** By server, the entries of its log at a time, each with its term. */
   entries: (scene, ms) =>
     serversAt(scene, ms).map(({ raft }) => {
-      const entries = raft.log.toArray().map(({ term, command }) => `${term}:${labelOf(command)}`);
+      const entries = raft.log.toArray().map(({ term, command }) => `${term}:${formatCommandLabel(command)}`);
       return entries.join(' ') || 'none';
     }),
   /** By server, what the commands have left in its state machine at a time. */

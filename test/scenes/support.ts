@@ -1,6 +1,6 @@
-import { openRun } from '../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
 import type { Fact, FactType, TraceEvent } from '../../src/engine/cluster/types.ts';
-import { historyOf } from '../../src/engine/safety/history.ts';
+import { buildClientHistory } from '../../src/engine/safety/history.ts';
 import { checkLinearizable } from '../../src/engine/safety/linearizability.ts';
 import type { ServerId } from '../../src/raft/configuration.ts';
 import { problemText } from '../../src/run/scenario/problem.ts';
@@ -39,7 +39,7 @@ export class Played {
   /** Everything that happened, in order: one explaining run, which is quicker than asking the timeline step by step. */
   all(): readonly TraceEvent[] {
     if (this.events !== null) return this.events;
-    const run = openRun(this.timeline.spec, null, true);
+    const run = openClusterRun(this.timeline.spec, null, true);
     const events = [...run.events];
     while (run.step < this.timeline.steps && run.advance()) events.push(...run.events);
     this.events = events;
@@ -98,7 +98,8 @@ export class Played {
 /** What the linearizability checker makes of all that the clients saw, whatever was promised. */
 export function verdict(scene: Played): string {
   const { hosts } = scene.timeline.worldAt(scene.timeline.steps);
-  return checkLinearizable(historyOf(hosts.flatMap(({ state }) => (state.kind === 'client' ? [state] : [])))).verdict;
+  return checkLinearizable(buildClientHistory(hosts.flatMap(({ state }) => (state.kind === 'client' ? [state] : []))))
+    .verdict;
 }
 
 export async function sceneOf(id: string, variant: string | null = null): Promise<Scenario> {

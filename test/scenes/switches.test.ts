@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ABSENT_SWITCHES, SWITCH_NAMES, type SwitchName } from '../../src/raft/switches.ts';
+import { DEFAULT_SWITCHES, SWITCH_NAMES, type SwitchName } from '../../src/raft/switches.ts';
 import { type Played, play, sceneOf, verdict } from './support.ts';
 
 type Name = readonly [id: string, variant: string | null];
@@ -222,7 +222,7 @@ describe.each(SWITCH_NAMES)('%s', (name) => {
 
   it('is what the two runs differ by', async () => {
     const values = await Promise.all([on, off].map(async ([id, variant]) => (await sceneOf(id, variant)).raft?.[name]));
-    const [with_, without] = values.map((value) => value ?? ABSENT_SWITCHES[name]);
+    const [with_, without] = values.map((value) => value ?? DEFAULT_SWITCHES[name]);
     expect(with_).not.toEqual(without);
     // Nobody breaks a rule: what goes wrong is what the switch is there for.
     const broken = await Promise.all([on, off].map(async ([id, variant]) => (await sceneOf(id, variant)).broken ?? []));

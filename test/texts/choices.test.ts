@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { nameOf } from '../../src/engine/cluster/names.ts';
+import { formatAddress } from '../../src/engine/cluster/names.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { EVERY_STEP } from '../every-step.ts';
 
 it('says what comes of every step of a run that comes by itself', () => {
   const ofItself = ['MessageReceived', 'MessageLost', 'MessageWaits', 'TimerFired', 'WriteCompleted'];
   const steps = EVERY_STEP.filter(([first]) => first !== undefined && ofItself.includes(first.fact.type));
-  const said = new Set(steps.map((events) => en.outcomeText(events, nameOf)));
+  const said = new Set(steps.map((events) => en.outcomeText(events, formatAddress)));
   expect(said.size).toBeGreaterThan(60);
   expect([...said].filter((text) => /undefined|null|[{}]/.test(text))).toEqual([]);
 });

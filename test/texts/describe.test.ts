@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nameOf } from '../../src/engine/cluster/names.ts';
+import { formatAddress } from '../../src/engine/cluster/names.ts';
 import type { Fact, FactType, TraceEvent } from '../../src/engine/cluster/types.ts';
 import { evaluate, type RuleId, rules } from '../../src/raft/rules.ts';
 import { FACT_FIELDS } from '../../src/run/scenario/facts.ts';
@@ -13,7 +13,7 @@ import { Played, sceneOf } from '../scenes/support.ts';
 
 await loadLessonTexts('en');
 
-const text = (event: TraceEvent): EventText => en.describe(event, nameOf);
+const text = (event: TraceEvent): EventText => en.describe(event, formatAddress);
 const event = (server: number, fact: Fact): TraceEvent => ({ step: 1, i: 0, atUs: 0, server, causes: [], fact });
 
 const vote = (values: Record<string, number | null>, granted: boolean): TraceEvent => {

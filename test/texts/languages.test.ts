@@ -2,8 +2,8 @@ import { scenes as ofRaft } from 'virtual:sayings/zh-Hans';
 import { scenes as ofLessons } from 'virtual:sayings/zh-Hans/lessons';
 import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
-import type { Edit } from '../../src/engine/cluster/edit.ts';
-import { nameOf } from '../../src/engine/cluster/names.ts';
+import type { ServerEdit } from '../../src/engine/cluster/edit.ts';
+import { formatAddress } from '../../src/engine/cluster/names.ts';
 import type { ClusterAction } from '../../src/engine/cluster/types.ts';
 import { PRESETS } from '../../src/run/scenario/presets.ts';
 import { en } from '../../src/texts/en/index.ts';
@@ -107,7 +107,7 @@ describe.each([['zh-Hans', zhHans]] as const)('the table %s', (_, table) => {
 });
 
 describe('every event of a run, in Chinese', () => {
-  const told = EVERY_STEP.flat().map((event) => zhHans.describe(event, nameOf));
+  const told = EVERY_STEP.flat().map((event) => zhHans.describe(event, formatAddress));
   const all = new Set(
     told.flatMap(({ title, sentence, ruling }) => [title, sentence, ...(ruling ? [ruling.why] : [])]),
   );
@@ -135,7 +135,7 @@ describe('every event of a run, in Chinese', () => {
 
 describe('what is done by hand, in Chinese', () => {
   const message = { from: 1, to: 2, ordinal: 3, copy: 0 };
-  const edit = (edit: Edit): ClusterAction => ({ do: 'tell', address: 1, order: { type: 'Edit', edit } });
+  const edit = (edit: ServerEdit): ClusterAction => ({ do: 'tell', address: 1, order: { type: 'Edit', edit } });
   const actions: readonly ClusterAction[] = [
     { do: 'crash', server: 1 },
     { do: 'partition', groups: [[1, 2], [3]] },
@@ -150,7 +150,7 @@ describe('what is done by hand, in Chinese', () => {
   ];
 
   it('is set as Chinese is set, without words of the engine', () => {
-    const said = actions.map((action) => zhHans.actionText(action, nameOf));
+    const said = actions.map((action) => zhHans.actionText(action, formatAddress));
     const vain = { kind: 'vain', step: 3, action: 'freezeTimer', reason: 'nothing would change' } as const;
     const all = [...said, zhHans.sceneProblem(vain), zhHans.author.revealAt(zhHans.author.after(3))];
     expect(all.filter((text) => isSetWrong(text) || /[a-z]{4}/.test(text.replace(/votedFor/, '')))).toEqual([]);

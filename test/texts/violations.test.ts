@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nameOf } from '../../src/engine/cluster/names.ts';
+import { formatAddress } from '../../src/engine/cluster/names.ts';
 import { INVARIANTS, type InvariantName, type Violation } from '../../src/engine/safety/invariants.ts';
 import { en } from '../../src/texts/en/index.ts';
 
@@ -18,25 +18,27 @@ it('has a title, a statement and a finding for every invariant', () => {
   for (const id of Object.keys(INVARIANTS) as InvariantName[]) {
     expect(en.invariants[id].title).not.toBe('');
     expect(en.invariants[id].statement).toMatch(/\.$/);
-    expect(en.findingOf(violation(id), nameOf)).toMatch(/S[15].*\.$/);
+    expect(en.findingOf(violation(id), formatAddress)).toMatch(/S[15].*\.$/);
   }
 });
 
 it('says who and where', () => {
-  expect(en.findingOf(violation('electionSafety'), nameOf)).toBe('S1 and S5 both lead term 3.');
-  expect(en.findingOf(violation('stateMachineSafety'), nameOf)).toBe('S1 and S5 apply different entries at index 2.');
-  expect(en.findingOf(violation('stateMachineSafety', { servers: [1, 1] }), nameOf)).toBe(
+  expect(en.findingOf(violation('electionSafety'), formatAddress)).toBe('S1 and S5 both lead term 3.');
+  expect(en.findingOf(violation('stateMachineSafety'), formatAddress)).toBe(
+    'S1 and S5 apply different entries at index 2.',
+  );
+  expect(en.findingOf(violation('stateMachineSafety', { servers: [1, 1] }), formatAddress)).toBe(
     'S1 applies another entry than before at index 2.',
   );
-  expect(en.findingOf(violation('leaderCompleteness', { servers: [5] }), nameOf)).toBe(
+  expect(en.findingOf(violation('leaderCompleteness', { servers: [5] }), formatAddress)).toBe(
     'S5 leads term 3 without the committed entry at index 2.',
   );
   const forgotten = { where: 'restart', votedForBefore: 2, votedFor: null };
-  expect(en.findingOf(violation('termsAndVotes', { servers: [1], values: forgotten }), nameOf)).toBe(
+  expect(en.findingOf(violation('termsAndVotes', { servers: [1], values: forgotten }), formatAddress)).toBe(
     'S1 has forgotten that it voted for S2 in term 3.',
   );
   const values = { where: 'disk', votedForBefore: 2, votedFor: 3 };
-  expect(en.findingOf(violation('termsAndVotes', { servers: [1], values }), nameOf)).toBe(
+  expect(en.findingOf(violation('termsAndVotes', { servers: [1], values }), formatAddress)).toBe(
     'S1 votes for S3 in term 3, but it voted for S2 before.',
   );
 });
@@ -50,7 +52,7 @@ it('says what a client was told, and what contradicts it', () => {
       otherAnsweredAtUs: 1_005_000,
     };
     const values = { client: 102, operation, ...answer, answeredAtUs: 1_423_000, ...(otherOperation && other) };
-    return en.findingOf(violation('linearizability', { servers: [1], values }), nameOf);
+    return en.findingOf(violation('linearizability', { servers: [1], values }), formatAddress);
   };
   expect(told('get x', { answer: null }, 'set x 2')).toBe(
     'S1 answers C2’s “get x” with nothing at 1423.000 ms, but C1’s “set x 2” had been acknowledged at 1005.000 ms.',

@@ -1,43 +1,52 @@
-import { countIn, indexHeldBy, majorityOf, type ServerId, union } from '../../raft/configuration.ts';
+import { countVotersAmong, indexHeldBy, majorityOf, type ServerId, union } from '../../raft/configuration.ts';
 import type { Effect } from '../../raft/inputs-and-effects.ts';
 import type { Note } from '../../raft/notes.ts';
 import { RAFT } from '../../raft/protocol.ts';
 import { type Decision, rules } from '../../raft/rules.ts';
-import { fromDisk } from '../../raft/server.ts';
+import { restoreFromDisk } from '../../raft/server.ts';
 import { step } from '../../raft/step.ts';
 import type { Protocol, Turn } from '../../raft/turn.ts';
 import {
   type BrokenRule,
+  DEFAULT_SERVICE_BEHAVIOUR,
   type Electorate,
-  type Restart,
-  SERVICE,
-  type Service,
+  type RestartFunction,
+  type ServiceBehaviour,
   type StepFunction,
 } from './broken-rule.ts';
-import { BROKEN_RULE_NAMES, type BrokenRuleName, brokenRule } from './broken-rules.ts';
-import { answering, TOLD } from './told.ts';
+import { BROKEN_RULE_NAMES, type BrokenRuleName, getBrokenRule } from './broken-rules.ts';
+import { BROKEN_BY_FORCED_ANSWER, forceAnswer } from './forced-answer.ts';
 
 /** How the servers of a run behave. */
-export interface Behaviour {
+export interface ServerBehaviour {
   readonly step: StepFunction;
-  readonly restart: Restart;
+  readonly restart: RestartFunction;
   readonly protocol: Protocol;
-  readonly service: Service;
+  readonly service: ServiceBehaviour;
 }
 
-const RAFT_BEHAVIOUR: Behaviour = { step, restart: fromDisk, protocol: RAFT, service: SERVICE };
+const RAFT_BEHAVIOUR: ServerBehaviour = {
+  step,
+  restart: restoreFromDisk,
+  protocol: RAFT,
+  service: DEFAULT_SERVICE_BEHAVIOUR,
+};
 
 /**
  * Raft without these rules. Each broken rule changes what those before it in the list of all have left of Raft. `isSecret`: no
  * decision says that a broken rule changed it. `answer`: what servers say to a message, whatever the rules say.
  */
-export function behaviourWith(broken: readonly BrokenRuleName[], isSecret = false, answer?: boolean): Behaviour {
+export function createServerBehaviour(
+  broken: readonly BrokenRuleName[],
+  isSecret = false,
+  answer?: boolean,
+): ServerBehaviour {
   if (broken.length === 0 && answer === undefined) return RAFT_BEHAVIOUR;
   const names = BROKEN_RULE_NAMES.filter((name) => broken.includes(name));
-  const told: NamedRules = answer === undefined ? [] : [[TOLD, answering(answer)]];
-  const entries = [...oneCounting(names.map((name) => [name, brokenRule(name)])), ...told];
-  const protocol = protocolWith(entries);
-  let behaviour: Behaviour = {
+  const forced: NamedRules = answer === undefined ? [] : [[BROKEN_BY_FORCED_ANSWER, forceAnswer(answer)]];
+  const entries = [...resolveQuorumOverrides(names.map((name) => [name, getBrokenRule(name)])), ...forced];
+  const protocol = buildProtocol(entries);
+  let behaviour: ServerBehaviour = {
     ...RAFT_BEHAVIOUR,
     protocol,
     step: (server, input, config) => step(server, input, config, protocol),
@@ -50,17 +59,17 @@ export function behaviourWith(broken: readonly BrokenRuleName[], isSecret = fals
       service: { ...behaviour.service, ...serves },
     };
   }
-  return isSecret ? { ...behaviour, step: withoutNames(behaviour.step) } : behaviour;
+  return isSecret ? { ...behaviour, step: hideBrokenRuleNames(behaviour.step) } : behaviour;
 }
 
-function withoutNames(step: StepFunction): StepFunction {
+function hideBrokenRuleNames(step: StepFunction): StepFunction {
   return (server, input, config) => {
     const outcome = step(server, input, config);
-    return config.explain ? { ...outcome, effects: outcome.effects.map(withoutName) } : outcome;
+    return config.explain ? { ...outcome, effects: outcome.effects.map(stripBrokenBy) } : outcome;
   };
 }
 
-function withoutName(effect: Effect): Effect {
+function stripBrokenBy(effect: Effect): Effect {
   if (effect.type !== 'Note' || !('decision' in effect.note)) return effect;
   const { brokenBy: _, ...decision } = effect.note.decision;
   return { ...effect, note: { ...effect.note, decision } as Note };
@@ -69,7 +78,7 @@ function withoutName(effect: Effect): Effect {
 type NamedRules = readonly (readonly [name: string, rule: Omit<BrokenRule, 'breaks'>])[];
 
 /** If several broken rules count another majority, only the first of them does. */
-function oneCounting(entries: NamedRules): NamedRules {
+function resolveQuorumOverrides(entries: NamedRules): NamedRules {
   const first = entries.find(([, { counts }]) => counts !== undefined);
   return entries.map(([name, rule]) => {
     if (rule.counts === undefined) return [name, rule];
@@ -77,30 +86,35 @@ function oneCounting(entries: NamedRules): NamedRules {
     if (name !== first?.[0]) return [name, rule];
     const majorityIndex: Protocol['majorityIndex'] = (configuration, heldBy, self) =>
       majorityIndexBy(counts(configuration, self), heldBy);
-    return [name, { ...rule, decides: countingBy(counts), replaces: () => ({ majorityIndex }) }];
+    return [name, { ...rule, decides: quorumDecisions(counts), replaces: () => ({ majorityIndex }) }];
   });
 }
 
-function protocolWith(entries: NamedRules): Protocol {
+function buildProtocol(entries: NamedRules): Protocol {
   let protocol = RAFT;
   for (const [, { replaces }] of entries) protocol = { ...protocol, ...replaces?.(protocol) };
   const overrule = (turn: Turn, decision: Decision): Decision =>
-    entries.reduce((decided, [name, rule]) => decideInstead(turn, decided, name, rule), decision);
+    entries.reduce((decided, [name, rule]) => overrideDecision(turn, decided, name, rule), decision);
   return { ...protocol, overrule };
 }
 
 /** A decision names the broken rule that changed its outcome. */
-function decideInstead(turn: Turn, decision: Decision, brokenBy: string, { decides }: NamedRules[number][1]): Decision {
+function overrideDecision(
+  turn: Turn,
+  decision: Decision,
+  brokenBy: string,
+  { decides }: NamedRules[number][1],
+): Decision {
   const decide = decides?.[decision.rule] as
     | ((...args: [Decision['values'], Turn, boolean]) => boolean | Decision)
     | undefined;
-  const instead = decide?.(decision.values, turn, decision.outcome) ?? decision;
-  if (typeof instead === 'object') return instead;
-  return instead === decision.outcome ? decision : { ...decision, outcome: instead, brokenBy };
+  const override = decide?.(decision.values, turn, decision.outcome) ?? decision;
+  if (typeof override === 'object') return override;
+  return override === decision.outcome ? decision : { ...decision, outcome: override, brokenBy };
 }
 
 /** A majority is still half of the voters and one more, but other servers are counted. */
-function countingBy(electorateOf: NonNullable<BrokenRule['counts']>): NonNullable<BrokenRule['decides']> {
+function quorumDecisions(electorateOf: NonNullable<BrokenRule['counts']>): NonNullable<BrokenRule['decides']> {
   return {
     electionRule: (_, { server, protocol }, wins) => {
       if (server.role !== 'candidate') return wins;
@@ -117,7 +131,7 @@ function countingBy(electorateOf: NonNullable<BrokenRule['counts']>): NonNullabl
 
 function wouldWin({ configuration, others }: Electorate, granted: readonly ServerId[]): boolean {
   const { voters, old } = configuration;
-  const votesIn = (half: readonly ServerId[]): number => countIn(union(half, others), granted);
+  const votesIn = (half: readonly ServerId[]): number => countVotersAmong(union(half, others), granted);
   return rules.electionRule({
     votes: votesIn(voters),
     voters: voters.length,

@@ -3,8 +3,8 @@ import type { Effect, Input } from '../../raft/inputs-and-effects.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { Decision, RuleId, rules } from '../../raft/rules.ts';
-import type { fromDisk, Server } from '../../raft/server.ts';
-import { needsPersist, type Outcome } from '../../raft/step.ts';
+import type { restoreFromDisk, Server } from '../../raft/server.ts';
+import { needsPersist, type RaftStepOutcome } from '../../raft/step.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
 import { type Protocol, Turn } from '../../raft/turn.ts';
 
@@ -27,7 +27,7 @@ export interface BrokenRule {
    * Decides instead of a rule of raft/rules.ts. `outcome` is what was decided so far. If the entry changes it, the trace
    * names the broken rule. To show other values, or to be named in any case, an entry returns a whole decision.
    */
-  readonly decides?: { readonly [R in RuleId]?: Decide<R> };
+  readonly decides?: { readonly [R in RuleId]?: DecisionOverride<R> };
   /** Replaces parts of the protocol. `raft` has the parts that are replaced. */
   readonly replaces?: (raft: Protocol) => Partial<Protocol>;
   /** Counts another majority than that of `configuration`. `self` is the server that counts. */
@@ -35,19 +35,19 @@ export interface BrokenRule {
   /** Changes what a server hears, does or says in a whole step. */
   readonly around?: (step: StepFunction, protocol: Protocol) => StepFunction;
   /** Changes what a server knows after a restart. */
-  readonly restarts?: (restart: Restart) => Restart;
+  readonly restarts?: (restart: RestartFunction) => RestartFunction;
   /** Changes what a server does around Raft: for clients, with its disk and timers. */
-  readonly serves?: Partial<Service>;
+  readonly serves?: Partial<ServiceBehaviour>;
 }
 
-type Decide<R extends RuleId> = (
+type DecisionOverride<R extends RuleId> = (
   values: Parameters<(typeof rules)[R]>[0],
   turn: Turn,
   outcome: boolean,
 ) => boolean | Decision;
 
-export type StepFunction = (server: Server, input: Input, config: RaftConfig) => Outcome;
-export type Restart = typeof fromDisk;
+export type StepFunction = (server: Server, input: Input, config: RaftConfig) => RaftStepOutcome;
+export type RestartFunction = typeof restoreFromDisk;
 
 /** The servers whose votes and acknowledgements count. `others` count although the configuration does not ask them. */
 export interface Electorate {
@@ -56,7 +56,7 @@ export interface Electorate {
 }
 
 /** What a server does around Raft, for its clients and with its disk and timers. */
-export interface Service {
+export interface ServiceBehaviour {
   /** A client gets its response when its command is applied, or already when the leader appends it. */
   readonly answersWhen: 'applied' | 'appended';
   /** Whether only the client's own command answers it, or any command that is applied at the same index. */
@@ -75,7 +75,7 @@ export interface Service {
   readonly drawsTimeouts: 'always' | 'once';
 }
 
-export const SERVICE: Service = {
+export const DEFAULT_SERVICE_BEHAVIOUR: ServiceBehaviour = {
   answersWhen: 'applied',
   answersFor: 'ownCommand',
   openCommandsAre: 'unknown',
@@ -88,39 +88,39 @@ export const SERVICE: Service = {
 
 /** Tools for broken rules that change a whole step. */
 
-type Around = NonNullable<BrokenRule['around']>;
-type MessageNamed<T extends Message['type']> = Extract<Message, { readonly type: T }>;
+type StepWrapper = NonNullable<BrokenRule['around']>;
+type MessageOfType<T extends Message['type']> = Extract<Message, { readonly type: T }>;
 
 /** The message of this type that the server has received, if it is one. */
-export function received<T extends Message['type']>(input: Input, type: T): MessageNamed<T> | null {
-  return input.type === 'MessageReceived' && input.message.type === type ? (input.message as MessageNamed<T>) : null;
+export function receivedMessage<T extends Message['type']>(input: Input, type: T): MessageOfType<T> | null {
+  return input.type === 'MessageReceived' && input.message.type === type ? (input.message as MessageOfType<T>) : null;
 }
 
 /** The server gets messages of this type changed. */
-export function hears<T extends Message['type']>(
+export function rewriteIncoming<T extends Message['type']>(
   type: T,
-  change: (message: MessageNamed<T>, server: Server) => MessageNamed<T>,
-): Around {
+  change: (message: MessageOfType<T>, server: Server) => MessageOfType<T>,
+): StepWrapper {
   return (step) => (server, input, config) => {
-    const message = received(input, type);
-    const heard = message === null ? input : ({ ...input, message: change(message, server) } as Input);
-    return step(server, heard, config);
+    const message = receivedMessage(input, type);
+    const rewritten = message === null ? input : ({ ...input, message: change(message, server) } as Input);
+    return step(server, rewritten, config);
   };
 }
 
 /** The server sends messages of this type changed, or does not send them (null). `before` is the server before the step. */
-export function says<T extends Message['type']>(
+export function rewriteOutgoing<T extends Message['type']>(
   type: T,
-  change: (message: MessageNamed<T>, server: Server, before: Server, input: Input) => MessageNamed<T> | null,
-): Around {
+  change: (message: MessageOfType<T>, server: Server, before: Server, input: Input) => MessageOfType<T> | null,
+): StepWrapper {
   return (step) => (before, input, config) => {
     const { server, effects } = step(before, input, config);
-    const said = effects.flatMap((effect): readonly Effect[] => {
+    const rewritten = effects.flatMap((effect): readonly Effect[] => {
       if (effect.type !== 'Send' || effect.message.type !== type) return [effect];
-      const message = change(effect.message as MessageNamed<T>, server, before, input);
+      const message = change(effect.message as MessageOfType<T>, server, before, input);
       return message === null ? [] : [{ ...effect, message }];
     });
-    return { server, effects: said };
+    return { server, effects: rewritten };
   };
 }
 
@@ -128,39 +128,39 @@ export function says<T extends Message['type']>(
 export function resetsElectionTimer(
   request: Message['type'],
   isNext: (effect: Effect, server: Server) => boolean,
-): Around {
+): StepWrapper {
   return (step) => (before, input, config) => {
     const { server, effects } = step(before, input, config);
-    const place = received(input, request) === null ? -1 : effects.findIndex((effect) => isNext(effect, server));
-    return place < 0
+    const index = receivedMessage(input, request) === null ? -1 : effects.findIndex((effect) => isNext(effect, server));
+    return index < 0
       ? { server, effects }
-      : { server, effects: [...effects.slice(0, place), { type: 'ResetElectionTimer' }, ...effects.slice(place)] };
+      : { server, effects: [...effects.slice(0, index), { type: 'ResetElectionTimer' }, ...effects.slice(index)] };
   };
 }
 
 /** The server does something else at the end of each step. */
-export function afterwards(more: (turn: Turn) => void): Around {
+export function afterEachStep(hook: (turn: Turn) => void): StepWrapper {
   return (step, protocol) => (before, input, config) => {
     const { server, effects } = step(before, input, config);
     const turn = new Turn(before, input, config, protocol, server);
     turn.effects.push(...effects);
-    more(turn);
-    return outcomeOf(turn, turn.server, turn.effects);
+    hook(turn);
+    return buildOutcome(turn, turn.server, turn.effects);
   };
 }
 
 /** The server does something else at the beginning of each step. */
-export function beforehand(first: (turn: Turn) => void): Around {
+export function beforeEachStep(hook: (turn: Turn) => void): StepWrapper {
   return (step, protocol) => (before, input, config) => {
     const turn = new Turn(before, input, config, protocol);
-    first(turn);
+    hook(turn);
     const { server, effects } = step(turn.server, input, config);
-    return outcomeOf(turn, server, [...turn.effects, ...effects]);
+    return buildOutcome(turn, server, [...turn.effects, ...effects]);
   };
 }
 
 /** A write comes first, whichever part of the step has made it necessary. */
-function outcomeOf({ before }: Turn, server: Server, effects: readonly Effect[]): Outcome {
+function buildOutcome({ before }: Turn, server: Server, effects: readonly Effect[]): RaftStepOutcome {
   const others = effects.filter(({ type }) => type !== 'Persist');
   return { server, effects: needsPersist(before, server) ? [{ type: 'Persist' }, ...others] : others };
 }

@@ -1,49 +1,49 @@
 import type { BrokenRule } from './broken-rule.ts';
-import { clients, reads } from './clients.ts';
-import { disks, snapshots } from './disks.ts';
-import { elections, transfers } from './elections.ts';
-import { membership } from './membership.ts';
-import { commitment, replication } from './replication.ts';
+import { BROKEN_CLIENT_RULES, BROKEN_READ_RULES } from './clients.ts';
+import { BROKEN_DISK_RULES, BROKEN_SNAPSHOT_RULES } from './disks.ts';
+import { BROKEN_ELECTION_RULES, BROKEN_TRANSFER_RULES } from './elections.ts';
+import { BROKEN_MEMBERSHIP_RULES } from './membership.ts';
+import { BROKEN_COMMIT_RULES, BROKEN_REPLICATION_RULES } from './replication.ts';
 
 /** By what they are about, in the order of the manual. */
 export const BROKEN_RULE_GROUPS = {
-  elections,
-  replication,
-  commitment,
-  disks,
-  snapshots,
-  membership,
-  transfers,
-  reads,
-  clients,
+  elections: BROKEN_ELECTION_RULES,
+  replication: BROKEN_REPLICATION_RULES,
+  commitment: BROKEN_COMMIT_RULES,
+  disks: BROKEN_DISK_RULES,
+  snapshots: BROKEN_SNAPSHOT_RULES,
+  membership: BROKEN_MEMBERSHIP_RULES,
+  transfers: BROKEN_TRANSFER_RULES,
+  reads: BROKEN_READ_RULES,
+  clients: BROKEN_CLIENT_RULES,
 };
 
 /** Every rule that a scenario can break, by the name that stands in its `broken` list. */
 export const BROKEN_RULES = {
-  ...elections,
-  ...replication,
-  ...commitment,
-  ...disks,
-  ...snapshots,
-  ...membership,
-  ...transfers,
-  ...reads,
-  ...clients,
+  ...BROKEN_ELECTION_RULES,
+  ...BROKEN_REPLICATION_RULES,
+  ...BROKEN_COMMIT_RULES,
+  ...BROKEN_DISK_RULES,
+  ...BROKEN_SNAPSHOT_RULES,
+  ...BROKEN_MEMBERSHIP_RULES,
+  ...BROKEN_TRANSFER_RULES,
+  ...BROKEN_READ_RULES,
+  ...BROKEN_CLIENT_RULES,
 };
 
 export type BrokenRuleName = keyof typeof BROKEN_RULES;
 
 /** The rules without which a cluster still always recovers. */
-export type RecoveringRuleName = {
+export type LivenessPreservingRuleName = {
   [N in BrokenRuleName]: (typeof BROKEN_RULES)[N] extends { readonly recovers: true } ? N : never;
 }[BrokenRuleName];
 
 export const BROKEN_RULE_NAMES = Object.keys(BROKEN_RULES) as BrokenRuleName[];
 
-export function brokenRule(name: BrokenRuleName): BrokenRule {
+export function getBrokenRule(name: BrokenRuleName): BrokenRule {
   return BROKEN_RULES[name];
 }
 
-export function isRecovering(name: BrokenRuleName): name is RecoveringRuleName {
-  return brokenRule(name).recovers === true;
+export function preservesLiveness(name: BrokenRuleName): name is LivenessPreservingRuleName {
+  return getBrokenRule(name).recovers === true;
 }

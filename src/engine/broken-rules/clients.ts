@@ -1,8 +1,8 @@
 import { rules } from '../../raft/rules.ts';
-import { type BrokenRule, hears } from './broken-rule.ts';
+import { type BrokenRule, rewriteIncoming } from './broken-rule.ts';
 
 /** Responses to clients, and sessions. */
-export const clients = {
+export const BROKEN_CLIENT_RULES = {
   /** The leader answers a command when it appends it, not when it is applied. */
   answerOnAppend: { breaks: 'newCommand', falls: ['acknowledgedStays'], serves: { answersWhen: 'appended' } },
 
@@ -31,7 +31,7 @@ export const clients = {
 } as const satisfies { readonly [name: string]: BrokenRule };
 
 /** Reads that leave no entry in the log. With each of these a client may read an old value. */
-export const reads = {
+export const BROKEN_READ_RULES = {
   /** A new leader answers reads before it has committed an entry of its own term. */
   skipReadBarrierCommit: {
     breaks: 'readIndexRule',
@@ -55,7 +55,7 @@ export const reads = {
   reuseReadContext: {
     breaks: 'readIndexRule',
     falls: ['linearizability'],
-    around: hears('AppendEntriesResponse', (response, server) =>
+    around: rewriteIncoming('AppendEntriesResponse', (response, server) =>
       server.role === 'leader' ? { ...response, round: server.rounds.started } : response,
     ),
   },

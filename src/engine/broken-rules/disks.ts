@@ -1,10 +1,10 @@
 import { sendAppendEntries } from '../../raft/basic/append-entries.ts';
 import { latestConfiguration } from '../../raft/log.ts';
-import { copyOf } from '../../raft/server.ts';
+import { cloneServer } from '../../raft/server.ts';
 import type { BrokenRule } from './broken-rule.ts';
 
 /** What is on a disk, and when. */
-export const disks = {
+export const BROKEN_DISK_RULES = {
   /** A server that restarts has forgotten its vote. */
   forgetVoteOnRestart: {
     breaks: 'persistentState',
@@ -40,13 +40,13 @@ export const disks = {
 } as const satisfies { readonly [name: string]: BrokenRule };
 
 /** Snapshots, taken and received. */
-export const snapshots = {
+export const BROKEN_SNAPSHOT_RULES = {
   /** A server that restarts applies its whole log again, on top of its snapshot. */
   replayCoveredEntries: {
     breaks: 'restartFromSnapshot',
     falls: ['commitIndexOrder', 'stateMachineSafety'],
     restarts: (restart) => (id, disk) => {
-      const server = copyOf(restart(id, { ...disk, snapshot: null }));
+      const server = cloneServer(restart(id, { ...disk, snapshot: null }));
       server.snapshot = disk.snapshot;
       return server;
     },
@@ -77,7 +77,7 @@ export const snapshots = {
       const outcome = step(before, input, config);
       const { snapshot } = outcome.server;
       if (input.type !== 'SnapshotTaken' || snapshot === null || snapshot === before.snapshot) return outcome;
-      const server = copyOf(outcome.server);
+      const server = cloneServer(outcome.server);
       const { configuration } = latestConfiguration(before.log, before.log.lastIndex, before.baseConfiguration);
       server.snapshot = { ...snapshot, configuration };
       return { server, effects: outcome.effects };

@@ -9,7 +9,15 @@ import type { VoteValues } from '../../raft/rules/basic.ts';
 import { decide, rules } from '../../raft/rules.ts';
 import type { Server } from '../../raft/server.ts';
 import { note, replaceByCopy } from '../../raft/turn.ts';
-import { afterwards, type BrokenRule, beforehand, hears, received, resetsElectionTimer, says } from './broken-rule.ts';
+import {
+  afterEachStep,
+  type BrokenRule,
+  beforeEachStep,
+  receivedMessage,
+  resetsElectionTimer,
+  rewriteIncoming,
+  rewriteOutgoing,
+} from './broken-rule.ts';
 
 /** Refuses a vote that Raft grants. `before` is the server as it was before the request, perhaps in an older term. */
 function refusesVote(refuses: (values: VoteValues, before: Server) => boolean): NonNullable<BrokenRule['decides']> {
@@ -28,7 +36,7 @@ function isAboutVote(effect: Effect): boolean {
 }
 
 /** Votes and election timers. */
-export const elections = {
+export const BROKEN_ELECTION_RULES = {
   /** A follower votes for every candidate that asks, even if it has voted in this term already. */
   voteTwice: {
     breaks: 'oneVotePerTerm',
@@ -72,9 +80,12 @@ export const elections = {
       if (!isOutsider(server, candidate)) return step(server, input, config);
       const compared = decide('voteRule', voteValues(server, message));
       const decision = { ...compared, outcome: false, brokenBy: 'refuseOutsiders' };
-      const told: Effect = { type: 'Note', note: { type: 'VoteDecided', candidate, granted: false, decision } };
+      const decidedNote: Effect = { type: 'Note', note: { type: 'VoteDecided', candidate, granted: false, decision } };
       const answer = { type: 'RequestVoteResponse', term: server.currentTerm, voteGranted: false } as const;
-      return { server, effects: [...(config.explain ? [told] : []), { type: 'Send', to: from, message: answer }] };
+      return {
+        server,
+        effects: [...(config.explain ? [decidedNote] : []), { type: 'Send', to: from, message: answer }],
+      };
     },
   },
 
@@ -90,7 +101,7 @@ export const elections = {
     falls: ['majorityElects'],
     decides: {
       staleResponseRule: (_, { input, server }, isStale) =>
-        isStale && !(received(input, 'RequestVoteResponse')?.voteGranted && server.role === 'candidate'),
+        isStale && !(receivedMessage(input, 'RequestVoteResponse')?.voteGranted && server.role === 'candidate'),
     },
   },
 
@@ -98,7 +109,7 @@ export const elections = {
   countUnwrittenVote: {
     breaks: 'durableOwnVote',
     falls: ['majorityElects'],
-    around: afterwards((turn) => {
+    around: afterEachStep((turn) => {
       const { server, before } = turn;
       if (server.role === 'candidate' && server.currentTerm > before.currentTerm) ownVoteDurable(turn, server);
     }),
@@ -108,7 +119,7 @@ export const elections = {
   countRepeatedVotes: {
     breaks: 'electionRule',
     falls: ['majorityElects', 'electionSafety'],
-    around: afterwards((turn) => {
+    around: afterEachStep((turn) => {
       const { before, input, server } = turn;
       if (input.type !== 'MessageReceived' || before.role !== 'candidate' || server.role !== 'candidate') return;
       const { from, message } = input;
@@ -128,7 +139,7 @@ export const elections = {
   forgetVoteOnStepDown: {
     breaks: 'oneVotePerTerm',
     falls: ['termsAndVotes', 'electionSafety'],
-    around: afterwards((turn) => {
+    around: afterEachStep((turn) => {
       const { before, server } = turn;
       const stepsDown = before.role !== 'follower' && server.role === 'follower';
       if (stepsDown && server.currentTerm === before.currentTerm) replaceByCopy(turn, server).votedFor = null;
@@ -141,7 +152,7 @@ export const elections = {
    */
   newerTermMeansLeader: {
     breaks: 'knownLeader',
-    around: afterwards((turn) => {
+    around: afterEachStep((turn) => {
       const { before, input, server } = turn;
       if (input.type !== 'MessageReceived' || server.currentTerm === before.currentTerm) return;
       if (server.role !== 'follower' || server.leaderId !== null) return;
@@ -210,7 +221,7 @@ export const elections = {
    */
   preCandidateTrustsLeader: {
     breaks: 'preVoteRule',
-    around: afterwards((turn) => {
+    around: afterEachStep((turn) => {
       const { before, input, server } = turn;
       if (input.type !== 'ElectionTimerFired' || server.role !== 'pre-candidate' || before.leaderId === null) return;
       const next = replaceByCopy(turn, server);
@@ -235,8 +246,8 @@ export const elections = {
   /** A server adopts the term that a pre-vote request names. Terms grow as without PreVote, and leaders are deposed. */
   preVoteSpreadsTerm: {
     breaks: 'preVoteChangesNothing',
-    around: beforehand((turn) => {
-      const request = received(turn.input, 'PreVoteRequest');
+    around: beforeEachStep((turn) => {
+      const request = receivedMessage(turn.input, 'PreVoteRequest');
       if (request !== null) adoptNewerTerm(turn, { ...request, type: 'RequestVoteRequest', byTransfer: false });
     }),
   },
@@ -244,18 +255,18 @@ export const elections = {
   /** A server does not adopt the newer term of a refused pre-vote. Perhaps no leader is ever elected (etcd 8501). */
   preVoteRefusalKeepsTerm: {
     breaks: 'preVoteTerm',
-    decides: { newerTermRule: (_, { input }, isNewer) => isNewer && !received(input, 'PreVoteResponse') },
+    decides: { newerTermRule: (_, { input }, isNewer) => isNewer && !receivedMessage(input, 'PreVoteResponse') },
   },
 
   /** A granted pre-vote names the voter's own term. Perhaps no leader is ever elected (canonical/raft 279). */
   preVoteGrantsOwnTerm: {
     breaks: 'preVoteTerm',
     around: (step, protocol) =>
-      says('PreVoteResponse', (response, { currentTerm }) =>
+      rewriteOutgoing('PreVoteResponse', (response, { currentTerm }) =>
         response.voteGranted ? { ...response, term: currentTerm } : response,
       )(
         // The asker takes it for an answer to a request of that very term.
-        hears('PreVoteResponse', (response) =>
+        rewriteIncoming('PreVoteResponse', (response) =>
           response.voteGranted ? { ...response, term: response.term + 1 } : response,
         )(step, protocol),
         protocol,
@@ -285,7 +296,7 @@ function blameForElection(effect: Effect): Effect {
 }
 
 /** Leadership transfers. */
-export const transfers = {
+export const BROKEN_TRANSFER_RULES = {
   /** A leader takes commands while it hands its leadership over. The target never catches up. */
   acceptsWhileTransferring: {
     breaks: 'transferPauseRule',
@@ -313,7 +324,7 @@ export const transfers = {
     decides: { staleTimeoutNowRule: () => false },
     around: (step) => (before, input, config) => {
       const { server, effects } = step(before, input, config);
-      const order = received(input, 'TimeoutNowRequest');
+      const order = receivedMessage(input, 'TimeoutNowRequest');
       const isStale =
         order !== null && (order.term < before.currentTerm || order.lastLogIndex !== before.log.lastIndex);
       return { server, effects: isStale ? effects.map(blameForElection) : effects };

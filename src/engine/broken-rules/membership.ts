@@ -3,10 +3,10 @@ import { latestConfiguration } from '../../raft/log.ts';
 import { rules } from '../../raft/rules.ts';
 import type { BrokenRule, Electorate } from './broken-rule.ts';
 
-const NOBODY: Electorate['others'] = [];
+const NO_EXTRA_VOTERS: Electorate['others'] = [];
 
 /** Configurations, and who counts in them. */
-export const membership = {
+export const BROKEN_MEMBERSHIP_RULES = {
   /** A server uses a configuration only when it is committed. */
   useCommittedConfiguration: {
     breaks: 'latestConfiguration',
@@ -23,7 +23,7 @@ export const membership = {
   jointDecidesAlone: {
     breaks: 'jointConsensus',
     falls: ['majorityElects', 'onlyVotersCount', 'leaderCompleteness'],
-    counts: (configuration) => ({ configuration: { ...configuration, old: null }, others: NOBODY }),
+    counts: (configuration) => ({ configuration: { ...configuration, old: null }, others: NO_EXTRA_VOTERS }),
   },
 
   /** A candidate forgets its own vote in the old half of a joint configuration. It may never win. */

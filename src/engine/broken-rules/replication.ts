@@ -4,20 +4,20 @@ import { flowOf } from '../../raft/extensions/state.ts';
 import type { Log } from '../../raft/log.ts';
 import type { AppendEntriesRequest } from '../../raft/messages.ts';
 import type { Conflict } from '../../raft/turn.ts';
-import { type BrokenRule, beforehand, received, says } from './broken-rule.ts';
+import { type BrokenRule, beforeEachStep, receivedMessage, rewriteOutgoing } from './broken-rule.ts';
 
 function beginsInSnapshot({ prevLogIndex, entries }: AppendEntriesRequest, log: Log): boolean {
   return entries.count > 0 && prevLogIndex < log.baseIndex;
 }
 
 /** Entries are removed from here on, whatever the request has at this index. */
-function removalAt(index: number, { entries, prevLogIndex }: AppendEntriesRequest): Conflict {
+function forcedConflictAt(index: number, { entries, prevLogIndex }: AppendEntriesRequest): Conflict {
   const offset = index - prevLogIndex - 1;
   return { index, newTerm: offset < entries.count ? (entries.log.termAt(entries.first + offset) ?? null) : null };
 }
 
 /** How a leader's entries get into the logs of the others. */
-export const replication = {
+export const BROKEN_REPLICATION_RULES = {
   /** A follower refuses entries that follow one inside its snapshot. It never gets them. */
   refuseCoveredPrefix: {
     breaks: 'snapshotMatchesLog',
@@ -35,7 +35,7 @@ export const replication = {
     replaces: (raft) => ({
       firstConflict: (log, request) =>
         beginsInSnapshot(request, log) && log.lastIndex > log.baseIndex
-          ? removalAt(log.baseIndex + 1, request)
+          ? forcedConflictAt(log.baseIndex + 1, request)
           : raft.firstConflict(log, request),
     }),
   },
@@ -49,7 +49,7 @@ export const replication = {
       firstConflict: (log, request) => {
         const index = request.prevLogIndex + 1;
         return index > log.baseIndex && index <= log.lastIndex
-          ? removalAt(index, request)
+          ? forcedConflictAt(index, request)
           : raft.firstConflict(log, request);
       },
     }),
@@ -61,7 +61,7 @@ export const replication = {
     falls: ['durableBeforeReply', 'matchIndexIsTrue', 'committedIsDurable'],
     decides: {
       logMatchingCheck: (_, { input }, matches) =>
-        matches || received(input, 'AppendEntriesRequest')?.entries.count === 0,
+        matches || receivedMessage(input, 'AppendEntriesRequest')?.entries.count === 0,
     },
     // Only the answer is wrong: the follower does not commit what it does not have.
     replaces: (raft) => ({
@@ -85,7 +85,7 @@ export const replication = {
   answerOwnLength: {
     breaks: 'appendResponse',
     falls: ['matchIndexIsTrue'],
-    around: says('AppendEntriesResponse', (response, { log }) =>
+    around: rewriteOutgoing('AppendEntriesResponse', (response, { log }) =>
       response.success ? { ...response, matchIndex: log.lastIndex } : response,
     ),
   },
@@ -94,7 +94,8 @@ export const replication = {
   dropStaleAppends: {
     breaks: 'serverInHigherTerm',
     around: (step) => (before, input, config) => {
-      const request = received(input, 'AppendEntriesRequest') ?? received(input, 'InstallSnapshotRequest');
+      const request =
+        receivedMessage(input, 'AppendEntriesRequest') ?? receivedMessage(input, 'InstallSnapshotRequest');
       const { server, effects } = step(before, input, config);
       const isOld = request !== null && request.term < before.currentTerm;
       return { server, effects: isOld ? effects.filter(({ type }) => type !== 'Send') : effects };
@@ -106,7 +107,8 @@ export const replication = {
     breaks: 'newerTermRule',
     decides: {
       newerTermRule: (_, { input, server }, isNewer) => {
-        const answer = received(input, 'AppendEntriesResponse') ?? received(input, 'InstallSnapshotResponse');
+        const answer =
+          receivedMessage(input, 'AppendEntriesResponse') ?? receivedMessage(input, 'InstallSnapshotResponse');
         return isNewer && !(answer !== null && server.role === 'leader');
       },
     },
@@ -117,7 +119,8 @@ export const replication = {
     breaks: 'staleResponseRule',
     falls: ['matchIndexIsTrue', 'stateMachineSafety'],
     decides: {
-      staleResponseRule: (_, { input }, isStale) => isStale && !received(input, 'AppendEntriesResponse')?.success,
+      staleResponseRule: (_, { input }, isStale) =>
+        isStale && !receivedMessage(input, 'AppendEntriesResponse')?.success,
     },
   },
 
@@ -131,7 +134,7 @@ export const replication = {
       const appends = input.type === 'CommandReceived' && outcome.server.log !== log;
       // A configuration stays, so that nothing but the log is wrong.
       if (!appends || log.lastIndex <= Math.max(commitIndex, configurationIndex)) return outcome;
-      const shorten = beforehand((turn) => replaceLog(turn, log.truncateFrom(log.lastIndex), log.lastIndex));
+      const shorten = beforeEachStep((turn) => replaceLog(turn, log.truncateFrom(log.lastIndex), log.lastIndex));
       return shorten(step, protocol)(before, input, config);
     },
   },
@@ -179,7 +182,7 @@ export const replication = {
 } as const satisfies { readonly [name: string]: BrokenRule };
 
 /** When entries are committed. */
-export const commitment = {
+export const BROKEN_COMMIT_RULES = {
   /** A leader commits an entry of an older term by counting its copies (figure 3.7). */
   commitOldTerm: {
     breaks: 'commitRule',

@@ -1,14 +1,14 @@
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { Decision } from '../../raft/rules.ts';
 import type { Role } from '../../raft/server.ts';
-import { type ClusterSpec, type FactType, HEARTBEAT_TIMER, type TraceEvent, type Wire } from './types.ts';
+import { type ClusterSpec, type FactType, HEARTBEAT_TIMER, type TraceEvent, type WireMessage } from './types.ts';
 
 /**
  * The clauses of "Raft on one page": which rules each of them states, and in which events it is at work. Their texts are
  * in messages. A clause can state several rules, and several clauses can be at work in one event.
  */
 
-type Raft = ClusterSpec['raft'];
+type RaftSettings = ClusterSpec['raft'];
 const always = (): boolean => true;
 
 /** The boxes of the page in their order, and with which settings each of them is there. */
@@ -28,37 +28,37 @@ const BOXES = {
   reads: ({ reads }) => reads !== 'log',
   transfer: ({ leadershipTransfer }) => leadershipTransfer,
   pipeline: ({ pipelining }) => pipelining,
-} satisfies { readonly [id: string]: (raft: Raft) => boolean };
-export type BoxId = keyof typeof BOXES;
+} satisfies { readonly [id: string]: (raft: RaftSettings) => boolean };
+export type ClauseBoxId = keyof typeof BOXES;
 
 export interface Clause {
-  readonly box: BoxId;
+  readonly box: ClauseBoxId;
   /** The first is the one that the clause is about. */
   readonly rules: readonly [RuleName, ...RuleName[]];
   /** Whether the clause is at work in an event. `step` has all events of its step. */
-  readonly isAtWork: (event: TraceEvent, step: readonly TraceEvent[]) => boolean;
+  readonly isActive: (event: TraceEvent, step: readonly TraceEvent[]) => boolean;
 }
 
 type FactOfType<T extends FactType> = Extract<TraceEvent['fact'], { readonly type: T }>;
 
 /** A clause that is at work in events of these types or, with `test`, in some of them. */
 function clause<const T extends FactType>(
-  box: BoxId,
+  box: ClauseBoxId,
   rules: Clause['rules'],
   types: readonly T[],
   test: (fact: FactOfType<T>, step: readonly TraceEvent[]) => boolean = always,
 ): Clause {
   const isOneOf = (fact: TraceEvent['fact']): fact is FactOfType<T> => types.some((type) => type === fact.type);
-  return { box, rules, isAtWork: ({ fact }, step) => isOneOf(fact) && test(fact, step) };
+  return { box, rules, isActive: ({ fact }, step) => isOneOf(fact) && test(fact, step) };
 }
 
 /** Whether the step began with the arrival of such a message. */
-function after(step: readonly TraceEvent[], ...types: Wire['type'][]): boolean {
+function stepReceived(step: readonly TraceEvent[], ...types: WireMessage['type'][]): boolean {
   return step.some(({ fact }) => fact.type === 'MessageReceived' && types.includes(fact.envelope.message.type));
 }
 
 const carries =
-  (...types: Wire['type'][]) =>
+  (...types: WireMessage['type'][]) =>
   ({ envelope }: FactOfType<'MessageSent'>): boolean =>
     types.includes(envelope.message.type);
 
@@ -97,7 +97,7 @@ export const CLAUSES = {
 
   voteAsk: clause('vote', ['startElection', 'lastEntryInVoteRequest'], ['MessageSent'], carries('RequestVoteRequest')),
   voteOld: clause('vote', ['staleRequestRule'], ['StaleRequestRefused'], (_, step) =>
-    after(step, 'RequestVoteRequest'),
+    stepReceived(step, 'RequestVoteRequest'),
   ),
   voteGrant: clause('vote', ['voteRule', 'oneVotePerTerm'], ['VoteDecided']),
   voteAnswer: clause(
@@ -109,12 +109,12 @@ export const CLAUSES = {
 
   appendSend: clause('append', ['heartbeat', 'entriesPerRequest'], ['MessageSent'], carries('AppendEntriesRequest')),
   appendOld: clause('append', ['staleAppendRequest'], ['StaleRequestRefused'], (_, step) =>
-    after(step, 'AppendEntriesRequest', 'InstallSnapshotRequest'),
+    stepReceived(step, 'AppendEntriesRequest', 'InstallSnapshotRequest'),
   ),
   appendCheck: clause('append', ['logMatchingCheck', 'snapshotMatchesLog'], ['ConsistencyChecked']),
   appendConflict: clause('append', ['conflictRule', 'committedEntriesStay'], ['LogTruncated']),
   appendNew: clause('append', ['unreliableNetwork'], ['EntriesAppended'], (_, step) =>
-    after(step, 'AppendEntriesRequest'),
+    stepReceived(step, 'AppendEntriesRequest'),
   ),
   appendCommit: clause(
     'append',
@@ -162,7 +162,7 @@ export const CLAUSES = {
   }),
   leaderCommand: clause('leaders', ['newCommand', 'leaderAppendOnly'], ['EntriesAppended'], (_, step) => {
     const hasWon = step.some(({ fact }) => fact.type === 'RoleChanged' && fact.to === 'leader');
-    return !hasWon && !after(step, 'AppendEntriesRequest');
+    return !hasWon && !stepReceived(step, 'AppendEntriesRequest');
   }),
   leaderElse: clause('leaders', ['leaderOnlyRule', 'noFalseFailure'], ['CommandRefused'], decidedBy('leaderOnlyRule')),
   leaderSend: clause('leaders', ['entriesPerRequest', 'repeatAppendRequests'], ['BatchSent']),
@@ -226,7 +226,7 @@ export const CLAUSES = {
   memberJoint: {
     box: 'membership',
     rules: ['jointConsensus'],
-    isAtWork: ({ fact }) => 'decision' in fact && 'oldVoters' in fact.decision.values,
+    isActive: ({ fact }) => 'decision' in fact && 'oldVoters' in fact.decision.values,
   },
   memberLeave: clause('membership', ['removedLeaderRule'], ['RoleChanged'], decidedBy('removedLeaderRule')),
 
@@ -268,29 +268,31 @@ export const CLAUSE_IDS = Object.keys(CLAUSES) as readonly ClauseId[];
 
 /** A box of the page, with its clauses in the order in which they are read. */
 export interface ClauseBox {
-  readonly id: BoxId;
+  readonly id: ClauseBoxId;
   readonly clauses: readonly ClauseId[];
 }
 
 /** The boxes for a cluster: basic Raft, and the mechanisms that are switched on or were at work nevertheless. */
-export function boxesOf(raft: Raft, wasAtWork: (clause: ClauseId) => boolean): readonly ClauseBox[] {
-  const boxes = (Object.keys(BOXES) as BoxId[]).map((id) => {
+export function listClauseBoxes(raft: RaftSettings, wasActive: (clause: ClauseId) => boolean): readonly ClauseBox[] {
+  const boxes = (Object.keys(BOXES) as ClauseBoxId[]).map((id) => {
     return { id, clauses: CLAUSE_IDS.filter((clause) => CLAUSES[clause].box === id) };
   });
-  return boxes.filter(({ id, clauses }) => BOXES[id](raft) || clauses.some(wasAtWork));
+  return boxes.filter(({ id, clauses }) => BOXES[id](raft) || clauses.some(wasActive));
 }
 
 /** All clauses that are at work in an event. */
-export function clausesOf(event: TraceEvent, step: readonly TraceEvent[]): readonly ClauseId[] {
-  return CLAUSE_IDS.filter((id) => CLAUSES[id].isAtWork(event, step));
+export function listActiveClauses(event: TraceEvent, step: readonly TraceEvent[]): readonly ClauseId[] {
+  return CLAUSE_IDS.filter((id) => CLAUSES[id].isActive(event, step));
 }
 
 /** The clause that is about a rule, among those of these boxes. Null if there is none. */
-export function clauseFor(rule: string, boxes: readonly ClauseBox[]): ClauseId | null {
+export function findClauseForRule(rule: string, boxes: readonly ClauseBox[]): ClauseId | null {
   const shown = boxes.flatMap(({ clauses }) => clauses);
-  const placeOf = (id: ClauseId): number => (CLAUSES[id].rules as readonly string[]).indexOf(rule);
+  const rulePosition = (id: ClauseId): number => (CLAUSES[id].rules as readonly string[]).indexOf(rule);
   // A clause is about its first rule. The clauses on state come last, because they only name what the rules use.
-  const ranked = shown.filter((id) => placeOf(id) >= 0).sort((a, b) => rank(a) - rank(b) || placeOf(a) - placeOf(b));
+  const ranked = shown
+    .filter((id) => rulePosition(id) >= 0)
+    .sort((a, b) => rank(a) - rank(b) || rulePosition(a) - rulePosition(b));
   return ranked[0] ?? null;
 }
 

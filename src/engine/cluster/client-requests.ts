@@ -3,27 +3,32 @@ import type { Input } from '../../raft/inputs-and-effects.ts';
 import type { Server } from '../../raft/server.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
 import type { Address } from '../simulation/types.ts';
-import { EMPTY_MACHINE, MachineDraft, machineOf } from './machine.ts';
+import { EMPTY_STATE_MACHINE, machineFromSnapshotData, StateMachineDraft } from './machine.ts';
 import type { CommandResult } from './sessions.ts';
-import type { ClientQuestion, ClientRequest, ClientResponse, ServerMember, Wire } from './types.ts';
+import type { ClientRequest, ClientResponse, RequestFromClient, ServerMember, WireMessage } from './types.ts';
 
-export function isQuestion(message: Exclude<Wire, ClientResponse>): message is ClientQuestion {
+export function isRequestFromClient(message: Exclude<WireMessage, ClientResponse>): message is RequestFromClient {
   return (
     message.type === 'ClientRequest' || message.type === 'RegisterClientRequest' || message.type === 'KeepAliveRequest'
   );
 }
 
 /** The command that a server appends for a client's request, with what is needed to recognize copies of it. */
-export function toCommand(question: ClientQuestion, client: number, localUs: number, config: RaftConfig): Command {
+export function requestToCommand(
+  incoming: RequestFromClient,
+  client: number,
+  localUs: number,
+  config: RaftConfig,
+): Command {
   // Entries only have a time if sessions expire with time.
   const timed = config.sessionTimeoutMs > 0 && config.sessions === 'sessions' ? { leaderUs: localUs } : null;
-  switch (question.type) {
+  switch (incoming.type) {
     case 'RegisterClientRequest':
       return { kind: 'register', ...timed };
     case 'KeepAliveRequest':
-      return { kind: 'keepAlive', session: question.session, ...timed };
+      return { kind: 'keepAlive', session: incoming.session, ...timed };
     case 'ClientRequest': {
-      const { operation, request, session, firstUnanswered } = question;
+      const { operation, request, session, firstUnanswered } = incoming;
       if (config.sessions === 'scanLog') return { kind: 'client', operation, tag: { client, request } };
       if (session === undefined)
         return timed === null ? { kind: 'client', operation } : { kind: 'client', operation, ...timed };
@@ -34,8 +39,8 @@ export function toCommand(question: ClientQuestion, client: number, localUs: num
 }
 
 /** The result of the entry at `index`, found by applying the server's log from its beginning. */
-export function resultAt({ log, snapshot }: Server, index: number): CommandResult {
-  const draft = new MachineDraft(snapshot === null ? EMPTY_MACHINE : machineOf(snapshot.data));
+export function replayResultAt({ log, snapshot }: Server, index: number): CommandResult {
+  const draft = new StateMachineDraft(snapshot === null ? EMPTY_STATE_MACHINE : machineFromSnapshotData(snapshot.data));
   let result: CommandResult = { ok: true, value: null };
   for (let next = (snapshot?.lastIndex ?? 0) + 1; next <= index; next++) {
     const entry = log.entryAt(next);
@@ -45,7 +50,7 @@ export function resultAt({ log, snapshot }: Server, index: number): CommandResul
 }
 
 /** The stored response to a request, if the leader has one. */
-export function storedAnswer({ raft, machine }: ServerMember, message: Wire): ClientResponse | null {
+export function findCachedResponse({ raft, machine }: ServerMember, message: WireMessage): ClientResponse | null {
   if (raft.role !== 'leader' || message.type !== 'ClientRequest' || message.session === undefined) return null;
   const { request } = message;
   const stored = machine.sessions.get(message.session)?.responses.get(request);
@@ -55,7 +60,7 @@ export function storedAnswer({ raft, machine }: ServerMember, message: Wire): Cl
 }
 
 /** What Raft is told of a read that needs no entry in the log. */
-export function readInput(message: ClientRequest, mode: DirectRead, from: Address, localUs: number): Input {
+export function createReadInput(message: ClientRequest, mode: DirectRead, from: Address, localUs: number): Input {
   const { request, operation, minIndex = 0 } = message;
   const tag = { client: from, request };
   return { type: 'ReadReceived', mode, command: { kind: 'client', operation }, tag, minIndex, localUs };

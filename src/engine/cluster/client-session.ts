@@ -1,16 +1,16 @@
 import {
-  type CallCourse,
+  backOffOrFail,
   type ClientTurn,
-  firstCall,
-  isOfThisAttempt,
-  overdue,
-  redirected,
-  revised,
-  setBack,
-  tell,
+  createFirstAttempt,
+  draftClient,
+  emitClientNote,
+  followRedirect,
+  isFromCurrentAttempt,
+  type RetryOrEnding,
+  retryAfterDeadline,
 } from './client-call.ts';
 import type { CommandResult } from './sessions.ts';
-import { type ClientResponse, type Errand, KEEP_ALIVE_TIMER } from './types.ts';
+import { type ClientResponse, KEEP_ALIVE_TIMER, type SessionRequest } from './types.ts';
 
 /** Whether the client needs a session before it can send commands. */
 export function needsSession({ client, spec }: ClientTurn): boolean {
@@ -18,51 +18,62 @@ export function needsSession({ client, spec }: ClientTurn): boolean {
 }
 
 /** The client asks for a session, or to keep the one that it has. */
-export function startErrand(turn: ClientTurn, kind: Errand['kind'], server: number | null): void {
-  const next = revised(turn);
+export function startSessionRequest(turn: ClientTurn, kind: SessionRequest['kind'], server: number | null): void {
+  const next = draftClient(turn);
   next.errandCount++;
-  ask(turn, { kind, ...firstCall(turn, 1 - next.errandCount, server) });
+  sendSessionRequest(turn, { kind, ...createFirstAttempt(turn, 1 - next.errandCount, server) });
 }
 
-function ask(turn: ClientTurn, errand: Errand): void {
+function sendSessionRequest(turn: ClientTurn, errand: SessionRequest): void {
   const { kind, request, server, retries } = errand;
-  tell(turn, () => ({ type: 'SessionAsked', errand: kind, to: server, retries }));
+  emitClientNote(turn, () => ({ type: 'SessionAsked', errand: kind, to: server, retries }));
   const message =
     kind === 'register'
       ? ({ type: 'RegisterClientRequest', request } as const)
       : ({ type: 'KeepAliveRequest', request, session: turn.client.session } as const);
   turn.effects.push({ type: 'Send', to: server, message });
-  waitFor(turn, errand);
+  trackPending(turn, errand);
 }
 
-function waitFor(turn: ClientTurn, errand: Errand): void {
+function trackPending(turn: ClientTurn, errand: SessionRequest): void {
   turn.calls.push(errand);
-  revised(turn).errand = errand;
+  draftClient(turn).errand = errand;
 }
 
 /** The client gets the response about its session. The caller sends the commands that waited for it. */
-export function errandAnswered(turn: ClientTurn, errand: Errand, from: number, response: ClientResponse): void {
+export function handleSessionResponse(
+  turn: ClientTurn,
+  errand: SessionRequest,
+  from: number,
+  response: ClientResponse,
+): void {
   if (response.status === 'ok') return finish(turn, errand, response.result);
-  if (!isOfThisAttempt(errand, from)) return;
-  if (response.status === 'redirect') return follow(turn, errand, redirected(turn, errand, response.leaderHint), true);
+  if (!isFromCurrentAttempt(errand, from)) return;
+  if (response.status === 'redirect')
+    return retryOrGiveUp(turn, errand, followRedirect(turn, errand, response.leaderHint), true);
   const reason = response.status === 'unknown' ? 'leadershipLost' : 'noLeaderKnown';
-  follow(turn, errand, setBack(turn, errand, reason, false), false);
+  retryOrGiveUp(turn, errand, backOffOrFail(turn, errand, reason, false), false);
 }
 
-export function errandOverdue(turn: ClientTurn, errand: Errand): void {
-  follow(turn, errand, overdue(turn, errand), true);
+export function handleSessionRequestDeadline(turn: ClientTurn, errand: SessionRequest): void {
+  retryOrGiveUp(turn, errand, retryAfterDeadline(turn, errand), true);
 }
 
-function follow(turn: ClientTurn, { kind }: Errand, { call }: CallCourse<Errand>, asksNow: boolean): void {
-  if (call !== null) return asksNow ? ask(turn, call) : waitFor(turn, call);
-  tell(turn, () => ({ type: 'SessionMissed', errand: kind }));
-  if (kind === 'keepAlive') keepAliveLater(turn);
-  revised(turn).errand = null;
+function retryOrGiveUp(
+  turn: ClientTurn,
+  { kind }: SessionRequest,
+  { call }: RetryOrEnding<SessionRequest>,
+  sendsNow: boolean,
+): void {
+  if (call !== null) return sendsNow ? sendSessionRequest(turn, call) : trackPending(turn, call);
+  emitClientNote(turn, () => ({ type: 'SessionMissed', errand: kind }));
+  if (kind === 'keepAlive') scheduleKeepAlive(turn);
+  draftClient(turn).errand = null;
 }
 
-function finish(turn: ClientTurn, { kind }: Errand, result: CommandResult): void {
+function finish(turn: ClientTurn, { kind }: SessionRequest, result: CommandResult): void {
   const isNew = kind === 'register';
-  const next = revised(turn);
+  const next = draftClient(turn);
   next.errand = null;
   if (!result.ok) next.sessionExpired = true;
   else if (isNew) {
@@ -70,12 +81,15 @@ function finish(turn: ClientTurn, { kind }: Errand, result: CommandResult): void
     next.sessionExpired = false;
   }
   const { session } = next;
-  tell(turn, () => ({ type: !result.ok ? 'SessionLost' : isNew ? 'SessionGranted' : 'SessionKept', session }));
-  if (result.ok) keepAliveLater(turn);
+  emitClientNote(turn, () => ({
+    type: !result.ok ? 'SessionLost' : isNew ? 'SessionGranted' : 'SessionKept',
+    session,
+  }));
+  if (result.ok) scheduleKeepAlive(turn);
 }
 
 /** The client sends three keep-alives before an idle session would expire. */
-function keepAliveLater({ spec, effects }: ClientTurn): void {
+function scheduleKeepAlive({ spec, effects }: ClientTurn): void {
   const { sessionTimeoutMs } = spec.raft;
   if (sessionTimeoutMs === 0) return;
   const everyUs = Math.max(1, Math.floor((sessionTimeoutMs * 1000) / 3));
@@ -83,7 +97,7 @@ function keepAliveLater({ spec, effects }: ClientTurn): void {
 }
 
 /** The keep-alive timer ran out. The client uses its session so that it does not expire. */
-export function keepAlive(turn: ClientTurn): void {
+export function handleKeepAliveTimer(turn: ClientTurn): void {
   const { errand, sessionExpired } = turn.client;
-  if (errand === null && !sessionExpired) startErrand(turn, 'keepAlive', null);
+  if (errand === null && !sessionExpired) startSessionRequest(turn, 'keepAlive', null);
 }

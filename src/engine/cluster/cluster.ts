@@ -1,44 +1,44 @@
 import { at } from '../../base/assert.ts';
-import { durableOf } from '../../raft/server.ts';
+import { extractDurableState } from '../../raft/server.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
-import { behaviourWith } from '../broken-rules/behaviour.ts';
-import { type Plan, planOf } from '../simulation/plan.ts';
+import { createServerBehaviour } from '../broken-rules/behaviour.ts';
+import { type ActionPlan, getActionPlan } from '../simulation/plan.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import {
   type Address,
-  CLIENT_BASE,
+  CLIENT_ADDRESS_BASE,
   type HostSwitches,
-  LEADER,
-  type Link,
+  LEADER_PLACEHOLDER,
+  type NetworkLink,
   type SimProtocol,
   type SimSettings,
 } from '../simulation/types.ts';
-import { freshClient, stepClient } from './client.ts';
-import { blankDurable, firstWorld } from './first-world.ts';
-import { leaderIn } from './leader.ts';
-import { memberOf, stepServer } from './member.ts';
-import { type ServerContext, serverContext } from './server-context.ts';
+import { createClient, stepClient } from './client.ts';
+import { createBlankDisk, createInitialWorld } from './initial-world.ts';
+import { findCurrentLeader } from './leader.ts';
+import { createServerMember, stepServer } from './member.ts';
+import { createServerContext, type ServerContext } from './server-context.ts';
 import {
   type ClientMember,
   type ClusterAction,
+  type ClusterMember,
   type ClusterNote,
   type ClusterOrder,
   type ClusterRun,
   type ClusterSpec,
   type Disk,
   isClientOrder,
-  type Member,
   type ServerWork,
   TIMER_NAMES,
   type TraceEvent,
-  type Wire,
+  type WireMessage,
   type World,
 } from './types.ts';
 
-type ClusterProtocol = SimProtocol<Member, Disk, Wire, ClusterNote, ClusterOrder>;
+type ClusterProtocol = SimProtocol<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder>;
 
 /** The cluster's Raft settings, with this server's overrides: those of the scenario, then those set while it runs. */
-export function raftConfigOf(
+export function getServerRaftConfig(
   spec: ClusterSpec,
   id: number,
   explain: boolean,
@@ -49,7 +49,7 @@ export function raftConfigOf(
 }
 
 /** Whoever sends a snapshot works for each of its keys as for an entry. */
-function workOf({ commandUs, entryUs }: ServerWork): (message: Wire) => number {
+function createSendCost({ commandUs, entryUs }: ServerWork): (message: WireMessage) => number {
   return (message) => {
     switch (message.type) {
       case 'ClientResponse':
@@ -64,29 +64,39 @@ function workOf({ commandUs, entryUs }: ServerWork): (message: Wire) => number {
   };
 }
 
-function protocolOf(spec: ClusterSpec): ClusterProtocol {
+function selectProtocol(spec: ClusterSpec): ClusterProtocol {
   return spec.lesson ?? raftProtocol(spec);
 }
 
 function raftProtocol(spec: ClusterSpec): ClusterProtocol {
-  const behaviour = behaviourWith(spec.broken, spec.secret);
-  const contextOf = (id: number, explain: boolean, switches: HostSwitches | null = null, behaves = behaviour) =>
-    serverContext(raftConfigOf(spec, id, explain, switches), behaves, spec.electionTimeout, spec.heartbeatUs);
+  const behaviour = createServerBehaviour(spec.broken, spec.secret);
+  const createContext = (
+    id: number,
+    explain: boolean,
+    switches: HostSwitches | null = null,
+    serverBehaviour = behaviour,
+  ) =>
+    createServerContext(
+      getServerRaftConfig(spec, id, explain, switches),
+      serverBehaviour,
+      spec.electionTimeout,
+      spec.heartbeatUs,
+    );
   // By server id. Servers without overrides share one context, in place 0 for those that join later.
-  const contextsOf = (explain: boolean): readonly ServerContext[] => {
-    const common = contextOf(0, explain);
+  const createContexts = (explain: boolean): readonly ServerContext[] => {
+    const common = createContext(0, explain);
     return Array.from({ length: spec.servers + 1 }, (_, id) =>
-      spec.serverFlags?.[id - 1] ? contextOf(id, explain) : common,
+      spec.serverFlags?.[id - 1] ? createContext(id, explain) : common,
     );
   };
-  const quiet = contextsOf(false);
-  const explaining = contextsOf(true);
+  const quiet = createContexts(false);
+  const explaining = createContexts(true);
   // What an action sets while the run goes on belongs to one server.
   const changed = new WeakMap<HostSwitches, { quiet: ServerContext; explaining: ServerContext }>();
   const changedContext = (id: number, explain: boolean, switches: HostSwitches): ServerContext => {
     let contexts = changed.get(switches);
     if (contexts === undefined) {
-      contexts = { quiet: contextOf(id, false, switches), explaining: contextOf(id, true, switches) };
+      contexts = { quiet: createContext(id, false, switches), explaining: createContext(id, true, switches) };
       changed.set(switches, contexts);
     }
     return explain ? contexts.explaining : contexts.quiet;
@@ -96,28 +106,31 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
     step: (member, input, explain, switches) => {
       if (member.kind !== 'server') return stepClient(member as ClientMember, input, spec, explain);
       if (input.type === 'Received' && input.answer !== undefined) {
-        const told = behaviourWith(spec.broken, spec.secret, input.answer);
-        return stepServer(member, input, contextOf(member.raft.id, explain, switches, told));
+        const forced = createServerBehaviour(spec.broken, spec.secret, input.answer);
+        return stepServer(member, input, createContext(member.raft.id, explain, switches, forced));
       }
       if (switches !== null) return stepServer(member, input, changedContext(member.raft.id, explain, switches));
       const contexts = explain ? explaining : quiet;
       return stepServer(member, input, contexts[member.raft.id] ?? at(contexts, 0));
     },
-    durableOf: (member) => (member.kind === 'server' ? durableOf(member.raft) : null),
-    restart: (address, disk) => (disk === null ? freshClient(address) : memberOf(behaviour.restart(address, disk))),
+    getDurableState: (member) => (member.kind === 'server' ? extractDurableState(member.raft) : null),
+    restart: (address, disk) =>
+      disk === null ? createClient(address) : createServerMember(behaviour.restart(address, disk)),
     blankDisk: (address) => {
-      if (address > CLIENT_BASE) return null;
-      const blank = blankDurable(spec, address);
+      if (address > CLIENT_ADDRESS_BASE) return null;
+      const blank = createBlankDisk(spec, address);
       // Nobody can tell a new disk from one that was emptied.
-      return raftConfigOf(spec, address, false).catchUpBeforeVote ? { ...blank, mayVote: 'onceCaughtUp' } : blank;
+      return getServerRaftConfig(spec, address, false).catchUpBeforeVote
+        ? { ...blank, mayVote: 'onceCaughtUp' }
+        : blank;
     },
-    aim: aimed,
-    ...(spec.work !== undefined && { workUs: workOf(spec.work) }),
+    resolveLeader: resolveLeaderPlaceholder,
+    ...(spec.work !== undefined && { workUs: createSendCost(spec.work) }),
   };
 }
 
-function settingsOf(spec: ClusterSpec): SimSettings {
-  const { sendsWaitForDisk, drawsTimeouts } = behaviourWith(spec.broken).service;
+function toSimSettings(spec: ClusterSpec): SimSettings {
+  const { sendsWaitForDisk, drawsTimeouts } = createServerBehaviour(spec.broken).service;
   return {
     seed: spec.seed,
     newcomer: spec.newcomer,
@@ -131,19 +144,19 @@ function settingsOf(spec: ClusterSpec): SimSettings {
 }
 
 /** A spec that is ready to run. Everything that does not change is built once, so that opening a run is cheap. */
-export interface Engine {
+export interface ClusterEngine {
   readonly spec: ClusterSpec;
-  readonly plan: Plan<ClusterOrder>;
+  readonly plan: ActionPlan<ClusterOrder>;
   /** Continues from `world`, or starts the run. `explain`: with events. */
   open(world: World | null, explain: boolean): ClusterRun;
 }
 
 /** `plan` is that of the spec's actions, for whoever has it already. */
-export function engineOf(spec: ClusterSpec, plan = planOf(spec.actions)): Engine {
-  const protocol = protocolOf(spec);
-  const settings = settingsOf(spec);
+export function createEngine(spec: ClusterSpec, plan = getActionPlan(spec.actions)): ClusterEngine {
+  const protocol = selectProtocol(spec);
+  const settings = toSimSettings(spec);
   const open = (world: World | null, explain: boolean): ClusterRun => {
-    const from = world ?? firstWorld(spec);
+    const from = world ?? createInitialWorld(spec);
     const run = spec.recorded?.open(protocol, settings, plan, from) ?? new Simulation(protocol, settings, plan, from);
     run.explaining = explain || plan.byEvent.length > 0;
     if (world === null) run.start();
@@ -153,12 +166,15 @@ export function engineOf(spec: ClusterSpec, plan = planOf(spec.actions)): Engine
 }
 
 /** Opens a run of a spec that is needed only once. */
-export function openRun(spec: ClusterSpec, world: World | null = null, explain = false): ClusterRun {
-  return engineOf(spec).open(world, explain);
+export function openClusterRun(spec: ClusterSpec, world: World | null = null, explain = false): ClusterRun {
+  return createEngine(spec).open(world, explain);
 }
 
 /** One step as a pure function: the next world and the events. Null if nothing is left to happen. */
-export function advance(engine: Engine, world: World): { world: World; events: readonly TraceEvent[] } | null {
+export function advanceWorld(
+  engine: ClusterEngine,
+  world: World,
+): { world: World; events: readonly TraceEvent[] } | null {
   const run = engine.open(world, true);
   if (!run.advance()) return null;
   const events = [...run.events];
@@ -166,73 +182,79 @@ export function advance(engine: Engine, world: World): { world: World; events: r
 }
 
 /** The connection between two hosts as the spec has it, also for servers that joined later. */
-export function linkOf(spec: ClusterSpec, from: number, to: number): Link {
-  const place = (address: number): number | null => {
-    if (address > CLIENT_BASE) return spec.servers + address - CLIENT_BASE - 1;
+export function getSpecLink(spec: ClusterSpec, from: number, to: number): NetworkLink {
+  const hostIndex = (address: number): number | null => {
+    if (address > CLIENT_ADDRESS_BASE) return spec.servers + address - CLIENT_ADDRESS_BASE - 1;
     return address <= spec.servers ? address - 1 : null;
   };
-  const [a, b] = [place(from), place(to)];
+  const [a, b] = [hostIndex(from), hostIndex(to)];
   return a === null || b === null ? spec.newcomer.link : at(spec.links, a * (spec.servers + spec.clients) + b);
 }
 
 /** An action with the server that leads in place of `LEADER`. Null if it needs a leader and no server leads. */
-function aimed(action: ClusterAction, hosts: World['hosts']): ClusterAction | null {
-  if (!namesLeader(action)) return action;
-  const leader = leaderIn({ hosts })?.host.address;
+function resolveLeaderPlaceholder(action: ClusterAction, hosts: World['hosts']): ClusterAction | null {
+  if (!usesLeaderPlaceholder(action)) return action;
+  const leader = findCurrentLeader({ hosts })?.host.address;
   if (leader === undefined) return null;
-  const real = (address: Address): Address => (address === LEADER ? leader : address);
+  const resolve = (address: Address): Address => (address === LEADER_PLACEHOLDER ? leader : address);
   switch (action.do) {
     case 'partition':
-      return { ...action, groups: groupsWith(action.groups, leader) };
+      return { ...action, groups: resolveLeaderInGroups(action.groups, leader) };
     case 'tell': {
       const { order } = action;
-      const asked = isClientOrder(order) && order.server !== null ? { ...order, server: real(order.server) } : order;
-      return { ...action, address: real(action.address), order: asked };
+      const asked = isClientOrder(order) && order.server !== null ? { ...order, server: resolve(order.server) } : order;
+      return { ...action, address: resolve(action.address), order: asked };
     }
     default:
       return {
         ...action,
-        ...('server' in action && { server: real(action.server) }),
-        ...('from' in action && { from: real(action.from), to: real(action.to) }),
+        ...('server' in action && { server: resolve(action.server) }),
+        ...('from' in action && { from: resolve(action.from), to: resolve(action.to) }),
       };
   }
 }
 
-function namesLeader(action: ClusterAction): boolean {
-  if (action.do === 'partition') return action.groups.some((group) => group.includes(LEADER));
+function usesLeaderPlaceholder(action: ClusterAction): boolean {
+  if (action.do === 'partition') return action.groups.some((group) => group.includes(LEADER_PLACEHOLDER));
   if (action.do === 'tell') {
-    return action.address === LEADER || (isClientOrder(action.order) && action.order.server === LEADER);
+    return (
+      action.address === LEADER_PLACEHOLDER ||
+      (isClientOrder(action.order) && action.order.server === LEADER_PLACEHOLDER)
+    );
   }
-  if ('from' in action) return action.from === LEADER || action.to === LEADER;
-  return 'server' in action && action.server === LEADER;
+  if ('from' in action) return action.from === LEADER_PLACEHOLDER || action.to === LEADER_PLACEHOLDER;
+  return 'server' in action && action.server === LEADER_PLACEHOLDER;
 }
 
 /** The leader is in the group that names it so, whichever group its own name is in. */
-function groupsWith(groups: readonly (readonly Address[])[], leader: Address): readonly (readonly Address[])[] {
+function resolveLeaderInGroups(
+  groups: readonly (readonly Address[])[],
+  leader: Address,
+): readonly (readonly Address[])[] {
   return groups.map((group) => {
-    const others = group.filter((address) => address !== leader && address !== LEADER);
-    return group.includes(LEADER) ? [leader, ...others] : others;
+    const others = group.filter((address) => address !== leader && address !== LEADER_PLACEHOLDER);
+    return group.includes(LEADER_PLACEHOLDER) ? [leader, ...others] : others;
   });
 }
 
 /** So many messages, writes and actions may be kept for each step. */
 const ITEMS_PER_STEP = 4;
 /** Nobody could look at more messages and writes under way, nor keep more steps. */
-const MOST_UNDER_WAY = 10_000;
-const MOST_STEPS = 5_000_000;
+const MAX_IN_FLIGHT = 10_000;
+const MAX_STEPS = 5_000_000;
 
 /** Whether a run is to go no further. */
-export function isTooLarge(run: ClusterRun): boolean {
-  return underWayIn(run) > MOST_UNDER_WAY || run.step >= MOST_STEPS;
+export function exceedsRunLimits(run: ClusterRun): boolean {
+  return countInFlight(run) > MAX_IN_FLIGHT || run.step >= MAX_STEPS;
 }
 
 /** A world with very much in it is kept less often: then what is kept grows with the run, not with its square. */
-export function isWorthKeeping(run: ClusterRun, last: World): boolean {
+export function isWorthCheckpointing(run: ClusterRun, last: World): boolean {
   // A world also counts the matches of each action that waits for an event.
-  return underWayIn(run) + last.actionsDone.matches.length <= ITEMS_PER_STEP * (run.step - last.step);
+  return countInFlight(run) + last.actionsDone.matches.length <= ITEMS_PER_STEP * (run.step - last.step);
 }
 
 /** How many messages and writes have begun and are not over. */
-function underWayIn({ queue, held, hosts }: ClusterRun): number {
+function countInFlight({ queue, held, hosts }: ClusterRun): number {
   return queue.size + held.length + hosts.reduce((sum, { inbox }) => sum + inbox.length, 0);
 }

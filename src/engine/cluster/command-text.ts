@@ -2,9 +2,9 @@ import { assertNever } from '../../base/assert.ts';
 import { usToMs } from '../../base/time.ts';
 import type { Command, Operation, SessionStamp } from '../../raft/command.ts';
 import type { Configuration } from '../../raft/configuration.ts';
-import { nameOf } from './names.ts';
+import { formatAddress } from './names.ts';
 
-/** As `parseOperation` in `read-command.ts` reads it. */
+/** As `parseOperation` in `parse-command.ts` reads it. */
 export function formatOperation(operation: Operation): string {
   switch (operation.kind) {
     case 'set':
@@ -34,31 +34,31 @@ export function formatCommand(command: Command): string {
     case 'configuration':
       return formatConfiguration(command.configuration);
     case 'register':
-      return `register${timeOf(command.leaderUs)}`;
+      return `register${formatLeaderTime(command.leaderUs)}`;
     case 'keepAlive':
-      return `keep-alive ${command.session}${timeOf(command.leaderUs)}`;
+      return `keep-alive ${command.session}${formatLeaderTime(command.leaderUs)}`;
     case 'client': {
       const { operation, tag, stamp, leaderUs } = command;
-      const named = tag === undefined ? '' : ` (${nameOf(tag.client)} #${tag.request})`;
-      return `${formatOperation(operation)}${named}${stamp === undefined ? '' : stampOf(stamp)}${timeOf(leaderUs)}`;
+      const named = tag === undefined ? '' : ` (${formatAddress(tag.client)} #${tag.request})`;
+      return `${formatOperation(operation)}${named}${stamp === undefined ? '' : formatSessionStamp(stamp)}${formatLeaderTime(leaderUs)}`;
     }
     default:
       return assertNever(command);
   }
 }
 
-function stampOf({ session, sequence, firstUnanswered }: SessionStamp): string {
+function formatSessionStamp({ session, sequence, firstUnanswered }: SessionStamp): string {
   return ` (session ${session} #${sequence}${firstUnanswered === sequence ? '' : ` from #${firstUnanswered}`})`;
 }
 
-function timeOf(leaderUs: number | undefined): string {
+function formatLeaderTime(leaderUs: number | undefined): string {
   return leaderUs === undefined ? '' : ` at ${usToMs(leaderUs)}`;
 }
 
 /** A command as a log cell shows it: `x=3`, `x+1`, `shl`. */
-export function labelOf(command: Command): string {
+export function formatCommandLabel(command: Command): string {
   if (command.kind === 'noop') return 'no-op';
-  if (command.kind === 'configuration') return labelOfConfiguration(command.configuration);
+  if (command.kind === 'configuration') return formatConfigurationLabel(command.configuration);
   if (command.kind === 'register') return 'register';
   if (command.kind === 'keepAlive') return `alive ${command.session}`;
   const { operation } = command;
@@ -82,16 +82,16 @@ export function labelOf(command: Command): string {
 
 /** `configuration S1,S2,S3`. Joint: `configuration S1,S2>S2,S3`, old before new. With learners: ` learners S4`. */
 export function formatConfiguration({ voters, learners, old }: Configuration): string {
-  const joint = old === null ? '' : `${namesOf(old)}>`;
-  return `configuration ${joint}${namesOf(voters)}${learners.length === 0 ? '' : ` learners ${namesOf(learners)}`}`;
+  const joint = old === null ? '' : `${formatServerList(old)}>`;
+  return `configuration ${joint}${formatServerList(voters)}${learners.length === 0 ? '' : ` learners ${formatServerList(learners)}`}`;
 }
 
-function namesOf(servers: readonly number[]): string {
-  return servers.map(nameOf).join(',');
+function formatServerList(servers: readonly number[]): string {
+  return servers.map(formatAddress).join(',');
 }
 
 /** A configuration as a log cell shows it: `C 123`, joint `C 12|23`, with learners `C 123+4`. */
-export function labelOfConfiguration({ voters, learners, old }: Configuration): string {
+export function formatConfigurationLabel({ voters, learners, old }: Configuration): string {
   const joint = old === null ? '' : `${old.join('')}|`;
   return `C ${joint}${voters.join('')}${learners.length === 0 ? '' : `+${learners.join('')}`}`;
 }

@@ -2,13 +2,13 @@ import { type LazyJson, LazyList, type LazyRecord } from '../../base/canonical.t
 import type { Operation } from '../../raft/command.ts';
 import type { Entry, Log } from '../../raft/log.ts';
 import { formatOperation } from './command-text.ts';
-import { lazyWorld } from './encode.ts';
+import { encodeWorldLazily } from './encode.ts';
 import { encodeEntry } from './encode-parts.ts';
-import { nameOf } from './names.ts';
+import { formatAddress } from './names.ts';
 import type { ClusterHost, World } from './types.ts';
 
 /** A value that differs between two worlds. Null if one of them does not have it. */
-export interface Difference {
+export interface WorldDifference {
   /** The name of a host, or `network`. */
   readonly where: string;
   /** Where in the state (docs/traces.md) the value is: `memory.log[5]`, or `memory.log[21..900]`. The first log entry is 1. */
@@ -18,23 +18,23 @@ export interface Difference {
 }
 
 /** These times differ between any two moments, so they say nothing. */
-const TIMES = ['timers', 'heardUs', 'heardLeaderUs', 'clock'];
+const IGNORED_TIME_FIELDS = ['timers', 'heardUs', 'heardLeaderUs', 'clock'];
 
 /** Every difference between two worlds except times: first the hosts, then messages on their way and cut connections. */
-export function worldDifferences(one: World, other: World): Difference[] {
-  const [a, b] = [lazyWorld(one), lazyWorld(other)];
-  const found: Difference[] = [];
+export function diffWorlds(one: World, other: World): WorldDifference[] {
+  const [a, b] = [encodeWorldLazily(one), encodeWorldLazily(other)];
+  const found: WorldDifference[] = [];
   const [hostsOfA, hostsOfB] = [a['hosts'] as LazyRecord, b['hosts'] as LazyRecord];
   for (const address of new Set([...one.hosts, ...other.hosts].map((host) => host.address))) {
-    const where = nameOf(address);
-    const differing: Difference[] = [];
+    const where = formatAddress(address);
+    const differing: WorldDifference[] = [];
     const encoded = [hostsOfA[where], hostsOfB[where]] as (LazyRecord | undefined)[];
     const hasMemory = encoded.some((host) => host?.['memory'] !== undefined);
-    const [ofOne, ofOther] = encoded.map((host) => host && comparable(host, hasMemory));
+    const [ofOne, ofOther] = encoded.map((host) => host && toComparableHost(host, hasMemory));
     compare(where, '', ofOne, ofOther, differing);
-    const [own, facing] = [one, other].map(({ hosts }) => hosts.find((host) => host.address === address));
-    if (own !== undefined && facing !== undefined) differing.push(...listDifferences(own, facing));
-    found.push(...differing.filter((difference) => !isEchoOfDisk(difference, differing)));
+    const [own, theirs] = [one, other].map(({ hosts }) => hosts.find((host) => host.address === address));
+    if (own !== undefined && theirs !== undefined) differing.push(...diffHostLists(own, theirs));
+    found.push(...differing.filter((difference) => !duplicatesDiskDifference(difference, differing)));
   }
   compare('network', 'messages', byName(a['messages']), byName(b['messages']), found);
   compare('network', 'cut', asSet(a['cut']), asSet(b['cut']), found);
@@ -42,48 +42,55 @@ export function worldDifferences(one: World, other: World): Difference[] {
 }
 
 /** A host without the lists that grow with the run. The encoding leaves memory out if it equals the disk. */
-function comparable(host: LazyRecord, hasMemory: boolean): LazyRecord {
+function toComparableHost(host: LazyRecord, hasMemory: boolean): LazyRecord {
   const { disk, memory = disk, pending, finished: _, writes, ...rest } = host;
-  const kept = Object.fromEntries(Object.entries(rest).filter(([key]) => !TIMES.includes(key)));
+  const kept = Object.fromEntries(Object.entries(rest).filter(([key]) => !IGNORED_TIME_FIELDS.includes(key)));
   if (disk === undefined) return { ...kept, pending: byRequest(pending) };
   const { up = true, role = 'follower', commitIndex = 0, ...others } = kept;
   const [saved, known] = [disk, memory].map((durable) => ({ ...(durable as LazyRecord), log: undefined }));
-  const unfinished = (writes as readonly LazyRecord[] | undefined)?.map(withLengthOfLog);
+  const unfinished = (writes as readonly LazyRecord[] | undefined)?.map(replaceLogWithLength);
   return { up, disk: saved, memory: hasMemory ? known : undefined, role, commitIndex, ...others, writes: unfinished };
 }
 
-function withLengthOfLog(write: LazyRecord): LazyRecord {
+function replaceLogWithLength(write: LazyRecord): LazyRecord {
   const { log, ...disk } = write['disk'] as LazyRecord;
   return { ...write, disk: { ...disk, entries: (log as LazyList | undefined)?.length } };
 }
 
 /** A list that grows with the run, by the numbers from `first` to `last`. */
-interface Numbered<T> {
+interface IndexedList<T> {
   readonly first: number;
   readonly last: number;
   readonly at: (number: number) => T | undefined;
 }
 
 /** Logs are compared by index, and finished operations by request. */
-function listDifferences(one: ClusterHost, other: ClusterHost): Difference[] {
-  const where = nameOf(one.address);
-  const logs = (path: string, a: Log, b: Log) => compareLists(where, path, entriesIn(a), entriesIn(b), entryText);
-  if (one.state.kind === 'client') return compareLists(where, 'finished', doneBy(one), doneBy(other), formatOperation);
+function diffHostLists(one: ClusterHost, other: ClusterHost): WorldDifference[] {
+  const where = formatAddress(one.address);
+  const logs = (path: string, a: Log, b: Log) => compareLists(where, path, logAsList(a), logAsList(b), formatEntry);
+  if (one.state.kind === 'client')
+    return compareLists(
+      where,
+      'finished',
+      finishedOperationsAsList(one),
+      finishedOperationsAsList(other),
+      formatOperation,
+    );
   if (one.state.kind !== 'server' || other.state.kind !== 'server' || !one.disk || !other.disk) return [];
-  const [own, facing] = [one.state.raft.log, other.state.raft.log];
-  const isSaved = own === one.disk.log && facing === other.disk.log;
-  return [...logs('disk.log', one.disk.log, other.disk.log), ...(isSaved ? [] : logs('memory.log', own, facing))];
+  const [own, theirs] = [one.state.raft.log, other.state.raft.log];
+  const isSaved = own === one.disk.log && theirs === other.disk.log;
+  return [...logs('disk.log', one.disk.log, other.disk.log), ...(isSaved ? [] : logs('memory.log', own, theirs))];
 }
 
-function entriesIn(log: Log): Numbered<Entry> {
+function logAsList(log: Log): IndexedList<Entry> {
   return { first: log.baseIndex + 1, last: log.lastIndex, at: (index) => log.entryAt(index) };
 }
 
-function entryText(entry: Entry): string {
+function formatEntry(entry: Entry): string {
   return [encodeEntry(entry)].flat().map(String).join(': ');
 }
 
-function doneBy({ state }: ClusterHost): Numbered<Operation> {
+function finishedOperationsAsList({ state }: ClusterHost): IndexedList<Operation> {
   const operations: Operation[] = [];
   for (const { request, operation } of state.kind === 'client' ? state.finished.toArray() : [])
     operations[request] = operation;
@@ -91,22 +98,22 @@ function doneBy({ state }: ClusterHost): Numbered<Operation> {
 }
 
 /** Of a long list, so many differences are told one by one from each end. All that lies between them is one difference. */
-const TOLD_SINGLY = 20;
+const MAX_LISTED_PER_END = 20;
 
 function compareLists<T>(
   where: string,
   path: string,
-  one: Numbered<T>,
-  other: Numbered<T>,
-  textOf: (item: T) => string,
+  one: IndexedList<T>,
+  other: IndexedList<T>,
+  format: (item: T) => string,
 ) {
-  const textAt = ({ at }: Numbered<T>, number: number): string | null => {
+  const textAt = ({ at }: IndexedList<T>, number: number): string | null => {
     const item = at(number);
-    return item === undefined ? null : textOf(item);
+    return item === undefined ? null : format(item);
   };
   const differs = (number: number): boolean =>
     one.at(number) !== other.at(number) && textAt(one, number) !== textAt(other, number);
-  const stretch = (first: number, last = first): Difference => {
+  const rangeDifference = (first: number, last = first): WorldDifference => {
     const [a = null, b = null] = [one, other]
       .map((list) => {
         const ends = [...new Set([Math.max(first, list.first), Math.min(last, list.last)])];
@@ -116,12 +123,13 @@ function compareLists<T>(
     return { where, path: `${path}[${first === last ? first : `${first}..${last}`}]`, one: a, other: b };
   };
   let [low, high] = [Math.min(one.first, other.first), Math.max(one.last, other.last)];
-  const [head, tail]: [Difference[], Difference[]] = [[], []];
-  for (; low <= high && head.length < TOLD_SINGLY; low++) if (differs(low)) head.push(stretch(low));
-  for (; low <= high && tail.length < TOLD_SINGLY; high--) if (differs(high)) tail.unshift(stretch(high));
+  const [head, tail]: [WorldDifference[], WorldDifference[]] = [[], []];
+  for (; low <= high && head.length < MAX_LISTED_PER_END; low++) if (differs(low)) head.push(rangeDifference(low));
+  for (; low <= high && tail.length < MAX_LISTED_PER_END; high--)
+    if (differs(high)) tail.unshift(rangeDifference(high));
   while (low <= high && !differs(low)) low++;
   while (low <= high && !differs(high)) high--;
-  return [...head, ...(low <= high ? [stretch(low, high)] : []), ...tail];
+  return [...head, ...(low <= high ? [rangeDifference(low, high)] : []), ...tail];
 }
 
 function byRequest(operations: LazyJson | undefined): LazyRecord {
@@ -144,11 +152,11 @@ function compare(
   path: string,
   one: LazyJson | undefined,
   other: LazyJson | undefined,
-  found: Difference[],
+  found: WorldDifference[],
 ): void {
   if (one === other) return;
-  if (!isBranch(one) || !isBranch(other)) {
-    const difference = { where, path, one: told(one), other: told(other) };
+  if (!isRecord(one) || !isRecord(other)) {
+    const difference = { where, path, one: formatValue(one), other: formatValue(other) };
     if (difference.one !== difference.other) found.push(difference);
     return;
   }
@@ -160,18 +168,18 @@ function compare(
 }
 
 /** Whether the value has members, which are compared one by one. */
-function isBranch(value: LazyJson | undefined): value is LazyRecord {
+function isRecord(value: LazyJson | undefined): value is LazyRecord {
   return value !== null && typeof value === 'object' && !Array.isArray(value) && !(value instanceof LazyList);
 }
 
-function told(value: LazyJson | undefined): string | null {
-  if (value instanceof LazyList && value.length > TOLD_SINGLY)
-    return `${value.length}: ${told(value.at(0))} … ${told(value.at(value.length - 1))}`;
+function formatValue(value: LazyJson | undefined): string | null {
+  if (value instanceof LazyList && value.length > MAX_LISTED_PER_END)
+    return `${value.length}: ${formatValue(value.at(0))} … ${formatValue(value.at(value.length - 1))}`;
   return value === undefined ? null : typeof value === 'string' ? value : JSON.stringify(value);
 }
 
 /** Whether the same difference is in the memory and on the disk. It is shown once. */
-function isEchoOfDisk({ path, one, other }: Difference, all: readonly Difference[]): boolean {
+function duplicatesDiskDifference({ path, one, other }: WorldDifference, all: readonly WorldDifference[]): boolean {
   if (!path.startsWith('memory.')) return false;
   const onDisk = `disk.${path.slice('memory.'.length)}`;
   return all.some((known) => known.path === onDisk && known.one === one && known.other === other);

@@ -1,25 +1,25 @@
-import { withAt } from '../../base/arrays.ts';
+import { replacedAt } from '../../base/arrays.ts';
 import { asLeader } from '../../raft/basic/leader.ts';
 import type { Value } from '../../raft/command.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import { supersededFrom } from '../../raft/extensions/disk.ts';
 import { type Entry, Log, latestConfiguration } from '../../raft/log.ts';
 import {
-  CandidateShape,
-  copyOf,
-  FollowerShape,
-  isFollowed,
-  PreCandidateShape,
+  cloneServer,
+  isReplicationTarget,
+  MutableCandidate,
+  MutableFollower,
+  MutablePreCandidate,
   type Role,
   type Server,
 } from '../../raft/server.ts';
-import type { Machine } from './machine.ts';
+import type { StateMachine } from './machine.ts';
 
 /**
  * The user sets a value of a running server. Raft never does this, so safety rules can break afterwards; that is what it
  * is for. Only impossible values are refused, such as an index beyond the log or a follower's nextIndex.
  */
-export type Edit =
+export type ServerEdit =
   | { readonly field: 'currentTerm' | 'commitIndex' | 'lastApplied'; readonly value: number }
   | { readonly field: 'votedFor' | 'leaderId'; readonly value: ServerId | null }
   | { readonly field: 'role'; readonly value: Role }
@@ -32,7 +32,7 @@ export type Edit =
 
 export interface EditOrder {
   readonly type: 'Edit';
-  readonly edit: Edit;
+  readonly edit: ServerEdit;
 }
 
 /** Why a value cannot be set, and what is allowed. */
@@ -43,26 +43,26 @@ export type EditProblem =
   | { readonly reason: 'notLeader' | 'notFollowed' | 'noVotes' | 'noTerm' };
 
 /** Whether a majority can be complete because of the edit. A commitIndex that the user sets stays as it is. */
-export function changesMajority({ field }: Edit): boolean {
+export function editAffectsMajority({ field }: ServerEdit): boolean {
   return ['currentTerm', 'role', 'votes', 'matchIndex', 'log'].includes(field);
 }
 
 interface Editable {
   readonly raft: Server;
-  readonly machine: Machine;
+  readonly machine: StateMachine;
 }
 
 const MAX_TERM = 1_000_000_000;
 
 /** Why the value cannot be set. Null if it can. */
-export function problemWith({ raft }: Pick<Editable, 'raft'>, edit: Edit): EditProblem | null {
+export function validateEdit({ raft }: Pick<Editable, 'raft'>, edit: ServerEdit): EditProblem | null {
   const { log } = raft;
   switch (edit.field) {
     case 'currentTerm':
-      return outside(edit.value, raft.role === 'candidate' || raft.role === 'leader' ? 1 : 0, MAX_TERM);
+      return checkRange(edit.value, raft.role === 'candidate' || raft.role === 'leader' ? 1 : 0, MAX_TERM);
     case 'commitIndex':
     case 'lastApplied':
-      return outside(edit.value, log.baseIndex, log.lastIndex);
+      return checkRange(edit.value, log.baseIndex, log.lastIndex);
     case 'role':
       return edit.value !== 'follower' && edit.value !== 'pre-candidate' && raft.currentTerm < 1
         ? { reason: 'noTerm' }
@@ -72,13 +72,13 @@ export function problemWith({ raft }: Pick<Editable, 'raft'>, edit: Edit): EditP
     case 'nextIndex':
     case 'matchIndex': {
       if (raft.role !== 'leader') return { reason: 'notLeader' };
-      if (edit.of === raft.id || !isFollowed(raft, edit.of)) return { reason: 'notFollowed' };
+      if (edit.of === raft.id || !isReplicationTarget(raft, edit.of)) return { reason: 'notFollowed' };
       return edit.field === 'nextIndex'
-        ? outside(edit.value, 1, log.lastIndex + 1)
-        : outside(edit.value, 0, log.lastIndex);
+        ? checkRange(edit.value, 1, log.lastIndex + 1)
+        : checkRange(edit.value, 0, log.lastIndex);
     }
     case 'log':
-      return problemWithEntry(raft, edit.index, edit.value);
+      return validateEntryEdit(raft, edit.index, edit.value);
     case 'votedFor':
     case 'leaderId':
     case 'contents':
@@ -86,32 +86,36 @@ export function problemWith({ raft }: Pick<Editable, 'raft'>, edit: Edit): EditP
   }
 }
 
-function outside(value: number, low: number, high: number): EditProblem | null {
+function checkRange(value: number, low: number, high: number): EditProblem | null {
   return value >= low && value <= high ? null : { reason: 'outside', low, high };
 }
 
-function problemWithEntry({ log, commitIndex, lastApplied }: Server, index: number, entry: Entry | null) {
-  if (entry !== null) return outside(index, log.baseIndex + 1, log.lastIndex + 1);
+function validateEntryEdit({ log, commitIndex, lastApplied }: Server, index: number, entry: Entry | null) {
+  if (entry !== null) return checkRange(index, log.baseIndex + 1, log.lastIndex + 1);
   const low = Math.max(commitIndex, lastApplied, log.baseIndex) + 1;
   if (low <= index && index <= log.lastIndex) return null;
   return { reason: 'committed', low, high: log.lastIndex } as const;
 }
 
 /** The member with the new value, which must be possible. `localUs` is what its clock says. */
-export function edited<M extends Editable>(member: M, edit: Edit, localUs: number): M {
+export function applyEdit<M extends Editable>(member: M, edit: ServerEdit, localUs: number): M {
   if (edit.field === 'contents') {
     const contents = new Map(member.machine.contents);
     if (edit.value === null) contents.delete(edit.key);
     else contents.set(edit.key, edit.value);
     return { ...member, machine: { ...member.machine, contents } };
   }
-  return { ...member, raft: editedRaft(member.raft, edit, localUs) };
+  return { ...member, raft: applyRaftEdit(member.raft, edit, localUs) };
 }
 
-function editedRaft(raft: Server, edit: Exclude<Edit, { readonly field: 'contents' }>, localUs: number): Server {
-  if (edit.field === 'role') return inRole(raft, edit.value, localUs);
+function applyRaftEdit(
+  raft: Server,
+  edit: Exclude<ServerEdit, { readonly field: 'contents' }>,
+  localUs: number,
+): Server {
+  if (edit.field === 'role') return withRole(raft, edit.value, localUs);
   if (edit.field === 'log') return withEntry(raft, edit.index, edit.value);
-  const next = copyOf(raft);
+  const next = cloneServer(raft);
   switch (edit.field) {
     case 'currentTerm':
     case 'commitIndex':
@@ -129,51 +133,55 @@ function editedRaft(raft: Server, edit: Exclude<Edit, { readonly field: 'content
     case 'nextIndex':
     case 'matchIndex':
       if (next.role !== 'leader') return next;
-      next[edit.field] = withAt(next[edit.field], edit.of, edit.value);
+      next[edit.field] = replacedAt(next[edit.field], edit.of, edit.value);
       // The requests on their way in a pipeline may not fit any more.
-      if (next.inFlight.length > 0) next.inFlight = withAt(next.inFlight, edit.of, null);
+      if (next.inFlight.length > 0) next.inFlight = replacedAt(next.inFlight, edit.of, null);
       return next;
   }
 }
 
 /** The server changes its role as if that had happened just now. */
-function inRole(raft: Server, role: Role, localUs: number): Server {
+function withRole(raft: Server, role: Role, localUs: number): Server {
   if (role === raft.role) return raft;
-  const follower = new FollowerShape(raft);
+  const follower = new MutableFollower(raft);
   if (follower.leaderId === raft.id) follower.leaderId = null;
   switch (role) {
     case 'follower':
       return follower;
     case 'pre-candidate':
-      return new PreCandidateShape(follower, { preVotesGranted: [raft.id], preVotesRefused: [] });
+      return new MutablePreCandidate(follower, { preVotesGranted: [raft.id], preVotesRefused: [] });
     case 'candidate':
-      return new CandidateShape(follower, { votesGranted: [raft.id], votesRefused: [], byTransfer: false });
+      return new MutableCandidate(follower, { votesGranted: [raft.id], votesRefused: [], byTransfer: false });
     case 'leader':
       return asLeader(follower, [raft.id], localUs);
   }
 }
 
 /** Two logs that share an entry are taken to share all before it (safety/change.ts), so none after the new one is shared. */
-function copies(entries: readonly Entry[]): Entry[] {
+function cloneEntries(entries: readonly Entry[]): Entry[] {
   return entries.map((entry) => ({ ...entry }));
 }
 
 /** The configuration follows from the log. What a leader knows of the others ends where its log ends. */
 function withEntry(raft: Server, index: number, entry: Entry | null): Server {
   const { baseIndex, baseTerm } = raft.log;
-  const place = index - baseIndex - 1;
+  const offset = index - baseIndex - 1;
   const entries = raft.log.toArray();
   const log =
     entry === null
       ? raft.log.truncateFrom(index)
-      : Log.after(baseIndex, baseTerm, [...entries.slice(0, place), entry, ...copies(entries.slice(place + 1))]);
-  const next = copyOf(raft);
+      : Log.after(baseIndex, baseTerm, [
+          ...entries.slice(0, offset),
+          entry,
+          ...cloneEntries(entries.slice(offset + 1)),
+        ]);
+  const next = cloneServer(raft);
   next.log = log;
   next.durableIndex = Math.min(raft.durableIndex, index - 1);
   next.superseded = index <= raft.log.lastIndex ? supersededFrom(raft, index) : raft.superseded;
-  const standing = latestConfiguration(log, log.lastIndex, raft.baseConfiguration);
-  next.configuration = standing.configuration;
-  next.configurationIndex = standing.index;
+  const latest = latestConfiguration(log, log.lastIndex, raft.baseConfiguration);
+  next.configuration = latest.configuration;
+  next.configurationIndex = latest.index;
   if (next.role === 'leader' && entry === null) {
     next.nextIndex = next.nextIndex.map((other) => Math.min(other, log.lastIndex + 1));
     next.matchIndex = next.matchIndex.map((other) => Math.min(other, log.lastIndex));

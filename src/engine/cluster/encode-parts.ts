@@ -1,22 +1,29 @@
 import { type Json, type JsonRecord, LazyList, type LazyRecord } from '../../base/canonical.ts';
 import { type Configuration, sameConfiguration } from '../../raft/configuration.ts';
 import {
-  type Installing,
+  mayVoteToTerm,
   type PartialSnapshot,
   type PendingChange,
   type Rounds,
   type Snapshot,
-  votesAfterOf,
+  type SnapshotTransfer,
   type WaitingRead,
 } from '../../raft/extensions/state.ts';
 import { type Entry, type EntryRange, entriesOf, type Log } from '../../raft/log.ts';
 import type { ReadIndexRequest, ReadIndexResponse } from '../../raft/messages.ts';
 import { type Durable, followersOf, type Leader, type Server } from '../../raft/server.ts';
 import { formatCommand, formatConfiguration, formatOperation } from './command-text.ts';
-import { itemsOf, itemsOfPart, type Machine, machineOf } from './machine.ts';
-import { nameOf } from './names.ts';
-import { type CommandResult, inOrderOfRunning, type Session } from './sessions.ts';
-import type { ClientMember, FinishedOperation, PendingCall, PendingOperation, QueuedOperation, Wire } from './types.ts';
+import { listChunkKeyValues, listSortedKeyValues, machineFromSnapshotData, type StateMachine } from './machine.ts';
+import { formatAddress } from './names.ts';
+import { type ClientSession, type CommandResult, sortResponsesByLogIndex } from './sessions.ts';
+import type {
+  ClientMember,
+  FinishedOperation,
+  PendingCall,
+  PendingOperation,
+  QueuedOperation,
+  WireMessage,
+} from './types.ts';
 
 /**
  * The parts of the encoding that `stateHash` is computed from (docs/traces.md). A change here changes hashes that have been
@@ -24,7 +31,7 @@ import type { ClientMember, FinishedOperation, PendingCall, PendingOperation, Qu
  */
 
 function nameOrNull(address: number | null): string | undefined {
-  return address === null ? undefined : nameOf(address);
+  return address === null ? undefined : formatAddress(address);
 }
 
 /** Only the term for a no-op, otherwise the term and the command. */
@@ -33,30 +40,30 @@ export function encodeEntry(entry: Entry): Json {
 }
 
 function encodeEntries(range: EntryRange): readonly Json[] | undefined {
-  return filled(entriesOf(range).map(encodeEntry));
+  return omitIfEmpty(entriesOf(range).map(encodeEntry));
 }
 
 function encodeLog(log: Log): LazyRecord {
   const entryAt = (index: number): Json => encodeEntry(log.entryAt(log.baseIndex + index + 1) as Entry);
   return {
     base: log.baseIndex === 0 ? undefined : [log.baseIndex, log.baseTerm],
-    log: lazy(log.lastIndex - log.baseIndex, entryAt),
+    log: lazyListOrOmit(log.lastIndex - log.baseIndex, entryAt),
   };
 }
 
 function encodeSnapshot(snapshot: Snapshot | null, servers: number): JsonRecord | undefined {
   if (snapshot === null) return undefined;
   const { lastIndex, lastTerm, configuration, data } = snapshot;
-  const machine = machineOf(data);
-  const contents = filled(itemsOf(machine));
+  const machine = machineFromSnapshotData(data);
+  const contents = omitIfEmpty(listSortedKeyValues(machine));
   return { lastIndex, lastTerm, ...encodeVoters(configuration, servers), contents, ...encodeSessions(machine) };
 }
 
 /** `servers` is the number of servers. A configuration of all of them is the default. */
-export function encodeDurable(durable: Durable, servers: number): LazyRecord {
+export function encodeDurableState(durable: Durable, servers: number): LazyRecord {
   const { configuration, baseConfiguration } = durable;
   return {
-    currentTerm: unless(durable.currentTerm, 0),
+    currentTerm: omitIfDefault(durable.currentTerm, 0),
     votedFor: nameOrNull(durable.votedFor),
     ...encodeLog(durable.log),
     ...encodeVoters(configuration, servers),
@@ -64,7 +71,7 @@ export function encodeDurable(durable: Durable, servers: number): LazyRecord {
       ? undefined
       : encodeVoters(baseConfiguration, servers),
     snapshot: encodeSnapshot(durable.snapshot, servers),
-    votesAfter: unless(votesAfterOf(durable.mayVote), 0),
+    votesAfter: omitIfDefault(mayVoteToTerm(durable.mayVote), 0),
   };
 }
 
@@ -72,36 +79,36 @@ export function encodeDurable(durable: Durable, servers: number): LazyRecord {
 function encodeVoters({ voters, learners, old }: Configuration, servers: number): JsonRecord {
   const isDefault = voters.length === servers && voters.every((id, index) => id === index + 1);
   return {
-    voters: isDefault ? undefined : voters.map(nameOf),
-    learners: filled(learners.map(nameOf)),
-    old: old?.map(nameOf),
+    voters: isDefault ? undefined : voters.map(formatAddress),
+    learners: omitIfEmpty(learners.map(formatAddress)),
+    old: old?.map(formatAddress),
   };
 }
 
 /** What a server has only in memory. */
-export function encodeVolatile(server: Server): LazyRecord {
+export function encodeVolatileState(server: Server): LazyRecord {
   const common: LazyRecord = {
-    role: unless(server.role, 'follower'),
-    commitIndex: unless(server.commitIndex, 0),
-    lastApplied: unless(server.lastApplied, server.commitIndex),
-    durableIndex: unless(server.durableIndex, server.log.lastIndex),
+    role: omitIfDefault(server.role, 'follower'),
+    commitIndex: omitIfDefault(server.commitIndex, 0),
+    lastApplied: omitIfDefault(server.lastApplied, server.commitIndex),
+    durableIndex: omitIfDefault(server.durableIndex, server.log.lastIndex),
     leaderId: nameOrNull(server.leaderId),
     heardLeaderUs: server.heardLeaderUs ?? undefined,
-    reads: lazy(server.reads.length, (index) => encodeRead(server.reads.get(index) as WaitingRead)),
+    reads: lazyListOrOmit(server.reads.length, (index) => encodeRead(server.reads.get(index) as WaitingRead)),
     partial: encodePartial(server.partial),
   };
   switch (server.role) {
     case 'follower':
       return common;
     case 'pre-candidate': {
-      const preVotesRefused = filled(server.preVotesRefused.map(nameOf));
-      return { ...common, preVotesGranted: filled(server.preVotesGranted.map(nameOf)), preVotesRefused };
+      const preVotesRefused = omitIfEmpty(server.preVotesRefused.map(formatAddress));
+      return { ...common, preVotesGranted: omitIfEmpty(server.preVotesGranted.map(formatAddress)), preVotesRefused };
     }
     case 'candidate': {
-      const votesRefused = filled(server.votesRefused.map(nameOf));
+      const votesRefused = omitIfEmpty(server.votesRefused.map(formatAddress));
       return {
         ...common,
-        votesGranted: filled(server.votesGranted.map(nameOf)),
+        votesGranted: omitIfEmpty(server.votesGranted.map(formatAddress)),
         votesRefused,
         byTransfer: server.byTransfer || undefined,
       };
@@ -109,17 +116,17 @@ export function encodeVolatile(server: Server): LazyRecord {
     case 'leader':
       return {
         ...common,
-        votesGranted: filled(server.votesGranted.map(nameOf)),
-        nextIndex: byPeer(server, server.nextIndex, null),
-        matchIndex: byPeer(server, server.matchIndex, 0),
-        awaiting: byPeer(server, server.awaiting, 0),
-        inFlight: pipelinesOf(server),
-        heardUs: byPeer(server, server.heardUs, 0),
+        votesGranted: omitIfEmpty(server.votesGranted.map(formatAddress)),
+        nextIndex: encodeByPeer(server, server.nextIndex, null),
+        matchIndex: encodeByPeer(server, server.matchIndex, 0),
+        awaiting: encodeByPeer(server, server.awaiting, 0),
+        inFlight: encodePipelines(server),
+        heardUs: encodeByPeer(server, server.heardUs, 0),
         change: server.change === null ? undefined : encodeChange(server.change),
         rounds: encodeRounds(server.rounds),
         installing: encodeInstalling(server.installing),
-        transfer: server.transfer === null ? undefined : { ...server.transfer, to: nameOf(server.transfer.to) },
-        obeysBelow: byPeer(server, server.obeysBelow, 0),
+        transfer: server.transfer === null ? undefined : { ...server.transfer, to: formatAddress(server.transfer.to) },
+        obeysBelow: encodeByPeer(server, server.obeysBelow, 0),
       };
   }
 }
@@ -127,38 +134,41 @@ export function encodeVolatile(server: Server): LazyRecord {
 function encodePartial(partial: PartialSnapshot | null): JsonRecord | undefined {
   if (partial === null) return undefined;
   const { leaderId, snapshot, received } = partial;
-  return { leaderId: nameOf(leaderId), lastIndex: snapshot.lastIndex, lastTerm: snapshot.lastTerm, received };
+  return { leaderId: formatAddress(leaderId), lastIndex: snapshot.lastIndex, lastTerm: snapshot.lastTerm, received };
 }
 
-function encodeInstalling(installing: readonly (Installing | null | undefined)[]): JsonRecord | undefined {
+function encodeInstalling(installing: readonly (SnapshotTransfer | null | undefined)[]): JsonRecord | undefined {
   const record: { [name: string]: Json } = {};
-  installing.forEach((place, id) => {
-    if (place) record[nameOf(id)] = { lastIndex: place.snapshot.lastIndex, offset: place.offset };
+  installing.forEach((progress, id) => {
+    if (progress) record[formatAddress(id)] = { lastIndex: progress.snapshot.lastIndex, offset: progress.offset };
   });
   return Object.keys(record).length === 0 ? undefined : record;
 }
 
-function pipelinesOf({ inFlight }: Leader): JsonRecord | undefined {
+function encodePipelines({ inFlight }: Leader): JsonRecord | undefined {
   const record: { [name: string]: Json } = {};
-  inFlight.forEach((underWay, id) => {
-    if (underWay !== null) record[nameOf(id)] = underWay;
+  inFlight.forEach((requests, id) => {
+    if (requests !== null) record[formatAddress(id)] = requests;
   });
   return Object.keys(record).length === 0 ? undefined : record;
 }
 
 function encodeChange({ target, catchUp }: PendingChange): JsonRecord {
-  const wanted = { voters: target.voters.map(nameOf), learners: filled(target.learners.map(nameOf)) };
+  const wanted = {
+    voters: target.voters.map(formatAddress),
+    learners: omitIfEmpty(target.learners.map(formatAddress)),
+  };
   if (catchUp === null) return wanted;
   const { servers, round, endIndex, startedUs, progressUs } = catchUp;
-  return { ...wanted, catchUp: { servers: servers.map(nameOf), round, endIndex, startedUs, progressUs } };
+  return { ...wanted, catchUp: { servers: servers.map(formatAddress), round, endIndex, startedUs, progressUs } };
 }
 
 /** The values of the servers that the leader sends entries to. */
-function byPeer(server: Leader, values: readonly number[], standard: number | null): JsonRecord | undefined {
+function encodeByPeer(server: Leader, values: readonly number[], defaultValue: number | null): JsonRecord | undefined {
   const record: { [name: string]: Json } = {};
   for (const id of followersOf(server)) {
     const value = values[id] ?? 0;
-    if (value !== standard) record[nameOf(id)] = value;
+    if (value !== defaultValue) record[formatAddress(id)] = value;
   }
   return Object.keys(record).length === 0 ? undefined : record;
 }
@@ -166,23 +176,27 @@ function byPeer(server: Leader, values: readonly number[], standard: number | nu
 /** The names of the voters. If there are learners or old voters, the text that a log has. */
 function encodeLastConfig(configuration: Configuration): Json {
   const { voters, learners, old } = configuration;
-  return learners.length === 0 && old === null ? voters.map(nameOf) : formatConfiguration(configuration);
+  return learners.length === 0 && old === null ? voters.map(formatAddress) : formatConfiguration(configuration);
 }
 
-export function encodeMessage(message: Wire): JsonRecord {
+export function encodeMessage(message: WireMessage): JsonRecord {
   switch (message.type) {
     case 'RequestVoteRequest':
-      return { ...message, candidateId: nameOf(message.candidateId), byTransfer: message.byTransfer || undefined };
+      return {
+        ...message,
+        candidateId: formatAddress(message.candidateId),
+        byTransfer: message.byTransfer || undefined,
+      };
     case 'TimeoutNowRequest':
-      return { ...message, leaderId: nameOf(message.leaderId) };
+      return { ...message, leaderId: formatAddress(message.leaderId) };
     case 'PreVoteRequest':
-      return { ...message, candidateId: nameOf(message.candidateId) };
+      return { ...message, candidateId: formatAddress(message.candidateId) };
     case 'RequestVoteResponse':
     case 'PreVoteResponse':
       return { ...message };
     case 'AppendEntriesRequest': {
       const { entries, leaderId, ...fields } = message;
-      return { ...fields, leaderId: nameOf(leaderId), entries: encodeEntries(entries) };
+      return { ...fields, leaderId: formatAddress(leaderId), entries: encodeEntries(entries) };
     }
     case 'AppendEntriesResponse': {
       const { conflict, ...fields } = message;
@@ -194,7 +208,12 @@ export function encodeMessage(message: Wire): JsonRecord {
     case 'InstallSnapshotRequest': {
       const { leaderId, lastConfig, data, ...fields } = message;
       const configuration = lastConfig === null ? undefined : encodeLastConfig(lastConfig);
-      return { ...fields, leaderId: nameOf(leaderId), lastConfig: configuration, data: filled(itemsOfPart(data)) };
+      return {
+        ...fields,
+        leaderId: formatAddress(leaderId),
+        lastConfig: configuration,
+        data: omitIfEmpty(listChunkKeyValues(data)),
+      };
     }
     case 'InstallSnapshotResponse':
       return { ...message };
@@ -210,12 +229,12 @@ export function encodeMessage(message: Wire): JsonRecord {
   }
 }
 
-function encodeResponse(message: Extract<Wire, { readonly type: 'ClientResponse' }>): JsonRecord {
+function encodeResponse(message: Extract<WireMessage, { readonly type: 'ClientResponse' }>): JsonRecord {
   switch (message.status) {
     case 'ok':
       return { ...message, result: encodeResult(message.result) };
     case 'redirect':
-      return { ...message, leaderHint: nameOf(message.leaderHint) };
+      return { ...message, leaderHint: formatAddress(message.leaderHint) };
     case 'refused':
     case 'transferring':
     case 'unknown':
@@ -226,23 +245,25 @@ function encodeResponse(message: Extract<Wire, { readonly type: 'ClientResponse'
 export function encodeClient(client: ClientMember): LazyRecord {
   const { pending, finished, session, sessionExpired, errand, queued } = client;
   return {
-    pending: filled([...pending].map(encodePending)),
-    finished: lazy(finished.length, (index) => encodeFinished(finished.get(index) as FinishedOperation)),
-    session: unless(session, 0),
+    pending: omitIfEmpty([...pending].map(encodePending)),
+    finished: lazyListOrOmit(finished.length, (index) =>
+      encodeFinishedOperation(finished.get(index) as FinishedOperation),
+    ),
+    session: omitIfDefault(session, 0),
     sessionExpired: sessionExpired || undefined,
     errand: errand === null ? undefined : { kind: errand.kind, ...encodeCall(errand) },
-    queued: filled(queued.map(encodeQueued)),
-    seenIndex: unless(client.seenIndex, 0),
+    queued: omitIfEmpty(queued.map(encodeQueued)),
+    seenIndex: omitIfDefault(client.seenIndex, 0),
   };
 }
 
 function encodeCall({ request, server, deadlineUs, redirects, retries, resting, uncertain }: PendingCall): JsonRecord {
   return {
     request,
-    server: nameOf(server),
+    server: formatAddress(server),
     deadlineUs,
-    redirects: unless(redirects, 0),
-    retries: unless(retries, 0),
+    redirects: omitIfDefault(redirects, 0),
+    retries: omitIfDefault(retries, 0),
     resting: resting || undefined,
     uncertain: uncertain || undefined,
   };
@@ -254,7 +275,7 @@ function encodePending(pending: PendingOperation): JsonRecord {
     ...encodeCall(pending),
     operation: formatOperation(operation),
     startedAtUs,
-    session: unless(session, 0),
+    session: omitIfDefault(session, 0),
     read,
   };
 }
@@ -264,39 +285,39 @@ function encodeQueued({ request, order, startedAtUs }: QueuedOperation): Json {
   return { request, operation: formatOperation(operation), server: nameOrNull(server), read, startedAtUs };
 }
 
-export function encodeFinished(finished: FinishedOperation): JsonRecord {
+export function encodeFinishedOperation(finished: FinishedOperation): JsonRecord {
   const { request, startedAtUs, finishedAtUs, outcome, reason, read } = finished;
   const { operation, server, result, index, term, retries, session } = finished;
   return {
     ...{ request, startedAtUs, finishedAtUs, outcome, reason, read },
     operation: formatOperation(operation),
-    server: nameOf(server),
+    server: formatAddress(server),
     result: result === null ? undefined : encodeResult(result),
-    index: unless(index, 0),
-    term: unless(term, 0),
-    retries: unless(retries, 0),
-    session: unless(session, 0),
+    index: omitIfDefault(index, 0),
+    term: omitIfDefault(term, 0),
+    retries: omitIfDefault(retries, 0),
+    session: omitIfDefault(session, 0),
   };
 }
 
 /** Leaves the value out (undefined) if it is the default. */
-export function unless<T extends Json>(value: T, standard: Json): T | undefined {
-  return value === standard ? undefined : value;
+export function omitIfDefault<T extends Json>(value: T, defaultValue: Json): T | undefined {
+  return value === defaultValue ? undefined : value;
 }
 
-export function filled<T>(list: readonly T[]): readonly T[] | undefined {
+export function omitIfEmpty<T>(list: readonly T[]): readonly T[] | undefined {
   return list.length === 0 ? undefined : list;
 }
 
 /** For what grows as long as the run does. */
-function lazy(length: number, at: (index: number) => Json): LazyList | undefined {
+function lazyListOrOmit(length: number, at: (index: number) => Json): LazyList | undefined {
   return length === 0 ? undefined : new LazyList(length, at);
 }
 
 function encodeRead({ asker, tag, mode, leader, term, readIndex, round, confirmed }: WaitingRead): Json {
-  const asked = asker.type === 'server' ? { from: nameOf(asker.id) } : { minIndex: asker.minIndex };
-  const read = { mode, leader: nameOf(leader), term, readIndex, round, confirmed };
-  return { client: nameOf(tag.client), request: tag.request, ...asked, ...read };
+  const asked = asker.type === 'server' ? { from: formatAddress(asker.id) } : { minIndex: asker.minIndex };
+  const read = { mode, leader: formatAddress(leader), term, readIndex, round, confirmed };
+  return { client: formatAddress(tag.client), request: tag.request, ...asked, ...read };
 }
 
 function encodeRounds(rounds: Rounds): Json | undefined {
@@ -309,7 +330,7 @@ function encodeRounds(rounds: Rounds): Json | undefined {
 
 function encodeReadMessage(message: ReadIndexRequest | ReadIndexResponse) {
   const { read, ...fields } = message;
-  return { ...fields, read: { client: nameOf(read.client), request: read.request } };
+  return { ...fields, read: { client: formatAddress(read.client), request: read.request } };
 }
 
 export function encodeResult(result: CommandResult): Json {
@@ -317,19 +338,19 @@ export function encodeResult(result: CommandResult): Json {
 }
 
 /** The sessions of a state machine by id, and the newest time of a leader in its log. */
-export function encodeSessions({ sessions, leaderUs }: Machine): JsonRecord {
+export function encodeSessions({ sessions, leaderUs }: StateMachine): JsonRecord {
   const inOrder = [...sessions.values()].sort((a, b) => a.id - b.id);
-  return { sessions: filled(inOrder.map(encodeSession)), leaderUs: unless(leaderUs, 0) };
+  return { sessions: omitIfEmpty(inOrder.map(encodeSession)), leaderUs: omitIfDefault(leaderUs, 0) };
 }
 
-function encodeSession({ id, usedIndex, usedUs, firstKept, responses }: Session): Json {
+function encodeSession({ id, usedIndex, usedUs, firstKept, responses }: ClientSession): Json {
   return {
     id,
-    usedIndex: unless(usedIndex, id),
-    usedUs: unless(usedUs, 0),
-    firstKept: unless(firstKept, 1),
-    responses: filled(
-      inOrderOfRunning(responses).map(({ sequence, index, result }) => [sequence, index, encodeResult(result)]),
+    usedIndex: omitIfDefault(usedIndex, id),
+    usedUs: omitIfDefault(usedUs, 0),
+    firstKept: omitIfDefault(firstKept, 1),
+    responses: omitIfEmpty(
+      sortResponsesByLogIndex(responses).map(({ sequence, index, result }) => [sequence, index, encodeResult(result)]),
     ),
   };
 }

@@ -2,7 +2,9 @@ import type { Leader } from '../../raft/server.ts';
 import type { ClusterHost, World } from './types.ts';
 
 /** The leader of the newest term, among the servers that are up. */
-export function leaderIn(world: Pick<World, 'hosts'>): { readonly host: ClusterHost; readonly raft: Leader } | null {
+export function findCurrentLeader(
+  world: Pick<World, 'hosts'>,
+): { readonly host: ClusterHost; readonly raft: Leader } | null {
   let newest: { readonly host: ClusterHost; readonly raft: Leader } | null = null;
   for (const host of world.hosts) {
     if (!host.up || host.state.kind !== 'server') continue;

@@ -3,33 +3,38 @@ import type { Command, Operation, Value } from '../../raft/command.ts';
 import type { SnapshotData, SnapshotPart } from '../../raft/extensions/state.ts';
 import {
   type CommandResult,
-  Filter,
-  type MachineRules,
-  NO_SESSIONS,
+  DEFAULT_SESSION_RULES,
+  DuplicateCommandFilter,
   type SessionNote,
-  type Sessions,
+  type SessionRules,
+  type SessionState,
 } from './sessions.ts';
 
 /** The state machine of a server: keys with values, and sessions. Immutable. `MachineDraft` makes the next one. */
-export interface Machine extends Sessions {
+export interface StateMachine extends SessionState {
   readonly contents: ReadonlyMap<string, Value>;
 }
 
-export const EMPTY_MACHINE: Machine = { contents: new Map(), sessions: new Map(), leaderUs: 0 };
+export const EMPTY_STATE_MACHINE: StateMachine = { contents: new Map(), sessions: new Map(), leaderUs: 0 };
 
-type NoteTaker = (note: SessionNote) => void;
+type NoteCallback = (note: SessionNote) => void;
 
 /** A state machine while entries are applied to it. The contents are copied at the first write only. */
-export class MachineDraft {
+export class StateMachineDraft {
   private contents: Map<string, Value> | null = null;
-  private readonly original: Machine;
-  private readonly rules: MachineRules;
+  private readonly original: StateMachine;
+  private readonly rules: SessionRules;
   private readonly localUs: number;
-  private readonly note: NoteTaker | null;
-  private filter: Filter | null = null;
+  private readonly note: NoteCallback | null;
+  private filter: DuplicateCommandFilter | null = null;
 
   /** `localUs` is the server's own clock. `note` gets what the trace shows. */
-  constructor(machine: Machine, rules: MachineRules = NO_SESSIONS, localUs = 0, note: NoteTaker | null = null) {
+  constructor(
+    machine: StateMachine,
+    rules: SessionRules = DEFAULT_SESSION_RULES,
+    localUs = 0,
+    note: NoteCallback | null = null,
+  ) {
     this.original = machine;
     this.rules = rules;
     this.localUs = localUs;
@@ -37,7 +42,7 @@ export class MachineDraft {
   }
 
   /** The machine as it is now, or the original object if nothing changed. The draft must not be used afterwards. */
-  finish(): Machine {
+  finish(): StateMachine {
     const { contents, filter, original } = this;
     if (contents === null && filter === null) return original;
     const { sessions, leaderUs } = filter ?? original;
@@ -50,7 +55,7 @@ export class MachineDraft {
     if (command.kind === 'client' && command.stamp === undefined && command.leaderUs === undefined) {
       return this.applyOperation(command.operation);
     }
-    this.filter ??= new Filter(this.original, this.rules, this.localUs, this.note);
+    this.filter ??= new DuplicateCommandFilter(this.original, this.rules, this.localUs, this.note);
     return this.filter.apply(index, command, (operation) => this.applyOperation(operation));
   }
 
@@ -96,26 +101,26 @@ export class MachineDraft {
 }
 
 /** State machines are immutable, so the snapshot is the state machine itself. Its size is the number of keys. */
-export function snapshotDataOf(machine: Machine): SnapshotData {
+export function machineToSnapshotData(machine: StateMachine): SnapshotData {
   return { size: machine.contents.size, contents: machine };
 }
 
 /** A snapshot with these contents and no sessions. */
-export function snapshotDataWith(contents: ReadonlyMap<string, Value>): SnapshotData {
-  return snapshotDataOf({ ...EMPTY_MACHINE, contents });
+export function createSnapshotData(contents: ReadonlyMap<string, Value>): SnapshotData {
+  return machineToSnapshotData({ ...EMPTY_STATE_MACHINE, contents });
 }
 
 /** The state machine in a snapshot, which only `snapshotDataOf` makes. */
-export function machineOf(data: SnapshotData): Machine {
-  return data.contents as Machine;
+export function machineFromSnapshotData(data: SnapshotData): StateMachine {
+  return data.contents as StateMachine;
 }
 
 /** Keys and values in the order in which a snapshot is sent. */
-export function itemsOf({ contents }: Machine): (readonly [string, Value])[] {
+export function listSortedKeyValues({ contents }: StateMachine): (readonly [string, Value])[] {
   return [...contents].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 /** The keys and values in one chunk. */
-export function itemsOfPart({ data, offset, count }: SnapshotPart): (readonly [string, Value])[] {
-  return itemsOf(machineOf(data)).slice(offset, offset + count);
+export function listChunkKeyValues({ data, offset, count }: SnapshotPart): (readonly [string, Value])[] {
+  return listSortedKeyValues(machineFromSnapshotData(data)).slice(offset, offset + count);
 }

@@ -1,13 +1,13 @@
-import { appended, withAt } from '../../base/arrays.ts';
+import { appended, replacedAt } from '../../base/arrays.ts';
 import type { RequestTag } from '../../raft/command.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import type { Effect } from '../../raft/inputs-and-effects.ts';
 import type { Note } from '../../raft/notes.ts';
 import type { Server } from '../../raft/server.ts';
-import type { Service } from '../broken-rules/broken-rule.ts';
-import { resultAt } from './client-requests.ts';
-import { type Machine, MachineDraft, machineOf } from './machine.ts';
-import { type ServerContext, timerOrder } from './server-context.ts';
+import type { ServiceBehaviour } from '../broken-rules/broken-rule.ts';
+import { replayResultAt } from './client-requests.ts';
+import { machineFromSnapshotData, type StateMachine, StateMachineDraft } from './machine.ts';
+import { type ServerContext, toTimerEffect } from './server-context.ts';
 import type { CommandResult } from './sessions.ts';
 import type {
   ClientResponse,
@@ -26,7 +26,7 @@ export class MemberTurn {
   private readonly before: ServerMember;
   private readonly raft: Server;
   /** Only made when the state machine is needed. Most steps do not need it. */
-  private draft: MachineDraft | null = null;
+  private draft: StateMachineDraft | null = null;
   /** The index at which Raft wants a snapshot. 0 if it does not. */
   snapshotIndex = 0;
   private requests: readonly TrackedRequest[];
@@ -44,17 +44,22 @@ export class MemberTurn {
     this.voteSteps = before.voteSteps;
     this.context = context;
     this.localUs = input.localUs;
-    if (raft !== before.raft) this.keepEvidence(input);
+    if (raft !== before.raft) this.recordCauseSteps(input);
   }
 
-  private get machine(): MachineDraft {
-    this.draft ??= this.draftOf(this.before.machine);
+  private get machine(): StateMachineDraft {
+    this.draft ??= this.createDraft(this.before.machine);
     return this.draft;
   }
 
-  private draftOf(machine: Machine): MachineDraft {
+  private createDraft(machine: StateMachine): StateMachineDraft {
     const { config, machineRules } = this.context;
-    return new MachineDraft(machine, machineRules, this.localUs, config.explain ? (note) => this.tell(note) : null);
+    return new StateMachineDraft(
+      machine,
+      machineRules,
+      this.localUs,
+      config.explain ? (note) => this.emitNote(note) : null,
+    );
   }
 
   finish(): ServerOutcome {
@@ -66,37 +71,37 @@ export class MemberTurn {
   }
 
   /** Remembers which message brought each vote and acknowledgement, so that a majority can name its causes. */
-  private keepEvidence(input: ClusterInput): void {
+  private recordCauseSteps(input: ClusterInput): void {
     const { raft } = this;
     const was = this.before.raft;
     if (raft.role === 'leader' && was.role === 'leader') {
       if (input.type === 'Received' && raft.matchIndex !== was.matchIndex) {
-        this.ackSteps = withAt(this.ackSteps, input.from, input.step);
+        this.ackSteps = replacedAt(this.ackSteps, input.from, input.step);
       }
     } else if (raft.role === 'follower') {
       this.ackSteps = NO_STEPS;
       this.voteSteps = NO_STEPS;
     } else if (raft.role === 'pre-candidate' && was.role !== 'pre-candidate') this.voteSteps = NO_STEPS;
     else if (raft.role === 'candidate' && was.role === 'pre-candidate') this.voteSteps = NO_STEPS;
-    else if (input.type === 'Received') this.voteSteps = withAt(this.voteSteps, input.from, input.step);
+    else if (input.type === 'Received') this.voteSteps = replacedAt(this.voteSteps, input.from, input.step);
     else if (raft.currentTerm !== was.currentTerm) this.voteSteps = NO_STEPS;
   }
 
-  carryOut(effect: Effect): void {
+  handleEffect(effect: Effect): void {
     switch (effect.type) {
       case 'Send':
         this.effects.push(effect);
         return;
       case 'Persist':
         this.effects.push(
-          this.context.config.groupCommit && this.keepsVote() ? { type: 'Persist', joins: true } : effect,
+          this.context.config.groupCommit && this.isTermAndVoteUnchanged() ? { type: 'Persist', joins: true } : effect,
         );
         return;
       case 'ResetElectionTimer':
       case 'StopElectionTimer':
       case 'ResetHeartbeatTimer':
       case 'StopHeartbeatTimer': {
-        const order = timerOrder(effect, this.context);
+        const order = toTimerEffect(effect, this.context);
         if (order !== null) this.effects.push(order);
         return;
       }
@@ -107,7 +112,7 @@ export class MemberTurn {
         this.snapshotIndex = effect.index;
         return;
       case 'RestoreMachine':
-        this.draft = this.draftOf(machineOf(effect.data));
+        this.draft = this.createDraft(machineFromSnapshotData(effect.data));
         return;
       case 'Track':
         this.track(effect);
@@ -125,18 +130,18 @@ export class MemberTurn {
         this.abandon();
         return;
       case 'Note':
-        this.effects.push({ type: 'Note', note: effect.note, causes: this.causesOf(effect.note) });
+        this.effects.push({ type: 'Note', note: effect.note, causes: this.findCauseSteps(effect.note) });
         return;
     }
   }
 
   /** Each term and vote gets a write of its own: a vote that was given has been on disk, whatever term came next. */
-  private keepsVote(): boolean {
+  private isTermAndVoteUnchanged(): boolean {
     const was = this.before.raft;
     return this.raft.currentTerm === was.currentTerm && this.raft.votedFor === was.votedFor;
   }
 
-  private tell(note: ClusterNote): void {
+  private emitNote(note: ClusterNote): void {
     this.effects.push({ type: 'Note', note, causes: [] });
   }
 
@@ -144,16 +149,17 @@ export class MemberTurn {
   private apply({ index, entry }: Extract<Effect, { type: 'Apply' }>): void {
     const result = this.machine.apply(index, entry.command);
     const { term, command } = entry;
-    if (this.context.config.explain) this.tell({ type: 'Applied', index, term, command, result });
+    if (this.context.config.explain) this.emitNote({ type: 'Applied', index, term, command, result });
     while (this.requests[0]?.index === index) {
-      const { tag, term: askedIn } = this.requests[0];
+      const { tag, term: requestTerm } = this.requests[0];
       this.requests = this.requests.slice(1);
-      if (askedIn === term || this.service.answersFor === 'anyCommand') this.answer(tag, result, index, askedIn);
+      if (requestTerm === term || this.service.answersFor === 'anyCommand')
+        this.answer(tag, result, index, requestTerm);
       else this.respond(tag, { type: 'ClientResponse', request: tag.request, status: 'unknown' });
     }
   }
 
-  private get service(): Service {
+  private get service(): ServiceBehaviour {
     return this.context.behaviour.service;
   }
 
@@ -174,7 +180,7 @@ export class MemberTurn {
 
   /** The result is found by applying the log up to the entry once more. */
   private repeat({ index, term, tag }: Extract<Effect, { type: 'Repeat' }>): void {
-    this.answer(tag, resultAt(this.raft, index), index, term);
+    this.answer(tag, replayResultAt(this.raft, index), index, term);
   }
 
   private serveRead({ tag, command, mode, index }: Extract<Effect, { type: 'ServeRead' }>): void {
@@ -210,7 +216,7 @@ export class MemberTurn {
   }
 
   /** The causes of a commit are its acknowledgements. The causes of an election are its votes or pre-votes. */
-  private causesOf(note: Note): readonly number[] {
+  private findCauseSteps(note: Note): readonly number[] {
     const { raft, ackSteps, voteSteps } = this;
     if (note.type === 'RoleChanged' && note.to === 'leader' && raft.role === 'leader') {
       return raft.votesGranted.map((id) => voteSteps[id] ?? 0).filter((step) => step > 0);

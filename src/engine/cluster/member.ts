@@ -3,11 +3,11 @@ import type { Effect, Input } from '../../raft/inputs-and-effects.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Role, Server } from '../../raft/server.ts';
 import { needsPersist } from '../../raft/step.ts';
-import { isQuestion, readInput, storedAnswer, toCommand } from './client-requests.ts';
-import { changesMajority, type Edit, edited, problemWith } from './edit.ts';
-import { EMPTY_MACHINE, machineOf, snapshotDataOf } from './machine.ts';
+import { createReadInput, findCachedResponse, isRequestFromClient, requestToCommand } from './client-requests.ts';
+import { applyEdit, editAffectsMajority, type ServerEdit, validateEdit } from './edit.ts';
+import { EMPTY_STATE_MACHINE, machineFromSnapshotData, machineToSnapshotData } from './machine.ts';
 import { MemberTurn, NO_STEPS } from './member-turn.ts';
-import { type ServerContext, STOP_ELECTION, STOP_HEARTBEAT, timerOrder } from './server-context.ts';
+import { type ServerContext, STOP_ELECTION_TIMER, STOP_HEARTBEAT_TIMER, toTimerEffect } from './server-context.ts';
 import {
   type ClusterEffect,
   type ClusterInput,
@@ -22,8 +22,8 @@ import {
 const NO_EFFECTS: readonly ClusterEffect[] = [];
 
 /** A server whose state machine holds what its snapshot says. Entries are applied again as commitIndex advances. */
-export function memberOf(raft: Server): ServerMember {
-  const machine = raft.snapshot === null ? EMPTY_MACHINE : machineOf(raft.snapshot.data);
+export function createServerMember(raft: Server): ServerMember {
+  const machine = raft.snapshot === null ? EMPTY_STATE_MACHINE : machineFromSnapshotData(raft.snapshot.data);
   return { kind: 'server', raft, machine, requests: [], ackSteps: NO_STEPS, voteSteps: NO_STEPS };
 }
 
@@ -33,63 +33,68 @@ export function stepServer(member: ServerMember, input: ClusterInput, context: S
     const raft = rememberStart(member.raft, input.localUs, context.config);
     const state = raft === member.raft ? member : { ...member, raft };
     const timer = raft.role === 'leader' ? context.resetHeartbeat : context.resetElection;
-    return concluded({ state, effects: [timer] }, input, context);
+    return checkGivenMajority({ state, effects: [timer] }, input, context);
   }
   if (input.type === 'Told' && isEditOrder(input.order)) {
     const { edit } = input.order;
-    const done = editByHand(member, edit, input.localUs, context);
-    return done.state !== member && changesMajority(edit) ? concluded(done, input, context) : done;
+    const done = applyManualEdit(member, edit, input.localUs, context);
+    return done.state !== member && editAffectsMajority(edit) ? checkGivenMajority(done, input, context) : done;
   }
-  const known = context.repeated.find(member, input);
-  if (known !== null) return known;
-  const fact = toRaftInput(input, context);
+  const cached = context.repeated.find(member, input);
+  if (cached !== null) return cached;
+  const raftInput = toRaftInput(input, context);
   if (context.behaviour.service.filtersCopies === 'whenProposed' && input.type === 'Received') {
-    const answer = storedAnswer(member, input.message);
+    const answer = findCachedResponse(member, input.message);
     if (answer !== null) return { state: member, effects: [{ type: 'Send', to: input.from, message: answer }] };
   }
-  return fact === null ? { state: member, effects: NO_EFFECTS } : stepRaft(member, fact, input, context);
+  return raftInput === null ? { state: member, effects: NO_EFFECTS } : stepRaft(member, raftInput, input, context);
 }
 
 /** A user sets a value of a server. If it is durable, it is written to disk. A new role starts its timers. */
-function editByHand(member: ServerMember, edit: Edit, localUs: number, context: ServerContext): ServerOutcome {
-  const tell = (note: ClusterNote): ClusterEffect => ({ type: 'Note', note, causes: [] });
-  const problem = problemWith(member, edit);
-  if (problem !== null) return { state: member, effects: [tell({ type: 'EditRefused', edit, problem })] };
-  const state = edited(member, edit, localUs);
+function applyManualEdit(
+  member: ServerMember,
+  edit: ServerEdit,
+  localUs: number,
+  context: ServerContext,
+): ServerOutcome {
+  const toNoteEffect = (note: ClusterNote): ClusterEffect => ({ type: 'Note', note, causes: [] });
+  const problem = validateEdit(member, edit);
+  if (problem !== null) return { state: member, effects: [toNoteEffect({ type: 'EditRefused', edit, problem })] };
+  const state = applyEdit(member, edit, localUs);
   const effects: ClusterEffect[] = needsPersist(member.raft, state.raft) ? [{ type: 'Persist' }] : [];
-  if (state.raft.role !== member.raft.role) effects.push(...timersOf(state.raft.role, context));
-  return { state, effects: [...effects, tell({ type: 'EditedByHand', edit })] };
+  if (state.raft.role !== member.raft.role) effects.push(...timerEffectsForRole(state.raft.role, context));
+  return { state, effects: [...effects, toNoteEffect({ type: 'EditedByHand', edit })] };
 }
 
-function timersOf(role: Role, { resetElection, resetHeartbeat }: ServerContext): ClusterEffect[] {
-  if (role === 'leader') return [STOP_ELECTION, resetHeartbeat];
-  return [resetElection, role === 'follower' ? STOP_HEARTBEAT : resetHeartbeat];
+function timerEffectsForRole(role: Role, { resetElection, resetHeartbeat }: ServerContext): ClusterEffect[] {
+  if (role === 'leader') return [STOP_ELECTION_TIMER, resetHeartbeat];
+  return [resetElection, role === 'follower' ? STOP_HEARTBEAT_TIMER : resetHeartbeat];
 }
 
-function stepRaft(member: ServerMember, fact: Input, input: ClusterInput, context: ServerContext): ServerOutcome {
-  const outcome = context.behaviour.step(member.raft, fact, context.config);
+function stepRaft(member: ServerMember, raftInput: Input, input: ClusterInput, context: ServerContext): ServerOutcome {
+  const outcome = context.behaviour.step(member.raft, raftInput, context.config);
   if (outcome.server === member.raft) {
-    const effects = plainOrders(outcome.effects, context);
+    const effects = toSendAndTimerEffects(outcome.effects, context);
     if (effects !== null) {
       const done = { state: member, effects };
-      if (outcome.readsClock === false) context.repeated.keep(member, input, done);
+      if (outcome.readsClock === false) context.repeated.store(member, input, done);
       return done;
     }
   }
   const work = new MemberTurn(member, outcome.server, input, context);
-  for (const effect of outcome.effects) work.carryOut(effect);
+  for (const effect of outcome.effects) work.handleEffect(effect);
   const done = work.finish();
   return work.snapshotIndex === 0 ? done : takeSnapshot(done, work.snapshotIndex, input, context);
 }
 
 /** The state was given: by the scenario, or by a user just now. A majority in it counts at once. */
-function concluded(done: ServerOutcome, input: ClusterInput, context: ServerContext): ServerOutcome {
+function checkGivenMajority(done: ServerOutcome, input: ClusterInput, context: ServerContext): ServerOutcome {
   if (done.state.raft.role === 'follower') return done;
-  return joined(done, stepRaft(done.state, { type: 'StateGiven', localUs: input.localUs }, input, context));
+  return mergeOutcomes(done, stepRaft(done.state, { type: 'StateGiven', localUs: input.localUs }, input, context));
 }
 
 /** One write is enough for both steps. */
-function joined(first: ServerOutcome, { state, effects }: ServerOutcome): ServerOutcome {
+function mergeOutcomes(first: ServerOutcome, { state, effects }: ServerOutcome): ServerOutcome {
   const persists = first.effects.some((effect) => effect.type === 'Persist');
   const rest = persists ? effects.filter((effect) => effect.type !== 'Persist') : effects;
   return { state, effects: [...first.effects, ...rest] };
@@ -99,10 +104,10 @@ function joined(first: ServerOutcome, { state, effects }: ServerOutcome): Server
  * Most steps change nothing, such as a heartbeat and the response to it. They only send messages and set timers. Null if
  * there is more to do.
  */
-function plainOrders(effects: readonly Effect[], context: ServerContext): readonly ClusterEffect[] | null {
+function toSendAndTimerEffects(effects: readonly Effect[], context: ServerContext): readonly ClusterEffect[] | null {
   const orders: ClusterEffect[] = [];
   for (const effect of effects) {
-    const order = effect.type === 'Send' ? effect : timerOrder(effect, context);
+    const order = effect.type === 'Send' ? effect : toTimerEffect(effect, context);
     if (order === null) return null;
     orders.push(order);
   }
@@ -111,12 +116,12 @@ function plainOrders(effects: readonly Effect[], context: ServerContext): readon
 
 /** The state machine has applied the entry at `index`, and Raft gets a copy of it. */
 function takeSnapshot(done: ServerOutcome, index: number, input: ClusterInput, context: ServerContext): ServerOutcome {
-  const data = snapshotDataOf(done.state.machine);
-  const fact: Input = { type: 'SnapshotTaken', index, data, localUs: input.localUs };
-  const outcome = context.behaviour.step(done.state.raft, fact, context.config);
+  const data = machineToSnapshotData(done.state.machine);
+  const raftInput: Input = { type: 'SnapshotTaken', index, data, localUs: input.localUs };
+  const outcome = context.behaviour.step(done.state.raft, raftInput, context.config);
   const work = new MemberTurn(done.state, outcome.server, input, context);
-  for (const effect of outcome.effects) work.carryOut(effect);
-  return joined(done, work.finish());
+  for (const effect of outcome.effects) work.handleEffect(effect);
+  return mergeOutcomes(done, work.finish());
 }
 
 function toRaftInput(input: ClusterInput, { config }: ServerContext): Input | null {
@@ -126,11 +131,11 @@ function toRaftInput(input: ClusterInput, { config }: ServerContext): Input | nu
       const { from, message } = input;
       if (message.type === 'ClientResponse') return null;
       // A small protocol never shares a run with Raft, so every other message is one of Raft.
-      if (!isQuestion(message)) return { type: 'MessageReceived', from, message: message as Message, localUs };
+      if (!isRequestFromClient(message)) return { type: 'MessageReceived', from, message: message as Message, localUs };
       if (message.type === 'ClientRequest' && message.read !== undefined) {
-        return readInput(message, message.read, from, localUs);
+        return createReadInput(message, message.read, from, localUs);
       }
-      const command = toCommand(message, from, localUs, config);
+      const command = requestToCommand(message, from, localUs, config);
       return { type: 'CommandReceived', command, tag: { client: from, request: message.request }, localUs };
     }
     case 'TimerFired':

@@ -1,40 +1,40 @@
-import { type Address, CLIENT_BASE, LEADER, type MessageRef } from '../simulation/types.ts';
-import { messageName } from '../simulation/world.ts';
+import { type Address, CLIENT_ADDRESS_BASE, LEADER_PLACEHOLDER, type MessageRef } from '../simulation/types.ts';
+import { formatMessageName } from '../simulation/world.ts';
 
 const LEADER_NAME = 'leader';
 
 /** `S1` for a server, `C1` for a client, and `leader` for whichever server leads when an action is taken. */
-export function nameOf(address: Address): string {
-  if (address === LEADER) return LEADER_NAME;
-  return address > CLIENT_BASE ? `C${address - CLIENT_BASE}` : `S${address}`;
+export function formatAddress(address: Address): string {
+  if (address === LEADER_PLACEHOLDER) return LEADER_NAME;
+  return address > CLIENT_ADDRESS_BASE ? `C${address - CLIENT_ADDRESS_BASE}` : `S${address}`;
 }
 
 /** The inverse of `nameOf`. Null for anything else. */
-export function addressOf(name: string): Address | null {
+export function parseAddress(name: string): Address | null {
   if (!/^[SC][1-9]$/.test(name)) return null;
   const number = Number(name.slice(1));
-  return name.startsWith('S') ? number : CLIENT_BASE + number;
+  return name.startsWith('S') ? number : CLIENT_ADDRESS_BASE + number;
 }
 
 /** The address of a name that validation has accepted. */
-export function knownAddress(name: string): Address {
-  if (name === LEADER_NAME) return LEADER;
-  const address = addressOf(name);
+export function parseAddressOrThrow(name: string): Address {
+  if (name === LEADER_NAME) return LEADER_PLACEHOLDER;
+  const address = parseAddress(name);
   if (address === null) throw new Error(`"${name}" is not the name of a server or client`);
   return address;
 }
 
 /** `S1>S2#5`, or `S1>S2#5.1` for a duplicate. */
-export function nameOfMessage(ref: MessageRef): string {
-  return messageName(ref, nameOf);
+export function formatMessageRef(ref: MessageRef): string {
+  return formatMessageName(ref, formatAddress);
 }
 
-export const MESSAGE_NAME = /^([SC][1-9])>([SC][1-9])#([1-9]\d{0,8})(?:\.([1-9]\d{0,5}))?$/;
+export const MESSAGE_NAME_PATTERN = /^([SC][1-9])>([SC][1-9])#([1-9]\d{0,8})(?:\.([1-9]\d{0,5}))?$/;
 
 /** The inverse of `nameOfMessage`; null for anything else. */
-export function messageRefOf(name: string): MessageRef | null {
-  const match = MESSAGE_NAME.exec(name);
+export function parseMessageRef(name: string): MessageRef | null {
+  const match = MESSAGE_NAME_PATTERN.exec(name);
   if (match === null) return null;
   const [, from = '', to = '', ordinal, copy = '0'] = match;
-  return { from: knownAddress(from), to: knownAddress(to), ordinal: Number(ordinal), copy: Number(copy) };
+  return { from: parseAddressOrThrow(from), to: parseAddressOrThrow(to), ordinal: Number(ordinal), copy: Number(copy) };
 }

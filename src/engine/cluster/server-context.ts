@@ -1,7 +1,7 @@
 import type { Effect } from '../../raft/inputs-and-effects.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
-import type { Behaviour } from '../broken-rules/behaviour.ts';
-import { type MachineRules, machineRulesOf } from './sessions.ts';
+import type { ServerBehaviour } from '../broken-rules/behaviour.ts';
+import { createSessionRules, type SessionRules } from './sessions.ts';
 import {
   type ClusterEffect,
   type ClusterInput,
@@ -10,58 +10,58 @@ import {
   type ServerMember,
   type ServerOutcome,
   type TimeRange,
-  type Wire,
+  type WireMessage,
 } from './types.ts';
 
 /** What a server needs besides its state: its settings, how it behaves, and the delays of its timers. */
 export interface ServerContext {
   readonly config: RaftConfig;
-  readonly behaviour: Behaviour;
-  readonly machineRules: MachineRules;
+  readonly behaviour: ServerBehaviour;
+  readonly machineRules: SessionRules;
   readonly resetElection: ClusterEffect;
   readonly resetHeartbeat: ClusterEffect;
-  readonly repeated: RepeatedSteps;
+  readonly repeated: IdleStepCache;
 }
 
-export function serverContext(
+export function createServerContext(
   config: RaftConfig,
-  behaviour: Behaviour,
+  behaviour: ServerBehaviour,
   election: TimeRange,
   heartbeatUs: number,
 ): ServerContext {
   return {
     config,
     behaviour,
-    machineRules: machineRulesOf(config, behaviour.service),
+    machineRules: createSessionRules(config, behaviour.service),
     resetElection: { type: 'SetTimer', timer: ELECTION_TIMER, lowUs: election.lowUs, highUs: election.highUs },
     resetHeartbeat: { type: 'SetTimer', timer: HEARTBEAT_TIMER, lowUs: heartbeatUs, highUs: heartbeatUs },
-    repeated: new RepeatedSteps(),
+    repeated: new IdleStepCache(),
   };
 }
 
-export const STOP_ELECTION: ClusterEffect = { type: 'StopTimer', timer: ELECTION_TIMER };
-export const STOP_HEARTBEAT: ClusterEffect = { type: 'StopTimer', timer: HEARTBEAT_TIMER };
+export const STOP_ELECTION_TIMER: ClusterEffect = { type: 'StopTimer', timer: ELECTION_TIMER };
+export const STOP_HEARTBEAT_TIMER: ClusterEffect = { type: 'StopTimer', timer: HEARTBEAT_TIMER };
 
 /** What an effect means for the timers. Null if it is about something else. */
-export function timerOrder({ type }: Effect, context: ServerContext): ClusterEffect | null {
+export function toTimerEffect({ type }: Effect, context: ServerContext): ClusterEffect | null {
   switch (type) {
     case 'ResetElectionTimer':
       return context.resetElection;
     case 'StopElectionTimer':
-      return STOP_ELECTION;
+      return STOP_ELECTION_TIMER;
     case 'ResetHeartbeatTimer':
       return context.resetHeartbeat;
     case 'StopHeartbeatTimer':
-      return STOP_HEARTBEAT;
+      return STOP_HEARTBEAT_TIMER;
     default:
       return null;
   }
 }
 
-interface Repeatable {
+interface CachedStep {
   readonly member: ServerMember;
   /** Null for the heartbeat timer. */
-  readonly message: Wire | null;
+  readonly message: WireMessage | null;
   readonly outcome: ServerOutcome;
 }
 
@@ -70,21 +70,21 @@ interface Repeatable {
  * heartbeats and gets the same answers. A step is a pure function, so a server that is still the same and gets the same
  * message does the same again, and nobody has to work it out. This makes idle clusters 1.6 times as fast.
  */
-class RepeatedSteps {
-  private readonly steps: (Repeatable | undefined)[][] = [];
+class IdleStepCache {
+  private readonly steps: (CachedStep | undefined)[][] = [];
 
   /** What the server did when it was last told this. Null if that is not known, or if the server has changed. */
   find(member: ServerMember, input: ClusterInput): ServerOutcome | null {
     const isMessage = input.type === 'Received';
-    const known = this.steps[member.raft.id]?.[isMessage ? input.from : senderOf(input)];
-    if (known === undefined || known.member !== member) return null;
-    return known.message === (isMessage ? input.message : null) ? known.outcome : null;
+    const cached = this.steps[member.raft.id]?.[isMessage ? input.from : cacheSlot(input)];
+    if (cached === undefined || cached.member !== member) return null;
+    return cached.message === (isMessage ? input.message : null) ? cached.outcome : null;
   }
 
   /** To be called only if the outcome does not depend on the time. */
-  keep(member: ServerMember, input: ClusterInput, outcome: ServerOutcome): void {
-    const sender = senderOf(input);
-    if (sender === NOBODY) return;
+  store(member: ServerMember, input: ClusterInput, outcome: ServerOutcome): void {
+    const sender = cacheSlot(input);
+    if (sender === NOT_CACHEABLE) return;
     const { id } = member.raft;
     const steps = this.steps[id] ?? [];
     this.steps[id] = steps;
@@ -92,11 +92,11 @@ class RepeatedSteps {
   }
 }
 
-const NOBODY = -1;
+const NOT_CACHEABLE = -1;
 /** Addresses begin with 1, so that place 0 is free for the heartbeat timer. */
-const TIMER = 0;
+const HEARTBEAT_SLOT = 0;
 
-function senderOf(input: ClusterInput): number {
+function cacheSlot(input: ClusterInput): number {
   if (input.type === 'Received') return input.from;
-  return input.type === 'TimerFired' && input.timer === HEARTBEAT_TIMER ? TIMER : NOBODY;
+  return input.type === 'TimerFired' && input.timer === HEARTBEAT_TIMER ? HEARTBEAT_SLOT : NOT_CACHEABLE;
 }

@@ -1,6 +1,14 @@
 import type { List } from '../../base/list.ts';
-import type { Pages } from '../../base/pages.ts';
-import { address, data, type FactsOf, number, text, type ValueOf, type Variants } from '../../base/variants.ts';
+import type { PagedMap } from '../../base/paged-map.ts';
+import {
+  addressField,
+  dataField,
+  type FactsFromSchema,
+  type FieldValue,
+  numberField,
+  type TaggedUnion,
+  textField,
+} from '../../base/variants.ts';
 import type { Command, DirectRead, Operation, Order, ReadMode, RequestTag, Value } from '../../raft/command.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { Entry } from '../../raft/log.ts';
@@ -9,17 +17,23 @@ import type { Note } from '../../raft/notes.ts';
 import type { Durable, Role, Server } from '../../raft/server.ts';
 import type { Flags, Switches } from '../../raft/switches.ts';
 import type { BrokenRuleName } from '../broken-rules/broken-rules.ts';
-import type { Deed } from '../protocols/deeds.ts';
-import type { Act, ProcessMember, ProcessValues, SmallProtocol, Telling } from '../protocols/process.ts';
+import type {
+  LessonProtocol,
+  ProcessMember,
+  ProcessMessage,
+  ProcessOrder,
+  ProcessValues,
+} from '../protocols/process.ts';
+import type { ProcessEventKind } from '../protocols/process-events.ts';
 import type { SimFact } from '../simulation/events.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { StepRecord } from '../simulation/stage.ts';
+import type { StepRecord } from '../simulation/simulation-core.ts';
 import type {
   Address,
   Envelope,
   Host,
-  Link,
-  PlacedAction,
+  NetworkLink,
+  ScheduledAction,
   SimAction,
   SimEffect,
   SimInput,
@@ -29,15 +43,15 @@ import type {
   WriteLatency,
 } from '../simulation/types.ts';
 import type { SimWorld } from '../simulation/world.ts';
-import type { Edit, EditOrder, EditProblem } from './edit.ts';
-import type { Machine } from './machine.ts';
+import type { EditOrder, EditProblem, ServerEdit } from './edit.ts';
+import type { StateMachine } from './machine.ts';
 import type { CommandResult, SessionNote } from './sessions.ts';
 
 /** What a client asks of a server. */
-export type ClientQuestion = Variants<'type', ClientQuestions> & { readonly request: number };
-export type ClientRequest = Extract<ClientQuestion, { readonly type: 'ClientRequest' }>;
+export type RequestFromClient = TaggedUnion<'type', ClientRequestFields> & { readonly request: number };
+export type ClientRequest = Extract<RequestFromClient, { readonly type: 'ClientRequest' }>;
 
-interface ClientQuestions {
+interface ClientRequestFields {
   /** The server runs an operation. */
   ClientRequest: {
     operation: Operation;
@@ -72,7 +86,7 @@ export type ClientResponse = { readonly type: 'ClientResponse'; readonly request
   | { readonly status: 'unknown' }
 );
 
-export type Wire = Message | ClientQuestion | ClientResponse | Telling;
+export type WireMessage = Message | RequestFromClient | ClientResponse | ProcessMessage;
 
 /** A client's request whose entry at (index, term) is not applied yet. */
 export interface TrackedRequest {
@@ -84,7 +98,7 @@ export interface TrackedRequest {
 export interface ServerMember {
   readonly kind: 'server';
   readonly raft: Server;
-  readonly machine: Machine;
+  readonly machine: StateMachine;
   /** Ascending by index. */
   readonly requests: readonly TrackedRequest[];
   /** By server id: the step in which its last acknowledgement or its vote arrived. Events name these as causes. */
@@ -128,12 +142,12 @@ export interface QueuedOperation {
 }
 
 /** A request about the client's session. These requests are numbered from 0 down. */
-export interface Errand extends PendingCall {
+export interface SessionRequest extends PendingCall {
   readonly kind: 'register' | 'keepAlive';
 }
 
 /** How a request ended, or why the client has to ask again. */
-const reason = text(
+const reason = textField(
   'applied',
   'noLeaderKnown',
   'transferInProgress',
@@ -155,7 +169,7 @@ export interface FinishedOperation {
   readonly finishedStep: number;
   /** `failed` only if it was certainly not appended. */
   readonly outcome: 'ok' | 'failed' | 'unknown';
-  readonly reason: ValueOf<typeof reason>;
+  readonly reason: FieldValue<typeof reason>;
   readonly result: CommandResult | null;
   /** The applied entry, or 0 and 0 unless `ok`. For a read without an entry: the server's lastApplied, and 0. */
   readonly index: number;
@@ -168,11 +182,11 @@ export interface FinishedOperation {
 }
 
 /** A client while it is written to. One constructor makes all of them, as for servers. */
-export class ClientShape {
+export class MutableClient {
   readonly kind = 'client';
   readonly address: Address;
   /** By number, in the order in which they started. */
-  pending: Pages<PendingOperation>;
+  pending: PagedMap<PendingOperation>;
   /** The one of `pending` and `errand` that times out first. It is kept here because it takes long to find. */
   urgent: PendingCall | null;
   finished: List<FinishedOperation>;
@@ -183,7 +197,7 @@ export class ClientShape {
   /** The client's last session, or 0, and whether it has expired. */
   session: number;
   sessionExpired: boolean;
-  errand: Errand | null;
+  errand: SessionRequest | null;
   errandCount: number;
   queued: readonly QueuedOperation[];
 
@@ -202,10 +216,10 @@ export class ClientShape {
   }
 }
 
-export type ClientMember = Readonly<ClientShape>;
+export type ClientMember = Readonly<MutableClient>;
 
 /** A host runs Raft, a client, or the small protocol of a lesson (docs/decisions.md). */
-export type Member = ServerMember | ClientMember | ProcessMember;
+export type ClusterMember = ServerMember | ClientMember | ProcessMember;
 
 /** A user lets a client run an operation. */
 export interface ClientOrder {
@@ -217,7 +231,7 @@ export interface ClientOrder {
 }
 
 /** A user tells a client, a server or a process of a lesson what to do. */
-export type ClusterOrder = ClientOrder | Order | Act | EditOrder;
+export type ClusterOrder = ClientOrder | Order | ProcessOrder | EditOrder;
 
 /** Whether a user sets a value of a server. After that, the run is not Raft. */
 export function isEditOrder(order: ClusterOrder): order is EditOrder {
@@ -228,53 +242,53 @@ export function isClientOrder(order: ClusterOrder): order is ClientOrder {
   return 'operation' in order;
 }
 
-const operation = data<Operation>();
-const errand = text<Errand['kind']>('register', 'keepAlive');
+const operation = dataField<Operation>();
+const errand = textField<SessionRequest['kind']>('register', 'keepAlive');
 
 /** What can happen in the state machine of a server, on a client, and in a process of a lesson. */
 export const CLUSTER_NOTES = {
   // State machines and clients
   /** `command` and its `result`. */
-  Applied: { index: number, term: number, command: data<Command>(), result: data<CommandResult>() },
-  OperationStarted: { request: number, operation, to: address },
-  OperationRedirected: { request: number, to: address },
-  OperationRetried: { request: number, to: address, retries: number },
+  Applied: { index: numberField, term: numberField, command: dataField<Command>(), result: dataField<CommandResult>() },
+  OperationStarted: { request: numberField, operation, to: addressField },
+  OperationRedirected: { request: numberField, to: addressField },
+  OperationRetried: { request: numberField, to: addressField, retries: numberField },
   /** The client waits before it asks again. */
-  OperationRests: { request: number, reason },
+  OperationRests: { request: numberField, reason },
   /** `operation`: the request with its `outcome` (`ok`, `failed` or `unknown`), `reason`, result and times. */
-  OperationFinished: { operation: data<FinishedOperation>() },
+  OperationFinished: { operation: dataField<FinishedOperation>() },
   /** `edit`: a value was set by hand, so the run is not Raft from here on. */
-  EditedByHand: { edit: data<Edit>() },
-  EditRefused: { edit: data<Edit>(), problem: data<EditProblem>() },
+  EditedByHand: { edit: dataField<ServerEdit>() },
+  EditRefused: { edit: dataField<ServerEdit>(), problem: dataField<EditProblem>() },
   /** `errand`: a client wants a session (`register`) or keeps the one it has (`keepAlive`). */
-  SessionAsked: { errand, to: address, retries: number },
-  SessionGranted: { session: number },
-  SessionKept: { session: number },
+  SessionAsked: { errand, to: addressField, retries: numberField },
+  SessionGranted: { session: numberField },
+  SessionKept: { session: numberField },
   /** The client is told that its session has expired. */
-  SessionLost: { session: number },
+  SessionLost: { session: numberField },
   SessionMissed: { errand },
   /** What a process of a small protocol did. */
-  Did: { deed: text<Deed>(), event: text<string>(), values: data<ProcessValues>() },
+  Did: { deed: textField<ProcessEventKind>(), event: textField<string>(), values: dataField<ProcessValues>() },
 };
 
 /** What happened on a server or a client: Raft's own notes, and those of state machines, clients and processes. */
-export type ClusterNote = Note | FactsOf<typeof CLUSTER_NOTES> | SessionNote;
+export type ClusterNote = Note | FactsFromSchema<typeof CLUSTER_NOTES> | SessionNote;
 
 export type Disk = Durable | null;
-export type ClusterHost = Host<Member, Disk, Wire>;
-export type World = SimWorld<Member, Disk, Wire>;
-export type ClusterRun = Simulation<Member, Disk, Wire, ClusterNote, ClusterOrder>;
-export type Fact = SimFact<Wire> | ClusterNote;
+export type ClusterHost = Host<ClusterMember, Disk, WireMessage>;
+export type World = SimWorld<ClusterMember, Disk, WireMessage>;
+export type ClusterRun = Simulation<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder>;
+export type Fact = SimFact<WireMessage> | ClusterNote;
 export type FactType = Fact['type'];
 export type TraceEvent = SimTraceEvent<Fact>;
-export type Step = StepRecord<Member, Disk, Wire, ClusterOrder>;
-export type ClusterEnvelope = Envelope<Wire>;
-export type ClusterInput = SimInput<Disk, Wire, ClusterOrder>;
-export type ClusterEffect = SimEffect<Wire, ClusterNote>;
-export type ClientOutcome = SimOutcome<ClientMember, Wire, ClusterNote>;
-export type ServerOutcome = SimOutcome<ServerMember, Wire, ClusterNote>;
+export type ClusterStep = StepRecord<ClusterMember, Disk, WireMessage, ClusterOrder>;
+export type ClusterEnvelope = Envelope<WireMessage>;
+export type ClusterInput = SimInput<Disk, WireMessage, ClusterOrder>;
+export type ClusterEffect = SimEffect<WireMessage, ClusterNote>;
+export type ClientOutcome = SimOutcome<ClientMember, WireMessage, ClusterNote>;
+export type ServerOutcome = SimOutcome<ServerMember, WireMessage, ClusterNote>;
 export type ClusterAction = SimAction<ClusterOrder>;
-export type ClusterPlacedAction = PlacedAction<ClusterOrder>;
+export type ClusterPlacedAction = ScheduledAction<ClusterOrder>;
 
 /** The numbers of the timers. A client uses the first one for its timeouts. */
 export const ELECTION_TIMER = 0;
@@ -346,7 +360,7 @@ export interface ClusterSpec {
   /** How long servers work. Absent: they need no time. */
   readonly work?: ServerWork;
   /** By `from * hosts + to` (host indexes: servers, then clients). */
-  readonly links: readonly Link[];
+  readonly links: readonly NetworkLink[];
   /** The connections and the disk of servers that join later. */
   readonly newcomer: SimSettings['newcomer'];
   /** Per server. */
@@ -361,14 +375,14 @@ export interface ClusterSpec {
   readonly messages: readonly InitialMessage[];
   readonly actions: readonly ClusterPlacedAction[];
   /** The small protocol that the servers run instead of Raft. */
-  readonly lesson?: SmallProtocol;
-  readonly recorded?: Recorded;
+  readonly lesson?: LessonProtocol;
+  readonly recorded?: RecordedRun;
 }
 
 /** A run that another program has made. It does not follow from a scenario, so no link or file can hold it. */
-interface Recorded {
+interface RecordedRun {
   readonly open: (
-    ...parts: ConstructorParameters<typeof Simulation<Member, Disk, Wire, ClusterNote, ClusterOrder>>
+    ...parts: ConstructorParameters<typeof Simulation<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder>>
   ) => ClusterRun;
   /** The address of the page at which somebody who has the record finds a step. */
   readonly hashAt: (step: number) => string;

@@ -1,5 +1,5 @@
 import { logIsUpToDate, requestIsOfCurrentTerm, type VoteValues, voteIsFree } from '../../raft/rules/basic.ts';
-import { type ComparisonName, comparisonsOf } from '../../raft/rules/explain.ts';
+import { type ComparisonName, explainComparisons } from '../../raft/rules/explain.ts';
 import { decide, rules } from '../../raft/rules.ts';
 
 /**
@@ -7,10 +7,20 @@ import { decide, rules } from '../../raft/rules.ts';
  * both say which lines run. The server on the slide compares only the terms, and forgets whether it has voted.
  */
 
-export const SLIDE_LINES = ['on', 'newer', 'term', 'role', 'vote', 'grant', 'timer', 'else', 'refuse'] as const;
-export type SlideLine = (typeof SLIDE_LINES)[number];
+export const SLIDE_VOTE_CODE_LINES = [
+  'on',
+  'newer',
+  'term',
+  'role',
+  'vote',
+  'grant',
+  'timer',
+  'else',
+  'refuse',
+] as const;
+export type SlideVoteCodeLine = (typeof SLIDE_VOTE_CODE_LINES)[number];
 
-export const RAFT_LINES = [
+export const RAFT_VOTE_CODE_LINES = [
   'on',
   'newer',
   'term',
@@ -25,10 +35,10 @@ export const RAFT_LINES = [
   'save',
   'answer',
 ] as const;
-export type RaftLine = (typeof RAFT_LINES)[number];
+export type RaftVoteCodeLine = (typeof RAFT_VOTE_CODE_LINES)[number];
 
 /** How a request goes through one of the two. */
-export interface CodeTrace<L extends string> {
+export interface VoteCodeTrace<L extends string> {
   /** The lines that run, in their order. */
   readonly lines: readonly L[];
   /** The outcome of the conditions among them. */
@@ -36,7 +46,7 @@ export interface CodeTrace<L extends string> {
   readonly granted: boolean;
 }
 
-export function slideTrace({ requestTerm, currentTerm }: VoteValues): CodeTrace<SlideLine> {
+export function traceSlideVoteCode({ requestTerm, currentTerm }: VoteValues): VoteCodeTrace<SlideVoteCodeLine> {
   const granted = rules.newerTermRule({ messageTerm: requestTerm, currentTerm });
   return {
     lines: granted ? ['on', 'newer', 'term', 'role', 'vote', 'grant', 'timer'] : ['on', 'newer', 'else', 'refuse'],
@@ -46,19 +56,19 @@ export function slideTrace({ requestTerm, currentTerm }: VoteValues): CodeTrace<
 }
 
 /** The line in which each comparison of the vote rule stands. */
-const LINES: Partial<Record<ComparisonName, RaftLine>> = {
+const LINE_BY_COMPARISON: Partial<Record<ComparisonName, RaftVoteCodeLine>> = {
   requestIsOfCurrentTerm: 'same',
   voteIsFree: 'unspent',
   lastEntryIsOfNewerTerm: 'upToDate',
 };
 
-export function raftTrace(asked: VoteValues): CodeTrace<RaftLine> {
+export function traceRaftVoteCode(asked: VoteValues): VoteCodeTrace<RaftVoteCodeLine> {
   const newer = rules.newerTermRule({ messageTerm: asked.requestTerm, currentTerm: asked.currentTerm });
   const values = newer ? { ...asked, currentTerm: asked.requestTerm, votedFor: null } : asked;
   const decision = decide('voteRule', values);
   const granted = decision.outcome;
-  const compared = comparisonsOf(decision).flatMap(({ comparison, weight }) =>
-    weight === 'notCompared' ? [] : (LINES[comparison] ?? []),
+  const compared = explainComparisons(decision).flatMap(({ comparison, weight }) =>
+    weight === 'notCompared' ? [] : (LINE_BY_COMPARISON[comparison] ?? []),
   );
   return {
     lines: [

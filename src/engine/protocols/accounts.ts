@@ -1,5 +1,11 @@
 import type { Address } from '../simulation/types.ts';
-import { type LessonSetting, othersThan, type ProcessTurn, type SmallProtocol, smallProtocol } from './process.ts';
+import {
+  defineLessonProtocol,
+  type LessonProtocol,
+  type LessonSetting,
+  otherProcesses,
+  type ProcessTurn,
+} from './process.ts';
 
 type Account = {
   readonly balance: number;
@@ -18,43 +24,43 @@ const AMOUNT = 30;
  * Accounts that pay each other, and two ways to add them up: everybody writes down its own balance, or a snapshot with
  * markers (Chandy and Lamport 1985), which writes down the messages as well. Links keep the order of messages.
  */
-export function accounts(setting: LessonSetting): SmallProtocol {
+export function accountsProtocol(setting: LessonSetting): LessonProtocol {
   const amount = setting.numbers['amount'] ?? AMOUNT;
   const record = (turn: AccountTurn, awaits: readonly Address[]): void => {
     const { balance } = turn.values;
-    turn.become({ recorded: balance, onTheWay: 0, awaits });
+    turn.update({ recorded: balance, onTheWay: 0, awaits });
     turn.note('records', { balance });
   };
-  const takePart = (turn: AccountTurn, awaits: readonly Address[]): void => {
+  const joinSnapshot = (turn: AccountTurn, awaits: readonly Address[]): void => {
     record(turn, awaits);
-    turn.tellAll(othersThan(turn.me, setting), 'MARKER');
+    turn.sendToAll(otherProcesses(turn.me, setting), 'MARKER');
   };
   const act = (turn: AccountTurn, what: string, to: Address | null): void => {
-    const others = othersThan(turn.me, setting);
-    if (what === 'snapshot') return takePart(turn, others);
+    const others = otherProcesses(turn.me, setting);
+    if (what === 'snapshot') return joinSnapshot(turn, others);
     if (what === 'record') return record(turn, []);
     const payee = to ?? others[0];
     if (payee === undefined) return;
-    turn.become({ balance: turn.values.balance - amount });
+    turn.update({ balance: turn.values.balance - amount });
     turn.note('pays', { amount, to: payee });
-    turn.tell(payee, 'PAY', { amount });
+    turn.send(payee, 'PAY', { amount });
   };
-  const hear = (turn: AccountTurn, from: Address, name: string, paid: number): void => {
+  const receive = (turn: AccountTurn, from: Address, name: string, paid: number): void => {
     const { balance, awaits, onTheWay, recorded } = turn.values;
     if (name === 'PAY') {
-      turn.become({ balance: balance + paid, onTheWay: awaits.includes(from) ? onTheWay + paid : onTheWay });
+      turn.update({ balance: balance + paid, onTheWay: awaits.includes(from) ? onTheWay + paid : onTheWay });
       return turn.note('isPaid', { amount: paid, from });
     }
-    const others = othersThan(turn.me, setting).filter((other) => other !== from);
-    if (awaits.length === 0 && recorded === null) return takePart(turn, others);
-    turn.become({ awaits: awaits.filter((other) => other !== from) });
+    const others = otherProcesses(turn.me, setting).filter((other) => other !== from);
+    if (awaits.length === 0 && recorded === null) return joinSnapshot(turn, others);
+    turn.update({ awaits: awaits.filter((other) => other !== from) });
     turn.note('hearsMarker', { from, onTheWay });
   };
-  return smallProtocol<Account>({
+  return defineLessonProtocol<Account>({
     fresh: (address) => ({ balance: setting.start(address), recorded: null, onTheWay: 0, awaits: [] }),
     Told: (turn, { order }) => act(turn, order.what, order.to),
     Received: (turn, { from, message: { name, values } }) => {
-      hear(turn, from, name, (values['amount'] as number | undefined) ?? 0);
+      receive(turn, from, name, (values['amount'] as number | undefined) ?? 0);
     },
   });
 }

@@ -1,13 +1,13 @@
 import type { Address } from '../simulation/types.ts';
 import {
-  everybody,
+  allProcesses,
+  defineLessonProtocol,
   FIRST_TIMER,
+  type LessonProtocol,
   type LessonSetting,
-  othersThan,
+  otherProcesses,
   type ProcessTurn,
   SECOND_TIMER,
-  type SmallProtocol,
-  smallProtocol,
 } from './process.ts';
 
 type BullyValues = {
@@ -18,60 +18,60 @@ type BullyValues = {
 };
 type BullyTurn = ProcessTurn<BullyValues>;
 
-const PATIENCE_MS = 60;
+const DEFAULT_TIMEOUT_MS = 60;
 
 /**
  * The bully algorithm (Garcia-Molina 1982): who notices that the coordinator is silent asks everybody stronger. Whoever
  * gets no answer coordinates, and says so. Who comes back holds an election at once. It trusts silence: nobody asks for a
  * majority.
  */
-export function bully(setting: LessonSetting): SmallProtocol {
-  const patienceUs = (setting.numbers['patienceMs'] ?? PATIENCE_MS) * 1000;
+export function bullyElectionProtocol(setting: LessonSetting): LessonProtocol {
+  const timeoutUs = (setting.numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS) * 1000;
   const first = setting.numbers['coordinator'] ?? null;
 
   const coordinate = (turn: BullyTurn): void => {
     turn.leads = true;
-    turn.become({ coordinator: turn.me, election: 'none' });
+    turn.update({ coordinator: turn.me, election: 'none' });
     turn.note('leads');
-    turn.stop(FIRST_TIMER);
-    turn.stop(SECOND_TIMER);
-    turn.tellAll(othersThan(turn.me, setting), 'COORDINATOR');
+    turn.stopTimer(FIRST_TIMER);
+    turn.stopTimer(SECOND_TIMER);
+    turn.sendToAll(otherProcesses(turn.me, setting), 'COORDINATOR');
   };
   const holdElection = (turn: BullyTurn): void => {
-    const stronger = everybody(setting).filter((other) => other > turn.me);
-    if (stronger.length === 0) return coordinate(turn);
+    const higher = allProcesses(setting).filter((other) => other > turn.me);
+    if (higher.length === 0) return coordinate(turn);
     turn.leads = false;
-    turn.become({ coordinator: null, election: 'asks' });
-    turn.note('holdsElection', { asked: stronger });
-    turn.tellAll(stronger, 'ELECTION');
-    turn.wait(FIRST_TIMER, patienceUs);
-    turn.stop(SECOND_TIMER);
+    turn.update({ coordinator: null, election: 'asks' });
+    turn.note('holdsElection', { asked: higher });
+    turn.sendToAll(higher, 'ELECTION');
+    turn.setTimer(FIRST_TIMER, timeoutUs);
+    turn.stopTimer(SECOND_TIMER);
   };
-  const hear = (turn: BullyTurn, from: Address, name: string): void => {
+  const receive = (turn: BullyTurn, from: Address, name: string): void => {
     const { election } = turn.values;
     if (name === 'ELECTION') {
       turn.note('bullies', { from });
-      turn.tell(from, 'OK');
+      turn.send(from, 'OK');
       if (election === 'none') holdElection(turn);
     } else if (name === 'OK' && election === 'asks') {
-      turn.become({ election: 'waits' });
+      turn.update({ election: 'waits' });
       turn.note('isOutbid', { by: from });
-      turn.stop(FIRST_TIMER);
-      turn.wait(SECOND_TIMER, 3 * patienceUs);
+      turn.stopTimer(FIRST_TIMER);
+      turn.setTimer(SECOND_TIMER, 3 * timeoutUs);
     } else if (name === 'COORDINATOR') {
       if (from < turn.me) return holdElection(turn);
       turn.leads = false;
-      turn.become({ coordinator: from, election: 'none' });
+      turn.update({ coordinator: from, election: 'none' });
       turn.note('follows', { coordinator: from });
-      turn.stop(FIRST_TIMER);
-      turn.stop(SECOND_TIMER);
+      turn.stopTimer(FIRST_TIMER);
+      turn.stopTimer(SECOND_TIMER);
     }
   };
 
-  return smallProtocol<BullyValues>({
+  return defineLessonProtocol<BullyValues>({
     fresh: () => ({ coordinator: first, election: 'none' }),
     leads: ({ coordinator }, address) => coordinator === address,
-    Received: (turn, { from, message }) => hear(turn, from, message.name),
+    Received: (turn, { from, message }) => receive(turn, from, message.name),
     TimerFired: (turn, { timer }) => (timer === FIRST_TIMER ? coordinate(turn) : holdElection(turn)),
     Told: holdElection,
     // A run begins in peace; who starts later has been down.

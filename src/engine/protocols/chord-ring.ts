@@ -1,29 +1,29 @@
-import { sha1End } from '../../base/hash.ts';
+import { sha1Low32Bits } from '../../base/hash.ts';
 import type { Address } from '../simulation/types.ts';
 import {
-  AskingTurn,
-  everybody,
+  allProcesses,
   FIRST_TIMER,
   type LessonSetting,
-  type Pending,
+  type PendingMessage,
   type ProcessMember,
   type ProcessValues,
+  RequestReplyTurn,
 } from './process.ts';
 
-export type StoredValue = readonly [key: number, value: string];
+export type ChordKeyValue = readonly [key: number, value: string];
 export type ChordNode = {
   /** The next nodes of the ring, the nearest first. Empty: it is not in the ring. A node that knows no other has itself. */
   readonly successors: readonly Address[];
   readonly predecessor: Address | null;
   /** For identifiers at 1, 2, 4, ... places from here, the first node from there on; null while it is not known. */
   readonly fingers: readonly (readonly [key: number, node: Address | null])[];
-  readonly keys: readonly StoredValue[];
-  readonly pending: readonly Pending[];
+  readonly keys: readonly ChordKeyValue[];
+  readonly pending: readonly PendingMessage[];
 };
 
-export const OUTSIDE: ChordNode = { successors: [], predecessor: null, fingers: [], keys: [], pending: [] };
-const EVERY_MS = 500;
-const PATIENCE_MS = 60;
+export const UNJOINED_CHORD_NODE: ChordNode = { successors: [], predecessor: null, fingers: [], keys: [], pending: [] };
+const DEFAULT_INTERVAL_MS = 500;
+const DEFAULT_TIMEOUT_MS = 60;
 const SUCCESSORS = 2;
 
 /** The identifiers of Chord: process 1 has the identifier 0 and so on, so that the processes are the ring of identifiers. */
@@ -40,12 +40,12 @@ export class ChordRing {
     const { processes, numbers } = setting;
     this.size = processes;
     this.numbers = numbers;
-    this.everyUs = (numbers['everyMs'] ?? EVERY_MS) * 1000;
-    this.patienceUs = (numbers['patienceMs'] ?? PATIENCE_MS) * 1000;
+    this.everyUs = (numbers['everyMs'] ?? DEFAULT_INTERVAL_MS) * 1000;
+    this.patienceUs = (numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS) * 1000;
     this.successors = numbers['successors'] ?? SUCCESSORS;
     this.fingers = numbers['fingers'] === 0 ? 0 : (processes - 1).toString(2).length;
-    const chosen = everybody(setting).filter((address) => setting.start(address) > 0);
-    this.first = chosen.length > 0 ? chosen : everybody(setting);
+    const chosen = allProcesses(setting).filter((address) => setting.start(address) > 0);
+    this.first = chosen.length > 0 ? chosen : allProcesses(setting);
   }
 
   /** How far it is from one place to the next time that the other is reached: from 1 to once around the ring. */
@@ -55,30 +55,30 @@ export class ChordRing {
 
   /** The identifiers for which a node keeps a finger. */
   fingerKeys(node: Address): readonly number[] {
-    return Array.from({ length: this.fingers }, (_, place) => (node - 1 + (1 << place)) % this.size);
+    return Array.from({ length: this.fingers }, (_, bit) => (node - 1 + (1 << bit)) % this.size);
   }
 
-  keyOf(name: string): number {
-    return (/^\d+$/.test(name) ? Number(name) : sha1End(name)) % this.size;
+  hashKey(name: string): number {
+    return (/^\d+$/.test(name) ? Number(name) : sha1Low32Bits(name)) % this.size;
   }
 
   /** Whether a key lies after one node and up to another. */
-  isUpTo(from: Address, key: number, to: Address): boolean {
+  isInInterval(from: Address, key: number, to: Address): boolean {
     return this.distance(from, key + 1) <= this.distance(from, to);
   }
 
   /** At the start of a run, the nodes of the ring know each other. */
-  fresh(address: Address): ChordNode {
-    if (!this.first.includes(address)) return OUTSIDE;
+  initialNode(address: Address): ChordNode {
+    if (!this.first.includes(address)) return UNJOINED_CHORD_NODE;
     const inOrder = [...this.first].sort((a, b) => this.distance(address, a) - this.distance(address, b));
     const others = inOrder.slice(0, -1);
-    const holderOf = (key: number): Address => inOrder.find((node) => this.isUpTo(address, key, node)) ?? address;
-    const stored = Object.entries(this.numbers).flatMap(([name, value]): StoredValue[] => {
+    const holderOf = (key: number): Address => inOrder.find((node) => this.isInInterval(address, key, node)) ?? address;
+    const stored = Object.entries(this.numbers).flatMap(([name, value]): ChordKeyValue[] => {
       const key = /^key (\d+)$/.exec(name)?.[1];
       return key === undefined ? [] : [[Number(key) % this.size, String(value)]];
     });
     return {
-      ...OUTSIDE,
+      ...UNJOINED_CHORD_NODE,
       successors: others.length === 0 ? [address] : others.slice(0, this.successors),
       predecessor: others.at(-1) ?? null,
       fingers: this.fingerKeys(address).map((key) => [key, holderOf(key)]),
@@ -88,7 +88,7 @@ export class ChordRing {
 }
 
 /** One step of a node. */
-export class NodeTurn extends AskingTurn<ChordNode> {
+export class ChordTurn extends RequestReplyTurn<ChordNode> {
   readonly ring: ChordRing;
 
   constructor(ring: ChordRing, self: ProcessMember<ChordNode>, nowUs: number) {
@@ -104,111 +104,111 @@ export class NodeTurn extends AskingTurn<ChordNode> {
     return this.values.successors.length > 0;
   }
 
-  keep(keys: readonly StoredValue[]): void {
-    this.become({ keys: [...keys].sort(([a], [b]) => a - b) });
+  storeKeys(keys: readonly ChordKeyValue[]): void {
+    this.update({ keys: [...keys].sort(([a], [b]) => a - b) });
   }
 }
 
 /** How the ring takes in nodes that join, and repairs itself after crashes: as in the model of Zave 2016. */
 
 /** A node asks its successor every so often whether somebody has come between them. */
-export function stabilise(turn: NodeTurn): void {
+export function stabiliseRing(turn: ChordTurn): void {
   const { me, values: node, ring, successor } = turn;
-  turn.wait(FIRST_TIMER, ring.everyUs);
-  handOver(turn);
+  turn.setTimer(FIRST_TIMER, ring.everyUs);
+  handOverKeys(turn);
   if (successor !== me) {
     turn.note('checksSuccessor', { successor });
-    turn.ask(successor, 'STABILIZE');
-  } else if (node.predecessor !== null) follow(turn, [node.predecessor]);
+    turn.sendRequest(successor, 'STABILIZE');
+  } else if (node.predecessor !== null) adoptSuccessors(turn, [node.predecessor]);
 }
 
-export function tellNeighbours(turn: NodeTurn, asker: Address): void {
+export function sendNeighbours(turn: ChordTurn, asker: Address): void {
   const { predecessor, successors } = turn.values;
   if (predecessor !== null) turn.note('namesPredecessor', { predecessor, to: asker });
   turn.acknowledge(asker, 'NEIGHBOURS', { predecessor, successors });
 }
 
-export function hearNeighbours(turn: NodeTurn, from: Address, values: ProcessValues): void {
-  if (turn.answered(from, 'STABILIZE') === undefined) return;
+export function handleNeighbours(turn: ChordTurn, from: Address, values: ProcessValues): void {
+  if (turn.resolvePending(from, 'STABILIZE') === undefined) return;
   const { me, ring, successor: was } = turn;
   const closer = values['predecessor'] as Address | null;
-  follow(turn, [from, ...(values['successors'] as readonly Address[])]);
+  adoptSuccessors(turn, [from, ...(values['successors'] as readonly Address[])]);
   if (closer === me) return from === was ? turn.note('keepsSuccessor', { successor: from }) : undefined;
   if (closer !== null && ring.distance(me, closer) < ring.distance(me, from)) {
     turn.note('hearsOfCloser', { from, closer });
-    turn.ask(closer, 'STABILIZE');
-  } else turn.tell(from, 'NOTIFY');
+    turn.sendRequest(closer, 'STABILIZE');
+  } else turn.send(from, 'NOTIFY');
 }
 
 /** Takes over a list of successors. */
-function follow(turn: NodeTurn, list: readonly Address[]): void {
+function adoptSuccessors(turn: ChordTurn, list: readonly Address[]): void {
   const { me, values: node, ring, successor: was } = turn;
   const others = [...new Set(list)].filter((one) => one !== me).slice(0, ring.successors);
   if (others.length === 0 || others.join() === node.successors.join()) return;
-  turn.become({ successors: others });
+  turn.update({ successors: others });
   if (turn.successor !== was) turn.note('findsSuccessor', { successor: turn.successor, was });
 }
 
 /** Somebody takes this node for its successor. */
-export function hearNotify(turn: NodeTurn, from: Address): void {
+export function handleNotify(turn: ChordTurn, from: Address): void {
   const { me, values: node, ring } = turn;
   const { predecessor } = node;
   if (predecessor === null || ring.distance(predecessor, from) < ring.distance(predecessor, me)) {
-    takePredecessor(turn, from);
+    adoptPredecessor(turn, from);
   } else if (predecessor !== from) {
     turn.note('doubtsPredecessor', { from, predecessor });
-    turn.ask(predecessor, 'PING', from);
+    turn.sendRequest(predecessor, 'PING', from);
   }
 }
 
-export function takePredecessor(turn: NodeTurn, predecessor: Address): void {
+export function adoptPredecessor(turn: ChordTurn, predecessor: Address): void {
   const was = turn.values.predecessor;
   turn.note(was === null ? 'getsPredecessor' : 'takesPredecessor', { predecessor, was });
-  turn.become({ predecessor });
-  handOver(turn);
+  turn.update({ predecessor });
+  handOverKeys(turn);
 }
 
 /** The keys up to the predecessor belong to the predecessor, or to somebody before it. */
-function handOver(turn: NodeTurn): void {
+function handOverKeys(turn: ChordTurn): void {
   const { me, values: node, ring } = turn;
   const { predecessor, pending } = node;
   if (predecessor === null || pending.some(([message]) => message === 'KEYS')) return;
-  const keys = node.keys.filter(([key]) => !ring.isUpTo(predecessor, key, me));
-  if (keys.length > 0) turn.ask(predecessor, 'KEYS', keys, { keys });
+  const keys = node.keys.filter(([key]) => !ring.isInInterval(predecessor, key, me));
+  if (keys.length > 0) turn.sendRequest(predecessor, 'KEYS', keys, { keys });
 }
 
-export function hearKeys(turn: NodeTurn, from: Address, keys: readonly StoredValue[]): void {
+export function handleKeyTransfer(turn: ChordTurn, from: Address, keys: readonly ChordKeyValue[]): void {
   turn.acknowledge(from, 'ACK', { of: 'KEYS' });
   const own = turn.values.keys;
-  turn.keep([...own, ...keys.filter(([key]) => own.every(([other]) => other !== key))]);
+  turn.storeKeys([...own, ...keys.filter(([key]) => own.every(([other]) => other !== key))]);
   turn.note('getsKeys', { from, keys });
-  handOver(turn);
+  handOverKeys(turn);
 }
 
 /** The node before the place of the new one gives it its own successors. */
-export function letIn(turn: NodeTurn, newcomer: Address): void {
+export function admitNewNode(turn: ChordTurn, newcomer: Address): void {
   const { me, values: node, successor } = turn;
   const successors = node.successors.filter((one) => one !== newcomer);
   turn.note('letsIn', { newcomer, successor });
-  turn.tell(newcomer, 'WELCOME', { successors: successors.length === 0 ? [me] : successors });
+  turn.send(newcomer, 'WELCOME', { successors: successors.length === 0 ? [me] : successors });
 }
 
-export function hearWelcome(turn: NodeTurn, from: Address, successors: readonly Address[]): void {
+export function handleWelcome(turn: ChordTurn, from: Address, successors: readonly Address[]): void {
   const { me, ring } = turn;
   if (turn.isInRing) return;
   const fingers = ring.fingerKeys(me).map((key) => [key, null] as const);
-  turn.become({ successors, predecessor: from, fingers });
+  turn.update({ successors, predecessor: from, fingers });
   turn.note('joins', { successor: turn.successor, predecessor: from });
-  turn.tell(turn.successor, 'NOTIFY');
-  turn.wait(FIRST_TIMER, ring.everyUs);
+  turn.send(turn.successor, 'NOTIFY');
+  turn.setTimer(FIRST_TIMER, ring.everyUs);
 }
 
 /** A node that does not answer is taken out of everything that this one knows. */
-export function forget(turn: NodeTurn, gone: Address): void {
+export function removeFailedNode(turn: ChordTurn, gone: Address): void {
   const { me, values: node } = turn;
   const { predecessor, fingers } = node;
   const successors = node.successors.filter((one) => one !== gone);
-  turn.become({
+  turn.update({
     successors: node.successors.length > 0 && successors.length === 0 ? [me] : successors,
     predecessor: predecessor === gone ? null : predecessor,
     fingers: fingers.map((finger) => (finger[1] === gone ? [finger[0], null] : finger)),

@@ -1,4 +1,4 @@
-import { type LessonSetting, type ProcessTurn, type SmallProtocol, smallProtocol } from './process.ts';
+import { defineLessonProtocol, type LessonProtocol, type LessonSetting, type ProcessTurn } from './process.ts';
 
 /** By name, the events that happened at this process. */
 type EventsValues = { readonly events: readonly string[] };
@@ -7,22 +7,22 @@ type EventsValues = { readonly events: readonly string[] };
  * Processes that do nothing but have events, and tell each other of some (Lamport 1978). Which, the scenario says; an
  * event that it does not name happens all the same, under the name of what was asked for.
  */
-export function namedEvents(setting: LessonSetting): SmallProtocol {
-  return smallProtocol<EventsValues>({
+export function namedEventsProtocol(setting: LessonSetting): LessonProtocol {
+  return defineLessonProtocol<EventsValues>({
     fresh: () => ({ events: [] }),
-    Received: (turn, { message }) => happens(turn, String(message.values['arrival'])),
+    Received: (turn, { message }) => recordEvent(turn, String(message.values['arrival'])),
     Told: (turn, { order: { what, to: asked } }) => {
       const known = setting.events.find(({ name }) => name === what);
       const name = known?.name ?? what;
       const to = known?.to ?? asked;
-      happens(turn, name);
+      recordEvent(turn, name);
       if (to === null || to === turn.me) return;
-      turn.tell(to, known?.message ?? `from ${name}`, { arrival: known?.arrival ?? `${name}′` });
+      turn.send(to, known?.message ?? `from ${name}`, { arrival: known?.arrival ?? `${name}′` });
     },
   });
 }
 
-function happens(turn: ProcessTurn<EventsValues>, name: string): void {
-  turn.become({ events: [...turn.values.events, name] });
+function recordEvent(turn: ProcessTurn<EventsValues>, name: string): void {
+  turn.update({ events: [...turn.values.events, name] });
   turn.note('event', {}, name);
 }

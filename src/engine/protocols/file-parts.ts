@@ -1,13 +1,13 @@
 import type { Address } from '../simulation/types.ts';
 import {
-  AskingTurn,
-  everybody,
+  allProcesses,
+  defineLessonProtocol,
   FIRST_TIMER,
+  type LessonProtocol,
   type LessonSetting,
-  type Pending,
-  type SmallProtocol,
-  smallProtocol,
-  type Telling,
+  type PendingMessage,
+  type ProcessMessage,
+  RequestReplyTurn,
 } from './process.ts';
 
 type PartNumbers = readonly number[];
@@ -21,33 +21,34 @@ type FilePartsValues = {
   readonly servedBy: readonly Address[];
   /** From whom it got parts since it last chose whom to serve. */
   readonly givers: readonly Address[];
-  readonly pending: readonly Pending[];
+  readonly pending: readonly PendingMessage[];
 };
-type FilePartsTurn = AskingTurn<FilePartsValues>;
+type FilePartsTurn = RequestReplyTurn<FilePartsValues>;
 
 /** Parts of the file. A machine starts with those whose bits are set: 15 is the whole file. */
 const PARTS = [1, 2, 3, 4];
 const TRACKER = 9;
 /** How many are served at a time. In BitTorrent it is four. */
-const SLOTS = 2;
-const EVERY_MS = 100;
-const PATIENCE_MS = 100;
+const UPLOAD_SLOTS = 2;
+const DEFAULT_INTERVAL_MS = 100;
+const DEFAULT_TIMEOUT_MS = 100;
 
 /**
  * BitTorrent (BEP 3), with a file of four parts: a tracker names everybody who wants the file or has it, and they send each
  * other parts. Each serves the one who has given it most, and one more, so that newcomers get something to give.
  */
-export function fileParts(setting: LessonSetting): SmallProtocol {
+export function bitTorrentProtocol(setting: LessonSetting): LessonProtocol {
   const rules = new FilePartsRules(setting);
-  return smallProtocol<FilePartsValues, FilePartsTurn>({
-    turn: (self, nowUs) => new AskingTurn(self, nowUs, rules.patienceUs),
-    fresh: (address) => rules.fresh(address),
+  return defineLessonProtocol<FilePartsValues, FilePartsTurn>({
+    turn: (self, nowUs) => new RequestReplyTurn(self, nowUs, rules.patienceUs),
+    fresh: (address) => rules.initialValues(address),
     offers: ({ address, values }) =>
       address === rules.tracker || values.parts.length === PARTS.length ? [] : [{ what: 'search' }],
     Started: (turn, { step }) => rules.start(turn, step === 0),
     Told: (turn) => rules.search(turn),
-    TimerFired: (turn, { timer }) => (timer === FIRST_TIMER ? rules.choose(turn) : rules.giveUp(turn)),
-    Received: (turn, { from, message }) => rules.hear(turn, from, message),
+    TimerFired: (turn, { timer }) =>
+      timer === FIRST_TIMER ? rules.choosePeersToServe(turn) : rules.handleTimeouts(turn),
+    Received: (turn, { from, message }) => rules.handleMessage(turn, from, message),
   });
 }
 
@@ -61,21 +62,23 @@ class FilePartsRules {
     const { numbers } = setting;
     this.setting = setting;
     this.tracker = numbers['tracker'] ?? TRACKER;
-    this.patienceUs = (numbers['patienceMs'] ?? PATIENCE_MS) * 1000;
-    this.everyUs = (numbers['everyMs'] ?? EVERY_MS) * 1000;
+    this.patienceUs = (numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS) * 1000;
+    this.everyUs = (numbers['everyMs'] ?? DEFAULT_INTERVAL_MS) * 1000;
   }
 
-  private partsOf(address: Address): PartNumbers {
+  private initialParts(address: Address): PartNumbers {
     return PARTS.filter((part) => (this.setting.start(address) & (1 << (part - 1))) !== 0);
   }
 
   /** At the start of a run, the tracker knows who has parts. */
-  fresh(address: Address): FilePartsValues {
-    const others = everybody(this.setting).filter((other) => other !== address && this.partsOf(other).length > 0);
-    const isPeer = address === this.tracker || this.partsOf(address).length > 0;
+  initialValues(address: Address): FilePartsValues {
+    const others = allProcesses(this.setting).filter(
+      (other) => other !== address && this.initialParts(other).length > 0,
+    );
+    const isPeer = address === this.tracker || this.initialParts(address).length > 0;
     return {
-      parts: this.partsOf(address),
-      peers: isPeer ? others.map((other) => [other, address === this.tracker ? [] : this.partsOf(other)]) : [],
+      parts: this.initialParts(address),
+      peers: isPeer ? others.map((other) => [other, address === this.tracker ? [] : this.initialParts(other)]) : [],
       serves: [],
       servedBy: [],
       givers: [],
@@ -85,75 +88,76 @@ class FilePartsRules {
 
   start(turn: FilePartsTurn, isFirst: boolean): void {
     if (isFirst) return;
-    turn.become({ peers: [] });
+    turn.update({ peers: [] });
     if (turn.me !== this.tracker && turn.values.parts.length > 0) this.search(turn);
   }
 
   search(turn: FilePartsTurn): void {
     if (turn.me === this.tracker) return;
     turn.note('asksTracker', { tracker: this.tracker });
-    turn.ask(this.tracker, 'ANNOUNCE');
+    turn.sendRequest(this.tracker, 'ANNOUNCE');
   }
 
-  hear(turn: FilePartsTurn, from: Address, { name, values }: Telling): void {
+  handleMessage(turn: FilePartsTurn, from: Address, { name, values }: ProcessMessage): void {
     const { peers, parts, serves, servedBy } = turn.values;
     const part = Number(values['part']);
     switch (name) {
       case 'ANNOUNCE':
         turn.note('namesPeers', { asked: peers.map(([peer]) => peer), to: from });
-        turn.tell(from, 'PEERS', { asked: peers.map(([peer]) => peer).filter((peer) => peer !== from) });
-        return turn.become({ peers: [...peers.filter(([peer]) => peer !== from), [from, []]] });
+        turn.send(from, 'PEERS', { asked: peers.map(([peer]) => peer).filter((peer) => peer !== from) });
+        return turn.update({ peers: [...peers.filter(([peer]) => peer !== from), [from, []]] });
       case 'PEERS':
-        turn.answered(from, 'ANNOUNCE');
-        return this.meet(turn, values['asked'] as readonly Address[]);
+        turn.resolvePending(from, 'ANNOUNCE');
+        return this.greetPeers(turn, values['asked'] as readonly Address[]);
       case 'HELLO':
         turn.note('meets', { from });
         turn.acknowledge(from, 'HAVE', { parts });
-        return this.hearOf(turn, from, values['parts'] as PartNumbers);
+        return this.updatePeerParts(turn, from, values['parts'] as PartNumbers);
       case 'HAVE':
         if (String(values['parts']) !== '') turn.note('hearsOfParts', { from, parts: values['parts'] ?? null });
-        return this.hearOf(turn, from, values['parts'] as PartNumbers);
+        return this.updatePeerParts(turn, from, values['parts'] as PartNumbers);
       case 'UNCHOKE':
         turn.note('isServed', { from });
-        turn.become({ servedBy: [...servedBy.filter((peer) => peer !== from), from] });
+        turn.update({ servedBy: [...servedBy.filter((peer) => peer !== from), from] });
         return this.request(turn, from);
       case 'CHOKE':
         turn.note('isServedNoMore', { from });
-        turn.answered(from, 'GET');
-        return turn.become({ servedBy: servedBy.filter((peer) => peer !== from) });
+        turn.resolvePending(from, 'GET');
+        return turn.update({ servedBy: servedBy.filter((peer) => peer !== from) });
       case 'GET':
         if (!serves.includes(from)) return;
         turn.note('sendsPart', { part, to: from });
-        return turn.tell(from, `PART ${part}`, { part });
+        return turn.send(from, `PART ${part}`, { part });
       default:
         return this.receive(turn, from, part);
     }
   }
 
-  private meet(turn: FilePartsTurn, peers: readonly Address[]): void {
+  private greetPeers(turn: FilePartsTurn, peers: readonly Address[]): void {
     const { parts } = turn.values;
     turn.note('learnsPeers', { asked: peers });
-    turn.tellAll(peers, 'HELLO', { parts });
+    turn.sendToAll(peers, 'HELLO', { parts });
   }
 
   /** Somebody else has these parts now. */
-  private hearOf(turn: FilePartsTurn, from: Address, parts: PartNumbers): void {
+  private updatePeerParts(turn: FilePartsTurn, from: Address, parts: PartNumbers): void {
     const { peers, serves, servedBy } = turn.values;
-    turn.become({ peers: [...peers.filter(([peer]) => peer !== from), [from, parts]] });
+    turn.update({ peers: [...peers.filter(([peer]) => peer !== from), [from, parts]] });
     // Whoever has room does not wait for the next time to choose.
-    if (serves.length < SLOTS && this.wanting(turn).length > serves.length) this.choose(turn);
+    if (serves.length < UPLOAD_SLOTS && this.interestedPeers(turn).length > serves.length)
+      this.choosePeersToServe(turn);
     if (servedBy.includes(from)) this.request(turn, from);
   }
 
   /** Who lacks a part that this machine has. */
-  private wanting({ values: { parts, peers } }: FilePartsTurn): readonly Address[] {
+  private interestedPeers({ values: { parts, peers } }: FilePartsTurn): readonly Address[] {
     return peers.filter(([, theirs]) => parts.some((part) => !theirs.includes(part))).map(([peer]) => peer);
   }
 
   /** Tit for tat: the best giver is served, and one other in turn. */
-  choose(turn: FilePartsTurn): void {
+  choosePeersToServe(turn: FilePartsTurn): void {
     const { givers, serves: before } = turn.values;
-    const wanting = this.wanting(turn);
+    const wanting = this.interestedPeers(turn);
     const given = (peer: Address): number => givers.filter((giver) => giver === peer).length;
     // Among equals everybody has a turn, also where nobody gives anything back, as to a machine with the whole file.
     const round = Math.floor(turn.nowUs / this.everyUs);
@@ -161,12 +165,12 @@ class FilePartsRules {
     const [best = null, ...others] = [...wanting].sort((a, b) => given(b) - given(a) || rank(a) - rank(b));
     const [lucky = null] = others.sort((a, b) => rank(a) - rank(b));
     const serves = [best, lucky].filter((peer) => peer !== null);
-    turn.become({ serves, givers: [] });
+    turn.update({ serves, givers: [] });
     turn.note(serves.length > 1 ? 'serves' : serves.length > 0 ? 'servesOne' : 'servesNobody', { serves });
-    if (wanting.length > 0) turn.wait(FIRST_TIMER, this.everyUs);
+    if (wanting.length > 0) turn.setTimer(FIRST_TIMER, this.everyUs);
     const started = serves.filter((peer) => !before.includes(peer));
-    turn.tellAll(started, 'UNCHOKE');
-    turn.tellAll(
+    turn.sendToAll(started, 'UNCHOKE');
+    turn.sendToAll(
       before.filter((peer) => !serves.includes(peer)),
       'CHOKE',
     );
@@ -181,27 +185,27 @@ class FilePartsRules {
     const useful = theirs.filter((part) => !parts.includes(part) && !asked.includes(part));
     const offset = (part: number): number => (part + turn.me) % PARTS.length;
     const [part] = [...useful].sort((a, b) => copies(a) - copies(b) || offset(a) - offset(b));
-    if (part !== undefined && !pending.some(([, , to]) => to === from)) turn.ask(from, 'GET', part, { part });
+    if (part !== undefined && !pending.some(([, , to]) => to === from)) turn.sendRequest(from, 'GET', part, { part });
   }
 
   private receive(turn: FilePartsTurn, from: Address, part: number): void {
     const { parts, peers, givers } = turn.values;
-    turn.answered(from, 'GET');
+    turn.resolvePending(from, 'GET');
     if (!parts.includes(part)) {
       const all = [...parts, part].sort((a, b) => a - b);
-      turn.become({ parts: all, givers: [...givers, from] });
+      turn.update({ parts: all, givers: [...givers, from] });
       turn.note(all.length === PARTS.length ? 'hasAllParts' : 'getsPart', { part, from });
       for (const [peer] of peers) turn.acknowledge(peer, 'HAVE', { parts: all });
     }
     if (turn.values.servedBy.includes(from)) this.request(turn, from);
   }
 
-  giveUp(turn: FilePartsTurn): void {
-    for (const [message, , gone] of turn.late()) {
+  handleTimeouts(turn: FilePartsTurn): void {
+    for (const [message, , gone] of turn.takeTimedOut()) {
       if (message === 'ANNOUNCE') turn.note('trackerIsSilent', { gone });
       else {
         const { peers, servedBy } = turn.values;
-        turn.become({
+        turn.update({
           peers: peers.filter(([peer]) => peer !== gone),
           servedBy: servedBy.filter((peer) => peer !== gone),
         });

@@ -1,14 +1,14 @@
 import type { Address } from '../simulation/types.ts';
 import {
-  AskingTurn,
-  everybody,
+  allProcesses,
+  defineLessonProtocol,
   FIRST_TIMER,
+  type LessonProtocol,
   type LessonSetting,
-  type Pending,
+  type PendingMessage,
+  type ProcessMessage,
   type ProcessValues,
-  type SmallProtocol,
-  smallProtocol,
-  type Telling,
+  RequestReplyTurn,
 } from './process.ts';
 
 type FileSearchValues = {
@@ -23,32 +23,32 @@ type FileSearchValues = {
   readonly seen: readonly (readonly [question: string, from: Address])[];
   /** Who has the file, as far as it was told since it asked. */
   readonly owners: readonly Address[];
-  readonly pending: readonly Pending[];
+  readonly pending: readonly PendingMessage[];
 };
-type FileSearchTurn = AskingTurn<FileSearchValues>;
+type FileSearchTurn = RequestReplyTurn<FileSearchValues>;
 
 /** A machine starts with the parts of the file whose bits are set. Only a whole file is listed. */
 const WHOLE_FILE = 15;
 /** How often hubs pass a question on, so how many connections between them it crosses: a usual number in Gnutella. */
 const HOPS = 7;
-const EVERY_MS = 1000;
-const PATIENCE_MS = 100;
+const DEFAULT_INTERVAL_MS = 1000;
+const DEFAULT_TIMEOUT_MS = 100;
 
 /**
  * Who has the file? A machine tells its hub what it has, and asks it for files; hubs ask each other. With one hub this is a
  * central index (Napster), with some it is a network of super-peers (KaZaA), and if all are hubs it is flooding (Gnutella
  * 0.4). The file itself always comes straight from a machine that has it.
  */
-export function fileSearch(setting: LessonSetting): SmallProtocol {
+export function fileSearchProtocol(setting: LessonSetting): LessonProtocol {
   const rules = new FileSearchRules(setting);
-  return smallProtocol<FileSearchValues, FileSearchTurn>({
-    turn: (self, nowUs) => new AskingTurn(self, nowUs, rules.patienceUs),
-    fresh: (address) => rules.fresh(address),
+  return defineLessonProtocol<FileSearchValues, FileSearchTurn>({
+    turn: (self, nowUs) => new RequestReplyTurn(self, nowUs, rules.patienceUs),
+    fresh: (address) => rules.initialValues(address),
     offers: ({ values }) => (values.hasFile ? [] : [{ what: 'search' }]),
     Started: (turn, { step }) => rules.start(turn, step === 0),
     Told: (turn) => rules.search(turn),
-    TimerFired: (turn, { timer }) => (timer === FIRST_TIMER ? rules.publish(turn) : rules.giveUp(turn)),
-    Received: (turn, { from, message }) => rules.hear(turn, from, message),
+    TimerFired: (turn, { timer }) => (timer === FIRST_TIMER ? rules.publish(turn) : rules.handleTimeouts(turn)),
+    Received: (turn, { from, message }) => rules.handleMessage(turn, from, message),
   });
 }
 
@@ -62,11 +62,11 @@ class FileSearchRules {
   constructor(setting: LessonSetting) {
     const { numbers } = setting;
     this.setting = setting;
-    this.patienceUs = (numbers['patienceMs'] ?? PATIENCE_MS) * 1000;
-    this.everyUs = (numbers['everyMs'] ?? EVERY_MS) * 1000;
+    this.patienceUs = (numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS) * 1000;
+    this.everyUs = (numbers['everyMs'] ?? DEFAULT_INTERVAL_MS) * 1000;
     this.hops = numbers['hops'] ?? HOPS;
-    const chosen = everybody(setting).filter((address) => numbers[`hub S${address}`] !== undefined);
-    this.hubs = chosen.length > 0 ? chosen : everybody(setting);
+    const chosen = allProcesses(setting).filter((address) => numbers[`hub S${address}`] !== undefined);
+    this.hubs = chosen.length > 0 ? chosen : allProcesses(setting);
   }
 
   private areLinked(a: Address, b: Address): boolean {
@@ -74,20 +74,20 @@ class FileSearchRules {
     return numbers[`S${a} S${b}`] !== undefined || numbers[`S${b} S${a}`] !== undefined;
   }
 
-  private hubOf(address: Address): Address | null {
+  private initialHub(address: Address): Address | null {
     if (this.hubs.includes(address)) return null;
     return this.hubs.find((hub) => this.areLinked(address, hub)) ?? this.hubs[0] ?? null;
   }
 
   /** At the start of a run, every hub knows what its machines have. */
-  fresh(address: Address): FileSearchValues {
-    const hub = this.hubOf(address);
-    const owners = everybody(this.setting).filter((other) => this.setting.start(other) === WHOLE_FILE);
+  initialValues(address: Address): FileSearchValues {
+    const hub = this.initialHub(address);
+    const owners = allProcesses(this.setting).filter((other) => this.setting.start(other) === WHOLE_FILE);
     return {
       hasFile: owners.includes(address),
       hub,
       neighbours: hub === null ? this.hubs.filter((other) => this.areLinked(address, other)) : [],
-      index: owners.flatMap((owner) => (this.hubOf(owner) === address ? [[owner, 0] as const] : [])),
+      index: owners.flatMap((owner) => (this.initialHub(owner) === address ? [[owner, 0] as const] : [])),
       seen: [],
       owners: [],
       pending: [],
@@ -98,38 +98,38 @@ class FileSearchRules {
   start(turn: FileSearchTurn, isFirst: boolean): void {
     const { hasFile, hub } = turn.values;
     if (!isFirst && hub === null) {
-      turn.become({ index: [] });
-      const machines = everybody(this.setting).filter((other) => this.hubOf(other) === turn.me);
-      turn.tellAll(machines, 'LIST');
+      turn.update({ index: [] });
+      const machines = allProcesses(this.setting).filter((other) => this.initialHub(other) === turn.me);
+      turn.sendToAll(machines, 'LIST');
     }
     if (!hasFile || hub === null) return;
-    turn.wait(FIRST_TIMER, isFirst ? this.everyUs : 1);
+    turn.setTimer(FIRST_TIMER, isFirst ? this.everyUs : 1);
   }
 
   /** Whoever has the file says so every so often, and notices in this way that its hub has crashed. */
   publish(turn: FileSearchTurn): void {
     const { hasFile, hub } = turn.values;
     if (!hasFile || hub === null) return;
-    turn.wait(FIRST_TIMER, this.everyUs);
+    turn.setTimer(FIRST_TIMER, this.everyUs);
     turn.note('publishes', { hub });
-    turn.ask(hub, 'PUBLISH');
+    turn.sendRequest(hub, 'PUBLISH');
   }
 
   search(turn: FileSearchTurn): void {
     const { hasFile, hub } = turn.values;
     if (hasFile) return;
-    turn.become({ owners: [] });
+    turn.update({ owners: [] });
     const question = `${turn.me} ${turn.nowUs}`;
-    if (hub === null) return this.visit(turn, turn.me, question, this.hops);
+    if (hub === null) return this.handleQuery(turn, turn.me, question, this.hops);
     turn.note('asksHub', { hub });
-    turn.ask(hub, 'QUERY', question, { question, hops: this.hops });
+    turn.sendRequest(hub, 'QUERY', question, { question, hops: this.hops });
   }
 
   /** A question is at a hub: it answers from what it knows, and passes the question on while it has `hops` left. */
-  private visit(turn: FileSearchTurn, from: Address, question: string, hops: number): void {
+  private handleQuery(turn: FileSearchTurn, from: Address, question: string, hops: number): void {
     const { hasFile, index, neighbours, seen } = turn.values;
     if (seen.some(([other]) => other === question)) return turn.note('knowsQuestion', { from });
-    turn.become({ seen: [...seen, [question, from]] });
+    turn.update({ seen: [...seen, [question, from]] });
     const fresh = index.filter(([, sinceUs]) => turn.nowUs - sinceUs <= 2.5 * this.everyUs).map(([owner]) => owner);
     const owners = hasFile ? [turn.me, ...fresh] : fresh;
     const others = hops > 0 ? neighbours.filter((other) => other !== from) : [];
@@ -138,38 +138,38 @@ class FileSearchRules {
     else turn.note(neighbours.length === 0 ? 'findsNothingInIndex' : 'endsQuestion', { from });
     // Only a central index knows that nobody has the file.
     if (owners.length > 0 || neighbours.length === 0) this.answer(turn, question, owners);
-    turn.tellAll(others, 'QUERY', { question, hops: hops - 1 });
+    turn.sendToAll(others, 'QUERY', { question, hops: hops - 1 });
   }
 
   /** Answers go back the way that the question came. */
   private answer(turn: FileSearchTurn, question: string, owners: readonly Address[]): void {
     const from = turn.values.seen.find(([other]) => other === question)?.[1];
-    if (from === turn.me) this.learn(turn, owners);
-    else if (from !== undefined) turn.tell(from, owners.length > 0 ? 'HIT' : 'NOBODY', { question, owners });
+    if (from === turn.me) this.handleResult(turn, owners);
+    else if (from !== undefined) turn.send(from, owners.length > 0 ? 'HIT' : 'NOBODY', { question, owners });
   }
 
-  private learn(turn: FileSearchTurn, owners: readonly Address[]): void {
+  private handleResult(turn: FileSearchTurn, owners: readonly Address[]): void {
     const { owners: known, hasFile } = turn.values;
     const [first] = owners;
     if (hasFile || known.length > 0) return turn.note('hearsAgain', { owners });
     if (first === undefined) return turn.note('learnsThatNobodyHas', {});
-    turn.become({ owners });
+    turn.update({ owners });
     turn.note('learnsOwner', { owners, to: first });
-    turn.ask(first, 'GET');
+    turn.sendRequest(first, 'GET');
   }
 
-  hear(turn: FileSearchTurn, from: Address, { name, values }: Telling): void {
+  handleMessage(turn: FileSearchTurn, from: Address, { name, values }: ProcessMessage): void {
     const { hasFile, hub, index } = turn.values;
     const question = String(values['question']);
     const owners = values['owners'] as readonly Address[];
     switch (name) {
       case 'QUERY':
         if (hub !== null) return;
-        if (this.hubOf(from) !== null) turn.acknowledge(from, 'ACK', { of: name });
-        return this.visit(turn, from, question, Number(values['hops']));
+        if (this.initialHub(from) !== null) turn.acknowledge(from, 'ACK', { of: name });
+        return this.handleQuery(turn, from, question, Number(values['hops']));
       case 'HIT':
       case 'NOBODY':
-        if (hub !== null) return this.learn(turn, owners);
+        if (hub !== null) return this.handleResult(turn, owners);
         if (turn.values.seen.some(([other, asker]) => other === question && asker !== turn.me)) {
           turn.note('passesAnswerBack', { owners });
         }
@@ -177,26 +177,26 @@ class FileSearchRules {
       case 'GET':
         if (!hasFile) return;
         turn.note('sendsFile', { to: from });
-        return turn.tell(from, 'FILE', { parts: 4 });
+        return turn.send(from, 'FILE', { parts: 4 });
       case 'FILE':
-        turn.answered(from, 'GET');
-        turn.become({ hasFile: true });
+        turn.resolvePending(from, 'GET');
+        turn.update({ hasFile: true });
         turn.note('getsFile', { from });
         return this.publish(turn);
       case 'LIST':
         return hub === from ? this.publish(turn) : undefined;
       case 'PUBLISH':
         turn.note('listsFile', { from });
-        turn.become({ index: [...index.filter(([owner]) => owner !== from), [from, turn.nowUs]] });
+        turn.update({ index: [...index.filter(([owner]) => owner !== from), [from, turn.nowUs]] });
         return turn.acknowledge(from, 'ACK', { of: name });
       default:
-        turn.answered(from, String(values['of']));
+        turn.resolvePending(from, String(values['of']));
     }
   }
 
   /** Without an answer: a machine goes to the next hub, and asks the next owner for the file. */
-  giveUp(turn: FileSearchTurn): void {
-    for (const [message, about, gone] of turn.late()) {
+  handleTimeouts(turn: FileSearchTurn): void {
+    for (const [message, about, gone] of turn.takeTimedOut()) {
       if (message === 'GET') this.askNextOwner(turn, gone);
       else this.changeHub(turn, gone, message === 'QUERY' ? about : null);
     }
@@ -205,17 +205,17 @@ class FileSearchRules {
   private askNextOwner(turn: FileSearchTurn, gone: Address): void {
     const owners = turn.values.owners.filter((owner) => owner !== gone);
     const [next] = owners;
-    turn.become({ owners });
+    turn.update({ owners });
     turn.note(next === undefined ? 'losesOwner' : 'asksNextOwner', { gone, to: next ?? null });
-    if (next !== undefined) turn.ask(next, 'GET');
+    if (next !== undefined) turn.sendRequest(next, 'GET');
   }
 
   private changeHub(turn: FileSearchTurn, gone: Address, question: ProcessValues[string]): void {
     const hub = this.hubs[(this.hubs.indexOf(gone) + 1) % this.hubs.length] ?? gone;
     if (hub === gone) return turn.note(question === null ? 'losesHub' : 'hubIsSilent', { gone });
-    turn.become({ hub });
+    turn.update({ hub });
     turn.note('changesHub', { gone, hub });
-    if (turn.values.hasFile) turn.ask(hub, 'PUBLISH');
-    if (question !== null) turn.ask(hub, 'QUERY', question, { question, hops: this.hops });
+    if (turn.values.hasFile) turn.sendRequest(hub, 'PUBLISH');
+    if (question !== null) turn.sendRequest(hub, 'QUERY', question, { question, hops: this.hops });
   }
 }

@@ -1,26 +1,26 @@
 import type { Address } from '../simulation/types.ts';
-import type { LessonSetting, SmallProtocol } from './process.ts';
+import type { LessonProtocol, LessonSetting } from './process.ts';
 
 /** Each is loaded when a scenario first names it. */
 const PROTOCOLS = {
-  events: async () => (await import('./events.ts')).namedEvents,
-  bully: async () => (await import('./bully.ts')).bully,
-  ring: async () => (await import('./ring.ts')).ring,
-  'drifting-clocks': async () => (await import('./clocks.ts')).driftingClocks,
-  'averaging-clocks': async () => (await import('./clocks.ts')).averagingClocks,
-  'lock-server': async () => (await import('./lock-server.ts')).lockServer,
-  accounts: async () => (await import('./accounts.ts')).accounts,
-  chord: async () => (await import('./chord.ts')).chord,
-  'file-search': async () => (await import('./file-search.ts')).fileSearch,
-  'file-parts': async () => (await import('./file-parts.ts')).fileParts,
-  replicas: async () => (await import('./replicas.ts')).replicas,
-  paxos: async () => (await import('./paxos.ts')).paxos,
-} satisfies { readonly [name: string]: () => Promise<(setting: LessonSetting) => SmallProtocol> };
+  events: async () => (await import('./events.ts')).namedEventsProtocol,
+  bully: async () => (await import('./bully.ts')).bullyElectionProtocol,
+  ring: async () => (await import('./ring.ts')).ringElectionProtocol,
+  'drifting-clocks': async () => (await import('./clocks.ts')).driftingClocksProtocol,
+  'averaging-clocks': async () => (await import('./clocks.ts')).averagingClocksProtocol,
+  'lock-server': async () => (await import('./lock-server.ts')).lockServerProtocol,
+  accounts: async () => (await import('./accounts.ts')).accountsProtocol,
+  chord: async () => (await import('./chord.ts')).chordProtocol,
+  'file-search': async () => (await import('./file-search.ts')).fileSearchProtocol,
+  'file-parts': async () => (await import('./file-parts.ts')).bitTorrentProtocol,
+  replicas: async () => (await import('./replicas.ts')).primaryBackupProtocol,
+  paxos: async () => (await import('./paxos.ts')).paxosProtocol,
+} satisfies { readonly [name: string]: () => Promise<(setting: LessonSetting) => LessonProtocol> };
 
 export type ProtocolName = keyof typeof PROTOCOLS;
 
 /** A lesson as a scenario writes it, with processes by name. */
-interface WrittenLesson {
+interface LessonJson {
   readonly numbers?: LessonSetting['numbers'];
   readonly start?: { readonly [process: string]: number };
   readonly events?: readonly {
@@ -31,29 +31,29 @@ interface WrittenLesson {
   }[];
 }
 
-type Draw = LessonSetting['draw'];
+type RandomFunction = LessonSetting['draw'];
 
 /** What a scenario says, in addresses. `names` is what it calls its processes, in the order of their addresses. */
-export function settingOf(
-  { numbers = {}, start = {}, events = [] }: WrittenLesson,
+export function resolveLessonSetting(
+  { numbers = {}, start = {}, events = [] }: LessonJson,
   names: readonly string[],
-  draw: Draw,
+  draw: RandomFunction,
 ): LessonSetting {
-  const addressOf = (name: string | undefined): Address | null => (name === undefined ? null : names.indexOf(name) + 1);
+  const toAddress = (name: string | undefined): Address | null => (name === undefined ? null : names.indexOf(name) + 1);
   return {
     processes: names.length,
     numbers,
     start: (address) => start[names[address - 1] ?? ''] ?? 0,
     events: events.map(({ name, to, message = name, arrival = '' }) => {
-      return { name, to: addressOf(to), message, arrival };
+      return { name, to: toAddress(to), message, arrival };
     }),
     draw,
   };
 }
 
-export type MakeProtocol = (written: WrittenLesson, names: readonly string[], draw: Draw) => SmallProtocol;
+export type ProtocolFactory = (json: LessonJson, names: readonly string[], draw: RandomFunction) => LessonProtocol;
 
-export async function loadProtocol(name: ProtocolName): Promise<MakeProtocol> {
+export async function loadProtocol(name: ProtocolName): Promise<ProtocolFactory> {
   const protocol = await PROTOCOLS[name]();
-  return (written, names, draw) => protocol(settingOf(written, names, draw));
+  return (json, names, draw) => protocol(resolveLessonSetting(json, names, draw));
 }

@@ -1,59 +1,59 @@
 import type { Address } from '../simulation/types.ts';
-import { type ProcessTurn, type SmallProtocol, smallProtocol } from './process.ts';
+import { defineLessonProtocol, type LessonProtocol, type ProcessTurn } from './process.ts';
 
-type Lock = {
+type LockState = {
   /** Of a process that may ask; null of the coordinator. */
   readonly standing: 'outside' | 'waiting' | 'inside' | null;
   /** Of the coordinator: whom it let in, and who waits. */
   readonly holder: Address | null;
   readonly queue: readonly Address[];
 };
-type LockTurn = ProcessTurn<Lock>;
+type LockTurn = ProcessTurn<LockState>;
 
 const COORDINATOR: Address = 1;
 
 /** Mutual exclusion by a coordinator: it lets one in at a time and queues the others, in memory. */
-export function lockServer(): SmallProtocol {
-  return smallProtocol<Lock>({
+export function lockServerProtocol(): LessonProtocol {
+  return defineLessonProtocol<LockState>({
     fresh: (address) => ({ standing: address === COORDINATOR ? null : 'outside', holder: null, queue: [] }),
     leads: (_, address) => address === COORDINATOR,
-    Received: (turn, { from, message }) => hear(turn, from, message.name),
-    Told: (turn, { order }) => (order.what === 'leave' ? leave(turn) : ask(turn)),
+    Received: (turn, { from, message }) => receive(turn, from, message.name),
+    Told: (turn, { order }) => (order.what === 'leave' ? releaseLock(turn) : requestLock(turn)),
   });
 }
 
-function ask(turn: LockTurn): void {
+function requestLock(turn: LockTurn): void {
   if (turn.values.standing !== 'outside') return;
-  turn.become({ standing: 'waiting' });
+  turn.update({ standing: 'waiting' });
   turn.note('asks');
-  turn.tell(COORDINATOR, 'REQUEST');
+  turn.send(COORDINATOR, 'REQUEST');
 }
 
-function leave(turn: LockTurn): void {
+function releaseLock(turn: LockTurn): void {
   if (turn.values.standing !== 'inside') return;
-  turn.become({ standing: 'outside' });
+  turn.update({ standing: 'outside' });
   turn.note('leaves');
-  turn.tell(COORDINATOR, 'RELEASE');
+  turn.send(COORDINATOR, 'RELEASE');
 }
 
-function hear(turn: LockTurn, from: Address, name: string): void {
+function receive(turn: LockTurn, from: Address, name: string): void {
   const { holder, queue } = turn.values;
   if (name === 'GRANT') {
-    turn.become({ standing: 'inside' });
+    turn.update({ standing: 'inside' });
     turn.note('enters');
   } else if (name === 'REQUEST' && holder === null) grant(turn, from, queue);
   else if (name === 'REQUEST') {
-    turn.become({ queue: [...queue, from] });
+    turn.update({ queue: [...queue, from] });
     turn.note('queues', { who: from });
   } else if (name === 'RELEASE') {
     const [next, ...rest] = queue;
-    if (next === undefined) turn.become({ holder: null });
+    if (next === undefined) turn.update({ holder: null });
     else grant(turn, next, rest);
   }
 }
 
 function grant(turn: LockTurn, to: Address, queue: readonly Address[]): void {
-  turn.become({ holder: to, queue });
+  turn.update({ holder: to, queue });
   turn.note('grants', { who: to });
-  turn.tell(to, 'GRANT');
+  turn.send(to, 'GRANT');
 }

@@ -1,19 +1,19 @@
 import type { Address } from '../simulation/types.ts';
 import {
+  defineLessonProtocol,
   FIRST_TIMER,
+  type LessonProtocol,
   type LessonSetting,
-  othersThan,
+  otherProcesses,
   type ProcessMember,
   ProcessTurn,
   type ProcessValues,
-  type SmallProtocol,
-  smallProtocol,
 } from './process.ts';
 
 /** A value that was proposed under a number. */
 type Proposal = readonly [number: number, value: string];
 
-type Knowledge = {
+type PaxosState = {
   /** As an acceptor: the highest number that it has promised, 0 for none, and what it has accepted last. */
   readonly promised: number;
   readonly accepted: Proposal | null;
@@ -32,9 +32,9 @@ type Knowledge = {
 };
 
 /** Longer than two rounds of messages, so that somebody else can finish first. */
-const PATIENCE_MS = 90;
+const DEFAULT_TIMEOUT_MS = 90;
 
-const BLANK: Knowledge = {
+const INITIAL_STATE: PaxosState = {
   promised: 0,
   accepted: null,
   wish: null,
@@ -50,46 +50,46 @@ const BLANK: Knowledge = {
  * Paxos for a single decision (Lamport 2001, "Paxos Made Simple"). Every process is a proposer, an acceptor and a learner. A
  * proposer learns from the acceptors that its value is chosen, and tells the others.
  */
-export function paxos(setting: LessonSetting): SmallProtocol {
+export function paxosProtocol(setting: LessonSetting): LessonProtocol {
   const forgetful = setting.numbers['forgetful'] ?? 0;
-  return smallProtocol<Knowledge, PaxosTurn>({
+  return defineLessonProtocol<PaxosState, PaxosTurn>({
     turn: (self, nowUs) => new PaxosTurn(self, nowUs, setting),
-    fresh: () => BLANK,
+    fresh: () => INITIAL_STATE,
     // The highest number is kept so that no proposer uses a number twice.
     onDisk: ({ promised, accepted, highest }, address) =>
       address === forgetful ? { highest } : { promised, accepted, highest },
-    Received: (turn, { from, message: { name, values } }) => turn.hear(from, name, values),
-    TimerFired: (turn) => turn.tryAgain(),
+    Received: (turn, { from, message: { name, values } }) => turn.handleMessage(from, name, values),
+    TimerFired: (turn) => turn.retry(),
     Told: (turn, { order: { what } }) => {
       if (what === 'lead') return turn.lead();
       // Nothing that a server of Paxos may do.
       if (what === 'forget') return turn.forget();
-      turn.become({ wish: what.replace(/^propose /, '') });
+      turn.update({ wish: what.replace(/^propose /, '') });
       turn.prepare();
     },
   });
 }
 
-class PaxosTurn extends ProcessTurn<Knowledge> {
+class PaxosTurn extends ProcessTurn<PaxosState> {
   private readonly setting: LessonSetting;
   private readonly majority: number;
 
-  constructor(self: ProcessMember<Knowledge>, nowUs: number, setting: LessonSetting) {
+  constructor(self: ProcessMember<PaxosState>, nowUs: number, setting: LessonSetting) {
     super(self, nowUs);
     this.setting = setting;
     this.majority = Math.floor(setting.processes / 2) + 1;
   }
 
-  private tellOthers(name: string, values?: ProcessValues): void {
-    this.tellAll(othersThan(this.me, this.setting), name, values);
+  private broadcast(name: string, values?: ProcessValues): void {
+    this.sendToAll(otherProcesses(this.me, this.setting), name, values);
   }
 
   /** For so much time; without a number, for as long as answers may take. */
-  private pause(ms = this.setting.numbers['patienceMs'] ?? PATIENCE_MS): void {
-    this.wait(FIRST_TIMER, ms * 1000);
+  private startRetryTimer(ms = this.setting.numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS): void {
+    this.setTimer(FIRST_TIMER, ms * 1000);
   }
 
-  hear(from: Address, name: string, values: ProcessValues): void {
+  handleMessage(from: Address, name: string, values: ProcessValues): void {
     const number = Number(values['number']);
     const value = String(values['value']);
     const { attempt, phase, chosen } = this.values;
@@ -105,7 +105,7 @@ class PaxosTurn extends ProcessTurn<Knowledge> {
         if (phase !== 'acceptances' || number !== attempt) return this.ignore(from, number);
         return this.collectAcceptance(from);
       case 'REFUSED':
-        return this.giveWay(Number(values['promised'])) ? undefined : this.ignore(from, number);
+        return this.abortIfSuperseded(Number(values['promised'])) ? undefined : this.ignore(from, number);
       case 'CHOSEN':
         return this.learn(value, () => (chosen === null ? this.note('learns', { value }) : undefined));
       case 'COORDINATOR':
@@ -120,10 +120,10 @@ class PaxosTurn extends ProcessTurn<Knowledge> {
     if (wish === null) return;
     const number = this.numberAfter(highest);
     const asking = { attempt: number, highest: number, promised: number, answers: [], found: null };
-    this.become({ ...asking, phase: 'promises' });
+    this.update({ ...asking, phase: 'promises' });
     this.note('prepares', { number, value: wish });
-    this.tellOthers(`PREPARE ${number}`, { number });
-    this.pause();
+    this.broadcast(`PREPARE ${number}`, { number });
+    this.startRetryTimer();
     this.collectPromise(this.me, accepted);
   }
 
@@ -139,54 +139,54 @@ class PaxosTurn extends ProcessTurn<Knowledge> {
     // The same request once more: it was answered.
     if (number === promised) return;
     if (number < promised) return this.refuse(from, number);
-    const deed = accepted !== null ? 'promisesAndReports' : promised > 0 ? 'promisesMore' : 'promises';
-    this.become({ promised: number });
-    this.note(deed, { from, number, promised, earlier: accepted?.[0] ?? 0, value: accepted?.[1] ?? '' });
-    this.tell(from, `PROMISE ${number}`, { number, accepted });
-    this.giveWay(number);
+    const kind = accepted !== null ? 'promisesAndReports' : promised > 0 ? 'promisesMore' : 'promises';
+    this.update({ promised: number });
+    this.note(kind, { from, number, promised, earlier: accepted?.[0] ?? 0, value: accepted?.[1] ?? '' });
+    this.send(from, `PROMISE ${number}`, { number, accepted });
+    this.abortIfSuperseded(number);
   }
 
   /** Phase 2a, as soon as a majority has promised. */
   private collectPromise(from: Address, accepted: Proposal | null): void {
     const { attempt: number, wish, found: best } = this.values;
     const found = accepted !== null && accepted[0] > (best?.[0] ?? 0) ? accepted : best;
-    this.become({ found });
-    if (!this.isMajorityWith(from)) return;
+    this.update({ found });
+    if (!this.addAnswerAndCheckMajority(from)) return;
     const { answers } = this.values;
     const value = found?.[1] ?? String(wish);
-    this.become({ accepted: [number, value], phase: 'acceptances', answers: [] });
+    this.update({ accepted: [number, value], phase: 'acceptances', answers: [] });
     if (found === null) this.note('asksForOwn', { answers, value });
     else this.note('adopts', { answers, earlier: found[0], value });
-    this.tellOthers(`ACCEPT ${number}`, { number, value });
-    this.pause();
+    this.broadcast(`ACCEPT ${number}`, { number, value });
+    this.startRetryTimer();
     this.collectAcceptance(this.me);
   }
 
   /** Phase 2b. */
   private accept(from: Address, [number, value]: Proposal): void {
     if (number < this.values.promised) return this.refuse(from, number);
-    this.become({ promised: number, accepted: [number, value] });
+    this.update({ promised: number, accepted: [number, value] });
     this.note('accepts', { from, number, value });
-    this.tell(from, `ACCEPTED ${number}`, { number, value });
-    this.giveWay(number);
+    this.send(from, `ACCEPTED ${number}`, { number, value });
+    this.abortIfSuperseded(number);
   }
 
   private collectAcceptance(from: Address): void {
-    if (!this.isMajorityWith(from)) return;
+    if (!this.addAnswerAndCheckMajority(from)) return;
     const { answers, accepted } = this.values;
     const value = String(accepted?.[1]);
-    this.become({ phase: 'idle' });
+    this.update({ phase: 'idle' });
     this.learn(value, () => {
       this.note('decides', { answers, value });
-      this.tellOthers(`CHOSEN ${value}`, { value });
+      this.broadcast(`CHOSEN ${value}`, { value });
     });
   }
 
   /** Counts one more answer. That a proposer agrees with itself goes without saying. */
-  private isMajorityWith(from: Address): boolean {
+  private addAnswerAndCheckMajority(from: Address): boolean {
     const answers = [...this.values.answers.filter((other) => other !== from), from];
     const { length: count } = answers;
-    this.become({ answers });
+    this.update({ answers });
     if (count >= this.majority) return true;
     if (from !== this.me) this.note('counts', { from, count, majority: this.majority });
     return false;
@@ -196,20 +196,20 @@ class PaxosTurn extends ProcessTurn<Knowledge> {
    * Somebody uses a higher number. An attempt of its own cannot succeed any more, and it pauses before the next one. False if
    * there is none.
    */
-  private giveWay(number: number): boolean {
+  private abortIfSuperseded(number: number): boolean {
     const { phase, attempt: own, highest } = this.values;
-    this.become({ highest: Math.max(highest, number) });
+    this.update({ highest: Math.max(highest, number) });
     if (phase === 'idle' || number <= own) return false;
-    this.become({ phase: 'idle' });
+    this.update({ phase: 'idle' });
     this.note('givesUp', { own, number });
-    this.pause(this.setting.numbers['pauseMs'] ?? PATIENCE_MS);
+    this.startRetryTimer(this.setting.numbers['pauseMs'] ?? DEFAULT_TIMEOUT_MS);
     return true;
   }
 
   private refuse(from: Address, number: number): void {
     const { promised } = this.values;
     this.note('refuses', { from, number, promised });
-    this.tell(from, `REFUSED ${number}`, { number, promised });
+    this.send(from, `REFUSED ${number}`, { number, promised });
   }
 
   /** An answer about an earlier attempt, or one more than the majority that was needed. */
@@ -218,39 +218,40 @@ class PaxosTurn extends ProcessTurn<Knowledge> {
   }
 
   /** Nobody may ever learn two different values. */
-  private learn(value: string, tellNews: () => void): void {
+  private learn(value: string, announce: () => void): void {
     const { chosen: known, phase } = this.values;
     if (known !== null && known !== value) {
       this.note('contradicts', { known, value });
-      return tellNews();
+      return announce();
     }
-    this.become({ chosen: value, phase: phase === 'promises' ? 'idle' : phase });
-    tellNews();
-    this.stop(FIRST_TIMER);
+    this.update({ chosen: value, phase: phase === 'promises' ? 'idle' : phase });
+    announce();
+    this.stopTimer(FIRST_TIMER);
   }
 
   /** It asks the others not to propose. If two processes do so, that costs time, but never a second value. */
   lead(): void {
     this.leads = true;
     this.note('leads');
-    this.tellOthers('COORDINATOR');
-    if (this.values.phase === 'idle') this.tryAgain();
+    this.broadcast('COORDINATOR');
+    if (this.values.phase === 'idle') this.retry();
   }
 
   /** It proposes only if nothing is chosen for a long time: the coordinator may have crashed. */
   private follow(coordinator: Address): void {
     this.leads = false;
-    this.become({ phase: 'idle' });
+    this.update({ phase: 'idle' });
     this.note('follows', { coordinator });
-    if (this.values.chosen === null) this.pause(5 * (this.setting.numbers['patienceMs'] ?? PATIENCE_MS));
+    if (this.values.chosen === null)
+      this.startRetryTimer(5 * (this.setting.numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS));
   }
 
   forget(): void {
-    this.become({ promised: 0, accepted: null });
+    this.update({ promised: 0, accepted: null });
     this.note('forgets');
   }
 
-  tryAgain(): void {
+  retry(): void {
     if (this.values.chosen === null) this.prepare();
   }
 }

@@ -1,4 +1,10 @@
-import { type LessonSetting, othersThan, type ProcessTurn, type SmallProtocol, smallProtocol } from './process.ts';
+import {
+  defineLessonProtocol,
+  type LessonProtocol,
+  type LessonSetting,
+  otherProcesses,
+  type ProcessTurn,
+} from './process.ts';
 
 type Replica = { readonly x: number; readonly commands: readonly string[] };
 
@@ -6,35 +12,35 @@ type Replica = { readonly x: number; readonly commands: readonly string[] };
  * A primary and its copies. It ships either the commands, which every copy runs itself, or the state that they led to.
  * `random` sets x to a draw: each process draws its own.
  */
-export function replicas(setting: LessonSetting): SmallProtocol {
+export function primaryBackupProtocol(setting: LessonSetting): LessonProtocol {
   const shipsState = (setting.numbers['shipsState'] ?? 0) > 0;
   const execute = (turn: ProcessTurn<Replica>, command: string): void => {
     const { x: before, commands } = turn.values;
-    const x = resultOf(command, before, () => setting.draw(turn.me, commands.length));
-    turn.become({ x, commands: [...commands, command] });
+    const x = evaluateCommand(command, before, () => setting.draw(turn.me, commands.length));
+    turn.update({ x, commands: [...commands, command] });
     turn.note('executes', { command, x });
   };
-  return smallProtocol<Replica>({
+  return defineLessonProtocol<Replica>({
     fresh: (address) => ({ x: setting.start(address), commands: [] }),
     Told: (turn, { order: { what: command } }) => {
       execute(turn, command);
       const { x } = turn.values;
-      const others = othersThan(turn.me, setting);
-      if (shipsState) turn.tellAll(others, `x=${x}`, { x });
-      else turn.tellAll(others, command, { command });
+      const others = otherProcesses(turn.me, setting);
+      if (shipsState) turn.sendToAll(others, `x=${x}`, { x });
+      else turn.sendToAll(others, command, { command });
     },
     Received: (turn, { message }) => {
       const { command, x } = message.values;
       if (typeof command === 'string') return execute(turn, command);
-      turn.become({ x: x as number });
+      turn.update({ x: x as number });
       turn.note('copies', { x: x as number });
     },
   });
 }
 
-function resultOf(command: string, x: number, draw: () => number): number {
+function evaluateCommand(command: string, x: number, random: () => number): number {
   const [, verb = command, operand = '0'] = /^(add|times) (\d{1,6})$/.exec(command) ?? [];
   if (verb === 'add') return x + Number(operand);
   if (verb === 'times') return x * Number(operand);
-  return command === 'random' ? draw() : x;
+  return command === 'random' ? random() : x;
 }

@@ -1,35 +1,35 @@
 import type { Address } from '../simulation/types.ts';
 import {
+  defineLessonProtocol,
   FIRST_TIMER,
+  type LessonProtocol,
   type LessonSetting,
   type ProcessMember,
+  type ProcessMessage,
   ProcessTurn,
   type ProcessValues,
-  type SmallProtocol,
-  smallProtocol,
-  type Telling,
 } from './process.ts';
 
 /** Something on its way round: kind, list, whom it was given to, and when by the own clock. No ACK has come for it. */
 type PendingList = readonly [kind: string, list: readonly Address[], to: Address, sinceUs: number];
 type RingValues = { readonly coordinator: Address | null; readonly pending: readonly PendingList[] };
 
-const PATIENCE_MS = 60;
+const DEFAULT_TIMEOUT_MS = 60;
 
 /**
  * Election on a ring (Le Lann 1977, as in textbooks): a list goes round, everybody adds itself, and whoever finds itself
  * at its head sends it round again as the result. A neighbour that acknowledges nothing is skipped.
  */
-export function ring(setting: LessonSetting): SmallProtocol {
+export function ringElectionProtocol(setting: LessonSetting): LessonProtocol {
   const { processes, numbers } = setting;
   const first = numbers['coordinator'] ?? null;
-  const patienceUs = (numbers['patienceMs'] ?? PATIENCE_MS) * 1000;
-  return smallProtocol<RingValues, RingTurn>({
+  const patienceUs = (numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS) * 1000;
+  return defineLessonProtocol<RingValues, RingTurn>({
     turn: (self, nowUs) => new RingTurn(self, nowUs, processes, patienceUs),
     fresh: () => ({ coordinator: first, pending: [] }),
     leads: ({ coordinator }, address) => coordinator === address,
-    Received: (turn, { from, message }) => turn.hear(from, message),
-    TimerFired: (turn) => turn.giveUp(),
+    Received: (turn, { from, message }) => turn.handleMessage(from, message),
+    TimerFired: (turn) => turn.handleTimeouts(),
     Told: (turn) => turn.startList(),
     Started: (turn, { step }) => {
       // A run begins in peace; who starts later has been down, and knows nobody.
@@ -51,72 +51,72 @@ class RingTurn extends ProcessTurn<RingValues> {
   }
 
   accept(coordinator: Address | null): void {
-    this.become({ coordinator });
+    this.update({ coordinator });
     this.leads = coordinator === this.me;
   }
 
   startList(): void {
     const list = [this.me];
     this.note('startsList', { list });
-    this.send('ELECTION', list);
+    this.forward('ELECTION', list);
   }
 
   /** To the next process on the ring, or to the one after whoever did not answer. */
-  private send(kind: string, list: readonly Address[], after = this.me): void {
+  private forward(kind: string, list: readonly Address[], after = this.me): void {
     const { pending } = this.values;
     const to = (after % this.processes) + 1;
-    this.become({ pending: [...pending, [kind, list, to, this.nowUs]] });
-    this.tell(to, kind, { list });
-    if (pending.length === 0) this.wait(FIRST_TIMER, this.patienceUs);
+    this.update({ pending: [...pending, [kind, list, to, this.nowUs]] });
+    this.send(to, kind, { list });
+    if (pending.length === 0) this.setTimer(FIRST_TIMER, this.patienceUs);
   }
 
-  hear(from: Address, { name, values }: Telling): void {
-    if (name === 'ACK') return this.hearAcknowledgement(from, values);
+  handleMessage(from: Address, { name, values }: ProcessMessage): void {
+    if (name === 'ACK') return this.handleAck(from, values);
     const list = values['list'] as readonly Address[];
     this.acknowledge(from, 'ACK', { kind: name, list });
-    if (name === 'ELECTION') this.hearElection(list);
-    else this.hearResult(list);
+    if (name === 'ELECTION') this.handleElection(list);
+    else this.handleResult(list);
   }
 
-  private hearElection(list: readonly Address[]): void {
+  private handleElection(list: readonly Address[]): void {
     if (list[0] !== this.me) {
       const longer = list.includes(this.me) ? list : [...list, this.me];
       this.note('passesOn', { list: longer });
-      return this.send('ELECTION', longer);
+      return this.forward('ELECTION', longer);
     }
     const winner = Math.max(...list);
     this.accept(winner);
     this.note('namesWinner', { winner, list });
-    this.send('COORDINATOR', list);
+    this.forward('COORDINATOR', list);
   }
 
   /** The result is passed on until it is back where it began. */
-  private hearResult(list: readonly Address[]): void {
+  private handleResult(list: readonly Address[]): void {
     const coordinator = Math.max(...list);
     this.accept(coordinator);
     this.note(this.leads ? 'leads' : 'follows', { coordinator });
-    if (list[0] !== this.me) this.send('COORDINATOR', list);
+    if (list[0] !== this.me) this.forward('COORDINATOR', list);
   }
 
-  private hearAcknowledgement(from: Address, values: ProcessValues): void {
+  private handleAck(from: Address, values: ProcessValues): void {
     const same = ([kind, list, to]: PendingList): boolean =>
       to === from && kind === values['kind'] && String(list) === String(values['list']);
     const pending = this.values.pending.filter((one) => !same(one));
-    this.become({ pending });
-    if (pending.length === 0) this.stop(FIRST_TIMER);
+    this.update({ pending });
+    if (pending.length === 0) this.stopTimer(FIRST_TIMER);
   }
 
   /** Whoever acknowledged nothing for so long is skipped; the others still have time. */
-  giveUp(): void {
+  handleTimeouts(): void {
     const { pending } = this.values;
     const isLate = ([, , , sinceUs]: PendingList): boolean => this.nowUs - sinceUs >= this.patienceUs;
     const waiting = pending.filter((one) => !isLate(one));
-    this.become({ pending: waiting });
+    this.update({ pending: waiting });
     const [earliest] = waiting;
-    if (earliest !== undefined) this.wait(FIRST_TIMER, earliest[3] + this.patienceUs - this.nowUs);
+    if (earliest !== undefined) this.setTimer(FIRST_TIMER, earliest[3] + this.patienceUs - this.nowUs);
     for (const [kind, list, to] of pending.filter(isLate)) {
       this.note('skips', { skipped: to });
-      this.send(kind, list, to);
+      this.forward(kind, list, to);
     }
   }
 }

@@ -1,6 +1,6 @@
 import type { Log } from '../../raft/log.ts';
 import type { Server } from '../../raft/server.ts';
-import type { ClusterHost, Step } from '../cluster/types.ts';
+import type { ClusterHost, ClusterStep } from '../cluster/types.ts';
 
 /** What one step did to one server: what the invariants look at. */
 export interface ServerChange {
@@ -15,14 +15,14 @@ export interface ServerChange {
   /** The other hosts, as they are now. */
   readonly hosts: readonly ClusterHost[];
   /** Null for the state that a run begins with. */
-  readonly step: Step | null;
+  readonly step: ClusterStep | null;
 }
 
 /**
  * Logs share the entries that they have in common, and a step replaces a tail only, so the first entry from the end
  * that is the very same object ends the search: its cost is the number of entries removed or replaced.
  */
-export function firstDifference(was: Log, is: Log): number {
+export function firstChangedLogIndex(was: Log, is: Log): number {
   const shorter = Math.min(was.lastIndex, is.lastIndex);
   if (was === is) return shorter + 1;
   const base = Math.max(was.baseIndex, is.baseIndex);
@@ -32,11 +32,11 @@ export function firstDifference(was: Log, is: Log): number {
 }
 
 /** Whether the step removed or replaced entries that the server had. */
-export function lostEntries({ was, firstNew }: ServerChange): boolean {
+export function hasLostEntries({ was, firstNew }: ServerChange): boolean {
   return firstNew <= was.log.lastIndex;
 }
 
 /** Whether the server won an election in this step. */
-export function wonElection({ was, is }: ServerChange): boolean {
+export function hasWonElection({ was, is }: ServerChange): boolean {
   return is.role === 'leader' && (was.role !== 'leader' || was.currentTerm !== is.currentTerm);
 }

@@ -1,10 +1,10 @@
-import { openRun } from '../cluster/cluster.ts';
-import type { ClusterRun, ClusterSpec, Wire } from '../cluster/types.ts';
-import { act } from '../simulation/actions.ts';
+import { openClusterRun } from '../cluster/cluster.ts';
+import type { ClusterRun, ClusterSpec, WireMessage } from '../cluster/types.ts';
+import { runActionNow } from '../simulation/actions.ts';
 import type { Address } from '../simulation/types.ts';
 
 /** What it costs a system to find a file and to send it, counted in runs of its own. */
-export interface FileCosts {
+export interface FileSharingCosts {
   /** Until one machine knows who has the file. */
   readonly messages: number;
   readonly tookUs: number;
@@ -20,29 +20,29 @@ const LIMIT_US = 10_000_000;
 /** Everybody has noticed a crash by then. */
 const SETTLED_US = 7_000_000;
 
-interface Sent {
+interface SentMessage {
   readonly from: Address;
   readonly to: Address;
-  readonly message: Extract<Wire, { readonly type: 'Telling' }>;
+  readonly message: Extract<WireMessage, { readonly type: 'Telling' }>;
 }
 
 /** `spec` is a network whose last machine does the most, and whose last but one has the file. */
-export function fileCosts(spec: ClusterSpec): FileCosts {
-  const askers = Array.from({ length: spec.servers - 2 }, (_, place) => place + 1);
-  const lonely = openRun({ ...spec, actions: [] }, null, true);
-  const sent = askUntil(lonely, [1], () => knowsOwner(lonely));
-  const tookUs = lonely.nowUs;
-  const crowd = openRun({ ...spec, actions: [] }, null, true);
-  const all = askUntil(crowd, askers, () => askers.every((address) => hasFile(crowd, address)));
-  const crashed = openRun({ ...spec, actions: [] }, null, true);
-  act(crashed, { do: 'crash', server: spec.servers });
+export function measureFileSharingCosts(spec: ClusterSpec): FileSharingCosts {
+  const askers = Array.from({ length: spec.servers - 2 }, (_, index) => index + 1);
+  const single = openClusterRun({ ...spec, actions: [] }, null, true);
+  const sent = searchUntil(single, [1], () => knowsOwner(single));
+  const tookUs = single.nowUs;
+  const crowd = openClusterRun({ ...spec, actions: [] }, null, true);
+  const all = searchUntil(crowd, askers, () => askers.every((address) => hasFile(crowd, address)));
+  const crashed = openClusterRun({ ...spec, actions: [] }, null, true);
+  runActionNow(crashed, { do: 'crash', server: spec.servers });
   while (crashed.nextAtUs() < SETTLED_US && crashed.advance());
-  askUntil(crashed, [1], () => hasFile(crashed, 1));
+  searchUntil(crashed, [1], () => hasFile(crashed, 1));
   return {
     messages: sent.length,
     tookUs,
-    questions: busiest(all, ({ message, to }) => [to, /^(?:QUERY|ANNOUNCE)$/.test(message.name) ? 1 : 0]),
-    parts: busiest(all, ({ message, from }) => [
+    questions: maxPerMachine(all, ({ message, to }) => [to, /^(?:QUERY|ANNOUNCE)$/.test(message.name) ? 1 : 0]),
+    parts: maxPerMachine(all, ({ message, from }) => [
       from,
       message.name === 'FILE' ? 4 : message.name.startsWith('PART') ? 1 : 0,
     ]),
@@ -51,8 +51,8 @@ export function fileCosts(spec: ClusterSpec): FileCosts {
 }
 
 /** What is sent from a question on, up to an end. Plain acknowledgements do not count. */
-function askUntil(run: ClusterRun, askers: readonly Address[], isOver: () => boolean): readonly Sent[] {
-  const sent: Sent[] = [];
+function searchUntil(run: ClusterRun, askers: readonly Address[], isOver: () => boolean): readonly SentMessage[] {
+  const sent: SentMessage[] = [];
   const untilUs = run.nowUs + LIMIT_US;
   const collect = (): void => {
     for (const { fact } of run.events) {
@@ -62,7 +62,7 @@ function askUntil(run: ClusterRun, askers: readonly Address[], isOver: () => boo
     }
   };
   for (const address of askers) {
-    act(run, { do: 'tell', address, order: { type: 'Act', what: 'search', to: null } });
+    runActionNow(run, { do: 'tell', address, order: { type: 'Act', what: 'search', to: null } });
     collect();
   }
   while (run.nextAtUs() < untilUs && run.advance() && !isOver()) collect();
@@ -81,7 +81,10 @@ function hasFile(run: ClusterRun, address: Address): boolean {
 }
 
 /** The most that one machine has, of what each message adds to one. */
-function busiest(sent: readonly Sent[], share: (one: Sent) => readonly [machine: Address, count: number]): number {
+function maxPerMachine(
+  sent: readonly SentMessage[],
+  share: (one: SentMessage) => readonly [machine: Address, count: number],
+): number {
   const counts = new Map<Address, number>();
   for (const [machine, count] of sent.map(share)) counts.set(machine, (counts.get(machine) ?? 0) + count);
   return Math.max(...counts.values());

@@ -3,7 +3,7 @@ import type { CommandResult } from '../cluster/sessions.ts';
 import type { ClientMember, FinishedOperation, World } from '../cluster/types.ts';
 
 /** One operation as its client saw it: when it was called, when it returned, and with what. */
-export interface Call {
+export interface HistoryCall {
   readonly client: number;
   readonly request: number;
   readonly operation: Operation;
@@ -19,62 +19,62 @@ export interface Call {
   readonly read?: DirectRead | undefined;
 }
 
-export function nameOfCall({ client, request }: Pick<Call, 'client' | 'request'>): string {
+export function formatCallId({ client, request }: Pick<HistoryCall, 'client' | 'request'>): string {
   return `${client}#${request}`;
 }
 
-const OPEN = { returnedAtUs: Infinity, returnedStep: Infinity, result: null };
+const UNKNOWN_OUTCOME = { returnedAtUs: Infinity, returnedStep: Infinity, result: null };
 
 /** The same call if nobody knew what became of it. */
-export function opened(call: Call): Call {
-  return { ...call, ...OPEN };
+export function withUnknownOutcome(call: HistoryCall): HistoryCall {
+  return { ...call, ...UNKNOWN_OUTCOME };
 }
 
-export function clientsIn(hosts: World['hosts']): ClientMember[] {
+export function listClients(hosts: World['hosts']): ClientMember[] {
   return hosts.flatMap(({ state }) => (state.kind === 'client' ? [state] : []));
 }
 
 /** Before anything else: what a run begins with was there when the first client asked. */
-const BEFORE = { calledAtUs: -2, returnedAtUs: -1, calledStep: -2, returnedStep: -1 };
+const BEFORE_RUN = { calledAtUs: -2, returnedAtUs: -1, calledStep: -2, returnedStep: -1 };
 
 /**
  * What logs and state machines hold when a run begins, as operations that nobody asked for in it. An entry that is not
  * applied yet may take effect later, or never.
  */
-export function givenHistory({ hosts }: Pick<World, 'hosts'>): Call[] {
+export function initialStateHistory({ hosts }: Pick<World, 'hosts'>): HistoryCall[] {
   const servers = hosts.flatMap(({ state }) => (state.kind === 'server' ? [state] : []));
   const [first, ...others] = servers;
   if (first === undefined) return [];
   const ahead = others.reduce((most, one) => (one.raft.lastApplied > most.raft.lastApplied ? one : most), first);
-  const applied = [...ahead.machine.contents].map(([key, value], request): Call => {
+  const applied = [...ahead.machine.contents].map(([key, value], request): HistoryCall => {
     const operation = { kind: 'set', key, value } as const;
-    return { client: 0, request, operation, ...BEFORE, result: { ok: true, value } };
+    return { client: 0, request, operation, ...BEFORE_RUN, result: { ok: true, value } };
   });
-  const open = new Map<string, Call>();
+  const open = new Map<string, HistoryCall>();
   for (const { raft } of servers) {
     for (let index = ahead.raft.lastApplied + 1; index <= raft.log.lastIndex; index++) {
       const entry = raft.log.entryAt(index);
       if (entry?.command.kind !== 'client') continue;
       const given = { request: -index, operation: entry.command.operation, startedAtUs: -1, startedStep: -1 };
-      open.set(`${index} ${entry.term}`, openCall(0, given));
+      open.set(`${index} ${entry.term}`, toUnfinishedCall(0, given));
     }
   }
   return [...applied, ...open.values()];
 }
 
 /** What every client saw up to now, of some operations or all; what is still pending may have taken effect. */
-export function historyOf(
+export function buildClientHistory(
   clients: readonly ClientMember[],
-  isMeant: (operation: Operation) => boolean = () => true,
-): Call[] {
-  const calls: Call[] = [];
+  matches: (operation: Operation) => boolean = () => true,
+): HistoryCall[] {
+  const calls: HistoryCall[] = [];
   for (const { address, pending, finished } of clients) {
-    for (let place = 0; place < finished.length; place++) {
-      const operation = finished.get(place);
-      const call = operation !== undefined && isMeant(operation.operation) ? finishedCall(address, operation) : null;
+    for (let index = 0; index < finished.length; index++) {
+      const operation = finished.get(index);
+      const call = operation !== undefined && matches(operation.operation) ? toHistoryCall(address, operation) : null;
       if (call !== null) calls.push(call);
     }
-    for (const asked of pending) if (isMeant(asked.operation)) calls.push(openCall(address, asked));
+    for (const asked of pending) if (matches(asked.operation)) calls.push(toUnfinishedCall(address, asked));
   }
   return calls;
 }
@@ -83,15 +83,15 @@ export function historyOf(
  * A failed operation counts as one that may have taken effect: its client knows that what it sent was not appended, but
  * not whether the network has delivered it twice.
  */
-export function finishedCall(client: number, finished: FinishedOperation): Call | null {
+export function toHistoryCall(client: number, finished: FinishedOperation): HistoryCall | null {
   const { finishedAtUs: returnedAtUs, finishedStep: returnedStep, outcome, reason, result, read } = finished;
   if (reason === 'noSession') return null;
-  const call = openCall(client, finished);
+  const call = toUnfinishedCall(client, finished);
   return outcome !== 'ok' || result === null ? call : { ...call, returnedAtUs, returnedStep, result, read };
 }
 
 type Started = Pick<FinishedOperation, 'request' | 'operation' | 'startedAtUs' | 'startedStep'>;
 
-function openCall(client: number, { request, operation, startedAtUs, startedStep }: Started): Call {
-  return { client, request, operation, calledAtUs: startedAtUs, calledStep: startedStep, ...OPEN };
+function toUnfinishedCall(client: number, { request, operation, startedAtUs, startedStep }: Started): HistoryCall {
+  return { client, request, operation, calledAtUs: startedAtUs, calledStep: startedStep, ...UNKNOWN_OUTCOME };
 }

@@ -1,10 +1,10 @@
 import type { ServerId } from '../../raft/configuration.ts';
 import type { ClusterEnvelope, ClusterHost, FinishedOperation } from '../cluster/types.ts';
 import type { ServerChange } from './change.ts';
-import type { Facts } from './facts/facts.ts';
+import type { MonitorFacts } from './facts/facts.ts';
 
 /** Why a client may read an old value: by such a read, or because a lease rests on what the settings do not give. */
-export type Allowance = 'localRead' | 'leaseWithoutStickiness' | 'leaseByWrongClocks';
+export type StaleReadExcuse = 'localRead' | 'leaseWithoutStickiness' | 'leaseByWrongClocks';
 
 /** What shows that an invariant is broken. */
 export interface Counterexample {
@@ -17,11 +17,11 @@ export interface Counterexample {
   /** The term concerned, where there is one. */
   readonly term?: number;
   /** The settings allow it, so nothing is broken. */
-  readonly allowedBy?: Allowance;
+  readonly allowedBy?: StaleReadExcuse;
 }
 
 /** Takes what an invariant found. An example with the same `key` is reported only once in a run. */
-export type Reporter = (example: Counterexample, key: string) => void;
+export type ViolationReporter = (example: Counterexample, key: string) => void;
 
 /** An answer that a client has just got. */
 export interface ClientAnswer {
@@ -38,16 +38,21 @@ export interface Invariant {
   /** What must be true, in one sentence. */
   readonly statement: string;
   /** Looks at what a step did to one server. Its cost must follow what the step changed, never the size of a log. */
-  readonly check?: (change: ServerChange, facts: Facts, report: Reporter) => void;
+  readonly check?: (change: ServerChange, facts: MonitorFacts, report: ViolationReporter) => void;
   /** Looks at a message that a server has just sent. */
-  readonly checkSent?: (envelope: ClusterEnvelope, sender: ClusterHost, facts: Facts, report: Reporter) => void;
+  readonly checkSent?: (
+    envelope: ClusterEnvelope,
+    sender: ClusterHost,
+    facts: MonitorFacts,
+    report: ViolationReporter,
+  ) => void;
   /** Looks at an answer that a client has just got. */
-  readonly checkAnswer?: (answer: ClientAnswer, facts: Facts, report: Reporter) => void;
+  readonly checkAnswer?: (answer: ClientAnswer, facts: MonitorFacts, report: ViolationReporter) => void;
   /** Whether the state that a run begins with is taken for granted. */
   readonly trustsFirstState?: true;
 }
 
 /** By name, which also stands in questions: `broken(electionSafety)`. */
-export interface Invariants {
+export interface InvariantTable {
   readonly [name: string]: Invariant;
 }

@@ -1,14 +1,22 @@
-import { nameOf } from '../cluster/names.ts';
+import { formatAddress } from '../cluster/names.ts';
 import type { Counterexample, Invariant } from './invariant.ts';
-import { clients } from './invariants/clients.ts';
-import { commits } from './invariants/commits.ts';
-import { configurations } from './invariants/configurations.ts';
-import { disks } from './invariants/disks.ts';
-import { elections } from './invariants/elections.ts';
-import { logs } from './invariants/logs.ts';
-import { machines } from './invariants/machines.ts';
+import { CLIENT_INVARIANTS } from './invariants/clients.ts';
+import { COMMIT_INVARIANTS } from './invariants/commits.ts';
+import { CONFIGURATION_INVARIANTS } from './invariants/configurations.ts';
+import { DISK_INVARIANTS } from './invariants/disks.ts';
+import { ELECTION_INVARIANTS } from './invariants/elections.ts';
+import { LOG_INVARIANTS } from './invariants/logs.ts';
+import { STATE_MACHINE_INVARIANTS } from './invariants/machines.ts';
 
-const ALL = { ...elections, ...logs, ...commits, ...disks, ...configurations, ...machines, ...clients };
+const ALL = {
+  ...ELECTION_INVARIANTS,
+  ...LOG_INVARIANTS,
+  ...COMMIT_INVARIANTS,
+  ...DISK_INVARIANTS,
+  ...CONFIGURATION_INVARIANTS,
+  ...STATE_MACHINE_INVARIANTS,
+  ...CLIENT_INVARIANTS,
+};
 export type InvariantName = keyof typeof ALL;
 
 /**
@@ -43,15 +51,17 @@ interface PublishedInvariant extends Invariant {
   readonly code: string;
 }
 
-export const INVARIANTS_AS_CHECKED: readonly PublishedInvariant[] = (Object.keys(CODES) as InvariantName[]).map(
+export const INVARIANTS_IN_CHECK_ORDER: readonly PublishedInvariant[] = (Object.keys(CODES) as InvariantName[]).map(
   (name) => ({ ...ALL[name], name, code: CODES[name] }),
 );
 
-const numberOf = ({ code }: PublishedInvariant): number => Number(code.slice(1));
+const codeNumber = ({ code }: PublishedInvariant): number => Number(code.slice(1));
 
 /** Every invariant by its name, in the order of their codes. */
 export const INVARIANTS = Object.fromEntries(
-  [...INVARIANTS_AS_CHECKED].sort((a, b) => numberOf(a) - numberOf(b)).map((invariant) => [invariant.name, invariant]),
+  [...INVARIANTS_IN_CHECK_ORDER]
+    .sort((a, b) => codeNumber(a) - codeNumber(b))
+    .map((invariant) => [invariant.name, invariant]),
 ) as { readonly [name in InvariantName]: PublishedInvariant };
 
 /** A broken invariant, as data: what was found, where and when. It is shown, never thrown. */
@@ -63,9 +73,9 @@ export interface Violation extends Counterexample {
   readonly atUs: number;
 }
 
-function textOf(name: string, value: Counterexample['values'][string]): string {
+function formatValue(name: string, value: Counterexample['values'][string]): string {
   if (value === null) return 'none';
-  return typeof value === 'number' && /client$/i.test(name) ? nameOf(value) : String(value);
+  return typeof value === 'number' && /client$/i.test(name) ? formatAddress(value) : String(value);
 }
 
 /** One line in English: the invariant, when, who, and the values compared. */
@@ -75,7 +85,7 @@ export function describeViolation(violation: Violation): string {
   const where = [
     ...(index === undefined ? [] : [`index ${index}`]),
     ...(term === undefined ? [] : [`term ${term}`]),
-    ...Object.entries(values).map(([name, value]) => `${name} ${textOf(name, value)}`),
+    ...Object.entries(values).map(([name, value]) => `${name} ${formatValue(name, value)}`),
   ];
   const who = servers.map((id) => `S${id}`).join(', ');
   return `${code} ${title}: ${statement} | step ${step}, ${atUs} us, ${who}: ${where.join(', ')}`;

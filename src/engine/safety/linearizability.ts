@@ -2,7 +2,7 @@ import { assertNever, at } from '../../base/assert.ts';
 import type { Operation, Value } from '../../raft/command.ts';
 import { formatOperation } from '../cluster/command-text.ts';
 import type { CommandResult } from '../cluster/sessions.ts';
-import type { Call } from './history.ts';
+import type { HistoryCall } from './history.ts';
 
 /** `gaveUp`: the search would have become too long, so nothing is said. */
 export type LinearizabilityVerdict = (
@@ -14,16 +14,16 @@ export type LinearizabilityVerdict = (
 };
 
 /** How many places the search for one key may visit. */
-const LIMIT = 100_000;
+const MAX_SEARCH_STATES = 100_000;
 
 /**
  * Whether what the clients saw can have happened one operation after the other, each at some moment between its call and
  * its return (Herlihy and Wing). Every operation concerns one key, so that keys are judged apart.
  */
-export function checkLinearizable(history: readonly Call[], limit = LIMIT): LinearizabilityVerdict {
+export function checkLinearizable(history: readonly HistoryCall[], limit = MAX_SEARCH_STATES): LinearizabilityVerdict {
   let gaveUp = false;
   let places = 0;
-  for (const [key, calls] of byKey(history)) {
+  for (const [key, calls] of groupByKey(history)) {
     const search = new OrderSearch(calls, limit);
     const found = search.run();
     places += search.places;
@@ -34,13 +34,13 @@ export function checkLinearizable(history: readonly Call[], limit = LIMIT): Line
 }
 
 /** Operations by key, in the order of their calls. */
-function byKey(history: readonly Call[]): Map<string, Call[]> {
-  const keys = new Map<string, Call[]>();
+function groupByKey(history: readonly HistoryCall[]): Map<string, HistoryCall[]> {
+  const keys = new Map<string, HistoryCall[]>();
   const inOrder = [...history].sort(
     (a, b) => a.calledStep - b.calledStep || a.client - b.client || a.request - b.request,
   );
   for (const call of inOrder) {
-    if (!isOnKey(call.operation)) continue;
+    if (!isKeyOperation(call.operation)) continue;
     // A read that nobody saw the result of says nothing.
     if (call.result === null && call.operation.kind === 'get') continue;
     const calls = keys.get(call.operation.key);
@@ -68,15 +68,15 @@ interface SearchState {
  */
 class OrderSearch {
   /** In the order of their calls. */
-  private readonly calls: readonly Call[];
-  private readonly unknown: readonly (Call & { readonly name: string })[];
+  private readonly calls: readonly HistoryCall[];
+  private readonly unknown: readonly (HistoryCall & { readonly name: string })[];
   private readonly limit: number;
   /** The earliest return among this operation and those called later. */
   private readonly earliestFrom: readonly number[];
   private readonly visited = new Set<string>();
   private readonly stack: SearchState[] = [{ frontier: 0, skipped: [], taken: [], value: null, mustBeSeen: false }];
 
-  constructor(calls: readonly Call[], limit: number) {
+  constructor(calls: readonly HistoryCall[], limit: number) {
     this.calls = calls.filter(({ result }) => result !== null);
     this.unknown = calls
       .filter(({ result }) => result === null)
@@ -95,10 +95,10 @@ class OrderSearch {
 
   /** True, false, or null when the limit was reached. */
   run(): boolean | null {
-    for (let place = this.stack.pop(); place !== undefined; place = this.stack.pop()) {
-      const firstReturn = this.firstReturn(place);
+    for (let state = this.stack.pop(); state !== undefined; state = this.stack.pop()) {
+      const firstReturn = this.firstReturn(state);
       if (firstReturn === Infinity) return true;
-      this.goOn(place, firstReturn);
+      this.expand(state, firstReturn);
       if (this.visited.size > this.limit) return null;
     }
     return false;
@@ -111,18 +111,18 @@ class OrderSearch {
   }
 
   /** What is to be tried last comes first, as the stack is worked off from its end: what nobody saw, and later calls. */
-  private goOn(place: SearchState, firstReturn: number): void {
-    const next = this.candidates(place, firstReturn);
+  private expand(state: SearchState, firstReturn: number): void {
+    const next = this.candidates(state, firstReturn);
     // What fits here and changes nothing can be taken at once: it never stands in the way of another order.
     const harmless = next.find((index) => {
       const { operation, result } = at(this.calls, index);
-      return result !== null && leavesValue(operation, result) && this.fits(index, place.value);
+      return result !== null && isReadOnly(operation, result) && this.matchesResult(index, state.value);
     });
-    if (harmless !== undefined) return this.take(place, harmless);
-    this.takeUnknown(place, next, firstReturn);
+    if (harmless !== undefined) return this.take(state, harmless);
+    this.takeUnknown(state, next, firstReturn);
     for (const index of next.reverse()) {
       const isBlind = at(this.calls, index).operation.kind === 'set';
-      if (!(place.mustBeSeen && isBlind) && this.fits(index, place.value)) this.take(place, index);
+      if (!(state.mustBeSeen && isBlind) && this.matchesResult(index, state.value)) this.take(state, index);
     }
   }
 
@@ -135,52 +135,54 @@ class OrderSearch {
     return found;
   }
 
-  private fits(index: number, value: Value | null): boolean {
+  private matchesResult(index: number, value: Value | null): boolean {
     const { operation, result } = at(this.calls, index);
-    return result !== null && isFitting(operation, result, effectOn(value, operation).result);
+    return result !== null && isAcceptableResult(operation, result, applyToKeyValue(value, operation).result);
   }
 
   private take({ frontier, skipped, taken, value }: SearchState, next: number): void {
-    const left = skipped.filter((index) => index !== next);
-    for (let index = frontier; index < next; index++) left.push(index);
-    const effect = effectOn(value, at(this.calls, next).operation);
+    const stillSkipped = skipped.filter((index) => index !== next);
+    for (let index = frontier; index < next; index++) stillSkipped.push(index);
+    const effect = applyToKeyValue(value, at(this.calls, next).operation);
     const after = { value: effect.value, mustBeSeen: false };
-    this.visit({ frontier: Math.max(frontier, next + 1), skipped: left, taken, ...after });
+    this.visit({ frontier: Math.max(frontier, next + 1), skipped: stillSkipped, taken, ...after });
   }
 
   /** Of several equal operations one will do: none of them has to return. */
-  private takeUnknown(place: SearchState, next: readonly number[], firstReturn: number): void {
+  private takeUnknown(state: SearchState, next: readonly number[], firstReturn: number): void {
     const names = new Set<string>();
     for (const [index, { operation, name, calledStep }] of this.unknown.entries()) {
       if (calledStep > firstReturn) break;
-      if (names.has(name) || place.taken.includes(index) || (place.mustBeSeen && operation.kind === 'set')) continue;
+      if (names.has(name) || state.taken.includes(index) || (state.mustBeSeen && operation.kind === 'set')) continue;
       names.add(name);
-      const { value } = effectOn(place.value, operation);
-      if (value === place.value || !this.mayBeSeen(value, next)) continue;
-      const taken = [...place.taken, index].sort((a, b) => a - b);
-      this.visit({ ...place, taken, value, mustBeSeen: true });
+      const { value } = applyToKeyValue(state.value, operation);
+      if (value === state.value || !this.mayBeSeen(value, next)) continue;
+      const taken = [...state.taken, index].sort((a, b) => a - b);
+      this.visit({ ...state, taken, value, mustBeSeen: true });
     }
   }
 
   /** Whether an operation that may come next can tell that the value is this one. */
   private mayBeSeen(value: Value | null, next: readonly number[]): boolean {
-    const isSeen = next.some((index) => at(this.calls, index).operation.kind !== 'set' && this.fits(index, value));
+    const isSeen = next.some(
+      (index) => at(this.calls, index).operation.kind !== 'set' && this.matchesResult(index, value),
+    );
     return isSeen || this.unknown.some(({ operation: { kind } }) => kind === 'add' || kind === 'cas');
   }
 
-  private visit(place: SearchState): void {
-    const { frontier, skipped, taken, value, mustBeSeen } = place;
+  private visit(state: SearchState): void {
+    const { frontier, skipped, taken, value, mustBeSeen } = state;
     const name = `${frontier} ${skipped.join(',')} ${taken.join(',')} ${mustBeSeen} ${typeof value} ${value ?? ''}`;
     if (this.visited.has(name)) return;
     this.visited.add(name);
-    this.stack.push(place);
+    this.stack.push(state);
   }
 }
 
 /** An operation on a key. The others change nothing, and read nothing. */
 export type KeyOperation = Exclude<Operation, { readonly kind: 'run' }>;
 
-export function isOnKey(operation: Operation): operation is KeyOperation {
+export function isKeyOperation(operation: Operation): operation is KeyOperation {
   return operation.kind !== 'run';
 }
 
@@ -191,7 +193,7 @@ export interface KeyEffect {
 }
 
 /** What an operation makes of the value of its key, and what it answers: the sequential specification. */
-export function effectOn(value: Value | null, operation: Operation): KeyEffect {
+export function applyToKeyValue(value: Value | null, operation: Operation): KeyEffect {
   switch (operation.kind) {
     case 'set':
       return { value: operation.value, result: { ok: true, value: operation.value } };
@@ -219,14 +221,17 @@ export function effectOn(value: Value | null, operation: Operation): KeyEffect {
  * Whether a client may be told `told` where the operation comes to `result`. A leader that answers before it has applied
  * the command has no value to tell: for a write this is an acknowledgement, and nothing else.
  */
-export function isFitting(operation: Operation, told: CommandResult, result: CommandResult): boolean {
-  if (!told.ok) return !result.ok && told.error === result.error;
+export function isAcceptableResult(operation: Operation, observed: CommandResult, result: CommandResult): boolean {
+  if (!observed.ok) return !result.ok && observed.error === result.error;
   if (!result.ok) return false;
   if (operation.kind === 'set') return true;
-  return told.value === result.value || (told.value === null && (operation.kind === 'add' || operation.kind === 'cas'));
+  return (
+    observed.value === result.value ||
+    (observed.value === null && (operation.kind === 'add' || operation.kind === 'cas'))
+  );
 }
 
 /** Whether an operation with this result leaves the value as it is, wherever it takes effect. */
-function leavesValue(operation: Operation, result: CommandResult): boolean {
+function isReadOnly(operation: Operation, result: CommandResult): boolean {
   return operation.kind === 'get' || !result.ok || (operation.kind === 'delete' && result.value === null);
 }

@@ -1,15 +1,15 @@
-import { fromDisk, type Server } from '../../raft/server.ts';
-import { blankDurable } from '../cluster/first-world.ts';
-import { memberOf } from '../cluster/member.ts';
+import { restoreFromDisk, type Server } from '../../raft/server.ts';
+import { createBlankDisk } from '../cluster/initial-world.ts';
+import { createServerMember } from '../cluster/member.ts';
 import type { ClusterHost, ClusterRun, ClusterSpec, World } from '../cluster/types.ts';
-import { CLIENT_BASE } from '../simulation/types.ts';
+import { CLIENT_ADDRESS_BASE } from '../simulation/types.ts';
 import { messagesInFlight } from '../simulation/world.ts';
-import { firstDifference, type ServerChange } from './change.ts';
-import { hasJumped, noteClocks } from './facts/clocks.ts';
-import { type FactCounts, Facts } from './facts/facts.ts';
-import { Journal } from './facts/journal.ts';
+import { firstChangedLogIndex, type ServerChange } from './change.ts';
+import { hasClockJumped, recordClockChange } from './facts/clocks.ts';
+import { type FactCounts, MonitorFacts } from './facts/facts.ts';
+import { RewindableList } from './facts/journal.ts';
 import type { Counterexample } from './invariant.ts';
-import { INVARIANTS_AS_CHECKED, type InvariantName, type Violation } from './invariants.ts';
+import { INVARIANTS_IN_CHECK_ORDER, type InvariantName, type Violation } from './invariants.ts';
 
 /** How much a monitor knew at one moment. */
 export interface MonitorMark {
@@ -18,12 +18,12 @@ export interface MonitorMark {
   readonly staleReads: number;
 }
 
-const NOTHING: readonly Violation[] = [];
+const NO_VIOLATIONS: readonly Violation[] = [];
 
 /** Invariants by what they look at. */
-type Checks = ReturnType<typeof checksOf>;
+type Checks = ReturnType<typeof groupChecks>;
 
-function checksOf(invariants: typeof INVARIANTS_AS_CHECKED) {
+function groupChecks(invariants: typeof INVARIANTS_IN_CHECK_ORDER) {
   const changes = invariants.flatMap(({ name, check, trustsFirstState = false }) =>
     check === undefined ? [] : [{ name, check, trustsFirstState }],
   );
@@ -39,14 +39,14 @@ function checksOf(invariants: typeof INVARIANTS_AS_CHECKED) {
  * Judges a run step by step. Reads only; its cost follows what a step changed, never the size of a log. What it needs
  * of the past are facts that are only ever added, so that a mark brings it back to where it was.
  */
-export class Monitor {
-  private readonly facts: Facts;
+export class InvariantMonitor {
+  private readonly facts: MonitorFacts;
   private readonly checks: Checks;
   /** Keys of what was reported, in order: each violation is reported once. */
   private readonly reported: string[];
   private readonly known: Set<string>;
   private found: Violation[] = [];
-  private readonly stale: Journal<Violation>;
+  private readonly stale: RewindableList<Violation>;
   /** What the first world breaks by itself; step 0. Not part of what `observe` returns. */
   readonly atStart: Violation[] = [];
   private step = 0;
@@ -54,7 +54,7 @@ export class Monitor {
   /** The invariant that is being checked. */
   private checking: InvariantName = 'electionSafety';
 
-  constructor(facts: Facts, checks: Checks, reported: readonly string[], stale: Journal<Violation>) {
+  constructor(facts: MonitorFacts, checks: Checks, reported: readonly string[], stale: RewindableList<Violation>) {
     this.facts = facts;
     this.checks = checks;
     this.stale = stale;
@@ -69,14 +69,14 @@ export class Monitor {
   observe(run: ClusterRun): readonly Violation[] {
     const { record } = run;
     const { before, after, sent } = record;
-    if (before === after && sent.length === 0) return NOTHING;
+    if (before === after && sent.length === 0) return NO_VIOLATIONS;
     this.step = record.step;
     this.atUs = record.atUs;
     if (before !== after && before !== null && after !== null) {
-      if (after.address > CLIENT_BASE) this.checkAnswers(before, after, run.hosts);
+      if (after.address > CLIENT_ADDRESS_BASE) this.checkAnswers(before, after, run.hosts);
       else this.checkHosts(before, after, run);
       if (before.clock !== after.clock)
-        noteClocks(run.hosts, this.atUs, hasJumped(before, after, this.atUs), this.facts);
+        recordClockChange(run.hosts, this.atUs, hasClockJumped(before, after, this.atUs), this.facts);
     }
     if (after !== null) {
       for (let nth = 0; nth < sent.length; nth++) {
@@ -85,7 +85,7 @@ export class Monitor {
         if (envelope.message.type !== 'AppendEntriesRequest') this.checkSent(envelope, after);
       }
     }
-    if (this.found.length === 0) return NOTHING;
+    if (this.found.length === 0) return NO_VIOLATIONS;
     const { found } = this;
     this.found = [];
     return found;
@@ -108,16 +108,16 @@ export class Monitor {
   }
 
   /** Another monitor, as this one was at the mark: for a branch. This one stays as it is. */
-  fork(mark: MonitorMark): Monitor {
+  fork(mark: MonitorMark): InvariantMonitor {
     const facts = this.facts.copy();
     facts.rewind(mark.facts);
     const stale = this.stale.copy();
     stale.rewind(mark.staleReads);
-    return new Monitor(facts, this.checks, this.reported.slice(0, mark.reported), stale);
+    return new InvariantMonitor(facts, this.checks, this.reported.slice(0, mark.reported), stale);
   }
 
   /** Remembers a server's first state as facts. `blank` is the same server with nothing on its disk. */
-  learnFirst(host: ClusterHost, blank: ClusterHost, hosts: readonly ClusterHost[]): void {
+  recordInitialState(host: ClusterHost, blank: ClusterHost, hosts: readonly ClusterHost[]): void {
     if (host.state.kind !== 'server' || blank.state.kind !== 'server') return;
     const was = blank.state.raft;
     const is = host.state.raft;
@@ -136,7 +136,7 @@ export class Monitor {
   }
 
   /** A vote that is on the road when the run begins was given. */
-  learnVote(voter: number, term: number, candidate: number): void {
+  recordInitialVote(voter: number, term: number, candidate: number): void {
     this.facts.votes.add(voter, term, candidate);
   }
 
@@ -144,9 +144,9 @@ export class Monitor {
     if (before.state.kind !== 'server' || after.state.kind !== 'server') return;
     const was = before.state.raft;
     const is = after.state.raft;
-    if (before.disk === after.disk && before.up === after.up && isAlike(was, is)) return;
+    if (before.disk === after.disk && before.up === after.up && isEqualForInvariants(was, is)) return;
     const ran = before.up && after.up && before.life === after.life;
-    const firstNew = firstDifference(was.log, is.log);
+    const firstNew = firstChangedLogIndex(was.log, is.log);
     const change: ServerChange = { before, after, was, is, ran, firstNew, hosts, step: record };
     this.check(change, this.checks.changes);
   }
@@ -154,8 +154,8 @@ export class Monitor {
   private checkAnswers(before: ClusterHost, after: ClusterHost, hosts: readonly ClusterHost[]): void {
     if (before.state.kind !== 'client' || after.state.kind !== 'client') return;
     const { facts, report } = this;
-    for (let place = before.state.finished.length; place < after.state.finished.length; place++) {
-      const finished = after.state.finished.get(place);
+    for (let index = before.state.finished.length; index < after.state.finished.length; index++) {
+      const finished = after.state.finished.get(index);
       if (finished === undefined) continue;
       const answer = { client: after.address, finished, hosts };
       for (const { name, checkAnswer } of this.checks.answers) {
@@ -198,28 +198,33 @@ export class Monitor {
  * A monitor for a run that begins with `world`, which is taken for granted: its leaders have no election to be checked,
  * its votes count as given, its committed entries as promised. What it breaks by itself is in `atStart`.
  */
-export function openMonitor(spec: ClusterSpec, world: World, invariants = INVARIANTS_AS_CHECKED): Monitor {
-  const facts = Facts.of(spec, world.hosts);
-  noteClocks(world.hosts, world.nowUs, false, facts);
-  const monitor = new Monitor(facts, checksOf(invariants), [], new Journal());
-  for (const host of world.hosts) monitor.learnFirst(host, blankHost(spec, host), world.hosts);
+export function createInvariantMonitor(
+  spec: ClusterSpec,
+  world: World,
+  invariants = INVARIANTS_IN_CHECK_ORDER,
+): InvariantMonitor {
+  const facts = MonitorFacts.create(spec, world.hosts);
+  recordClockChange(world.hosts, world.nowUs, false, facts);
+  const monitor = new InvariantMonitor(facts, groupChecks(invariants), [], new RewindableList());
+  for (const host of world.hosts) monitor.recordInitialState(host, blankHost(spec, host), world.hosts);
   for (const { from, to, message } of messagesInFlight(world)) {
-    if (message.type === 'RequestVoteResponse' && message.voteGranted) monitor.learnVote(from, message.term, to);
+    if (message.type === 'RequestVoteResponse' && message.voteGranted)
+      monitor.recordInitialVote(from, message.term, to);
   }
   return monitor;
 }
 
 function blankHost(spec: ClusterSpec, host: ClusterHost): ClusterHost {
   if (host.state.kind !== 'server') return host;
-  const disk = blankDurable(spec, host.address);
-  return { ...host, disk, state: memberOf(fromDisk(host.address, disk)) };
+  const disk = createBlankDisk(spec, host.address);
+  return { ...host, disk, state: createServerMember(restoreFromDisk(host.address, disk)) };
 }
 
 /**
  * Whether two states of a server are the same in all that an invariant looks at: whom it heard when, what is under way
  * and what waits to be read is not. That is all that most steps change where leaders count answers.
  */
-function isAlike(a: Server, b: Server): boolean {
+function isEqualForInvariants(a: Server, b: Server): boolean {
   if (a === b) return true;
   if (a.role !== b.role || a.log !== b.log || a.currentTerm !== b.currentTerm || a.votedFor !== b.votedFor)
     return false;

@@ -1,41 +1,62 @@
-import { withAt } from '../../base/arrays.ts';
+import { replacedAt } from '../../base/arrays.ts';
 import { assertNever, at } from '../../base/assert.ts';
-import { isChoice, isSameMessage, takeChoice, timeOfChoice } from './choice.ts';
-import { clockWithRate, rateOf, readingAt } from './clock.ts';
-import { setDisk } from './disk.ts';
-import { causeOfSending } from './events.ts';
-import { isAboutNobody, join } from './join.ts';
-import { continued, halted, takeUnsent } from './network.ts';
-import { type Stage, StepKind } from './stage.ts';
-import { type Address, CLIENT_BASE, type Envelope, type Link, type MessageRef, type SimAction } from './types.ts';
+import { getChoiceTime, isSameMessage, isStepChoice, runChosenStep } from './choice.ts';
+import { clockWithRate, getClockRate, readClockAt } from './clock.ts';
+import { setDiskSpeed } from './disk.ts';
+import { refToSendEvent } from './events.ts';
+import { addServerToNetwork, targetsUnknownServer } from './join.ts';
+import { holdEnvelope, releaseEnvelope, removeUnsentMessages } from './network.ts';
+import { type SimulationCore, StepKind } from './simulation-core.ts';
+import {
+  type Address,
+  CLIENT_ADDRESS_BASE,
+  type Envelope,
+  type MessageRef,
+  type NetworkLink,
+  type SimAction,
+} from './types.ts';
 
 /** When an action happens. A step that the user has chosen may have to wait for its own time. */
-export function timeOfAction<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, action: SimAction<O>, nowUs: number): number {
-  return isChoice(action) ? (timeOfChoice(sim, action, nowUs) ?? nowUs) : nowUs;
+export function getActionTime<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  action: SimAction<Order>,
+  nowUs: number,
+): number {
+  return isStepChoice(action) ? (getChoiceTime(sim, action, nowUs) ?? nowUs) : nowUs;
 }
 
 /** Takes an action as a step of its own. If it is not possible now, that is an event and never an error. */
-export function carryOut<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, action: SimAction<O>, atUs: number): void {
-  const isTaken = isChoice(action) && takeChoice(sim, action, atUs);
-  if (!isTaken) sim.begin(StepKind.action, atUs, sim.step + 1);
+export function runActionStep<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  action: SimAction<Order>,
+  atUs: number,
+): void {
+  const isTaken = isStepChoice(action) && runChosenStep(sim, action, atUs);
+  if (!isTaken) sim.beginStep(StepKind.action, atUs, sim.step + 1);
   sim.record.action = action;
   if (isTaken) return;
-  const aimed = sim.protocol.aim === undefined ? action : sim.protocol.aim(action, sim.hosts);
-  if (aimed === null) ignore(sim, null, action.do, 'no server leads');
-  else takeAction(sim, aimed);
+  const resolved = sim.protocol.resolveLeader === undefined ? action : sim.protocol.resolveLeader(action, sim.hosts);
+  if (resolved === null) ignore(sim, null, action.do, 'no server leads');
+  else takeAction(sim, resolved);
 }
 
 /**
  * Takes an action now, as a step of its own: what the run's plan would do with the same action placed right after the
  * current step. For runs whose actions are chosen while they run.
  */
-export function act<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, action: SimAction<O>): void {
-  carryOut(sim, action, timeOfAction(sim, action, sim.nowUs));
+export function runActionNow<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  action: SimAction<Order>,
+): void {
+  runActionStep(sim, action, getActionTime(sim, action, sim.nowUs));
 }
 
 /** Takes an action as part of the present step. */
-function takeAction<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, action: SimAction<O>): void {
-  if (isAboutNobody(sim.serverCount, action)) return ignore(sim, null, action.do, 'there is no such server yet');
+function takeAction<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  action: SimAction<Order>,
+): void {
+  if (targetsUnknownServer(sim.serverCount, action)) return ignore(sim, null, action.do, 'there is no such server yet');
   switch (action.do) {
     case 'crash':
     case 'restart':
@@ -44,7 +65,7 @@ function takeAction<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, action: SimAction<
     case 'wipe':
       return takeServerAction(sim, action.do, action.server);
     case 'join':
-      if (action.server === sim.serverCount + 1) return join(sim, action.server);
+      if (action.server === sim.serverCount + 1) return addServerToNetwork(sim, action.server);
       return ignore(sim, null, 'join', 'it is not the next server');
     case 'cut':
     case 'heal':
@@ -56,8 +77,8 @@ function takeAction<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, action: SimAction<
       sim.links = sim.links.map((link) => (link.cut ? { ...link, cut: false } : link));
       return;
     case 'setLink': {
-      const link: Link = { ...linkOf(sim, action.from, action.to), ...action.change };
-      sim.links = withAt(sim.links, sim.linkIndex(action.from, action.to), link);
+      const link: NetworkLink = { ...getLink(sim, action.from, action.to), ...action.change };
+      sim.links = replacedAt(sim.links, sim.linkIndex(action.from, action.to), link);
       sim.emit(null, { type: 'LinkChanged', from: action.from, to: action.to, link }, []);
       return;
     }
@@ -77,7 +98,7 @@ function takeAction<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, action: SimAction<
       return setClock(sim, action);
     case 'setDisk':
       sim.record.address = action.server;
-      return setDisk(sim, action.server, action.speed);
+      return setDiskSpeed(sim, action.server, action.speed);
     case 'setSwitches':
       return setSwitches(sim, action);
     case 'takeMessage':
@@ -87,14 +108,14 @@ function takeAction<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, action: SimAction<
     case 'takeWrite':
       return ignore(sim, action.server, action.do, 'this write is not the next one of its disk');
     case 'tell':
-      return give(sim, action.address, action.order);
+      return giveOrder(sim, action.address, action.order);
     default:
       return assertNever(action);
   }
 }
 
-function ignore<S, D, M, N, O>(
-  sim: Stage<S, D, M, N, O>,
+function ignore<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
   server: Address | null,
   action: string,
   reason: string,
@@ -102,8 +123,8 @@ function ignore<S, D, M, N, O>(
   sim.emit(server, { type: 'ActionIgnored', action, reason }, []);
 }
 
-function takeServerAction<S, D, M, N, O>(
-  sim: Stage<S, D, M, N, O>,
+function takeServerAction<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
   what: 'crash' | 'restart' | 'pause' | 'resume' | 'wipe',
   server: Address,
 ): void {
@@ -128,23 +149,30 @@ function takeServerAction<S, D, M, N, O>(
 }
 
 /** A crashed host does not hear it. */
-function give<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, address: Address, order: O): void {
+function giveOrder<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  address: Address,
+  order: Order,
+): void {
   const host = sim.host(address);
   sim.record.address = address;
   if (!host.up || host.paused) return ignore(sim, address, 'tell', host.up ? 'it is paused' : 'it is down');
   sim.emit(address, { type: 'OrderGiven', order }, []);
-  sim.tell(address, { type: 'Told', order, localUs: readingAt(host.clock, sim.nowUs), step: sim.step });
+  sim.stepHost(address, { type: 'Told', order, localUs: readClockAt(host.clock, sim.nowUs), step: sim.step });
 }
 
 /** The host loses its memory, its unfinished writes and what it has not yet sent. Messages on their way survive. */
-function crash<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, server: Address): void {
+function crash<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  server: Address,
+): void {
   const host = sim.host(server);
   sim.emit(server, { type: 'Crashed', lostWrites: host.writes.length }, []);
   // Messages that waited while it was frozen are lost with its memory.
-  for (const item of [...host.inbox, ...takeUnsent(sim, server)]) {
+  for (const item of [...host.inbox, ...removeUnsentMessages(sim, server)]) {
     if (item.kind === 'write') continue;
     const reason = item.from === server ? 'unsent' : 'down';
-    sim.emit(server, { type: 'MessageLost', envelope: item, reason }, [causeOfSending(item)]);
+    sim.emit(server, { type: 'MessageLost', envelope: item, reason }, [refToSendEvent(item)]);
   }
   sim.queue.removeWhere((item) => item.kind === 'write' && item.owner === server);
   for (let timer = 0; timer < sim.timers.perHost; timer++) sim.timers.stop(sim.timerIndex(server, timer));
@@ -153,28 +181,40 @@ function crash<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, server: Address): void 
 }
 
 /** The disk is empty again. Raft does not allow for that. */
-function wipe<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, server: Address): void {
+function wipe<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  server: Address,
+): void {
   const disk = sim.protocol.blankDisk(server);
   sim.replace({ ...sim.host(server), disk, state: sim.protocol.restart(server, disk) });
 }
 
-function restart<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, server: Address): void {
+function restart<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  server: Address,
+): void {
   const host = sim.host(server);
   sim.emit(server, { type: 'Restarted' }, []);
   sim.replace({ ...host, state: sim.protocol.restart(server, host.disk, host.state), up: true, life: host.life + 1 });
-  sim.tell(server, { type: 'Started', localUs: readingAt(host.clock, sim.nowUs), step: sim.step });
+  sim.stepHost(server, { type: 'Started', localUs: readClockAt(host.clock, sim.nowUs), step: sim.step });
 }
 
 /** The process is frozen. Its timers run on, and are overdue when it continues. */
-function pause<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, server: Address): void {
+function pause<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  server: Address,
+): void {
   const host = sim.host(server);
   sim.emit(server, { type: 'Paused' }, []);
   sim.timers.pause(sim.timerIndex(server, 0), host);
-  const inbox = takeUnsent(sim, server).map((envelope) => halted(envelope, sim.nowUs));
+  const inbox = removeUnsentMessages(sim, server).map((envelope) => holdEnvelope(envelope, sim.nowUs));
   sim.replace({ ...host, paused: true, inbox });
 }
 
-function resume<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, server: Address): void {
+function resume<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  server: Address,
+): void {
   const host = sim.host(server);
   sim.emit(server, { type: 'Resumed' }, []);
   sim.timers.resume(sim.timerIndex(server, 0), host);
@@ -182,7 +222,9 @@ function resume<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, server: Address): void
   let { writes } = host;
   for (const item of host.inbox) {
     const due =
-      item.kind === 'envelope' && item.from === server ? unsent(item, sim.nowUs) : { ...item, dueAtUs: sim.nowUs };
+      item.kind === 'envelope' && item.from === server
+        ? resumeUnsent(item, sim.nowUs)
+        : { ...item, dueAtUs: sim.nowUs };
     sim.queue.push(due);
     if (due.kind === 'write') writes = writes.map((other) => (other === item ? due : other));
   }
@@ -190,49 +232,67 @@ function resume<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, server: Address): void
 }
 
 /** A message for which its sender has worked only in part. */
-function unsent<M>(envelope: Envelope<M>, nowUs: number): Envelope<M> {
-  const later = continued(envelope, nowUs);
+function resumeUnsent<Message>(envelope: Envelope<Message>, nowUs: number): Envelope<Message> {
+  const later = releaseEnvelope(envelope, nowUs);
   return { ...later, sentAtUs: later.arriveAtUs - later.roadUs };
 }
 
-function linkOf<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, from: Address, to: Address): Link {
+function getLink<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  from: Address,
+  to: Address,
+): NetworkLink {
   return at(sim.links, sim.linkIndex(from, to));
 }
 
 /** Messages on their way are lost when the connection is cut. */
-function setCut<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, from: Address, to: Address, cut: boolean): void {
-  const link = linkOf(sim, from, to);
+function setCut<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  from: Address,
+  to: Address,
+  cut: boolean,
+): void {
+  const link = getLink(sim, from, to);
   if (link.cut === cut) return ignore(sim, null, cut ? 'cut' : 'heal', cut ? 'it is cut already' : 'it is not cut');
   sim.emit(null, { type: cut ? 'LinkCut' : 'LinkHealed', from, to }, []);
-  sim.links = withAt(sim.links, sim.linkIndex(from, to), { ...link, cut });
-  if (cut) loseOnRoad(sim, (envelope) => envelope.from === from && envelope.to === to);
+  sim.links = replacedAt(sim.links, sim.linkIndex(from, to), { ...link, cut });
+  if (cut) loseInFlight(sim, (envelope) => envelope.from === from && envelope.to === to);
 }
 
-function loseOnRoad<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, matches: (envelope: Envelope<M>) => boolean): void {
+function loseInFlight<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  matches: (envelope: Envelope<Message>) => boolean,
+): void {
   const dead = sim.queue.removeWhere((item) => item.kind === 'envelope' && matches(item));
   for (const item of dead) if (item.kind === 'envelope') sim.lose(item, 'cut');
 }
 
-function partition<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, groups: readonly (readonly Address[])[]): void {
+function partition<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  groups: readonly (readonly Address[])[],
+): void {
   sim.emit(null, { type: 'Partitioned', groups }, []);
   const groupOf = (address: Address): number => groups.findIndex((group) => group.includes(address));
   const links = sim.links.slice();
-  const apart = (from: Address, to: Address): boolean =>
-    from <= CLIENT_BASE && to <= CLIENT_BASE && groupOf(from) !== groupOf(to);
+  const isSeparated = (from: Address, to: Address): boolean =>
+    from <= CLIENT_ADDRESS_BASE && to <= CLIENT_ADDRESS_BASE && groupOf(from) !== groupOf(to);
   for (const from of sim.hosts) {
     for (const to of sim.hosts) {
       const index = sim.linkIndex(from.address, to.address);
       const link = at(links, index);
-      const cut = apart(from.address, to.address);
+      const cut = isSeparated(from.address, to.address);
       if (link.cut !== cut) links[index] = { ...link, cut };
     }
   }
   sim.links = links;
-  loseOnRoad(sim, (envelope) => apart(envelope.from, envelope.to));
+  loseInFlight(sim, (envelope) => isSeparated(envelope.from, envelope.to));
 }
 
 /** Removes a message that is on its way. Null if it is not, or not any more. */
-function takeOff<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, ref: MessageRef): Envelope<M> | null {
+function removeInFlight<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  ref: MessageRef,
+): Envelope<Message> | null {
   const held = sim.held.find((envelope) => isSameMessage(envelope, ref));
   if (held !== undefined) {
     sim.held = sim.held.filter((envelope) => envelope !== held);
@@ -242,11 +302,11 @@ function takeOff<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, ref: MessageRef): Env
   return item?.kind === 'envelope' ? item : null;
 }
 
-function takeMessageAction<S, D, M, N, O>(
-  sim: Stage<S, D, M, N, O>,
-  action: Exclude<Extract<SimAction<O>, { readonly message: MessageRef }>, { readonly do: 'takeMessage' }>,
+function takeMessageAction<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  action: Exclude<Extract<SimAction<Order>, { readonly message: MessageRef }>, { readonly do: 'takeMessage' }>,
 ): void {
-  const envelope = takeOff(sim, action.message);
+  const envelope = removeInFlight(sim, action.message);
   if (envelope === null) return ignore(sim, null, action.do, 'the message is not on its way');
   switch (action.do) {
     case 'drop':
@@ -263,7 +323,7 @@ function takeMessageAction<S, D, M, N, O>(
       return release(sim, envelope);
     case 'delay':
       sim.emit(null, { type: 'MessageDelayed', envelope, byUs: action.byUs }, []);
-      return putBack(sim, delayed(envelope, action.byUs, sim.nowUs));
+      return requeue(sim, delayed(envelope, action.byUs, sim.nowUs));
     case 'duplicate':
       return duplicate(sim, envelope);
     default:
@@ -271,51 +331,64 @@ function takeMessageAction<S, D, M, N, O>(
   }
 }
 
-function putBack<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, envelope: Envelope<M>): void {
+function requeue<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  envelope: Envelope<Message>,
+): void {
   if (envelope.held) sim.held.push(envelope);
   else sim.queue.push(envelope);
 }
 
 /** The message arrives `byUs` later. It slows down from where it is now. */
-function delayed<M>(envelope: Envelope<M>, byUs: number, nowUs: number): Envelope<M> {
-  const left = envelope.arriveAtUs - (envelope.held ? 0 : nowUs);
-  const roadUs = left > 0 ? Math.round((envelope.roadUs * (left + byUs)) / left) : envelope.roadUs + byUs;
+function delayed<Message>(envelope: Envelope<Message>, byUs: number, nowUs: number): Envelope<Message> {
+  const remainingUs = envelope.arriveAtUs - (envelope.held ? 0 : nowUs);
+  const roadUs =
+    remainingUs > 0 ? Math.round((envelope.roadUs * (remainingUs + byUs)) / remainingUs) : envelope.roadUs + byUs;
   return { ...envelope, roadUs, dueAtUs: envelope.dueAtUs + byUs, arriveAtUs: envelope.arriveAtUs + byUs };
 }
 
-function hold<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, envelope: Envelope<M>): void {
+function hold<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  envelope: Envelope<Message>,
+): void {
   if (envelope.held) {
-    putBack(sim, envelope);
+    requeue(sim, envelope);
     return ignore(sim, null, 'hold', 'it is held already');
   }
   sim.emit(null, { type: 'MessageHeld', envelope }, []);
-  sim.held.push(halted(envelope, sim.nowUs));
+  sim.held.push(holdEnvelope(envelope, sim.nowUs));
 }
 
-function release<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, envelope: Envelope<M>): void {
+function release<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  envelope: Envelope<Message>,
+): void {
   if (!envelope.held) {
-    putBack(sim, envelope);
+    requeue(sim, envelope);
     return ignore(sim, null, 'release', 'it is not held');
   }
   sim.emit(null, { type: 'MessageReleased', envelope }, []);
-  sim.queue.push(continued(envelope, sim.nowUs));
+  sim.queue.push(releaseEnvelope(envelope, sim.nowUs));
 }
 
-function duplicate<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, envelope: Envelope<M>): void {
-  putBack(sim, envelope);
+function duplicate<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  envelope: Envelope<Message>,
+): void {
+  requeue(sim, envelope);
   let copy = envelope.copy + 1;
   const { from, to, ordinal } = envelope;
-  const there = (ref: MessageRef): boolean =>
+  const exists = (ref: MessageRef): boolean =>
     sim.held.some((other) => isSameMessage(other, ref)) ||
     sim.queue.items().some((other) => other.kind === 'envelope' && isSameMessage(other, ref));
-  while (there({ from, to, ordinal, copy })) copy++;
-  const twin: Envelope<M> = { ...envelope, copy };
+  while (exists({ from, to, ordinal, copy })) copy++;
+  const twin: Envelope<Message> = { ...envelope, copy };
   sim.emit(null, { type: 'MessageDuplicated', envelope: twin }, []);
-  putBack(sim, twin);
+  requeue(sim, twin);
 }
 
-function takeTimerAction<S, D, M, N, O>(
-  sim: Stage<S, D, M, N, O>,
+function takeTimerAction<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
   what: 'fireTimer' | 'freezeTimer' | 'unfreezeTimer',
   server: Address,
   timer: number,
@@ -330,17 +403,17 @@ function takeTimerAction<S, D, M, N, O>(
   sim.emit(server, { type: freeze ? 'TimerFrozen' : 'TimerUnfrozen', timer }, []);
   if (freeze) sim.timers.freeze(index, sim.nowUs, host.clock);
   else sim.timers.unfreeze(index, sim.nowUs, host.clock);
-  sim.replace({ ...host, frozen: withAt(host.frozen, timer, freeze) });
+  sim.replace({ ...host, frozen: replacedAt(host.frozen, timer, freeze) });
 }
 
 /** The clock continues from what it says now, also if the host has crashed. Running timers follow the new rate. */
-function setClock<S, D, M, N, O>(
-  sim: Stage<S, D, M, N, O>,
-  { server, ratePpm, jumpUs = 0 }: Extract<SimAction<O>, { readonly do: 'setClock' }>,
+function setClock<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  { server, ratePpm, jumpUs = 0 }: Extract<SimAction<Order>, { readonly do: 'setClock' }>,
 ): void {
   const host = sim.host(server);
   sim.record.address = server;
-  const rateNow = rateOf(host.clock);
+  const rateNow = getClockRate(host.clock);
   const rate = ratePpm ?? rateNow;
   if (rateNow === rate && jumpUs === 0) return ignore(sim, server, 'setClock', 'it runs at this rate already');
   if (rateNow !== rate) sim.emit(server, { type: 'ClockSet', ratePpm: rate }, []);
@@ -351,9 +424,9 @@ function setClock<S, D, M, N, O>(
   sim.replace({ ...host, clock: clockWithRate(host.clock, sim.nowUs, rate, jumpUs) });
 }
 
-function setSwitches<S, D, M, N, O>(
-  sim: Stage<S, D, M, N, O>,
-  { server, switches }: Extract<SimAction<O>, { readonly do: 'setSwitches' }>,
+function setSwitches<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  { server, switches }: Extract<SimAction<Order>, { readonly do: 'setSwitches' }>,
 ): void {
   const host = sim.host(server);
   sim.record.address = server;

@@ -1,10 +1,10 @@
 import { at } from '../../base/assert.ts';
-import { readingAt, whenItReads } from './clock.ts';
-import { isAboutNobody } from './join.ts';
+import { localToVirtualTime, readClockAt } from './clock.ts';
+import { targetsUnknownServer } from './join.ts';
 import type { QueueItem } from './queue.ts';
-import type { Stage } from './stage.ts';
-import type { Address, Choice, MessageRef, SimAction } from './types.ts';
-import { refOf, type SimWorld } from './world.ts';
+import type { SimulationCore } from './simulation-core.ts';
+import type { Address, MessageRef, SimAction, StepChoice } from './types.ts';
+import { type SimWorld, toMessageRef } from './world.ts';
 
 /**
  * The user chooses the next step. The chosen one comes at its own time or, if that is over, now. Everything that was due
@@ -12,48 +12,54 @@ import { refOf, type SimWorld } from './world.ts';
  * and every safety rule applies to it.
  */
 
-export function isChoice<O>(action: SimAction<O>): action is Choice {
+export function isStepChoice<Order>(action: SimAction<Order>): action is StepChoice {
   return action.do === 'takeMessage' || action.do === 'takeTimer' || action.do === 'takeWrite';
 }
 
 /** When what is chosen at `nowUs` comes; null when there is no such thing (any more). */
-export function timeOfChoice<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, choice: Choice, nowUs: number): number | null {
-  if (isAboutNobody(sim.serverCount, choice)) return null;
-  const dueUs = choice.do === 'takeTimer' ? dueOfTimer(sim, choice, nowUs) : dueOfItem(findItem(sim, choice), nowUs);
+export function getChoiceTime<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  choice: StepChoice,
+  nowUs: number,
+): number | null {
+  if (targetsUnknownServer(sim.serverCount, choice)) return null;
+  const dueUs =
+    choice.do === 'takeTimer' ? timerDueTime(sim, choice, nowUs) : itemDueTime(findItem(sim, choice), nowUs);
   return dueUs === null ? null : Math.max(nowUs, dueUs);
 }
 
-function dueOfItem<D, M>(item: QueueItem<D, M> | null, nowUs: number): number | null {
+function itemDueTime<Disk, Message>(item: QueueItem<Disk, Message> | null, nowUs: number): number | null {
   if (item === null) return null;
   return item.kind === 'envelope' && item.held ? nowUs + item.dueAtUs : item.dueAtUs;
 }
 
-function dueOfTimer<S, D, M, N, O>(
-  sim: Stage<S, D, M, N, O>,
-  { server, timer }: Extract<Choice, { readonly do: 'takeTimer' }>,
+function timerDueTime<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  { server, timer }: Extract<StepChoice, { readonly do: 'takeTimer' }>,
   nowUs: number,
 ): number | null {
   const index = sim.timerIndex(server, timer);
   const dueUs = sim.timers.dueUs[index] ?? Infinity;
   if (dueUs !== Infinity) return dueUs;
   const { clock, frozen, paused } = sim.host(server);
-  const leftUs = sim.timers.parkedUs[index] ?? -1;
+  const remainingUs = sim.timers.parkedUs[index] ?? -1;
   // The timers of a paused host are parked, too, but only time can take them out.
-  if (leftUs < 0 || paused || frozen[timer] !== true) return null;
-  return whenItReads(clock, readingAt(clock, nowUs) + leftUs);
+  if (remainingUs < 0 || paused || frozen[timer] !== true) return null;
+  return localToVirtualTime(clock, readClockAt(clock, nowUs) + remainingUs);
 }
 
-function findItem<S, D, M, N, O>(
-  sim: Stage<S, D, M, N, O>,
-  choice: Exclude<Choice, { readonly do: 'takeTimer' }>,
-): QueueItem<D, M> | null {
+function findItem<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  choice: Exclude<StepChoice, { readonly do: 'takeTimer' }>,
+): QueueItem<Disk, Message> | null {
   if (choice.do === 'takeWrite') {
     // A disk writes one after the other.
     const [write] = sim.host(choice.server).writes.filter((other) => !sim.host(choice.server).inbox.includes(other));
     return write?.ordinal === choice.write ? write : null;
   }
-  const isMeant = (item: QueueItem<D, M>): boolean => item.kind === 'envelope' && isSameMessage(item, choice.message);
-  return sim.held.find(isMeant) ?? sim.queue.items().find(isMeant) ?? null;
+  const matches = (item: QueueItem<Disk, Message>): boolean =>
+    item.kind === 'envelope' && isSameMessage(item, choice.message);
+  return sim.held.find(matches) ?? sim.queue.items().find(matches) ?? null;
 }
 
 export function isSameMessage(a: MessageRef, b: MessageRef): boolean {
@@ -61,19 +67,27 @@ export function isSameMessage(a: MessageRef, b: MessageRef): boolean {
 }
 
 /** Takes the step that was chosen, at its time. False when there is no such thing, and nothing was done. */
-export function takeChoice<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, choice: Choice, atUs: number): boolean {
-  if (timeOfChoice(sim, choice, sim.nowUs) === null) return false;
+export function runChosenStep<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  choice: StepChoice,
+  atUs: number,
+): boolean {
+  if (getChoiceTime(sim, choice, sim.nowUs) === null) return false;
   if (choice.do === 'takeTimer') {
     sim.fireTimer(sim.timerIndex(choice.server, choice.timer), atUs, false);
     return true;
   }
   const item = findItem(sim, choice);
   if (item === null) return false;
-  sim.takeItem(takenOff(sim, item, atUs), atUs);
+  sim.takeItem(dequeue(sim, item, atUs), atUs);
   return true;
 }
 
-function takenOff<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, item: QueueItem<D, M>, atUs: number): QueueItem<D, M> {
+function dequeue<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  item: QueueItem<Disk, Message>,
+  atUs: number,
+): QueueItem<Disk, Message> {
   if (item.kind === 'envelope' && item.held) {
     sim.held = sim.held.filter((other) => other !== item);
     return { ...item, held: false, dueAtUs: atUs, arriveAtUs: atUs + item.arriveAtUs - item.dueAtUs };
@@ -86,30 +100,33 @@ function takenOff<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, item: QueueItem<D, M
  * All that can be the next step, in the order of its structure: by host, and for each host the first of its writes, then
  * the messages to it by sender, ordinal and copy, then its timers. Held messages and frozen timers are among them.
  */
-export function choicesIn<S, D, M>(world: SimWorld<S, D, M>): Choice[] {
+export function listStepChoices<State, Disk, Message>(world: SimWorld<State, Disk, Message>): StepChoice[] {
   const messages = messagesByReceiver(world);
   const perHost = world.timerDueUs.length / Math.max(1, world.hosts.length);
-  return world.hosts.flatMap((host, place): Choice[] => {
+  return world.hosts.flatMap((host, hostIndex): StepChoice[] => {
     const server = host.address;
     const [write] = host.writes.filter((other) => !host.inbox.includes(other));
-    const choices: Choice[] = write === undefined ? [] : [{ do: 'takeWrite', server, write: write.ordinal }];
+    const choices: StepChoice[] = write === undefined ? [] : [{ do: 'takeWrite', server, write: write.ordinal }];
     for (const message of messages.get(server) ?? []) choices.push({ do: 'takeMessage', message });
     for (let timer = 0; timer < perHost; timer++) {
-      const isArmed = at(world.timerDueUs, place * perHost + timer) !== Infinity;
-      const isFrozen = host.frozen[timer] === true && at(world.timerParkedUs, place * perHost + timer) >= 0;
+      const isArmed = at(world.timerDueUs, hostIndex * perHost + timer) !== Infinity;
+      const isFrozen = host.frozen[timer] === true && at(world.timerParkedUs, hostIndex * perHost + timer) >= 0;
       if (isArmed || (isFrozen && !host.paused)) choices.push({ do: 'takeTimer', server, timer });
     }
     return choices;
   });
 }
 
-function messagesByReceiver<S, D, M>({ held, queue }: SimWorld<S, D, M>): ReadonlyMap<Address, MessageRef[]> {
+function messagesByReceiver<State, Disk, Message>({
+  held,
+  queue,
+}: SimWorld<State, Disk, Message>): ReadonlyMap<Address, MessageRef[]> {
   const found = new Map<Address, MessageRef[]>();
   for (const item of [...held, ...queue]) {
     if (item.kind !== 'envelope') continue;
     const others = found.get(item.to);
-    if (others === undefined) found.set(item.to, [refOf(item)]);
-    else others.push(refOf(item));
+    if (others === undefined) found.set(item.to, [toMessageRef(item)]);
+    else others.push(toMessageRef(item));
   }
   for (const refs of found.values()) {
     refs.sort((a, b) => a.from - b.from || a.ordinal - b.ordinal || a.copy - b.copy);
@@ -117,7 +134,7 @@ function messagesByReceiver<S, D, M>({ held, queue }: SimWorld<S, D, M>): Readon
   return found;
 }
 
-export function isSameChoice(a: Choice, b: Choice): boolean {
+export function isSameChoice(a: StepChoice, b: StepChoice): boolean {
   if (a.do === 'takeMessage') return b.do === 'takeMessage' && isSameMessage(a.message, b.message);
   if (a.do === 'takeTimer') return b.do === 'takeTimer' && a.server === b.server && a.timer === b.timer;
   return b.do === 'takeWrite' && a.server === b.server && a.write === b.write;

@@ -1,7 +1,16 @@
-import { address, data, type FactsOf, flag, number, text, timer, type ValueOf } from '../../base/variants.ts';
-import type { Address, DiskSpeed, Envelope, EventRef, HostSwitches, Link, SimTraceEvent } from './types.ts';
+import {
+  addressField,
+  booleanField,
+  dataField,
+  type FactsFromSchema,
+  type FieldValue,
+  numberField,
+  textField,
+  timerField,
+} from '../../base/variants.ts';
+import type { Address, DiskSpeed, Envelope, EventRef, HostSwitches, NetworkLink, SimTraceEvent } from './types.ts';
 
-const envelope = data<Envelope<unknown>>();
+const envelope = dataField<Envelope<unknown>>();
 
 /** What can happen in the simulator. Times are virtual microseconds. */
 export const SIM_FACTS = {
@@ -11,71 +20,71 @@ export const SIM_FACTS = {
   Joined: {},
   MessageSent: { envelope },
   /** `byHand`: an action delivered it early. */
-  MessageReceived: { envelope, byHand: flag },
+  MessageReceived: { envelope, byHand: booleanField },
   /** `reason`: `loss` by chance, `cut` connection, receiver `down`, sender crashed with it `unsent`, or `dropped` by an action. */
-  MessageLost: { envelope, reason: text('loss', 'cut', 'down', 'unsent', 'dropped') },
+  MessageLost: { envelope, reason: textField('loss', 'cut', 'down', 'unsent', 'dropped') },
   /** It arrived at a frozen server and waits there. */
   MessageWaits: { envelope },
   MessageHeld: { envelope },
   MessageReleased: { envelope },
-  MessageDelayed: { envelope, byUs: number },
+  MessageDelayed: { envelope, byUs: numberField },
   MessageDuplicated: { envelope },
   /** `delayUs` is counted by the server's own clock. */
-  TimerSet: { timer, dueAtUs: number, delayUs: number },
+  TimerSet: { timer: timerField, dueAtUs: numberField, delayUs: numberField },
   /** `byHand`: an action let it run out early. */
-  TimerFired: { timer, byHand: flag },
-  TimerFrozen: { timer },
-  TimerUnfrozen: { timer },
+  TimerFired: { timer: timerField, byHand: booleanField },
+  TimerFrozen: { timer: timerField },
+  TimerUnfrozen: { timer: timerField },
   /** How fast the clock runs, in parts per million. */
-  ClockSet: { ratePpm: number },
+  ClockSet: { ratePpm: numberField },
   /** The clock says so much more, or less, than it did. Its timers run on. */
-  ClockJumped: { byUs: number },
+  ClockJumped: { byUs: numberField },
   /** `speed`: how long writes take from here on, `hangs`, or null for a disk that works as at the start. */
-  DiskChanged: { speed: data<DiskSpeed | null>() },
+  DiskChanged: { speed: dataField<DiskSpeed | null>() },
   /** `switches`: what is on and off at this server from here on. */
-  SwitchesSet: { switches: data<HostSwitches>() },
+  SwitchesSet: { switches: dataField<HostSwitches>() },
   /** The disk writes of a server are counted by `ordinal`. */
-  WriteStarted: { ordinal: number, dueAtUs: number },
+  WriteStarted: { ordinal: numberField, dueAtUs: numberField },
   /** The write `ordinal` has not begun, because the disk is busy. It writes the new state, too. */
-  WriteJoined: { ordinal: number },
-  WriteCompleted: { ordinal: number },
+  WriteJoined: { ordinal: numberField },
+  WriteCompleted: { ordinal: numberField },
   /** It ended at a frozen server and waits there. */
-  WriteWaits: { ordinal: number },
+  WriteWaits: { ordinal: numberField },
   /** These messages leave when the write `ordinal` is durable. */
-  MessagesHeldBack: { ordinal: number, count: number },
+  MessagesHeldBack: { ordinal: numberField, count: numberField },
   /** `lostWrites`: how many disk writes were under way and are lost. */
-  Crashed: { lostWrites: number },
+  Crashed: { lostWrites: numberField },
   Restarted: {},
   /** The server is frozen. */
   Paused: {},
   /** The server continues. */
   Resumed: {},
   DiskWiped: {},
-  LinkCut: { from: address, to: address },
-  LinkHealed: { from: address, to: address },
+  LinkCut: { from: addressField, to: addressField },
+  LinkHealed: { from: addressField, to: addressField },
   /** `groups`: who can reach whom. */
-  Partitioned: { groups: data<readonly (readonly Address[])[]>() },
+  Partitioned: { groups: dataField<readonly (readonly Address[])[]>() },
   /** Every connection is restored. */
   NetworkHealed: {},
   /** `link`: latency, loss and duplicates of the connection. */
-  LinkChanged: { from: address, to: address, link: data<Link>() },
+  LinkChanged: { from: addressField, to: addressField, link: dataField<NetworkLink>() },
   /** An action told a client or a server to do something: `order`. */
-  OrderGiven: { order: data<unknown>() },
+  OrderGiven: { order: dataField<unknown>() },
   /** An action was impossible at this moment. */
-  ActionIgnored: { action: text<string>(), reason: text<string>() },
+  ActionIgnored: { action: textField<string>(), reason: textField<string>() },
 };
 
-export type LossReason = ValueOf<(typeof SIM_FACTS)['MessageLost']['reason']>;
+export type LossReason = FieldValue<(typeof SIM_FACTS)['MessageLost']['reason']>;
 
-type WithMessage<F, M> = F extends { readonly envelope: unknown }
-  ? Omit<F, 'envelope'> & { readonly envelope: Envelope<M> }
-  : F;
+type WithMessage<Fact, Message> = Fact extends { readonly envelope: unknown }
+  ? Omit<Fact, 'envelope'> & { readonly envelope: Envelope<Message> }
+  : Fact;
 
 /** What happened in the simulator, with messages of type `M`. */
-export type SimFact<M> = WithMessage<FactsOf<typeof SIM_FACTS>, M>;
+export type SimFact<Message> = WithMessage<FactsFromSchema<typeof SIM_FACTS>, Message>;
 
 /** Events that follow from a decision in the same step, if there was one. */
-const FOLLOWS_A_DECISION: readonly string[] = [
+const DECISION_EFFECT_TYPES: readonly string[] = [
   'MessageSent',
   'MessagesHeldBack',
   'TimerSet',
@@ -87,14 +96,14 @@ const FOLLOWS_A_DECISION: readonly string[] = [
  * The causes of the next event of a step. Every event after the first has one in the same step. For a message, a timer or a
  * write it is the last decision, for everything else the first event.
  */
-export function causesOf<F>(
-  events: readonly SimTraceEvent<F>[],
+export function computeEventCauses<Fact>(
+  events: readonly SimTraceEvent<Fact>[],
   step: number,
-  fact: F,
+  fact: Fact,
   causes: readonly EventRef[],
 ): readonly EventRef[] {
   if (events.length === 0 || typeOf(fact) === 'Started') return causes;
-  const i = reasonFor(events, fact);
+  const i = findCauseInStep(events, fact);
   const reason: EventRef = { step, i };
   if (causes.length === 0) return [reason];
   return [reason, ...causes.filter((cause) => cause.step !== step || cause.i !== i)];
@@ -104,14 +113,14 @@ export function causesOf<F>(
  * Looks back only as far as an event of the same sort, which has the same reason: a server that catches up applies thousands of
  * entries in one step. The first event of a host is its start, as only the start of a run is about several hosts.
  */
-function reasonFor<F>(events: readonly SimTraceEvent<F>[], fact: F): number {
-  const followsDecision = FOLLOWS_A_DECISION.includes(typeOf(fact));
+function findCauseInStep<Fact>(events: readonly SimTraceEvent<Fact>[], fact: Fact): number {
+  const followsDecision = DECISION_EFFECT_TYPES.includes(typeOf(fact));
   for (let i = events.length - 1; i > 0; i--) {
-    const { fact: earlier, causes } = events[i] as SimTraceEvent<F>;
+    const { fact: earlier, causes } = events[i] as SimTraceEvent<Fact>;
     const type = typeOf(earlier);
     if (type === 'Started' || (followsDecision && (earlier as { readonly decision?: unknown }).decision !== undefined))
       return i;
-    if (FOLLOWS_A_DECISION.includes(type) === followsDecision) return causes[0]?.i ?? 0;
+    if (DECISION_EFFECT_TYPES.includes(type) === followsDecision) return causes[0]?.i ?? 0;
   }
   return 0;
 }
@@ -121,12 +130,12 @@ function typeOf(fact: unknown): string {
 }
 
 /** The event that sent a message, by its number if that is known, otherwise by name. */
-export function causeOfSending(envelope: Envelope<unknown>): EventRef {
+export function refToSendEvent(envelope: Envelope<unknown>): EventRef {
   const { from, to, ordinal, copy } = envelope;
   return { step: envelope.sentStep, i: envelope.sentI, find: `sent:${from}>${to}#${ordinal}.${copy}` };
 }
 
 /** The first event of each of these steps. */
-export function firstEvents(steps: readonly number[]): EventRef[] {
+export function refsToFirstEvents(steps: readonly number[]): EventRef[] {
   return steps.map((step) => ({ step, i: 0 }));
 }

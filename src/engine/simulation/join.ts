@@ -1,15 +1,15 @@
-import type { Stage } from './stage.ts';
-import { type Address, type Host, HostShape, isClient, type Link, type SimAction } from './types.ts';
+import type { SimulationCore } from './simulation-core.ts';
+import { type Address, type Host, isClient, MutableHost, type NetworkLink, type SimAction } from './types.ts';
 
 /** A host as it is when it first starts, or before that if it is not up. */
-export function freshHost<S, D, M>(
+export function createHost<State, Disk, Message>(
   address: Address,
-  state: S,
-  disk: D,
+  state: State,
+  disk: Disk,
   up: boolean,
   frozen: readonly boolean[],
-): Host<S, D, M> {
-  return new HostShape<S, D, M>({
+): Host<State, Disk, Message> {
+  return new MutableHost<State, Disk, Message>({
     address,
     state,
     disk,
@@ -29,26 +29,29 @@ export function freshHost<S, D, M>(
  * A new server joins the network, with an empty disk and the next free number. Its place is between the servers and the
  * clients, so every table by host index gets a new place there. Random draws are by address and do not change.
  */
-export function join<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, server: Address): void {
-  const place = sim.serverCount;
+export function addServerToNetwork<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  server: Address,
+): void {
+  const position = sim.serverCount;
   const disk = sim.protocol.blankDisk(server);
   const state = sim.protocol.restart(server, disk);
   const frozen = sim.protocol.timers.map(() => false);
   const before = sim.hosts.length;
-  sim.links = grown<Link>(sim.links, before, place, sim.settings.newcomer.link);
-  sim.sentCounts = grown(sim.sentCounts, before, place, 0);
-  sim.writeCounts.splice(place, 0, 0);
-  sim.timers.insert(place);
-  sim.hosts.splice(place, 0, freshHost(server, state, disk, true, frozen));
-  sim.serverCount = place + 1;
+  sim.links = insertHostIntoMatrix<NetworkLink>(sim.links, before, position, sim.settings.newcomer.link);
+  sim.sentCounts = insertHostIntoMatrix(sim.sentCounts, before, position, 0);
+  sim.writeCounts.splice(position, 0, 0);
+  sim.timers.insert(position);
+  sim.hosts.splice(position, 0, createHost(server, state, disk, true, frozen));
+  sim.serverCount = position + 1;
   sim.record.address = server;
   sim.emit(server, { type: 'Joined' }, []);
-  sim.tell(server, { type: 'Started', localUs: sim.nowUs, step: sim.step });
+  sim.stepHost(server, { type: 'Started', localUs: sim.nowUs, step: sim.step });
 }
 
 /** A table by `from * hosts + to` with one more host at `place`. */
-function grown<T>(table: readonly T[], hosts: number, place: number, value: T): T[] {
-  const old = (index: number): number | null => (index === place ? null : index < place ? index : index - 1);
+function insertHostIntoMatrix<T>(table: readonly T[], hosts: number, position: number, value: T): T[] {
+  const old = (index: number): number | null => (index === position ? null : index < position ? index : index - 1);
   const wider: T[] = [];
   for (let from = 0; from <= hosts; from++) {
     for (let to = 0; to <= hosts; to++) {
@@ -60,7 +63,7 @@ function grown<T>(table: readonly T[], hosts: number, place: number, value: T): 
 }
 
 /** Whether an action names a server that has not joined yet. */
-export function isAboutNobody(servers: number, action: SimAction<unknown>): boolean {
+export function targetsUnknownServer(servers: number, action: SimAction<unknown>): boolean {
   if (action.do === 'join') return false;
   const named: (Address | undefined)[] = [];
   if ('server' in action) named.push(action.server);

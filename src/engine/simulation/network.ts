@@ -1,47 +1,66 @@
-import { bitsToChance, bitsToRange, type Draws, drawBits, Purpose } from '../../base/draw.ts';
-import type { Stage } from './stage.ts';
-import type { Address, Envelope, Link } from './types.ts';
+import { bitsToChance, bitsToRange, type KeyedRandom, RandomPurpose, randomBits } from '../../base/random.ts';
+import type { SimulationCore } from './simulation-core.ts';
+import type { Address, Envelope, NetworkLink } from './types.ts';
 
 /** What the network does with a message. Each value is a random draw of its own. */
-export function latencyUs(draws: Draws, link: Link, from: Address, to: Address, ordinal: number): number {
-  return link.scriptedUs[ordinal - 1] ?? bitsToRange(draws.bits(from, to, ordinal), link.lowUs, link.highUs);
+export function sampleLatencyUs(
+  random: KeyedRandom,
+  link: NetworkLink,
+  from: Address,
+  to: Address,
+  ordinal: number,
+): number {
+  return link.scriptedUs[ordinal - 1] ?? bitsToRange(random.bits(from, to, ordinal), link.lowUs, link.highUs);
 }
 
-export function isLost(seed: number, { lossPpm }: Link, from: Address, to: Address, ordinal: number): boolean {
-  return bitsToChance(drawBits(seed, Purpose.loss, from, to, ordinal), lossPpm);
+export function sampleIsLost(
+  seed: number,
+  { lossPpm }: NetworkLink,
+  from: Address,
+  to: Address,
+  ordinal: number,
+): boolean {
+  return bitsToChance(randomBits(seed, RandomPurpose.loss, from, to, ordinal), lossPpm);
 }
 
 /** The latency of a duplicate. Null if there is none. */
-export function duplicateLatencyUs(
+export function sampleDuplicateLatencyUs(
   seed: number,
-  { duplicatePpm, lowUs, highUs }: Link,
+  { duplicatePpm, lowUs, highUs }: NetworkLink,
   from: Address,
   to: Address,
   ordinal: number,
 ): number | null {
-  if (!bitsToChance(drawBits(seed, Purpose.duplication, from, to, ordinal), duplicatePpm)) return null;
-  return bitsToRange(drawBits(seed, Purpose.duplicateLatency, from, to, ordinal), lowUs, highUs);
+  if (!bitsToChance(randomBits(seed, RandomPurpose.duplication, from, to, ordinal), duplicatePpm)) return null;
+  return bitsToRange(randomBits(seed, RandomPurpose.duplicateLatency, from, to, ordinal), lowUs, highUs);
 }
 
 /**
  * When a message leaves: after its sender has worked for it, and for everything that it sends before it. So a host is busy until
  * the last of its messages has left, and nothing else has to be remembered.
  */
-export function leavesAtUs<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, from: Address, message: M): number {
+export function computeDepartureUs<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  from: Address,
+  message: Message,
+): number {
   const { nowUs, protocol, queue } = sim;
   if (protocol.workUs === undefined) return nowUs;
   return Math.max(nowUs, queue.lastLeavesUs(from)) + protocol.workUs(message);
 }
 
 /** Takes back what a host has not sent yet, because it still has to work for it. */
-export function takeUnsent<S, D, M, N, O>(sim: Stage<S, D, M, N, O>, from: Address): readonly Envelope<M>[] {
+export function removeUnsentMessages<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  from: Address,
+): readonly Envelope<Message>[] {
   const unsent = sim.queue.removeWhere(
     (item) => item.kind === 'envelope' && item.from === from && item.sentAtUs > sim.nowUs,
   );
   return unsent.flatMap((item) => (item.kind === 'envelope' ? [item] : []));
 }
 
-interface Departing {
+interface SendContext {
   readonly step: number;
   readonly settings: { readonly holdMessages: boolean };
   readonly explaining: boolean;
@@ -49,17 +68,17 @@ interface Departing {
 }
 
 /** A message that leaves its sender. If it is lost, that happens half-way, so that the page can show it. */
-export function envelopeOf<M>(
-  sim: Departing,
+export function createEnvelope<Message>(
+  sim: SendContext,
   leavesUs: number,
   from: Address,
   to: Address,
   ordinal: number,
   copy: number,
-  message: M,
+  message: Message,
   roadUs: number,
   doomed: boolean,
-): Envelope<M> {
+): Envelope<Message> {
   const held = sim.settings.holdMessages;
   const startUs = held ? 0 : leavesUs;
   return {
@@ -81,12 +100,12 @@ export function envelopeOf<M>(
 }
 
 /** While a message is held, its times say how much time is left. */
-export function halted<M>(envelope: Envelope<M>, nowUs: number): Envelope<M> {
+export function holdEnvelope<Message>(envelope: Envelope<Message>, nowUs: number): Envelope<Message> {
   const { dueAtUs, arriveAtUs } = envelope;
   return { ...envelope, held: true, dueAtUs: dueAtUs - nowUs, arriveAtUs: arriveAtUs - nowUs };
 }
 
-export function continued<M>(envelope: Envelope<M>, nowUs: number): Envelope<M> {
+export function releaseEnvelope<Message>(envelope: Envelope<Message>, nowUs: number): Envelope<Message> {
   const { dueAtUs, arriveAtUs } = envelope;
   return { ...envelope, held: false, dueAtUs: dueAtUs + nowUs, arriveAtUs: arriveAtUs + nowUs };
 }

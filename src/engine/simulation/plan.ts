@@ -1,70 +1,76 @@
 import { at } from '../../base/assert.ts';
-import { onceFor } from '../../base/once.ts';
-import type { ActionPlace, ActionTime, PlacedAction, Predicate } from './types.ts';
-import type { ActionsDone } from './world.ts';
+import { weakMemoize } from '../../base/memoize.ts';
+import type { ActionTime, ActionTrigger, EventPredicate, ScheduledAction } from './types.ts';
+import type { PlanProgress } from './world.ts';
 
 /** The actions of a run, by time, by step and by event. Simultaneous actions keep the order of the list. */
-export interface Plan<O> {
-  readonly byTime: readonly TimedAction<O>[];
-  readonly byStep: readonly (PlacedAction<O> & { readonly place: { readonly afterStep: number } })[];
-  readonly byEvent: readonly (PlacedAction<O> & { readonly place: { readonly when: Predicate } })[];
+export interface ActionPlan<Order> {
+  readonly byTime: readonly TimedAction<Order>[];
+  readonly byStep: readonly (ScheduledAction<Order> & { readonly place: { readonly afterStep: number } })[];
+  readonly byEvent: readonly (ScheduledAction<Order> & { readonly place: { readonly when: EventPredicate } })[];
   /** The places in `byEvent` of those that wait for an event of this type. */
   readonly waiting: ReadonlyMap<string, readonly number[]>;
 }
 
-function isPlaced<O, P extends ActionPlace>(
-  placed: PlacedAction<O>,
+function hasTrigger<Order, P extends ActionTrigger>(
+  placed: ScheduledAction<Order>,
   key: string,
-): placed is PlacedAction<O> & { place: P } {
+): placed is ScheduledAction<Order> & { place: P } {
   return key in placed.place;
 }
 
 /** `repeated`: the action of the list that this is one time of. */
-type TimedAction<O> = PlacedAction<O> & { readonly place: ActionTime; readonly repeated?: TimedAction<O> };
+type TimedAction<Order> = ScheduledAction<Order> & {
+  readonly place: ActionTime;
+  readonly repeated?: TimedAction<Order>;
+};
 
 /** Each time of an action that is repeated. Plans that share the action share them. */
-const timesOf = new WeakMap<object, readonly TimedAction<never>[]>();
+const occurrenceCache = new WeakMap<object, readonly TimedAction<never>[]>();
 
-function everyTimeOf<O>(placed: TimedAction<O>): readonly TimedAction<O>[] {
+function expandRepeats<Order>(placed: TimedAction<Order>): readonly TimedAction<Order>[] {
   const { atUs: firstUs, repeat } = placed.place;
   if (repeat === undefined) return [placed];
-  const known = timesOf.get(placed) as readonly TimedAction<O>[] | undefined;
-  if (known !== undefined) return known;
-  const times: TimedAction<O>[] = [];
+  const cached = occurrenceCache.get(placed) as readonly TimedAction<Order>[] | undefined;
+  if (cached !== undefined) return cached;
+  const times: TimedAction<Order>[] = [];
   for (let atUs = firstUs; atUs <= repeat.untilUs; atUs += repeat.everyUs)
     times.push({ place: { atUs }, action: placed.action, repeated: placed });
-  timesOf.set(placed, times as TimedAction<never>[]);
+  occurrenceCache.set(placed, times as TimedAction<never>[]);
   return times;
 }
 
 /** Where in a plan each action by time stands, and one that is repeated for the first time. */
-const firstTimesIn = onceFor(({ byTime }: Plan<unknown>) => {
-  const places: number[] = [];
+const firstOccurrenceIndexes = weakMemoize(({ byTime }: ActionPlan<unknown>) => {
+  const indexes: number[] = [];
   for (let nth = 0; nth < byTime.length; nth++) {
     const { repeated, place } = byTime[nth] as TimedAction<unknown>;
-    if (repeated === undefined || repeated.place.atUs === place.atUs) places.push(nth);
+    if (repeated === undefined || repeated.place.atUs === place.atUs) indexes.push(nth);
   }
-  return places;
+  return indexes;
 });
 
 /** The actions that a run has taken by now as they were listed, without the single times of those that are repeated. */
-export function listedActions<O>(plan: Plan<O>, done: ActionsDone): PlacedAction<O>[] {
-  const times = firstTimesIn(plan)
+export function listTakenActionsUnexpanded<Order>(
+  plan: ActionPlan<Order>,
+  done: PlanProgress,
+): ScheduledAction<Order>[] {
+  const times = firstOccurrenceIndexes(plan)
     .filter((nth) => nth < done.byTime)
-    .map((nth) => plan.byTime[nth] as TimedAction<O>);
-  return [...times.map((time) => time.repeated ?? time), ...takenActions(plan, { ...done, byTime: 0 })];
+    .map((nth) => plan.byTime[nth] as TimedAction<Order>);
+  return [...times.map((time) => time.repeated ?? time), ...listTakenActions(plan, { ...done, byTime: 0 })];
 }
 
-const knownPlanOf = onceFor(planAnew<unknown>);
+const cachedPlan = weakMemoize(buildPlan<unknown>);
 
 /** Actions that are switched off are left out. A list never changes, so it is put in order only once. */
-export function planOf<O>(all: readonly PlacedAction<O>[]): Plan<O> {
-  return knownPlanOf(all) as Plan<O>;
+export function getActionPlan<Order>(all: readonly ScheduledAction<Order>[]): ActionPlan<Order> {
+  return cachedPlan(all) as ActionPlan<Order>;
 }
 
-function planAnew<O>(all: readonly PlacedAction<O>[]): Plan<O> {
+function buildPlan<Order>(all: readonly ScheduledAction<Order>[]): ActionPlan<Order> {
   const actions = all.filter(({ off }) => off !== true);
-  const byEvent = actions.filter((placed) => isPlaced<O, { when: Predicate }>(placed, 'when'));
+  const byEvent = actions.filter((placed) => hasTrigger<Order, { when: EventPredicate }>(placed, 'when'));
   const waiting = new Map<string, number[]>();
   for (const [index, { place }] of byEvent.entries()) {
     const others = waiting.get(place.when.type);
@@ -72,13 +78,13 @@ function planAnew<O>(all: readonly PlacedAction<O>[]): Plan<O> {
     else others.push(index);
   }
   // `flatMap` would take ten times as long for the 100,000 times of a steady load.
-  const byTime: TimedAction<O>[] = [];
+  const byTime: TimedAction<Order>[] = [];
   for (const placed of actions)
-    if (isPlaced<O, ActionTime>(placed, 'atUs')) for (const time of everyTimeOf(placed)) byTime.push(time);
+    if (hasTrigger<Order, ActionTime>(placed, 'atUs')) for (const time of expandRepeats(placed)) byTime.push(time);
   return {
     byTime: byTime.sort((a, b) => a.place.atUs - b.place.atUs),
     byStep: actions
-      .filter((placed) => isPlaced<O, { afterStep: number }>(placed, 'afterStep'))
+      .filter((placed) => hasTrigger<Order, { afterStep: number }>(placed, 'afterStep'))
       .sort((a, b) => a.place.afterStep - b.place.afterStep),
     byEvent,
     waiting,
@@ -87,7 +93,7 @@ function planAnew<O>(all: readonly PlacedAction<O>[]): Plan<O> {
 
 /** Whether an event matches a predicate. Only the fields that the predicate names are compared. */
 export function matchesPredicate(
-  predicate: Predicate,
+  predicate: EventPredicate,
   server: number | null,
   fact: { readonly type: string },
 ): boolean {
@@ -98,20 +104,24 @@ export function matchesPredicate(
 }
 
 /** The actions that a run has taken by now, in the order of the plan's lists. */
-export function takenActions<O>(plan: Plan<O>, done: ActionsDone): PlacedAction<O>[] {
+export function listTakenActions<Order>(plan: ActionPlan<Order>, done: PlanProgress): ScheduledAction<Order>[] {
   const ready = new Set(done.ready);
   const byEvent = plan.byEvent.filter((_, index) => done.taken[index] === true && !ready.has(index));
-  const byTime: PlacedAction<O>[] = plan.byTime.slice(0, done.byTime);
+  const byTime: ScheduledAction<Order>[] = plan.byTime.slice(0, done.byTime);
   return byTime.concat(plan.byStep.slice(0, done.byStep), byEvent);
 }
 
 /** The progress in a plan of which exactly these actions are taken. */
-export function doneOf<O>(plan: Plan<O>, taken: readonly PlacedAction<O>[]): ActionsDone {
+export function computePlanProgress<Order>(
+  plan: ActionPlan<Order>,
+  taken: readonly ScheduledAction<Order>[],
+): PlanProgress {
   // A steady load is a long row of actions with which both lists begin.
   let same = 0;
   while (same < taken.length && taken[same] === plan.byTime[same]) same++;
   const isTaken = new Set(taken.slice(same));
-  const count = (list: readonly PlacedAction<O>[]): number => list.filter((placed) => isTaken.has(placed)).length;
+  const count = (list: readonly ScheduledAction<Order>[]): number =>
+    list.filter((placed) => isTaken.has(placed)).length;
   return {
     byTime: same + (isTaken.size === 0 ? 0 : count(plan.byTime.slice(same))),
     byStep: count(plan.byStep),
@@ -122,12 +132,12 @@ export function doneOf<O>(plan: Plan<O>, taken: readonly PlacedAction<O>[]): Act
 }
 
 /** How far a run is in its plan, and which action comes next. */
-export class Schedule<O> {
+export class ActionScheduler<Order> {
   /** Whether there is no action at all. */
   readonly isEmpty: boolean;
   /** Whether actions wait for events. */
   readonly watches: boolean;
-  private readonly plan: Plan<O>;
+  private readonly plan: ActionPlan<Order>;
   private timesDone: number;
   private stepsDone: number;
   private readonly matches: number[];
@@ -135,7 +145,7 @@ export class Schedule<O> {
   /** Actions whose event has happened, by their place in the plan. They come before everything else. */
   private readonly ready: number[];
 
-  constructor(plan: Plan<O>, done: ActionsDone) {
+  constructor(plan: ActionPlan<Order>, done: PlanProgress) {
     this.plan = plan;
     this.isEmpty = plan.byTime.length + plan.byStep.length + plan.byEvent.length === 0;
     this.watches = plan.byEvent.length > 0;
@@ -146,7 +156,7 @@ export class Schedule<O> {
     this.ready = done.ready.slice();
   }
 
-  done(): ActionsDone {
+  progress(): PlanProgress {
     return {
       byTime: this.timesDone,
       byStep: this.stepsDone,
@@ -157,7 +167,7 @@ export class Schedule<O> {
   }
 
   /** The action that comes now, after `step` steps and before the next item at `nextItemAtUs`. */
-  next(step: number, nextItemAtUs: number): PlacedAction<O> | null {
+  next(step: number, nextItemAtUs: number): ScheduledAction<Order> | null {
     const first = this.ready[0];
     if (first !== undefined) return at(this.plan.byEvent, first);
     const byStep = this.plan.byStep[this.stepsDone];
@@ -167,7 +177,7 @@ export class Schedule<O> {
   }
 
   /** The action that `next` gave is taken now. */
-  take(placed: PlacedAction<O>): void {
+  take(placed: ScheduledAction<Order>): void {
     if (this.ready.length > 0) this.ready.shift();
     else if ('atUs' in placed.place) this.timesDone++;
     else this.stepsDone++;

@@ -1,13 +1,13 @@
 import type { Address, Envelope, PendingWrite } from './types.ts';
 
-export type QueueItem<D, M> = Envelope<M> | PendingWrite<D, M>;
+export type QueueItem<Disk, Message> = Envelope<Message> | PendingWrite<Disk, Message>;
 
 /**
  * Simultaneous things happen in an order that follows from what they are: first writes, then messages by receiver, sender,
  * number and copy. It never depends on which was queued first, so that one more event elsewhere changes nothing. Timers come
  * last, and are not in this queue.
  */
-function comesBefore<D, M>(a: QueueItem<D, M>, b: QueueItem<D, M>): boolean {
+function comesBefore<Disk, Message>(a: QueueItem<Disk, Message>, b: QueueItem<Disk, Message>): boolean {
   if (a.dueAtUs !== b.dueAtUs) return a.dueAtUs < b.dueAtUs;
   if (a.kind === 'write') {
     if (b.kind !== 'write') return true;
@@ -19,15 +19,15 @@ function comesBefore<D, M>(a: QueueItem<D, M>, b: QueueItem<D, M>): boolean {
   return a.ordinal !== b.ordinal ? a.ordinal < b.ordinal : a.copy < b.copy;
 }
 
-function inOrder<D, M>(a: QueueItem<D, M>, b: QueueItem<D, M>): number {
+function compareItems<Disk, Message>(a: QueueItem<Disk, Message>, b: QueueItem<Disk, Message>): number {
   return a === b ? 0 : comesBefore(a, b) ? -1 : 1;
 }
 
 /** A binary heap, which belongs to one simulation. Worlds keep copies of its `items`. */
-export class Queue<D, M> {
-  private heap: QueueItem<D, M>[];
+export class EventQueue<Disk, Message> {
+  private heap: QueueItem<Disk, Message>[];
 
-  constructor(items: readonly QueueItem<D, M>[]) {
+  constructor(items: readonly QueueItem<Disk, Message>[]) {
     this.heap = items.slice();
   }
 
@@ -45,72 +45,75 @@ export class Queue<D, M> {
   }
 
   /** In heap order, from which the same queue can be built again. */
-  items(): readonly QueueItem<D, M>[] {
+  items(): readonly QueueItem<Disk, Message>[] {
     return this.heap.slice();
   }
 
-  peek(): QueueItem<D, M> | undefined {
+  peek(): QueueItem<Disk, Message> | undefined {
     return this.heap[0];
   }
 
-  push(item: QueueItem<D, M>): void {
+  push(item: QueueItem<Disk, Message>): void {
     const { heap } = this;
-    let place = heap.length;
+    let index = heap.length;
     heap.push(item);
-    while (place > 0) {
-      const parent = (place - 1) >> 1;
-      const above = heap[parent] as QueueItem<D, M>;
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
+      const above = heap[parent] as QueueItem<Disk, Message>;
       if (!comesBefore(item, above)) break;
-      heap[place] = above;
-      place = parent;
+      heap[index] = above;
+      index = parent;
     }
-    heap[place] = item;
+    heap[index] = item;
   }
 
   /** Puts an item in the place of one that happens at the same time, of the same owner and number. */
-  replace(old: QueueItem<D, M>, item: QueueItem<D, M>): void {
-    const place = this.heap.indexOf(old);
-    if (place >= 0) this.heap[place] = item;
+  replace(old: QueueItem<Disk, Message>, item: QueueItem<Disk, Message>): void {
+    const index = this.heap.indexOf(old);
+    if (index >= 0) this.heap[index] = item;
   }
 
-  pop(): QueueItem<D, M> | undefined {
+  pop(): QueueItem<Disk, Message> | undefined {
     const { heap } = this;
-    const least = heap[0];
+    const first = heap[0];
     const last = heap.pop();
-    if (last !== undefined && heap.length > 0) this.sink(last);
-    return least;
+    if (last !== undefined && heap.length > 0) this.siftDown(last);
+    return first;
   }
 
-  private sink(item: QueueItem<D, M>): void {
+  private siftDown(item: QueueItem<Disk, Message>): void {
     const { heap } = this;
     const { length } = heap;
-    let place = 0;
+    let index = 0;
     for (;;) {
-      let child = 2 * place + 1;
+      let child = 2 * index + 1;
       if (child >= length) break;
-      if (child + 1 < length && comesBefore(heap[child + 1] as QueueItem<D, M>, heap[child] as QueueItem<D, M>))
+      if (
+        child + 1 < length &&
+        comesBefore(heap[child + 1] as QueueItem<Disk, Message>, heap[child] as QueueItem<Disk, Message>)
+      )
         child++;
-      const below = heap[child] as QueueItem<D, M>;
+      const below = heap[child] as QueueItem<Disk, Message>;
       if (!comesBefore(below, item)) break;
-      heap[place] = below;
-      place = child;
+      heap[index] = below;
+      index = child;
     }
-    heap[place] = item;
+    heap[index] = item;
   }
 
   /** Removes everything that matches, and gives it in the order in which it would have happened. */
-  removeWhere(matches: (item: QueueItem<D, M>) => boolean): QueueItem<D, M>[] {
+  removeWhere(matches: (item: QueueItem<Disk, Message>) => boolean): QueueItem<Disk, Message>[] {
     const removed = this.heap.filter(matches);
     if (removed.length === 0) return removed;
     const all = this.heap;
     this.heap = [];
     // What is left stands nearly as in a heap, so hardly anything moves.
     for (const item of all) if (!matches(item)) this.push(item);
-    return removed.sort(inOrder);
+    return removed.sort(compareItems);
   }
 
   /** All items in the order in which they will happen. */
-  sorted(): QueueItem<D, M>[] {
-    return this.heap.slice().sort(inOrder);
+  sorted(): QueueItem<Disk, Message>[] {
+    return this.heap.slice().sort(compareItems);
   }
 }

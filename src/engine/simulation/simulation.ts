@@ -1,24 +1,37 @@
 import { assert, at } from '../../base/assert.ts';
-import { Draws, Purpose } from '../../base/draw.ts';
-import { carryOut, timeOfAction } from './actions.ts';
-import { readingAt, timeAfter } from './clock.ts';
-import { changeWrite, diskSpeedOf, joinWrite, lastBefore, writeOf, writeTimeUs } from './disk.ts';
-import { causeOfSending, causesOf, firstEvents, type LossReason, type SimFact } from './events.ts';
-import { duplicateLatencyUs, envelopeOf, isLost, latencyUs, leavesAtUs } from './network.ts';
-import { type Plan, Schedule } from './plan.ts';
-import { Queue, type QueueItem } from './queue.ts';
-import { blankRecord, type Stage, StepKind, type StepRecord } from './stage.ts';
-import { Timers } from './timers.ts';
+import { KeyedRandom, RandomPurpose } from '../../base/random.ts';
+import { getActionTime, runActionStep } from './actions.ts';
+import { readClockAt, virtualTimeAfterDelay } from './clock.ts';
+import {
+  createPendingWrite,
+  findLastWriteBeforeStep,
+  getDiskSpeed,
+  mergeIntoQueuedWrite,
+  sampleWriteLatencyUs,
+  updatePendingWrite,
+} from './disk.ts';
+import { computeEventCauses, type LossReason, refsToFirstEvents, refToSendEvent, type SimFact } from './events.ts';
+import {
+  computeDepartureUs,
+  createEnvelope,
+  sampleDuplicateLatencyUs,
+  sampleIsLost,
+  sampleLatencyUs,
+} from './network.ts';
+import { type ActionPlan, ActionScheduler } from './plan.ts';
+import { EventQueue, type QueueItem } from './queue.ts';
+import { createStepRecord, type SimulationCore, StepKind, type StepRecord } from './simulation-core.ts';
+import { HostTimers } from './timers.ts';
 import {
   type Address,
-  CLIENT_BASE,
+  CLIENT_ADDRESS_BASE,
   type Envelope,
   type EventRef,
   type Host,
-  HostShape,
-  type Link,
+  MutableHost,
+  type NetworkLink,
   type PendingWrite,
-  type PlacedAction,
+  type ScheduledAction,
   type SimEffect,
   type SimInput,
   type SimProtocol,
@@ -31,30 +44,37 @@ import type { SimWorld } from './world.ts';
  * A run in progress. Its own queue and counters are mutable, which is fast. Everything that it hands out is immutable. A
  * `world()` costs some hundred bytes, and the run can be continued from it.
  */
-export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
-  readonly record: StepRecord<S, D, M, O> = blankRecord();
+export class Simulation<State, Disk, Message, Note, Order>
+  implements SimulationCore<State, Disk, Message, Note, Order>
+{
+  readonly record: StepRecord<State, Disk, Message, Order> = createStepRecord();
   /** The events of the last step. Empty unless `explaining`. */
-  readonly events: SimTraceEvent<SimFact<M> | N>[] = [];
+  readonly events: SimTraceEvent<SimFact<Message> | Note>[] = [];
   explaining = false;
 
   nowUs: number;
   step: number;
-  hosts: Host<S, D, M>[];
-  links: readonly Link[];
-  held: Envelope<M>[];
-  readonly queue: Queue<D, M>;
-  readonly timers: Timers;
+  hosts: Host<State, Disk, Message>[];
+  links: readonly NetworkLink[];
+  held: Envelope<Message>[];
+  readonly queue: EventQueue<Disk, Message>;
+  readonly timers: HostTimers;
   sentCounts: number[];
   readonly writeCounts: number[];
-  private readonly schedule: Schedule<O>;
-  private readonly latencies: Draws;
+  private readonly schedule: ActionScheduler<Order>;
+  private readonly latencies: KeyedRandom;
   /** Server addresses run from 1 to serverCount. */
   serverCount: number;
 
-  readonly protocol: SimProtocol<S, D, M, N, O>;
+  readonly protocol: SimProtocol<State, Disk, Message, Note, Order>;
   readonly settings: SimSettings;
 
-  constructor(protocol: SimProtocol<S, D, M, N, O>, settings: SimSettings, plan: Plan<O>, world: SimWorld<S, D, M>) {
+  constructor(
+    protocol: SimProtocol<State, Disk, Message, Note, Order>,
+    settings: SimSettings,
+    plan: ActionPlan<Order>,
+    world: SimWorld<State, Disk, Message>,
+  ) {
     this.protocol = protocol;
     this.settings = settings;
     this.nowUs = world.nowUs;
@@ -62,17 +82,17 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
     this.hosts = world.hosts.slice();
     this.links = world.links;
     this.held = world.held.slice();
-    this.queue = new Queue(world.queue);
-    this.timers = new Timers(protocol.timers.length, settings, world);
+    this.queue = new EventQueue(world.queue);
+    this.timers = new HostTimers(protocol.timers.length, settings, world);
     this.sentCounts = world.sentCounts.slice();
     this.writeCounts = world.writeCounts.slice();
-    this.schedule = new Schedule(plan, world.actionsDone);
-    this.latencies = new Draws(settings.seed, Purpose.latency);
-    this.serverCount = world.hosts.filter((host) => host.address <= CLIENT_BASE).length;
+    this.schedule = new ActionScheduler(plan, world.actionsDone);
+    this.latencies = new KeyedRandom(settings.seed, RandomPurpose.latency);
+    this.serverCount = world.hosts.filter((host) => host.address <= CLIENT_ADDRESS_BASE).length;
   }
 
   /** The state between two steps. */
-  world(): SimWorld<S, D, M> {
+  world(): SimWorld<State, Disk, Message> {
     return {
       nowUs: this.nowUs,
       step: this.step,
@@ -80,19 +100,19 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
       links: this.links,
       queue: this.queue.items(),
       held: this.held.slice(),
-      ...this.timers.kept(),
+      ...this.timers.toTables(),
       sentCounts: this.sentCounts.slice(),
       writeCounts: this.writeCounts.slice(),
-      actionsDone: this.schedule.done(),
+      actionsDone: this.schedule.progress(),
     };
   }
 
   indexOf(address: Address): number {
-    return address <= CLIENT_BASE ? address - 1 : this.serverCount + address - CLIENT_BASE - 1;
+    return address <= CLIENT_ADDRESS_BASE ? address - 1 : this.serverCount + address - CLIENT_ADDRESS_BASE - 1;
   }
 
-  host(address: Address): Host<S, D, M> {
-    return this.hosts[this.indexOf(address)] as Host<S, D, M>;
+  host(address: Address): Host<State, Disk, Message> {
+    return this.hosts[this.indexOf(address)] as Host<State, Disk, Message>;
   }
 
   linkIndex(from: Address, to: Address): number {
@@ -105,12 +125,12 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
 
   /** Starts all hosts. This is step 0, before anything else happens. */
   start(): void {
-    this.begin(StepKind.start, this.nowUs, 0);
+    this.beginStep(StepKind.start, this.nowUs, 0);
     for (const host of this.hosts) {
       if (!host.up) continue;
       this.record.address = host.address;
       this.emit(host.address, { type: 'Started' }, []);
-      this.tell(host.address, { type: 'Started', localUs: readingAt(host.clock, this.nowUs), step: 0 });
+      this.stepHost(host.address, { type: 'Started', localUs: readClockAt(host.clock, this.nowUs), step: 0 });
     }
     this.record.address = null;
   }
@@ -118,11 +138,11 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
   /** When the next step comes. Infinity if nothing will ever happen again. */
   nextAtUs(): number {
     const action = this.nextAction();
-    return action === null ? this.nextItemAtUs() : this.timeOf(action);
+    return action === null ? this.nextItemAtUs() : this.actionTime(action);
   }
 
   /** The action that comes next. Null if something else does. */
-  nextAction(): PlacedAction<O> | null {
+  nextAction(): ScheduledAction<Order> | null {
     return this.schedule.next(this.step, this.nextItemAtUs());
   }
 
@@ -132,8 +152,8 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
     return Math.max(this.nowUs, timer < 0 ? top : at(this.timers.dueUs, timer));
   }
 
-  private timeOf({ place, action }: PlacedAction<O>): number {
-    return timeOfAction(this, action, 'atUs' in place ? Math.max(place.atUs, this.nowUs) : this.nowUs);
+  private actionTime({ place, action }: ScheduledAction<Order>): number {
+    return getActionTime(this, action, 'atUs' in place ? Math.max(place.atUs, this.nowUs) : this.nowUs);
   }
 
   /** Takes one step. False if nothing is left to happen until `limitUs`. */
@@ -149,16 +169,16 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
     if (dueUs > limitUs || dueUs === Infinity) return false;
     const atUs = dueUs < this.nowUs ? this.nowUs : dueUs;
     if (timer >= 0) this.fireTimer(timer, atUs, false);
-    else this.takeItem(this.queue.pop() as QueueItem<D, M>, atUs);
+    else this.takeItem(this.queue.pop() as QueueItem<Disk, Message>, atUs);
     if (this.schedule.watches) this.watch();
     return true;
   }
 
-  private advanceAction(placed: PlacedAction<O>, limitUs: number): boolean {
-    const atUs = this.timeOf(placed);
+  private advanceAction(placed: ScheduledAction<Order>, limitUs: number): boolean {
+    const atUs = this.actionTime(placed);
     if (atUs > limitUs) return false;
     this.schedule.take(placed);
-    carryOut(this, placed.action, atUs);
+    runActionStep(this, placed.action, atUs);
     if (this.schedule.watches) this.watch();
     return true;
   }
@@ -168,7 +188,7 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
     this.schedule.watch(this.events);
   }
 
-  begin(kind: StepKind, atUs: number, step: number): void {
+  beginStep(kind: StepKind, atUs: number, step: number): void {
     const { record } = this;
     this.nowUs = atUs;
     this.step = step;
@@ -184,21 +204,21 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
     record.action = null;
   }
 
-  takeItem(item: QueueItem<D, M>, atUs: number): void {
+  takeItem(item: QueueItem<Disk, Message>, atUs: number): void {
     if (item.kind === 'write') {
-      this.begin(StepKind.write, atUs, this.step + 1);
+      this.beginStep(StepKind.write, atUs, this.step + 1);
       this.completeWrite(item);
     } else if (item.doomed) {
-      this.begin(StepKind.loss, atUs, this.step + 1);
+      this.beginStep(StepKind.loss, atUs, this.step + 1);
       this.lose(item, this.links[this.linkIndex(item.from, item.to)]?.cut === true ? 'cut' : 'loss');
     } else {
-      this.begin(StepKind.delivery, atUs, this.step + 1);
+      this.beginStep(StepKind.delivery, atUs, this.step + 1);
       this.deliver(item, false);
     }
   }
 
   /** The message arrives. A crashed host loses it, a frozen one gets it later. */
-  deliver(envelope: Envelope<M>, byHand: boolean, answer?: boolean): void {
+  deliver(envelope: Envelope<Message>, byHand: boolean, answer?: boolean): void {
     const host = this.host(envelope.to);
     this.record.envelope = envelope;
     if (!host.up) {
@@ -208,22 +228,22 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
     this.record.address = host.address;
     if (host.paused) {
       this.replace(host).inbox = [...host.inbox, envelope];
-      if (this.explaining) this.emit(host.address, { type: 'MessageWaits', envelope }, [causeOfSending(envelope)]);
+      if (this.explaining) this.emit(host.address, { type: 'MessageWaits', envelope }, [refToSendEvent(envelope)]);
       return;
     }
     if (this.explaining) {
-      this.emit(host.address, { type: 'MessageReceived', envelope, byHand }, [causeOfSending(envelope)]);
+      this.emit(host.address, { type: 'MessageReceived', envelope, byHand }, [refToSendEvent(envelope)]);
     }
     const { from, message } = envelope;
-    const localUs = readingAt(host.clock, this.nowUs);
+    const localUs = readClockAt(host.clock, this.nowUs);
     const input = { type: 'Received', from, message, localUs, step: this.step } as const;
-    this.tell(host.address, answer === undefined ? input : { ...input, answer });
+    this.stepHost(host.address, answer === undefined ? input : { ...input, answer });
   }
 
-  lose(envelope: Envelope<M>, reason: LossReason): void {
+  lose(envelope: Envelope<Message>, reason: LossReason): void {
     this.record.envelope = envelope;
     if (this.explaining) {
-      this.emit(envelope.to, { type: 'MessageLost', envelope, reason }, [causeOfSending(envelope)]);
+      this.emit(envelope.to, { type: 'MessageLost', envelope, reason }, [refToSendEvent(envelope)]);
     }
   }
 
@@ -231,7 +251,7 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
     const { perHost } = this.timers;
     const host = at(this.hosts, Math.floor(index / perHost));
     const timer = index % perHost;
-    if (!byHand) this.begin(StepKind.timer, atUs, this.step + 1);
+    if (!byHand) this.beginStep(StepKind.timer, atUs, this.step + 1);
     this.record.address = host.address;
     if (this.explaining) {
       const cause: EventRef = { ...this.timers.armedBy(index), find: `timer:${host.address}.${timer}` };
@@ -239,11 +259,11 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
       this.emit(host.address, { type: 'TimerFired', timer, byHand }, causes);
     }
     this.timers.stop(index);
-    const localUs = readingAt(host.clock, this.nowUs);
-    this.tell(host.address, { type: 'TimerFired', timer, localUs, step: this.step });
+    const localUs = readClockAt(host.clock, this.nowUs);
+    this.stepHost(host.address, { type: 'TimerFired', timer, localUs, step: this.step });
   }
 
-  private completeWrite(write: PendingWrite<D, M>): void {
+  private completeWrite(write: PendingWrite<Disk, Message>): void {
     const host = this.host(write.owner);
     this.record.address = host.address;
     if (host.paused) {
@@ -258,44 +278,44 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
       const cause: EventRef = { step, i, find: `write:${write.owner}.${ordinal}` };
       this.emit(host.address, { type: 'WriteCompleted', ordinal }, [cause]);
     }
-    for (const order of write.sends) this.launch(write.owner, order.to, order.message);
-    const localUs = readingAt(host.clock, this.nowUs);
-    this.tell(host.address, { type: 'Written', disk: write.disk, localUs, step: this.step });
+    for (const order of write.sends) this.sendMessage(write.owner, order.to, order.message);
+    const localUs = readClockAt(host.clock, this.nowUs);
+    this.stepHost(host.address, { type: 'Written', disk: write.disk, localUs, step: this.step });
   }
 
   /** Tells the protocol something and carries out its orders. */
-  tell(address: Address, input: SimInput<D, M, O>): void {
+  stepHost(address: Address, input: SimInput<Disk, Message, Order>): void {
     const index = this.indexOf(address);
-    const host = this.hosts[index] as Host<S, D, M>;
+    const host = this.hosts[index] as Host<State, Disk, Message>;
     if (this.record.before === null) this.record.before = host;
     const outcome = this.protocol.step(host.state, input, this.explaining, host.switches);
     if (outcome.state !== host.state) this.replace(host).state = outcome.state;
     else this.record.after = host;
-    if (outcome.effects.length > 0) this.honour(address, outcome.effects);
+    if (outcome.effects.length > 0) this.applyEffects(address, outcome.effects);
   }
 
   /** Replaces the host by a copy, which the caller may change at once. */
-  replace(host: Host<S, D, M>): HostShape<S, D, M> {
+  replace(host: Host<State, Disk, Message>): MutableHost<State, Disk, Message> {
     const index = this.indexOf(host.address);
-    const draft = new HostShape(host);
-    if (this.record.before === null) this.record.before = this.hosts[index] as Host<S, D, M>;
+    const draft = new MutableHost(host);
+    if (this.record.before === null) this.record.before = this.hosts[index] as Host<State, Disk, Message>;
     this.hosts[index] = draft;
     this.record.after = draft;
     return draft;
   }
 
-  private honour(address: Address, effects: readonly SimEffect<M, N>[]): void {
-    let persisted: D | null = null;
-    let waiting: { to: Address; message: M }[] | null = null;
+  private applyEffects(address: Address, effects: readonly SimEffect<Message, Note>[]): void {
+    let persisted: Disk | null = null;
+    let waiting: { to: Address; message: Message }[] | null = null;
     // Loops that run in every step count by hand: before the compiler helps, iterators make a first run 8 % slower.
     for (let nth = 0; nth < effects.length; nth++) {
-      const effect = effects[nth] as SimEffect<M, N>;
+      const effect = effects[nth] as SimEffect<Message, Note>;
       switch (effect.type) {
         case 'Send':
           if (waiting === null && this.settings.sendsWaitForDisk && this.host(address).writes.length > 0) waiting = [];
           if (effect.leaves !== undefined) this.sendEarly(address, effect);
           else if (waiting !== null) waiting.push(effect);
-          else this.launch(address, effect.to, effect.message);
+          else this.sendMessage(address, effect.to, effect.message);
           break;
         case 'Persist':
           persisted = this.persist(address, effect.joins === true);
@@ -307,31 +327,32 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
           this.timers.stop(this.timerIndex(address, effect.timer));
           break;
         case 'Note':
-          if (this.explaining) this.emit(address, effect.note, firstEvents(effect.causes));
+          if (this.explaining) this.emit(address, effect.note, refsToFirstEvents(effect.causes));
           break;
       }
     }
-    if (waiting !== null && waiting.length > 0) this.holdBack(address, this.host(address).writes.length - 1, waiting);
+    if (waiting !== null && waiting.length > 0)
+      this.sendAfterWrite(address, this.host(address).writes.length - 1, waiting);
     if (persisted === null) return;
-    const localUs = readingAt(this.host(address).clock, this.nowUs);
-    this.tell(address, { type: 'Written', disk: persisted, localUs, step: this.step });
+    const localUs = readClockAt(this.host(address).clock, this.nowUs);
+    this.stepHost(address, { type: 'Written', disk: persisted, localUs, step: this.step });
   }
 
   /** Starts a write. Without write latency it is finished at once, and this returns what was written. */
-  private persist(address: Address, joins: boolean): D | null {
+  private persist(address: Address, joins: boolean): Disk | null {
     const index = this.indexOf(address);
     const host = this.host(address);
-    const disk = this.protocol.durableOf(host.state);
-    const speed = diskSpeedOf(this, host);
+    const disk = this.protocol.getDurableState(host.state);
+    const speed = getDiskSpeed(this, host);
     if (speed !== 'hangs' && speed.highUs === 0 && speed.slow === undefined) {
       this.replace(host).disk = disk;
       return disk;
     }
-    if (joins && joinWrite(this, host, disk)) return null;
+    if (joins && mergeIntoQueuedWrite(this, host, disk)) return null;
     const ordinal = (this.writeCounts[index] ?? 0) + 1;
     this.writeCounts[index] = ordinal;
-    const takesUs = writeTimeUs(this.settings.seed, speed, address, ordinal);
-    const write = writeOf(host, disk, ordinal, takesUs, this, this.explaining ? this.events.length : -1);
+    const takesUs = sampleWriteLatencyUs(this.settings.seed, speed, address, ordinal);
+    const write = createPendingWrite(host, disk, ordinal, takesUs, this, this.explaining ? this.events.length : -1);
     this.replace(host).writes = [...host.writes, write];
     this.queue.push(write);
     if (this.explaining) this.emit(address, { type: 'WriteStarted', ordinal, dueAtUs: write.dueAtUs }, []);
@@ -339,50 +360,57 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
   }
 
   /** The message leaves now, or when the last write that began before this step is finished. */
-  private sendEarly(address: Address, order: Extract<SimEffect<M, N>, { type: 'Send' }>): void {
+  private sendEarly(address: Address, order: Extract<SimEffect<Message, Note>, { type: 'Send' }>): void {
     const { writes } = this.host(address);
     const atOnce = order.leaves === 'atOnce' || !this.settings.sendsWaitForDisk;
-    const place = atOnce ? -1 : lastBefore(writes, this.step);
-    if (place < 0) this.launch(address, order.to, order.message);
-    else this.holdBack(address, place, [order]);
+    const writeIndex = atOnce ? -1 : findLastWriteBeforeStep(writes, this.step);
+    if (writeIndex < 0) this.sendMessage(address, order.to, order.message);
+    else this.sendAfterWrite(address, writeIndex, [order]);
   }
 
   /** The messages leave when the write at `place` is finished. */
-  private holdBack(address: Address, place: number, sends: readonly { to: Address; message: M }[]): void {
+  private sendAfterWrite(
+    address: Address,
+    writeIndex: number,
+    sends: readonly { to: Address; message: Message }[],
+  ): void {
     const host = this.host(address);
-    const { ordinal } = changeWrite(this, host, place, { sends: [...at(host.writes, place).sends, ...sends] });
+    const { ordinal } = updatePendingWrite(this, host, writeIndex, {
+      sends: [...at(host.writes, writeIndex).sends, ...sends],
+    });
     this.emit(address, { type: 'MessagesHeldBack', ordinal, count: sends.length }, []);
   }
 
   protected setTimer(address: Address, timer: number, lowUs: number, highUs: number): void {
     const host = this.indexOf(address);
     const index = host * this.timers.perHost + timer;
-    const delayUs = this.timers.draw(address, index, timer, lowUs, highUs);
-    const { clock, frozen } = this.hosts[host] as Host<S, D, M>;
-    const dueAtUs = timeAfter(clock, this.nowUs, delayUs);
+    const delayUs = this.timers.nextDelay(address, index, timer, lowUs, highUs);
+    const { clock, frozen } = this.hosts[host] as Host<State, Disk, Message>;
+    const dueAtUs = virtualTimeAfterDelay(clock, this.nowUs, delayUs);
     const i = this.explaining ? this.events.length : -1;
     this.timers.arm(index, dueAtUs, delayUs, frozen[timer] === true, this.step, i);
     if (this.explaining) this.emit(address, { type: 'TimerSet', timer, dueAtUs, delayUs }, []);
   }
 
   /** The message leaves its sender. Its latency, and whether it is lost or duplicated, is drawn now. */
-  private launch(from: Address, to: Address, message: M): void {
-    if (to > this.serverCount && to <= CLIENT_BASE) return; // That server has not joined yet.
+  private sendMessage(from: Address, to: Address, message: Message): void {
+    if (to > this.serverCount && to <= CLIENT_ADDRESS_BASE) return; // That server has not joined yet.
     const index = this.linkIndex(from, to);
-    const link = this.links[index] as Link;
+    const link = this.links[index] as NetworkLink;
     const ordinal = (this.sentCounts[index] ?? 0) + 1;
     this.sentCounts[index] = ordinal;
     const { seed } = this.settings;
-    const roadUs = latencyUs(this.latencies, link, from, to, ordinal);
-    const lost = link.cut || (link.lossPpm > 0 && isLost(seed, link, from, to, ordinal));
-    const leavesUs = leavesAtUs(this, from, message);
-    this.dispatch(envelopeOf(this, leavesUs, from, to, ordinal, 0, message, roadUs, lost));
+    const roadUs = sampleLatencyUs(this.latencies, link, from, to, ordinal);
+    const lost = link.cut || (link.lossPpm > 0 && sampleIsLost(seed, link, from, to, ordinal));
+    const leavesUs = computeDepartureUs(this, from, message);
+    this.dispatch(createEnvelope(this, leavesUs, from, to, ordinal, 0, message, roadUs, lost));
     if (link.duplicatePpm === 0) return;
-    const againUs = duplicateLatencyUs(seed, link, from, to, ordinal);
-    if (againUs !== null) this.dispatch(envelopeOf(this, leavesUs, from, to, ordinal, 1, message, againUs, link.cut));
+    const duplicateUs = sampleDuplicateLatencyUs(seed, link, from, to, ordinal);
+    if (duplicateUs !== null)
+      this.dispatch(createEnvelope(this, leavesUs, from, to, ordinal, 1, message, duplicateUs, link.cut));
   }
 
-  protected dispatch(envelope: Envelope<M>): void {
+  protected dispatch(envelope: Envelope<Message>): void {
     if (envelope.held) this.held.push(envelope);
     else this.queue.push(envelope);
     this.record.sent.push(envelope);
@@ -390,9 +418,9 @@ export class Simulation<S, D, M, N, O> implements Stage<S, D, M, N, O> {
   }
 
   /** Records an event of this step. */
-  emit(server: Address | null, fact: SimFact<M> | N, causes: readonly EventRef[]): void {
+  emit(server: Address | null, fact: SimFact<Message> | Note, causes: readonly EventRef[]): void {
     if (!this.explaining) return;
     const { events, step, nowUs: atUs } = this;
-    events.push({ step, i: events.length, atUs, server, causes: causesOf(events, step, fact, causes), fact });
+    events.push({ step, i: events.length, atUs, server, causes: computeEventCauses(events, step, fact, causes), fact });
   }
 }

@@ -1,5 +1,5 @@
-import { bitsToRange, Draws, Purpose } from '../../base/draw.ts';
-import { type Clock, readingAt, whenItReads } from './clock.ts';
+import { bitsToRange, KeyedRandom, RandomPurpose } from '../../base/random.ts';
+import { type HostClock, localToVirtualTime, readClockAt } from './clock.ts';
 import type { Address, Host, SimSettings } from './types.ts';
 import type { SimWorld } from './world.ts';
 
@@ -14,7 +14,7 @@ const UNKNOWN = -1;
  * The timers of all hosts, by `host * timers per host + timer`. Delays are by the clock of the host, due times are virtual
  * time. A timer that stands still is parked: if its host is frozen with its due time, otherwise with the time that is left.
  */
-export class Timers {
+export class HostTimers {
   readonly perHost: number;
   /** The timer that runs out first; of simultaneous ones, the first host's. `UNKNOWN` once that timer is set again. */
   private first = UNKNOWN;
@@ -24,12 +24,12 @@ export class Timers {
   private readonly setStep: number[];
   private readonly setI: number[];
   private readonly settings: SimSettings;
-  private readonly delays: Draws;
+  private readonly delays: KeyedRandom;
 
   constructor(perHost: number, settings: SimSettings, world: TimerTables) {
     this.perHost = perHost;
     this.settings = settings;
-    this.delays = new Draws(settings.seed, Purpose.electionTimeout);
+    this.delays = new KeyedRandom(settings.seed, RandomPurpose.electionTimeout);
     this.dueUs = world.timerDueUs.slice();
     this.parkedUs = world.timerParkedUs.slice();
     this.draws = world.timerDraws.slice();
@@ -37,7 +37,7 @@ export class Timers {
     this.setI = world.timerSetI.slice();
   }
 
-  kept(): TimerTables {
+  toTables(): TimerTables {
     return {
       timerDueUs: this.dueUs.slice(),
       timerParkedUs: this.parkedUs.slice(),
@@ -85,7 +85,7 @@ export class Timers {
   }
 
   /** The next delay of a timer: a scripted one, or a random one from the range. */
-  draw(address: Address, index: number, timer: number, lowUs: number, highUs: number): number {
+  nextDelay(address: Address, index: number, timer: number, lowUs: number, highUs: number): number {
     const { settings } = this;
     const count = (this.draws[index] ?? 0) + 1;
     this.draws[index] = count;
@@ -135,28 +135,28 @@ export class Timers {
     }
   }
 
-  freeze(index: number, nowUs: number, clock: Clock): void {
+  freeze(index: number, nowUs: number, clock: HostClock): void {
     const due = this.dueUs[index] as number;
-    this.parkedUs[index] = due === Infinity ? -1 : readingAt(clock, due) - readingAt(clock, nowUs);
+    this.parkedUs[index] = due === Infinity ? -1 : readClockAt(clock, due) - readClockAt(clock, nowUs);
     this.setDue(index, Infinity);
   }
 
-  unfreeze(index: number, nowUs: number, clock: Clock): void {
-    const left = this.parkedUs[index] as number;
-    this.setDue(index, left < 0 ? Infinity : whenItReads(clock, readingAt(clock, nowUs) + left));
+  unfreeze(index: number, nowUs: number, clock: HostClock): void {
+    const remainingUs = this.parkedUs[index] as number;
+    this.setDue(index, remainingUs < 0 ? Infinity : localToVirtualTime(clock, readClockAt(clock, nowUs) + remainingUs));
     this.parkedUs[index] = -1;
   }
 
   /** The clock of a host runs at another rate now, and its timers follow. `from` is the index of its first timer. */
-  changeClock(from: number, host: Host<unknown, unknown, unknown>, was: Clock, is: Clock): void {
+  changeClock(from: number, host: Host<unknown, unknown, unknown>, was: HostClock, is: HostClock): void {
     for (let timer = 0; timer < this.perHost; timer++) {
       const index = from + timer;
       const due = this.dueUs[index] as number;
       const parked = this.parkedUs[index] as number;
-      if (due !== Infinity) this.setDue(index, whenItReads(is, readingAt(was, due)));
+      if (due !== Infinity) this.setDue(index, localToVirtualTime(is, readClockAt(was, due)));
       // If the host is frozen, its due time is parked. If only the timer is, the time that is left by the clock stays.
       else if (parked >= 0 && host.frozen[timer] !== true)
-        this.parkedUs[index] = whenItReads(is, readingAt(was, parked));
+        this.parkedUs[index] = localToVirtualTime(is, readClockAt(was, parked));
     }
   }
 }

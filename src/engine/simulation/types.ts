@@ -1,39 +1,39 @@
-import type { Variants } from '../../base/variants.ts';
-import type { Clock } from './clock.ts';
+import type { TaggedUnion } from '../../base/variants.ts';
+import type { HostClock } from './clock.ts';
 
 /** The address of a host. Servers are 1, 2, 3. Clients come after `CLIENT_BASE`. */
 export type Address = number;
-export const CLIENT_BASE = 100;
+export const CLIENT_ADDRESS_BASE = 100;
 /** In an action: whichever server leads when the action is taken. */
-export const LEADER = 0;
+export const LEADER_PLACEHOLDER = 0;
 
 export function isClient(address: Address): boolean {
-  return address > CLIENT_BASE;
+  return address > CLIENT_ADDRESS_BASE;
 }
 
 /** What the simulator tells a protocol. `localUs` is what the host's own clock says. */
-export type SimInput<D, M, O> = Variants<'type', SimInputs<D, M, O>> & {
+export type SimInput<Disk, Message, Order> = TaggedUnion<'type', SimInputs<Disk, Message, Order>> & {
   readonly localUs: number;
   readonly step: number;
 };
 
-interface SimInputs<D, M, O> {
+interface SimInputs<Disk, Message, Order> {
   /** `answer`: the user decides in place of the host whether it says yes or no to this message. */
-  Received: { from: Address; message: M; answer?: boolean };
+  Received: { from: Address; message: Message; answer?: boolean };
   TimerFired: { timer: number };
-  Written: { disk: D };
+  Written: { disk: Disk };
   /** The host starts or restarts. */
   Started: object;
   /** The user tells the host to do something. */
-  Told: { order: O };
+  Told: { order: Order };
 }
 
 /** What a protocol orders. A message waits for the writes of its host, unless `leaves` says otherwise. */
-export type SimEffect<M, N> =
+export type SimEffect<Message, Note> =
   | {
       readonly type: 'Send';
       readonly to: Address;
-      readonly message: M;
+      readonly message: Message;
       /** Whether it waits for no write at all, or for all but the write of this step. */
       readonly leaves?: 'atOnce' | 'afterEarlierWrites';
     }
@@ -42,35 +42,40 @@ export type SimEffect<M, N> =
   | { readonly type: 'SetTimer'; readonly timer: number; readonly lowUs: number; readonly highUs: number }
   | { readonly type: 'StopTimer'; readonly timer: number }
   /** An event for the trace. `causes` are earlier steps that led to it. */
-  | { readonly type: 'Note'; readonly note: N; readonly causes: readonly number[] };
+  | { readonly type: 'Note'; readonly note: Note; readonly causes: readonly number[] };
 
-export interface SimOutcome<S, M, N> {
-  readonly state: S;
-  readonly effects: readonly SimEffect<M, N>[];
+export interface SimOutcome<State, Message, Note> {
+  readonly state: State;
+  readonly effects: readonly SimEffect<Message, Note>[];
 }
 
 /**
  * A protocol that can run on the simulator. `S` is the state of a host, `D` its disk, `M` a message, `N` an event for the trace
  * and `O` an order of the user. All functions are pure.
  */
-export interface SimProtocol<S, D, M, N, O> {
+export interface SimProtocol<State, Disk, Message, Note, Order> {
   /** The names of the timers that every host has. */
   readonly timers: readonly string[];
-  step(state: S, input: SimInput<D, M, O>, explain: boolean, switches: HostSwitches | null): SimOutcome<S, M, N>;
+  step(
+    state: State,
+    input: SimInput<Disk, Message, Order>,
+    explain: boolean,
+    switches: HostSwitches | null,
+  ): SimOutcome<State, Message, Note>;
   /** The part of a state that is written to disk. */
-  durableOf(state: S): D;
+  getDurableState(state: State): Disk;
   /** The state of a host that has just started from its disk. `last`: what it was when it crashed. Absent: nothing is left. */
-  restart(address: Address, disk: D, last?: S): S;
+  restart(address: Address, disk: Disk, last?: State): State;
   /** The disk of a new host. */
-  blankDisk(address: Address): D;
+  blankDisk(address: Address): Disk;
   /** How long a host works before it sends this. It does one thing after the other. Absent: it needs no time. */
-  workUs?(message: M): number;
+  workUs?(message: Message): number;
   /** An action with the server that leads at this moment in place of `LEADER`. Null if no server leads. */
-  aim?(action: SimAction<O>, hosts: readonly Host<S, D, M>[]): SimAction<O> | null;
+  resolveLeader?(action: SimAction<Order>, hosts: readonly Host<State, Disk, Message>[]): SimAction<Order> | null;
 }
 
 /** One direction of a connection. Loss and duplication are in parts per million. */
-export interface Link {
+export interface NetworkLink {
   readonly lowUs: number;
   readonly highUs: number;
   readonly lossPpm: number;
@@ -81,7 +86,7 @@ export interface Link {
 }
 
 /** A message on its way. It is identified by sender, receiver, number and copy. */
-export interface Envelope<M> {
+export interface Envelope<Message> {
   readonly kind: 'envelope';
   readonly from: Address;
   readonly to: Address;
@@ -89,7 +94,7 @@ export interface Envelope<M> {
   readonly ordinal: number;
   /** 0 for the message itself, 1 and more for duplicates. */
   readonly copy: number;
-  readonly message: M;
+  readonly message: Message;
   /** When it leaves its sender. That is later than the step that sent it if the sender has to work first. */
   readonly sentAtUs: number;
   /** When it arrives or, if `doomed`, when it is lost. While `held`: how much later than its release. */
@@ -106,42 +111,42 @@ export interface Envelope<M> {
 }
 
 /** A disk write that is not finished. `sends` leave when it is. */
-export interface PendingWrite<D, M> {
+export interface PendingWrite<Disk, Message> {
   readonly kind: 'write';
   readonly owner: Address;
   /** The first write of a host is 1. */
   readonly ordinal: number;
-  readonly disk: D;
+  readonly disk: Disk;
   readonly startedAtUs: number;
   readonly dueAtUs: number;
   readonly startedStep: number;
   readonly startedI: number;
-  readonly sends: readonly { readonly to: Address; readonly message: M }[];
+  readonly sends: readonly { readonly to: Address; readonly message: Message }[];
 }
 
 /** A host while it is written to. One constructor makes all of them, which keeps reading them fast (docs/decisions.md). */
-export class HostShape<S, D, M> {
+export class MutableHost<State, Disk, Message> {
   readonly address: Address;
-  state: S;
-  disk: D;
+  state: State;
+  disk: Disk;
   /** In the order in which they began and will finish. */
-  writes: readonly PendingWrite<D, M>[];
+  writes: readonly PendingWrite<Disk, Message>[];
   up: boolean;
   paused: boolean;
   /** What arrived while the host was frozen, and the messages that it was working for. */
-  inbox: readonly (Envelope<M> | PendingWrite<D, M>)[];
+  inbox: readonly (Envelope<Message> | PendingWrite<Disk, Message>)[];
   /** By timer: whether it stands still. */
   frozen: readonly boolean[];
   /** How often the host was started. */
   life: number;
   /** The clock runs on while the host is frozen or has crashed. */
-  clock: Clock;
+  clock: HostClock;
   /** How its disk works since an action changed that. Null: as the settings say. */
   diskSpeed: DiskSpeed | null;
   /** What an action has set for this host. The protocol knows the names. Null: nothing. */
   switches: HostSwitches | null;
 
-  constructor(from: Host<S, D, M>) {
+  constructor(from: Host<State, Disk, Message>) {
     this.address = from.address;
     this.state = from.state;
     this.disk = from.disk;
@@ -157,7 +162,7 @@ export class HostShape<S, D, M> {
   }
 }
 
-export type Host<S, D, M> = Readonly<HostShape<S, D, M>>;
+export type Host<State, Disk, Message> = Readonly<MutableHost<State, Disk, Message>>;
 
 /** A disk that hangs finishes no write until it works again. */
 export type DiskSpeed = WriteLatency | 'hangs';
@@ -172,14 +177,14 @@ export interface MessageRef {
 }
 
 /** A step that can be chosen: a message arrives or is lost, a timer runs out, a write is finished. */
-export type Choice =
+export type StepChoice =
   | { readonly do: 'takeMessage'; readonly message: MessageRef }
   /** Also a timer of a client. */
   | { readonly do: 'takeTimer'; readonly server: Address; readonly timer: number }
   | { readonly do: 'takeWrite'; readonly server: Address; readonly write: number };
 
-export type SimAction<O> =
-  | Choice
+export type SimAction<Order> =
+  | StepChoice
   | { readonly do: 'crash' | 'restart' | 'pause' | 'resume' | 'wipe'; readonly server: Address }
   /** A new server joins. There are no gaps between the numbers. */
   | { readonly do: 'join'; readonly server: Address }
@@ -191,7 +196,7 @@ export type SimAction<O> =
       readonly do: 'setLink';
       readonly from: Address;
       readonly to: Address;
-      readonly change: Partial<Omit<Link, 'cut'>>;
+      readonly change: Partial<Omit<NetworkLink, 'cut'>>;
     }
   | { readonly do: 'drop' | 'hold' | 'release' | 'deliver' | 'duplicate'; readonly message: MessageRef }
   /** The message arrives now, and its receiver says yes or no to it, whatever its rules say. */
@@ -203,10 +208,10 @@ export type SimAction<O> =
   /** Null: the disk works again as the settings say. */
   | { readonly do: 'setDisk'; readonly server: Address; readonly speed: DiskSpeed | null }
   | { readonly do: 'setSwitches'; readonly server: Address; readonly switches: HostSwitches }
-  | { readonly do: 'tell'; readonly address: Address; readonly order: O };
+  | { readonly do: 'tell'; readonly address: Address; readonly order: Order };
 
 /** When an action comes: at a time, right after a step, or right after an event that matches. */
-export type ActionPlace = ActionTime | { readonly afterStep: number } | { readonly when: Predicate };
+export type ActionTrigger = ActionTime | { readonly afterStep: number } | { readonly when: EventPredicate };
 
 /** With `repeat`, the action comes again and again until that time. */
 export interface ActionTime {
@@ -215,16 +220,16 @@ export interface ActionTime {
 }
 
 /** Matches events by type, server and fields. `nth` picks one of them, and the first is 1. */
-export interface Predicate {
+export interface EventPredicate {
   readonly type: string;
   readonly server: Address | null;
   readonly fields: { readonly [name: string]: string | number | boolean | null };
   readonly nth: number;
 }
 
-export interface PlacedAction<O> {
-  readonly place: ActionPlace;
-  readonly action: SimAction<O>;
+export interface ScheduledAction<Order> {
+  readonly place: ActionTrigger;
+  readonly action: SimAction<Order>;
   /** The action is switched off. */
   readonly off?: true;
 }
@@ -241,7 +246,7 @@ export interface WriteLatency {
 export interface SimSettings {
   readonly seed: number;
   /** The connections and the disk of a server that joins later. */
-  readonly newcomer: { readonly link: Link; readonly writeLatency: WriteLatency };
+  readonly newcomer: { readonly link: NetworkLink; readonly writeLatency: WriteLatency };
   /** How long a write takes, per server. */
   readonly writeLatency: readonly WriteLatency[];
   /** Per server and timer: its first delays. The later ones are random. */
@@ -264,12 +269,12 @@ export interface EventRef {
   readonly find?: string;
 }
 
-export interface SimTraceEvent<F> {
+export interface SimTraceEvent<Fact> {
   readonly step: number;
   readonly i: number;
   readonly atUs: number;
   /** The host of the event. Null if it is about the whole network. */
   readonly server: Address | null;
   readonly causes: readonly EventRef[];
-  readonly fact: F;
+  readonly fact: Fact;
 }

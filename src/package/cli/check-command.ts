@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util';
-import { openRun } from '../../engine/cluster/cluster.ts';
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '../../engine/cluster/types.ts';
-import { HEALING_TIMEOUTS, type Healing, healAndDemand } from '../../engine/safety/healing.ts';
+import { healAndCheckRecovery, RECOVERY_LIMIT_IN_TIMEOUTS, type RecoveryResult } from '../../engine/safety/healing.ts';
 import { describeViolation, INVARIANTS, type Violation } from '../../engine/safety/invariants.ts';
-import { openMonitor } from '../../engine/safety/monitor.ts';
+import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
 import { runSwarm } from '../../engine/safety/swarm/swarm.ts';
 import { placedActionToJson } from '../../run/scenario/action-json.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
@@ -55,7 +55,7 @@ export const check: Verb = {
 interface SeedOutcome {
   readonly seed: number;
   readonly violations: readonly Violation[];
-  readonly healing: Healing;
+  readonly healing: RecoveryResult;
   readonly faults: readonly ClusterPlacedAction[];
 }
 
@@ -90,8 +90,8 @@ function withFaults(spec: ClusterSpec, seed: number): SeedOutcome {
 /** The scenario's own actions are all there is; it is healed ten election timeouts after the last of them that is timed. */
 function withoutFaults(spec: ClusterSpec, seed: number, io: Io): SeedOutcome {
   const own = { ...spec, seed };
-  const run = openRun(own);
-  const monitor = openMonitor(own, run.world());
+  const run = openClusterRun(own);
+  const monitor = createInvariantMonitor(own, run.world());
   const violations: Violation[] = [...monitor.atStart];
   const times = own.actions.map(({ place }) => ('atUs' in place ? place.atUs : 0));
   const lastUs = times.reduce((latest, atUs) => Math.max(latest, atUs), 0);
@@ -100,7 +100,7 @@ function withoutFaults(spec: ClusterSpec, seed: number, io: Io): SeedOutcome {
     violations.push(...monitor.observe(run));
     showRunProgress(io, run.step, run.nowUs, untilUs);
   }
-  const healing = healAndDemand(own, run.world(), monitor);
+  const healing = healAndCheckRecovery(own, run.world(), monitor);
   return { seed, violations: [...violations, ...healing.violations], healing, faults: [] };
 }
 
@@ -110,13 +110,13 @@ function failureText({ seed, violations, healing }: SeedOutcome): string {
   return [`seed ${seed}`, ...lines].join('\n');
 }
 
-function stuckText({ leader, committed, equalLogs }: Healing): string {
+function stuckText({ leader, committed, equalLogs }: RecoveryResult): string {
   const missing = [
     ...(leader === null ? ['no leader'] : []),
     ...(committed ? [] : ['a command that did not commit']),
     ...(equalLogs ? [] : ['logs that differ']),
   ];
-  return `within ${HEALING_TIMEOUTS} election timeouts of healing: ${missing.join(' and ')}`;
+  return `within ${RECOVERY_LIMIT_IN_TIMEOUTS} election timeouts of healing: ${missing.join(' and ')}`;
 }
 
 function summary(args: CheckArguments, total: number, unsafe: number, stuck: number): string {

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import { version } from '../../../package.json';
-import { nearest } from '../../base/near.ts';
+import { findClosestName } from '../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { check } from './check-command.ts';
 import { Exit, type Io, type PageArguments } from './io.ts';
@@ -83,7 +83,7 @@ function readArguments(argv: readonly string[], verbs: readonly Verb[], { showPa
   const names = verbs.map(({ name }) => name);
   const all = `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`;
   if (word === '') return fail(`a verb is missing: ${all}`);
-  const near = nearest(word, names);
+  const near = findClosestName(word, names);
   return fail(`there is no verb "${word}": expected ${all}${near === null ? '' : `; did you mean "${near}"?`}`);
 }
 

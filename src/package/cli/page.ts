@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
-import { openRun } from '../../engine/cluster/cluster.ts';
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { stateHash } from '../../engine/cluster/encode.ts';
 import { runLink } from '../../run/scenario/link.ts';
 import type { LinkView } from '../../run/scenario/scene-link.ts';
@@ -50,7 +50,7 @@ export function pageHandler(folder: string, hash: string): RequestHandler {
 }
 
 export async function linkOf(scenario: Scenario, view: LinkView = {}): Promise<string> {
-  const world = openRun(toSpec(scenario)).world();
+  const world = openClusterRun(toSpec(scenario)).world();
   const position = { step: 0, offsetUs: 0 };
   return runLink(
     { scenario, position, fingerprint: stateHash(world), branch: null, view },

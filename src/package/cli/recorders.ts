@@ -1,4 +1,4 @@
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun, TraceEvent } from '../../engine/cluster/types.ts';
 import { traceLine } from '../../run/scenario/trace-json.ts';
 import { texts } from '../../texts/en/texts.ts';
@@ -90,9 +90,9 @@ class ShivizWriter {
       const host = hosts.find(({ address }) => address === server);
       const principal = principalOf(events);
       if (host === undefined || principal === null) continue;
-      const sentence = speech.describe(principal, nameOf).sentence.replace(/\s+/g, ' ');
-      const clock = JSON.stringify(this.clockAfter(nameOf(server), events));
-      this.sink.write(`${sentence} [${stateOf(host)} atUs=${run.nowUs}]\n${nameOf(server)} ${clock}\n`);
+      const sentence = speech.describe(principal, formatAddress).sentence.replace(/\s+/g, ' ');
+      const clock = JSON.stringify(this.clockAfter(formatAddress(server), events));
+      this.sink.write(`${sentence} [${stateOf(host)} atUs=${run.nowUs}]\n${formatAddress(server)} ${clock}\n`);
     }
   }
 

@@ -1,12 +1,12 @@
 import { parseArgs } from 'node:util';
 import type { Json } from '../../base/canonical.ts';
 import { formatMs } from '../../base/time.ts';
-import { openRun } from '../../engine/cluster/cluster.ts';
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import type { ClusterRun, World } from '../../engine/cluster/types.ts';
 import { describeViolation, type Violation } from '../../engine/safety/invariants.ts';
-import { openMonitor } from '../../engine/safety/monitor.ts';
+import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
 import { placeFromJson } from '../../run/scenario/action-json.ts';
 import { STANDARD } from '../../run/scenario/published.ts';
 import { toSpec } from '../../run/scenario/spec.ts';
@@ -76,8 +76,8 @@ function runCommand(scenario: Scenario, args: RunArguments, io: Io): Exit {
   const spec = toSpec(scenario);
   const recorders = openRecorders(args.trace, args.shiviz, io);
   if (recorders === null) return Exit.badInput;
-  const run = openRun(spec, null, recorders.length > 0);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec, null, recorders.length > 0);
+  const monitor = createInvariantMonitor(spec, run.world());
   const violations: Violation[] = [...monitor.atStart];
   for (const recorder of recorders) recorder.write(run);
   const actions = new UndoneActions(scenario, run);
@@ -168,7 +168,9 @@ function reportText(
 function staleText([first, ...others]: readonly Violation[]): string[] {
   if (first?.allowedBy === undefined) return [];
   const more = others.length === 0 ? '' : ` Later answers that were stale, too: ${others.length}.`;
-  return [`One answer was stale. ${findingOf(first, nameOf, texts)} ${texts.allowances[first.allowedBy]}${more}`];
+  return [
+    `One answer was stale. ${findingOf(first, formatAddress, texts)} ${texts.allowances[first.allowedBy]}${more}`,
+  ];
 }
 
 const speech = speechOf(texts);

@@ -1,8 +1,8 @@
 import { formatMs } from '../../base/time.ts';
 import { formatCommand, formatConfiguration, formatOperation } from '../../engine/cluster/command-text.ts';
 import { encodeMessage } from '../../engine/cluster/encode-parts.ts';
-import { machineOf } from '../../engine/cluster/machine.ts';
-import { nameOf, nameOfMessage } from '../../engine/cluster/names.ts';
+import { machineFromSnapshotData } from '../../engine/cluster/machine.ts';
+import { formatAddress, formatMessageRef } from '../../engine/cluster/names.ts';
 import type { ClusterEnvelope, ClusterHost, World } from '../../engine/cluster/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { Durable, Server } from '../../raft/server.ts';
@@ -36,14 +36,14 @@ export function stateText(scenario: Scenario, world: World): string {
       : `${envelope.doomed ? 'lost at' : 'arrives at'} ${formatMs(envelope.dueAtUs)} ms`;
     const { message } = envelope;
     const type = message.type === 'Telling' ? message.name : message.type;
-    return `  ${nameOfMessage(envelope)} ${type} (${messageFields(envelope)}) ${when}`;
+    return `  ${formatMessageRef(envelope)} ${type} (${messageFields(envelope)}) ${when}`;
   });
   const title = messages.length === 0 ? 'no messages in flight' : 'messages in flight';
   return [...hosts, title, ...messages].join('\n');
 }
 
 function headLine(scenario: Scenario, { address, up, paused }: ClusterHost, role: string): string {
-  const name = nameOf(address);
+  const name = formatAddress(address);
   const label = labelOfAddress(scenario, address);
   const standing = up ? `${role}${paused ? ' (paused)' : ''}` : 'down';
   return `${name}${label === name ? '' : ` "${label}"`} ${standing}`;
@@ -53,7 +53,7 @@ function headLine(scenario: Scenario, { address, up, paused }: ClusterHost, role
 function processLines(scenario: Scenario, host: ClusterHost): string[] {
   if (host.state.kind !== 'process') return [];
   const { leads, values } = host.state;
-  const fields = fieldsOf(values, { name: nameOf, texts: { ...texts, lessonTexts } });
+  const fields = fieldsOf(values, { name: formatAddress, texts: { ...texts, lessonTexts } });
   return [
     headLine(scenario, host, leads ? 'coordinator' : 'up'),
     ...fields.map(([label, value]) => `  ${label}: ${value === '' ? '-' : value}`),
@@ -84,7 +84,7 @@ function itemsText(contents: object): string {
 function snapshotLines({ snapshot }: Server): string[] {
   if (snapshot === null) return [];
   const { lastIndex, lastTerm, data } = snapshot;
-  return [`  snapshot up to ${lastIndex}:${lastTerm}, kv ${itemsText(contentsOf(machineOf(data)))}`];
+  return [`  snapshot up to ${lastIndex}:${lastTerm}, kv ${itemsText(contentsOf(machineFromSnapshotData(data)))}`];
 }
 
 /** What each client was told, and what it still waits for. */
@@ -96,7 +96,7 @@ function clientLines({ address, state }: ClusterHost): string[] {
   });
   const waiting = [...state.pending, ...state.queued.map(({ request, order }) => ({ request, ...order }))];
   const asked = waiting.map(({ request, operation }) => `  ${request}: ${formatOperation(operation)}, no answer yet`);
-  return told.length + asked.length === 0 ? [] : [nameOf(address), ...told, ...asked];
+  return told.length + asked.length === 0 ? [] : [formatAddress(address), ...told, ...asked];
 }
 
 function durableText({ currentTerm, votedFor }: Durable): string {

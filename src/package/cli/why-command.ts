@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { openRun } from '../../engine/cluster/cluster.ts';
-import { leaderIn } from '../../engine/cluster/leader.ts';
-import { nameOf } from '../../engine/cluster/names.ts';
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { placedActionToJson } from '../../run/scenario/action-json.ts';
 import { toSpec } from '../../run/scenario/spec.ts';
@@ -54,7 +54,7 @@ export const why: Verb = {
 /** `why`: why nobody leads at a moment, or why a server does not, an entry is not committed, or a client has no answer. */
 function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
   const spec = toSpec(scenario);
-  const run = openRun(spec);
+  const run = openClusterRun(spec);
   const commitments = Commitments.of(run.world());
   while (run.advance(args.atUs)) {
     commitments.see(run.record);
@@ -73,7 +73,7 @@ function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
     outlook.look();
     io.progress?.('Trying what would help');
   }
-  const [leader, committed] = [leaderIn(world)?.raft.id ?? null, commitments.inFact(spec, world)];
+  const [leader, committed] = [findCurrentLeader(world)?.raft.id ?? null, commitments.inFact(spec, world)];
   const sentence = speech.answerText({ ...answer, outlook, leader, committed }, name);
   // A leader whom no majority answers is a leader, too.
   const isOpen = !answer.happened || question.value.kind === 'anyLeader';
@@ -132,7 +132,7 @@ function questionAbout(
     const question = entryQuestion(world, Number(about));
     return question === null ? fail(`no server has an entry at index ${about}`) : ok(question);
   }
-  const host = world.hosts.find(({ address }) => nameOf(address) === about || name(address) === about);
+  const host = world.hosts.find(({ address }) => formatAddress(address) === about || name(address) === about);
   if (host === undefined) return fail(`there is no server, client or entry "${about}"; expected S1, C1 or an index`);
   if (host.state.kind !== 'client') return ok({ kind: 'lead', server: host.address });
   const { pending, queued, finished } = host.state;

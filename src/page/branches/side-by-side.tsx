@@ -1,8 +1,8 @@
 import './branches.css';
 import { type KeyboardEvent, useEffect, useMemo, useState } from 'react';
 import { formatMs } from '../../base/time.ts';
-import { type Difference, worldDifferences } from '../../engine/cluster/differences.ts';
-import { nameOf } from '../../engine/cluster/names.ts';
+import { diffWorlds, type WorldDifference } from '../../engine/cluster/differences.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
@@ -39,7 +39,7 @@ export default function SideBySide({ request }: { readonly request: SideBySideRe
   const stepsAt = [one, other].map(({ timeline }) => timeline.index.stepAt(atUs));
   const [step = 0, otherStep = 0] = stepsAt;
   const differences = useMemo(
-    () => worldDifferences(one.timeline.worldAt(step), other.timeline.worldAt(otherStep)),
+    () => diffWorlds(one.timeline.worldAt(step), other.timeline.worldAt(otherStep)),
     [one, other, step, otherStep],
   );
   const differing = useMemo(() => differingIn(differences), [differences]);
@@ -192,7 +192,7 @@ function SideRing({ drawn, atUs, differing }: Pick<Props, 'atUs' | 'differing'> 
   const told = world.hosts.flatMap(({ address, up, state }) => {
     if (state.kind !== 'server') return [];
     const role = up ? text.common.roles[state.raft.role] : text.common.down;
-    const differs = differing.hosts.has(nameOf(address));
+    const differs = differing.hosts.has(formatAddress(address));
     return [text.branches.side.server(names(address), role, text.cluster.term(state.raft.currentTerm), differs)];
   });
   return (
@@ -202,7 +202,7 @@ function SideRing({ drawn, atUs, differing }: Pick<Props, 'atUs' | 'differing'> 
           <Drawing {...size}>
             <Ring drawn={drawn} scene={scene} parts={parts} />
             {[...scene.places]
-              .filter(([address]) => differing.hosts.has(nameOf(address)))
+              .filter(([address]) => differing.hosts.has(formatAddress(address)))
               .map(([address, { x, y }]) => (
                 <circle key={address} className="differs" cx={x} cy={y} r={OUTER_RADIUS * scene.ring.scale} />
               ))}
@@ -233,13 +233,17 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
   const told = rows.map(({ address, member: { raft } }) => {
     const first = Math.max(raft.log.baseIndex, raft.log.lastIndex - TOLD_ENTRIES) + 1;
     const terms = entriesOf(raft.log.range(first, TOLD_ENTRIES)).map(({ term }) => term);
-    const indexes = differing.cells.filter(({ where }) => where === nameOf(address)).map(({ written }) => written);
+    const indexes = differing.cells
+      .filter(({ where }) => where === formatAddress(address))
+      .map(({ written }) => written);
     const before = first > raft.log.baseIndex + 1 ? '… ' : '';
     return text.branches.side.log(names(address), before + terms.join(' '), [...new Set(indexes)]);
   });
   const marked = rows.flatMap(({ address, cells }) =>
     cells.filter(({ index }) =>
-      differing.cells.some(({ where, first, last }) => where === nameOf(address) && first <= index && index <= last),
+      differing.cells.some(
+        ({ where, first, last }) => where === formatAddress(address) && first <= index && index <= last,
+      ),
     ),
   );
   return (
@@ -270,7 +274,7 @@ interface Differing {
   readonly messages: ReadonlySet<string>;
 }
 
-function differingIn(differences: readonly Difference[]): Differing {
+function differingIn(differences: readonly WorldDifference[]): Differing {
   const hosts = new Set<string>();
   const cells: Differing['cells'][number][] = [];
   const messages = new Set<string>();

@@ -1,8 +1,8 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react';
 import { formatMs } from '../../base/time.ts';
 import { ELECTION_TIMER, TIMER_NAMES, type World } from '../../engine/cluster/types.ts';
-import { choicesIn, isSameMessage } from '../../engine/simulation/choice.ts';
-import { type Address, type Choice, isClient } from '../../engine/simulation/types.ts';
+import { isSameMessage, listStepChoices } from '../../engine/simulation/choice.ts';
+import { type Address, isClient, type StepChoice } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { glyphMarks } from '../../picture/figure/message-glyph.ts';
 import { lookOf } from '../../picture/figure/message-look.ts';
@@ -28,7 +28,7 @@ export default function ChoicesPanel() {
   const heading = useRef<HTMLHeadingElement>(null);
   const panel = useRef<HTMLElement>(null);
   const world = timeline.worldAt(step);
-  const possible = useMemo(() => choicesIn(world), [world]);
+  const possible = useMemo(() => listStepChoices(world), [world]);
   const refocus = useFocusAgain(panel, heading);
   const take = (place: number): void => {
     const choice = possible[place];
@@ -88,7 +88,7 @@ export default function ChoicesPanel() {
   );
 }
 
-function hostOf(choice: Choice): Address {
+function hostOf(choice: StepChoice): Address {
   return choice.do === 'takeMessage' ? choice.message.to : choice.server;
 }
 
@@ -147,7 +147,7 @@ function useFocusAgain(
 }
 
 interface Props {
-  readonly choice: Choice;
+  readonly choice: StepChoice;
   /** Among all that is possible, from 0: the first nine have a key. */
   readonly place: number;
   readonly world: World;
@@ -192,25 +192,25 @@ function ChoiceItem({ choice, place, world, preview, onTake }: Props) {
   );
 }
 
-function thingOf(choice: Choice): Selection {
+function thingOf(choice: StepChoice): Selection {
   if (choice.do === 'takeMessage') return { kind: 'message', ref: choice.message };
   return { kind: isClient(choice.server) ? 'client' : 'server', id: choice.server };
 }
 
 /** What happens to a host by itself: no message brings it. */
-function ownEvent(choice: Choice, words: Messages['choices']): string {
+function ownEvent(choice: StepChoice, words: Messages['choices']): string {
   if (choice.do !== 'takeTimer') return words.write;
   if (isClient(choice.server)) return words.timeout;
   return choice.timer === ELECTION_TIMER ? words.election : words.heartbeat;
 }
 
-function whenOf(choice: Choice, world: World, words: Messages['choices']): string {
+function whenOf(choice: StepChoice, world: World, words: Messages['choices']): string {
   const dueUs = dueOf(choice, world);
   if (typeof dueUs === 'string') return words[dueUs];
   return dueUs < world.nowUs ? words.overdue : words.due(formatMs(dueUs));
 }
 
-function dueOf(choice: Choice, world: World): number | 'held' | 'frozen' {
+function dueOf(choice: StepChoice, world: World): number | 'held' | 'frozen' {
   switch (choice.do) {
     case 'takeMessage': {
       const item = world.queue.find((other) => other.kind === 'envelope' && isSameMessage(other, choice.message));
@@ -229,7 +229,7 @@ function dueOf(choice: Choice, world: World): number | 'held' | 'frozen' {
 }
 
 /** A clock for a timer, a disk for a write. */
-function OwnMark({ choice }: { readonly choice: Choice }) {
+function OwnMark({ choice }: { readonly choice: StepChoice }) {
   const d =
     choice.do === 'takeTimer'
       ? 'M0 -8a8 8 0 1 1 0 16a8 8 0 1 1 0 -16M0 -4.500V0l3 2.500'

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { Choice } from '../../engine/simulation/types.ts';
+import type { StepChoice } from '../../engine/simulation/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { appStore } from '../state/hooks.ts';
 import { focusAgain } from '../state/open-menu.ts';
@@ -37,7 +37,7 @@ export function stopScheduling(givesFocusBack = true): void {
 }
 
 /** The chosen step is taken. */
-export function choose(choice: Choice): void {
+export function choose(choice: StepChoice): void {
   appStore.getState().setHover(null);
   appStore.getState().act(choice);
   chosen.add(currentTimeline(appStore.getState()));

@@ -3,7 +3,7 @@ import { List } from '../../base/list.ts';
 import { formatMs } from '../../base/time.ts';
 import { formatOperation } from '../../engine/cluster/command-text.ts';
 import type { ClientMember, FinishedOperation, PendingOperation, QueuedOperation } from '../../engine/cluster/types.ts';
-import { clientsIn, historyOf } from '../../engine/safety/history.ts';
+import { buildClientHistory, listClients } from '../../engine/safety/history.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import { type HistoryStrip, historyStrip } from '../../picture/layout/plot.ts';
 import { useApp, useMoment } from '../state/hooks.ts';
@@ -111,7 +111,7 @@ function HistorySection() {
   const { world } = useMoment();
   const { violations, staleReads } = useApp(currentTimeline);
   const { inspector } = useText();
-  const clients = clientsIn(world.hosts);
+  const clients = listClients(world.hosts);
   if (clients.every(({ finished, pending }) => finished.length + pending.size === 0)) return null;
   const broken = violations.findLast((one) => one.step <= world.step && one.invariant === 'linearizability');
   const stale = staleReads.findLast((one) => one.step <= world.step);
@@ -152,7 +152,7 @@ function lately(client: ClientMember): ClientMember {
 /** Drawn again only when a client has seen something new. */
 const History = memo(
   function History({ clients, nowUs }: HistoryProps) {
-    return <Strip strip={historyStrip(historyOf(clients.map(lately)), nowUs, SHOWN_SPANS)} />;
+    return <Strip strip={historyStrip(buildClientHistory(clients.map(lately)), nowUs, SHOWN_SPANS)} />;
   },
   (was, is) =>
     was.clients.length === is.clients.length && is.clients.every((client, index) => client === was.clients[index]),

@@ -1,7 +1,7 @@
 import './inspector.css';
 import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from 'react';
-import { type Edit, problemWith } from '../../engine/cluster/edit.ts';
-import { isKey, isValue, parseCommand } from '../../engine/cluster/read-command.ts';
+import { type ServerEdit, validateEdit } from '../../engine/cluster/edit.ts';
+import { isValidKey, isValidValue, parseCommand } from '../../engine/cluster/parse-command.ts';
 import type { ClusterHost, ServerMember } from '../../engine/cluster/types.ts';
 import { votersOf } from '../../raft/configuration.ts';
 import { followersOf, type Role, type Server } from '../../raft/server.ts';
@@ -198,14 +198,14 @@ export const SINGLE_VALUES = [
   ...(['currentTerm', 'votedFor', 'log'] as const),
   ...(['role', 'leaderId', 'commitIndex', 'lastApplied'] as const),
 ];
-const FIELDS: readonly Edit['field'][] = [...SINGLE_VALUES, 'votes', 'nextIndex', 'matchIndex', 'contents'];
+const FIELDS: readonly ServerEdit['field'][] = [...SINGLE_VALUES, 'votes', 'nextIndex', 'matchIndex', 'contents'];
 
 /** Any value of a server, chosen from a list: what Details offers on the value itself. */
 export default function EditDialog(props: { readonly request: Extract<DialogRequest, { readonly kind: 'edit' }> }) {
   const { edits } = useText();
   const name = useNames();
   const { world } = useMoment();
-  const [field, setField] = useState<Edit['field']>('currentTerm');
+  const [field, setField] = useState<ServerEdit['field']>('currentTerm');
   const [of, setOf] = useState<number | null>(null);
   const member = world.hosts.find(({ address }) => address === props.request.server)?.state;
   if (member?.kind !== 'server') return null;
@@ -225,7 +225,7 @@ export default function EditDialog(props: { readonly request: Extract<DialogRequ
         label={edits.field}
         value={field}
         options={fields.map((value) => ({ value, label: value === 'contents' ? edits.contents : value }))}
-        onChange={(value) => setField(value as Edit['field'])}
+        onChange={(value) => setField(value as ServerEdit['field'])}
       />
       {isByServer && (
         <ChoiceField
@@ -242,7 +242,7 @@ export default function EditDialog(props: { readonly request: Extract<DialogRequ
 
 /** Which value of a server is to be set: the field, and where it has several places, which of them. */
 interface EditPlace {
-  readonly field: Edit['field'];
+  readonly field: ServerEdit['field'];
   /** Of nextIndex and matchIndex: whose. */
   readonly of?: number;
   readonly key?: string;
@@ -274,7 +274,7 @@ function writtenFor({ raft, machine }: ServerMember, { field, of = 0, key = '' }
   return field === 'contents' ? { ...written, value: String(machine.contents.get(key) ?? '') } : written;
 }
 
-function textOf(raft: Server, field: Edit['field'], of: number): string {
+function textOf(raft: Server, field: ServerEdit['field'], of: number): string {
   switch (field) {
     case 'nextIndex':
     case 'matchIndex':
@@ -300,15 +300,20 @@ function editOf(
   written: WrittenEdit,
   text: Messages,
   name: NameOf,
-): { readonly edit: Edit } | { readonly problem: string } {
+): { readonly edit: ServerEdit } | { readonly problem: string } {
   const read = readEdit(field, of, written, text);
   if (typeof read === 'string') return { problem: read };
-  const problem = problemWith(member, read);
+  const problem = validateEdit(member, read);
   if (problem === null) return { edit: read };
   return { problem: text.editProblem(read, problem, name(member.raft.id), name) };
 }
 
-function readEdit(field: Edit['field'], of: number, written: WrittenEdit, { edits }: Messages): Edit | string {
+function readEdit(
+  field: ServerEdit['field'],
+  of: number,
+  written: WrittenEdit,
+  { edits }: Messages,
+): ServerEdit | string {
   const { value } = written;
   switch (field) {
     case 'role':
@@ -321,10 +326,10 @@ function readEdit(field: Edit['field'], of: number, written: WrittenEdit, { edit
     case 'log':
       return readEntry(written, edits.wrongNumber);
     case 'contents': {
-      if (!isKey(written.key)) return edits.wrongKey;
+      if (!isValidKey(written.key)) return edits.wrongKey;
       const number = /^-?\d{1,15}$/.test(value.trim()) ? Number(value) : value.trim();
       if (value.trim() === '') return { field, key: written.key, value: null };
-      return isValue(number) ? { field, key: written.key, value: number } : edits.wrongValue;
+      return isValidValue(number) ? { field, key: written.key, value: number } : edits.wrongValue;
     }
     default: {
       const number = wholeIn(value);
@@ -334,7 +339,7 @@ function readEdit(field: Edit['field'], of: number, written: WrittenEdit, { edit
   }
 }
 
-function readEntry({ index, term, value, removes }: WrittenEdit, wrongNumber: string): Edit | string {
+function readEntry({ index, term, value, removes }: WrittenEdit, wrongNumber: string): ServerEdit | string {
   const [place, of] = [wholeIn(index), wholeIn(term)];
   if (place === null) return wrongNumber;
   if (removes) return { field: 'log', index: place, value: null };

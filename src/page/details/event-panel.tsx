@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from 'react';
 import { formatMs } from '../../base/time.ts';
-import { citedBy } from '../../engine/cluster/cited.ts';
+import { getCitedRule } from '../../engine/cluster/cited-rule.ts';
 import { HEARTBEAT_TIMER, type TraceEvent, type World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { middleOf } from '../../picture/gestures/pointing.ts';
@@ -76,7 +76,7 @@ function Reason(props: Pick<PacedStep, 'timeline'> & { readonly event: TraceEven
   const { event, timeline, headline } = props;
   const { text, name } = useWords();
   const { why, broken, ruling } = useMemo(() => reasonOf(event, timeline, text, name), [event, timeline, text, name]);
-  const rule = ruling?.rule ?? (name.isLesson === true ? null : citedBy(event.fact));
+  const rule = ruling?.rule ?? (name.isLesson === true ? null : getCitedRule(event.fact));
   const link = rule !== null && <RuleLink rule={rule} />;
   const stale = timeline.staleReads.find(({ step }) => step === event.step);
   if (useApp(isAsking))

@@ -1,9 +1,9 @@
 import { formatMs } from '../../base/time.ts';
 import { formatCommand, formatOperation } from '../../engine/cluster/command-text.ts';
-import { itemsOfPart } from '../../engine/cluster/machine.ts';
-import type { ClusterEnvelope, Wire, World } from '../../engine/cluster/types.ts';
+import { listChunkKeyValues } from '../../engine/cluster/machine.ts';
+import type { ClusterEnvelope, WireMessage, World } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
-import { messageName } from '../../engine/simulation/world.ts';
+import { formatMessageName } from '../../engine/simulation/world.ts';
 import type { SnapshotPart } from '../../raft/extensions/state.ts';
 import { type EntryRange, entriesOf } from '../../raft/log.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -26,7 +26,7 @@ export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }
   if (envelope === null) {
     return (
       <>
-        <Head title={messageName(messageRef, name)} />
+        <Head title={formatMessageName(messageRef, name)} />
         <p className="insp-why">{inspector.outdated}</p>
       </>
     );
@@ -36,7 +36,7 @@ export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }
     <>
       <Head
         title={text.menus.message(text.nounOf(message), name(from), name(to)).replace(/^the /, '')}
-        about={messageName(envelope, name)}
+        about={formatMessageName(envelope, name)}
       />
       <ValueSection title={message.type} rows={fieldsOf(message, text, name)} />
       <ValueSection title={inspector.progress} rows={roadOf(envelope, world, text)} />
@@ -61,7 +61,7 @@ function roadOf(envelope: ClusterEnvelope, world: World, { inspector }: Messages
 }
 
 /** What is to be seen of each message, by its names in the paper. What a message does not have is left out. */
-const FIELDS: { readonly [T in Exclude<Wire['type'], 'Telling'>]: readonly string[] } = {
+const FIELDS: { readonly [T in Exclude<WireMessage['type'], 'Telling'>]: readonly string[] } = {
   RequestVoteRequest: ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm', 'byTransfer'],
   RequestVoteResponse: ['term', 'voteGranted'],
   PreVoteRequest: ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm'],
@@ -88,7 +88,7 @@ interface FieldValues {
 
 const HOSTS: readonly string[] = ['candidateId', 'leaderId', 'leaderHint'];
 
-function fieldsOf(message: Wire, text: Messages, name: NameOf): readonly Field[] {
+function fieldsOf(message: WireMessage, text: Messages, name: NameOf): readonly Field[] {
   if (message.type === 'Telling') return text.fieldsOf(message.values, name);
   const { none, yes, no } = text.common;
   const values: FieldValues = {
@@ -105,7 +105,7 @@ function fieldsOf(message: Wire, text: Messages, name: NameOf): readonly Field[]
 }
 
 /** The fields that consist of several values. */
-function composed(message: Wire, text: Messages, name: NameOf): FieldValues {
+function composed(message: WireMessage, text: Messages, name: NameOf): FieldValues {
   switch (message.type) {
     case 'RequestVoteRequest':
       return { byTransfer: message.byTransfer || undefined };
@@ -130,7 +130,7 @@ function composed(message: Wire, text: Messages, name: NameOf): FieldValues {
 
 function itemsText(part: SnapshotPart, { common }: Messages): string {
   if (part.count === 0) return common.none;
-  return itemsOfPart(part)
+  return listChunkKeyValues(part)
     .map(([key, value]) => `${key} = ${value}`)
     .join('\n');
 }

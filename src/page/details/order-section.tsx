@@ -1,5 +1,5 @@
 import { useCallback, useMemo } from 'react';
-import { worldDifferences } from '../../engine/cluster/differences.ts';
+import { diffWorlds } from '../../engine/cluster/differences.ts';
 import { type ChainLink, clocksOf, type Stamp, shortestChain } from '../../run/timeline/causality.ts';
 import { partingOf } from '../../run/timeline/edit.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
@@ -95,7 +95,7 @@ function Differences(props: Props & { readonly other: Branch; readonly otherStep
   const isDue = useOwnTask(isRunLong());
   const { order } = useText();
   const found = useMemo(
-    () => (isDue ? worldDifferences(other.timeline.worldAt(otherStep), timeline.worldAt(step)) : null),
+    () => (isDue ? diffWorlds(other.timeline.worldAt(otherStep), timeline.worldAt(step)) : null),
     [isDue, timeline, step, other, otherStep],
   );
   const parting = useMemo(

@@ -2,7 +2,7 @@ import '../windows/controls.css';
 import './inspector.css';
 import { type ReactNode, useState } from 'react';
 import { formatMs } from '../../base/time.ts';
-import type { Difference } from '../../engine/cluster/differences.ts';
+import type { WorldDifference } from '../../engine/cluster/differences.ts';
 import { Button } from '../shared/button.tsx';
 import { appStore } from '../state/hooks.ts';
 import { useText } from '../state/text.ts';
@@ -166,7 +166,7 @@ const shortened = (value: string): string => (value.length > 200 ? `${value.slic
 
 /** Every value that two moments do not have in common, side by side. */
 export function DifferenceTable(props: {
-  readonly found: readonly Difference[];
+  readonly found: readonly WorldDifference[];
   /** What the two moments are called. */
   readonly titles: readonly [string, string];
 }) {

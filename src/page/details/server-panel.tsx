@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { formatMs } from '../../base/time.ts';
 import { type ClusterHost, ELECTION_TIMER, HEARTBEAT_TIMER, type World } from '../../engine/cluster/types.ts';
 import type { ProcessMember } from '../../engine/protocols/process.ts';
-import { type Clock, rateOf, readingAt } from '../../engine/simulation/clock.ts';
+import { getClockRate, type HostClock, readClockAt } from '../../engine/simulation/clock.ts';
 import { pollOf } from '../../picture/figure/votes.ts';
 import { votersOf } from '../../raft/configuration.ts';
 import { type Durable, followersOf, peersOf, type Server } from '../../raft/server.ts';
@@ -62,7 +62,7 @@ export function ServerPanel({ host }: { readonly host: ClusterHost }) {
       <DiskPart host={host} />
       <ConfigurationSection server={raft} />
       <TransferSection server={raft} />
-      <ReadsSection server={raft} localUs={readingAt(host.clock, world.nowUs)} />
+      <ReadsSection server={raft} localUs={readClockAt(host.clock, world.nowUs)} />
       <SnapshotPart server={raft} />
       <KnownOfOthers host={host} server={raft} />
       <FlowPart server={raft} />
@@ -73,9 +73,9 @@ export function ServerPanel({ host }: { readonly host: ClusterHost }) {
 }
 
 /** Nothing of a clock that runs true and has always done so. */
-function clockRows(clock: Clock, nowUs: number, { inspector, clockRate }: Messages): (readonly [string, string])[] {
+function clockRows(clock: HostClock, nowUs: number, { inspector, clockRate }: Messages): (readonly [string, string])[] {
   if (clock === null) return [];
-  return [[inspector.clock, inspector.clockReads(clockRate(clock.ratePpm), formatMs(readingAt(clock, nowUs)))]];
+  return [[inspector.clock, inspector.clockReads(clockRate(clock.ratePpm), formatMs(readClockAt(clock, nowUs)))]];
 }
 
 function withSnapshot(written: Durable, text: Messages, name: NameOf): ValueTable {
@@ -170,7 +170,7 @@ export function ProcessPanel({ host, process }: { readonly host: ClusterHost; re
   const { clock } = host;
   const status = !host.up ? lessons.down : host.paused ? lessons.paused : process.leads ? lessons.coordinates : '';
   const fields = fieldsOf(process.values, name).filter(([, value]) => value !== '');
-  const reads = inspector.clockReads(clockRate(rateOf(clock)), formatMs(readingAt(clock, world.nowUs)));
+  const reads = inspector.clockReads(clockRate(getClockRate(clock)), formatMs(readClockAt(clock, world.nowUs)));
   return (
     <>
       <Head title={name(host.address)} about={status} />

@@ -1,13 +1,13 @@
 import { useEffect, useRef } from 'react';
 import { formatMs } from '../../base/time.ts';
-import { labelOf } from '../../engine/cluster/command-text.ts';
-import { itemsOf, machineOf } from '../../engine/cluster/machine.ts';
-import { nameOf as addressName } from '../../engine/cluster/names.ts';
-import { inOrderOfRunning, type SessionTable as Sessions } from '../../engine/cluster/sessions.ts';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import { listSortedKeyValues, machineFromSnapshotData } from '../../engine/cluster/machine.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
+import { type SessionTable as Sessions, sortResponsesByLogIndex } from '../../engine/cluster/sessions.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { flowTo } from '../../picture/figure/log-facts.ts';
 import { writtenShare } from '../../picture/figure/notes.ts';
-import { type Configuration, countIn, majorityOf } from '../../raft/configuration.ts';
+import { type Configuration, countVotersAmong, majorityOf } from '../../raft/configuration.ts';
 import type { WaitingRead } from '../../raft/extensions/state.ts';
 import { mayBeReplacedByOrder } from '../../raft/extensions/transfer.ts';
 import { followersOf, type Leader, type Server } from '../../raft/server.ts';
@@ -57,7 +57,7 @@ function changeRows(leader: Leader, words: Messages['inspector'], name: (id: num
 function quorumRows({ voters, old }: Configuration, holders: readonly number[], words: Messages['inspector']): Row[] {
   const row = (label: string, half: readonly number[]): Row => [
     label,
-    words.storedOf(countIn(half, holders), half.length, majorityOf(half.length)),
+    words.storedOf(countVotersAmong(half, holders), half.length, majorityOf(half.length)),
   ];
   return old === null ? [row(words.storedBoth, voters)] : [row(words.storedOld, old), row(words.storedNew, voters)];
 }
@@ -115,8 +115,8 @@ function leaseText(leader: Leader, localUs: number, { inspector }: Messages): st
 }
 
 function askedBy({ asker, tag }: WaitingRead, name: NameOf): string {
-  const of = `${addressName(tag.client)} #${tag.request}`;
-  return asker.type === 'server' ? `${of} (${name(asker.id)})` : `${labelOf(asker.command)} (${of})`;
+  const of = `${formatAddress(tag.client)} #${tag.request}`;
+  return asker.type === 'server' ? `${of} (${name(asker.id)})` : `${formatCommandLabel(asker.command)} (${of})`;
 }
 
 function waitsFor(read: WaitingRead, server: Server, { inspector }: Messages, name: NameOf): string {
@@ -133,7 +133,9 @@ export function SnapshotPart({ server }: { readonly server: Server }) {
   const name = useNames();
   const raft = useApp((state) => state.scenario.raft);
   const { snapshot, partial } = server;
-  const [items, more] = useBeginning(snapshot === null ? [] : itemsOf(machineOf(snapshot.data)));
+  const [items, more] = useBeginning(
+    snapshot === null ? [] : listSortedKeyValues(machineFromSnapshotData(snapshot.data)),
+  );
   const rows = items.map(([key, value]): Row => [key, String(value)]);
   if (partial !== null) {
     const part = inspector.snapshotPart(partial.received, partial.snapshot.data.size);
@@ -184,7 +186,7 @@ export function SessionTable({ sessions }: { readonly sessions: Sessions }) {
         rows={[...sessions.values()].map(({ id, usedIndex, responses }) => [
           String(id),
           usedIndex,
-          inOrderOfRunning(responses)
+          sortResponsesByLogIndex(responses)
             .map(({ sequence, index, result }) => inspector.response(sequence, index, resultOf(result)))
             .join(common.signs.part),
         ])}

@@ -1,6 +1,6 @@
 import './headline.css';
 import { useDeferredValue, useEffect } from 'react';
-import { knownAddress, messageRefOf } from '../../engine/cluster/names.ts';
+import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { lettersOf } from '../../picture/layout/letters.ts';
 import { Octagon } from '../../picture/marks/icons.tsx';
@@ -76,9 +76,9 @@ function useStopInPicture(): void {
 /** The names in a scenario have been validated. */
 function selectionOf(light: NonNullable<FocusJson['light']>): Selection {
   if (typeof light !== 'string') return { kind: 'entry', ...light };
-  const ref = messageRefOf(light);
+  const ref = parseMessageRef(light);
   if (ref !== null) return { kind: 'message', ref };
-  const id = knownAddress(light);
+  const id = parseAddressOrThrow(light);
   return isClient(id) ? { kind: 'client', id } : { kind: 'server', id };
 }
 

@@ -1,5 +1,5 @@
 import { US_PER_SECOND } from '../../base/time.ts';
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import { type Guess, isRight, type RightAnswer } from '../../run/questions/answer.ts';
@@ -48,7 +48,7 @@ export function rightGuess(answer: RightAnswer | null): Guess | null {
 /** What the scene replies to a wrong guess, and the broken rule with which it would be right. */
 export function repliesTo({ text, say }: Words, { choices = [], tap }: BeatJson, guessed: Guess): string[] {
   const choice = typeof guessed === 'number' ? choices[guessed] : undefined;
-  const given = String(typeof guessed === 'number' ? guessed : guessed.map(nameOf));
+  const given = String(typeof guessed === 'number' ? guessed : guessed.map(formatAddress));
   const claim = choice !== undefined && isClaim(choice) ? choice : undefined;
   const reply = claim?.reply ?? tap?.replies?.find(({ to }) => String(to) === given)?.says;
   return [

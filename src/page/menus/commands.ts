@@ -1,10 +1,10 @@
 import { assertNever } from '../../base/assert.ts';
-import { onceFor } from '../../base/once.ts';
+import { weakMemoize } from '../../base/memoize.ts';
 import { encodeWorld } from '../../engine/cluster/encode.ts';
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
 import { type Address, isClient, type MessageRef } from '../../engine/simulation/types.ts';
-import { messageName, messagesInFlight } from '../../engine/simulation/world.ts';
+import { formatMessageName, messagesInFlight } from '../../engine/simulation/world.ts';
 import { parseCondition } from '../../run/query/compile.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
 import { Mark } from '../../run/timeline/step-index.ts';
@@ -117,12 +117,12 @@ export function thingOf(target: MenuTarget, { world, text, name }: CommandContex
 
 /** The message on its way that a reference names; null when it has arrived or is lost. */
 export function findMessage(world: World, ref: MessageRef): ClusterEnvelope | null {
-  return messagesByName(world).get(messageName(ref, String)) ?? null;
+  return messagesByName(world).get(formatMessageName(ref, String)) ?? null;
 }
 
 /** The palette asks about every message, and there can be thousands. */
-const messagesByName = onceFor(
-  (world: World) => new Map(messagesInFlight(world).map((envelope) => [messageName(envelope, String), envelope])),
+const messagesByName = weakMemoize(
+  (world: World) => new Map(messagesInFlight(world).map((envelope) => [formatMessageName(envelope, String), envelope])),
 );
 
 function clientCommands(client: Address, { item }: CommandContext): readonly Command[] {
@@ -221,7 +221,7 @@ function conditionOf(step: number, i: number, timeline: Timeline): string | null
   const event = timeline.eventsOf(step)[i];
   if (event === undefined) return null;
   const { fact, server } = event;
-  const at = server === null ? '' : ` && event.server == ${nameOf(server)}`;
+  const at = server === null ? '' : ` && event.server == ${formatAddress(server)}`;
   const message = 'envelope' in fact ? ` && event.message == "${fact.envelope.message.type}"` : '';
   return `event.type == "${fact.type}"${at}${message}`;
 }

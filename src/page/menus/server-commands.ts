@@ -1,4 +1,4 @@
-import { leaderIn } from '../../engine/cluster/leader.ts';
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import {
   type ClusterAction,
   type ClusterHost,
@@ -6,7 +6,7 @@ import {
   HEARTBEAT_TIMER,
   type World,
 } from '../../engine/cluster/types.ts';
-import { rateOf, TRUE_RATE_PPM } from '../../engine/simulation/clock.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { type Address, type DiskSpeed, isClient } from '../../engine/simulation/types.ts';
 import { type ConfigurationChange, isVoter } from '../../raft/configuration.ts';
 import { planOf } from '../state/branching.ts';
@@ -86,14 +86,14 @@ function timerCommands(host: ClusterHost, context: CommandContext): readonly Com
 const CLOCK_RATES = [
   ['clockFast', 1_100_000],
   ['clockSlow', 900_000],
-  ['clockTrue', TRUE_RATE_PPM],
+  ['clockTrue', NOMINAL_CLOCK_RATE_PPM],
 ] as const;
 
 const JUMP_US = -5_000_000;
 
 /** A server keeps its clock when it is down. */
 function clockCommands({ address: server, clock }: ClusterHost, { store, item }: CommandContext): readonly Command[] {
-  const rates = CLOCK_RATES.filter(([, ratePpm]) => ratePpm !== rateOf(clock));
+  const rates = CLOCK_RATES.filter(([, ratePpm]) => ratePpm !== getClockRate(clock));
   return [
     ...rates.map(([id, ratePpm]) => item(id, () => store.act({ do: 'setClock', server, ratePpm }))),
     item('clockBack', () => store.act({ do: 'setClock', server, jumpUs: JUMP_US })),
@@ -117,7 +117,7 @@ function transferCommands(
   const { menus } = text;
   if (store.scenario.raft?.leadershipTransfer !== true) return [];
   const to = host.address;
-  const leader = leaderIn(world);
+  const leader = findCurrentLeader(world);
   if (leader === null) return [item('takeOver', () => undefined, why.noLeader)];
   const { address } = leader.host;
   const order = (): void => store.act({ do: 'tell', address, order: { type: 'TransferLeadership', to } });
@@ -198,13 +198,13 @@ function changesAt({ store }: CommandContext): boolean {
 
 /** Why the leader cannot be asked now; null when it can. */
 function reasonAgainst({ world, why }: CommandContext): string | null {
-  const leader = leaderIn(world);
+  const leader = findCurrentLeader(world);
   if (leader === null) return why.noLeaderToAsk;
   return leader.host.paused ? why.leaderPaused : null;
 }
 
 function asks({ world }: CommandContext, change: ConfigurationChange): ClusterAction[] {
-  const leader = leaderIn(world);
+  const leader = findCurrentLeader(world);
   if (leader === null) return [];
   return [{ do: 'tell', address: leader.host.address, order: { type: 'ChangeConfiguration', change } }];
 }
@@ -214,7 +214,7 @@ function membershipCommands(host: ClusterHost, context: CommandContext): readonl
   if (!changesAt(context)) return [];
   const { menus } = context.text;
   const server = host.address;
-  const configuration = leaderIn(context.world)?.raft.configuration;
+  const configuration = findCurrentLeader(context.world)?.raft.configuration;
   const reason = reasonAgainst(context);
   const ask = (kind: Exclude<ConfigurationChange['kind'], 'setVoters'>, label: string): Command =>
     command(kind, label, () => context.store.act(...asks(context, { kind, server })), reason);

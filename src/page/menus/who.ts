@@ -1,12 +1,12 @@
 import type { World } from '../../engine/cluster/types.ts';
-import { type Address, isClient, type Link } from '../../engine/simulation/types.ts';
+import { type Address, isClient, type NetworkLink } from '../../engine/simulation/types.ts';
 
 export function serversOf(world: World): Address[] {
   return world.hosts.map((host) => host.address).filter((address) => !isClient(address));
 }
 
 /** One direction of a link; null when there is no such link. */
-export function linkAt(world: World, from: Address, to: Address): Link | null {
+export function linkAt(world: World, from: Address, to: Address): NetworkLink | null {
   const { hosts, links } = world;
   const place = (address: Address): number => hosts.findIndex((host) => host.address === address);
   return links[place(from) * hosts.length + place(to)] ?? null;

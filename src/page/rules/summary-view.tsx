@@ -1,16 +1,16 @@
 import './summary.css';
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { onceFor } from '../../base/once.ts';
-import { brokenRule } from '../../engine/broken-rules/broken-rules.ts';
+import { weakMemoize } from '../../base/memoize.ts';
+import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
 import {
-  boxesOf,
   CLAUSE_IDS,
   CLAUSES,
   type ClauseBox,
   type ClauseId,
-  clauseFor,
-  clausesOf,
+  findClauseForRule,
+  listActiveClauses,
+  listClauseBoxes,
 } from '../../engine/cluster/clauses.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import { toldBroken } from '../../run/scenario/types.ts';
@@ -40,21 +40,21 @@ export default function SummaryView() {
   const { raft } = timeline.spec;
   // A mechanism that is off can be at work by hand: then its box comes with the count.
   const atWork = CLAUSE_IDS.filter((id) => tally.count(id) > 0).join();
-  const boxes = useMemo(() => boxesOf(raft, (id) => atWork.split(',').includes(id)), [raft, atWork]);
+  const boxes = useMemo(() => listClauseBoxes(raft, (id) => atWork.split(',').includes(id)), [raft, atWork]);
   if (asked !== answered) {
     setAnswered(asked);
     const clause =
       asked === null
         ? null
-        : clauseFor(
+        : findClauseForRule(
             asked.rule,
-            boxesOf(raft, () => true),
+            listClauseBoxes(raft, () => true),
           );
     setChosen(clause);
     setOpen(clause);
   }
   const lit = useMemo(() => litAt(timeline, step), [timeline, step]);
-  const brokenRules = useApp(({ scenario }) => toldBroken(scenario)).map((name) => brokenRule(name).breaks);
+  const brokenRules = useApp(({ scenario }) => toldBroken(scenario)).map((name) => getBrokenRule(name).breaks);
   useInView(page, lit.first, open);
   const percent = timeline.steps === 0 ? 100 : Math.floor((100 * Math.max(0, tally.upTo)) / timeline.steps);
   return (
@@ -111,7 +111,7 @@ export default function SummaryView() {
   );
 }
 
-const tallyOf = onceFor((timeline: Timeline) => new ClauseTally(timeline));
+const tallyOf = weakMemoize((timeline: Timeline) => new ClauseTally(timeline));
 const countOn = (tally: ClauseTally): void => tally.extend(64);
 
 /** Where each clause was at work in the run on show, as far as has been counted. */
@@ -142,10 +142,10 @@ interface Lit {
 /** What the step did; state is told only by the rules that changed it, so it is never the first. */
 function litAt(timeline: Timeline, step: number): Lit {
   const events = timeline.eventsOf(step);
-  const all = new Set(events.flatMap((event) => clausesOf(event, events)));
+  const all = new Set(events.flatMap((event) => listActiveClauses(event, events)));
   const told = principalOf(events);
-  const ofPrincipal = told === null ? [] : clausesOf(told, events);
-  const state: readonly ClauseId[] = boxesOf(timeline.spec.raft, () => false)[0]?.clauses ?? [];
+  const ofPrincipal = told === null ? [] : listActiveClauses(told, events);
+  const state: readonly ClauseId[] = listClauseBoxes(timeline.spec.raft, () => false)[0]?.clauses ?? [];
   return { first: ofPrincipal.find((id) => !state.includes(id)) ?? null, all };
 }
 
@@ -223,7 +223,7 @@ function ClausePlaces({ clause, timeline, tally, onClose }: PlacesProps) {
   const text = useText();
   const { summary: words } = text;
   const broken = useApp(({ scenario }) =>
-    toldBroken(scenario).find((name) => CLAUSES[clause].rules.some((rule) => rule === brokenRule(name).breaks)),
+    toldBroken(scenario).find((name) => CLAUSES[clause].rules.some((rule) => rule === getBrokenRule(name).breaks)),
   );
   const count = tally.count(clause);
   const [from, setFrom] = useState(() => {
@@ -243,7 +243,7 @@ function ClausePlaces({ clause, timeline, tally, onClose }: PlacesProps) {
         {from > 0 && <Button onClick={() => setFrom(Math.max(0, from - PAGE))}>{words.earlier}</Button>}
         {to < count && <Button onClick={() => setFrom(from + PAGE)}>{words.later}</Button>}
         {broken !== undefined && (
-          <ToolParts at="rule" goal={{ kind: 'anyRule' }} what={text.ruleTitle(brokenRule(broken).breaks)} />
+          <ToolParts at="rule" goal={{ kind: 'anyRule' }} what={text.ruleTitle(getBrokenRule(broken).breaks)} />
         )}
         <Button onClick={() => openPanel('details')}>{words.toInspector}</Button>
         <Button onClick={onClose}>{words.closePlaces}</Button>

@@ -1,5 +1,5 @@
 import type { ListedScene } from 'virtual:library';
-import { nearest } from '../../base/near.ts';
+import { findClosestName } from '../../base/closest-name.ts';
 
 /** Something that people look for. */
 export interface Findable {
@@ -59,7 +59,7 @@ export function find<T extends Findable>(items: readonly T[], query: string): { 
   const found = having(words.length, words);
   if (found.length > 0) return { found, isNear: false };
   const vocabulary = [...new Set(known.flatMap(({ all }) => all.trim().split(' ')))];
-  const meant = words.map((word) => nearest(word, vocabulary) ?? word);
+  const meant = words.map((word) => findClosestName(word, vocabulary) ?? word);
   return { found: having(1, meant).slice(0, MOST_NEAR), isNear: true };
 }
 

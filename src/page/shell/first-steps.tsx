@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { highestTerm, leaderIn } from '../../engine/cluster/leader.ts';
+import { findCurrentLeader, highestTerm } from '../../engine/cluster/leader.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { bet, betOn, isBetOpen, type Try, tryOn, tryOut } from '../../picture/cluster/try-on.ts';
-import { countIn, majorityOf } from '../../raft/configuration.ts';
+import { countVotersAmong, majorityOf } from '../../raft/configuration.ts';
 import type { Leader, Server } from '../../raft/server.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { fill } from '../../texts/text.ts';
@@ -181,7 +181,7 @@ function lessonAt(timeline: Timeline, step: number): Lesson {
   const world = timeline.worldAt(step);
   const servers = serversOf(world);
   const basics = { term: highestTerm(world), servers: servers.length };
-  const leading = leaderIn(world);
+  const leading = findCurrentLeader(world);
   const reached = leading === null ? 0 : groupOf(world, leading.host.address).length;
   if (leading === null || reached < majorityOf(servers.length)) return withoutLeader(world, basics);
   const leader = leading.host.address;
@@ -194,7 +194,7 @@ function lessonAt(timeline: Timeline, step: number): Lesson {
       if (other === null) break;
       const before = leaderBefore(timeline, step, facts.term);
       if (before !== other) return { says: 'goesOn', ...facts, other };
-      const votes = countIn(servers, leading.raft.votesGranted);
+      const votes = countVotersAmong(servers, leading.raft.votesGranted);
       if (last.do === 'partition') return { says: 'cutLeader', ...facts, other, count: votes };
       return { ...facts, other, ...takeOverBy(leading.raft, timeline, step) };
     }
@@ -270,7 +270,7 @@ function firstElection(timeline: Timeline, step: number): { readonly step: numbe
 /** Who led before the leader of this term. */
 function leaderBefore(timeline: Timeline, step: number, term: number): Address | null {
   for (let at = timeline.nearest(step + 1, ['roleChanged'], -1); at !== null && at > 0; ) {
-    const before = leaderIn(timeline.worldAt(at - 1));
+    const before = findCurrentLeader(timeline.worldAt(at - 1));
     if (before !== null && before.raft.currentTerm < term) return before.host.address;
     at = timeline.nearest(at, ['roleChanged'], -1);
   }

@@ -1,7 +1,7 @@
 import './shell.css';
 import { type MouseEvent, useState } from 'react';
 import { useStore } from 'zustand';
-import { leaderIn } from '../../engine/cluster/leader.ts';
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { ClusterView } from '../../picture/cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
 import { later, soon } from '../shared/later.ts';
@@ -96,7 +96,7 @@ function FirstVisit() {
 function FirstHint() {
   const text = useText().shell;
   const name = useNames();
-  const leader = leaderIn(useMoment().world)?.host.address;
+  const leader = findCurrentLeader(useMoment().world)?.host.address;
   return (
     <div className="first-words">
       <p className="first-hint" role="status">

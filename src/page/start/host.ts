@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_SECOND, usToMs } from '../../base/time.ts';
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import { INVARIANTS } from '../../engine/safety/invariants.ts';
 import { placedActionFromJson } from '../../run/scenario/action-json.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
@@ -57,7 +57,7 @@ export function listenToHost(app: App): void {
     for (const { invariant, step, atUs, servers } of timeline.violations) {
       if (step <= from || step > cursor.step) continue;
       const { title } = INVARIANTS[invariant];
-      tell('violation', { rule: invariant, title, step, ms: usToMs(atUs), servers: servers.map(nameOf) });
+      tell('violation', { rule: invariant, title, step, ms: usToMs(atUs), servers: servers.map(formatAddress) });
     }
   };
   app.subscribe(tellMoment);

@@ -1,6 +1,6 @@
 import { at } from '../../base/assert.ts';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
-import type { ActionPlace } from '../../engine/simulation/types.ts';
+import type { ActionTrigger } from '../../engine/simulation/types.ts';
 import type { BeatJson, Scenario } from '../../run/scenario/types.ts';
 import type { Branch, Cursor, Source } from './types.ts';
 
@@ -49,7 +49,7 @@ export function afterActions(
   const branch = branchOf(now);
   const { timeline } = branch;
   const { step, atUs } = now.cursor;
-  const place: ActionPlace =
+  const place: ActionTrigger =
     repeat !== null
       ? { atUs, repeat: { everyUs: repeat.everyUs, untilUs: atUs + repeat.forUs } }
       : atUs > timeline.index.atUs(step)

@@ -1,4 +1,4 @@
-import { onceFor } from '../../base/once.ts';
+import { weakMemoize } from '../../base/memoize.ts';
 import { placedActionToJson } from '../../run/scenario/action-json.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
@@ -29,7 +29,7 @@ interface SessionBranch extends Omit<Branch, 'timeline'> {
   readonly actions?: readonly PlacedActionJson[];
 }
 
-const actionsOf = onceFor(({ actions }: Timeline['spec']) => actions.map(placedActionToJson));
+const actionsOf = weakMemoize(({ actions }: Timeline['spec']) => actions.map(placedActionToJson));
 
 function isSameAction(one: Record<string, unknown>, other: Record<string, unknown> = {}): boolean {
   for (const key in one)

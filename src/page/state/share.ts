@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../../base/time.ts';
-import { stateHashWith } from '../../engine/cluster/encode.ts';
+import { stateHashInSlices } from '../../engine/cluster/encode.ts';
 import { questionProblems } from '../../run/questions/question.ts';
 import type { LinkProblem } from '../../run/scenario/arrived-link.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
@@ -61,7 +61,7 @@ export async function plainHash(app: App, view: LinkView): Promise<string> {
   if (timeline.spec.recorded !== undefined)
     return timeline.spec.recorded.hashAt((planOf(state)?.cursor ?? cursor).step);
   const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
-  const fingerprint = await stateHashWith(timeline.worldAt(cursor.step), quietPauses());
+  const fingerprint = await stateHashInSlices(timeline.worldAt(cursor.step), quietPauses());
   const { source } = state;
   const isScene = source.kind === 'scene' && parent === null && isUntouched(state.scenario, timeline.spec.actions);
   if (isScene) {
@@ -180,7 +180,7 @@ async function compared(app: App, step: number, pause: Pause, fingerprint: strin
   const isThere = step <= timeline.steps;
   // Somebody stopped on the way, or the run became too large, which the page says where it ends.
   if (!isThere && (timeline.isFull || timeline.nextAtUs < Infinity)) return { kind: 'fine' };
-  const isSame = isThere && (await stateHashWith(timeline.worldAt(step), pause)).startsWith(fingerprint);
+  const isSame = isThere && (await stateHashInSlices(timeline.worldAt(step), pause)).startsWith(fingerprint);
   return isSame ? { kind: 'fine' } : { kind: 'differs', step };
 }
 

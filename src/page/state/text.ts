@@ -1,4 +1,4 @@
-import { onceFor } from '../../base/once.ts';
+import { weakMemoize } from '../../base/memoize.ts';
 import { labelOfAddress, type Scenario, type TextJson } from '../../run/scenario/types.ts';
 import { type Language, type Messages, messagesOf } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
@@ -40,7 +40,7 @@ export function useTitle(): string {
 }
 
 /** What the page calls servers and clients of a scenario; the same function for the same scenario. */
-export const namesOf = onceFor((scenario: Scenario): NameOf => {
+export const namesOf = weakMemoize((scenario: Scenario): NameOf => {
   const isLesson = scenario.lesson !== undefined;
   return Object.assign((address: number) => labelOfAddress(scenario, address), { isLesson });
 });

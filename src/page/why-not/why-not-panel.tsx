@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { assertNever } from '../../base/assert.ts';
 import { formatMs } from '../../base/time.ts';
-import { leaderIn } from '../../engine/cluster/leader.ts';
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { type ClusterAction, HEARTBEAT_TIMER, type World } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { type Condition, idOf, missingOf, type Next } from '../../run/why-not/condition.ts';
@@ -46,7 +46,7 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
     heading.current?.focus();
   }, []);
   const { happened, conditions } = answer;
-  const leader = leaderIn(world)?.raft.id ?? null;
+  const leader = findCurrentLeader(world)?.raft.id ?? null;
   const sentence = (): string => {
     const committed = timeline.commitments.inFact(timeline.spec, world);
     if (outlook?.isKnown === true) return text.answerText({ ...answer, outlook, leader, committed }, name);

@@ -1,6 +1,6 @@
 import { type SubmitEvent, useState } from 'react';
 import { US_PER_SECOND } from '../../base/time.ts';
-import { parseOperation } from '../../engine/cluster/read-command.ts';
+import { parseOperation } from '../../engine/cluster/parse-command.ts';
 import type { ClientOrder } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { Operation, ReadMode } from '../../raft/command.ts';

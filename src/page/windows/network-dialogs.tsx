@@ -1,7 +1,7 @@
 import { type SubmitEvent, useState } from 'react';
 import { US_PER_MS } from '../../base/time.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
-import type { Address, Link } from '../../engine/simulation/types.ts';
+import type { Address, NetworkLink } from '../../engine/simulation/types.ts';
 import { majorityOf } from '../../raft/configuration.ts';
 import { ppmOf, ppmToPercent, rangeToJson } from '../../run/scenario/units.ts';
 import { thingOf } from '../menus/commands.ts';
@@ -85,7 +85,7 @@ function actionsFor(
 ): ClusterAction[] {
   const link = linkAt(world, from, to);
   const [low, high] = typeof latency === 'number' ? [latency, latency] : latency;
-  const wanted: Partial<Omit<Link, 'cut'>> = {
+  const wanted: Partial<Omit<NetworkLink, 'cut'>> = {
     lowUs: Math.round(low * US_PER_MS),
     highUs: Math.round(high * US_PER_MS),
     lossPpm: ppmOf(loss),

@@ -3,7 +3,7 @@ import {
   BROKEN_RULE_GROUPS,
   BROKEN_RULE_NAMES,
   type BrokenRuleName,
-  brokenRule,
+  getBrokenRule,
 } from '../../engine/broken-rules/broken-rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../raft/switches.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
@@ -140,7 +140,11 @@ function BrokenGroup({ group, broken, onChange }: BrokenProps & { readonly group
       {names.map((name) => (
         <div key={name} className="broken-rule">
           <CheckField
-            label={words.brokenRule(text.brokenRules[name], text.ruleTitle(brokenRule(name).breaks), text.costOf(name))}
+            label={words.brokenRule(
+              text.brokenRules[name],
+              text.ruleTitle(getBrokenRule(name).breaks),
+              text.costOf(name),
+            )}
             checked={broken.includes(name)}
             onChange={(checked) =>
               onChange(BROKEN_RULE_NAMES.filter((other) => (other === name ? checked : broken.includes(other))))

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
-import { refOf } from '../../engine/simulation/world.ts';
+import { toMessageRef } from '../../engine/simulation/world.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { useDrawnCluster } from '../../page/shared/drawn.ts';
 import { later } from '../../page/shared/later.ts';
@@ -101,7 +101,7 @@ function useFingers(svg: React.RefObject<SVGSVGElement | null>, drawing: React.R
 function thingAt(target: EventTarget, parts: MovingParts): MenuTarget | null {
   const thing = selectionAt(target);
   const messages = thing?.kind === 'message' ? parts.messagesIn(thing.ref) : [];
-  return messages.length > 1 ? { kind: 'messages', refs: messages.map(refOf) } : thing;
+  return messages.length > 1 ? { kind: 'messages', refs: messages.map(toMessageRef) } : thing;
 }
 
 /** Answers a click. On a first visit, a click on a server or client tries something out. */
@@ -131,9 +131,9 @@ function onKeyDown(event: KeyboardEvent<SVGSVGElement>, scene: ClusterScene, par
   const next = nextInFocus(event, thing, scene, parts);
   if (isMenuKey(event)) openMenu(thingAt(target, parts) ?? thing, middleOf(target));
   else if (key === 'Enter' || key === ' ') choose(target, parts);
-  else if (message && (key === 'Delete' || key === 'Backspace')) act({ do: 'drop', message: refOf(message) });
+  else if (message && (key === 'Delete' || key === 'Backspace')) act({ do: 'drop', message: toMessageRef(message) });
   else if (message && key.toLowerCase() === 'h')
-    act({ do: message.held ? 'release' : 'hold', message: refOf(message) });
+    act({ do: message.held ? 'release' : 'hold', message: toMessageRef(message) });
   else if (next) next.focus();
   else return;
   event.preventDefault();

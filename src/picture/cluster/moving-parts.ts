@@ -1,7 +1,7 @@
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
-import { messageName } from '../../engine/simulation/world.ts';
+import { formatMessageName } from '../../engine/simulation/world.ts';
 import { subscribeFrame } from '../../page/state/frame.ts';
 import { appStore } from '../../page/state/hooks.ts';
 import type { Moment, Selection } from '../../page/state/types.ts';
@@ -182,7 +182,7 @@ export class MovingParts {
       root.classList.toggle('hovered', isMeant(hover));
       root.classList.toggle(
         'marked',
-        envelopes.some((one) => this.marked?.has(messageName(one, nameOf))),
+        envelopes.some((one) => this.marked?.has(formatMessageName(one, formatAddress))),
       );
     }
   }

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { leaderIn } from '../../engine/cluster/leader.ts';
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { appStore, worldOf } from '../../page/state/hooks.ts';
@@ -22,7 +22,7 @@ export function tryOn(world: World, address: Address): Try | null {
   }
   if (host?.state.kind !== 'client') return null;
   const operation = { kind: 'set', key: 'x', value: String(host.state.requestCount + 1) } as const;
-  const server = leaderIn(world)?.host.address ?? null;
+  const server = findCurrentLeader(world)?.host.address ?? null;
   return { name: 'command', who: address, action: { do: 'tell', address, order: { operation, server } } };
 }
 
@@ -60,7 +60,7 @@ export function betOn(state: AppState, { after, server }: Bet): Address | null {
 export function tryClick(address: Address): void {
   const state = appStore.getState();
   const world = worldOf(state);
-  const leader = leaderIn(world)?.host.address;
+  const leader = findCurrentLeader(world)?.host.address;
   let chosen = tryOn(world, address);
   if (isBetOpen(state, bet.getState())) {
     const isBet = chosen?.name === 'crash' && leader !== undefined && leader !== address;

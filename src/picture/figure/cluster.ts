@@ -1,6 +1,6 @@
 import { formatMs } from '../../base/time.ts';
 import type { ClusterHost, TraceEvent, World } from '../../engine/cluster/types.ts';
-import { isFreePlace } from '../../engine/protocols/remembered.ts';
+import { isEmptyChordPosition } from '../../engine/protocols/process-state.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { placeOf, sceneOf, type Taken, takenByHosts } from '../layout/cluster-scene.ts';
 import type { Size } from '../layout/point.ts';
@@ -130,7 +130,7 @@ function takenIn(world: World, { boxes, cuts }: Network, { scene, spec }: Settin
 const VACANT_SCALE = 0.42;
 
 function isVacant({ up, state }: ClusterHost): boolean {
-  return up && state.kind === 'process' && isFreePlace(state.values);
+  return up && state.kind === 'process' && isEmptyChordPosition(state.values);
 }
 
 function discOf(host: ClusterHost, running: Disc): Disc {

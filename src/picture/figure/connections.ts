@@ -2,7 +2,7 @@ import type { ClientMember, ClusterHost, TraceEvent, World } from '../../engine/
 import type { ChordNode } from '../../engine/protocols/chord-ring.ts';
 import type { ProcessValues } from '../../engine/protocols/process.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { progressAt } from '../../engine/simulation/world.ts';
+import { messageProgressAt } from '../../engine/simulation/world.ts';
 import {
   type ClusterScene,
   isFree,
@@ -120,7 +120,7 @@ export function traceMarks({ fact, atUs }: TraceEvent, notes: Notes, { scene, te
       },
     ];
   }
-  const progress = fact.reason === 'down' ? 1 : progressAt(fact.envelope, atUs);
+  const progress = fact.reason === 'down' ? 1 : messageProgressAt(fact.envelope, atUs);
   const isAtCut = fact.reason === 'cut' && fact.envelope.doomed;
   const share = takeShare(road, isAtCut ? shareBeforeCut(road, notes.taken, 14) : progress, 7, notes.taken);
   if (share === undefined) return [];

@@ -1,6 +1,6 @@
-import { onceFor } from '../../base/once.ts';
+import { weakMemoize } from '../../base/memoize.ts';
 import { formatMs } from '../../base/time.ts';
-import { labelOf } from '../../engine/cluster/command-text.ts';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { laneTimesOf } from '../../run/timeline/lane-times.ts';
 import { type Passage, passagesBetween } from '../../run/timeline/passages.ts';
 import { type Box, between, boxAround, ORIGIN, overlaps } from '../layout/point.ts';
@@ -37,7 +37,7 @@ export interface DiagramPicture {
 }
 
 /** While a run plays, the frame stays and most messages do, too. */
-const slantsIn = onceFor((frame: SpaceTimeFrame) => onceFor((passage: Passage) => slantOf(frame, passage)));
+const slantsIn = weakMemoize((frame: SpaceTimeFrame) => weakMemoize((passage: Passage) => slantOf(frame, passage)));
 
 /** Who said what to whom, and when: a lane for each server and client, time to the right, and messages slanted. */
 export function diagramPicture(shown: Shown, frame: SpaceTimeFrame, stretch: Stretch): DiagramPicture {
@@ -148,7 +148,7 @@ const LINES: { readonly [kind in ReturnType<typeof lookOf>['kind']]: Look } = {
 /** The lines of one kind share a path for every so many px: while a run plays, only the last paths change. */
 const PIECE = 120;
 
-const strokeOf = onceFor((slant: Slant) => {
+const strokeOf = weakMemoize((slant: Slant) => {
   const { kind } = lookOf(slant.passage.envelope.message);
   return { key: `${kind} ${Math.floor(slant.start.x / PIECE)}`, look: LINES[kind], d: slantPath(slant) };
 });
@@ -198,7 +198,7 @@ function commandMarks(frame: SpaceTimeFrame, slants: readonly Slant[]): Mark[] {
   return slants.flatMap(({ passage, start }): Mark[] => {
     const { message } = passage.envelope;
     if (message.type !== 'ClientRequest') return [];
-    const text = labelOf({ kind: 'client', operation: message.operation });
+    const text = formatCommandLabel({ kind: 'client', operation: message.operation });
     const half = widthOf(text, 12) / 2;
     const x = Math.min(start.x, frame.right - half);
     if (x - half < free) return [];

@@ -1,4 +1,4 @@
-import { labelOf } from '../../engine/cluster/command-text.ts';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import {
   type ClientMember,
   type ClusterHost,
@@ -236,7 +236,7 @@ export function timerLeftUs(world: World, hostIndex: number, atUs: number): numb
 const SHOWN = 2;
 
 function waitsFor(pending: readonly PendingOperation[]): string {
-  const shown = pending.slice(0, SHOWN).map(({ operation }) => labelOf({ kind: 'client', operation }));
+  const shown = pending.slice(0, SHOWN).map(({ operation }) => formatCommandLabel({ kind: 'client', operation }));
   const hidden = pending.length - shown.length;
   return [...shown, ...(hidden > 0 ? [`+${hidden}`] : [])].join(', ');
 }

@@ -1,10 +1,10 @@
-import { itemsOf, type Machine } from '../../engine/cluster/machine.ts';
+import { listSortedKeyValues, type StateMachine } from '../../engine/cluster/machine.ts';
 import type { ServerMember, TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { type FlowState, flowOf } from '../../raft/extensions/state.ts';
 import type { Entry, Log } from '../../raft/log.ts';
 import { logIsUpToDate } from '../../raft/rules/basic.ts';
-import { type ComparisonName, comparisonsOf } from '../../raft/rules/explain.ts';
+import { type ComparisonName, explainComparisons } from '../../raft/rules/explain.ts';
 import { followersOf, type Leader } from '../../raft/server.ts';
 import type { Switches } from '../../raft/switches.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -18,8 +18,8 @@ export interface RowFacts {
 }
 
 /** What a state machine holds, keys in order: `x=3 y=9`. */
-export function contentsOf(machine: Machine): string {
-  return itemsOf(machine)
+export function contentsOf(machine: StateMachine): string {
+  return listSortedKeyValues(machine)
     .map(([key, value]) => `${key}=${value}`)
     .join(' ');
 }
@@ -144,7 +144,7 @@ const LAST_ENTRIES: readonly ComparisonName[] = ['lastEntryIsOfNewerTerm', 'last
 function voteIn({ server, fact }: TraceEvent, words: Words): Comparison | null {
   if ((fact.type !== 'VoteDecided' && fact.type !== 'PreVoteDecided') || server === null) return null;
   const { decision, granted, candidate } = fact;
-  const compared = comparisonsOf(decision).findLast(
+  const compared = explainComparisons(decision).findLast(
     ({ comparison, weight }) => LAST_ENTRIES.includes(comparison) && weight !== 'notCompared',
   );
   // A pre-vote can also be refused because there is a leader.

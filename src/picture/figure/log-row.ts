@@ -1,4 +1,4 @@
-import { machineOf } from '../../engine/cluster/machine.ts';
+import { machineFromSnapshotData } from '../../engine/cluster/machine.ts';
 import type { Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
 import { fitted, lettersOf } from '../layout/letters.ts';
@@ -94,7 +94,7 @@ export function cardMarks(grid: LogGrid, row: number, { log, snapshot }: Server,
   if (folded > baseIndex) return [...marks, ...card(start, [text.logs.folded(folded)], false)];
   if (baseIndex === 0) return marks;
   const end = cellBox(grid, row, baseIndex);
-  const contents = snapshot === null ? '' : contentsOf(machineOf(snapshot.data));
+  const contents = snapshot === null ? '' : contentsOf(machineFromSnapshotData(snapshot.data));
   const [long, short] = [text.logs.snapshot(baseIndex, baseTerm), text.logs.snapshotShort(baseIndex)];
   const titles = contents === '' ? [] : [long, short].map((title) => title + text.common.signs.colon + contents);
   const inside = card(

@@ -1,6 +1,6 @@
-import { onceFor } from '../../base/once.ts';
+import { weakMemoize } from '../../base/memoize.ts';
 import { formatMs } from '../../base/time.ts';
-import { labelOf } from '../../engine/cluster/command-text.ts';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import type { Log } from '../../raft/log.ts';
@@ -103,7 +103,7 @@ export function logsPicture(wish: LogsWish, size: Size): LogsPicture {
     const removed = removedIn(events).find(({ address }) => address === facts.address);
     const cellAt = (index: number): LogCell => {
       const entry = log.entryAt(index) ?? removed?.entries[index - removed.fromIndex];
-      const [term, command] = entry === undefined ? [0, ''] : [entry.term, labelOf(entry.command)];
+      const [term, command] = entry === undefined ? [0, ''] : [entry.term, formatCommandLabel(entry.command)];
       const kept = isAsking ? 'plain' : isCommitted(committed, index, term) ? 'committed' : 'open';
       const state = index > log.lastIndex ? 'removed' : kept;
       return { ...cellBox(grid, row, index), index, term, command, letters: needs.letters, state };
@@ -125,9 +125,9 @@ export function logsPicture(wish: LogsWish, size: Size): LogsPicture {
 }
 
 /** The lengths of the last commands of a log. */
-const lettersIn = onceFor((log: Log): number[] =>
+const lettersIn = weakMemoize((log: Log): number[] =>
   Array.from({ length: 16 }, (_, back) => log.entryAt(log.lastIndex - back)).map((entry) =>
-    entry === undefined ? 0 : lettersOf(labelOf(entry.command)),
+    entry === undefined ? 0 : lettersOf(formatCommandLabel(entry.command)),
   ),
 );
 

@@ -1,6 +1,6 @@
 import { assertNever } from '../../base/assert.ts';
-import { labelOf } from '../../engine/cluster/command-text.ts';
-import type { ClientResponse, Wire } from '../../engine/cluster/types.ts';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import type { ClientResponse, WireMessage } from '../../engine/cluster/types.ts';
 import type { DirectRead } from '../../raft/command.ts';
 import type { EntryRange } from '../../raft/log.ts';
 
@@ -38,7 +38,7 @@ export const PLAIN: MessageLook = {
   label: '',
 };
 
-export function lookOf(message: Wire): MessageLook {
+export function lookOf(message: WireMessage): MessageLook {
   switch (message.type) {
     case 'RequestVoteRequest':
       return { ...PLAIN, kind: 'vote', term: message.term };
@@ -77,11 +77,11 @@ export function lookOf(message: Wire): MessageLook {
     case 'TimeoutNowRequest':
       return { ...PLAIN, kind: 'timeoutNow', term: message.term };
     case 'ClientRequest':
-      return { ...PLAIN, label: labelOf({ kind: 'client', operation: message.operation }) };
+      return { ...PLAIN, label: formatCommandLabel({ kind: 'client', operation: message.operation }) };
     case 'RegisterClientRequest':
-      return { ...PLAIN, label: labelOf({ kind: 'register' }) };
+      return { ...PLAIN, label: formatCommandLabel({ kind: 'register' }) };
     case 'KeepAliveRequest':
-      return { ...PLAIN, label: labelOf({ kind: 'keepAlive', session: message.session }) };
+      return { ...PLAIN, label: formatCommandLabel({ kind: 'keepAlive', session: message.session }) };
     case 'ClientResponse':
       return { ...PLAIN, reply: true, answer: clientAnswer(message.status), label: servedBy(message) };
     case 'Telling':

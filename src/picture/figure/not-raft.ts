@@ -1,4 +1,4 @@
-import { brokenRule } from '../../engine/broken-rules/broken-rules.ts';
+import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
 import { type Scenario, toldBroken } from '../../run/scenario/types.ts';
 import { editedSince, overruledUntil } from '../../run/timeline/edit.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
@@ -6,7 +6,7 @@ import type { Messages } from '../../texts/index.ts';
 
 /** Why a run is not Raft at a moment: rules that are broken on purpose, and values or decisions that were set by hand. */
 export function notRaftReasons(scenario: Scenario, timeline: Timeline, step: number, text: Messages): string[] {
-  const rules = toldBroken(scenario).map((name) => text.ruleTitle(brokenRule(name).breaks));
+  const rules = toldBroken(scenario).map((name) => text.ruleTitle(getBrokenRule(name).breaks));
   return [
     ...new Set(rules),
     ...(scenario.secret === true ? [text.lab.unknown] : []),

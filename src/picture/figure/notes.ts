@@ -1,6 +1,6 @@
-import { formatOperation, labelOf, labelOfConfiguration } from '../../engine/cluster/command-text.ts';
+import { formatCommandLabel, formatConfigurationLabel, formatOperation } from '../../engine/cluster/command-text.ts';
 import { type ClientMember, type ClusterHost, ELECTION_TIMER, type World } from '../../engine/cluster/types.ts';
-import { readingAt } from '../../engine/simulation/clock.ts';
+import { readClockAt } from '../../engine/simulation/clock.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import { mayBeReplacedByOrder } from '../../raft/extensions/transfer.ts';
 import type { Server } from '../../raft/server.ts';
@@ -130,7 +130,7 @@ export function clientWords(client: ClientMember, text: Messages): string {
   if (waits !== '' || last === undefined) return waits;
   const { operation, outcome, result } = last;
   const isSet = operation.kind === 'set';
-  const command = isSet ? labelOf({ kind: 'client', operation }) : formatOperation(operation);
+  const command = isSet ? formatCommandLabel({ kind: 'client', operation }) : formatOperation(operation);
   const hasResult = outcome === 'ok' && result !== null && !(isSet && result.ok);
   const isEmpty = operation.kind === 'get' && result?.ok === true && result.value === null;
   const answer = hasResult && !isEmpty ? text.resultOf(result) : text.notes.told[isEmpty ? 'empty' : outcome];
@@ -173,7 +173,7 @@ export function addFrozen(
 
 /** The configuration that a server uses: `123`, joint `123|345`, with learners `123+4`. Dashed until it is known as committed. */
 export function configurationNote({ configuration, configurationIndex, commitIndex }: Server): Note {
-  const label = configuration.voters.length === 0 ? '–' : labelOfConfiguration(configuration).replace('C ', '');
+  const label = configuration.voters.length === 0 ? '–' : formatConfigurationLabel(configuration).replace('C ', '');
   const box = boxAround(ORIGIN, { width: textWidth(label, 12) / 2 + 6, height: 9 });
   const line = configurationIndex > commitIndex ? { dash: [3, 2.5] } : ({ stroke: 'line-strong' } as const);
   const frame = { kind: 'rect', ...box, radius: 9, ...OUTLINE, ...line, className: 'configuration' } as const;
@@ -203,7 +203,7 @@ export function leaseLeftUs(world: World, hostIndex: number, atUs: number): numb
   if (host === undefined || !host.up || host.state.kind !== 'server' || host.state.raft.role !== 'leader') return 0;
   const { raft } = host.state;
   // The lease runs by the leader's own clock.
-  return mayBeReplacedByOrder(raft) ? 0 : Math.max(0, raft.rounds.leaseUntilUs - readingAt(host.clock, atUs));
+  return mayBeReplacedByOrder(raft) ? 0 : Math.max(0, raft.rounds.leaseUntilUs - readClockAt(host.clock, atUs));
 }
 
 /** More writes than these are not told apart. */

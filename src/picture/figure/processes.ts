@@ -1,6 +1,6 @@
 import { formatMs } from '../../base/time.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import { readingAt } from '../../engine/simulation/clock.ts';
+import { readClockAt } from '../../engine/simulation/clock.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
 import type { Figure, Mark } from './mark.ts';
@@ -99,5 +99,5 @@ function headsOf(processes: readonly ProcessFacts[]): string[] {
 /** The time that a process goes by; null where it keeps none. */
 function clockOf({ clock, state }: ClusterHost, nowUs: number): number | null {
   const offsetUs = state.kind === 'process' ? state.values['offsetUs'] : undefined;
-  return typeof offsetUs === 'number' ? readingAt(clock, nowUs) + offsetUs : null;
+  return typeof offsetUs === 'number' ? readClockAt(clock, nowUs) + offsetUs : null;
 }

@@ -1,5 +1,5 @@
 import { formatMs } from '../../base/time.ts';
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { LaneChange } from '../../run/timeline/changes.ts';
 import { type Passage, passagesBetween } from '../../run/timeline/passages.ts';
@@ -60,7 +60,7 @@ function stateText({ step, address, state, role, term }: LaneChange, { timeline,
 export function mermaidOf(subject: Subject): string {
   const { name, text } = subject;
   const body = linesOf(subject).map((line) => {
-    if (line.kind === 'note') return `Note over ${nameOf(line.who)}: ${inMermaid(line.text)}`;
+    if (line.kind === 'note') return `Note over ${formatAddress(line.who)}: ${inMermaid(line.text)}`;
     const { envelope, fate } = line.passage;
     const { message } = envelope;
     const isReply = lookOf(message).reply;
@@ -68,11 +68,11 @@ export function mermaidOf(subject: Subject): string {
     const isOfClient = message.type === 'ClientRequest' || message.type === 'ClientResponse';
     const words = isOfClient ? text.thingOf(message) : text.nounOf(message);
     const arrow = `${isReply ? '--' : '-'}${fate === 'lost' ? 'x' : '>>'}`;
-    return `${nameOf(envelope.from)}${arrow}${nameOf(envelope.to)}: ${inMermaid(words)}`;
+    return `${formatAddress(envelope.from)}${arrow}${formatAddress(envelope.to)}: ${inMermaid(words)}`;
   });
   const addresses = addressesIn(subject);
-  const hosts = addresses.map((address) => `participant ${nameOf(address)} as ${inMermaid(name(address))}`);
-  const [first, last] = [addresses[0] ?? 0, addresses.at(-1) ?? 0].map(nameOf);
+  const hosts = addresses.map((address) => `participant ${formatAddress(address)} as ${inMermaid(name(address))}`);
+  const [first, last] = [addresses[0] ?? 0, addresses.at(-1) ?? 0].map(formatAddress);
   const warning = notRaftText(subject);
   if (warning !== '') hosts.push(`Note over ${first},${last}: ${inMermaid(warning)}`);
   return `${['sequenceDiagram', ...[...hosts, ...body].map((line) => `    ${line}`)].join('\n')}\n`;

@@ -1,6 +1,6 @@
 import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
-import { messagesInFlight, progressAt } from '../../engine/simulation/world.ts';
+import { messageProgressAt, messagesInFlight } from '../../engine/simulation/world.ts';
 import {
   type ClusterScene,
   isFree,
@@ -138,7 +138,7 @@ function markOf(
   const road = roadIn(scene, from, to, { half, ahead: ARROW, aside: LANE });
   // The engine loses such a message after half its time.
   const pace = isStopped ? 2 * shareBeforeCut(road, taken, half + ARROW + 4) : 1;
-  const progress = Math.min(1, pace * progressAt(envelope, atUs));
+  const progress = Math.min(1, pace * messageProgressAt(envelope, atUs));
   return { ...mark, way: { road, progress }, at: pointOn(road, progress) };
 }
 

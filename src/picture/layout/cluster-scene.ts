@@ -1,5 +1,5 @@
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import { type Address, isClient, type Link } from '../../engine/simulation/types.ts';
+import { type Address, isClient, type NetworkLink } from '../../engine/simulation/types.ts';
 import { type Box, between, distanceToBox, grown, isInside, overlaps, type Point, type Size } from './point.ts';
 import {
   badgePlace,
@@ -32,7 +32,7 @@ export function linkBetween(
   scene: ClusterScene,
   from: Address,
   to: Address,
-): Link | undefined {
+): NetworkLink | undefined {
   const fromIndex = scene.hostIndex.get(from) ?? 0;
   const toIndex = scene.hostIndex.get(to) ?? 0;
   return world.links[fromIndex * scene.hostIndex.size + toIndex];

@@ -1,5 +1,5 @@
 import { scaleLinear } from 'd3';
-import type { Election } from '../../engine/safety/elections.ts';
+import type { ElectionTrialResult } from '../../engine/safety/elections.ts';
 import type { Box, Size } from './point.ts';
 
 /** So many bars, whatever the times: the picture of T = 15 and that of T = 600 are cut alike. */
@@ -37,7 +37,12 @@ const NONE = 4.5;
  * How long elections took, as bars from 0 to `limitUs`; in each bar the runs lie by the term of their leader, the first
  * term at the foot. `text` is the height of letters.
  */
-export function electionPlot(outcomes: readonly Election[], limitUs: number, size: Size, text: number): ElectionPlot {
+export function electionPlot(
+  outcomes: readonly ElectionTrialResult[],
+  limitUs: number,
+  size: Size,
+  text: number,
+): ElectionPlot {
   const none = outcomes.filter(({ tookUs }) => tookUs === null).length;
   const [left, right] = [LEFT * text, size.width - NONE * text];
   const base = size.height - FOOT * text;
@@ -60,7 +65,7 @@ export function electionPlot(outcomes: readonly Election[], limitUs: number, siz
 }
 
 /** The terms of the runs that fall into each bar, ascending. */
-function barsOf(outcomes: readonly Election[], limitUs: number): readonly (readonly number[])[] {
+function barsOf(outcomes: readonly ElectionTrialResult[], limitUs: number): readonly (readonly number[])[] {
   const bars: number[][] = Array.from({ length: BARS }, () => []);
   for (const { tookUs, term } of outcomes) {
     if (tookUs === null) continue;

@@ -1,5 +1,5 @@
 import { curveStepAfter, line, scaleLinear } from 'd3';
-import type { Call } from '../../engine/safety/history.ts';
+import type { HistoryCall } from '../../engine/safety/history.ts';
 import type { Size } from './point.ts';
 
 /** A value from a time on: a number, a flag, or anything else that only stands for itself. */
@@ -42,7 +42,7 @@ function levelsOf(points: readonly PlotPoint[]): (value: PlotPoint['value']) => 
 
 /** The time that an operation took, as a bar: fractions of the width, from its call to its return. */
 interface Span {
-  readonly call: Call;
+  readonly call: HistoryCall;
   readonly lane: number;
   readonly start: number;
   readonly end: number;
@@ -57,7 +57,7 @@ export interface HistoryStrip {
 }
 
 /** The latest operations as bars between the first of their calls and now; what a client has at once stands in one lane. */
-export function historyStrip(history: readonly Call[], nowUs: number, most: number): HistoryStrip {
+export function historyStrip(history: readonly HistoryCall[], nowUs: number, most: number): HistoryStrip {
   const inOrder = [...history].sort(
     (a, b) => a.calledAtUs - b.calledAtUs || a.client - b.client || a.request - b.request,
   );

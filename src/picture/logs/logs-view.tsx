@@ -11,7 +11,7 @@ import {
   useSyncExternalStore,
 } from 'react';
 import { useStore } from 'zustand';
-import { onceFor } from '../../base/once.ts';
+import { weakMemoize } from '../../base/memoize.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { useConeClass } from '../../page/shared/cones.ts';
 import { type Drawn, useDrawnLogs } from '../../page/shared/drawn.ts';
@@ -61,7 +61,7 @@ export function LogsView() {
 }
 
 /** The marks that a stop speaks of. Every scene has its texts in English. */
-const spokenAt = onceFor(({ text, question, because }: BeatJson) => {
+const spokenAt = weakMemoize(({ text, question, because }: BeatJson) => {
   const said = [text.en, question?.en, because?.en].join();
   return {
     hasState: /\bappl(y|ie)|commitIndex|state machine/.test(said),

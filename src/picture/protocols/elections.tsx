@@ -1,13 +1,13 @@
 import { type KeyboardEvent, useState } from 'react';
-import { onceFor } from '../../base/once.ts';
+import { weakMemoize } from '../../base/memoize.ts';
 import type { ClusterSpec } from '../../engine/cluster/types.ts';
 import {
-  countElections,
-  ELECTIONS,
-  type Election,
+  computeElectionStats,
+  ELECTION_SAMPLE_COUNT,
   ElectionSeries,
-  type ElectionTimes,
-  patienceUs,
+  type ElectionTiming,
+  type ElectionTrialResult,
+  electionTimeLimitUs,
 } from '../../engine/safety/elections.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { useInSlices } from '../../page/shared/slices.ts';
@@ -34,11 +34,11 @@ function keyOf(spec: ClusterSpec): string {
   return `${spec.servers} ${spec.electionTimeout.lowUs} ${spec.newcomer.link.highUs}`;
 }
 
-const seriesOfSpec = onceFor((_: ClusterSpec) => new Map<string, ElectionSeries>());
+const seriesOfSpec = weakMemoize((_: ClusterSpec) => new Map<string, ElectionSeries>());
 const playOn = (series: ElectionSeries): void => series.advance(50);
 
 /** The series of these times; one that was counted before is there at once. */
-function seriesOf(spec: ClusterSpec, times: ElectionTimes): ElectionSeries {
+function seriesOf(spec: ClusterSpec, times: ElectionTiming): ElectionSeries {
   const known = seriesOfSpec(spec);
   const key = `${times.timeoutUs} ${times.latencyUs}`;
   const series = known.get(key) ?? new ElectionSeries(spec, times);
@@ -90,15 +90,15 @@ function Chosen({ spec, isAsking }: PictureProps & { readonly spec: ClusterSpec 
           ))}
         </fieldset>
       </div>
-      <ElectionPlotView outcomes={shown.outcomes} times={times} limitUs={patienceUs(times)} />
+      <ElectionPlotView outcomes={shown.outcomes} times={times} limitUs={electionTimeLimitUs(times)} />
       <div className="elections-said">
         <p>
           <span role="status">
-            {shown.isComplete && <Said outcomes={shown.outcomes} limitUs={patienceUs(times)} />}
+            {shown.isComplete && <Said outcomes={shown.outcomes} limitUs={electionTimeLimitUs(times)} />}
           </span>
           {!shown.isComplete && (
             <>
-              {words.counting(shown.outcomes.length, ELECTIONS)}
+              {words.counting(shown.outcomes.length, ELECTION_SAMPLE_COUNT)}
               <Button onClick={() => setStopped(isStopped ? null : shown)}>
                 {isStopped ? words.goOn : words.stop}
               </Button>
@@ -121,7 +121,7 @@ function keepKeys(event: KeyboardEvent): void {
 /** What all runs together say, in one or two sentences. */
 function Said({ outcomes, limitUs }: Pick<PlotProps, 'outcomes' | 'limitUs'>) {
   const { elections: words } = useText().pictures;
-  const { runs, found, split, medianUs } = countElections(outcomes);
+  const { runs, found, split, medianUs } = computeElectionStats(outcomes);
   const limit = wholeMs(limitUs);
   const first =
     found === 0
@@ -137,8 +137,8 @@ function wholeMs(us: number): string {
 }
 
 interface PlotProps {
-  readonly outcomes: readonly Election[];
-  readonly times: ElectionTimes;
+  readonly outcomes: readonly ElectionTrialResult[];
+  readonly times: ElectionTiming;
   readonly limitUs: number;
 }
 
@@ -202,9 +202,9 @@ function ElectionPlotView({ outcomes, times, limitUs }: PlotProps) {
 const LAST = 6;
 
 /** In which term the runs have their leader: the legend of the bars, and the same in numbers. */
-function ElectionTable({ outcomes }: { readonly outcomes: readonly Election[] }) {
+function ElectionTable({ outcomes }: { readonly outcomes: readonly ElectionTrialResult[] }) {
   const { elections: words } = useText().pictures;
-  const { byTerm, none } = countElections(outcomes);
+  const { byTerm, none } = computeElectionStats(outcomes);
   const runsOf = (term: number): number =>
     byTerm
       .filter(([other]) => other === term || (term === LAST && other > LAST))

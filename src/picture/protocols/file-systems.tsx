@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { type FileCosts, fileCosts } from '../../engine/safety/file-costs.ts';
+import { type FileSharingCosts, measureFileSharingCosts } from '../../engine/safety/file-costs.ts';
 import { useText } from '../../page/state/text.ts';
 import { openScene } from '../../run/scenario/scene.ts';
 import { toSpec } from '../../run/scenario/spec.ts';
@@ -7,16 +7,16 @@ import { toSpec } from '../../run/scenario/spec.ts';
 const SCENE = 'who-has-the-file';
 const VARIANTS = { index: null, flooding: 'flooding', 'super-peers': 'super-peers', tracker: 'tracker' } as const;
 type System = keyof typeof VARIANTS;
-type Counted = readonly (readonly [System, FileCosts])[];
+type Counted = readonly (readonly [System, FileSharingCosts])[];
 
 let counted: Promise<Counted> | null = null;
 
 /** Plays the same question in the four variants of the scene. That takes a few hundredths of a second each. */
 async function countAll(): Promise<Counted> {
-  const rows: [System, FileCosts][] = [];
+  const rows: [System, FileSharingCosts][] = [];
   for (const [system, variant] of Object.entries(VARIANTS) as [System, string | null][]) {
     const scene = await openScene(SCENE, variant);
-    if (scene.ok) rows.push([system, fileCosts(toSpec(scene.value))]);
+    if (scene.ok) rows.push([system, measureFileSharingCosts(toSpec(scene.value))]);
   }
   return rows;
 }

@@ -1,6 +1,6 @@
 import { formatMs } from '../../base/time.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import { chosenValues } from '../../engine/protocols/remembered.ts';
+import { listPaxosChosenValues } from '../../engine/protocols/process-state.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { useDrawnLogs } from '../../page/shared/drawn.ts';
 import { later } from '../../page/shared/later.ts';
@@ -96,7 +96,7 @@ function Notes({ world, clocks }: { readonly world: World; readonly clocks: read
   const paxos = world.hosts.flatMap(({ state }) =>
     state.kind === 'process' && 'accepted' in state.values ? [state.values] : [],
   );
-  const chosen = chosenValues(paxos);
+  const chosen = listPaxosChosenValues(paxos);
   return (
     <>
       {clocks.length > 1 && (

@@ -1,6 +1,6 @@
 import { useEvents, useTimeline } from '../../page/state/hooks.ts';
 import { useNames, useText } from '../../page/state/text.ts';
-import type { Edge } from '../../raft/notes.ts';
+import type { RoleTransition } from '../../raft/notes.ts';
 import type { Role } from '../../raft/server.ts';
 import { roleBadge } from '../figure/hosts.ts';
 import { circleOf, groupAt, labelAt, type Mark, signOf } from '../figure/mark.ts';
@@ -27,7 +27,7 @@ const PRE_ARROWS = {
 
 type Arrow = keyof typeof ARROWS | keyof typeof PRE_ARROWS;
 
-function arrowOf(edge: Edge, from: Role, to: Role): Arrow {
+function arrowOf(edge: RoleTransition, from: Role, to: Role): Arrow {
   if (from === 'leader') return 'stepsDown';
   if (to === 'pre-candidate') return from === 'candidate' ? 'asksAgain' : 'asks';
   if (from === 'pre-candidate') return edge === 'winsPreVotes' ? edge : 'preReturns';
@@ -36,7 +36,7 @@ function arrowOf(edge: Edge, from: Role, to: Role): Arrow {
   return 'returns';
 }
 
-function wordsFor(arrow: Arrow, edge: Edge): Edge | 'asks' {
+function wordsFor(arrow: Arrow, edge: RoleTransition): RoleTransition | 'asks' {
   if (arrow === 'asks' || arrow === 'asksAgain') return 'asks';
   return arrow === 'stepsDown' ? arrow : edge;
 }

@@ -1,12 +1,12 @@
 import { type ReactNode, useMemo } from 'react';
 import {
-  type CodeTrace,
-  RAFT_LINES,
-  type RaftLine,
-  raftTrace,
-  SLIDE_LINES,
-  type SlideLine,
-  slideTrace,
+  RAFT_VOTE_CODE_LINES,
+  type RaftVoteCodeLine,
+  SLIDE_VOTE_CODE_LINES,
+  type SlideVoteCodeLine,
+  traceRaftVoteCode,
+  traceSlideVoteCode,
+  type VoteCodeTrace,
 } from '../../engine/cluster/vote-code.ts';
 import { usePacedStep } from '../../page/shared/paced.ts';
 import { useNames, useText } from '../../page/state/text.ts';
@@ -18,7 +18,7 @@ import type { NameOf } from '../../texts/types.ts';
 import type { PictureProps } from './picture-panel.tsx';
 
 /** The rule that a line of Raft follows. */
-const RULES: Partial<Record<RaftLine, RuleName>> = {
+const RULES: Partial<Record<RaftVoteCodeLine, RuleName>> = {
   newer: 'newerTermRule',
   same: 'staleRequestRule',
   unspent: 'oneVotePerTerm',
@@ -34,8 +34,8 @@ export default function VoteCode({ isAsking }: PictureProps) {
   const name = useNames();
   const last = useMemo(() => (isAsking ? null : lastVoteStep(timeline, step)), [timeline, step, isAsking]);
   const isSlide = timeline.spec.broken.includes('voteInNewerTermOnly');
-  const slide = last === null ? null : slideTrace(last.asked);
-  const raft = last === null ? null : raftTrace(last.asked);
+  const slide = last === null ? null : traceSlideVoteCode(last.asked);
+  const raft = last === null ? null : traceRaftVoteCode(last.asked);
   const parts = slide !== null && raft !== null && slide.granted !== raft.granted;
   return (
     <div className="vote-code">
@@ -50,7 +50,7 @@ export default function VoteCode({ isAsking }: PictureProps) {
         <Listing
           title={words.slide}
           isRun={isSlide}
-          lines={SLIDE_LINES}
+          lines={SLIDE_VOTE_CODE_LINES}
           code={words.slideCode}
           {...{ last, parts }}
           trace={slide}
@@ -61,7 +61,7 @@ export default function VoteCode({ isAsking }: PictureProps) {
           <Listing
             title={words.raft}
             isRun={!isSlide}
-            lines={RAFT_LINES}
+            lines={RAFT_VOTE_CODE_LINES}
             code={words.raftCode}
             rules={RULES}
             {...{ last, parts }}
@@ -76,12 +76,12 @@ export default function VoteCode({ isAsking }: PictureProps) {
 type Words = Messages['voteCode'];
 
 function verdictOf({ asked, voter }: VoteStep, words: Words, name: NameOf): string {
-  const [slide, raft] = [slideTrace(asked).granted, raftTrace(asked).granted];
+  const [slide, raft] = [traceSlideVoteCode(asked).granted, traceRaftVoteCode(asked).granted];
   if (slide === raft) return slide ? words.bothGrant : words.bothRefuse;
   return slide ? words.slideAlone(name(voter)) : words.part(name(voter));
 }
 
-interface ListingProps<L extends SlideLine | RaftLine> {
+interface ListingProps<L extends SlideVoteCodeLine | RaftVoteCodeLine> {
   readonly title: string;
   /** Whether the servers on show follow it. */
   readonly isRun: boolean;
@@ -90,7 +90,7 @@ interface ListingProps<L extends SlideLine | RaftLine> {
   readonly rules?: { readonly [line in L]?: RuleName };
   readonly last: VoteStep | null;
   /** What the last request took. */
-  readonly trace: CodeTrace<L> | null;
+  readonly trace: VoteCodeTrace<L> | null;
   /** Whether the two come to different answers. */
   readonly parts: boolean;
   readonly children?: ReactNode;
@@ -99,7 +99,7 @@ interface ListingProps<L extends SlideLine | RaftLine> {
 /** Where the answer is given. */
 const ANSWERS: readonly string[] = ['grant', 'refuse', 'answer'];
 
-function Listing<L extends SlideLine | RaftLine>(props: ListingProps<L>) {
+function Listing<L extends SlideVoteCodeLine | RaftVoteCodeLine>(props: ListingProps<L>) {
   const { title, isRun, lines, code, rules, last, trace, parts, children } = props;
   const { ruleTitle, voteCode: words } = useText();
   const name = useNames();
@@ -130,9 +130,9 @@ function Listing<L extends SlideLine | RaftLine>(props: ListingProps<L>) {
 }
 
 /** What a line came to: the values that it compared, or what it answered. */
-function noteOf<L extends SlideLine | RaftLine>(
+function noteOf<L extends SlideVoteCodeLine | RaftVoteCodeLine>(
   line: L,
-  { holds, granted }: CodeTrace<L>,
+  { holds, granted }: VoteCodeTrace<L>,
   asked: VoteValues,
   words: Words,
   name: NameOf,

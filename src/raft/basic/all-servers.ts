@@ -2,9 +2,9 @@ import type { ServerId } from '../configuration.ts';
 import { abandonChange } from '../extensions/latest-configuration.ts';
 import { considerSnapshot, dropPartial } from '../extensions/snapshots.ts';
 import type { Message, PreVoteRequest } from '../messages.ts';
-import type { Edge } from '../notes.ts';
+import type { RoleTransition } from '../notes.ts';
 import type { Decision } from '../rules.ts';
-import { FollowerShape, type Role } from '../server.ts';
+import { MutableFollower, type Role } from '../server.ts';
 import { decideBy, note, replaceByCopy, type Turn } from '../turn.ts';
 
 /** The rules for all servers (figure 2 of the Raft paper, "Rules for Servers"). */
@@ -35,12 +35,12 @@ export function adoptNewerTerm(turn: Turn, message: Exclude<Message, PreVoteRequ
  * The server becomes a follower in the current term, or stays one. A leader that steps down starts its election timer. A
  * candidate keeps the timer that runs: a newer term alone resets nothing.
  */
-export function becomeFollower(turn: Turn, edge: Edge, decision?: Decision): void {
+export function becomeFollower(turn: Turn, edge: RoleTransition, decision?: Decision): void {
   const { server } = turn;
   const { role } = server;
   if (role === 'follower') return;
   if (role === 'leader' && server.change !== null) abandonChange(turn, server.change);
-  turn.server = new FollowerShape(server);
+  turn.server = new MutableFollower(server);
   if (role === 'leader') turn.effects.push({ type: 'Abandon' }, { type: 'ResetElectionTimer' });
   turn.effects.push({ type: 'StopHeartbeatTimer' });
   note(turn, () => ({

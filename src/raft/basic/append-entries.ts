@@ -1,6 +1,6 @@
 import type { ServerId } from '../configuration.ts';
 import { remembersLeader } from '../extensions/contact.ts';
-import { considerCaughtUp, supersededFrom } from '../extensions/disk.ts';
+import { restoreVoteIfCaughtUp, supersededFrom } from '../extensions/disk.ts';
 import { replaceLog } from '../extensions/latest-configuration.ts';
 import { type EntryRange, entriesOf, type Log } from '../log.ts';
 import type { AppendEntriesRequest, ConflictHint, InstallSnapshotRequest } from '../messages.ts';
@@ -57,9 +57,9 @@ export function appendEntriesReceived(turn: Turn, from: ServerId, request: Appen
   const accepted = logMatches(turn, request);
   if (accepted) storeEntries(turn, request);
   turn.protocol.followLeaderCommit(turn, request, accepted);
-  if (accepted && turn.server.mayVote === 'onceCaughtUp') considerCaughtUp(turn, request);
+  if (accepted && turn.server.mayVote === 'onceCaughtUp') restoreVoteIfCaughtUp(turn, request);
   const explains = !accepted && turn.config.conflictHint;
-  answer(turn, from, request, accepted, explains ? hintFor(turn.server.log, request) : null);
+  answer(turn, from, request, accepted, explains ? buildConflictHint(turn.server.log, request) : null);
 }
 
 /**
@@ -167,7 +167,7 @@ export function commitAsFollower(turn: Turn, index: number, decide: () => Decisi
 }
 
 /** With `conflictHint`: the conflicting term with its first index, or where the log ends. */
-function hintFor(log: Log, request: AppendEntriesRequest): ConflictHint {
+function buildConflictHint(log: Log, request: AppendEntriesRequest): ConflictHint {
   const term = log.termAt(request.prevLogIndex);
   if (term === undefined) return { term: null, index: log.lastIndex + 1 };
   return { term, index: log.firstIndexOfTermAt(request.prevLogIndex) };

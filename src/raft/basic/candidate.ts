@@ -1,12 +1,12 @@
 import { appended } from '../../base/arrays.ts';
-import { type Configuration, countIn, isVoter, majority, type ServerId } from '../configuration.ts';
+import { type Configuration, countVotersAmong, isVoter, majority, type ServerId } from '../configuration.ts';
 import { refusalToVote } from '../extensions/disk.ts';
-import { valuesWithoutVote } from '../extensions/latest-configuration.ts';
+import { nonVoterElectionValues } from '../extensions/latest-configuration.ts';
 import type { RequestVoteResponse } from '../messages.ts';
-import type { Edge, Note } from '../notes.ts';
-import type { Count } from '../rules/basic.ts';
+import type { Note, RoleTransition } from '../notes.ts';
+import type { VoteCount } from '../rules/basic.ts';
 import type { Decision } from '../rules.ts';
-import { type Candidate, CandidateShape, type Server } from '../server.ts';
+import { type Candidate, MutableCandidate, type Server } from '../server.ts';
 import { decideBy, note, replaceByCopy, type Turn } from '../turn.ts';
 import { adoptNewerTerm, isStaleResponse } from './all-servers.ts';
 import { becomeLeader } from './leader.ts';
@@ -27,7 +27,7 @@ export function mayStartElection(turn: Turn): Decision | null {
   if (server.role === 'leader' || refusalToVote(turn, server.currentTerm + 1) !== null) return null;
   const decision = isVoter(turn.protocol.configurationOf(server), server.id)
     ? decideBy(turn, 'electionTimeoutRule', { isLeader: false, isVoter: true })
-    : decideBy(turn, 'removedServerElectionRule', valuesWithoutVote(server));
+    : decideBy(turn, 'removedServerElectionRule', nonVoterElectionValues(server));
   return decision.outcome ? decision : null;
 }
 
@@ -35,7 +35,7 @@ export function mayStartElection(turn: Turn): Decision | null {
  * "On conversion to candidate, start election: increment currentTerm, vote for self, reset election timer, send RequestVote
  * RPCs to all other servers."
  */
-export function startElection(turn: Turn, edge: Edge, decision: Decision): void {
+export function startElection(turn: Turn, edge: RoleTransition, decision: Decision): void {
   const { server } = turn;
   const candidate = turn.protocol.asCandidate(server, edge);
   turn.server = candidate;
@@ -53,8 +53,8 @@ export function startElection(turn: Turn, edge: Edge, decision: Decision): void 
 }
 
 /** No vote counts yet. The candidate's own vote counts once it is on disk. */
-export function asCandidate(server: Server, edge: Edge): CandidateShape {
-  const candidate = new CandidateShape(server, {
+export function asCandidate(server: Server, edge: RoleTransition): MutableCandidate {
+  const candidate = new MutableCandidate(server, {
     votesGranted: [],
     votesRefused: [],
     byTransfer: edge === 'toldToStand',
@@ -86,7 +86,7 @@ function countVote(turn: Turn, candidate: Candidate, voter: ServerId, granted: b
   if (granted) counted.votesGranted = appended(candidate.votesGranted, voter);
   else counted.votesRefused = appended(candidate.votesRefused, voter);
   const configuration = turn.protocol.configurationOf(counted);
-  const votes = countIn(configuration.voters, counted.votesGranted);
+  const votes = countVotersAmong(configuration.voters, counted.votesGranted);
   const needed = majority(configuration);
   becomeLeaderWithMajority(turn, counted, (decision) => ({
     type: 'VoteCounted',
@@ -99,10 +99,14 @@ function countVote(turn: Turn, candidate: Candidate, voter: ServerId, granted: b
 }
 
 /** "If votes received from majority of servers: become leader." `told` is what there is to say about the decision. */
-export function becomeLeaderWithMajority(turn: Turn, candidate: Candidate, told?: (decision: Decision) => Note): void {
+export function becomeLeaderWithMajority(
+  turn: Turn,
+  candidate: Candidate,
+  toNote?: (decision: Decision) => Note,
+): void {
   const configuration = turn.protocol.configurationOf(candidate);
   const decision = decideBy(turn, 'electionRule', countVotes(configuration, candidate.votesGranted));
-  if (told !== undefined) note(turn, () => told(decision));
+  if (toNote !== undefined) note(turn, () => toNote(decision));
   if (decision.outcome && mayLead(turn, candidate)) becomeLeader(turn, candidate, decision);
 }
 
@@ -115,7 +119,7 @@ function mayLead({ config }: Turn, { id, votesGranted }: Candidate): boolean {
 }
 
 /** How many of the voters are among `servers`. While the configuration is joint, each half is counted for itself. */
-export function countVotes({ voters, old }: Configuration, servers: readonly ServerId[]): Count {
-  const count = { votes: countIn(voters, servers), voters: voters.length };
-  return old === null ? count : { ...count, oldVotes: countIn(old, servers), oldVoters: old.length };
+export function countVotes({ voters, old }: Configuration, servers: readonly ServerId[]): VoteCount {
+  const count = { votes: countVotersAmong(voters, servers), voters: voters.length };
+  return old === null ? count : { ...count, oldVotes: countVotersAmong(old, servers), oldVoters: old.length };
 }

@@ -1,4 +1,4 @@
-import { withAt } from '../../base/arrays.ts';
+import { replacedAt } from '../../base/arrays.ts';
 import { type Command, NO_OP, type RequestTag } from '../command.ts';
 import { type Configuration, membersOf, type ServerId } from '../configuration.ts';
 import {
@@ -10,16 +10,23 @@ import {
   stepsDownWithoutQuorum,
 } from '../extensions/contact.ts';
 import { heartbeatPassesDisk } from '../extensions/disk.ts';
-import { isInLog } from '../extensions/duplicate-commands.ts';
-import { findsEndOfLog, inFlightAfter, rollBack, sendThroughPipeline } from '../extensions/pipelining.ts';
+import { handleDuplicateInLog } from '../extensions/duplicate-commands.ts';
+import { completesProbe, inFlightAfter, rollBack, sendThroughPipeline } from '../extensions/pipelining.ts';
 import { endSnapshot } from '../extensions/snapshots.ts';
-import { flowOf, NO_INSTALLING, NO_PIPELINE, NO_ROUNDS } from '../extensions/state.ts';
-import { inviteWhenReady, lookAfterTransfer, refusesWhileTransferring } from '../extensions/transfer.ts';
+import { flowOf, NO_PIPELINE, NO_ROUNDS, NO_SNAPSHOT_TRANSFERS } from '../extensions/state.ts';
+import { refusesWhileTransferring, retryOrAbortTransfer, sendTimeoutNowWhenReady } from '../extensions/transfer.ts';
 import type { Entry } from '../log.ts';
 import type { AppendEntriesResponse } from '../messages.ts';
 import type { CommitValues } from '../rules/basic.ts';
 import { type Decision, rules } from '../rules.ts';
-import { type Candidate, type Follower, followersOf, isFollowed, type Leader, LeaderShape } from '../server.ts';
+import {
+  type Candidate,
+  type Follower,
+  followersOf,
+  isReplicationTarget,
+  type Leader,
+  MutableLeader,
+} from '../server.ts';
 import { decideBy, note, replaceByCopy, type Turn } from '../turn.ts';
 import { adoptNewerTerm, commitTo, isStaleResponse } from './all-servers.ts';
 import { sendAppendEntries } from './append-entries.ts';
@@ -30,10 +37,14 @@ import { sendAppendEntries } from './append-entries.ts';
  * A new leader knows nothing about the other logs: nextIndex is just after its own last entry, matchIndex is 0.
  * `heardUs` is when it takes the others to have answered, by its own clock.
  */
-export function asLeader(from: Candidate | Follower, votesGranted: readonly ServerId[], heardUs: number): LeaderShape {
+export function asLeader(
+  from: Candidate | Follower,
+  votesGranted: readonly ServerId[],
+  heardUs: number,
+): MutableLeader {
   const size = Math.max(from.id, ...membersOf(from.configuration)) + 1;
   const filled = (value: number): number[] => new Array<number>(size).fill(value);
-  const leader = new LeaderShape(from, {
+  const leader = new MutableLeader(from, {
     nextIndex: filled(from.log.lastIndex + 1),
     matchIndex: filled(0),
     votesGranted,
@@ -42,7 +53,7 @@ export function asLeader(from: Candidate | Follower, votesGranted: readonly Serv
     heardUs: filled(heardUs),
     change: null,
     rounds: NO_ROUNDS,
-    installing: NO_INSTALLING,
+    installing: NO_SNAPSHOT_TRANSFERS,
     transfer: null,
     obeysBelow: filled(0),
   });
@@ -79,7 +90,7 @@ export function heartbeatTimerFired(turn: Turn): void {
   if (keepsLease(turn.config)) beginRound(turn);
   turn.effects.push({ type: 'ResetHeartbeatTimer' });
   sendHeartbeats(turn);
-  lookAfterTransfer(turn);
+  retryOrAbortTransfer(turn);
 }
 
 /**
@@ -93,7 +104,7 @@ export function commandReceived(turn: Turn, command: Command, tag: RequestTag | 
     return;
   }
   if (refusesWhileTransferring(turn, server, tag)) return;
-  if (turn.config.sessions === 'scanLog' && isInLog(turn, server, command)) return;
+  if (turn.config.sessions === 'scanLog' && handleDuplicateInLog(turn, server, command)) return;
   const log = server.log.append(turn.protocol.newEntry(server, command));
   const { lastIndex: index, lastTerm: term } = log;
   replaceByCopy(turn, server).log = log;
@@ -132,7 +143,7 @@ export function replicateToAll(turn: Turn): void {
  * entries follow when these are answered. `always`: the follower gets a request now, whether it misses entries or not.
  */
 function replicateTo(turn: Turn, follower: ServerId, always: boolean): void {
-  if (replicatesOtherwise(turn, follower, always)) return;
+  if (replicatesByExtension(turn, follower, always)) return;
   const leader = turn.server as Leader;
   const nextIndex = leader.nextIndex[follower] ?? 1;
   const awaiting = leader.awaiting[follower] ?? 0;
@@ -140,12 +151,12 @@ function replicateTo(turn: Turn, follower: ServerId, always: boolean): void {
   if (!always && !(missesEntries && awaiting === 0)) return;
   const entries = leader.log.range(nextIndex, turn.config.maxEntriesPerAppend);
   const last = entries.count === 0 ? 0 : nextIndex + entries.count - 1;
-  if (last !== awaiting) replaceByCopy(turn, leader).awaiting = withAt(leader.awaiting, follower, last);
+  if (last !== awaiting) replaceByCopy(turn, leader).awaiting = replacedAt(leader.awaiting, follower, last);
   sendAppendEntries(turn, follower, entries);
 }
 
 /** The extensions that send something else to a follower, or send at another time. False if none does. */
-function replicatesOtherwise(turn: Turn, follower: ServerId, always: boolean): boolean {
+function replicatesByExtension(turn: Turn, follower: ServerId, always: boolean): boolean {
   const leader = turn.server as Leader;
   const nextIndex = leader.nextIndex[follower] ?? 1;
   if (nextIndex <= leader.log.baseIndex) {
@@ -166,7 +177,7 @@ function replicatesOtherwise(turn: Turn, follower: ServerId, always: boolean): b
 export function appendEntriesResponseReceived(turn: Turn, from: ServerId, response: AppendEntriesResponse): void {
   adoptNewerTerm(turn, response);
   if (isStaleResponse(turn, from, response.term, 'leader')) return;
-  if (turn.server.role !== 'leader' || !isFollowed(turn.server, from)) return;
+  if (turn.server.role !== 'leader' || !isReplicationTarget(turn.server, from)) return;
   if (remembersAnswers(turn)) rememberAnswer(turn, turn.server, from);
   roundAnswered(turn, turn.server, from, response);
   if (response.success) accepted(turn, turn.server, from, response);
@@ -180,23 +191,23 @@ function accepted(turn: Turn, leader: Leader, from: ServerId, response: AppendEn
   const values = { acknowledgedIndex, matchIndex: leader.matchIndex[from] ?? 0 };
   const advances = rules.matchIndexRule(values);
   const answered = isAnswered(leader, from, response.matchIndex);
-  const isNew = advances || answered || findsEndOfLog(turn, leader, from, acknowledgedIndex);
+  const isNew = advances || answered || completesProbe(turn, leader, from, acknowledgedIndex);
   const nextIndex = protocol.nextIndexAfter(leader.nextIndex[from] ?? 1, acknowledgedIndex, isNew);
   if (nextIndex === null) return;
   const next = replaceByCopy(turn, leader);
-  next.nextIndex = withAt(leader.nextIndex, from, nextIndex);
-  next.matchIndex = advances ? withAt(leader.matchIndex, from, acknowledgedIndex) : leader.matchIndex;
-  next.awaiting = answered ? withAt(leader.awaiting, from, 0) : leader.awaiting;
+  next.nextIndex = replacedAt(leader.nextIndex, from, nextIndex);
+  next.matchIndex = advances ? replacedAt(leader.matchIndex, from, acknowledgedIndex) : leader.matchIndex;
+  next.awaiting = answered ? replacedAt(leader.awaiting, from, 0) : leader.awaiting;
   next.inFlight = inFlightAfter(turn, leader, from, acknowledgedIndex);
-  goOnAfterSuccess(turn, leader, from, values);
+  continueAfterAppendSuccess(turn, leader, from, values);
 }
 
 /** A follower has more of the log than before. Perhaps the leader can commit more, and it sends what comes next. */
-export function goOnAfterSuccess(turn: Turn, leader: Leader, follower: ServerId, values: Acknowledged): void {
+export function continueAfterAppendSuccess(turn: Turn, leader: Leader, follower: ServerId, values: Acknowledged): void {
   noteMatch(turn, follower, values);
   if (rules.matchIndexRule(values)) advanceCommitIndex(turn);
   replicateTo(turn, follower, false);
-  if (leader.transfer?.to === follower) inviteWhenReady(turn);
+  if (leader.transfer?.to === follower) sendTimeoutNowWhenReady(turn);
 }
 
 /** The response itself says what it acknowledges. What the leader has sent or appended since does not count. */
@@ -253,8 +264,8 @@ function rejected(turn: Turn, leader: Leader, from: ServerId, response: AppendEn
   }
   const lowered = Math.max(matchIndex + 1, Math.min(nextIndex - 1, nextIndexToTry(leader, nextIndex, response)));
   const next = replaceByCopy(turn, leader);
-  next.nextIndex = withAt(leader.nextIndex, from, lowered);
-  next.awaiting = withAt(leader.awaiting, from, 0);
+  next.nextIndex = replacedAt(leader.nextIndex, from, lowered);
+  next.awaiting = replacedAt(leader.awaiting, from, 0);
   note(turn, () => ({ type: 'NextIndexLowered', follower: from, from: nextIndex, to: lowered, decision }));
   replicateTo(turn, from, true);
 }

@@ -1,8 +1,8 @@
-import { withAt } from '../../base/arrays.ts';
+import { replacedAt } from '../../base/arrays.ts';
 import { becomeFollower } from '../basic/all-servers.ts';
 import { majorityOf, type ServerId } from '../configuration.ts';
 import type { AppendEntriesResponse, RequestVoteRequest } from '../messages.ts';
-import { copyOf, type Leader, type Server } from '../server.ts';
+import { cloneServer, type Leader, type Server } from '../server.ts';
 import type { RaftConfig } from '../switches.ts';
 import { decideBy, note, replaceByCopy, type Turn } from '../turn.ts';
 import type { Rounds } from './state.ts';
@@ -33,7 +33,7 @@ export function sinceContactUs(turn: Turn, server: Server): number | null {
 
 /** Any response of the leader's own term counts as contact, also a rejection: its sender follows this leader. */
 export function rememberAnswer(turn: Turn, leader: Leader, from: ServerId): void {
-  replaceByCopy(turn, leader).heardUs = withAt(leader.heardUs, from, turn.localUs);
+  replaceByCopy(turn, leader).heardUs = replacedAt(leader.heardUs, from, turn.localUs);
 }
 
 /** How long ago a majority had answered, by the leader's own clock. The leader always hears itself. */
@@ -99,7 +99,7 @@ export function roundAnswered(turn: Turn, leader: Leader, from: ServerId, respon
   const round = response.round ?? 0;
   if (round <= (rounds.answered[from] ?? 0)) return;
   const next = replaceByCopy(turn, leader);
-  next.rounds = { ...rounds, answered: withAt(rounds.answered, from, round) };
+  next.rounds = { ...rounds, answered: replacedAt(rounds.answered, from, round) };
   confirmRound(turn, next);
 }
 
@@ -149,7 +149,7 @@ function extendLease(turn: Turn, rounds: Rounds): Rounds {
  */
 export function rememberStart(server: Server, localUs: number, config: RaftConfig): Server {
   if (!keepsLease(config) || server.role !== 'follower' || server.currentTerm === 0) return server;
-  const next = copyOf(server);
+  const next = cloneServer(server);
   next.heardLeaderUs = localUs;
   return next;
 }

@@ -3,7 +3,7 @@ import type { AppendEntriesRequest, PreVoteRequest, RequestVoteRequest } from '.
 import type { Decision } from '../rules.ts';
 import type { Leader, Server } from '../server.ts';
 import { decideBy, note, recordsDecisions, replaceByCopy, type Turn } from '../turn.ts';
-import { type Superseded, votesAfterOf } from './state.ts';
+import { mayVoteToTerm, type SupersededEntries } from './state.ts';
 
 /** A server's own disk: how far the log is known to be on it, and what a server must not do after its disk was emptied. */
 
@@ -41,7 +41,7 @@ export function heartbeatPassesDisk({ config }: Turn, { durableIndex, log }: Lea
 }
 
 /** The entries from `fromIndex` on are replaced. Writes that began before say nothing about the new ones. */
-export function supersededFrom(server: Server, fromIndex: number): Superseded {
+export function supersededFrom(server: Server, fromIndex: number): SupersededEntries {
   const earlier = server.superseded?.fromIndex ?? fromIndex;
   return { fromIndex: Math.min(earlier, fromIndex), term: server.currentTerm };
 }
@@ -53,7 +53,7 @@ export function supersededFrom(server: Server, fromIndex: number): Superseded {
 export function refusalToVote(turn: Turn, requestTerm: number): Decision | null {
   const { mayVote } = turn.server;
   if (mayVote === 'always') return null;
-  const decision = decideBy(turn, 'emptiedServerRule', { requestTerm, votesAfter: votesAfterOf(mayVote) });
+  const decision = decideBy(turn, 'emptiedServerRule', { requestTerm, votesAfter: mayVoteToTerm(mayVote) });
   return decision.outcome ? null : decision;
 }
 
@@ -70,7 +70,7 @@ export function withholdsVote(turn: Turn, { term, candidateId }: RequestVoteRequ
  * entry of the leader's own term: before, the leader may not know what is committed. The follower votes again in later
  * terms only, because in this one it may have voted already.
  */
-export function considerCaughtUp(turn: Turn, { leaderId: leader, leaderCommit }: AppendEntriesRequest): void {
+export function restoreVoteIfCaughtUp(turn: Turn, { leaderId: leader, leaderCommit }: AppendEntriesRequest): void {
   const { commitIndex, log, currentTerm } = turn.server;
   if (commitIndex < leaderCommit || log.termAt(commitIndex) !== currentTerm) return;
   replaceByCopy(turn, turn.server).mayVote = { afterTerm: currentTerm };

@@ -1,4 +1,4 @@
-import { onceFor } from '../../base/once.ts';
+import { weakMemoize } from '../../base/memoize.ts';
 import type { Command, RequestTag } from '../command.ts';
 import type { Entry } from '../log.ts';
 import type { Leader } from '../server.ts';
@@ -9,7 +9,7 @@ import { decideBy, note, type Turn } from '../turn.ts';
  * applied, the leader repeats the response. If not, the response follows when the copy is applied. The leader only finds
  * what its log still holds, and a copy of an older term waits until an entry of the current term is committed.
  */
-export function isInLog(turn: Turn, leader: Leader, command: Command): boolean {
+export function handleDuplicateInLog(turn: Turn, leader: Leader, command: Command): boolean {
   const tag = tagOf(command);
   if (tag === undefined) return false;
   const index = indexOfCopy(leader, tag);
@@ -34,7 +34,7 @@ function indexOfCopy({ log, snapshot }: Leader, { client, request }: RequestTag)
 }
 
 /** By client. A request is mostly higher than all earlier ones, so most of a long log need not be read again. */
-const highestRequests = onceFor((entries: readonly Entry[]) => {
+const highestRequests = weakMemoize((entries: readonly Entry[]) => {
   const highest = new Map<number, number>();
   for (const { client, request } of entries.flatMap(({ command }) => tagOf(command) ?? [])) {
     highest.set(client, Math.max(request, highest.get(client) ?? request));

@@ -1,12 +1,12 @@
-import { withAt } from '../../base/arrays.ts';
+import { replacedAt } from '../../base/arrays.ts';
 import { adoptNewerTerm, isStaleRequest, isStaleResponse } from '../basic/all-servers.ts';
 import { followLeader } from '../basic/append-entries.ts';
-import { goOnAfterSuccess } from '../basic/leader.ts';
+import { continueAfterAppendSuccess } from '../basic/leader.ts';
 import type { ServerId } from '../configuration.ts';
 import { Log, latestConfiguration } from '../log.ts';
 import type { InstallSnapshotRequest, InstallSnapshotResponse } from '../messages.ts';
 import { rules } from '../rules.ts';
-import { isFollowed, type Leader } from '../server.ts';
+import { isReplicationTarget, type Leader } from '../server.ts';
 import { decideBy, note, replaceByCopy, send, type Turn } from '../turn.ts';
 import { rememberAnswer, remembersAnswers } from './contact.ts';
 import { supersededFrom } from './disk.ts';
@@ -126,7 +126,7 @@ function answer(
 export function installSnapshotResponseReceived(turn: Turn, from: ServerId, response: InstallSnapshotResponse): void {
   adoptNewerTerm(turn, response);
   if (isStaleResponse(turn, from, response.term, 'leader')) return;
-  if (turn.server.role !== 'leader' || !isFollowed(turn.server, from)) return;
+  if (turn.server.role !== 'leader' || !isReplicationTarget(turn.server, from)) return;
   if (remembersAnswers(turn)) rememberAnswer(turn, turn.server, from);
   if (response.matchIndex > 0) snapshotInstalled(turn, turn.server, from, response.matchIndex);
   else chunkReceived(turn, turn.server, from, response);
@@ -141,13 +141,13 @@ function snapshotInstalled(turn: Turn, leader: Leader, from: ServerId, acknowled
   const advances = rules.matchIndexRule(values);
   if (!advances && !finished) return;
   const next = replaceByCopy(turn, leader);
-  next.nextIndex = withAt(leader.nextIndex, from, Math.max(leader.nextIndex[from] ?? 1, acknowledgedIndex + 1));
-  next.matchIndex = advances ? withAt(leader.matchIndex, from, acknowledgedIndex) : leader.matchIndex;
-  next.awaiting = withAt(leader.awaiting, from, 0);
-  next.installing = finished ? withAt(leader.installing, from, null) : leader.installing;
+  next.nextIndex = replacedAt(leader.nextIndex, from, Math.max(leader.nextIndex[from] ?? 1, acknowledgedIndex + 1));
+  next.matchIndex = advances ? replacedAt(leader.matchIndex, from, acknowledgedIndex) : leader.matchIndex;
+  next.awaiting = replacedAt(leader.awaiting, from, 0);
+  next.installing = finished ? replacedAt(leader.installing, from, null) : leader.installing;
   // The snapshot also answers the requests that were on the way before it. Left there, they would fill the window for ever.
   next.inFlight = inFlightAfter(turn, leader, from, acknowledgedIndex);
-  goOnAfterSuccess(turn, leader, from, values);
+  continueAfterAppendSuccess(turn, leader, from, values);
 }
 
 /** Only the answer to the chunk that is on the way counts. The follower says which offset it needs next. */
@@ -163,6 +163,6 @@ function chunkReceived(
   const { size } = installing.snapshot.data;
   note(turn, () => ({ type: 'SnapshotChunkAnswered', follower: from, received, size }));
   const next = { ...installing, offset: received };
-  replaceByCopy(turn, leader).installing = withAt(leader.installing, from, next);
+  replaceByCopy(turn, leader).installing = replacedAt(leader.installing, from, next);
   sendChunk(turn, leader, from, next);
 }

@@ -1,5 +1,5 @@
 import { type Configuration, isVoter } from '../configuration.ts';
-import { configurationAt, type Log, latestConfiguration, type PlacedConfiguration } from '../log.ts';
+import { configurationAt, type IndexedConfiguration, type Log, latestConfiguration } from '../log.ts';
 import type { Server } from '../server.ts';
 import { note, replaceByCopy, type Turn } from '../turn.ts';
 import type { PendingChange } from './state.ts';
@@ -31,7 +31,7 @@ export function replaceLog(turn: Turn, log: Log, from: number): void {
   note(turn, () => ({ type, index, configuration }));
 }
 
-function newConfiguration(log: Log, from: number): PlacedConfiguration | null {
+function newConfiguration(log: Log, from: number): IndexedConfiguration | null {
   for (let index = log.lastIndex; index >= from; index--) {
     const configuration = configurationAt(log, index);
     if (configuration !== null) return { configuration, index };
@@ -40,7 +40,7 @@ function newConfiguration(log: Log, from: number): PlacedConfiguration | null {
 }
 
 /** If the entry of the server's configuration was removed, the one before it counts again. */
-function restoredConfiguration({ server, protocol }: Turn, log: Log, from: number): PlacedConfiguration | null {
+function restoredConfiguration({ server, protocol }: Turn, log: Log, from: number): IndexedConfiguration | null {
   return server.configurationIndex < from ? null : protocol.configurationBefore(server, log, from);
 }
 
@@ -48,7 +48,7 @@ export function configurationBefore(
   { baseConfiguration }: Server,
   log: Log,
   index: number,
-): PlacedConfiguration | null {
+): IndexedConfiguration | null {
   return latestConfiguration(log, index - 1, baseConfiguration);
 }
 
@@ -63,7 +63,7 @@ interface LostVote {
  * or became a learner does, until it knows that this is committed: perhaps no other log can win (figure 4.6). Other
  * learners, and servers without a configuration, do not.
  */
-export function valuesWithoutVote(server: Server): LostVote {
+export function nonVoterElectionValues(server: Server): LostVote {
   const { log, configurationIndex, commitIndex, baseConfiguration, id } = server;
   const { configuration: before } = latestConfiguration(log, configurationIndex - 1, baseConfiguration);
   return { wasVoter: isVoter(before, id), configurationIndex, commitIndex };

@@ -1,4 +1,4 @@
-import { withAt } from '../../base/arrays.ts';
+import { replacedAt } from '../../base/arrays.ts';
 import { becomeFollower } from '../basic/all-servers.ts';
 import { replicateToAll, sendHeartbeats } from '../basic/leader.ts';
 import {
@@ -6,14 +6,14 @@ import {
   type Configuration,
   type ConfigurationChange,
   differingVoters,
+  getTargetConfiguration,
   isVoter,
   newVoters,
   type ServerId,
-  targetOf,
 } from '../configuration.ts';
 import type { AppendEntriesResponse } from '../messages.ts';
 import type { Decision } from '../rules.ts';
-import { copyOf, followersOf, isFollowed, type Leader, type Server } from '../server.ts';
+import { cloneServer, followersOf, isReplicationTarget, type Leader, type Server } from '../server.ts';
 import { decideBy, note, replaceByCopy, type Turn } from '../turn.ts';
 import { remembersAnswers } from './contact.ts';
 import { replaceLog } from './latest-configuration.ts';
@@ -32,7 +32,7 @@ export function changeOrdered(turn: Turn, change: ConfigurationChange): void {
     answer(turn, 'RETRY', null, decideBy(turn, 'transferPauseRule', { transferTo: server.transfer.to }));
     return;
   }
-  const target = targetOf(server.configuration, change);
+  const target = getTargetConfiguration(server.configuration, change);
   const refusal = refusalOf(turn, server, target ?? server.configuration);
   if (refusal !== null) answer(turn, refusal.rule === 'configurationChangeRule' ? 'REFUSED' : 'RETRY', null, refusal);
   else if (target !== null) acceptChange(turn, server, target);
@@ -156,18 +156,18 @@ export function newcomerAnswered(turn: Turn, before: Server, from: ServerId): vo
   const { change } = leader;
   const catchUp = change?.catchUp ?? null;
   if (change === null || catchUp === null) return;
-  const place = catchUp.servers.indexOf(from);
-  if (place < 0) return;
+  const position = catchUp.servers.indexOf(from);
+  if (position < 0) return;
   const moved =
     leader.matchIndex[from] !== before.matchIndex[from] || leader.nextIndex[from] !== before.nextIndex[from];
-  const progressUs = moved ? withAt(catchUp.progressUs, place, turn.localUs) : catchUp.progressUs;
+  const progressUs = moved ? replacedAt(catchUp.progressUs, position, turn.localUs) : catchUp.progressUs;
   endRounds(turn, leader, change, { ...catchUp, progressUs });
 }
 
 /** A round in which nothing was left to send ends at once. */
 function endRounds(turn: Turn, leader: Leader, change: PendingChange, catchUp: CatchUp): void {
   let current = catchUp;
-  while (current.servers.every((_, place) => hasCaughtUp(leader, current, place))) {
+  while (current.servers.every((_, position) => hasCaughtUp(leader, current, position))) {
     const decision = decideSlowness(turn, leader, current);
     const { round, startedUs } = current;
     note(turn, () => ({ type: 'CatchUpRoundEnded', round, tookUs: turn.localUs - startedUs, decision }));
@@ -194,12 +194,12 @@ export function giveUpSlowNewcomers(turn: Turn): void {
   if (Number(values['sinceProgressUs']) >= Number(values['electionTimeoutUs'])) giveUp(turn, leader, decision);
 }
 
-function hasCaughtUp(leader: Leader, { servers, endIndex }: CatchUp, place: number): boolean {
-  return (leader.matchIndex[servers[place] ?? 0] ?? 0) >= endIndex;
+function hasCaughtUp(leader: Leader, { servers, endIndex }: CatchUp, position: number): boolean {
+  return (leader.matchIndex[servers[position] ?? 0] ?? 0) >= endIndex;
 }
 
 function decideSlowness(turn: Turn, leader: Leader, catchUp: CatchUp): Decision {
-  const behind = catchUp.progressUs.filter((_, place) => !hasCaughtUp(leader, catchUp, place));
+  const behind = catchUp.progressUs.filter((_, position) => !hasCaughtUp(leader, catchUp, position));
   return decideBy(turn, 'catchUpRule', {
     round: catchUp.round,
     rounds: turn.config.catchUpRounds,
@@ -219,14 +219,14 @@ function giveUp(turn: Turn, leader: Leader, decision: Decision): void {
 function withNewFollowers(turn: Turn, leader: Leader, newcomers: readonly ServerId[], nextIndex: number): Leader {
   if (newcomers.length === 0) return leader;
   const heardUs = remembersAnswers(turn) ? turn.localUs : 0;
-  const next = copyOf(leader);
+  const next = cloneServer(leader);
   next.nextIndex = withAll(leader.nextIndex, newcomers, nextIndex);
   next.matchIndex = withAll(leader.matchIndex, newcomers, 0);
   next.awaiting = withAll(leader.awaiting, newcomers, 0);
   next.heardUs = withAll(leader.heardUs, newcomers, heardUs);
   next.obeysBelow = withAll(leader.obeysBelow, newcomers, 0);
   next.inFlight = leader.inFlight.map((underWay, id) => (newcomers.includes(id) ? null : underWay));
-  next.installing = leader.installing.map((place, id) => (newcomers.includes(id) ? null : (place ?? null)));
+  next.installing = leader.installing.map((position, id) => (newcomers.includes(id) ? null : (position ?? null)));
   return next;
 }
 
@@ -243,7 +243,7 @@ function withAll(array: readonly number[], ids: readonly ServerId[], value: numb
 /** The leader hears that a follower has lost its log. What the follower had acknowledged does not count any more. */
 export function logLost(turn: Turn, from: ServerId, { term, prevLogIndex }: AppendEntriesResponse): void {
   const { server } = turn;
-  if (server.role !== 'leader' || term !== server.currentTerm || !isFollowed(server, from)) return;
+  if (server.role !== 'leader' || term !== server.currentTerm || !isReplicationTarget(server, from)) return;
   const matchIndex = server.matchIndex[from] ?? 0;
   if (matchIndex === 0) return;
   turn.server = withNewFollowers(turn, server, [from], prevLogIndex + 1);

@@ -1,4 +1,4 @@
-import { withAt } from '../../base/arrays.ts';
+import { replacedAt } from '../../base/arrays.ts';
 import { sendAppendEntries } from '../basic/append-entries.ts';
 import type { ServerId } from '../configuration.ts';
 import type { AppendEntriesResponse } from '../messages.ts';
@@ -19,8 +19,8 @@ export function sendThroughPipeline(turn: Turn, follower: ServerId, always: bool
   while (range.count > 0 && windowIsOpen(turn, leader, follower)) {
     const last = range.first + range.count - 1;
     const next = replaceByCopy(turn, leader);
-    next.nextIndex = withAt(leader.nextIndex, follower, last + 1);
-    next.inFlight = withAt(leader.inFlight, follower, [...(leader.inFlight[follower] ?? []), last]);
+    next.nextIndex = replacedAt(leader.nextIndex, follower, last + 1);
+    next.inFlight = replacedAt(leader.inFlight, follower, [...(leader.inFlight[follower] ?? []), last]);
     leader = next;
     sendAppendEntries(turn, follower, range);
     needsHeartbeat = false;
@@ -39,7 +39,7 @@ function windowIsOpen(turn: Turn, leader: Leader, follower: ServerId): boolean {
 }
 
 /** Whether the leader has just found the end of a log that it was looking for, so that a pipeline can begin. */
-export function findsEndOfLog(turn: Turn, leader: Leader, from: ServerId, acknowledged: number): boolean {
+export function completesProbe(turn: Turn, leader: Leader, from: ServerId, acknowledged: number): boolean {
   if (!turn.config.pipelining) return false;
   return acknowledged >= (leader.matchIndex[from] ?? 0) && flowOf(leader, from) === 'probe';
 }
@@ -51,10 +51,10 @@ export function inFlightAfter(turn: Turn, leader: Leader, follower: ServerId, in
   const underWay = inFlight[follower] ?? null;
   if (underWay === null) {
     note(turn, () => ({ type: 'FlowChanged', follower, to: 'replicate' }));
-    return withAt(inFlight, follower, []);
+    return replacedAt(inFlight, follower, []);
   }
   const open = underWay.filter((last) => last > index);
-  return open.length < underWay.length ? withAt(inFlight, follower, open) : inFlight;
+  return open.length < underWay.length ? replacedAt(inFlight, follower, open) : inFlight;
 }
 
 /** A request was lost or overtaken. The leader sends all that is not acknowledged again, one request at a time. */
@@ -69,8 +69,8 @@ export function rollBack(turn: Turn, leader: Leader, from: ServerId, response: A
   note(turn, () => ({ type: 'NextIndexLowered', follower: from, from: leader.nextIndex[from] ?? 1, to, decision }));
   note(turn, () => ({ type: 'FlowChanged', follower: from, to: 'probe' }));
   const next = replaceByCopy(turn, leader);
-  next.nextIndex = withAt(leader.nextIndex, from, to);
-  next.awaiting = withAt(leader.awaiting, from, 0);
-  next.inFlight = withAt(leader.inFlight, from, null);
+  next.nextIndex = replacedAt(leader.nextIndex, from, to);
+  next.awaiting = replacedAt(leader.awaiting, from, 0);
+  next.inFlight = replacedAt(leader.inFlight, from, null);
   return true;
 }

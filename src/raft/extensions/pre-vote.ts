@@ -2,12 +2,12 @@ import { appended } from '../../base/arrays.ts';
 import { adoptNewerTerm, isStaleResponse } from '../basic/all-servers.ts';
 import { mayStartElection, startElection } from '../basic/candidate.ts';
 import { voteValues } from '../basic/request-vote.ts';
-import { type Configuration, countIn, majority, type ServerId } from '../configuration.ts';
+import { type Configuration, countVotersAmong, majority, type ServerId } from '../configuration.ts';
 import type { PreVoteRequest, PreVoteResponse } from '../messages.ts';
 import type { Note } from '../notes.ts';
 import type { PreVoteCount } from '../rules/extensions.ts';
 import type { Decision } from '../rules.ts';
-import { type PreCandidate, PreCandidateShape, peersOf } from '../server.ts';
+import { MutablePreCandidate, type PreCandidate, peersOf } from '../server.ts';
 import { decideBy, note, replaceByCopy, send, type Turn } from '../turn.ts';
 import { sinceContactUs } from './contact.ts';
 import { withholdsVote } from './disk.ts';
@@ -19,7 +19,7 @@ export function preVoteTimerFired(turn: Turn): void {
   const decision = mayStartElection(turn);
   if (decision === null) return;
   const { server } = turn;
-  const asker = new PreCandidateShape(server, { preVotesGranted: [], preVotesRefused: [] });
+  const asker = new MutablePreCandidate(server, { preVotesGranted: [], preVotesRefused: [] });
   asker.leaderId = null;
   asker.heardLeaderUs = null;
   turn.server = asker;
@@ -90,7 +90,7 @@ function countPreVote(turn: Turn, asker: PreCandidate, voter: ServerId, granted:
   if (granted) counted.preVotesGranted = appended(asker.preVotesGranted, voter);
   else counted.preVotesRefused = appended(asker.preVotesRefused, voter);
   const configuration = turn.protocol.configurationOf(counted);
-  const votes = countIn(configuration.voters, counted.preVotesGranted);
+  const votes = countVotersAmong(configuration.voters, counted.preVotesGranted);
   const needed = majority(configuration);
   startElectionWithMajority(turn, counted, (decision) => ({
     type: 'PreVoteCounted',
@@ -106,15 +106,19 @@ function countPreVote(turn: Turn, asker: PreCandidate, voter: ServerId, granted:
  * With a majority the server starts its election, in the term that it has asked about. `told` is what there is to say
  * about the decision.
  */
-export function startElectionWithMajority(turn: Turn, asker: PreCandidate, told?: (decision: Decision) => Note): void {
+export function startElectionWithMajority(
+  turn: Turn,
+  asker: PreCandidate,
+  toNote?: (decision: Decision) => Note,
+): void {
   const configuration = turn.protocol.configurationOf(asker);
   const decision = decideBy(turn, 'preVoteMajorityRule', countPreVotes(configuration, asker.preVotesGranted));
-  if (told !== undefined) note(turn, () => told(decision));
+  if (toNote !== undefined) note(turn, () => toNote(decision));
   if (decision.outcome) startElection(turn, 'winsPreVotes', decision);
 }
 
 /** The same for pre-votes. */
 export function countPreVotes({ voters, old }: Configuration, servers: readonly ServerId[]): PreVoteCount {
-  const count = { preVotes: countIn(voters, servers), voters: voters.length };
-  return old === null ? count : { ...count, oldPreVotes: countIn(old, servers), oldVoters: old.length };
+  const count = { preVotes: countVotersAmong(voters, servers), voters: voters.length };
+  return old === null ? count : { ...count, oldPreVotes: countVotersAmong(old, servers), oldVoters: old.length };
 }

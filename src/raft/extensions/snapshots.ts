@@ -1,11 +1,11 @@
-import { withAt } from '../../base/arrays.ts';
+import { replacedAt } from '../../base/arrays.ts';
 import type { Order } from '../command.ts';
 import type { ServerId } from '../configuration.ts';
 import { latestConfiguration } from '../log.ts';
 import type { Decision } from '../rules.ts';
 import type { Leader } from '../server.ts';
 import { decideBy, note, replaceByCopy, send, type Turn } from '../turn.ts';
-import { flowOf, type Installing, type SnapshotData } from './state.ts';
+import { flowOf, type SnapshotData, type SnapshotTransfer } from './state.ts';
 
 /** Snapshots (chapter 5): a server takes one, discards what it covers, and as a leader sends it to followers. */
 
@@ -67,7 +67,7 @@ export function sendSnapshot(turn: Turn, leader: Leader, follower: ServerId, alw
   const chosen = chooseSnapshot(leader, current);
   if (chosen === null) return;
   if (chosen !== current) {
-    replaceByCopy(turn, leader).installing = withAt(leader.installing, follower, chosen);
+    replaceByCopy(turn, leader).installing = replacedAt(leader.installing, follower, chosen);
     const values = { nextIndex: leader.nextIndex[follower] ?? 1, discardedTo: leader.log.baseIndex };
     const decision = decideBy(turn, 'snapshotNeededRule', values);
     note(turn, () => ({ type: 'SnapshotSendingStarted', follower, lastIndex: chosen.snapshot.lastIndex, decision }));
@@ -79,7 +79,7 @@ export function sendSnapshot(turn: Turn, leader: Leader, follower: ServerId, alw
  * A snapshot that has arrived in part is finished, even if there is a newer one. Otherwise a slow follower might never get a
  * complete one.
  */
-function chooseSnapshot({ snapshot }: Leader, current: Installing | null): Installing | null {
+function chooseSnapshot({ snapshot }: Leader, current: SnapshotTransfer | null): SnapshotTransfer | null {
   if (current !== null && (current.offset > 0 || current.snapshot === snapshot)) return current;
   return snapshot === null ? null : { snapshot, offset: 0 };
 }
@@ -88,12 +88,17 @@ function chooseSnapshot({ snapshot }: Leader, current: Installing | null): Insta
 export function endSnapshot(turn: Turn, leader: Leader, follower: ServerId): void {
   if ((leader.installing[follower] ?? null) === null) return;
   const ended = replaceByCopy(turn, leader);
-  ended.installing = withAt(leader.installing, follower, null);
+  ended.installing = replacedAt(leader.installing, follower, null);
   note(turn, () => ({ type: 'FlowChanged', follower, to: flowOf(ended, follower) }));
 }
 
 /** Sends as much of the snapshot as one message may carry, from `offset` on. */
-export function sendChunk(turn: Turn, leader: Leader, follower: ServerId, { snapshot, offset }: Installing): void {
+export function sendChunk(
+  turn: Turn,
+  leader: Leader,
+  follower: ServerId,
+  { snapshot, offset }: SnapshotTransfer,
+): void {
   const { snapshotChunk } = turn.config;
   const { data, lastIndex, lastTerm, configuration } = snapshot;
   const left = data.size - offset;

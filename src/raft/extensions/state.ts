@@ -36,12 +36,12 @@ export interface PartialSnapshot {
 }
 
 /** A snapshot on its way to a follower. Everything before `offset` has arrived. */
-export interface Installing {
+export interface SnapshotTransfer {
   readonly snapshot: Snapshot;
   readonly offset: number;
 }
 
-export const NO_INSTALLING: readonly (Installing | null)[] = [];
+export const NO_SNAPSHOT_TRANSFERS: readonly (SnapshotTransfer | null)[] = [];
 
 // Pipelining
 
@@ -58,7 +58,7 @@ export const NO_PIPELINE: InFlight = [];
 
 /** What a leader has under way to the others, by server id. */
 interface Sending {
-  readonly installing: readonly (Installing | null)[];
+  readonly installing: readonly (SnapshotTransfer | null)[];
   readonly inFlight: InFlight;
 }
 
@@ -77,13 +77,13 @@ export function flowOf({ installing, inFlight }: Sending, follower: ServerId): F
 export type MayVote = 'always' | 'onceCaughtUp' | { readonly afterTerm: number };
 
 /** The same as traces, hashes and links write it: the term after which the server may vote, and null for `onceCaughtUp`. */
-export function votesAfterOf(mayVote: MayVote): number | null {
+export function mayVoteToTerm(mayVote: MayVote): number | null {
   if (typeof mayVote === 'object') return mayVote.afterTerm;
   return mayVote === 'always' ? 0 : null;
 }
 
 /** Entries from `fromIndex` on were replaced in `term`. */
-export interface Superseded {
+export interface SupersededEntries {
   readonly fromIndex: number;
   readonly term: number;
 }

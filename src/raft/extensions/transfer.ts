@@ -1,4 +1,4 @@
-import { withAt } from '../../base/arrays.ts';
+import { replacedAt } from '../../base/arrays.ts';
 import type { Order, RequestTag } from '../command.ts';
 import type { ServerId } from '../configuration.ts';
 import type { Note } from '../notes.ts';
@@ -40,11 +40,11 @@ export function transferOrdered(turn: Turn, order: TransferOrder): void {
 function beginTransfer(turn: Turn, leader: Leader, to: ServerId, decision: Decision): void {
   replaceByCopy(turn, leader).transfer = { to, startedUs: turn.localUs };
   note(turn, () => ({ type: 'TransferStarted', to, decision }));
-  inviteWhenReady(turn);
+  sendTimeoutNowWhenReady(turn);
 }
 
 /** Once the target stores the leader's whole log, the leader tells it to start an election. */
-export function inviteWhenReady(turn: Turn): void {
+export function sendTimeoutNowWhenReady(turn: Turn): void {
   const { server } = turn;
   if (server.role !== 'leader' || server.transfer === null) return;
   const { to } = server.transfer;
@@ -52,22 +52,22 @@ export function inviteWhenReady(turn: Turn): void {
   const decision = decideBy(turn, 'transferReadyRule', values);
   if (!decision.outcome) return;
   note(turn, () => ({ type: 'TargetCaughtUp', to, decision }));
-  replaceByCopy(turn, server).obeysBelow = withAt(server.obeysBelow, to, server.log.lastIndex + 1);
-  invite(turn, server, to);
+  replaceByCopy(turn, server).obeysBelow = replacedAt(server.obeysBelow, to, server.log.lastIndex + 1);
+  sendTimeoutNow(turn, server, to);
 }
 
-function isInvited(leader: Leader, target: ServerId): boolean {
+function wasSentTimeoutNow(leader: Leader, target: ServerId): boolean {
   return (leader.obeysBelow[target] ?? 0) > leader.log.lastIndex;
 }
 
 /** By the term and the last index the target can tell whether the TimeoutNow still holds when it arrives. */
-function invite(turn: Turn, leader: Leader, to: ServerId): void {
+function sendTimeoutNow(turn: Turn, leader: Leader, to: ServerId): void {
   const { currentTerm: term, id: leaderId, log } = leader;
   send(turn, to, { type: 'TimeoutNowRequest', term, leaderId, lastLogIndex: log.lastIndex });
 }
 
 /** With every heartbeat the leader gives up a transfer that takes too long, or asks the target again. */
-export function lookAfterTransfer(turn: Turn): void {
+export function retryOrAbortTransfer(turn: Turn): void {
   const { server } = turn;
   if (server.role !== 'leader' || server.transfer === null) return;
   const { transfer } = server;
@@ -76,7 +76,7 @@ export function lookAfterTransfer(turn: Turn): void {
   else if (!turn.protocol.configurationOf(server).voters.includes(transfer.to)) {
     const values = { enabled: true, isLeader: true, targetIsVoter: false, targetIsSelf: false };
     giveUp(turn, transfer, 'targetRemoved', decideBy(turn, 'transferTargetRule', values));
-  } else if (isInvited(server, transfer.to)) invite(turn, server, transfer.to);
+  } else if (wasSentTimeoutNow(server, transfer.to)) sendTimeoutNow(turn, server, transfer.to);
 }
 
 function decideTimeout(turn: Turn, { startedUs }: Transfer): Decision {

@@ -70,7 +70,7 @@ export const appendEntriesRules = {
 };
 
 /** Votes and voters. The old half is there only while the configuration is joint. */
-export interface Count {
+export interface VoteCount {
   readonly votes: number;
   readonly voters: number;
   readonly oldVotes?: number;
@@ -86,8 +86,9 @@ export const electionRules = {
   }),
 
   electionRule: allOf({
-    majorityOfOldVotersVoted: (v: Count) => v.oldVoters === undefined || (v.oldVotes ?? 0) >= majorityOf(v.oldVoters),
-    majorityVoted: (v: Count) => v.votes >= majorityOf(v.voters),
+    majorityOfOldVotersVoted: (v: VoteCount) =>
+      v.oldVoters === undefined || (v.oldVotes ?? 0) >= majorityOf(v.oldVoters),
+    majorityVoted: (v: VoteCount) => v.votes >= majorityOf(v.voters),
   }),
 
   currentLeaderRule: allOf({

@@ -11,7 +11,7 @@ interface Parts {
 }
 
 /** Comparisons are made in the order in which they are written, and only as many as are needed. */
-export interface Composed<P extends Parts = Parts> {
+export interface ComposedRule<P extends Parts = Parts> {
   (values: ValuesOf<P>): boolean;
   readonly needs: 'all' | 'any';
   readonly parts: P;
@@ -21,11 +21,11 @@ export interface Composed<P extends Parts = Parts> {
 type ValuesOf<P extends Parts> = [P[keyof P]] extends [Comparison<infer V>] ? V : never;
 
 /** The names of the single comparisons, through all levels. */
-export type NamesIn<P extends Parts> = {
-  [N in keyof P]: P[N] extends Composed<infer Q> ? NamesIn<Q> : N;
+export type ComparisonNamesIn<P extends Parts> = {
+  [N in keyof P]: P[N] extends ComposedRule<infer Q> ? ComparisonNamesIn<Q> : N;
 }[keyof P];
 
-export function allOf<P extends Parts>(parts: P): Composed<P> {
+export function allOf<P extends Parts>(parts: P): ComposedRule<P> {
   const comparisons = Object.values(parts) as Comparison<ValuesOf<P>>[];
   const holds = (values: ValuesOf<P>): boolean => {
     for (const comparison of comparisons) if (!comparison(values)) return false;
@@ -34,7 +34,7 @@ export function allOf<P extends Parts>(parts: P): Composed<P> {
   return Object.assign(holds, { needs: 'all', parts } as const);
 }
 
-export function anyOf<P extends Parts>(parts: P): Composed<P> {
+export function anyOf<P extends Parts>(parts: P): ComposedRule<P> {
   const comparisons = Object.values(parts) as Comparison<ValuesOf<P>>[];
   const holds = (values: ValuesOf<P>): boolean => {
     for (const comparison of comparisons) if (comparison(values)) return true;
@@ -43,6 +43,6 @@ export function anyOf<P extends Parts>(parts: P): Composed<P> {
   return Object.assign(holds, { needs: 'any', parts } as const);
 }
 
-export function isComposed(rule: Comparison<never>): rule is Composed {
+export function isComposed(rule: Comparison<never>): rule is ComposedRule {
   return 'parts' in rule;
 }

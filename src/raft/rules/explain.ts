@@ -1,15 +1,15 @@
 import { majorityOf } from '../configuration.ts';
 import { type Decision, type RuleId, type RuleValue, rules } from '../rules.ts';
-import { type Comparison, type Composed, isComposed, type NamesIn } from './comparisons.ts';
+import { type Comparison, type ComparisonNamesIn, type ComposedRule, isComposed } from './comparisons.ts';
 
 /**
  * The comparison that was made last decided. Those that were made before it left the decision open. The others were not
  * needed and have not been made.
  */
-export type Weight = 'passed' | 'decides' | 'notCompared';
+export type ComparisonRole = 'passed' | 'decides' | 'notCompared';
 
 /** One line of an explanation: a comparison with its two values. */
-export interface Compared {
+export interface ExplainedComparison {
   readonly comparison: ComparisonName;
   /** What came with the message, or what is needed. */
   readonly theirs: RuleValue;
@@ -17,13 +17,16 @@ export interface Compared {
   readonly own: RuleValue;
   /** Whether the comparison is true; null when it was not made. */
   readonly holds: boolean | null;
-  readonly weight: Weight;
+  readonly weight: ComparisonRole;
 }
 
 type Values = Decision['values'];
 
 /** All comparisons of the rule that decided, in their order, as Raft makes them. */
-export function comparisonsOf({ rule, values }: Pick<Decision, 'rule' | 'values'>): readonly Compared[] {
+export function explainComparisons({
+  rule,
+  values,
+}: Pick<Decision, 'rule' | 'values'>): readonly ExplainedComparison[] {
   const made = new Map<string, boolean>();
   const lines = namesIn(rule, rules[rule]).flatMap((name) => lineOf(name, values));
   compare(rule, rules[rule], values, made);
@@ -52,7 +55,7 @@ function compare(name: string, rule: Comparison<never>, values: Values, made: Ma
     : parts.some(([part, inner]) => compare(part, inner, values, made));
 }
 
-function lineOf(name: string, values: Values): readonly Omit<Compared, 'holds' | 'weight'>[] {
+function lineOf(name: string, values: Values): readonly Omit<ExplainedComparison, 'holds' | 'weight'>[] {
   if (!Object.hasOwn(COMPARED_VALUES, name)) return [];
   const comparison = name as ComparisonName;
   const pair = COMPARED_VALUES[comparison](values as never);
@@ -62,7 +65,7 @@ function lineOf(name: string, values: Values): readonly Omit<Compared, 'holds' |
 type Rules = typeof rules;
 
 /** The comparisons of a rule by name. A rule of one comparison gives its own name to it. */
-type NamesOf<R extends RuleId> = Rules[R] extends Composed<infer P> ? NamesIn<P> : R;
+type NamesOf<R extends RuleId> = Rules[R] extends ComposedRule<infer P> ? ComparisonNamesIn<P> : R;
 
 /** The comparisons that an explanation lists. One is left out: the line before it shows the same two values. */
 export type ComparisonName = Exclude<{ [R in RuleId]: NamesOf<R> }[RuleId], 'lastEntryIsOfSameTerm'>;

@@ -1,7 +1,7 @@
 import { assertNever } from '../../base/assert.ts';
-import { nearest } from '../../base/near.ts';
+import { findClosestName } from '../../base/closest-name.ts';
 import { INVARIANTS } from '../../engine/safety/invariants.ts';
-import { CLIENT_BASE } from '../../engine/simulation/types.ts';
+import { CLIENT_ADDRESS_BASE } from '../../engine/simulation/types.ts';
 import { fieldNames, fieldOf, PLACES } from './fields.ts';
 import { type Narrowed, narrowed } from './narrow.ts';
 import type { Scope } from './scope.ts';
@@ -207,14 +207,14 @@ class Checker {
       return known;
     }
     const { at, length } = node;
-    if (/^C[1-9]$/.test(name)) return clientNamed(CLIENT_BASE + Number(name.slice(1)));
+    if (/^C[1-9]$/.test(name)) return clientNamed(CLIENT_ADDRESS_BASE + Number(name.slice(1)));
     if (inside && this.isAboutRun && name === 'couldWin') {
       return { kind: 'flag', read: ({ run }, self) => self !== null && run?.couldWin(self.address) === true };
     }
     if (/^S[1-9]$/.test(name) && Number(name.slice(1)) <= this.servers) return serverNamed(Number(name.slice(1)));
     if (fieldOf('server', name) !== null) throw new QueryError({ type: 'onlyInside', name, at, length });
     const servers = Array.from({ length: this.servers }, (_, place) => `S${place + 1}`);
-    const near = isCall(name) ? `${name}(…)` : nearest(name, [...globalNames(inside), ...servers]);
+    const near = isCall(name) ? `${name}(…)` : findClosestName(name, [...globalNames(inside), ...servers]);
     throw new QueryError({ type: 'unknownName', name, near, at, length });
   }
 
@@ -223,7 +223,7 @@ class Checker {
     const field = fieldOf(of.kind, node.name);
     if (field === null) {
       const { name, nameAt: at } = node;
-      const near = nearest(name, fieldNames(of.kind));
+      const near = findClosestName(name, fieldNames(of.kind));
       throw new QueryError({ type: 'unknownField', name, of: of.kind, near, at, length: name.length });
     }
     return { ...field, read: (scope, self) => ifThere(of.read(scope, self), field.read) };
@@ -289,7 +289,7 @@ class Checker {
       case 'remembers':
         if (this.isAboutRun) return this.ofRun(name as (typeof RUN_CALLS)[number], argument, inside);
     }
-    throw new QueryError({ type: 'unknownName', name, near: nearest(name, CALLS), at, length: name.length });
+    throw new QueryError({ type: 'unknownName', name, near: findClosestName(name, CALLS), at, length: name.length });
   }
 
   private ofRun(name: (typeof RUN_CALLS)[number], argument: QueryNode, inside: boolean): QueryPart {
@@ -372,7 +372,7 @@ function wordOr(
   if (words === undefined || type !== 'literal' || !('value' in node) || typeof node.value !== 'string') return read;
   const word = meant?.(node.value) ?? node.value;
   if (!words.includes(word))
-    throw new QueryError({ type: 'unknownWord', word, near: nearest(word, words), at, length });
+    throw new QueryError({ type: 'unknownWord', word, near: findClosestName(word, words), at, length });
   return () => word;
 }
 

@@ -1,6 +1,6 @@
 import type { FieldKind } from '../../base/variants.ts';
 import { formatCommand } from '../../engine/cluster/command-text.ts';
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import {
   type ClientMember,
   type ClusterEnvelope,
@@ -10,11 +10,11 @@ import {
   type ServerMember,
   TIMER_NAMES,
   type TraceEvent,
-  type Wire,
+  type WireMessage,
 } from '../../engine/cluster/types.ts';
 import { votersOf } from '../../raft/configuration.ts';
 import type { Entry, Log } from '../../raft/log.ts';
-import { RULE_NAMES, ruleCalled } from '../../raft/rules/catalog.ts';
+import { findRuleByNameOrCode, RULE_NAMES } from '../../raft/rules/catalog.ts';
 import type { Role } from '../../raft/server.ts';
 import { FACT_FIELDS, fieldsOf } from '../scenario/facts.ts';
 import type { PlainValue, QueryField, QueryKind, QueryValue, ServerHost } from './values.ts';
@@ -22,7 +22,7 @@ import type { PlainValue, QueryField, QueryKind, QueryValue, ServerHost } from '
 type QueryFields = { readonly [name: string]: QueryField };
 
 function addressName(address: number | null): string | null {
-  return address === null ? null : nameOf(address);
+  return address === null ? null : formatAddress(address);
 }
 
 const raft = <V extends QueryValue>(kind: QueryKind, read: (server: ServerMember['raft']) => V): QueryField => ({
@@ -50,7 +50,7 @@ const ROLES: { readonly [role in Role]: true } = {
 
 /** Named as in Raft; what only a leader or candidate has is nothing (`none`) on the others. */
 const SERVER: QueryFields = {
-  name: { kind: 'address', read: (host: ServerHost) => nameOf(host.address) },
+  name: { kind: 'address', read: (host: ServerHost) => formatAddress(host.address) },
   up: { kind: 'flag', read: (host: ServerHost) => host.up },
   paused: { kind: 'flag', read: (host: ServerHost) => host.paused },
   role: { ...raft('text', (server) => server.role), words: Object.keys(ROLES) },
@@ -168,7 +168,7 @@ export const PLACES: {
 const TYPES: readonly string[] = Object.keys(FACT_FIELDS);
 
 /** Every message: one that is missing here is a type error. */
-const MESSAGES: { readonly [type in Wire['type']]: true } = {
+const MESSAGES: { readonly [type in WireMessage['type']]: true } = {
   RequestVoteRequest: true,
   RequestVoteResponse: true,
   PreVoteRequest: true,
@@ -230,7 +230,7 @@ function fieldsOfEvents(): Map<string, QueryField> {
     kind,
     ...(Object.hasOwn(words, name) && { words: words[name] }),
     // A question can also name a rule by its code.
-    ...(name === 'rule' && { meant: ruleCalled }),
+    ...(name === 'rule' && { meant: findRuleByNameOrCode }),
     read: (event: TraceEvent) => eventValue(event, name),
   });
   return new Map([...kinds].map(([name, kind]) => [name, field(name, kind)]));
@@ -248,7 +248,7 @@ function eventValue({ fact, server }: TraceEvent, name: string): PlainValue {
 function envelopeValue(envelope: ClusterEnvelope, name: string): PlainValue | undefined {
   const { message } = envelope;
   if (name === 'message') return message.type;
-  if (name === 'from' || name === 'to') return nameOf(envelope[name]);
+  if (name === 'from' || name === 'to') return formatAddress(envelope[name]);
   if (name === 'term') return 'term' in message ? message.term : null;
   if (name === 'prevLogIndex' || name === 'prevLogTerm') {
     return message.type === 'AppendEntriesRequest' ? message[name] : null;

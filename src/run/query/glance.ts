@@ -1,4 +1,4 @@
-import { onceFor } from '../../base/once.ts';
+import { weakMemoize } from '../../base/memoize.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import type { Query } from './compile.ts';
 import { type Hit, hitsBetween, scopeAt } from './scan.ts';
@@ -9,7 +9,7 @@ const OF_EACH_SORT = 8;
 const PLACES = 64;
 
 /** For each sort of step, which its kind and its marks tell: how many there are, and the first ones. */
-const sortsOf = onceFor((_: Timeline) => ({
+const sortsOf = weakMemoize((_: Timeline) => ({
   seen: 0,
   sorts: new Map<number, { count: number; readonly steps: number[] }>(),
 }));

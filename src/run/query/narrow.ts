@@ -1,4 +1,4 @@
-import { StepKind } from '../../engine/simulation/stage.ts';
+import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { StepIndex } from '../timeline/step-index.ts';
 import type { QueryNode } from './syntax.ts';

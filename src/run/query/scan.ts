@@ -1,6 +1,6 @@
 import type { ClusterRun, TraceEvent } from '../../engine/cluster/types.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
-import { StepKind } from '../../engine/simulation/stage.ts';
+import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import { Mark } from '../timeline/step-index.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import type { Query } from './compile.ts';

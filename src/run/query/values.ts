@@ -1,4 +1,4 @@
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import type { ClusterHost, ServerMember } from '../../engine/cluster/types.ts';
 import { Log } from '../../raft/log.ts';
 
@@ -39,7 +39,7 @@ export type ServerHost = ClusterHost & { readonly state: ServerMember };
 export function plainOf(value: QueryValue): PlainValue {
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof Log) return `${value.lastIndex}@${value.lastTerm}`;
-  return 'address' in value && typeof value.address === 'number' ? nameOf(value.address) : null;
+  return 'address' in value && typeof value.address === 'number' ? formatAddress(value.address) : null;
 }
 
 /** What is read of nothing is nothing. */

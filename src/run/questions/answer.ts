@@ -1,4 +1,4 @@
-import { addressOf, nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress, parseAddress } from '../../engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun } from '../../engine/cluster/types.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { Query } from '../query/compile.ts';
@@ -130,12 +130,12 @@ const PROCESSES: readonly string[] = ['coordinator', 'holder', 'predecessor', 's
 /** `S5.election`: what a process remembers, or the name of a process that it remembers. Of a list: `S1 S2`, or `2=5 7=3`. */
 function remembered(timeline: Timeline, step: number, path: string): string | number | null {
   const [host = '', field = ''] = path.split('.');
-  const address = addressOf(host);
+  const address = parseAddress(host);
   const state = timeline.worldAt(step).hosts.find((other) => other.address === address)?.state;
   const value = state?.kind === 'process' ? state.values[field] : undefined;
   const named = (one: Remembered): string | number | null => {
     if (Array.isArray(one)) return one.join('=');
-    if (typeof one === 'number') return PROCESSES.includes(field) ? nameOf(one) : one;
+    if (typeof one === 'number') return PROCESSES.includes(field) ? formatAddress(one) : one;
     return one === null ? null : String(one);
   };
   if (value === undefined) return null;

@@ -1,9 +1,9 @@
 import { assertNever } from '../../base/assert.ts';
 import { usToMs } from '../../base/time.ts';
 import { formatCommand, formatOperation } from '../../engine/cluster/command-text.ts';
-import type { Edit } from '../../engine/cluster/edit.ts';
-import { knownAddress, messageRefOf, nameOf, nameOfMessage } from '../../engine/cluster/names.ts';
-import { parseCommand, parseOperation } from '../../engine/cluster/read-command.ts';
+import type { ServerEdit } from '../../engine/cluster/edit.ts';
+import { formatAddress, formatMessageRef, parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
+import { parseCommand, parseOperation } from '../../engine/cluster/parse-command.ts';
 import {
   type ClusterAction,
   type ClusterOrder,
@@ -11,7 +11,7 @@ import {
   isClientOrder,
   TIMER_NAMES,
 } from '../../engine/cluster/types.ts';
-import type { ActionPlace, Link, MessageRef } from '../../engine/simulation/types.ts';
+import type { ActionTrigger, MessageRef, NetworkLink } from '../../engine/simulation/types.ts';
 import { type Command, NO_OP } from '../../raft/command.ts';
 import type { ConfigurationChange } from '../../raft/configuration.ts';
 import type { Entry } from '../../raft/log.ts';
@@ -22,7 +22,7 @@ import { ppmOf, ppmToPercent, rangeOf, rangeToJson, usOf, writeOf, writeToJson }
 
 /** Between the actions of a scenario and those of the engine. What is read here has been validated. */
 
-export function placeFromJson(place: PlaceJson): ActionPlace {
+export function placeFromJson(place: PlaceJson): ActionTrigger {
   if (place.at !== undefined) return { atUs: usOf(place.at) };
   if (place.afterStep !== undefined) return { afterStep: place.afterStep };
   if (place.when !== undefined) return { when: predicateFromJson(place.when) };
@@ -44,15 +44,15 @@ const same = <T>(value: T): T => value;
 
 /** The members of what befalls servers, messages and connections, by their names in a scenario. */
 const MEMBERS: { readonly [name: string]: ActionMember } = {
-  server: member('server', knownAddress, nameOf),
-  from: member('from', knownAddress, nameOf),
-  to: member('to', knownAddress, nameOf),
+  server: member('server', parseAddressOrThrow, formatAddress),
+  from: member('from', parseAddressOrThrow, formatAddress),
+  to: member('to', parseAddressOrThrow, formatAddress),
   groups: member(
     'groups',
-    (groups: readonly (readonly string[])[]) => groups.map((group) => group.map(knownAddress)),
-    (groups) => groups.map((group) => group.map(nameOf)),
+    (groups: readonly (readonly string[])[]) => groups.map((group) => group.map(parseAddressOrThrow)),
+    (groups) => groups.map((group) => group.map(formatAddress)),
   ),
-  message: member('message', refOf, nameOfMessage),
+  message: member('message', refOf, formatMessageRef),
   timer: member('timer', (name: (typeof TIMER_NAMES)[number]) => TIMER_NAMES.indexOf(name), timerNameOf),
   byMs: member('byUs', usOf, usToMs),
   jumpMs: member('jumpUs', usOf, usToMs),
@@ -62,7 +62,7 @@ const MEMBERS: { readonly [name: string]: ActionMember } = {
 };
 
 function refOf(name: string): MessageRef {
-  const ref = messageRefOf(name);
+  const ref = parseMessageRef(name);
   if (ref === null) throw new Error(`"${name}" is not the name of a message`);
   return ref;
 }
@@ -107,20 +107,20 @@ export function placedActionFromJson(json: PlacedActionJson): readonly ClusterPl
   return actionsFromJson(json).map((action) => ({ place, action, ...(json.off === true && { off: true as const }) }));
 }
 
-function repeated(place: ActionPlace, { every, until }: PlacedActionJson): ActionPlace {
+function repeated(place: ActionTrigger, { every, until }: PlacedActionJson): ActionTrigger {
   if (!('atUs' in place) || every === undefined || until === undefined) return place;
   return { ...place, repeat: { everyUs: usOf(every), untilUs: usOf(until) } };
 }
 
 function actionsFromJson(json: PlacedActionJson): readonly ClusterAction[] {
   const tell = (name: string, order: ClusterOrder): ClusterAction[] => {
-    return [{ do: 'tell', address: knownAddress(name), order }];
+    return [{ do: 'tell', address: parseAddressOrThrow(name), order }];
   };
   switch (json.do) {
     case 'submit': {
       const operation = parseOperation(json.command);
       if (!operation.ok) throw new Error(operation.error);
-      const server = json.server === undefined ? null : knownAddress(json.server);
+      const server = json.server === undefined ? null : parseAddressOrThrow(json.server);
       return tell(json.client, {
         operation: operation.value,
         server,
@@ -128,7 +128,7 @@ function actionsFromJson(json: PlacedActionJson): readonly ClusterAction[] {
       });
     }
     case 'takeTimer':
-      return [{ do: 'takeTimer', server: knownAddress(json.host), timer: TIMER_NAMES.indexOf(json.timer) }];
+      return [{ do: 'takeTimer', server: parseAddressOrThrow(json.host), timer: TIMER_NAMES.indexOf(json.timer) }];
     case 'edit':
       return editsFromJson(json).flatMap((edit) => tell(json.server, { type: 'Edit', edit }));
     case 'addServer':
@@ -141,11 +141,11 @@ function actionsFromJson(json: PlacedActionJson): readonly ClusterAction[] {
     case 'snapshot':
       return tell(json.server, { type: 'TakeSnapshot' });
     case 'act': {
-      const to = json.to === undefined ? null : knownAddress(json.to);
+      const to = json.to === undefined ? null : parseAddressOrThrow(json.to);
       return tell(json.server, { type: 'Act', what: json.what, to });
     }
     case 'transfer':
-      return tell(json.server, { type: 'TransferLeadership', to: knownAddress(json.to) });
+      return tell(json.server, { type: 'TransferLeadership', to: parseAddressOrThrow(json.to) });
     default: {
       const members = Object.entries(json).flatMap(([name, value]) => {
         const member = MEMBERS[name];
@@ -161,7 +161,7 @@ function actionsFromJson(json: PlacedActionJson): readonly ClusterAction[] {
 /** What a scenario says of a connection. */
 export function linkChangeOf(
   json: Pick<ActionOf<'setLink'>, 'latencyMs' | 'lossPercent' | 'duplicatePercent' | 'scriptMs'>,
-): Partial<Omit<Link, 'cut'>> {
+): Partial<Omit<NetworkLink, 'cut'>> {
   return {
     ...(json.latencyMs !== undefined && rangeOf(json.latencyMs)),
     ...(json.lossPercent !== undefined && { lossPpm: ppmOf(json.lossPercent) }),
@@ -170,7 +170,7 @@ export function linkChangeOf(
   };
 }
 
-function placeToJson(place: ActionPlace): PlaceJson {
+function placeToJson(place: ActionTrigger): PlaceJson {
   if ('atUs' in place) {
     const { atUs, repeat } = place;
     const again = repeat && { every: usToMs(repeat.everyUs), until: usToMs(repeat.untilUs) };
@@ -190,10 +190,10 @@ function actionToJson(action: ClusterAction): object {
   switch (action.do) {
     case 'tell': {
       const { do: what, ...said } = orderToJson(action.order);
-      return { do: what, [what === 'submit' ? 'client' : 'server']: nameOf(action.address), ...said };
+      return { do: what, [what === 'submit' ? 'client' : 'server']: formatAddress(action.address), ...said };
     }
     case 'takeTimer':
-      return { do: 'takeTimer', host: nameOf(action.server), timer: timerNameOf(action.timer) };
+      return { do: 'takeTimer', host: formatAddress(action.server), timer: timerNameOf(action.timer) };
     default: {
       const members = Object.entries(MEMBERS).flatMap(([name, member]) => {
         const value = (action as { readonly [member: string]: unknown })[member.name];
@@ -208,12 +208,12 @@ function actionToJson(action: ClusterAction): object {
 export function orderToJson(order: ClusterOrder): { readonly do: string; readonly [member: string]: unknown } {
   if (isClientOrder(order)) {
     const { operation, server, read } = order;
-    const asked = { ...(server !== null && { server: nameOf(server) }), ...(read !== undefined && { read }) };
+    const asked = { ...(server !== null && { server: formatAddress(server) }), ...(read !== undefined && { read }) };
     return { do: 'submit', command: formatOperation(operation), ...asked };
   }
   switch (order.type) {
     case 'TransferLeadership':
-      return { do: 'transfer', to: nameOf(order.to) };
+      return { do: 'transfer', to: formatAddress(order.to) };
     case 'ChangeConfiguration':
       return configurationToJson(order.change);
     case 'Edit':
@@ -221,13 +221,13 @@ export function orderToJson(order: ClusterOrder): { readonly do: string; readonl
     case 'TakeSnapshot':
       return { do: 'snapshot' };
     case 'Act':
-      return { do: 'act', what: order.what, ...(order.to !== null && { to: nameOf(order.to) }) };
+      return { do: 'act', what: order.what, ...(order.to !== null && { to: formatAddress(order.to) }) };
     default:
       return assertNever(order);
   }
 }
 
-function linkChangeToJson(change: Partial<Omit<Link, 'cut'>>) {
+function linkChangeToJson(change: Partial<Omit<NetworkLink, 'cut'>>) {
   const { lowUs, highUs, lossPpm, duplicatePpm, scriptedUs } = change;
   const low = lowUs ?? highUs;
   const high = highUs ?? lowUs;
@@ -252,21 +252,22 @@ const WHOM = {
 type ChangeJson = ActionOf<keyof typeof WHOM | 'changeConfiguration'>;
 
 function changeFromJson(json: ChangeJson): ConfigurationChange {
-  if (json.do === 'changeConfiguration') return { kind: 'setVoters', voters: json.voters.map(knownAddress) };
+  if (json.do === 'changeConfiguration') return { kind: 'setVoters', voters: json.voters.map(parseAddressOrThrow) };
   const members: { readonly [member: string]: unknown } = json;
-  return { kind: json.do, server: knownAddress(String(members[WHOM[json.do]])) };
+  return { kind: json.do, server: parseAddressOrThrow(String(members[WHOM[json.do]])) };
 }
 
 /** The inverse of `changeFromJson`, without the server that is told. */
 function configurationToJson(change: ConfigurationChange) {
-  if (change.kind === 'setVoters') return { do: 'changeConfiguration' as const, voters: change.voters.map(nameOf) };
-  return { do: change.kind, [WHOM[change.kind]]: nameOf(change.server) };
+  if (change.kind === 'setVoters')
+    return { do: 'changeConfiguration' as const, voters: change.voters.map(formatAddress) };
+  return { do: change.kind, [WHOM[change.kind]]: formatAddress(change.server) };
 }
 
 /** The edits of an action, in the order in which they are made. */
-export function editsFromJson(json: ActionOf<'edit'>): Edit[] {
+export function editsFromJson(json: ActionOf<'edit'>): ServerEdit[] {
   const { currentTerm, votedFor, log, commitIndex, lastApplied, role, leaderId, votes, contents } = json;
-  const edits: Edit[] = [];
+  const edits: ServerEdit[] = [];
   if (currentTerm !== undefined) edits.push({ field: 'currentTerm', value: currentTerm });
   if (votedFor !== undefined) edits.push({ field: 'votedFor', value: addressOrNobody(votedFor) });
   if (log !== undefined) {
@@ -276,20 +277,21 @@ export function editsFromJson(json: ActionOf<'edit'>): Edit[] {
   if (lastApplied !== undefined) edits.push({ field: 'lastApplied', value: lastApplied });
   if (role !== undefined) edits.push({ field: 'role', value: role });
   if (leaderId !== undefined) edits.push({ field: 'leaderId', value: addressOrNobody(leaderId) });
-  if (votes !== undefined) edits.push({ field: 'votes', value: votes.map(knownAddress) });
+  if (votes !== undefined) edits.push({ field: 'votes', value: votes.map(parseAddressOrThrow) });
   for (const field of ['nextIndex', 'matchIndex'] as const) {
-    for (const [of, value] of Object.entries(json[field] ?? {})) edits.push({ field, of: knownAddress(of), value });
+    for (const [of, value] of Object.entries(json[field] ?? {}))
+      edits.push({ field, of: parseAddressOrThrow(of), value });
   }
   for (const [key, value] of Object.entries(contents ?? {})) edits.push({ field: 'contents', key, value });
   return edits;
 }
 
 function addressOrNobody(name: string | null): number | null {
-  return name === null ? null : knownAddress(name);
+  return name === null ? null : parseAddressOrThrow(name);
 }
 
 /** The inverse of `editsFromJson`, one edit at a time. */
-export function editToJson(edit: Edit): Omit<ActionOf<'edit'>, 'do' | 'server'> {
+export function editToJson(edit: ServerEdit): Omit<ActionOf<'edit'>, 'do' | 'server'> {
   switch (edit.field) {
     case 'currentTerm':
     case 'commitIndex':
@@ -299,12 +301,12 @@ export function editToJson(edit: Edit): Omit<ActionOf<'edit'>, 'do' | 'server'> 
       return { role: edit.value };
     case 'votedFor':
     case 'leaderId':
-      return { [edit.field]: edit.value === null ? null : nameOf(edit.value) };
+      return { [edit.field]: edit.value === null ? null : formatAddress(edit.value) };
     case 'votes':
-      return { votes: edit.value.map(nameOf) };
+      return { votes: edit.value.map(formatAddress) };
     case 'nextIndex':
     case 'matchIndex':
-      return { [edit.field]: { [nameOf(edit.of)]: edit.value } };
+      return { [edit.field]: { [formatAddress(edit.of)]: edit.value } };
     case 'log':
       return { log: { index: edit.index, entry: edit.value === null ? null : entryToJson(edit.value) } };
     case 'contents':

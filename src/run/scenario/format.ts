@@ -1,4 +1,4 @@
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import { scenarioSchema } from './schema.ts';
 import { ownFlags } from './spec.ts';
 import {
@@ -38,7 +38,7 @@ function withoutImplied(scenario: Scenario): object {
   return {
     ...scenario,
     servers: typeof servers === 'number' ? servers : servers.map(serverWithoutImplied),
-    configuration: voters.length === serverCount(scenario) ? undefined : voters.map(nameOf),
+    configuration: voters.length === serverCount(scenario) ? undefined : voters.map(formatAddress),
     messages: messages.map(messageWithoutImplied),
   };
 }

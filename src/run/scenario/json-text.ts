@@ -1,5 +1,5 @@
 import { getNodeValue, type Node, type ParseError, parseTree } from 'jsonc-parser';
-import { firstPlace } from '../../base/arrays.ts';
+import { lowerBound } from '../../base/arrays.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { MAX_PROBLEMS, type Path, pathText, type ScenarioProblem } from './problem.ts';
 
@@ -103,7 +103,7 @@ class LocatedText {
   }
 
   private placeOf(offset: number): { readonly line: number; readonly column: number } {
-    const line = firstPlace(0, this.lineStarts.length, (place) => (this.lineStarts[place] ?? 0) <= offset);
+    const line = lowerBound(0, this.lineStarts.length, (place) => (this.lineStarts[place] ?? 0) <= offset);
     return { line, column: offset - (this.lineStarts[line - 1] ?? 0) + 1 };
   }
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { canonicalParts, type Json } from '../../base/canonical.ts';
+import { canonicalJsonChunks, type Json } from '../../base/canonical.ts';
 import { hash64 } from '../../base/hash.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { decoded, type LinkProblem, partAfter, problem, runReadings } from './arrived-link.ts';
@@ -78,7 +78,7 @@ export async function runLink(
   const { list: _, ...view } = link.view;
   const scenario = await canonicalWith(link.scenario, pause);
   const packedChoices = await packChoices(scenario, pause);
-  const payload = canonicalParts({
+  const payload = canonicalJsonChunks({
     scenario: (packedChoices?.scenario ?? scenario) as unknown as Json,
     choices: packedChoices?.choices as unknown as Json | undefined,
     engine: ENGINE_VERSION,

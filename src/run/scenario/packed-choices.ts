@@ -1,8 +1,8 @@
 import { fail, ok, type Result } from '../../base/result.ts';
-import { engineOf, isTooLarge } from '../../engine/cluster/cluster.ts';
+import { createEngine, exceedsRunLimits } from '../../engine/cluster/cluster.ts';
 import { stateHash } from '../../engine/cluster/encode.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '../../engine/cluster/types.ts';
-import { choicesIn, isChoice, isSameChoice } from '../../engine/simulation/choice.ts';
+import { isSameChoice, isStepChoice, listStepChoices } from '../../engine/simulation/choice.ts';
 import { placedActionFromJson, placedActionToJson } from './action-json.ts';
 import { toSpec } from './spec.ts';
 import type { PlacedActionJson, Scenario } from './types.ts';
@@ -123,16 +123,18 @@ interface Played {
 /** Plays the run until all these choices are made, and says which of the possible steps each took. */
 async function playedRanks(spec: ClusterSpec, wanted: ReadonlySet<ClusterPlacedAction>, pause: Pause): Promise<Played> {
   const ranks = new Map<ClusterPlacedAction, number>();
-  const run = engineOf(spec).open(null, false);
+  const run = createEngine(spec).open(null, false);
   for (let seen = 0; seen < wanted.size && run.step < MAX_REPLAYED_STEPS; ) {
     const next = run.nextAction();
     if (next !== null && wanted.has(next)) {
       const { action } = next;
-      const rank = isChoice(action) ? choicesIn(run.world()).findIndex((other) => isSameChoice(other, action)) : -1;
+      const rank = isStepChoice(action)
+        ? listStepChoices(run.world()).findIndex((other) => isSameChoice(other, action))
+        : -1;
       if (rank >= 0 && rank < RANKS) ranks.set(next, rank);
       seen++;
     }
-    if (isTooLarge(run) || !run.advance() || !(await pause(seen / wanted.size))) break;
+    if (exceedsRunLimits(run) || !run.advance() || !(await pause(seen / wanted.size))) break;
   }
   return { ranks, after: stateHash(run.world()).slice(0, HASH_DIGITS) };
 }
@@ -196,11 +198,11 @@ async function findAgain(
   unknown: ReadonlySet<Unknown>,
   pause: Pause,
 ): Promise<Result<string, string>> {
-  const run = engineOf(spec).open(null, false);
+  const run = createEngine(spec).open(null, false);
   for (let seen = 0; seen < unknown.size; ) {
     const next = run.nextAction() as Unknown | null;
     if (next !== null && unknown.has(next)) {
-      const possible = choicesIn(run.world());
+      const possible = listStepChoices(run.world());
       const choice = possible[next.rank];
       if (choice === undefined) return fail(lostAt(run.step + 1, possible.length));
       next.action = choice;

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { nearest } from '../../base/near.ts';
+import { findClosestName } from '../../base/closest-name.ts';
 import { msToUs } from '../../base/time.ts';
-import { MESSAGE_NAME } from '../../engine/cluster/names.ts';
-import { isKey, isValue, parseCommand, parseOperation } from '../../engine/cluster/read-command.ts';
+import { MESSAGE_NAME_PATTERN } from '../../engine/cluster/names.ts';
+import { isValidKey, isValidValue, parseCommand, parseOperation } from '../../engine/cluster/parse-command.ts';
 import type { MsRange } from './published.ts';
 
 /**
@@ -24,7 +24,7 @@ export function piece<T>(accepts: (value: unknown) => boolean, expected: string,
 
 /** The word that was probably meant, as the end of a sentence. */
 export function suggestion(found: unknown, words: readonly string[]): string {
-  const near = typeof found === 'string' && found.length < 50 ? nearest(found, words) : null;
+  const near = typeof found === 'string' && found.length < 50 ? findClosestName(found, words) : null;
   return near === null ? '' : `; did you mean ${JSON.stringify(near)}?`;
 }
 
@@ -127,7 +127,7 @@ export const targetHost = naming(/^([SC][1-9]|leader)$/, 'a server such as "S1",
 export const client = naming(/^C[1-9]$/, 'a client such as "C1"');
 export const host = naming(/^[SC][1-9]$/, 'a server such as "S1" or a client such as "C1"');
 export const messageName = naming(
-  MESSAGE_NAME,
+  MESSAGE_NAME_PATTERN,
   'a message such as "S1>S2#5" (the fifth from S1 to S2) or "S1>S2#5.1" (its first duplicate)',
 );
 
@@ -256,7 +256,7 @@ function wrongCommand(input: unknown): string {
   return usage.ok ? `expected a command, found ${shown(input)}` : usage.error;
 }
 
-export const key = piece<string>((input) => typeof input === 'string' && isKey(input), 'a key such as "x"', {
+export const key = piece<string>((input) => typeof input === 'string' && isValidKey(input), 'a key such as "x"', {
   type: 'string',
 });
-export const value = piece<number | string>(isValue, 'a whole number or a word', { type: ['integer', 'string'] });
+export const value = piece<number | string>(isValidValue, 'a whole number or a word', { type: ['integer', 'string'] });

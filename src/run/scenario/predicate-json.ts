@@ -1,12 +1,12 @@
-import { addressOf, knownAddress, nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress, parseAddress, parseAddressOrThrow } from '../../engine/cluster/names.ts';
 import { TIMER_NAMES } from '../../engine/cluster/types.ts';
-import type { Predicate } from '../../engine/simulation/types.ts';
+import type { EventPredicate } from '../../engine/simulation/types.ts';
 import { FACT_FIELDS, type FieldKind, fieldsOf } from './facts.ts';
 import { shown, suggestion } from './pieces.ts';
 import type { Path, Problems } from './problem.ts';
 import type { PredicateJson } from './types.ts';
 
-type ComparedValue = Predicate['fields'][string];
+type ComparedValue = EventPredicate['fields'][string];
 
 /** What complains about names that do not exist. */
 interface NameCheck {
@@ -46,7 +46,7 @@ const EXPECTED: { readonly [K in FieldKind]: string } = {
 function fits(kind: FieldKind, value: ComparedValue): boolean {
   switch (kind) {
     case 'address':
-      return value === null || (typeof value === 'string' && addressOf(value) !== null);
+      return value === null || (typeof value === 'string' && parseAddress(value) !== null);
     case 'timer':
       return typeof value === 'string' && (TIMER_NAMES as readonly string[]).includes(value);
     case 'number':
@@ -68,18 +68,18 @@ function fieldsIn(when: PredicateJson): [string, ComparedValue][] {
 }
 
 /** The inverse of `predicateFromJson`, with the default left out. */
-export function predicateToJson(predicate: Predicate): PredicateJson {
+export function predicateToJson(predicate: EventPredicate): PredicateJson {
   const kinds = fieldsOf(predicate.type) ?? {};
   const fields: { [name: string]: ComparedValue } = {};
   for (const field of Object.keys(predicate.fields).sort()) {
     const value = predicate.fields[field] ?? null;
-    if (kinds[field] === 'address' && typeof value === 'number') fields[field] = nameOf(value);
+    if (kinds[field] === 'address' && typeof value === 'number') fields[field] = formatAddress(value);
     else if (kinds[field] === 'timer' && typeof value === 'number') fields[field] = TIMER_NAMES[value] ?? value;
     else fields[field] = value;
   }
   return {
     type: predicate.type,
-    ...(predicate.server !== null && { server: nameOf(predicate.server) }),
+    ...(predicate.server !== null && { server: formatAddress(predicate.server) }),
     ...(predicate.nth !== 1 && { nth: predicate.nth }),
     ...fields,
   };
@@ -89,13 +89,13 @@ export function predicateToJson(predicate: Predicate): PredicateJson {
  * The engine's predicate of one that validation has accepted. A value that is a name of a server is one: no text in a trace
  * looks like it, but for the names that a lesson gives its events.
  */
-export function predicateFromJson({ type, server, nth = 1, ...when }: PredicateJson): Predicate {
+export function predicateFromJson({ type, server, nth = 1, ...when }: PredicateJson): EventPredicate {
   const fields: { [name: string]: ComparedValue } = {};
   for (const field of Object.keys(when).sort()) {
     const value = when[field];
     if (value === undefined) continue;
     if (field === 'timer') fields[field] = (TIMER_NAMES as readonly string[]).indexOf(String(value));
-    else fields[field] = typeof value === 'string' && type !== 'Did' ? (addressOf(value) ?? value) : value;
+    else fields[field] = typeof value === 'string' && type !== 'Did' ? (parseAddress(value) ?? value) : value;
   }
-  return { type, server: server === undefined ? null : knownAddress(server), fields, nth };
+  return { type, server: server === undefined ? null : parseAddressOrThrow(server), fields, nth };
 }

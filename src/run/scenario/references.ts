@@ -1,5 +1,5 @@
 import { msToUs } from '../../base/time.ts';
-import { addressOf, messageRefOf } from '../../engine/cluster/names.ts';
+import { parseAddress, parseMessageRef } from '../../engine/cluster/names.ts';
 import { pickFlags } from '../../raft/switches.ts';
 import { editsFromJson } from './action-json.ts';
 import { checkPredicate } from './predicate-json.ts';
@@ -104,7 +104,7 @@ class KnownNames {
   }
 
   check(name: string | undefined, path: Path): void {
-    if (name === undefined || addressOf(name) === null) return;
+    if (name === undefined || parseAddress(name) === null) return;
     const number = Number(name.slice(1));
     const happens = path[0] === 'actions' || path[0] === 'beats';
     const servers = happens ? this.inTheEnd : this.servers;
@@ -260,8 +260,8 @@ function checkFocus({ focus }: BeatJson, path: Path, known: KnownNames, problems
   const light = focus?.light;
   if (typeof light !== 'string') return;
   const at = [...path, 'focus', 'light'];
-  const message = messageRefOf(light);
-  if (message === null && addressOf(light) === null) {
+  const message = parseMessageRef(light);
+  if (message === null && parseAddress(light) === null) {
     problems.add(at, `expected a server, a client or a message such as "S1>S2#5", found "${light}"`);
   }
   for (const name of message === null ? [light] : light.split(/[>#]/).slice(0, 2)) known.check(name, at);

@@ -1,6 +1,6 @@
 import { SCENES } from 'virtual:scenes';
 import * as v from 'valibot';
-import { nearest } from '../../base/near.ts';
+import { findClosestName } from '../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { decoded, type LinkProblem, problem, sceneReadings } from './arrived-link.ts';
 import { list, object, oneOf, text } from './pieces.ts';
@@ -123,11 +123,11 @@ function noScene(name: string, variant: string | null): Result<never, LinkProble
 function nearestScene(name: string, variant: string | null): string | null {
   const known = sceneNamed(name);
   if (known === undefined)
-    return nearest(
+    return findClosestName(
       name,
       SCENES.flatMap(({ id, aliases = [] }) => [id, ...aliases]),
     );
-  return sceneRefText({ id: name, variant: nearest(variant ?? '', known.variants ?? []) });
+  return sceneRefText({ id: name, variant: findClosestName(variant ?? '', known.variants ?? []) });
 }
 
 function readPlaylistOf(written: string | undefined): Result<Pick<LinkView, 'list'>, LinkProblem> {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { TRUE_RATE_PPM } from '../../engine/simulation/clock.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { FLAG_NAMES, type FlagName, SWITCH_NAMES, SWITCHES, type Switch, type Switches } from '../../raft/switches.ts';
 import { beat, brokenRule, MAX_STEP, place } from './beat-schema.ts';
 import {
@@ -366,7 +366,7 @@ export const scenarioSchema = object({
     {},
   ),
   /** By server: how its clock runs. */
-  clocks: maybe(byNameInOrder(server, object({ ratePpm }), { ratePpm: TRUE_RATE_PPM }), {}),
+  clocks: maybe(byNameInOrder(server, object({ ratePpm }), { ratePpm: NOMINAL_CLOCK_RATE_PPM }), {}),
   /** Every message is held when it is sent, so that a figure can be played message by message. */
   holdMessages: maybe(flag, false),
   /** What the servers run instead of Raft. */

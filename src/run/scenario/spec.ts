@@ -1,8 +1,8 @@
-import { snapshotDataWith } from '../../engine/cluster/machine.ts';
-import { knownAddress } from '../../engine/cluster/names.ts';
+import { createSnapshotData } from '../../engine/cluster/machine.ts';
+import { parseAddressOrThrow } from '../../engine/cluster/names.ts';
 import type { ClusterSpec, InitialMessage, InitialServer, InitialSnapshot } from '../../engine/cluster/types.ts';
-import { TRUE_RATE_PPM } from '../../engine/simulation/clock.ts';
-import { CLIENT_BASE, type Link } from '../../engine/simulation/types.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
+import { CLIENT_ADDRESS_BASE, type NetworkLink } from '../../engine/simulation/types.ts';
 import { configurationOfVoters, type ServerId } from '../../raft/configuration.ts';
 import { Log } from '../../raft/log.ts';
 import type { InstallSnapshotRequest, Message } from '../../raft/messages.ts';
@@ -67,8 +67,8 @@ function workOf({ commandWorkMs = 0, entryWorkMs = 0 }: RaftJson): Pick<ClusterS
 
 /** Absent when all clocks run true. */
 function clockRatesOf({ clocks = {} }: Scenario, ids: readonly ServerId[]): Pick<ClusterSpec, 'clockRates'> {
-  const clockRates = ids.map((id) => clocks[`S${id}`]?.ratePpm ?? TRUE_RATE_PPM);
-  return clockRates.every((rate) => rate === TRUE_RATE_PPM) ? {} : { clockRates };
+  const clockRates = ids.map((id) => clocks[`S${id}`]?.ratePpm ?? NOMINAL_CLOCK_RATE_PPM);
+  return clockRates.every((rate) => rate === NOMINAL_CLOCK_RATE_PPM) ? {} : { clockRates };
 }
 
 /** The flags that are otherwise for a server than for the others; undefined when none is. */
@@ -85,26 +85,26 @@ function serverFlagsOf({ servers, raft }: Scenario): Pick<ClusterSpec, 'serverFl
 }
 
 /** By `from * hosts + to`, host indexes: servers, then clients. */
-function linksOf(scenario: Scenario, servers: number, clients: number): Link[] {
+function linksOf(scenario: Scenario, servers: number, clients: number): NetworkLink[] {
   const { network = {} } = scenario;
   const common = commonLink(scenario);
   const hosts = servers + clients;
-  const links = new Array<Link>(hosts * hosts).fill(common);
+  const links = new Array<NetworkLink>(hosts * hosts).fill(common);
   const indexOf = (name: string): number => {
-    const address = knownAddress(name);
-    return address > CLIENT_BASE ? servers + address - CLIENT_BASE - 1 : address - 1;
+    const address = parseAddressOrThrow(name);
+    return address > CLIENT_ADDRESS_BASE ? servers + address - CLIENT_ADDRESS_BASE - 1 : address - 1;
   };
   for (const link of network.links ?? []) links[indexOf(link.from) * hosts + indexOf(link.to)] = linkOf(common, link);
   return links;
 }
 
 /** A link that nothing particular is said of. */
-function commonLink({ network = {} }: Scenario): Link {
-  const silent: Link = { lowUs: 0, highUs: 0, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
+function commonLink({ network = {} }: Scenario): NetworkLink {
+  const silent: NetworkLink = { lowUs: 0, highUs: 0, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
   return linkOf(silent, { latencyMs: STANDARD.latencyMs, ...network });
 }
 
-function linkOf(common: Link, json: Omit<LinkJson, 'from' | 'to'>): Link {
+function linkOf(common: NetworkLink, json: Omit<LinkJson, 'from' | 'to'>): NetworkLink {
   return { ...common, ...linkChangeOf(json), ...(json.cut !== undefined && { cut: json.cut }) };
 }
 
@@ -119,13 +119,13 @@ function initialOf(scenario: Scenario, id: ServerId): InitialServer | null {
   const base = baseOf(state);
   return {
     currentTerm: state.currentTerm ?? 0,
-    votedFor: state.votedFor === undefined ? own : knownAddress(state.votedFor),
+    votedFor: state.votedFor === undefined ? own : parseAddressOrThrow(state.votedFor),
     log,
     snapshot: snapshotOf(state.snapshot),
     commitIndex: Math.max(base, state.commitIndex ?? 0),
     role,
     leaderId: leaderOf(state, role === 'leader' ? id : null),
-    votesGranted: state.votes?.map(knownAddress) ?? (role === 'follower' ? [] : [id]),
+    votesGranted: state.votes?.map(parseAddressOrThrow) ?? (role === 'follower' ? [] : [id]),
     nextIndex: byServer(state.nextIndex, size, base + log.length + 1),
     matchIndex: byServer(state.matchIndex, size, 0),
     up: state.down !== true,
@@ -141,7 +141,7 @@ function itemsIn({ contents = {} }: SnapshotJson): InitialSnapshot['contents'] {
 }
 
 function leaderOf(state: ServerStateJson, own: ServerId | null): ServerId | null {
-  return state.leaderId === undefined ? own : knownAddress(state.leaderId);
+  return state.leaderId === undefined ? own : parseAddressOrThrow(state.leaderId);
 }
 
 function byServer(json: ServerStateJson['nextIndex'], size: number, absent: number): readonly number[] | null {
@@ -150,7 +150,7 @@ function byServer(json: ServerStateJson['nextIndex'], size: number, absent: numb
 }
 
 function initialMessageOf(json: MessageJson, voters: readonly ServerId[]): InitialMessage {
-  return { from: knownAddress(json.from), to: knownAddress(json.to), message: messageOf(json, voters) };
+  return { from: parseAddressOrThrow(json.from), to: parseAddressOrThrow(json.to), message: messageOf(json, voters) };
 }
 
 function messageOf(json: MessageJson, voters: readonly ServerId[]): Message {
@@ -160,7 +160,7 @@ function messageOf(json: MessageJson, voters: readonly ServerId[]): Message {
       return { type: json.type, term, ...candidacyOf(json), byTransfer: json.byTransfer ?? false };
     case 'TimeoutNowRequest': {
       const { leaderId = json.from, lastLogIndex = 0 } = json;
-      return { type: json.type, term, leaderId: knownAddress(leaderId), lastLogIndex };
+      return { type: json.type, term, leaderId: parseAddressOrThrow(leaderId), lastLogIndex };
     }
     case 'PreVoteRequest':
       return { type: json.type, term, ...candidacyOf(json) };
@@ -185,25 +185,25 @@ function messageOf(json: MessageJson, voters: readonly ServerId[]): Message {
 
 function candidacyOf(json: Extract<MessageJson, { readonly type: 'RequestVoteRequest' | 'PreVoteRequest' }>) {
   const { candidateId = json.from, lastLogIndex = 0, lastLogTerm = 0 } = json;
-  return { candidateId: knownAddress(candidateId), lastLogIndex, lastLogTerm };
+  return { candidateId: parseAddressOrThrow(candidateId), lastLogIndex, lastLogTerm };
 }
 
 function appendEntriesOf(json: Extract<MessageJson, { readonly type: 'AppendEntriesRequest' }>): Message {
   const { type, term, leaderId = json.from, prevLogIndex = 0, prevLogTerm = 0, leaderCommit = 0 } = json;
   const log = Log.of((json.entries ?? []).map(entryOf));
   const entries = log.range(1, log.lastIndex);
-  return { type, term, leaderId: knownAddress(leaderId), prevLogIndex, prevLogTerm, entries, leaderCommit };
+  return { type, term, leaderId: parseAddressOrThrow(leaderId), prevLogIndex, prevLogTerm, entries, leaderCommit };
 }
 
 type InstallJson = Extract<MessageJson, { readonly type: 'InstallSnapshotRequest' }>;
 
 function installOf(json: InstallJson, voters: readonly ServerId[]): InstallSnapshotRequest {
   const { type, term, lastIndex, lastTerm } = json;
-  const data = snapshotDataWith(new Map(itemsIn(json)));
+  const data = createSnapshotData(new Map(itemsIn(json)));
   return {
     type,
     term,
-    leaderId: knownAddress(json.leaderId ?? json.from),
+    leaderId: parseAddressOrThrow(json.leaderId ?? json.from),
     lastIndex,
     lastTerm,
     lastConfig: configurationOfVoters(voters),

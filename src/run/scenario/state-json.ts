@@ -1,8 +1,8 @@
 import type { Json, JsonRecord } from '../../base/canonical.ts';
 import { formatOperation } from '../../engine/cluster/command-text.ts';
-import { encodeEntry, encodeFinished, encodeMessage } from '../../engine/cluster/encode-parts.ts';
-import { type Machine, machineOf } from '../../engine/cluster/machine.ts';
-import { nameOf, nameOfMessage } from '../../engine/cluster/names.ts';
+import { encodeEntry, encodeFinishedOperation, encodeMessage } from '../../engine/cluster/encode-parts.ts';
+import { machineFromSnapshotData, type StateMachine } from '../../engine/cluster/machine.ts';
+import { formatAddress, formatMessageRef } from '../../engine/cluster/names.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { Configuration } from '../../raft/configuration.ts';
@@ -22,7 +22,7 @@ export function processesJson({ hosts }: World): Json {
 }
 
 function hostJson({ address, up, paused }: ClusterHost): JsonRecord {
-  return { id: nameOf(address), up, paused };
+  return { id: formatAddress(address), up, paused };
 }
 
 function serverJson(host: ClusterHost): JsonRecord | null {
@@ -45,16 +45,20 @@ function serverJson(host: ClusterHost): JsonRecord | null {
 }
 
 function configurationJson({ voters, learners, old }: Configuration): JsonRecord {
-  return { voters: voters.map(nameOf), learners: learners.map(nameOf), old: old === null ? null : old.map(nameOf) };
+  return {
+    voters: voters.map(formatAddress),
+    learners: learners.map(formatAddress),
+    old: old === null ? null : old.map(formatAddress),
+  };
 }
 
 function snapshotJson(snapshot: Server['snapshot']): JsonRecord | null {
   if (snapshot === null) return null;
   const { lastIndex, lastTerm, data } = snapshot;
-  return { lastIndex, lastTerm, kv: contentsOf(machineOf(data)) };
+  return { lastIndex, lastTerm, kv: contentsOf(machineFromSnapshotData(data)) };
 }
 
-export function contentsOf({ contents }: Pick<Machine, 'contents'>): JsonRecord {
+export function contentsOf({ contents }: Pick<StateMachine, 'contents'>): JsonRecord {
   return Object.fromEntries([...contents].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
@@ -64,12 +68,14 @@ export function clientsJson(world: World): Json {
     if (state.kind !== 'client') return [];
     const waiting = [...state.pending, ...state.queued.map(({ request, order }) => ({ request, ...order }))];
     const commands = waiting.map(({ request, operation }) => ({ request, command: formatOperation(operation) }));
-    return [{ id: nameOf(address), waiting: commands, told: state.finished.toArray().map(encodeFinished) }];
+    return [
+      { id: formatAddress(address), waiting: commands, told: state.finished.toArray().map(encodeFinishedOperation) },
+    ];
   });
 }
 
 export function nameOrNull(address: number | null): string | null {
-  return address === null ? null : nameOf(address);
+  return address === null ? null : formatAddress(address);
 }
 
 function durableJson({ currentTerm, votedFor, log }: Durable): JsonRecord {
@@ -82,9 +88,9 @@ export function roleJson(server: Server): JsonRecord {
     case 'follower':
       return {};
     case 'pre-candidate':
-      return { preVotesGranted: server.preVotesGranted.map(nameOf) };
+      return { preVotesGranted: server.preVotesGranted.map(formatAddress) };
     case 'candidate':
-      return { votesGranted: server.votesGranted.map(nameOf) };
+      return { votesGranted: server.votesGranted.map(formatAddress) };
     case 'leader':
       return { nextIndex: byPeer(server, server.nextIndex), matchIndex: byPeer(server, server.matchIndex) };
   }
@@ -92,13 +98,13 @@ export function roleJson(server: Server): JsonRecord {
 
 function byPeer(server: Server, values: readonly number[]): JsonRecord {
   const peers = server.configuration.voters.filter((id) => id !== server.id);
-  return Object.fromEntries(peers.map((id) => [nameOf(id), values[id] ?? 0]));
+  return Object.fromEntries(peers.map((id) => [formatAddress(id), values[id] ?? 0]));
 }
 
 /** Messages between sender and receiver. `arriveAtUs` is null while a message is held. */
 export function messagesJson(world: World): Json {
   return messagesInFlight(world).map((envelope) => ({
-    name: nameOfMessage(envelope),
+    name: formatMessageRef(envelope),
     arriveAtUs: envelope.held ? null : envelope.arriveAtUs,
     held: envelope.held,
     lost: envelope.doomed,

@@ -1,9 +1,14 @@
 import type { Json, JsonRecord } from '../../base/canonical.ts';
 import type { FieldKind } from '../../base/variants.ts';
 import { formatCommand, formatConfiguration, formatOperation } from '../../engine/cluster/command-text.ts';
-import type { Edit } from '../../engine/cluster/edit.ts';
-import { encodeEntry, encodeFinished, encodeMessage, encodeResult } from '../../engine/cluster/encode-parts.ts';
-import { nameOf, nameOfMessage } from '../../engine/cluster/names.ts';
+import type { ServerEdit } from '../../engine/cluster/edit.ts';
+import {
+  encodeEntry,
+  encodeFinishedOperation,
+  encodeMessage,
+  encodeResult,
+} from '../../engine/cluster/encode-parts.ts';
+import { formatAddress, formatMessageRef } from '../../engine/cluster/names.ts';
 import {
   type ClusterEnvelope,
   type ClusterOrder,
@@ -12,8 +17,8 @@ import {
   TIMER_NAMES,
   type TraceEvent,
 } from '../../engine/cluster/types.ts';
-import type { Link } from '../../engine/simulation/types.ts';
-import { codeOf } from '../../raft/rules/catalog.ts';
+import type { NetworkLink } from '../../engine/simulation/types.ts';
+import { getRuleCode } from '../../raft/rules/catalog.ts';
 import type { Decision } from '../../raft/rules.ts';
 import { editToJson, orderToJson } from './action-json.ts';
 import { fieldsOf } from './facts.ts';
@@ -27,7 +32,7 @@ export function traceLine(event: TraceEvent): JsonRecord {
     i,
     atUs,
     type: fact.type,
-    server: server === null ? null : nameOf(server),
+    server: server === null ? null : formatAddress(server),
     // What was there before the run began has no event.
     causes: causes.filter((cause) => cause.i >= 0).map((cause) => [cause.step, cause.i]),
     ...dataOf(fact),
@@ -48,7 +53,7 @@ function dataOf(fact: Fact): JsonRecord {
 
 function plain(kind: FieldKind, value: string | number | boolean | null): Json {
   if (typeof value !== 'number') return value;
-  if (kind === 'address') return nameOf(value);
+  if (kind === 'address') return formatAddress(value);
   return kind === 'timer' ? (TIMER_NAMES[value] ?? value) : value;
 }
 
@@ -56,9 +61,9 @@ function plain(kind: FieldKind, value: string | number | boolean | null): Json {
 function envelopeData(envelope: ClusterEnvelope, leaving: boolean): JsonRecord {
   const { sentAtUs, arriveAtUs, doomed, held } = envelope;
   return {
-    name: nameOfMessage(envelope),
-    from: nameOf(envelope.from),
-    to: nameOf(envelope.to),
+    name: formatMessageRef(envelope),
+    from: formatAddress(envelope.from),
+    to: formatAddress(envelope.to),
     ...(leaving && { takesUs: arriveAtUs - (held ? 0 : sentAtUs), ...(doomed && { doomed }) }),
     ...encodeMessage(envelope.message),
   };
@@ -72,26 +77,28 @@ function structured(name: string, fact: Fact, value: unknown): Json {
     case 'removed':
       return 'removed' in fact ? fact.removed.map(encodeEntry) : null;
     case 'groups':
-      return 'groups' in fact ? fact.groups.map((group) => group.map(nameOf)) : null;
+      return 'groups' in fact ? fact.groups.map((group) => group.map(formatAddress)) : null;
     case 'tag':
-      return 'tag' in fact && fact.tag !== null ? { client: nameOf(fact.tag.client), request: fact.tag.request } : null;
+      return 'tag' in fact && fact.tag !== null
+        ? { client: formatAddress(fact.tag.client), request: fact.tag.request }
+        : null;
     case 'command':
       return 'command' in fact ? formatCommand(fact.command) : null;
     case 'configuration':
       return 'configuration' in fact ? formatConfiguration(fact.configuration) : null;
     case 'servers':
-      return 'servers' in fact ? fact.servers.map(nameOf) : null;
+      return 'servers' in fact ? fact.servers.map(formatAddress) : null;
     case 'result':
       return 'result' in fact ? encodeResult(fact.result) : null;
     case 'operation':
-      if (fact.type === 'OperationFinished') return encodeFinished(fact.operation);
+      if (fact.type === 'OperationFinished') return encodeFinishedOperation(fact.operation);
       return fact.type === 'OperationStarted' ? formatOperation(fact.operation) : null;
     case 'edit':
-      return editToJson(value as Edit);
+      return editToJson(value as ServerEdit);
     case 'problem':
       return value as Json;
     case 'link':
-      return linkData(value as Link);
+      return linkData(value as NetworkLink);
     case 'speed':
       return 'speed' in fact ? (fact.speed as Json) : null;
     case 'switches':
@@ -106,7 +113,7 @@ function structured(name: string, fact: Fact, value: unknown): Json {
 }
 
 function decisionData({ rule, values, outcome, brokenBy }: Decision): JsonRecord {
-  return { rule: codeOf(rule), values, outcome, brokenBy };
+  return { rule: getRuleCode(rule), values, outcome, brokenBy };
 }
 
 /** As in the action of a scenario that gives it, without whom it is given to. */
@@ -117,7 +124,7 @@ function orderData(order: ClusterOrder): JsonRecord {
   return { do: what, ...said, ...(isToNobody && { to: null }) };
 }
 
-function linkData(link: Link): JsonRecord {
+function linkData(link: NetworkLink): JsonRecord {
   return {
     latencyMs: rangeToJson(link),
     lossPercent: ppmToPercent(link.lossPpm),

@@ -1,5 +1,5 @@
 import type * as v from 'valibot';
-import { knownAddress, nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress, parseAddressOrThrow } from '../../engine/cluster/names.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { scenarioSchema } from './schema.ts';
 
@@ -77,7 +77,7 @@ export function serversInTheEnd(scenario: Scenario): number {
 export function votersOf(scenario: Scenario): readonly Address[] {
   const { configuration } = scenario;
   if (configuration === undefined) return Array.from({ length: serverCount(scenario) }, (_, index) => index + 1);
-  return configuration.map(knownAddress).sort((a, b) => a - b);
+  return configuration.map(parseAddressOrThrow).sort((a, b) => a - b);
 }
 
 export function clientCount(scenario: Scenario): number {
@@ -88,5 +88,5 @@ export function clientCount(scenario: Scenario): number {
 export function labelOfAddress(scenario: Scenario, address: Address): string {
   const { servers } = scenario;
   const label = typeof servers === 'number' ? undefined : servers[address - 1]?.label;
-  return label ?? nameOf(address);
+  return label ?? formatAddress(address);
 }

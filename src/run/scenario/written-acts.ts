@@ -1,4 +1,4 @@
-import { nearest } from '../../base/near.ts';
+import { findClosestName } from '../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { PlacedActionJson } from './types.ts';
 
@@ -102,7 +102,7 @@ export function readAct(written: string, servers: number, afterMs = 0): Result<P
     if (parts !== undefined) return ok({ ...place, ...read(parts, names) } as PlacedActionJson);
   }
   const [first = ''] = words.toLowerCase().split(' ');
-  return fail({ kind: 'act', meant: FIRST_WORDS.includes(first) ? null : nearest(first, FIRST_WORDS) });
+  return fail({ kind: 'act', meant: FIRST_WORDS.includes(first) ? null : findClosestName(first, FIRST_WORDS) });
 }
 
 /** What `readAct` turns into these actions again, with commas between; null if one of them has no words. */

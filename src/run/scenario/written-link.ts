@@ -1,4 +1,4 @@
-import { nearest } from '../../base/near.ts';
+import { findClosestName } from '../../base/closest-name.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { BROKEN_RULE_NAMES } from '../../engine/broken-rules/broken-rules.ts';
 import { SWITCH_NAMES, SWITCHES, type SwitchName } from '../../raft/switches.ts';
@@ -121,8 +121,8 @@ class Parts {
 function nearestName(given: string, names: readonly string[]): string | null {
   const long = names.filter((name) => name.length > 1);
   return (
-    nearest(given, long) ??
-    nearest(`${given}s`, long) ??
+    findClosestName(given, long) ??
+    findClosestName(`${given}s`, long) ??
     long.find((name) => plain(given).startsWith(name.slice(0, 3))) ??
     null
   );
@@ -249,7 +249,7 @@ function scenarioOf(parts: Parts): Scenario {
       parts.slips.push({
         kind: 'rule',
         written: `break=${written}`,
-        meant: nearest(plain(written), BROKEN_RULE_NAMES),
+        meant: findClosestName(plain(written), BROKEN_RULE_NAMES),
       });
     else change('break', rule, () => ({ broken: [...new Set([...(scenario.broken ?? []), rule])] }));
   }

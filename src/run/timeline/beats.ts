@@ -1,6 +1,6 @@
 import type { ClusterAction, TraceEvent } from '../../engine/cluster/types.ts';
 import { matchesPredicate } from '../../engine/simulation/plan.ts';
-import type { ActionPlace } from '../../engine/simulation/types.ts';
+import type { ActionTrigger } from '../../engine/simulation/types.ts';
 import { placeFromJson } from '../scenario/action-json.ts';
 import type { BeatJson } from '../scenario/types.ts';
 import type { Timeline } from './timeline.ts';
@@ -36,7 +36,7 @@ const SHOWN: readonly ClusterAction['do'][] = [
 /** Finds the places of beats in a run as far as it was played, in the order of the run. */
 export class BeatFinder {
   private readonly timeline: Timeline;
-  private readonly places: readonly ActionPlace[];
+  private readonly places: readonly ActionTrigger[];
   private readonly matches: number[];
   /** Of each place whether it is a stop, which comes after the crashes, cuts and candidates of its time. */
   private readonly isStop: (beat: number) => boolean;
@@ -45,7 +45,7 @@ export class BeatFinder {
   private readonly stops = new Map<number, Stop>();
   private searched = -1;
 
-  constructor(timeline: Timeline, places: readonly ActionPlace[], isStop: (beat: number) => boolean = () => false) {
+  constructor(timeline: Timeline, places: readonly ActionTrigger[], isStop: (beat: number) => boolean = () => false) {
     this.isStop = isStop;
     this.timeline = timeline;
     this.places = places;
@@ -92,7 +92,7 @@ export class BeatFinder {
    * A place at a time is before everything that happens then. Only a stop comes after the crashes and cuts of its time,
    * of which it may speak.
    */
-  private locate(place: ActionPlace, beat: number): void {
+  private locate(place: ActionTrigger, beat: number): void {
     const { timeline } = this;
     const { index } = timeline;
     if ('afterStep' in place && place.afterStep <= timeline.steps) {

@@ -1,19 +1,19 @@
 import {
   type ClusterAction,
   type ClusterHost,
+  type ClusterMember,
+  type ClusterStep,
   isEditOrder,
-  type Member,
-  type Step,
   type TraceEvent,
-  type Wire,
+  type WireMessage,
 } from '../../engine/cluster/types.ts';
-import { StepKind } from '../../engine/simulation/stage.ts';
-import type { Address, Link } from '../../engine/simulation/types.ts';
+import { StepKind } from '../../engine/simulation/simulation-core.ts';
+import type { Address, NetworkLink } from '../../engine/simulation/types.ts';
 import type { Role, Server } from '../../raft/server.ts';
 import { Mark, type StepIndex } from './step-index.ts';
 
 /** What a step is worth jumping to, from the hosts before and after it. */
-export function marksOf(record: Step): number {
+export function marksOf(record: ClusterStep): number {
   const { before, after, kind } = record;
   let marks = kind === StepKind.delivery ? Mark.delivered : kind === StepKind.loss ? Mark.lost : 0;
   // What a person chose to come next is an action, too.
@@ -48,7 +48,7 @@ function marksOfServer(old: Server, now: Server): number {
  * Whether a step is no more than the regular beat: heartbeats leave, one arrives, or the answer to one arrives, and
  * nothing that Raft decides by is different afterwards.
  */
-export function isHeartbeat(record: Step, index: StepIndex): boolean {
+export function isHeartbeat(record: ClusterStep, index: StepIndex): boolean {
   const { kind, envelope, sent, before, after } = record;
   if (kind === StepKind.timer) return sent.length > 0 && isSame(before, after) && areBeats(sent);
   if (kind !== StepKind.delivery || envelope === null) return false;
@@ -57,12 +57,12 @@ export function isHeartbeat(record: Step, index: StepIndex): boolean {
   return (isAnswer || isBeat(message)) && isSame(before, after);
 }
 
-function areBeats(sent: Step['sent']): boolean {
+function areBeats(sent: ClusterStep['sent']): boolean {
   for (const { message } of sent) if (!isBeat(message)) return false;
   return true;
 }
 
-function isBeat(message: Wire): boolean {
+function isBeat(message: WireMessage): boolean {
   return message.type === 'AppendEntriesRequest' && message.entries.count === 0;
 }
 
@@ -81,7 +81,7 @@ function isSame(before: ClusterHost | null, after: ClusterHost | null): boolean 
 }
 
 /** For the index of a run: the step that sent what arrived in this one; null when nothing did. */
-export function arrivedFrom({ kind, envelope, address }: Step): number | null {
+export function arrivedFrom({ kind, envelope, address }: ClusterStep): number | null {
   // Also one that the user delivers by hand, which is an action.
   return kind !== StepKind.loss && address !== null && envelope !== null ? envelope.sentStep : null;
 }
@@ -117,7 +117,7 @@ export function laneOf(host: ClusterHost, step: number, atUs: number): LaneChang
 }
 
 /** The change of a lane that a step made; null when its lane goes on as it was. */
-export function laneChangeOf(record: Step): LaneChange | null {
+export function laneChangeOf(record: ClusterStep): LaneChange | null {
   const { before, after, step, atUs } = record;
   if (after !== null && record.action?.do === 'join') return laneOf(after, step, atUs);
   if (before === null || after === null || before === after) return null;
@@ -125,7 +125,7 @@ export function laneChangeOf(record: Step): LaneChange | null {
   return same ? null : laneOf(after, step, atUs);
 }
 
-function sameRole(was: Member, is: Member): boolean {
+function sameRole(was: ClusterMember, is: ClusterMember): boolean {
   if (was.kind === 'server' && is.kind === 'server') return sameRaft(was.raft, is.raft);
   return was.kind !== 'process' || is.kind !== 'process' || was.leads === is.leads;
 }
@@ -135,14 +135,14 @@ function sameRaft(before: Server, after: Server): boolean {
 }
 
 /** Whether a step could have cut or healed a link. */
-export function mayCut(record: Step): boolean {
+export function mayCut(record: ClusterStep): boolean {
   if (record.kind !== StepKind.action || record.action === null) return false;
   const { do: what } = record.action;
   return what === 'cut' || what === 'heal' || what === 'partition' || what === 'healAll' || what === 'join';
 }
 
 /** The pairs of servers between which nothing passes. `links` is by `from * hosts + to`; servers come first. */
-export function cutPairs(links: readonly Link[], hosts: number, servers: number): ReadonlySet<string> {
+export function cutPairs(links: readonly NetworkLink[], hosts: number, servers: number): ReadonlySet<string> {
   const cut = new Set<string>();
   for (let from = 0; from < servers; from++) {
     for (let to = from + 1; to < servers; to++) {

@@ -1,5 +1,5 @@
-import { firstPlace } from '../../base/arrays.ts';
-import { CLAUSE_IDS, type ClauseId, clausesOf } from '../../engine/cluster/clauses.ts';
+import { lowerBound } from '../../base/arrays.ts';
+import { CLAUSE_IDS, type ClauseId, listActiveClauses } from '../../engine/cluster/clauses.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -38,7 +38,7 @@ export class ClauseTally {
 
   private take(step: number, events: readonly TraceEvent[]): void {
     for (const event of events) {
-      for (const id of clausesOf(event, events)) this.places[id].push(step * EVENTS + event.i);
+      for (const id of listActiveClauses(event, events)) this.places[id].push(step * EVENTS + event.i);
     }
   }
 
@@ -49,7 +49,7 @@ export class ClauseTally {
   /** How many of them come before a step. */
   before(clause: ClauseId, step: number): number {
     const places = this.places[clause];
-    return firstPlace(0, places.length, (place) => (places[place] ?? 0) < step * EVENTS);
+    return lowerBound(0, places.length, (place) => (places[place] ?? 0) < step * EVENTS);
   }
 
   /** Some of them, in their order. */

@@ -1,7 +1,7 @@
-import { firstPlace } from '../../base/arrays.ts';
+import { lowerBound } from '../../base/arrays.ts';
 import { at } from '../../base/assert.ts';
-import { brokenRule } from '../../engine/broken-rules/broken-rules.ts';
-import type { ClusterSpec, Member, Step, World } from '../../engine/cluster/types.ts';
+import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
+import type { ClusterMember, ClusterSpec, ClusterStep, World } from '../../engine/cluster/types.ts';
 import { isQuorum, type ServerId } from '../../raft/configuration.ts';
 import { type Log, latestConfiguration } from '../../raft/log.ts';
 import type { Durable } from '../../raft/server.ts';
@@ -51,7 +51,7 @@ export class Commitments {
   }
 
   /** To be called after every step, in order. */
-  see({ before, after, step }: Step): void {
+  see({ before, after, step }: ClusterStep): void {
     if (after === null || after === before) return;
     this.note(after.state, step);
     if (before?.state.kind !== 'server' || after.state.kind !== 'server') return;
@@ -63,7 +63,7 @@ export class Commitments {
     }
   }
 
-  private note(member: Member, step: number): void {
+  private note(member: ClusterMember, step: number): void {
     if (member.kind !== 'server') return;
     const { commitIndex: index, log } = member.raft;
     const last = this.all[this.all.length - 1] ?? null;
@@ -77,7 +77,7 @@ export class Commitments {
 
   /** What some server knew by the time a step was over; null when nothing was. */
   at(step: number): Commitment | null {
-    const later = firstPlace(0, this.all.length, (place) => at(this.all, place).step <= step);
+    const later = lowerBound(0, this.all.length, (place) => at(this.all, place).step <= step);
     return this.all[later - 1] ?? null;
   }
 
@@ -88,7 +88,7 @@ export class Commitments {
    */
   inFact({ broken, recorded }: ClusterSpec, { step, hosts }: World): Commitment | null {
     const known = this.at(step);
-    if (recorded !== undefined || broken.some((name) => brokenRule(name).falls !== undefined)) return known;
+    if (recorded !== undefined || broken.some((name) => getBrokenRule(name).falls !== undefined)) return known;
     const knownIndex = known?.index ?? 0;
     const copies = hosts.flatMap(({ address, disk }) =>
       disk === null || disk.log.lastIndex <= knownIndex ? [] : this.copiesOn(address, disk, step, knownIndex),

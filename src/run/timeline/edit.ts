@@ -1,13 +1,13 @@
 import { assert } from '../../base/assert.ts';
-import { TOLD } from '../../engine/broken-rules/told.ts';
-import { advance, engineOf } from '../../engine/cluster/cluster.ts';
+import { BROKEN_BY_FORCED_ANSWER } from '../../engine/broken-rules/forced-answer.ts';
+import { advanceWorld, createEngine } from '../../engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterPlacedAction,
   isEditOrder,
   type TraceEvent,
 } from '../../engine/cluster/types.ts';
-import { NOTHING_DONE } from '../../engine/simulation/world.ts';
+import { INITIAL_PLAN_PROGRESS } from '../../engine/simulation/world.ts';
 import type { TakenAction, Timeline } from './timeline.ts';
 
 /** An action of a run's list, and the step in which it was taken; null when it was not (yet). */
@@ -86,7 +86,8 @@ export function editedSince(timeline: Timeline, step: number): number | null {
 
 /** The steps up to `step` in which an action made a server decide against a rule. */
 export function overruledUntil(timeline: Timeline, step: number): number[] {
-  const isOverruled = ({ fact }: TraceEvent): boolean => 'decision' in fact && fact.decision.brokenBy === TOLD;
+  const isOverruled = ({ fact }: TraceEvent): boolean =>
+    'decision' in fact && fact.decision.brokenBy === BROKEN_BY_FORCED_ANSWER;
   return timeline.meddling
     .filter(
       (deed) => deed.action.do === 'decide' && deed.step <= step && timeline.eventsOf(deed.step).some(isOverruled),
@@ -99,8 +100,8 @@ export function overruledUntil(timeline: Timeline, step: number): number[] {
  * changes. Causes in other steps are not resolved.
  */
 export function previewOf(timeline: Timeline, step: number, action: ClusterAction): readonly TraceEvent[] {
-  const engine = engineOf({ ...timeline.spec, actions: [{ place: { afterStep: step }, action }] });
-  return advance(engine, { ...timeline.worldAt(step), actionsDone: NOTHING_DONE })?.events ?? [];
+  const engine = createEngine({ ...timeline.spec, actions: [{ place: { afterStep: step }, action }] });
+  return advanceWorld(engine, { ...timeline.worldAt(step), actionsDone: INITIAL_PLAN_PROGRESS })?.events ?? [];
 }
 
 /**

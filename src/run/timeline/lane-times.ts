@@ -1,4 +1,4 @@
-import { firstPlace } from '../../base/arrays.ts';
+import { lowerBound } from '../../base/arrays.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { StepIndex } from './step-index.ts';
 import type { Timeline } from './timeline.ts';
@@ -40,7 +40,7 @@ export class LaneTimes {
 
 /** The place of the first time that is not before `atUs`, from `low` on. */
 function firstFrom(times: readonly number[], atUs: number, low = 0): number {
-  return firstPlace(low, times.length, (place) => (times[place] ?? 0) < atUs);
+  return lowerBound(low, times.length, (place) => (times[place] ?? 0) < atUs);
 }
 
 const known = new WeakMap<StepIndex, LaneTimes>();

@@ -1,5 +1,5 @@
-import type { ClusterEnvelope, ClusterRun, Step } from '../../engine/cluster/types.ts';
-import { StepKind } from '../../engine/simulation/stage.ts';
+import type { ClusterEnvelope, ClusterRun, ClusterStep } from '../../engine/cluster/types.ts';
+import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -88,7 +88,7 @@ class PassageWalk {
     }
   }
 
-  private end(envelope: ClusterEnvelope, { step, atUs }: Step, fate: 'arrived' | 'lost'): void {
+  private end(envelope: ClusterEnvelope, { step, atUs }: ClusterStep, fate: 'arrived' | 'lost'): void {
     // What its sender crashed with never left.
     if (!this.open.delete(keyOf(envelope)) || envelope.sentAtUs > atUs) return;
     this.ended.push({ envelope, endStep: step, endAtUs: atUs, fate });

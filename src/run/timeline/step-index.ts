@@ -1,4 +1,4 @@
-import { firstPlace } from '../../base/arrays.ts';
+import { lowerBound } from '../../base/arrays.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 
 /** What a step is worth jumping to. A step can be several of these at once. */
@@ -103,7 +103,7 @@ export class StepIndex {
 
   /** The last step at or before a time; 0 when there is none. */
   stepAt(atUs: number): number {
-    return firstPlace(1, this.length, (step) => this.atUs(step) <= atUs) - 1;
+    return lowerBound(1, this.length, (step) => this.atUs(step) <= atUs) - 1;
   }
 
   /** The nearest step after (direction 1) or before (-1) `step` that carries one of the marks; null when there is none. */

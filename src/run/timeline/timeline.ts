@@ -1,5 +1,10 @@
 import { assert, at } from '../../base/assert.ts';
-import { type Engine, engineOf, isTooLarge, isWorthKeeping } from '../../engine/cluster/cluster.ts';
+import {
+  type ClusterEngine,
+  createEngine,
+  exceedsRunLimits,
+  isWorthCheckpointing,
+} from '../../engine/cluster/cluster.ts';
 import { highestTerm } from '../../engine/cluster/leader.ts';
 import type {
   ClusterAction,
@@ -10,8 +15,8 @@ import type {
   World,
 } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
-import { type Monitor, type MonitorMark, openMonitor } from '../../engine/safety/monitor.ts';
-import { doneOf, listedActions, takenActions } from '../../engine/simulation/plan.ts';
+import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '../../engine/safety/monitor.ts';
+import { computePlanProgress, listTakenActions, listTakenActionsUnexpanded } from '../../engine/simulation/plan.ts';
 import { resolveCauses } from './causes.ts';
 import {
   arrivedFrom,
@@ -45,7 +50,7 @@ export interface TakenAction {
 /** From `fromStep` on the run follows this engine; its first world is `world`. */
 interface Segment {
   readonly fromStep: number;
-  readonly engine: Engine;
+  readonly engine: ClusterEngine;
   readonly world: World;
   readonly mark: MonitorMark;
 }
@@ -95,14 +100,14 @@ export class Timeline {
   private readonly segments: readonly Segment[];
   private readonly checkpoints: Checkpoint[];
   private readonly frontier: ClusterRun;
-  private readonly monitor: Monitor;
+  private readonly monitor: InvariantMonitor;
   private viewer: ClusterRun;
   /** The worlds asked for last, so that asking again gives the same object. */
   private readonly worlds = new Map<number, World>();
   private readonly waypoints = new Map<number, World>();
   private readonly explained = new Map<number, readonly TraceEvent[]>();
 
-  private constructor(segments: readonly Segment[], monitor: Monitor, shared: Timeline | null) {
+  private constructor(segments: readonly Segment[], monitor: InvariantMonitor, shared: Timeline | null) {
     const last = at(segments, segments.length - 1);
     const { step } = last.world;
     this.segments = segments;
@@ -136,9 +141,9 @@ export class Timeline {
 
   /** The run of a spec, at its start. */
   static of(spec: ClusterSpec): Timeline {
-    const engine = engineOf(spec);
+    const engine = createEngine(spec);
     const world = engine.open(null, false).world();
-    const monitor = openMonitor(spec, world, spec.recorded?.isWhole === false ? [] : undefined);
+    const monitor = createInvariantMonitor(spec, world, spec.recorded?.isWhole === false ? [] : undefined);
     return new Timeline([{ fromStep: 0, engine, world, mark: monitor.mark() }], monitor, null);
   }
 
@@ -147,7 +152,7 @@ export class Timeline {
   }
 
   /** The engine that took a step, and the world before it, which counts its actions in the plan of that engine. */
-  outsetOf(step: number): readonly [Engine, World] {
+  outsetOf(step: number): readonly [ClusterEngine, World] {
     const { engine, fromStep, world } = this.segmentOf(step);
     return [engine, step - 1 === fromStep ? world : this.runAt(step - 1, null).world()];
   }
@@ -198,8 +203,8 @@ export class Timeline {
   private checkpointNow(): Checkpoint {
     const { frontier, checkpoints } = this;
     const last = at(checkpoints, checkpoints.length - 1);
-    this.isFull = isTooLarge(frontier);
-    if (!isWorthKeeping(frontier, last.world)) return last;
+    this.isFull = exceedsRunLimits(frontier);
+    if (!isWorthCheckpointing(frontier, last.world)) return last;
     return { world: frontier.world(), mark: this.monitor.mark() };
   }
 
@@ -345,11 +350,11 @@ export class Timeline {
 
   /** The actions that were taken up to and including a step; one that is repeated from its first time on. */
   actionsUntil(step: number): ClusterPlacedAction[] {
-    return listedActions(this.segmentOf(step).engine.plan, this.worldAt(step).actionsDone);
+    return listTakenActionsUnexpanded(this.segmentOf(step).engine.plan, this.worldAt(step).actionsDone);
   }
 
   private takenUntil(step: number): ClusterPlacedAction[] {
-    return takenActions(this.segmentOf(step).engine.plan, this.worldAt(step).actionsDone);
+    return listTakenActions(this.segmentOf(step).engine.plan, this.worldAt(step).actionsDone);
   }
 
   /**
@@ -371,15 +376,15 @@ export class Timeline {
   /** The run that shares this one up to `step` and follows this list, which holds all that was taken up to there. */
   follow(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
     const taken = this.takenUntil(step);
-    const engine = engineOf({ ...this.segmentOf(step).engine.spec, actions });
-    const world: World = { ...this.worldAt(step), actionsDone: doneOf(engine.plan, taken) };
+    const engine = createEngine({ ...this.segmentOf(step).engine.spec, actions });
+    const world: World = { ...this.worldAt(step), actionsDone: computePlanProgress(engine.plan, taken) };
     const kept = this.segments.filter((segment) => segment.fromStep < step || segment === this.segments[0]);
     const monitor = this.monitorAt(step);
     return new Timeline([...kept, { fromStep: step, engine, world, mark: monitor.mark() }], monitor, this);
   }
 
   /** A monitor that knows what was to be known right after `step`: forked at the checkpoint before, and walked on. */
-  private monitorAt(step: number): Monitor {
+  private monitorAt(step: number): InvariantMonitor {
     const { segment, start } = this.startFor(step);
     const monitor = this.monitor.fork(start.mark);
     const run = segment.engine.open(start.world, false);

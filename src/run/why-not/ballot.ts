@@ -1,5 +1,5 @@
-import { ELECTION_TIMER, HEARTBEAT_TIMER, type Wire } from '../../engine/cluster/types.ts';
-import { whenItReads } from '../../engine/simulation/clock.ts';
+import { ELECTION_TIMER, HEARTBEAT_TIMER, type WireMessage } from '../../engine/cluster/types.ts';
+import { localToVirtualTime } from '../../engine/simulation/clock.ts';
 import { countVotes } from '../../raft/basic/candidate.ts';
 import { isVoter, type ServerId } from '../../raft/configuration.ts';
 import { countPreVotes } from '../../raft/extensions/pre-vote.ts';
@@ -108,7 +108,7 @@ function noContact(sight: Sight, voter: ServerId, candidate: ServerId, decision:
   const { sinceContactUs, electionTimeoutUs } = decision.values as unknown as PreVoteValues;
   const leftUs = electionTimeoutUs - (sinceContactUs ?? electionTimeoutUs);
   const clock = sight.host(voter)?.clock ?? null;
-  const untilUs = whenItReads(clock, sight.localUs(voter) + leftUs);
+  const untilUs = localToVirtualTime(clock, sight.localUs(voter) + leftUs);
   const claim = { key: 'noContact', voter, candidate, sinceContactUs, electionTimeoutUs } as const;
   const next: Next[] = holds ? [] : [{ kind: 'wait', server: voter, untilUs }];
   return condition(claim, decision.rule, holds, { decision, next });
@@ -173,9 +173,10 @@ function voteArrived(sight: Sight, asker: Asker, voter: ServerId, of: VoteKind):
   const { id, currentTerm } = asker;
   const request = of === 'votes' ? 'RequestVoteRequest' : 'PreVoteRequest';
   const response = of === 'votes' ? 'RequestVoteResponse' : 'PreVoteResponse';
-  const answers = (message: Wire): boolean =>
+  const answers = (message: WireMessage): boolean =>
     message.type === response && 'voteGranted' in message && message.voteGranted && message.term >= currentTerm;
-  const asks = (message: Wire): boolean => message.type === request && 'term' in message && message.term >= currentTerm;
+  const asks = (message: WireMessage): boolean =>
+    message.type === request && 'term' in message && message.term >= currentTerm;
   const again: Next = { kind: 'act', actions: [{ do: 'fireTimer', server: id, timer: HEARTBEAT_TIMER }] };
   const underWay = [...messageUnderWay(sight, voter, id, answers), ...messageUnderWay(sight, id, voter, asks)];
   const next = !isAsking(sight, asker) ? [] : underWay.length > 0 ? underWay.slice(0, 1) : [again];

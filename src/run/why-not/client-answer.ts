@@ -1,12 +1,12 @@
-import { requestOf } from '../../engine/cluster/client.ts';
-import { overdue } from '../../engine/cluster/client-call.ts';
-import { toCommand } from '../../engine/cluster/client-requests.ts';
+import { buildClientRequest } from '../../engine/cluster/client.ts';
+import { retryAfterDeadline } from '../../engine/cluster/client-call.ts';
+import { requestToCommand } from '../../engine/cluster/client-requests.ts';
 import {
   type ClientMember,
   type ClientRequest,
   HEARTBEAT_TIMER,
   type PendingOperation,
-  type Wire,
+  type WireMessage,
 } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { DirectRead } from '../../raft/command.ts';
@@ -40,7 +40,7 @@ export function answerConditions(sight: Sight, client: Address, request: number)
   const waiting = waits(client, request, null);
   const sent = answerUnderWay(client, request, sight);
   if (sent !== null) return [waiting, ...sent];
-  const ask = requestOf(member, pending);
+  const ask = buildClientRequest(member, pending);
   if (pending.read !== undefined) return [waiting, ...readConditions(sight, pending, pending.read, client, ask)];
   return [waiting, ...(trackedConditions(sight, client, request) ?? commandConditions(sight, client, pending, ask))];
 }
@@ -113,7 +113,7 @@ function proposal(
   client: Address,
   ask: ClientRequest,
 ): Condition[] {
-  const command = toCommand(ask, client, sight.localUs(leader.id), sight.config(leader.id));
+  const command = requestToCommand(ask, client, sight.localUs(leader.id), sight.config(leader.id));
   const free = { ...leader, transfer: null };
   const tag = { client, request: ask.request };
   const { server, tracked } = tryStep(sight, free, { type: 'CommandReceived', command, tag });
@@ -123,7 +123,7 @@ function proposal(
   return commits.filter(({ claim }) => claim.key === 'stored');
 }
 
-function isAnswer(request: number): (message: Wire) => boolean {
+function isAnswer(request: number): (message: WireMessage) => boolean {
   return (message) => message.type === 'ClientResponse' && message.request === request && message.status === 'ok';
 }
 
@@ -173,13 +173,13 @@ interface RequestAttempt {
 /** Where the request is on its way to. If it was lost: which server the client asks next, and when. */
 function attemptOf(sight: Sight, client: Address, pending: PendingOperation): RequestAttempt {
   const { request } = pending;
-  const isMeant = (message: Wire): boolean => message.type === 'ClientRequest' && message.request === request;
+  const isMeant = (message: WireMessage): boolean => message.type === 'ClientRequest' && message.request === request;
   const underWay = messageUnderWay(sight, client, pending.server, isMeant);
   if (underWay.length > 0) return { request, server: pending.server, state: 'underWay', next: underWay };
   const sentOn = redirectTo(sight, client, pending);
   if (sentOn !== null) return sentOn;
   const asking = { client: { address: client }, nowUs: pending.deadlineUs, spec: sight.spec };
-  const { call } = overdue(asking, pending);
+  const { call } = retryAfterDeadline(asking, pending);
   if (call === null) return { request, server: pending.server, state: 'never', next: [] };
   const next = { kind: 'timer', server: client, timer: 0, dueAtUs: pending.deadlineUs } as const;
   return { request, server: call.server, state: 'again', next: [next] };
@@ -187,7 +187,7 @@ function attemptOf(sight: Sight, client: Address, pending: PendingOperation): Re
 
 /** The server that was asked has named the leader, and its response is on its way to the client. */
 function redirectTo(sight: Sight, client: Address, { request, server }: PendingOperation): RequestAttempt | null {
-  const isMeant = (message: Wire): boolean =>
+  const isMeant = (message: WireMessage): boolean =>
     message.type === 'ClientResponse' && message.request === request && message.status === 'redirect';
   const message = sight.onTheWay(server, client, isMeant)[0]?.message;
   if (message?.type !== 'ClientResponse' || message.status !== 'redirect') return null;
@@ -252,7 +252,7 @@ function throughLeader(
   isThere: boolean,
   vouch: readonly Condition[],
 ): Condition[] {
-  const isAbout = (type: Wire['type']) => (message: Wire) =>
+  const isAbout = (type: WireMessage['type']) => (message: WireMessage) =>
     message.type === type && 'read' in message && typeof message.read === 'object' && message.read.request === request;
   const given = messageUnderWay(sight, leader.id, server, isAbout('ReadIndexResponse'));
   const indexGiven = condition({ key: 'indexGiven', server, leader: leader.id }, 'followerReadRule', false, {

@@ -1,5 +1,5 @@
-import type { Variants } from '../../base/variants.ts';
-import type { ClusterAction, ClusterEnvelope, Wire } from '../../engine/cluster/types.ts';
+import type { TaggedUnion } from '../../base/variants.ts';
+import type { ClusterAction, ClusterEnvelope, WireMessage } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
@@ -8,7 +8,7 @@ import type { Role } from '../../raft/server.ts';
 import type { Sight } from './sight.ts';
 
 /** What a condition is about: the key of its sentence, and the values in it. They do not depend on whether it holds. */
-export type ConditionClaim = Variants<'key', ConditionClaims>;
+export type ConditionClaim = TaggedUnion<'key', ConditionClaims>;
 
 interface ConditionClaims {
   running: { server: ServerId; state: 'up' | 'down' | 'paused' };
@@ -196,7 +196,12 @@ export function linkedBothWays(sight: Sight, a: Address, b: Address): Condition[
 }
 
 /** The arrival of a message that is on its way, if there is one of the kind that is meant. */
-export function messageUnderWay(sight: Sight, from: Address, to: Address, isMeant: (message: Wire) => boolean): Next[] {
+export function messageUnderWay(
+  sight: Sight,
+  from: Address,
+  to: Address,
+  isMeant: (message: WireMessage) => boolean,
+): Next[] {
   const found = sight.onTheWay(from, to, isMeant);
   const sound = found.find(({ doomed, held }) => !doomed && !held) ?? found[0];
   return sound === undefined ? [] : [messageNext(sight, sound)];

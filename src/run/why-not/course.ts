@@ -1,6 +1,6 @@
-import { openRun } from '../../engine/cluster/cluster.ts';
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterEnvelope, ClusterHost, ClusterRun, World } from '../../engine/cluster/types.ts';
-import { StepKind } from '../../engine/simulation/stage.ts';
+import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import { type Configuration, isQuorum, membersOf, type ServerId } from '../../raft/configuration.ts';
 import type { Leader } from '../../raft/server.ts';
 import { MOST_STEPS, type Outset, type Playing, STEPS_IN_SLICE } from './future.ts';
@@ -71,7 +71,7 @@ export class Course {
   private constructor(outset: Outset) {
     const { spec, world } = outset;
     this.outset = outset;
-    this.run = openRun(spec, world);
+    this.run = openClusterRun(spec, world);
     this.links = world.links;
     for (const host of world.hosts) this.seeHost(host, null);
   }

@@ -1,7 +1,7 @@
 import { type LazyJson, LazyList, type LazyRecord } from '../../base/canonical.ts';
-import { type BrokenRuleName, brokenRule } from '../../engine/broken-rules/broken-rules.ts';
-import { advance, engineOf, raftConfigOf } from '../../engine/cluster/cluster.ts';
-import { lazyWorld } from '../../engine/cluster/encode.ts';
+import { type BrokenRuleName, getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
+import { advanceWorld, createEngine, getServerRaftConfig } from '../../engine/cluster/cluster.ts';
+import { encodeWorldLazily } from '../../engine/cluster/encode.ts';
 import { type ClusterSpec, isEditOrder, type TraceEvent, type World } from '../../engine/cluster/types.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
 import { traceLine } from '../scenario/trace-json.ts';
@@ -27,7 +27,7 @@ export function doubtsAt(timeline: Timeline, { step, fact }: Pick<TraceEvent, 's
     overruledUntil(timeline, step).length === 0 &&
     !(isByLease && isLeaseUnsafe(spec, timeline.worldAt(step)));
   if (isRaft) return null;
-  return { fallen, broken: namedIn(spec).map((name) => ({ name, falls: brokenRule(name).falls ?? [] })) };
+  return { fallen, broken: namedIn(spec).map((name) => ({ name, falls: getBrokenRule(name).falls ?? [] })) };
 }
 
 /** Where people are to find out which rule is broken, it is not given away. */
@@ -45,7 +45,7 @@ function departs({ action }: TakenAction, { spec }: Timeline): boolean {
 function isLeaseUnsafe(spec: ClusterSpec, { hosts }: World): boolean {
   return hosts.some(
     ({ address, state, clock, switches }) =>
-      state.kind === 'server' && (clock !== null || !raftConfigOf(spec, address, false, switches).stickiness),
+      state.kind === 'server' && (clock !== null || !getServerRaftConfig(spec, address, false, switches).stickiness),
   );
 }
 
@@ -58,10 +58,11 @@ export function brokenIn(timeline: Timeline, step: number): readonly BrokenRuleN
   const named = namedIn(spec);
   if (step === 0 || named.length === 0 || spec.recorded !== undefined) return [];
   const [own, world] = timeline.outsetOf(step);
-  const played = (broken: readonly BrokenRuleName[]) => advance(engineOf({ ...own.spec, broken }, own.plan), world);
+  const played = (broken: readonly BrokenRuleName[]) =>
+    advanceWorld(createEngine({ ...own.spec, broken }, own.plan), world);
   const real = played(named);
   const told = (taken: typeof real, beside: typeof real): LazyJson =>
-    taken && [JSON.stringify(taken.events.map(traceLine)), lazyWorld(taken.world, beside?.world)];
+    taken && [JSON.stringify(taken.events.map(traceLine)), encodeWorldLazily(taken.world, beside?.world)];
   return named.filter((name) => {
     const without = played(named.filter((other) => other !== name));
     return !isAlike(told(without, real), told(real, without));

@@ -1,6 +1,6 @@
 import { ELECTION_TIMER } from '../../engine/cluster/types.ts';
 import { isVoter, type ServerId } from '../../raft/configuration.ts';
-import { valuesWithoutVote } from '../../raft/extensions/latest-configuration.ts';
+import { nonVoterElectionValues } from '../../raft/extensions/latest-configuration.ts';
 import type { Message } from '../../raft/messages.ts';
 import { type Decision, decide } from '../../raft/rules.ts';
 import { type Candidate, type Leader, peersOf, type Server } from '../../raft/server.ts';
@@ -24,7 +24,7 @@ export interface Prospect {
 export function decisionToStart(server: Server): Decision {
   const values = { isLeader: server.role === 'leader', isVoter: isVoter(server.configuration, server.id) };
   if (values.isLeader || values.isVoter) return decide('electionTimeoutRule', values);
-  return decide('removedServerElectionRule', valuesWithoutVote(server));
+  return decide('removedServerElectionRule', nonVoterElectionValues(server));
 }
 
 /** The election is tried out with the engine's own steps, from the server's present state. */

@@ -1,4 +1,4 @@
-import { openRun } from '../../engine/cluster/cluster.ts';
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import type {
   ClusterAction,
   ClusterPlacedAction,
@@ -7,7 +7,12 @@ import type {
   FinishedOperation,
   World,
 } from '../../engine/cluster/types.ts';
-import { doneOf, listedActions, planOf, takenActions } from '../../engine/simulation/plan.ts';
+import {
+  computePlanProgress,
+  getActionPlan,
+  listTakenActions,
+  listTakenActionsUnexpanded,
+} from '../../engine/simulation/plan.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
 import { hasEntry } from './replication.ts';
@@ -33,15 +38,18 @@ export function replanned(
   keeps: (placed: ClusterPlacedAction) => boolean,
   now: readonly ClusterAction[] = [],
 ): Outset {
-  const taken = takenActions(planOf(spec.actions), world.actionsDone);
+  const taken = listTakenActions(getActionPlan(spec.actions), world.actionsDone);
   const placed = now.map((action) => ({ place: { afterStep: world.step }, action }));
   const actions = [...spec.actions.filter(keeps), ...placed];
-  return { spec: { ...spec, actions }, world: { ...world, actionsDone: doneOf(planOf(actions), taken) } };
+  return {
+    spec: { ...spec, actions },
+    world: { ...world, actionsDone: computePlanProgress(getActionPlan(actions), taken) },
+  };
 }
 
 /** What is left of the plan when somebody acts, as in a what-if: only what is being repeated goes on. */
 export function takenOver(outset: Outset): Outset {
-  const begun = new Set(listedActions(planOf(outset.spec.actions), outset.world.actionsDone));
+  const begun = new Set(listTakenActionsUnexpanded(getActionPlan(outset.spec.actions), outset.world.actionsDone));
   return replanned(outset, (placed) => begun.has(placed));
 }
 
@@ -71,7 +79,7 @@ export function isGoal(question: WhyNotQuestion): question is GoalQuestion {
 
 /** Plays the run on for so long, or until what was asked about has come about. */
 export function* playOn({ spec, world }: Outset, question: GoalQuestion, forUs: number): Playing<Future> {
-  const run = openRun(spec, world);
+  const run = openClusterRun(spec, world);
   const reaches = goalOf(question);
   let isPlanned = false;
   while (run.step < world.step + MOST_STEPS && run.advance(world.nowUs + forUs)) {

@@ -1,4 +1,4 @@
-import { leaderIn } from '../../engine/cluster/leader.ts';
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { isQuorum, votersOf } from '../../raft/configuration.ts';
 import type { ContactValues } from '../../raft/rules/extensions.ts';
 import type { Leader, Server } from '../../raft/server.ts';
@@ -48,7 +48,7 @@ function officeOf(sight: Sight, leader: Leader): readonly Condition[] {
 
 /** The present leader if it can stay, else the next one. `fits` says which logs are good enough for that. */
 export function leadershipIn(sight: Sight, fits: (server: Server) => boolean = () => true): Leadership {
-  const actual = leaderIn(sight.world)?.raft ?? null;
+  const actual = findCurrentLeader(sight.world)?.raft ?? null;
   const office = actual === null ? [] : officeOf(sight, actual);
   if (actual !== null && missingOf(office).length === 0) {
     const leads = condition({ key: 'leads', server: actual.id, deposed: null }, 'electionRule', true);

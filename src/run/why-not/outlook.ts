@@ -1,6 +1,6 @@
 import { US_PER_SECOND } from '../../base/time.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
-import { planOf, takenActions } from '../../engine/simulation/plan.ts';
+import { getActionPlan, listTakenActions } from '../../engine/simulation/plan.ts';
 import { type Condition, missingOf } from './condition.ts';
 import { Course, Health } from './course.ts';
 import { isGoal, type Outset, type Playing, playOn, type Reached, replanned, takenOver } from './future.ts';
@@ -132,8 +132,10 @@ export class Outlook {
 }
 
 function hasMoreActions({ spec, world }: Outset): boolean {
-  const plan = planOf(spec.actions);
-  return takenActions(plan, world.actionsDone).length < plan.byTime.length + plan.byStep.length + plan.byEvent.length;
+  const plan = getActionPlan(spec.actions);
+  return (
+    listTakenActions(plan, world.actionsDone).length < plan.byTime.length + plan.byStep.length + plan.byEvent.length
+  );
 }
 
 /** What comes soon and well needs no cause. */

@@ -1,7 +1,7 @@
 import { at } from '../../base/assert.ts';
-import { leaderIn } from '../../engine/cluster/leader.ts';
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { type ClusterAction, type ClusterSpec, ELECTION_TIMER, type World } from '../../engine/cluster/types.ts';
-import { CLIENT_BASE } from '../../engine/simulation/types.ts';
+import { CLIENT_ADDRESS_BASE } from '../../engine/simulation/types.ts';
 import { votersOf } from '../../raft/configuration.ts';
 import { isGoal } from './future.ts';
 import type { Trouble } from './troubles.ts';
@@ -91,10 +91,10 @@ function switchRepairs({ raft, serverFlags }: ClusterSpec, { hosts }: World): Ac
 
 /** What a leader can be told: to append an entry of its own term, or to go on without a member that does not answer. */
 function leaderRepairs({ raft }: ClusterSpec, world: World): Actions[] {
-  const leader = leaderIn(world);
+  const leader = findCurrentLeader(world);
   if (leader === null) return [];
   const { address } = leader.host;
-  const client = world.hosts.find((host) => host.address > CLIENT_BASE)?.address;
+  const client = world.hosts.find((host) => host.address > CLIENT_ADDRESS_BASE)?.address;
   const read = { operation: { kind: 'get', key: 'x' }, server: address, read: 'log' } as const;
   const command: Actions[] = client === undefined ? [] : [[{ do: 'tell', address: client, order: read }]];
   const others = raft.membership === 'off' ? [] : votersOf(leader.raft.configuration).filter((id) => id !== address);

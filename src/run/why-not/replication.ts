@@ -1,9 +1,9 @@
-import { HEARTBEAT_TIMER, type Wire } from '../../engine/cluster/types.ts';
+import { HEARTBEAT_TIMER, type WireMessage } from '../../engine/cluster/types.ts';
 import { commitValues, storedBy } from '../../raft/basic/leader.ts';
 import { isVoter, type ServerId, votersOf } from '../../raft/configuration.ts';
 import { isStoredByMajority } from '../../raft/rules/basic.ts';
 import { decide } from '../../raft/rules.ts';
-import { isFollowed, type Leader, type Server } from '../../raft/server.ts';
+import { isReplicationTarget, type Leader, type Server } from '../../raft/server.ts';
 import {
   type Condition,
   chooseNearest,
@@ -19,11 +19,11 @@ import {
 import { type Leadership, leadershipIn } from './leadership.ts';
 import { asRunning, type Sight, tryStep } from './sight.ts';
 
-function isReplication(message: Wire): boolean {
+function isReplication(message: WireMessage): boolean {
   return message.type === 'AppendEntriesRequest' || message.type === 'InstallSnapshotRequest';
 }
 
-function isReplicationAnswer(message: Wire): boolean {
+function isReplicationAnswer(message: WireMessage): boolean {
   return message.type === 'AppendEntriesResponse' || message.type === 'InstallSnapshotResponse';
 }
 
@@ -40,7 +40,7 @@ export function followsTerm(sight: Sight, leader: Leader, follower: ServerId): C
 /** The next step of replication: a response or request arrives, a write ends, or a heartbeat sends the next request. */
 function nextExchange(sight: Sight, { leader, isActual }: Leadership, follower: ServerId): Next[] {
   if (leader === null || !isActual) return [];
-  const ofTerm = (message: Wire): boolean => 'term' in message && message.term === leader.currentTerm;
+  const ofTerm = (message: WireMessage): boolean => 'term' in message && message.term === leader.currentTerm;
   const underWay = [
     ...messageUnderWay(sight, follower, leader.id, (message) => isReplicationAnswer(message) && ofTerm(message)),
     ...messageUnderWay(sight, leader.id, follower, (message) => isReplication(message) && ofTerm(message)),
@@ -126,7 +126,7 @@ function matchWith(leader: Leader, more: readonly ServerId[], index: number): re
 
 /** Whether a leader sends its entries to a server. */
 export function isSentTo(leader: Leader, server: ServerId): Condition {
-  const holds = isFollowed(leader, server) || isVoter(leader.configuration, server);
+  const holds = isReplicationTarget(leader, server) || isVoter(leader.configuration, server);
   return condition({ key: 'isSentTo', server, leader: leader.id }, 'learners', holds);
 }
 

@@ -1,6 +1,6 @@
 import { at } from '../../base/assert.ts';
-import { type Behaviour, behaviourWith } from '../../engine/broken-rules/behaviour.ts';
-import { raftConfigOf } from '../../engine/cluster/cluster.ts';
+import { createServerBehaviour, type ServerBehaviour } from '../../engine/broken-rules/behaviour.ts';
+import { getServerRaftConfig } from '../../engine/cluster/cluster.ts';
 import {
   type ClientMember,
   type ClusterEnvelope,
@@ -9,11 +9,11 @@ import {
   ELECTION_TIMER,
   type FinishedOperation,
   TIMER_NAMES,
-  type Wire,
+  type WireMessage,
   type World,
 } from '../../engine/cluster/types.ts';
-import { readingAt } from '../../engine/simulation/clock.ts';
-import { type Address, CLIENT_BASE, type Link } from '../../engine/simulation/types.ts';
+import { readClockAt } from '../../engine/simulation/clock.ts';
+import { type Address, CLIENT_ADDRESS_BASE, type NetworkLink } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import { rememberStart } from '../../raft/extensions/contact.ts';
@@ -29,19 +29,19 @@ export class Sight {
   readonly spec: ClusterSpec;
   readonly world: World;
   readonly serverIds: readonly ServerId[];
-  readonly behaviour: Behaviour;
+  readonly behaviour: ServerBehaviour;
   private readonly configs = new Map<ServerId, RaftConfig>();
   private flying: readonly ClusterEnvelope[] | null = null;
 
   constructor(spec: ClusterSpec, world: World) {
     this.spec = spec;
     this.world = world;
-    this.behaviour = behaviourWith(spec.broken, spec.secret);
+    this.behaviour = createServerBehaviour(spec.broken, spec.secret);
     this.serverIds = world.hosts.filter(({ state }) => state.kind === 'server').map(({ address }) => address);
   }
 
   private placeOf(address: Address): number {
-    return address <= CLIENT_BASE ? address - 1 : this.serverIds.length + address - CLIENT_BASE - 1;
+    return address <= CLIENT_ADDRESS_BASE ? address - 1 : this.serverIds.length + address - CLIENT_ADDRESS_BASE - 1;
   }
 
   /** Null if nobody has this address. */
@@ -65,7 +65,7 @@ export class Sight {
     return host?.up === true && !host.paused;
   }
 
-  link(from: Address, to: Address): Link {
+  link(from: Address, to: Address): NetworkLink {
     const { links, hosts } = this.world;
     return at(links, this.placeOf(from) * hosts.length + this.placeOf(to));
   }
@@ -75,14 +75,14 @@ export class Sight {
   }
 
   localUs(id: Address): number {
-    return readingAt(this.host(id)?.clock ?? null, this.world.nowUs);
+    return readClockAt(this.host(id)?.clock ?? null, this.world.nowUs);
   }
 
   /** The settings of a server, with explanations on, because its decisions are read from them. */
   config(id: ServerId): RaftConfig {
     let config = this.configs.get(id);
     if (config === undefined) {
-      config = raftConfigOf(this.spec, id, true, this.host(id)?.switches);
+      config = getServerRaftConfig(this.spec, id, true, this.host(id)?.switches);
       this.configs.set(id, config);
     }
     return config;
@@ -95,7 +95,7 @@ export class Sight {
   }
 
   /** The messages on their way from one to the other for which `isMeant` is true, in the order of sending. */
-  onTheWay(from: Address, to: Address, isMeant: (message: Wire) => boolean): readonly ClusterEnvelope[] {
+  onTheWay(from: Address, to: Address, isMeant: (message: WireMessage) => boolean): readonly ClusterEnvelope[] {
     this.flying ??= messagesInFlight(this.world);
     return this.flying.filter((envelope) => envelope.from === from && envelope.to === to && isMeant(envelope.message));
   }

@@ -1,8 +1,8 @@
-import type { Variants } from '../../base/variants.ts';
-import { leaderIn } from '../../engine/cluster/leader.ts';
+import type { TaggedUnion } from '../../base/variants.ts';
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { countIn, isQuorum, majorityOf, type ServerId, votersOf } from '../../raft/configuration.ts';
+import { countVotersAmong, isQuorum, majorityOf, type ServerId, votersOf } from '../../raft/configuration.ts';
 import { logIsUpToDate } from '../../raft/rules/basic.ts';
 import type { Server } from '../../raft/server.ts';
 import type { Timeline } from '../timeline/timeline.ts';
@@ -38,7 +38,7 @@ export function standstillAt(timeline: Timeline, step: number): Standstill | nul
   if (spec.lesson !== undefined || spec.freezeTimers || spec.holdMessages) return null;
   const world = timeline.worldAt(step);
   const lateUs = world.nowUs - SEVERAL_TIMEOUTS * spec.electionTimeout.highUs;
-  const hasLeader = leaderIn(world) !== null;
+  const hasLeader = findCurrentLeader(world) !== null;
   const since = hasLeader ? waitingSince(world) : leaderlessSince(timeline, step);
   if (since === null || since.atUs > lateUs) return null;
   const { question, atUs } = since;
@@ -124,7 +124,7 @@ function leaderlessSince({ laneChanges }: Timeline, step: number): WaitingSince 
 }
 
 /** Why no server comes to lead, however long everybody waits. */
-export type StandstillCause = Variants<'key', Causes>;
+export type StandstillCause = TaggedUnion<'key', Causes>;
 
 interface Causes {
   /** Most voters have crashed, are frozen, or have a disk that hangs. */
@@ -177,7 +177,7 @@ export function causeIn(spec: ClusterSpec, world: World): StandstillCause | null
   }
   const { configuration } = newestOf(running.length === 0 ? sight.serverIds : running, sight);
   const halves = [configuration.voters, configuration.old ?? configuration.voters];
-  const short = halves.find((half) => countIn(half, able) < majorityOf(half.length));
+  const short = halves.find((half) => countVotersAmong(half, able) < majorityOf(half.length));
   if (short !== undefined) return tooFewOf(sight, short);
   if (central.length > 0) {
     const newer = [...new Set(central.flatMap(refusing))].sort((a, b) => a - b);

@@ -1,4 +1,4 @@
-import type { Variants } from '../../base/variants.ts';
+import type { TaggedUnion } from '../../base/variants.ts';
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import {
   type ClusterAction,
@@ -6,9 +6,9 @@ import {
   ELECTION_TIMER,
   isClientOrder,
 } from '../../engine/cluster/types.ts';
-import { rateOf, TRUE_RATE_PPM } from '../../engine/simulation/clock.ts';
-import { planOf, takenActions } from '../../engine/simulation/plan.ts';
-import type { Link } from '../../engine/simulation/types.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
+import { getActionPlan, listTakenActions } from '../../engine/simulation/plan.ts';
+import type { NetworkLink } from '../../engine/simulation/types.ts';
 import { isQuorum, type ServerId } from '../../raft/configuration.ts';
 import { Course, Health, type ServerPair } from './course.ts';
 import { type Outset, type Playing, replanned } from './future.ts';
@@ -16,7 +16,7 @@ import { Sight } from './sight.ts';
 import { causeIn, type StandstillCause } from './standstill.ts';
 
 /** Why a cluster has no leader that stays: what one moment shows, or what shows only as the run goes on. */
-export type Trouble = StandstillCause | Variants<'key', Troubles>;
+export type Trouble = StandstillCause | TaggedUnion<'key', Troubles>;
 
 interface Troubles {
   /** It gets no heartbeats and does not know why. `sinceUs`: when its removal was ordered, if the scenario tells. */
@@ -91,7 +91,7 @@ function withSoundLinks(course: Course, world: Outset['world']): Outset['world']
   return withLinks({ ...course.outset, world }, change).world;
 }
 
-type LinkChange = (link: Link, from: ServerId, to: ServerId) => Link;
+type LinkChange = (link: NetworkLink, from: ServerId, to: ServerId) => NetworkLink;
 
 /** Servers come first among the hosts, so the place of one tells its number. */
 function withLinks({ spec, world }: Outset, change: LinkChange): Outset {
@@ -170,7 +170,7 @@ function removalOf({ spec, world }: Outset, server: ServerId): number | null {
     if (change.kind === 'setVoters') return !change.voters.includes(server);
     return change.kind === 'removeServer' && change.server === server;
   };
-  const [first, second] = takenActions(planOf(spec.actions), world.actionsDone).filter(removes);
+  const [first, second] = listTakenActions(getActionPlan(spec.actions), world.actionsDone).filter(removes);
   return first !== undefined && second === undefined && 'atUs' in first.place ? first.place.atUs : null;
 }
 
@@ -241,7 +241,9 @@ function timing({ outset }: Course): Suspect[] {
     return speed === undefined || speed === 'hangs' ? 0 : Math.max(speed.highUs, speed.slow?.highUs ?? 0);
   };
   const slow = servers.filter((id) => writeUs(id) >= SLOW * electionTimeoutUs);
-  const fast = servers.filter((id) => rateOf(sight.host(id)?.clock ?? null) >= (1 + SLOW) * TRUE_RATE_PPM);
+  const fast = servers.filter(
+    (id) => getClockRate(sight.host(id)?.clock ?? null) >= (1 + SLOW) * NOMINAL_CLOCK_RATE_PPM,
+  );
   const suspect = (isSo: boolean, trouble: Trouble, without: Suspect['without']) =>
     isSo ? [{ trouble, without }] : [];
   const onEach = (ids: readonly ServerId[], action: (server: ServerId) => ClusterAction) => (at: Outset) =>
@@ -263,7 +265,7 @@ function timing({ outset }: Course): Suspect[] {
     ...suspect(
       fast.length > 0,
       { key: 'fastClocks', servers: fast },
-      onEach(fast, (server) => ({ do: 'setClock', server, ratePpm: TRUE_RATE_PPM })),
+      onEach(fast, (server) => ({ do: 'setClock', server, ratePpm: NOMINAL_CLOCK_RATE_PPM })),
     ),
     ...suspect(
       highUs - electionTimeoutUs <= Math.min(2 * slowestUs, SLOW * electionTimeoutUs),

@@ -1,5 +1,5 @@
 import { assertNever } from '../../base/assert.ts';
-import { leaderIn } from '../../engine/cluster/leader.ts';
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
@@ -35,7 +35,7 @@ export type WhyNotQuestion =
  */
 export function entryQuestion(world: World, index: number): WhyNotQuestion | null {
   const servers = world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
-  const leader = leaderIn(world)?.raft ?? null;
+  const leader = findCurrentLeader(world)?.raft ?? null;
   const term = leader?.log.termAt(index) ?? Math.max(0, ...servers.map(({ log }) => log.termAt(index) ?? 0));
   if (term === 0) return null;
   const isCommittedSomewhere = servers.some((server) => server.commitIndex >= index && hasEntry(server, index, term));
@@ -68,7 +68,7 @@ function hasHappened(sight: Sight, question: WhyNotQuestion): boolean {
     case 'lead':
       return sight.server(question.server)?.role === 'leader';
     case 'anyLeader':
-      return leaderIn(sight.world) !== null;
+      return findCurrentLeader(sight.world) !== null;
     case 'stand':
       return sight.server(question.server)?.role === 'candidate';
     case 'vote':

@@ -1,4 +1,4 @@
-import type { RecoveringRuleName } from '../../engine/broken-rules/broken-rules.ts';
+import type { LivenessPreservingRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import { count } from '../text.ts';
 
 const number = (value: number): string => value.toLocaleString('en');
@@ -136,7 +136,7 @@ export const findRun = {
       'A leader sends TimeoutNow only to voters, so a server without a vote gets one only if it is late. It starts one election, and then the cluster has a leader again.',
     failWhenDeposed:
       'Only the answer to the client is wrong: it hears that its command has failed, and the command can still take effect. The servers do the same as always.',
-  } satisfies { readonly [name in RecoveringRuleName]: string },
+  } satisfies { readonly [name in LivenessPreservingRuleName]: string },
   triedRandom: (events: number, seconds: number) => `Tried: ${number(events)} random events in ${seconds} s.`,
   triedAll:
     'Raftlight also tried all runs of {servers} {servers:server|servers} with up to {bounds}. They lead to {states} different states. No term has two leaders in them, and no committed entry is lost.',

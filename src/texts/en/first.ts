@@ -1,4 +1,4 @@
-import type { Wire } from '../../engine/cluster/types.ts';
+import type { WireMessage } from '../../engine/cluster/types.ts';
 import type { FlowState } from '../../raft/extensions/state.ts';
 import type { Role } from '../../raft/server.ts';
 import { thingOf as thingIn } from '../say/message.ts';
@@ -155,7 +155,7 @@ export const missing = {
 /** What scenes say, by their English words: in English there is nothing to add. */
 export const sayings: Readonly<Record<string, string>> = {};
 
-export const thingOf = (message: Wire): string => thingIn(message, words);
+export const thingOf = (message: WireMessage): string => thingIn(message, words);
 
 /** What a first visit learns by trying things: what each one showed, and what to try next. */
 export const firstSteps = {

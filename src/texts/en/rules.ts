@@ -1,6 +1,6 @@
-import type { Allowance } from '../../engine/safety/invariant.ts';
+import type { StaleReadExcuse } from '../../engine/safety/invariant.ts';
 import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
-import { type RuleName, sourceOf } from '../../raft/rules/catalog.ts';
+import { getPrimaryRuleSource, type RuleName } from '../../raft/rules/catalog.ts';
 
 /** Words that the literature writes in another way than a name in code does. */
 const TERMS: readonly (readonly [inName: RegExp, written: string])[] = [
@@ -19,12 +19,12 @@ export function ruleTitle(rule: RuleName): string {
   return TERMS.reduce((title, [inName, written]) => title.replace(inName, written), words);
 }
 
-export { sourceOf as ruleSource };
+export { getPrimaryRuleSource as ruleSource };
 
 /** `Vote rule, §3.6.1`. */
 export function ruleAndSource(rule: RuleName): string {
   const title = ruleTitle(rule);
-  return `${title.charAt(0).toUpperCase()}${title.slice(1)}, ${sourceOf(rule)}`;
+  return `${title.charAt(0).toUpperCase()}${title.slice(1)}, ${getPrimaryRuleSource(rule)}`;
 }
 
 /** What servers do instead, for each rule that can be broken on purpose. */
@@ -194,4 +194,4 @@ export const allowances = {
     'The settings allow this: a lease relies on servers that ignore candidates, and that is switched off.',
   leaseByWrongClocks:
     'The settings allow this: a lease relies on clocks that agree, and these differ more than the settings say.',
-} as const satisfies { readonly [name in Allowance]: string };
+} as const satisfies { readonly [name in StaleReadExcuse]: string };

@@ -1,6 +1,6 @@
-import type { BoxId, ClauseId } from '../../engine/cluster/clauses.ts';
+import type { ClauseBoxId, ClauseId } from '../../engine/cluster/clauses.ts';
 
-const boxes: { readonly [B in BoxId]: readonly [title: string, note: string] } = {
+const boxes: { readonly [B in ClauseBoxId]: readonly [title: string, note: string] } = {
   state: ['State', 'term, vote, log: on disk'],
   vote: ['RequestVote', 'candidate to all voters'],
   append: ['AppendEntries', 'leader to all'],

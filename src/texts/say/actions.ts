@@ -1,7 +1,7 @@
 import { formatOperation } from '../../engine/cluster/command-text.ts';
-import { type ClusterAction, isClientOrder, isEditOrder, type Wire } from '../../engine/cluster/types.ts';
-import { TRUE_RATE_PPM } from '../../engine/simulation/clock.ts';
-import { type Address, LEADER, type MessageRef } from '../../engine/simulation/types.ts';
+import { type ClusterAction, isClientOrder, isEditOrder, type WireMessage } from '../../engine/cluster/types.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
+import { type Address, LEADER_PLACEHOLDER, type MessageRef } from '../../engine/simulation/types.ts';
 import { fill, fillAny } from '../text.ts';
 import type { Texts } from '../texts.ts';
 import type { NameOf } from '../types.ts';
@@ -11,8 +11,9 @@ import { clockRate, nounOf, orderText, switchesText, timerText } from './words.t
 import { ms, rangeText, written } from './written.ts';
 
 /** What a user did, in the imperative: `crash S1`. A message is called by its number unless `wire` tells its kind. */
-export function actionText(action: ClusterAction, nameOf: NameOf, texts: Texts, wire?: Wire): string {
-  const name = (address: Address): string => (address === LEADER ? texts.actionTexts.leader : nameOf(address));
+export function actionText(action: ClusterAction, nameOf: NameOf, texts: Texts, wire?: WireMessage): string {
+  const name = (address: Address): string =>
+    address === LEADER_PLACEHOLDER ? texts.actionTexts.leader : nameOf(address);
   if (action.do === 'tell') return toldText(action, name, texts);
   const changed = changeText(action, name, texts);
   if (changed !== null) return changed;
@@ -25,7 +26,7 @@ export function actionText(action: ClusterAction, nameOf: NameOf, texts: Texts, 
     ...('message' in action && { message: messageText(action.message, name, texts, wire) }),
     ...('timer' in action && { timer: timerText(action.timer, { self: action.server, name, texts }) }),
     ...('groups' in action && { sides: sidesText(action.groups, { name, texts }) }),
-    ...(action.do === 'setClock' && { rate: clockRate(action.ratePpm ?? TRUE_RATE_PPM, texts) }),
+    ...(action.do === 'setClock' && { rate: clockRate(action.ratePpm ?? NOMINAL_CLOCK_RATE_PPM, texts) }),
   };
   return fillAny(texts.actionTexts[action.do], values);
 }
@@ -48,7 +49,7 @@ function changeText(action: ClusterAction, name: NameOf, texts: Texts): string |
   return fill(action.jumpUs > 0 ? actionTexts.clockForward : actionTexts.clockBack, values);
 }
 
-function messageText({ from, to, ordinal, copy }: MessageRef, name: NameOf, texts: Texts, wire?: Wire): string {
+function messageText({ from, to, ordinal, copy }: MessageRef, name: NameOf, texts: Texts, wire?: WireMessage): string {
   const { actionTexts, menus } = texts;
   if (wire !== undefined) return menus.message(nounOf(wire, texts), name(from), name(to));
   const values = { ordinal, copy, from: name(from), to: name(to) };

@@ -1,8 +1,8 @@
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
-import { TOLD } from '../../engine/broken-rules/told.ts';
+import { BROKEN_BY_FORCED_ANSWER } from '../../engine/broken-rules/forced-answer.ts';
 import type { Fact } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { type Compared, type ComparisonName, comparisonsOf } from '../../raft/rules/explain.ts';
+import { type ComparisonName, type ExplainedComparison, explainComparisons } from '../../raft/rules/explain.ts';
 import { type Decision, evaluate, type RuleId, type RuleValue, type rules } from '../../raft/rules.ts';
 import type { Doubts } from '../../run/why-not/departures.ts';
 import { fill, fillAny, type NamesIn } from '../text.ts';
@@ -168,7 +168,7 @@ export function rulingOf(fact: Fact, scene: Scene, doubts: Doubts | null): Rulin
   const decision = 'decision' in fact ? fact.decision : undefined;
   if (decision === undefined) return null;
   const { decisions } = scene.texts;
-  const compared = comparisonsOf(decision);
+  const compared = explainComparisons(decision);
   const { rule, brokenBy } = decision;
   return {
     rule,
@@ -181,14 +181,14 @@ export function rulingOf(fact: Fact, scene: Scene, doubts: Doubts | null): Rulin
 }
 
 function labelOf(broken: string, { brokenRules, decisions }: Texts): string {
-  if (broken === TOLD) return decisions.toldLabel;
+  if (broken === BROKEN_BY_FORCED_ANSWER) return decisions.toldLabel;
   return Object.hasOwn(brokenRules, broken) ? brokenRules[broken as BrokenRuleName] : broken;
 }
 
 function whyText(
   fact: Fact,
   decision: Decision,
-  compared: readonly Compared[],
+  compared: readonly ExplainedComparison[],
   scene: Scene,
   doubts: Doubts | null,
 ): string {
@@ -219,7 +219,7 @@ const COMPARES_TIMES: ReadonlySet<ComparisonName> = new Set([
   'leaseIsRunning',
 ]);
 
-function rowOf({ comparison, theirs, own, holds, weight }: Compared, scene: Scene): ComparedRow {
+function rowOf({ comparison, theirs, own, holds, weight }: ExplainedComparison, scene: Scene): ComparedRow {
   const { comparisons, yes, no, notCompared } = scene.texts.decisions;
   const kind = COMPARES_SERVERS.has(comparison) ? 'server' : COMPARES_TIMES.has(comparison) ? 'time' : 'plain';
   return {

@@ -1,17 +1,20 @@
 import { formatCommand } from '../../engine/cluster/command-text.ts';
-import type { Edit, EditProblem } from '../../engine/cluster/edit.ts';
+import type { EditProblem, ServerEdit } from '../../engine/cluster/edit.ts';
 import { fill } from '../text.ts';
 import { type Scene, type SomeTellers, tell } from './scene.ts';
 
 /** What was set, and to what: `nextIndex[S2] = 3`. */
-export function editText(edit: Edit, scene: Pick<Scene, 'name' | 'texts'>): string {
+export function editText(edit: ServerEdit, scene: Pick<Scene, 'name' | 'texts'>): string {
   const { editTexts } = scene.texts;
   if (edit.field === 'log' && edit.value === null) return fill(editTexts.logCut, edit);
   if (edit.field === 'contents' && edit.value === null) return fill(editTexts.keyRemoved, edit);
   return `${placeText(edit, scene)} = ${valueText(edit, scene)}`;
 }
 
-function valueText(edit: Edit, { name, texts: { editTexts, betweenNames } }: Pick<Scene, 'name' | 'texts'>): string {
+function valueText(
+  edit: ServerEdit,
+  { name, texts: { editTexts, betweenNames } }: Pick<Scene, 'name' | 'texts'>,
+): string {
   switch (edit.field) {
     case 'votedFor':
     case 'leaderId':
@@ -26,7 +29,7 @@ function valueText(edit: Edit, { name, texts: { editTexts, betweenNames } }: Pic
   }
 }
 
-function placeText(edit: Edit, { name, texts }: Pick<Scene, 'name' | 'texts'>): string {
+function placeText(edit: ServerEdit, { name, texts }: Pick<Scene, 'name' | 'texts'>): string {
   switch (edit.field) {
     case 'nextIndex':
     case 'matchIndex':
@@ -42,7 +45,7 @@ function placeText(edit: Edit, { name, texts }: Pick<Scene, 'name' | 'texts'>): 
 
 /** Why a value cannot be that, and what it can be. */
 export function editProblemText(
-  edit: Edit,
+  edit: ServerEdit,
   problem: EditProblem,
   scene: Pick<Scene, 'who' | 'name' | 'texts'>,
 ): string {

@@ -1,5 +1,5 @@
-import type { Deed } from '../../engine/protocols/deeds.ts';
 import type { ProcessValues as Remembered } from '../../engine/protocols/process.ts';
+import type { ProcessEventKind } from '../../engine/protocols/process-events.ts';
 import { fill, fillAny } from '../text.ts';
 import type { Texts } from '../texts.ts';
 import { type FactOf, listText, namesText, type Scene } from './scene.ts';
@@ -97,7 +97,7 @@ export function deedText({ deed, event, values }: FactOf<'Did'>, scene: Scene): 
   );
   const all = { ...written, who: scene.who, other: written['who'] ?? '', event };
   const title = fillAny(deedTitles[deed], all);
-  const sentences: Readonly<Partial<Record<Deed, string>>> = deedSentences;
+  const sentences: Readonly<Partial<Record<ProcessEventKind, string>>> = deedSentences;
   const sentence = sentences[deed];
   return [title, sentence === undefined ? `${title}${scene.texts.fullStop}` : fillAny(sentence, all)];
 }

@@ -1,7 +1,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { formatOperation } from '../../engine/cluster/command-text.ts';
 import type { CommandResult } from '../../engine/cluster/sessions.ts';
-import type { Wire } from '../../engine/cluster/types.ts';
+import type { WireMessage } from '../../engine/cluster/types.ts';
 import type { words as english } from '../en/words.ts';
 import { fill } from '../text.ts';
 
@@ -14,7 +14,7 @@ export function indexesText(first: number, last: number, words: Words): string {
 }
 
 /** A message with its article and what matters in it. */
-export function thingOf(message: Wire, words: Words): string {
+export function thingOf(message: WireMessage, words: Words): string {
   const { things } = words;
   switch (message.type) {
     case 'RequestVoteRequest':

@@ -1,7 +1,7 @@
 import { formatCommand } from '../../engine/cluster/command-text.ts';
-import { ELECTION_TIMER, type Wire } from '../../engine/cluster/types.ts';
-import type { Act } from '../../engine/protocols/process.ts';
-import { TRUE_RATE_PPM } from '../../engine/simulation/clock.ts';
+import { ELECTION_TIMER, type WireMessage } from '../../engine/cluster/types.ts';
+import type { ProcessOrder } from '../../engine/protocols/process.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { type HostSwitches, isClient } from '../../engine/simulation/types.ts';
 import type { Command, Order } from '../../raft/command.ts';
 import type { Configuration } from '../../raft/configuration.ts';
@@ -10,7 +10,7 @@ import type { Texts } from '../texts.ts';
 import { namesText, type Scene } from './scene.ts';
 
 /** A message as a noun without an article: `heartbeat`, `RequestVote`, `vote`. */
-export function nounOf(message: Wire, { nouns }: Texts): string {
+export function nounOf(message: WireMessage, { nouns }: Texts): string {
   switch (message.type) {
     case 'RequestVoteResponse':
       return message.voteGranted ? nouns.vote : nouns.refusedVote;
@@ -51,7 +51,7 @@ export function configurationText({ voters, learners, old }: Configuration, scen
 }
 
 /** What an order tells a server to do: `hand its leadership to S3`. */
-export function orderText(order: Order | Act, scene: Pick<Scene, 'name' | 'texts'>): string {
+export function orderText(order: Order | ProcessOrder, scene: Pick<Scene, 'name' | 'texts'>): string {
   const { orders } = scene.texts;
   switch (order.type) {
     case 'TakeSnapshot':
@@ -79,7 +79,7 @@ const PPM_PER_PERCENT = 10_000;
 
 /** How a clock runs: `runs true`, `runs 10 % fast`, `runs 2.5 % slow`. */
 export function clockRate(ratePpm: number, { clocks }: Texts): string {
-  const percent = (ratePpm - TRUE_RATE_PPM) / PPM_PER_PERCENT;
+  const percent = (ratePpm - NOMINAL_CLOCK_RATE_PPM) / PPM_PER_PERCENT;
   if (percent === 0) return clocks.true;
   return fill(percent > 0 ? clocks.fast : clocks.slow, { percent: Math.abs(percent) });
 }

@@ -1,4 +1,4 @@
-import { type RuleName, sourceOf } from '../../raft/rules/catalog.ts';
+import { getPrimaryRuleSource, type RuleName } from '../../raft/rules/catalog.ts';
 
 const TITLES: { readonly [R in RuleName]: string } = {
   persistentState: '持久状态',
@@ -156,7 +156,7 @@ export function ruleTitle(rule: RuleName): string {
 }
 
 export function ruleSource(rule: RuleName): string {
-  return sourceOf(rule)
+  return getPrimaryRuleSource(rule)
     .replace('figure', '图')
     .replace(/chapter (\d+)/, '第 $1 章')
     .replace('appendix', '附录')

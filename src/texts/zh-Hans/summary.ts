@@ -1,7 +1,7 @@
-import type { BoxId, ClauseId } from '../../engine/cluster/clauses.ts';
+import type { ClauseBoxId, ClauseId } from '../../engine/cluster/clauses.ts';
 import type { Messages } from '../table.ts';
 
-const boxes: { readonly [B in BoxId]: readonly [title: string, note: string] } = {
+const boxes: { readonly [B in ClauseBoxId]: readonly [title: string, note: string] } = {
   state: ['状态', '任期、选票、日志：在磁盘上'],
   vote: ['RequestVote', '候选人发给所有投票者'],
   append: ['AppendEntries', '领导者发给所有服务器'],

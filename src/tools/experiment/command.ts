@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { nearest } from '../../base/near.ts';
+import { findClosestName } from '../../base/closest-name.ts';
 import { Exit, type Io, save, tell } from '../../package/cli/io.ts';
 import { fileIn, Misuse, type Verb } from '../../package/cli/verb.ts';
 import { svgOf } from '../../picture/figure/svg.ts';
@@ -82,7 +82,7 @@ export const experiment: Verb = {
 function readMeasure(name: string): MeasureName {
   const known = MEASURE_NAMES.find((other) => other === name);
   if (known !== undefined) return known;
-  const near = nearest(name, MEASURE_NAMES);
+  const near = findClosestName(name, MEASURE_NAMES);
   const meant = near === null ? '' : `; did you mean "${near}"?`;
   throw new Misuse(`--measure: expected one of ${MEASURE_NAMES.join(', ')}, found "${name}"${meant}`);
 }

@@ -1,7 +1,7 @@
-import { without } from '../../base/without.ts';
+import { omit } from '../../base/omit.ts';
 import './author.css';
 import { useId, useState } from 'react';
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { appStore, useApp } from '../../page/state/hooks.ts';
 import { closeDialog } from '../../page/state/open-dialog.ts';
@@ -134,7 +134,7 @@ function BeatFields({ beat, onChange }: Props) {
         onChange={(en) =>
           onChange(
             en === ''
-              ? without(beat, 'question', 'choices', 'answer', 'tap', 'reveal', 'because')
+              ? omit(beat, 'question', 'choices', 'answer', 'tap', 'reveal', 'because')
               : { ...beat, question: { ...question, en } },
           )
         }
@@ -169,7 +169,7 @@ function Light({ beat, onChange }: Props) {
     const { selection } = appStore.getState();
     const light =
       selection?.kind === 'server' || selection?.kind === 'client'
-        ? nameOf(selection.id)
+        ? formatAddress(selection.id)
         : selection?.kind === 'entry'
           ? { index: selection.index, term: selection.term }
           : undefined;

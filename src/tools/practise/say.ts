@@ -1,4 +1,4 @@
-import { nameOf } from '../../engine/cluster/names.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
 import { majorityOf } from '../../raft/configuration.ts';
 import { namesText } from '../../texts/say/scene.ts';
 import { fill, fillAny } from '../../texts/text.ts';
@@ -39,7 +39,7 @@ export function randomTexts(question: RandomQuestion, { randomQuestions: texts }
     majority: majorityOf(logs.length),
     term,
     nextTerm: term + 1,
-    leader: nameOf(leader),
+    leader: formatAddress(leader),
     leaderLog: logText(logs[leader - 1] ?? []),
     ...valuesOf(question),
   };
@@ -61,8 +61,8 @@ export function randomTexts(question: RandomQuestion, { randomQuestions: texts }
 }
 
 function valuesOf(question: RandomQuestion): { readonly [name: string]: string | number } {
-  if ('choices' in question) return { who: nameOf(question.server) };
-  const candidate = nameOf(question.candidate);
+  if ('choices' in question) return { who: formatAddress(question.server) };
+  const candidate = formatAddress(question.candidate);
   return question.kind === 'winners'
     ? { candidate }
     : { candidate, answer: question.answer, next: question.answer + 1 };

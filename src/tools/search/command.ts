@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
-import { nearest } from '../../base/near.ts';
-import { BROKEN_RULE_NAMES, type BrokenRuleName, isRecovering } from '../../engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../engine/cluster/cluster.ts';
+import { findClosestName } from '../../base/closest-name.ts';
+import { BROKEN_RULE_NAMES, type BrokenRuleName, preservesLiveness } from '../../engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
 import { Exit, type Io, save, showRunProgress, tell } from '../../package/cli/io.ts';
 import { fileIn, Misuse, readTime, type Verb } from '../../package/cli/verb.ts';
@@ -102,7 +102,7 @@ function readCount(option: string, text: string, most: number): number {
 }
 
 function meant(name: string, names: readonly string[]): string {
-  const near = nearest(name, names);
+  const near = findClosestName(name, names);
   return near === null ? 'docs/raft.md has the list' : `did you mean "${near}"?`;
 }
 
@@ -137,7 +137,7 @@ async function searchCommand(scenario: Scenario, args: SearchArguments, io: Io):
     io.err(`${'source' in goal ? words.already[goal.kind] : ''}\n`);
     return Exit.unsafe;
   }
-  if (task.breaking !== null && isRecovering(task.breaking)) {
+  if (task.breaking !== null && preservesLiveness(task.breaking)) {
     const reason = `${words.recovers} ${words.whyRecovers[task.breaking]}`;
     io.out(`${json ? JSON.stringify({ ...report({}, null), reason }, null, 2) : reason}\n`);
     return Exit.ok;
@@ -168,7 +168,7 @@ function taskOf(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArgum
   const mayChoose = atUs === null && (aim.kind === 'anyRule' || (aim.kind === 'rule' && !isHarmless(breaking)));
   if (breaking !== null && mayChoose) return { ...taskWithout(breaking, aim), seed };
   const scenario = breaking === null ? file : { ...file, broken: [...new Set([...(file.broken ?? []), breaking])] };
-  const run = openRun(toSpec(scenario));
+  const run = openClusterRun(toSpec(scenario));
   while (atUs !== null && run.advance(atUs)) showRunProgress(io, run.step, run.nowUs, atUs);
   return judgeOf(aim).isReachedAt(run.world()) ? null : { aim, scenario, step: run.step, breaking: null, seed };
 }

@@ -1,8 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { behaviourWith } from '../../../src/engine/broken-rules/behaviour.ts';
-import { BROKEN_RULE_NAMES, type BrokenRuleName, brokenRule } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { createServerBehaviour } from '../../../src/engine/broken-rules/behaviour.ts';
+import {
+  BROKEN_RULE_NAMES,
+  type BrokenRuleName,
+  getBrokenRule,
+} from '../../../src/engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import {
   describeViolation,
@@ -10,11 +14,11 @@ import {
   type InvariantName,
   type Violation,
 } from '../../../src/engine/safety/invariants.ts';
-import { openMonitor } from '../../../src/engine/safety/monitor.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { configurationOfVoters } from '../../../src/raft/configuration.ts';
 import { Log } from '../../../src/raft/log.ts';
-import { freshDurable } from '../../../src/raft/server.ts';
+import { createDurableState } from '../../../src/raft/server.ts';
 import { breaking } from '../safety/spec.ts';
 
 /**
@@ -66,8 +70,8 @@ const SEEDS: readonly (readonly [name: BrokenRuleName, falls: InvariantName, see
 
 /** The violations in the first steps of a run. */
 function violationsOf(spec: ClusterSpec, steps: number): Violation[] {
-  const run = openRun(spec);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
   const found: Violation[] = [];
   while (run.step < steps && run.advance()) found.push(...monitor.observe(run));
   return found;
@@ -90,20 +94,20 @@ test.each([
   ['an entry', 0, 0],
   ['a configuration, so that nothing but the log is wrong', 1, 1],
 ])('a restart that forgets the last entry: %s', (_, configurationIndex, lastIndex) => {
-  const disk = freshDurable(configurationOfVoters([1, 2, 3]));
+  const disk = createDurableState(configurationOfVoters([1, 2, 3]));
   const log = Log.of([{ term: 1, command: { kind: 'noop' } }]);
-  const restarted = behaviourWith(['forgetTailOnRestart']).restart(1, { ...disk, log, configurationIndex });
+  const restarted = createServerBehaviour(['forgetTailOnRestart']).restart(1, { ...disk, log, configurationIndex });
   expect(restarted.log.lastIndex).toBe(lastIndex);
 });
 
 describe('the entries', () => {
   test('say what falls', () => {
-    const silent = SEEDS.filter(([name, falls]) => !brokenRule(name).falls?.includes(falls));
+    const silent = SEEDS.filter(([name, falls]) => !getBrokenRule(name).falls?.includes(falls));
     expect(silent).toEqual([]);
   });
 
   test('name safety rules that exist, and every safety rule falls somewhere', () => {
-    const falling = new Set(BROKEN_RULE_NAMES.flatMap((name) => brokenRule(name).falls ?? []));
+    const falling = new Set(BROKEN_RULE_NAMES.flatMap((name) => getBrokenRule(name).falls ?? []));
     expect([...falling].sort()).toEqual(Object.keys(INVARIANTS).sort());
   });
 

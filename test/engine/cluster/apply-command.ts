@@ -1,22 +1,22 @@
-import { EMPTY_MACHINE, type Machine, MachineDraft } from '../../../src/engine/cluster/machine.ts';
-import { type CommandResult, type MachineRules, NO_SESSIONS } from '../../../src/engine/cluster/sessions.ts';
+import { EMPTY_STATE_MACHINE, type StateMachine, StateMachineDraft } from '../../../src/engine/cluster/machine.ts';
+import { type CommandResult, DEFAULT_SESSION_RULES, type SessionRules } from '../../../src/engine/cluster/sessions.ts';
 import type { Command } from '../../../src/raft/command.ts';
 import { deepFreeze } from '../../raft/support.ts';
 
 export function applyCommand(
-  machine: Machine,
+  machine: StateMachine,
   index: number,
   command: Command,
-  rules: MachineRules = NO_SESSIONS,
-): { machine: Machine; result: CommandResult } {
-  const draft = new MachineDraft(machine, rules);
+  rules: SessionRules = DEFAULT_SESSION_RULES,
+): { machine: StateMachine; result: CommandResult } {
+  const draft = new StateMachineDraft(machine, rules);
   const result = draft.apply(index, command);
   return { machine: draft.finish(), result };
 }
 
 /** What a machine answers to commands at the indexes 1, 2, 3 ..., and what it is after them. */
-export function applyAll(commands: readonly Command[], rules?: MachineRules) {
-  let machine = EMPTY_MACHINE;
+export function applyAll(commands: readonly Command[], rules?: SessionRules) {
+  let machine = EMPTY_STATE_MACHINE;
   const results = commands.map((command, place) => {
     const applied = applyCommand(deepFreeze(machine), place + 1, command, rules);
     ({ machine } = applied);

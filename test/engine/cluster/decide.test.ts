@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { nameOf } from '../../../src/engine/cluster/names.ts';
+import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
 import type { PlacedActionJson, Scenario } from '../../../src/run/scenario/types.ts';
@@ -41,7 +41,7 @@ describe('the action decide', () => {
     const [step = 0] = overruledUntil(timeline, timeline.steps);
     expect([2, 3].map((id) => serverAt(timeline, timeline.steps, id).votedFor)).toEqual([null, 1]);
     const vote = timeline.eventsOf(step).find(({ fact }) => fact.type === 'VoteDecided');
-    expect(vote && en.describe(vote, nameOf).ruling?.broken).toMatch(/^Not Raft/);
+    expect(vote && en.describe(vote, formatAddress).ruling?.broken).toMatch(/^Not Raft/);
   });
 
   it('makes a server refuse entries once, and accept them when they come again', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { advance, engineOf, openRun } from '../../../src/engine/cluster/cluster.ts';
+import { advanceWorld, createEngine, openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
 import { type Cast, CLIENT, specOf } from '../../raft/stage.ts';
 import { deepFreeze, set, termsOf } from '../../raft/support.ts';
@@ -53,7 +53,7 @@ const specs: readonly ClusterSpec[] = [
 ];
 
 function straight(spec: ClusterSpec, explain: boolean): World[] {
-  const run = openRun(spec, null, explain);
+  const run = openClusterRun(spec, null, explain);
   const worlds = [run.world()];
   while (run.advance(LIMIT_US)) worlds.push(run.world());
   return worlds;
@@ -88,9 +88,9 @@ describe('a run is a function of its spec', () => {
       const spec = { ...plain.spec, actions: [...plain.spec.actions, byEvent] };
       for (const { spec: resumable, worlds } of [plain, { spec, worlds: straight(spec, true) }]) {
         const resumed = worlds.slice(0, 1);
-        const engine = engineOf(resumable);
+        const engine = createEngine(resumable);
         while (resumed.length < worlds.length) {
-          const next = advance(engine, resumed.at(-1) as World);
+          const next = advanceWorld(engine, resumed.at(-1) as World);
           if (next === null) break;
           resumed.push(next.world);
         }
@@ -101,7 +101,7 @@ describe('a run is a function of its spec', () => {
 
   test('a world that was handed out never changes', () => {
     for (const spec of specs) {
-      const run = openRun(spec);
+      const run = openClusterRun(spec);
       const kept: { readonly world: World; readonly hash: string }[] = [];
       while (run.advance(LIMIT_US)) {
         if (run.step % 40 !== 0) continue;
@@ -116,7 +116,7 @@ describe('a run is a function of its spec', () => {
 
   test('scripted timeouts and latencies decide who leads, whatever the seed', () => {
     for (const seed of [1, 2, 3, 4]) {
-      const run = openRun(specOf({ seed, timeouts: [[300], [150], [300]] }));
+      const run = openClusterRun(specOf({ seed, timeouts: [[300], [150], [300]] }));
       while (run.advance(180_000));
       const servers = run.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
       expect(servers.map(({ role }) => role)).toEqual(['follower', 'leader', 'follower']);

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
-import { type Edit, problemWith } from '../../../src/engine/cluster/edit.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
+import { type ServerEdit, validateEdit } from '../../../src/engine/cluster/edit.ts';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterAction, ClusterRun, ServerMember } from '../../../src/engine/cluster/types.ts';
-import { openMonitor } from '../../../src/engine/safety/monitor.ts';
-import { act } from '../../../src/engine/simulation/actions.ts';
-import { CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
+import { runActionNow } from '../../../src/engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { NO_OP } from '../../../src/raft/command.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import { placedActionFromJson, placedActionToJson } from '../../../src/run/scenario/action-json.ts';
@@ -31,7 +31,7 @@ function nextIndexOf(run: ClusterRun, leader: number, other: number): number | u
   return raft.role === 'leader' ? raft.nextIndex[other] : undefined;
 }
 
-const edit = (server: number, what: Edit): ClusterAction => ({
+const edit = (server: number, what: ServerEdit): ClusterAction => ({
   do: 'tell',
   address: server,
   order: { type: 'Edit', edit: what },
@@ -39,12 +39,12 @@ const edit = (server: number, what: Edit): ClusterAction => ({
 
 /** A run in which somebody leads and has three entries on every server. */
 function leading(scenario: Scenario = base): { run: ClusterRun; leader: number; other: number } {
-  const run = openRun(toSpec(scenario), null, true);
+  const run = openClusterRun(toSpec(scenario), null, true);
   while (run.nowUs < 600_000) run.advance();
   for (const value of [1, 2]) {
-    act(run, {
+    runActionNow(run, {
       do: 'tell',
-      address: CLIENT_BASE + 1,
+      address: CLIENT_ADDRESS_BASE + 1,
       order: { operation: { kind: 'set', key: 'x', value }, server: null },
     });
     const endUs = run.nowUs + 200_000;
@@ -58,8 +58,8 @@ describe('a value set by hand', () => {
   test('a wrong nextIndex does no harm: the next heartbeat repairs it', () => {
     const { run, leader, other } = leading();
     const { lastIndex } = raftOf(run, leader).log;
-    const monitor = openMonitor(toSpec(base), run.world());
-    act(run, edit(leader, { field: 'nextIndex', of: other, value: 1 }));
+    const monitor = createInvariantMonitor(toSpec(base), run.world());
+    runActionNow(run, edit(leader, { field: 'nextIndex', of: other, value: 1 }));
     expect(run.events.map(({ fact }) => fact.type)).toEqual(['OrderGiven', 'EditedByHand']);
     expect(nextIndexOf(run, leader, other)).toBe(1);
     expect(monitor.observe(run).map(({ invariant }) => invariant)).toEqual(['matchIndexIsTrue']);
@@ -73,8 +73,8 @@ describe('a value set by hand', () => {
 
   test('a second vote in a term breaks a promise, and the monitor says so', () => {
     const { run, other, leader } = leading();
-    const monitor = openMonitor(toSpec(base), run.world());
-    act(run, edit(other, { field: 'votedFor', value: other }));
+    const monitor = createInvariantMonitor(toSpec(base), run.world());
+    runActionNow(run, edit(other, { field: 'votedFor', value: other }));
     expect(raftOf(run, leader).currentTerm).toBe(raftOf(run, other).currentTerm);
     expect(monitor.observe(run).map(({ invariant }) => invariant)).toContain('termsAndVotes');
     expect(run.host(other).disk?.votedFor).toBe(other);
@@ -82,8 +82,8 @@ describe('a value set by hand', () => {
 
   test('a new role has its timers, and the others hear of it', () => {
     const { run, leader, other } = leading();
-    act(run, edit(other, { field: 'currentTerm', value: raftOf(run, other).currentTerm + 1 }));
-    act(run, edit(other, { field: 'role', value: 'leader' }));
+    runActionNow(run, edit(other, { field: 'currentTerm', value: raftOf(run, other).currentTerm + 1 }));
+    runActionNow(run, edit(other, { field: 'role', value: 'leader' }));
     const endUs = run.nowUs + 100_000;
     while (run.nowUs < endUs) run.advance();
     expect([raftOf(run, other).role, raftOf(run, leader).role]).toEqual(['leader', 'follower']);
@@ -91,14 +91,14 @@ describe('a value set by hand', () => {
 
   test('what depends on the end of a log ends with it', () => {
     const { run, leader, other } = leading();
-    act(run, edit(leader, { field: 'commitIndex', value: 1 }));
-    act(run, edit(leader, { field: 'lastApplied', value: 1 }));
-    act(run, edit(leader, { field: 'log', index: 2, value: null }));
+    runActionNow(run, edit(leader, { field: 'commitIndex', value: 1 }));
+    runActionNow(run, edit(leader, { field: 'lastApplied', value: 1 }));
+    runActionNow(run, edit(leader, { field: 'log', index: 2, value: null }));
     expect(raftOf(run, leader)).toMatchObject({ durableIndex: 1, commitIndex: 1 });
     expect(nextIndexOf(run, leader, other)).toBe(2);
   });
 
-  test.each<[string, (leader: number, other: number) => readonly [number, Edit], object]>([
+  test.each<[string, (leader: number, other: number) => readonly [number, ServerEdit], object]>([
     [
       'commitIndex beyond the log',
       (leader) => [leader, { field: 'commitIndex', value: 99 }],
@@ -144,7 +144,7 @@ describe('a value set by hand', () => {
     const { run, leader, other } = leading();
     const [server, what] = of(leader, other);
     const before = stateHash(run.world());
-    act(run, edit(server, what));
+    runActionNow(run, edit(server, what));
     expect(run.events.map(({ fact }) => fact)).toMatchObject([
       { type: 'OrderGiven' },
       { type: 'EditRefused', edit: what, problem },
@@ -155,7 +155,7 @@ describe('a value set by hand', () => {
 
 const server = fc.integer({ min: 1, max: 3 });
 const number = fc.integer({ min: 0, max: 12 });
-const anyEdit: fc.Arbitrary<Edit> = fc.oneof(
+const anyEdit: fc.Arbitrary<ServerEdit> = fc.oneof(
   fc.record({ field: fc.constantFrom('currentTerm', 'commitIndex', 'lastApplied'), value: number }),
   fc.record({ field: fc.constantFrom('votedFor', 'leaderId'), value: fc.option(server) }),
   fc.record({
@@ -185,7 +185,7 @@ test('whatever is edited, whenever: the run goes on, the monitor watches, and it
       fc.array(fc.tuple(server, anyEdit, fc.nat(40)), { minLength: 20, maxLength: 40 }),
       (ground, edits) => {
         const { run } = leading(ground);
-        const monitor = openMonitor(toSpec(ground), run.world());
+        const monitor = createInvariantMonitor(toSpec(ground), run.world());
         const first = stateHash(run.world());
         expect(first).toMatch(/^[0-9a-f]{16}$/);
         for (const [who, what, steps] of edits) {
@@ -193,8 +193,8 @@ test('whatever is edited, whenever: the run goes on, the monitor watches, and it
           const json = placedActionToJson({ place: { afterStep: 1 }, action });
           expect(placedActionFromJson(json)).toEqual([{ place: { afterStep: 1 }, action }]);
           expect(parseScenario(formatScenario({ ...ground, actions: [json] })).ok).toBe(true);
-          if (problemWith(member(run, who), what) === null) made++;
-          act(run, action);
+          if (validateEdit(member(run, who), what) === null) made++;
+          runActionNow(run, action);
           monitor.observe(run);
           for (let step = 0; step < steps; step++) {
             run.advance();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { canonical } from '../../../src/base/canonical.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { canonicalJson } from '../../../src/base/canonical.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { encodeWorld, stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
@@ -30,7 +30,7 @@ function busySpec(): ClusterSpec {
 }
 
 function worldAfter(spec: ClusterSpec, steps: number): World {
-  const run = openRun(spec);
+  const run = openClusterRun(spec);
   for (let step = 0; step < steps; step++) run.advance();
   return run.world();
 }
@@ -48,16 +48,16 @@ describe('stateHash', () => {
   });
 
   it('contains nothing but plain, finite, non-default values', () => {
-    const text = canonical(encodeWorld(worldAfter(busySpec(), 120)));
-    expect(JSON.parse(text)).toEqual(JSON.parse(canonical(JSON.parse(text) as never)));
+    const text = canonicalJson(encodeWorld(worldAfter(busySpec(), 120)));
+    expect(JSON.parse(text)).toEqual(JSON.parse(canonicalJson(JSON.parse(text) as never)));
     expect(text).not.toMatch(/null|Infinity|NaN|"held":false|"doomed":false/);
   });
 
   it('does not depend on how the run got here', () => {
     const spec = busySpec();
-    const straight = openRun(spec);
+    const straight = openClusterRun(spec);
     for (let step = 0; step < 200; step++) {
-      const resumed = openRun(spec, straight.world());
+      const resumed = openClusterRun(spec, straight.world());
       straight.advance();
       resumed.advance();
       expect(internalHash(resumed.world())).toBe(internalHash(straight.world()));
@@ -66,8 +66,8 @@ describe('stateHash', () => {
 
   it('does not depend on whether somebody asks for events', () => {
     const spec = { ...busySpec(), actions: busySpec().actions.filter((placed) => 'atUs' in placed.place) };
-    const quiet = openRun(spec);
-    const explaining = openRun(spec, null, true);
+    const quiet = openClusterRun(spec);
+    const explaining = openClusterRun(spec, null, true);
     for (let step = 0; step < 200; step++) {
       expect(quiet.advance()).toBe(explaining.advance());
       expect(internalHash(quiet.world())).toBe(internalHash(explaining.world()));

@@ -1,4 +1,4 @@
-import { canonical, type Json } from '../../../src/base/canonical.ts';
+import { canonicalJson, type Json } from '../../../src/base/canonical.ts';
 import { hash64 } from '../../../src/base/hash.ts';
 import { encodeWorld } from '../../../src/engine/cluster/encode.ts';
 import type { World } from '../../../src/engine/cluster/types.ts';
@@ -10,7 +10,7 @@ import type { Server } from '../../../src/raft/server.ts';
  * events are explained (such as `sentI`) are left out: to explain must not change anything.
  */
 export function internalHash(world: World): string {
-  return hash64(canonical(encodeInternal(world)));
+  return hash64(canonicalJson(encodeInternal(world)));
 }
 
 function encodeInternal(world: World): Json {

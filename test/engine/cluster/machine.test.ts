@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { formatCommand, formatOperation, labelOf } from '../../../src/engine/cluster/command-text.ts';
-import { EMPTY_MACHINE } from '../../../src/engine/cluster/machine.ts';
-import { parseOperation } from '../../../src/engine/cluster/read-command.ts';
+import { formatCommand, formatCommandLabel, formatOperation } from '../../../src/engine/cluster/command-text.ts';
+import { EMPTY_STATE_MACHINE } from '../../../src/engine/cluster/machine.ts';
+import { parseOperation } from '../../../src/engine/cluster/parse-command.ts';
 import { NO_OP, type Operation } from '../../../src/raft/command.ts';
 import { applyAll, applyCommand } from './apply-command.ts';
 
@@ -60,7 +60,7 @@ describe('the key-value machine', () => {
       expect(applyCommand(machine, 3, { kind: 'client', operation }).machine).toBe(machine);
     }
     expect(applyCommand(machine, 3, NO_OP)).toEqual({ machine, result: { ok: true, value: null } });
-    expect(EMPTY_MACHINE.contents.size).toBe(0);
+    expect(EMPTY_STATE_MACHINE.contents.size).toBe(0);
   });
 });
 
@@ -117,7 +117,7 @@ describe('the text of a command', () => {
   test('is short in a log cell', () => {
     const label = (text: string): string => {
       const operation = parseOperation(text);
-      return operation.ok ? labelOf({ kind: 'client', operation: operation.value }) : operation.error;
+      return operation.ok ? formatCommandLabel({ kind: 'client', operation: operation.value }) : operation.error;
     };
     expect(['set x 3', 'get x', 'add x 1', 'add x -2', 'delete x', 'cas x 3 4', 'run shl'].map(label)).toEqual([
       'x=3',
@@ -128,6 +128,6 @@ describe('the text of a command', () => {
       'x:3→4',
       'shl',
     ]);
-    expect([labelOf(NO_OP), formatCommand(NO_OP)]).toEqual(['no-op', 'no-op']);
+    expect([formatCommandLabel(NO_OP), formatCommand(NO_OP)]).toEqual(['no-op', 'no-op']);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterEnvelope } from '../../../src/engine/cluster/types.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
 import type { RaftJson, Scenario } from '../../../src/run/scenario/types.ts';
@@ -15,7 +15,7 @@ function cluster(raft: RaftJson, actions: Scenario['actions']): Scenario {
 }
 
 function sentBy(scenario: Scenario, untilMs: number): readonly ClusterEnvelope[] {
-  const run = openRun(toSpec(scenario));
+  const run = openClusterRun(toSpec(scenario));
   const sent = [...run.record.sent];
   while (run.advance(untilMs * 1000)) sent.push(...run.record.sent);
   return sent;

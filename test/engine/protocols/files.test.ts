@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterRun } from '../../../src/engine/cluster/types.ts';
-import { fileParts } from '../../../src/engine/protocols/file-parts.ts';
-import { fileSearch } from '../../../src/engine/protocols/file-search.ts';
-import type { LessonSetting, SmallProtocol } from '../../../src/engine/protocols/process.ts';
-import { fileCosts } from '../../../src/engine/safety/file-costs.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
-import { act } from '../../../src/engine/simulation/actions.ts';
+import { bitTorrentProtocol } from '../../../src/engine/protocols/file-parts.ts';
+import { fileSearchProtocol } from '../../../src/engine/protocols/file-search.ts';
+import type { LessonProtocol, LessonSetting } from '../../../src/engine/protocols/process.ts';
+import { measureFileSharingCosts } from '../../../src/engine/safety/file-costs.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '../../../src/engine/simulation/actions.ts';
 import type { Address } from '../../../src/engine/simulation/types.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
 import { sceneOf } from '../../scenes/support.ts';
@@ -15,7 +15,7 @@ import { specOf } from '../safety/spec.ts';
 const MS = 1000;
 
 function open(
-  protocol: (setting: LessonSetting) => SmallProtocol,
+  protocol: (setting: LessonSetting) => LessonProtocol,
   setting: Partial<LessonSetting>,
   seed = 1,
 ): ClusterRun {
@@ -23,7 +23,7 @@ function open(
   const link = { lowUs: 15 * MS, highUs: 15 * MS, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
   const lesson = protocol({ processes, numbers: {}, start: () => 0, events: [], draw: () => 1, ...setting });
   const links = new Array(processes * processes).fill(link);
-  return openRun(specOf({ seed, servers: processes, clients: 0, links, lesson }));
+  return openClusterRun(specOf({ seed, servers: processes, clients: 0, links, lesson }));
 }
 
 function playTo(run: ClusterRun, us: number): void {
@@ -31,7 +31,7 @@ function playTo(run: ClusterRun, us: number): void {
 }
 
 function search(run: ClusterRun, address: Address): void {
-  act(run, { do: 'tell', address, order: { type: 'Act', what: 'search', to: null } });
+  runActionNow(run, { do: 'tell', address, order: { type: 'Act', what: 'search', to: null } });
 }
 
 const remembers = (run: ClusterRun, address: Address, field: string): unknown => {
@@ -50,7 +50,7 @@ class Network {
   readonly numbers: Record<string, number>;
 
   constructor(seed: number) {
-    const dice = new Dice(seed);
+    const dice = new RandomStream(seed);
     this.size = dice.between(4, 12);
     const all = Array.from({ length: this.size }, (_, place) => place + 1);
     const chosen = all.filter(() => dice.chance(dice.pick([20, 50, 100])));
@@ -93,8 +93,8 @@ describe('who has the file', () => {
     const found = Array.from({ length: 300 }, (_, seed) => {
       const network = new Network(seed + 1);
       const { size: processes, numbers, owner, asker } = network;
-      const run = open(fileSearch, { processes, numbers, start: (address) => (address === owner ? 15 : 0) });
-      for (const server of network.crashed) act(run, { do: 'crash', server });
+      const run = open(fileSearchProtocol, { processes, numbers, start: (address) => (address === owner ? 15 : 0) });
+      for (const server of network.crashed) runActionNow(run, { do: 'crash', server });
       playTo(run, 10_000 * MS);
       search(run, asker);
       playTo(run, 14_000 * MS);
@@ -111,7 +111,7 @@ describe('who has the file', () => {
     'passes a question over seven connections: in a row of machines, S1 gets the file of S%i: %s',
     (owner, isFound) => {
       const numbers = Object.fromEntries([1, 2, 3, 4, 5, 6, 7, 8].map((one) => [`S${one} S${one + 1}`, 1]));
-      const run = open(fileSearch, { numbers, start: (address) => (address === owner ? 15 : 0) });
+      const run = open(fileSearchProtocol, { numbers, start: (address) => (address === owner ? 15 : 0) });
       search(run, 1);
       playTo(run, 900 * MS);
       expect(remembers(run, 1, 'hasFile')).toBe(isFound);
@@ -121,7 +121,7 @@ describe('who has the file', () => {
   it('counts what the systems cost in their own runs', async () => {
     const costs = await Promise.all(
       [null, 'flooding', 'super-peers', 'tracker'].map(async (variant) =>
-        fileCosts(toSpec(await sceneOf('who-has-the-file', variant))),
+        measureFileSharingCosts(toSpec(await sceneOf('who-has-the-file', variant))),
       ),
     );
     expect(costs.map(({ messages }) => messages)).toEqual([2, 17, 7, 2]);
@@ -135,13 +135,13 @@ describe('who has the file', () => {
 describe('a file in parts', () => {
   it('brings every part to everybody, also when a machine crashes that gives parts', () => {
     for (let seed = 1; seed <= 40; seed++) {
-      const dice = new Dice(seed);
-      const run = open(fileParts, { start: (address) => (address > 6 && address < 9 ? 15 : 0) }, seed);
+      const dice = new RandomStream(seed);
+      const run = open(bitTorrentProtocol, { start: (address) => (address > 6 && address < 9 ? 15 : 0) }, seed);
       for (let address = 1; address <= 6; address++) {
         playTo(run, run.nowUs + dice.between(0, 200) * MS);
         search(run, address);
       }
-      act(run, { do: 'crash', server: 8 });
+      runActionNow(run, { do: 'crash', server: 8 });
       playTo(run, 6000 * MS);
       const parts = [1, 2, 3, 4, 5, 6].map((address) => String(remembers(run, address, 'parts')));
       expect(parts, `seed ${seed}`).toEqual(parts.map(() => '1,2,3,4'));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readingAt } from '../../../src/engine/simulation/clock.ts';
+import { readClockAt } from '../../../src/engine/simulation/clock.ts';
 import { clocksOf } from '../../../src/run/timeline/causality.ts';
 import { lesson, type PlayedLesson } from './support.ts';
 
@@ -8,7 +8,7 @@ function gapMs(run: PlayedLesson, ms: number): number {
   const { hosts } = run.timeline.worldAt(run.timeline.index.stepAt(ms * 1000));
   const read = hosts.flatMap(({ clock, state }) =>
     state.kind === 'process' && state.address > 1
-      ? [readingAt(clock, ms * 1000) + Number(state.values['offsetUs'])]
+      ? [readClockAt(clock, ms * 1000) + Number(state.values['offsetUs'])]
       : [],
   );
   return (Math.max(...read) - Math.min(...read)) / 1000;

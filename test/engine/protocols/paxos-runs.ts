@@ -1,21 +1,21 @@
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterRun, ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { settingOf } from '../../../src/engine/protocols/index.ts';
-import { paxos } from '../../../src/engine/protocols/paxos.ts';
-import { chosenValues } from '../../../src/engine/protocols/remembered.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
-import { drawFault } from '../../../src/engine/safety/swarm/faults.ts';
-import { act } from '../../../src/engine/simulation/actions.ts';
-import type { Link } from '../../../src/engine/simulation/types.ts';
+import { resolveLessonSetting } from '../../../src/engine/protocols/index.ts';
+import { paxosProtocol } from '../../../src/engine/protocols/paxos.ts';
+import { listPaxosChosenValues } from '../../../src/engine/protocols/process-state.ts';
+import { sampleFault } from '../../../src/engine/safety/swarm/faults.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '../../../src/engine/simulation/actions.ts';
+import type { NetworkLink } from '../../../src/engine/simulation/types.ts';
 import { specOf } from '../safety/spec.ts';
 
 export type Numbers = { readonly [name: string]: number };
 
 /** Servers that run Paxos, with these connections. */
-export function paxosSpec(servers: number, numbers: Numbers = {}, link: Partial<Link> = {}): ClusterSpec {
+export function paxosSpec(servers: number, numbers: Numbers = {}, link: Partial<NetworkLink> = {}): ClusterSpec {
   const spec = specOf({ servers, clients: 0 });
   const names = Array.from({ length: servers }, (_, place) => `S${place + 1}`);
-  const lesson = paxos(settingOf({ numbers }, names, () => 1));
+  const lesson = paxosProtocol(resolveLessonSetting({ numbers }, names, () => 1));
   return { ...spec, lesson, links: spec.links.map((one) => ({ ...one, ...link })) };
 }
 
@@ -52,12 +52,12 @@ export function playPaxos(
   seed: number,
   forgetful = 0,
 ): { readonly chosen: ReadonlySet<unknown>; readonly steps: number } {
-  const dice = new Dice(seed);
+  const dice = new RandomStream(seed);
   const lossPpm = dice.pick([0, 0, 50_000, 300_000]);
   const link = { lowUs: 1000, highUs: dice.pick([1000, 20_000, 100_000]), lossPpm, duplicatePpm: lossPpm / 2 };
   const numbers = { forgetful, pauseMs: dice.pick([5, 90]) };
   const spec = { ...paxosSpec(dice.between(3, 5), numbers, link), seed };
-  const run = openRun(spec);
+  const run = openClusterRun(spec);
   const chosen = new Chosen(spec.servers);
   const playFor = (us: number): void => {
     const untilUs = run.nowUs + us;
@@ -66,7 +66,7 @@ export function playPaxos(
   for (let left = dice.between(4, 12); left > 0; left--) {
     playFor(dice.between(0, 40_000));
     for (const action of drawActions(run, spec, dice)) {
-      act(run, action);
+      runActionNow(run, action);
       chosen.observe(run);
     }
   }
@@ -74,9 +74,9 @@ export function playPaxos(
   return { chosen: chosen.values, steps: run.step };
 }
 
-function drawActions(run: ClusterRun, spec: ClusterSpec, dice: Dice): readonly ClusterAction[] {
+function drawActions(run: ClusterRun, spec: ClusterSpec, dice: RandomStream): readonly ClusterAction[] {
   const server = dice.between(1, spec.servers);
-  switch (dice.named({ propose: 8, lead: 1, reboot: 5, fault: 6 })) {
+  switch (dice.weightedKey({ propose: 8, lead: 1, reboot: 5, fault: 6 })) {
     case 'propose':
       return [told(server, `propose x=${dice.between(1, 3)}`)];
     case 'lead':
@@ -87,10 +87,10 @@ function drawActions(run: ClusterRun, spec: ClusterSpec, dice: Dice): readonly C
         { do: 'restart', server },
       ];
     case 'fault':
-      return drawFault(run, spec, dice).actions;
+      return sampleFault(run, spec, dice).actions;
   }
 }
 
 export function chosenIn(hosts: ClusterRun['hosts']): readonly string[] {
-  return chosenValues(hosts.flatMap(({ state }) => (state.kind === 'process' ? [state.values] : [])));
+  return listPaxosChosenValues(hosts.flatMap(({ state }) => (state.kind === 'process' ? [state.values] : [])));
 }

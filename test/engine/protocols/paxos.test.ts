@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterAction } from '../../../src/engine/cluster/types.ts';
 import { atMs } from '../safety/spec.ts';
 import { chosenIn, paxosSpec, told } from './paxos-runs.ts';
@@ -42,7 +42,7 @@ describe('paxos', () => {
 /** What three servers have chosen by then. Each message takes 15 ms. */
 function chosenAt(ms: number, ...actions: readonly (readonly [ms: number, ClusterAction])[]): readonly string[] {
   const spec = paxosSpec(3, {}, { lowUs: 15_000, highUs: 15_000 });
-  const run = openRun({ ...spec, actions: actions.map(([at, action]) => atMs(at, action)) });
+  const run = openClusterRun({ ...spec, actions: actions.map(([at, action]) => atMs(at, action)) });
   while (run.advance(ms * 1000));
   return chosenIn(run.hosts);
 }

@@ -1,10 +1,10 @@
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterRun } from '../../../src/engine/cluster/types.ts';
-import { chord } from '../../../src/engine/protocols/chord.ts';
+import { chordProtocol } from '../../../src/engine/protocols/chord.ts';
 import type { ChordNode } from '../../../src/engine/protocols/chord-ring.ts';
 import type { LessonSetting } from '../../../src/engine/protocols/process.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
-import { act } from '../../../src/engine/simulation/actions.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '../../../src/engine/simulation/actions.ts';
 import type { Address } from '../../../src/engine/simulation/types.ts';
 import { specOf } from '../safety/spec.ts';
 
@@ -30,7 +30,7 @@ const EVERY_MS = 200;
 
 /** Nodes join and crash at random times; when the ring has had time to repair itself, every node looks up keys. */
 export function playRing(seed: number): PlayedRing {
-  const dice = new Dice(seed);
+  const dice = new RandomStream(seed);
   const bits = dice.between(3, 6);
   const size = 1 << bits;
   const successors = dice.between(2, 3);
@@ -47,7 +47,11 @@ export function playRing(seed: number): PlayedRing {
   };
   const link = { lowUs: MS, highUs: 25 * MS, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
   const links = new Array(size * size).fill(link);
-  const run = openRun(specOf({ seed, servers: size, clients: 0, links, lesson: chord(setting) }), null, true);
+  const run = openClusterRun(
+    specOf({ seed, servers: size, clients: 0, links, lesson: chordProtocol(setting) }),
+    null,
+    true,
+  );
   const ring = new PlayingRing(run, size, successors);
   let [joins, crashes] = [0, 0];
   for (let nth = dice.between(1, 12); nth > 0; nth--) {
@@ -57,7 +61,7 @@ export function playRing(seed: number): PlayedRing {
     if (dice.chance(50) && outside.length > 0) {
       const [address, to] = [dice.pick(outside), dice.pick([...live.keys()])];
       const isUp = run.world().hosts[address - 1]?.up === true;
-      act(
+      runActionNow(
         run,
         isUp ? { do: 'tell', address, order: { type: 'Act', what: 'join', to } } : { do: 'restart', server: address },
       );
@@ -65,7 +69,7 @@ export function playRing(seed: number): PlayedRing {
     } else {
       const mortal = [...live.keys()].filter((address) => ring.mayCrash(address));
       if (mortal.length === 0) continue;
-      act(run, { do: 'crash', server: dice.pick(mortal) });
+      runActionNow(run, { do: 'crash', server: dice.pick(mortal) });
       crashes++;
     }
   }
@@ -137,7 +141,7 @@ class PlayingRing {
     let [lookups, steps] = [0, 0];
     for (const asker of live) {
       for (const key of keys) {
-        act(this.run, { do: 'tell', address: asker, order: { type: 'Act', what: `get ${key}`, to: null } });
+        runActionNow(this.run, { do: 'tell', address: asker, order: { type: 'Act', what: `get ${key}`, to: null } });
         const answer = this.answerTo(asker, key);
         const right = [...live].sort((a, b) => this.distance(key, a) - this.distance(key, b))[0];
         lookups++;

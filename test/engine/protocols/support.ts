@@ -1,6 +1,6 @@
-import { nameOf } from '../../../src/engine/cluster/names.ts';
+import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { TraceEvent } from '../../../src/engine/cluster/types.ts';
-import type { Did, ProcessMember } from '../../../src/engine/protocols/process.ts';
+import type { ProcessMember, ProcessNote } from '../../../src/engine/protocols/process.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { clocksOf, vectorText } from '../../../src/run/timeline/causality.ts';
@@ -25,9 +25,11 @@ export class PlayedLesson {
   }
 
   /** `85 S7 leads`: what was done, when and by whom. */
-  deeds(...deeds: readonly Did['deed'][]): string[] {
+  deeds(...deeds: readonly ProcessNote['deed'][]): string[] {
     return this.events().flatMap(({ atUs, server, fact }) =>
-      fact.type === 'Did' && deeds.includes(fact.deed) ? [`${atUs / 1000} ${nameOf(server ?? 0)} ${fact.deed}`] : [],
+      fact.type === 'Did' && deeds.includes(fact.deed)
+        ? [`${atUs / 1000} ${formatAddress(server ?? 0)} ${fact.deed}`]
+        : [],
     );
   }
 
@@ -35,7 +37,7 @@ export class PlayedLesson {
   sent(name: string): string[] {
     return this.events().flatMap(({ fact, atUs }) =>
       fact.type === 'MessageSent' && fact.envelope.message.type === 'Telling' && fact.envelope.message.name === name
-        ? [`${atUs / 1000} ${nameOf(fact.envelope.from)}>${nameOf(fact.envelope.to)}`]
+        ? [`${atUs / 1000} ${formatAddress(fact.envelope.from)}>${formatAddress(fact.envelope.to)}`]
         : [],
     );
   }

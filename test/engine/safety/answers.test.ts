@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { BROKEN_RULE_NAMES } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type {
   ClusterAction,
   ClusterPlacedAction,
@@ -8,12 +8,18 @@ import type {
   ClusterSpec,
   FinishedOperation,
 } from '../../../src/engine/cluster/types.ts';
-import { clientsIn, givenHistory, historyOf, nameOfCall, opened } from '../../../src/engine/safety/history.ts';
+import {
+  buildClientHistory,
+  formatCallId,
+  initialStateHistory,
+  listClients,
+  withUnknownOutcome,
+} from '../../../src/engine/safety/history.ts';
 import { checkLinearizable } from '../../../src/engine/safety/linearizability.ts';
-import { openMonitor } from '../../../src/engine/safety/monitor.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { many } from '../../whole.ts';
 import { atMs, specOf, tell } from './spec.ts';
 
@@ -29,7 +35,7 @@ const NOTICEABLE = [
 
 /** Three clients that ask about one key or two, while servers crash and are cut off. Commands are promised to run once. */
 function drawSpec(seed: number): ClusterSpec {
-  const dice = new Dice(seed);
+  const dice = new RandomStream(seed);
   const plain = specOf({ seed, servers: dice.pick([3, 5]), clients: CLIENTS, clientTimeoutUs: 300_000 });
   const sessions = dice.pick(['off', 'sessions'] as const);
   const drawn = {
@@ -46,7 +52,7 @@ function drawSpec(seed: number): ClusterSpec {
   return { ...plain, raft: { ...plain.raft, ...drawn }, broken, actions: [...commands, ...faults] };
 }
 
-function drawCommand(dice: Dice, servers: number): ClusterPlacedAction {
+function drawCommand(dice: RandomStream, servers: number): ClusterPlacedAction {
   const key = dice.pick(['x', 'x', 'y']);
   const value = dice.between(1, 5);
   const text = dice.pick([
@@ -58,16 +64,16 @@ function drawCommand(dice: Dice, servers: number): ClusterPlacedAction {
   ]);
   const command = dice.chance(40) ? `get ${key}` : text;
   const server = dice.chance(70) ? dice.between(1, servers) : null;
-  return tell(dice.between(250, 3000), CLIENT_BASE + dice.between(1, CLIENTS), command, server);
+  return tell(dice.between(250, 3000), CLIENT_ADDRESS_BASE + dice.between(1, CLIENTS), command, server);
 }
 
 /** A server is alone with a client for a while, or restarts. */
-function drawFault(dice: Dice, servers: number): ClusterPlacedAction[] {
+function drawFault(dice: RandomStream, servers: number): ClusterPlacedAction[] {
   const ms = dice.between(300, 2700);
   const server = dice.between(1, servers);
-  const client = CLIENT_BASE + dice.between(1, CLIENTS);
+  const client = CLIENT_ADDRESS_BASE + dice.between(1, CLIENTS);
   const all = [...Array(servers).keys()].map((place) => place + 1);
-  const clients = [...Array(CLIENTS).keys()].map((place) => CLIENT_BASE + place + 1);
+  const clients = [...Array(CLIENTS).keys()].map((place) => CLIENT_ADDRESS_BASE + place + 1);
   const alone = [server, client];
   const others = [...all, ...clients].filter((address) => !alone.includes(address));
   const begin: ClusterAction = dice.chance(70) ? { do: 'partition', groups: [alone, others] } : { do: 'crash', server };
@@ -85,19 +91,19 @@ function answerIn({ record: { before, after } }: ClusterRun): { client: number; 
 /** How many answers of a run were reported. At each answer the monitor must say what a check of the whole history says. */
 function compare(seed: number): number {
   const spec = drawSpec(seed);
-  const run = openRun(spec);
-  const given = givenHistory(run.world());
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const given = initialStateHistory(run.world());
+  const monitor = createInvariantMonitor(spec, run.world());
   const reported = new Set<string>();
   while (run.advance(4_000_000)) {
     const found = monitor.observe(run).filter(({ invariant }) => invariant === 'linearizability');
     const answer = answerIn(run);
-    const seen = answer === null ? [] : historyOf(clientsIn(run.hosts));
-    const counting = seen.map((call) => (reported.has(nameOfCall(call)) ? opened(call) : call));
+    const seen = answer === null ? [] : buildClientHistory(listClients(run.hosts));
+    const counting = seen.map((call) => (reported.has(formatCallId(call)) ? withUnknownOutcome(call) : call));
     const { verdict } = checkLinearizable([...given, ...counting]);
     expect(found.length, `seed ${seed}, step ${run.step}: ${verdict}`).toBe(verdict === 'violated' ? 1 : 0);
     if (answer !== null && found.length > 0) {
-      reported.add(nameOfCall({ client: answer.client, request: answer.finished.request }));
+      reported.add(formatCallId({ client: answer.client, request: answer.finished.request }));
     }
   }
   return reported.size;

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import {
-  countElections,
-  ELECTIONS,
-  type Election,
+  computeElectionStats,
+  ELECTION_SAMPLE_COUNT,
   ElectionSeries,
-  patienceUs,
+  type ElectionTrialResult,
+  electionTimeLimitUs,
 } from '../../../src/engine/safety/elections.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
 import { sceneOf } from '../../scenes/support.ts';
@@ -17,16 +17,16 @@ beforeAll(async () => {
 });
 
 /** Series that more than one test looks at. */
-const known = new Map<string, readonly Election[]>();
+const known = new Map<string, readonly ElectionTrialResult[]>();
 
-function elections(timeoutMs: number, latencyMs: number): readonly Election[] {
+function elections(timeoutMs: number, latencyMs: number): readonly ElectionTrialResult[] {
   const name = `${timeoutMs} ${latencyMs}`;
   const found = known.get(name) ?? play(timeoutMs, latencyMs, 1000);
   known.set(name, found);
   return found;
 }
 
-function play(timeoutMs: number, latencyMs: number, slice: number): readonly Election[] {
+function play(timeoutMs: number, latencyMs: number, slice: number): readonly ElectionTrialResult[] {
   const series = new ElectionSeries(spec, { timeoutUs: timeoutMs * 1000, latencyUs: latencyMs * 1000 });
   while (!series.isComplete) series.advance(slice);
   return series.outcomes;
@@ -34,7 +34,7 @@ function play(timeoutMs: number, latencyMs: number, slice: number): readonly Ele
 
 describe('200 elections', () => {
   it('find no leader as long as nobody waits for a round trip, and the sooner the longer the timeout is', () => {
-    const counts = [15, 30, 60, 150, 600].map((timeoutMs) => countElections(elections(timeoutMs, 15)));
+    const counts = [15, 30, 60, 150, 600].map((timeoutMs) => computeElectionStats(elections(timeoutMs, 15)));
     expect(counts.map(({ runs }) => runs)).toEqual([200, 200, 200, 200, 200]);
     expect(counts.map(({ found }) => found)).toEqual([0, 200, 200, 200, 200]);
     expect(counts.map(({ split }) => split)).toEqual([200, 90, 15, 0, 0]);
@@ -44,15 +44,17 @@ describe('200 elections', () => {
   it('go by the relation of the two times alone', () => {
     const near = elections(150, 15);
     const far = elections(1500, 150);
-    expect(countElections(far).byTerm).toEqual(countElections(near).byTerm);
-    expect(countElections(elections(150, 150)).found).toBe(0);
+    expect(computeElectionStats(far).byTerm).toEqual(computeElectionStats(near).byTerm);
+    expect(computeElectionStats(elections(150, 150)).found).toBe(0);
   });
 
   it('are the same however they are sliced, and every time', () => {
     const once = play(60, 15, 1);
     expect(once).toEqual(elections(60, 15));
-    expect(once.map(({ seed }) => seed)).toEqual(Array.from({ length: ELECTIONS }, (_, place) => place + 1));
-    const limitUs = patienceUs({ timeoutUs: 60_000, latencyUs: 15_000 });
+    expect(once.map(({ seed }) => seed)).toEqual(
+      Array.from({ length: ELECTION_SAMPLE_COUNT }, (_, place) => place + 1),
+    );
+    const limitUs = electionTimeLimitUs({ timeoutUs: 60_000, latencyUs: 15_000 });
     for (const { tookUs } of once) if (tookUs !== null) expect(tookUs).toBeLessThanOrEqual(limitUs);
   });
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
-import { openMonitor } from '../../../src/engine/safety/monitor.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 
 /** What a lost disk breaks at once, and what it breaks later if the server votes at once. */
@@ -12,7 +12,7 @@ const STEPS = 2500;
 /** Three times in the first part of a random run, a server loses its disk and starts again. */
 function withLostDisks(seed: number): ClusterSpec {
   const { spec } = runSwarm(seed);
-  const run = openRun(spec);
+  const run = openClusterRun(spec);
   while (run.step < 1500 && run.advance());
   const lost = [1, 2, 3].flatMap((nth): ClusterPlacedAction[] => {
     const server = 1 + ((seed + nth - 1) % spec.servers);
@@ -27,8 +27,8 @@ function withLostDisks(seed: number): ClusterSpec {
 
 function fatalIn(spec: ClusterSpec, catchUpBeforeVote: boolean): InvariantName[] {
   const raft = { ...spec.raft, catchUpBeforeVote };
-  const run = openRun({ ...spec, raft });
-  const monitor = openMonitor({ ...spec, raft }, run.world());
+  const run = openClusterRun({ ...spec, raft });
+  const monitor = createInvariantMonitor({ ...spec, raft }, run.world());
   const found: InvariantName[] = [];
   while (run.step < STEPS && run.advance()) found.push(...monitor.observe(run).map(({ invariant }) => invariant));
   return found.filter((invariant) => FATAL.includes(invariant));

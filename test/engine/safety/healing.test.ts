@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { healAndDemand } from '../../../src/engine/safety/healing.ts';
-import { openMonitor } from '../../../src/engine/safety/monitor.ts';
+import { healAndCheckRecovery } from '../../../src/engine/safety/healing.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { atMs, breaking, specOf, tell } from './spec.ts';
 
 function healedAfter(spec: ClusterSpec, ms: number) {
-  const run = openRun(spec);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
   while (run.advance(ms * 1000)) monitor.observe(run);
-  return healAndDemand(spec, run.world(), monitor);
+  return healAndCheckRecovery(spec, run.world(), monitor);
 }
 
 test('everything that is broken is mended: servers, links, timers, held messages', () => {

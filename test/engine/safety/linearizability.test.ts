@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { EMPTY_MACHINE } from '../../../src/engine/cluster/machine.ts';
-import { parseOperation } from '../../../src/engine/cluster/read-command.ts';
+import { EMPTY_STATE_MACHINE } from '../../../src/engine/cluster/machine.ts';
+import { parseOperation } from '../../../src/engine/cluster/parse-command.ts';
 import type { CommandResult } from '../../../src/engine/cluster/sessions.ts';
-import { type Call, historyOf } from '../../../src/engine/safety/history.ts';
-import { checkLinearizable, effectOn, isFitting } from '../../../src/engine/safety/linearizability.ts';
+import { buildClientHistory, type HistoryCall } from '../../../src/engine/safety/history.ts';
+import { applyToKeyValue, checkLinearizable, isAcceptableResult } from '../../../src/engine/safety/linearizability.ts';
 import type { Operation, Value } from '../../../src/raft/command.ts';
 import { CLIENT, Stage } from '../../raft/stage.ts';
 import { applyCommand } from '../cluster/apply-command.ts';
@@ -18,7 +18,7 @@ function operationOf(text: string): Operation {
 const NO_TIME_PASSES = { calledAtUs: 0, returnedAtUs: 0 };
 
 /** From the text of each call: `2-3 set x 1 = 1` begins at 2 and ends at 3; without a result nobody knows what became of it. */
-function history(text: string): Call[] {
+function history(text: string): HistoryCall[] {
   return text.split(', ').flatMap((line, request) => {
     const [, called = '', returned, command = '', value] = /^(\d+)-(\d+) (.*?)(?: = (\w+))?$/.exec(line) ?? [];
     if (command === '') return [];
@@ -90,7 +90,7 @@ const results: fc.Arbitrary<CommandResult | null> = fc.oneof(
   fc.constantFrom<CommandResult | null>(null, { ok: false, error: 'compareFailed' }),
   fc.constantFrom(null, 1, 2, 3).map((value): CommandResult => ({ ok: true, value })),
 );
-const calls: fc.Arbitrary<Call[]> = fc
+const calls: fc.Arbitrary<HistoryCall[]> = fc
   .array(
     fc.record({
       client: fc.integer({ min: 1, max: 3 }),
@@ -111,12 +111,16 @@ const calls: fc.Arbitrary<Call[]> = fc
   );
 
 /** Every order of every choice of the operations that may have been left out: the definition, word for word. */
-function byBruteForce(all: readonly Call[], left: readonly Call[] = all, value: Value | null = null): boolean {
+function byBruteForce(
+  all: readonly HistoryCall[],
+  left: readonly HistoryCall[] = all,
+  value: Value | null = null,
+): boolean {
   if (left.every(({ result }) => result === null)) return true;
   return left.some((call) => {
     if (left.some((other) => other !== call && other.returnedStep < call.calledStep)) return false;
-    const effect = effectOn(value, call.operation);
-    if (call.result !== null && !isFitting(call.operation, call.result, effect.result)) return false;
+    const effect = applyToKeyValue(value, call.operation);
+    if (call.result !== null && !isAcceptableResult(call.operation, call.result, effect.result)) return false;
     return byBruteForce(
       all,
       left.filter((other) => other !== call),
@@ -141,11 +145,11 @@ test('it says what the definition says', () => {
 test('its model is that of the machine', () => {
   fc.assert(
     fc.property(fc.array(operations), (list) => {
-      let machine = EMPTY_MACHINE;
+      let machine = EMPTY_STATE_MACHINE;
       let value: Value | null = null;
       list.forEach((operation, index) => {
         const applied = applyCommand(machine, index + 1, { kind: 'client', operation });
-        const effect = effectOn(value, operation);
+        const effect = applyToKeyValue(value, operation);
         expect(effect).toEqual({ value: applied.machine.contents.get('x') ?? null, result: applied.result });
         ({ machine } = applied);
         ({ value } = effect);
@@ -166,12 +170,12 @@ test('a history is what the clients of a world saw: answered, open, and nothing 
     .until(400);
   const { state } = stage.run.host(CLIENT);
   if (state.kind !== 'client') throw new Error('expected a client');
-  expect(historyOf([state])).toMatchObject([
+  expect(buildClientHistory([state])).toMatchObject([
     { client: CLIENT, request: 1, calledAtUs: 200_000, returnedAtUs: 240_000, result: { ok: true, value: 3 } },
     { client: CLIENT, request: 2, returnedAtUs: Infinity, result: null },
   ]);
   const unheard = new Stage({ raft: { sessions: 'sessions' }, timeouts: [[9000], [9000], [9000]] }).ask(1).until(3000);
   const lonely = unheard.run.host(CLIENT).state;
   expect(unheard.finished).toMatchObject([{ reason: 'noSession' }]);
-  expect(lonely.kind === 'client' ? historyOf([lonely]) : null).toEqual([]);
+  expect(lonely.kind === 'client' ? buildClientHistory([lonely]) : null).toEqual([]);
 });

@@ -1,31 +1,31 @@
 import { expect, test } from 'vitest';
-import { EMPTY_MACHINE, type Machine } from '../../../src/engine/cluster/machine.ts';
-import { machineRulesOf } from '../../../src/engine/cluster/sessions.ts';
-import { Machines } from '../../../src/engine/safety/facts/replay.ts';
+import { EMPTY_STATE_MACHINE, type StateMachine } from '../../../src/engine/cluster/machine.ts';
+import { createSessionRules } from '../../../src/engine/cluster/sessions.ts';
+import { ReferenceMachines } from '../../../src/engine/safety/facts/replay.ts';
 import type { Command } from '../../../src/raft/command.ts';
 import { applyAll } from '../cluster/apply-command.ts';
 import { specOf } from './spec.ts';
 
 const { raft } = specOf();
-const rules = machineRulesOf(raft);
+const rules = createSessionRules(raft);
 const set = (value: number): Command => ({ kind: 'client', operation: { kind: 'set', key: 'x', value } });
 
-function after(...values: readonly number[]): Machine {
+function after(...values: readonly number[]): StateMachine {
   return applyAll(values.map(set), rules).machine;
 }
 
 test('what was compacted as it was applied is not known until a machine is seen there', () => {
-  const machines = new Machines(rules);
+  const machines = new ReferenceMachines(rules);
   machines.apply(set(1));
   machines.skip();
   machines.skip();
-  machines.take(3, after(1, 2, 3));
-  expect(machines.at(0)).toEqual(EMPTY_MACHINE);
+  machines.setKnown(3, after(1, 2, 3));
+  expect(machines.at(0)).toEqual(EMPTY_STATE_MACHINE);
   expect(machines.at(1)).toEqual(after(1));
   expect(machines.at(2)).toBeNull();
   machines.apply(set(4));
   expect(machines.at(4)).toEqual(after(1, 2, 3, 4));
-  machines.take(2, after(1, 2));
+  machines.setKnown(2, after(1, 2));
   expect(machines.at(2)).toEqual(after(1, 2));
   machines.skip();
   machines.apply(set(6));

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec, InitialServer, World } from '../../../src/engine/cluster/types.ts';
 import type { Violation } from '../../../src/engine/safety/invariants.ts';
-import { type Monitor, type MonitorMark, openMonitor } from '../../../src/engine/safety/monitor.ts';
+import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '../../../src/engine/safety/monitor.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { Log } from '../../../src/raft/log.ts';
 import { many } from '../../whole.ts';
 import { atMs, breaking, specOf, tell, violationsUntil } from './spec.ts';
@@ -20,8 +20,8 @@ const NOTICED: readonly (readonly [name: BrokenRuleName, seeds: readonly number[
   ['filterWhenProposed', [7, 6]],
 ];
 
-function play(spec: ClusterSpec, world: World, monitor: Monitor, untilStep: number): Violation[] {
-  const run = openRun(spec, world);
+function play(spec: ClusterSpec, world: World, monitor: InvariantMonitor, untilStep: number): Violation[] {
+  const run = openClusterRun(spec, world);
   const found: Violation[] = [];
   while (run.step < untilStep && run.advance()) found.push(...monitor.observe(run));
   return found;
@@ -30,8 +30,8 @@ function play(spec: ClusterSpec, world: World, monitor: Monitor, untilStep: numb
 /** A run under a broken rule, with a checkpoint every 211 steps, and all that was found. */
 function played(seed: number, name: BrokenRuleName) {
   const { spec, faultySteps } = runSwarm(seed, (settings) => breaking(settings, name));
-  const run = openRun(spec);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
   const checkpoints: { world: World; mark: MonitorMark }[] = [{ world: run.world(), mark: monitor.mark() }];
   const found: Violation[] = [];
   while (run.step < faultySteps && run.advance()) {
@@ -62,10 +62,12 @@ test('a fork knows which commands ran already, and takes no copy of them for ano
   const plain = specOf({ servers: 3, clients: 2, clientTimeoutUs: 50_000 });
   const links = plain.links.map((link) => ({ ...link, lossPpm: 100_000, duplicatePpm: 200_000 }));
   const raft = { ...plain.raft, sessions: 'sessions', clientRetries: 10 } as const;
-  const actions = Array.from({ length: 200 }, (_, nth) => tell(300 + 10 * nth, CLIENT_BASE + 1 + (nth % 2), 'add x 1'));
+  const actions = Array.from({ length: 200 }, (_, nth) =>
+    tell(300 + 10 * nth, CLIENT_ADDRESS_BASE + 1 + (nth % 2), 'add x 1'),
+  );
   const spec = { ...plain, links, raft, actions };
-  const run = openRun(spec);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
   let before = { world: run.world(), mark: monitor.mark() };
   while (run.advance(3_000_000)) {
     expect(monitor.observe(run)).toEqual([]);
@@ -79,8 +81,8 @@ test('a fork knows which commands ran already, and takes no copy of them for ano
 
 test('a step that breaks nothing returns the same empty list', () => {
   const spec = specOf();
-  const run = openRun(spec);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
   run.advance();
   const first = monitor.observe(run);
   run.advance();

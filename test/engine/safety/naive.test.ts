@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
-import { openMonitor } from '../../../src/engine/safety/monitor.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { isWhole } from '../../whole.ts';
 import { NaiveMonitor } from './naive.ts';
@@ -28,8 +28,8 @@ function whole(spec: ClusterSpec): ClusterSpec {
 /** The first step at which each invariant was found broken, by the monitor and by the simple one. */
 function firstSteps(seed: number, name: BrokenRuleName): Record<'monitor' | 'naive', Map<InvariantName, number>> {
   const { spec, faultySteps } = runSwarm(seed, (settings) => whole(breaking(settings, name)));
-  const run = openRun(spec);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
   const naive = new NaiveMonitor();
   const first = { monitor: new Map<InvariantName, number>(), naive: new Map<InvariantName, number>() };
   while (run.step < Math.min(faultySteps, 1000) && run.advance()) {

@@ -2,7 +2,7 @@ import { formatCommand } from '../../../src/engine/cluster/command-text.ts';
 import type { ClusterRun } from '../../../src/engine/cluster/types.ts';
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
 import type { Entry } from '../../../src/raft/log.ts';
-import { isFollowed, type Server } from '../../../src/raft/server.ts';
+import { isReplicationTarget, type Server } from '../../../src/raft/server.ts';
 
 /**
  * Some invariants once more, the dumb way: every entry of every log, after every step. Shares nothing with src/engine/safety,
@@ -93,7 +93,7 @@ function termsInOrder({ log, currentTerm }: Server): boolean {
 
 function matchHolds(leader: Server, follower: Server): boolean {
   if (leader.role !== 'leader' || leader.id === follower.id || follower.currentTerm > leader.currentTerm) return true;
-  if (!isFollowed(leader, follower.id)) return true;
+  if (!isReplicationTarget(leader, follower.id)) return true;
   const matchIndex = leader.matchIndex[follower.id] ?? 0;
   const nextIndex = leader.nextIndex[follower.id] ?? 0;
   if (matchIndex >= nextIndex || nextIndex > leader.log.lastIndex + 1) return false;

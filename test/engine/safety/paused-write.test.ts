@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
-import { openMonitor } from '../../../src/engine/safety/monitor.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { atMs, specOf } from './spec.ts';
 
 // Found by swarm seed 299: a write that completed while its server was paused was not taken off the list of writes
@@ -13,8 +13,8 @@ test('a write that completes during a pause is done once, when the server resume
     scriptedTimeouts: [[100_000]],
     actions: [atMs(110, { do: 'pause', server: 1 }), atMs(150, { do: 'resume', server: 1 })],
   });
-  const run = openRun(spec);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
   while (run.advance(200_000)) expect(monitor.observe(run)).toEqual([]);
   const host = run.host(1);
   expect(host.writes).toEqual([]);

@@ -1,28 +1,28 @@
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
-import { parseOperation } from '../../../src/engine/cluster/read-command.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
+import { parseOperation } from '../../../src/engine/cluster/parse-command.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import type { Violation } from '../../../src/engine/safety/invariants.ts';
-import { openMonitor } from '../../../src/engine/safety/monitor.ts';
-import type { Link } from '../../../src/engine/simulation/types.ts';
-import { ABSENT_SWITCHES } from '../../../src/raft/switches.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
+import type { NetworkLink } from '../../../src/engine/simulation/types.ts';
+import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
 
 /** RaftScope's constants, in microseconds: latency 10-15 ms, election timeout 100-200 ms, heartbeat 50 ms. */
 export function specOf(change: Partial<ClusterSpec> = {}): ClusterSpec {
   const servers = change.servers ?? 5;
   const clients = change.clients ?? 1;
-  const link: Link = { lowUs: 10_000, highUs: 15_000, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
+  const link: NetworkLink = { lowUs: 10_000, highUs: 15_000, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
   return {
     seed: 1,
     servers,
     clients,
     configuration: Array.from({ length: servers }, (_, index) => index + 1),
-    raft: ABSENT_SWITCHES,
+    raft: DEFAULT_SWITCHES,
     broken: [],
     electionTimeout: { lowUs: 100_000, highUs: 200_000 },
     heartbeatUs: 50_000,
     clientTimeoutUs: 500_000,
-    links: new Array<Link>((servers + clients) * (servers + clients)).fill(link),
+    links: new Array<NetworkLink>((servers + clients) * (servers + clients)).fill(link),
     newcomer: { link, writeLatency: { lowUs: 0, highUs: 0 } },
     writeLatency: new Array(servers).fill({ lowUs: 0, highUs: 0 }),
     scriptedTimeouts: new Array(servers).fill([]),
@@ -52,8 +52,8 @@ export function tell(ms: number, address: number, text: string, server: number |
 
 /** All violations of a run from its start to `ms`. */
 export function violationsUntil(spec: ClusterSpec, ms: number): Violation[] {
-  const run = openRun(spec);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
   const found: Violation[] = [...monitor.atStart];
   while (run.advance(ms * 1000)) found.push(...monitor.observe(run));
   return found;

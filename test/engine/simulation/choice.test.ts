@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { choicesIn } from '../../../src/engine/simulation/choice.ts';
-import type { ActionPlace } from '../../../src/engine/simulation/types.ts';
+import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
+import type { ActionTrigger } from '../../../src/engine/simulation/types.ts';
 import { at, heard, inFlight, persist, played, ref, type Script, send, setTimer, type Toy, tell, toy } from './toy.ts';
 
-const behind = (afterStep: number): ActionPlace => ({ afterStep });
+const behind = (afterStep: number): ActionTrigger => ({ afterStep });
 const message = (from: number, to: number, ordinal = 1) =>
   ({ do: 'takeMessage', message: ref(from, to, ordinal) }) as const;
 
@@ -21,7 +21,7 @@ function afterSteps(sim: Toy, steps: number): Toy {
 describe('what can be the next step', () => {
   test('is in the order of its structure, whenever it is due', () => {
     const sim = afterSteps(toy(busy, { writeUs: [5, 5], link: { scriptedUs: [30, 20] } }), 2);
-    expect(choicesIn(sim.world())).toEqual([
+    expect(listStepChoices(sim.world())).toEqual([
       message(1, 2, 1),
       message(1, 2, 2),
       { do: 'takeWrite', server: 3, write: 1 },
@@ -36,18 +36,18 @@ describe('what can be the next step', () => {
       [at(10), { do: 'freezeTimer', server: 1, timer: 0 }],
     ];
     const still = afterSteps(toy(frozen, { hold: true }), 2);
-    expect(choicesIn(still.world())).toEqual([
+    expect(listStepChoices(still.world())).toEqual([
       { do: 'takeTimer', server: 1, timer: 0 },
       { do: 'takeTimer', server: 1, timer: 1 },
       message(1, 2),
     ]);
     const paused = afterSteps(toy([...frozen, [at(10), { do: 'pause', server: 1 }]], { hold: true }), 3);
-    expect(choicesIn(paused.world())).toEqual([message(1, 2)]);
+    expect(listStepChoices(paused.world())).toEqual([message(1, 2)]);
   });
 
   test('is the first write of a disk, which writes one after the other', () => {
     const sim = afterSteps(toy([[at(0), tell(1, persist, persist)]], { writeUs: [5, 5] }), 1);
-    expect(choicesIn(sim.world())).toEqual([{ do: 'takeWrite', server: 1, write: 1 }]);
+    expect(listStepChoices(sim.world())).toEqual([{ do: 'takeWrite', server: 1, write: 1 }]);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Link } from '../../../src/engine/simulation/types.ts';
-import { progressAt } from '../../../src/engine/simulation/world.ts';
+import type { NetworkLink } from '../../../src/engine/simulation/types.ts';
+import { messageProgressAt } from '../../../src/engine/simulation/world.ts';
 import { at, heard, inFlight, persist, played, ref, type Script, send, setTimer, tell, toy } from './toy.ts';
 
 const hello: Script = [[at(100), tell(1, send(2, 'hello'))]];
@@ -10,7 +10,7 @@ describe('a message', () => {
     expect(heard(played(hello), 2)).toEqual(['110 S1 hello']);
     const [sent] = inFlight(played(hello, {}, 105));
     expect(sent).toMatchObject({ from: 1, to: 2, ordinal: 1, copy: 0, sentAtUs: 100, arriveAtUs: 110, roadUs: 10 });
-    expect(sent && [100, 105, 110, 999].map((us) => progressAt(sent, us))).toEqual([0, 0.5, 1, 1]);
+    expect(sent && [100, 105, 110, 999].map((us) => messageProgressAt(sent, us))).toEqual([0, 0.5, 1, 1]);
   });
 
   test('follows scripted latencies first, so that later ones can overtake', () => {
@@ -31,7 +31,7 @@ describe('a message', () => {
     const held: Script = [...hello, [at(104), { do: 'hold', message: ref(1, 2) }]];
     const waiting = played(held);
     expect(inFlight(waiting)).toMatchObject([{ held: true, dueAtUs: 6, arriveAtUs: 6 }]);
-    expect(inFlight(waiting).map((envelope) => progressAt(envelope, 9999))).toEqual([0.4]);
+    expect(inFlight(waiting).map((envelope) => messageProgressAt(envelope, 9999))).toEqual([0.4]);
     const released = played([...held, [at(500), { do: 'release', message: ref(1, 2) }]]);
     expect(heard(released, 2)).toEqual(['506 S1 hello']);
   });
@@ -89,7 +89,7 @@ describe('a message', () => {
   test('is lost or doubled as often as the link says', () => {
     const many = Array.from({ length: 500 }, (_, n) => send(2, String(n)));
     /** How many of 5000 arrive, in ten runs: the host writes down what it hears, and a short list is cheap to copy. */
-    const arriving = (link: Partial<Link>): number => {
+    const arriving = (link: Partial<NetworkLink>): number => {
       let count = 0;
       for (let seed = 1; seed <= 10; seed++)
         count += heard(played([[at(0), tell(1, ...many)]], { seed, link }), 2).length;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Queue, type QueueItem } from '../../../src/engine/simulation/queue.ts';
+import { EventQueue, type QueueItem } from '../../../src/engine/simulation/queue.ts';
 import { at, heard, persist, played, type Script, send, setTimer, type ToyAction, tell, toy } from './toy.ts';
 
 type Thing = QueueItem<null, null>;
@@ -60,7 +60,7 @@ const inTwoOrders = things.chain((items) =>
   fc.tuple(fc.constant(items), fc.shuffledSubarray(items, { minLength: items.length })),
 );
 
-function drained(queue: Queue<null, null>): Thing[] {
+function drained(queue: EventQueue<null, null>): Thing[] {
   const items: Thing[] = [];
   for (let item = queue.pop(); item !== undefined; item = queue.pop()) items.push(item);
   return items;
@@ -70,13 +70,13 @@ describe('the queue', () => {
   test('gives items by time, then by kind, place and ordinal, however they came in', () => {
     fc.assert(
       fc.property(inTwoOrders, ([items, shuffled]) => {
-        const queue = new Queue<null, null>([]);
+        const queue = new EventQueue<null, null>([]);
         for (const item of items) queue.push(item);
         const order = drained(queue);
-        const other = new Queue<null, null>([]);
+        const other = new EventQueue<null, null>([]);
         for (const item of shuffled) other.push(item);
         expect(other.sorted()).toEqual(order);
-        expect(drained(new Queue(other.items()))).toEqual(order);
+        expect(drained(new EventQueue(other.items()))).toEqual(order);
         const times = order.map((item) => item.dueAtUs);
         expect(times).toEqual([...times].sort((a, b) => a - b));
         expect(order).toHaveLength(items.length);
@@ -88,7 +88,7 @@ describe('the queue', () => {
   test('takes out what matches and keeps the rest in order', () => {
     fc.assert(
       fc.property(things, (items) => {
-        const queue = new Queue<null, null>([]);
+        const queue = new EventQueue<null, null>([]);
         for (const item of items) queue.push(item);
         const all = queue.sorted();
         expect(queue.removeWhere((item) => item.kind === 'write')).toEqual(all.filter(({ kind }) => kind === 'write'));

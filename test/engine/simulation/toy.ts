@@ -1,17 +1,17 @@
-import { planOf } from '../../../src/engine/simulation/plan.ts';
+import { getActionPlan } from '../../../src/engine/simulation/plan.ts';
 import { Simulation } from '../../../src/engine/simulation/simulation.ts';
 import type {
-  ActionPlace,
+  ActionTrigger,
   Envelope,
   Host,
-  Link,
-  PlacedAction,
+  NetworkLink,
+  ScheduledAction,
   SimAction,
   SimEffect,
   SimProtocol,
   SimSettings,
 } from '../../../src/engine/simulation/types.ts';
-import { messagesInFlight, NOTHING_DONE, type SimWorld } from '../../../src/engine/simulation/world.ts';
+import { INITIAL_PLAN_PROGRESS, messagesInFlight, type SimWorld } from '../../../src/engine/simulation/world.ts';
 
 /** A protocol that does what it is told and writes down what it hears: the simulator's own rules, and no others. */
 interface Note {
@@ -34,7 +34,7 @@ const protocol: SimProtocol<Diary, Disk, string, Note, Order> = {
     if (input.type === 'Told') return { state, effects: input.order };
     return { state: { heard: [...state.heard, `${input.localUs} ${factOf(input)}`] }, effects: [] };
   },
-  durableOf: ({ heard }) => heard,
+  getDurableState: ({ heard }) => heard,
   restart: (_, disk) => ({ heard: disk }),
   blankDisk: () => [],
 };
@@ -54,7 +54,7 @@ function factOf(input: Parameters<typeof protocol.step>[1]): string {
 
 export interface Ground {
   readonly hosts?: number;
-  readonly link?: Partial<Link>;
+  readonly link?: Partial<NetworkLink>;
   readonly seed?: number;
   readonly writeUs?: readonly [number, number];
   readonly scripted?: SimSettings['scriptedTimers'];
@@ -65,7 +65,7 @@ export interface Ground {
   readonly letterUs?: number;
 }
 
-export const PLAIN: Link = { lowUs: 10, highUs: 10, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
+export const PLAIN: NetworkLink = { lowUs: 10, highUs: 10, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
 
 function settingsOf(ground: Ground): SimSettings {
   const [lowUs, highUs] = ground.writeUs ?? [0, 0];
@@ -107,7 +107,7 @@ function firstWorld({ hosts: count = 3, link = {} }: Ground): ToyWorld {
     nowUs: 0,
     step: 0,
     hosts,
-    links: new Array<Link>(count * count).fill({ ...PLAIN, ...link }),
+    links: new Array<NetworkLink>(count * count).fill({ ...PLAIN, ...link }),
     queue: [],
     held: [],
     timerDueUs: new Array<number>(2 * count).fill(Infinity),
@@ -117,19 +117,19 @@ function firstWorld({ hosts: count = 3, link = {} }: Ground): ToyWorld {
     timerSetI: zeros(2 * count),
     sentCounts: zeros(count * count),
     writeCounts: zeros(count),
-    actionsDone: NOTHING_DONE,
+    actionsDone: INITIAL_PLAN_PROGRESS,
   };
 }
 
-export type Script = readonly (readonly [ActionPlace, ToyAction])[];
+export type Script = readonly (readonly [ActionTrigger, ToyAction])[];
 
 /** A run of the script, explaining, not begun. */
 export function toy(script: Script, ground: Ground = {}, world?: ToyWorld): Toy {
-  const placed = script.map(([place, action]): PlacedAction<Order> => ({ place, action }));
+  const placed = script.map(([place, action]): ScheduledAction<Order> => ({ place, action }));
   const { letterUs } = ground;
   const working =
     letterUs === undefined ? protocol : { ...protocol, workUs: ({ length }: string) => letterUs * length };
-  const sim: Toy = new Simulation(working, settingsOf(ground), planOf(placed), world ?? firstWorld(ground));
+  const sim: Toy = new Simulation(working, settingsOf(ground), getActionPlan(placed), world ?? firstWorld(ground));
   sim.explaining = true;
   return sim;
 }
@@ -145,7 +145,7 @@ export function heard(sim: Toy, address: number): readonly string[] {
   return sim.host(address).state.heard;
 }
 
-export const at = (atUs: number): ActionPlace => ({ atUs });
+export const at = (atUs: number): ActionTrigger => ({ atUs });
 
 export function tell(address: number, ...order: Order): ToyAction {
   return { do: 'tell', address, order };

@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util';
 import { formatMs } from '../../../src/base/time.ts';
-import { HEALING_TIMEOUTS } from '../../../src/engine/safety/healing.ts';
+import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../src/engine/safety/healing.ts';
 import { describeViolation } from '../../../src/engine/safety/invariants.ts';
-import { FAULTS } from '../../../src/engine/safety/swarm/faults.ts';
+import { SWARM_FAULTS } from '../../../src/engine/safety/swarm/faults.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { SITUATIONS, Tally } from './tally.ts';
 
@@ -63,14 +63,14 @@ for (let seed = first; seed <= last && !stop.signal.aborted; seed++) {
 }
 
 const seconds = (performance.now() - start) / 1000;
-for (const name of [...FAULTS, ...SITUATIONS]) {
+for (const name of [...SWARM_FAULTS, ...SITUATIONS]) {
   console.log(`${name.padEnd(36)}${String(counts.get(name) ?? 0).padStart(10)}`);
 }
-const missing = [...FAULTS, ...SITUATIONS].filter((name) => (counts.get(name) ?? 0) === 0);
+const missing = [...SWARM_FAULTS, ...SITUATIONS].filter((name) => (counts.get(name) ?? 0) === 0);
 if (missing.length > 0) console.log(`never seen: ${missing.join(', ')}`);
 console.log(`seeds ${first}..${first + played - 1}, ${steps} steps, ${seconds.toFixed(1)} s`);
 console.log(
-  `slowest healing ${formatMs(slowestUs)} ms; most election timeouts ${mostTimeouts.toFixed(1)} of ${HEALING_TIMEOUTS}`,
+  `slowest healing ${formatMs(slowestUs)} ms; most election timeouts ${mostTimeouts.toFixed(1)} of ${RECOVERY_LIMIT_IN_TIMEOUTS}`,
 );
 console.log(`${violated} seeds with a violation, ${stuck} without progress after healing`);
 process.exitCode = violated > 0 ? 3 : stuck > 0 ? 4 : missing.length > 0 ? 1 : 0;

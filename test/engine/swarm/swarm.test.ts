@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { describeViolation } from '../../../src/engine/safety/invariants.ts';
-import { FAULTS } from '../../../src/engine/safety/swarm/faults.ts';
+import { SWARM_FAULTS } from '../../../src/engine/safety/swarm/faults.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { many } from '../../whole.ts';
 import { SITUATIONS, Tally } from './tally.ts';
@@ -28,5 +28,5 @@ test('random clusters with faults keep every safety rule and recover', () => {
     for (const [situation, count] of tally.counts) add(situation, count);
   }
   // A swarm that never got into a situation says nothing about it.
-  expect([...FAULTS, ...SITUATIONS].filter((name) => (counts.get(name) ?? 0) === 0)).toEqual([]);
+  expect([...SWARM_FAULTS, ...SITUATIONS].filter((name) => (counts.get(name) ?? 0) === 0)).toEqual([]);
 });

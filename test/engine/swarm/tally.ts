@@ -6,10 +6,10 @@ import type {
   ClusterRun,
   FinishedOperation,
   ServerMember,
-  Wire,
+  WireMessage,
 } from '../../../src/engine/cluster/types.ts';
-import { firstDifference } from '../../../src/engine/safety/change.ts';
-import { StepKind } from '../../../src/engine/simulation/stage.ts';
+import { firstChangedLogIndex } from '../../../src/engine/safety/change.ts';
+import { StepKind } from '../../../src/engine/simulation/simulation-core.ts';
 import { isVoter } from '../../../src/raft/configuration.ts';
 import { flowOf } from '../../../src/raft/extensions/state.ts';
 import type { Leader, Server } from '../../../src/raft/server.ts';
@@ -214,7 +214,7 @@ export class Tally {
     tallyPipelines(was, is, this.add);
     if (is.role === 'leader') this.add('entries committed', is.commitIndex - was.commitIndex);
     if (was.log !== is.log)
-      this.add('entries truncated', Math.max(0, was.log.lastIndex - firstDifference(was.log, is.log) + 1));
+      this.add('entries truncated', Math.max(0, was.log.lastIndex - firstChangedLogIndex(was.log, is.log) + 1));
     if (was.snapshot !== is.snapshot) this.snapshot(was, is, run);
     else if (was.partial !== null && is.partial === null) this.add('unfinished snapshots dropped');
   }
@@ -240,7 +240,7 @@ export class Tally {
   }
 
   /** How a pre-vote ended. */
-  private preCandidate(was: ServerState, is: ServerState, message: Wire | undefined): void {
+  private preCandidate(was: ServerState, is: ServerState, message: WireMessage | undefined): void {
     if (is.role === 'candidate') this.add('pre-votes won');
     if (is.role === 'pre-candidate' && message === undefined) this.add('pre-votes without a majority');
     if (is.role !== 'follower') return;

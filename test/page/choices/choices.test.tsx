@@ -1,7 +1,7 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
-import { choicesIn } from '../../../src/engine/simulation/choice.ts';
+import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
 import { startScheduling, stopScheduling } from '../../../src/page/choices/scheduling.ts';
 import Inspector from '../../../src/page/details/inspector.tsx';
 import { en } from '../../../src/texts/en/index.ts';
@@ -54,7 +54,7 @@ it('goes by keys: a number chooses, Backspace takes back, and the focus is never
 it('lights the row of what is selected elsewhere', async () => {
   const region = await scheduling();
   await userEvent.keyboard('1');
-  const [message] = choicesIn(timeline().worldAt(1)).filter((choice) => choice.do === 'takeMessage');
+  const [message] = listStepChoices(timeline().worldAt(1)).filter((choice) => choice.do === 'takeMessage');
   if (message?.do !== 'takeMessage') throw new Error('a candidate asks for votes');
   select({ kind: 'message', ref: message.message });
   expect(within(region).getByRole('button', { name: /S1’s RequestVote .*S2 votes for S1/ })).toHaveClass('choice-lit');

@@ -1,7 +1,7 @@
 import { render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import Inspector from '../../../src/page/details/inspector.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, deeds, goTo, openRun, seek, select } from '../page.tsx';
@@ -124,7 +124,7 @@ it('shows the lease of a leader, its rounds, and the reads that wait', () => {
   deeds({ do: 'partition', groups: [[1], [2, 3, 4, 5]] });
   seek(600);
   const order = { operation: { kind: 'get', key: 'x' }, server: 1 } as const;
-  deeds({ do: 'tell', address: CLIENT_BASE + 1, order });
+  deeds({ do: 'tell', address: CLIENT_ADDRESS_BASE + 1, order });
   seek(700);
   expect(value(region(), 'lease')).toBe(en.inspector.leaseOver);
   expect(region()).toHaveTextContent(/C1 #\d+\).*waits for (round \d+|the first commit of this term)/);

@@ -2,7 +2,7 @@ import { SCENES } from 'virtual:scenes';
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { nameOf } from '../../../src/engine/cluster/names.ts';
+import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { headlineOf, type Words } from '../../../src/page/headline/said.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { answers } from '../../../src/page/state/answers.ts';
@@ -145,7 +145,7 @@ it.each(SCENES.filter((_, nth) => nth % many(8, 1) === 0))(
     const { beats = [] } = await openSceneAt(id);
     const words: Words = {
       text: messagesOf('en'),
-      name: nameOf,
+      name: formatAddress,
       say: (text) => (typeof text === 'string' ? text : text.en),
     };
     const said = (): unknown[] => Object.values(headlineOf(app(), words, { timeline: timeline(), step: 0 }));

@@ -1,8 +1,8 @@
 import { SCENES } from 'virtual:scenes';
 import { expect, it } from 'vitest';
-import { nameOf } from '../../../src/engine/cluster/names.ts';
+import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { type ClusterAction, ELECTION_TIMER, type World } from '../../../src/engine/cluster/types.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { headlineOf, sentenceOf, type Words } from '../../../src/page/headline/said.ts';
 import { isCut, serversOf } from '../../../src/page/menus/who.ts';
@@ -15,7 +15,7 @@ import { many } from '../../whole.ts';
 import { app, openSceneAt, raftOf, timeline, world } from '../page.tsx';
 
 /** What a person may do in front of a room. */
-function drawAct(dice: Dice, now: World): ClusterAction {
+function drawAct(dice: RandomStream, now: World): ClusterAction {
   const servers = serversOf(now);
   const server = dice.pick(servers);
   const others = servers.filter((other) => other !== server);
@@ -94,8 +94,8 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
 
 function falseSentences(text: string): string[] {
   const untold = leaders()
-    .filter((id) => !text.includes(nameOf(id)))
-    .map((id) => `${nameOf(id)} leads, and is not named`);
+    .filter((id) => !text.includes(formatAddress(id)))
+    .map((id) => `${formatAddress(id)} leads, and is not named`);
   const wrong = text.split(/(?<=\.) /).filter((sentence) => {
     const [id = 0, ...others] = [...sentence.matchAll(/S(\d)/g)].map(([, one]) => Number(one));
     const [, holds] = CLAIMS.find(([words]) => words.test(sentence)) ?? [];
@@ -108,12 +108,12 @@ function falseSentences(text: string): string[] {
 function falseHere(): string[] {
   const words: Words = {
     text: messagesOf('en'),
-    name: nameOf,
+    name: formatAddress,
     say: () => expect.unreachable('a planned text is said'),
   };
   const here = { timeline: timeline(), step: app().cursor.step };
   const { kind, main, above = '' } = headlineOf(app(), words, here);
-  if (app().scenario.lesson !== undefined) return main === sentenceOf(here, words.text, nameOf) ? [] : [main];
+  if (app().scenario.lesson !== undefined) return main === sentenceOf(here, words.text, formatAddress) ? [] : [main];
   return falseSentences(kind === 'broken' ? above : main);
 }
 
@@ -130,7 +130,7 @@ const SEED = Number(process.env['SEED'] ?? 29);
 it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % many(11, 1) === 0))(
   'after a what-if at each stop of $id the plan rests, the headline is true for ten seconds, and R leads back',
   async ({ id, nth }) => {
-    const dice = new Dice(SEED * 1000 + nth);
+    const dice = new RandomStream(SEED * 1000 + nth);
     const { beats } = await openSceneAt(id);
     const wrong = new Set<string>();
     for (const stop of stopsOf(app())) {

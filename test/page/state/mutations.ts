@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { SCENES } from 'virtual:scenes';
 import { hash64 } from '../../../src/base/hash.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { toBase64url } from '../../../src/run/scenario/link.ts';
 import { GOLDEN } from '../../golden/links.ts';
 
@@ -23,20 +23,20 @@ const SCENARIOS: readonly string[] = [...GOLDEN.map(({ scenario }) => JSON.strin
 
 /** Link or file number `nth`, changed in one or several ways. The same number is always the same. */
 export function mutated(nth: number): Arrival {
-  const dice = new Dice(nth);
+  const dice = new RandomStream(nth);
   const { kind, make } = dice.pick(KINDS);
   const made = make(dice);
   return typeof made === 'string' ? { how: `${kind} ${nth}`, link: made } : { how: `${kind} ${nth}`, file: made };
 }
 
-const KINDS: readonly { readonly kind: string; readonly make: (dice: Dice) => string | Uint8Array }[] = [
+const KINDS: readonly { readonly kind: string; readonly make: (dice: RandomStream) => string | Uint8Array }[] = [
   { kind: 'the text of a link', make: (dice) => changedText(dice, dice.pick(LINKS), LINKS) },
   { kind: 'what a link holds', make: (dice) => linkOf(dice, payloadOf(dice)) },
   { kind: 'the text of a file', make: (dice) => encoded(dice, changedText(dice, dice.pick(SCENARIOS), SCENARIOS)) },
   { kind: 'what a file holds', make: (dice) => encoded(dice, JSON.stringify(changedValue(dice, scenarioFrom(dice)))) },
 ];
 
-function changedText(dice: Dice, text: string, others: readonly string[]): string {
+function changedText(dice: RandomStream, text: string, others: readonly string[]): string {
   let changed = text;
   for (let times = dice.between(1, 3); times > 0; times--) {
     const from = dice.between(0, changed.length);
@@ -78,13 +78,13 @@ const SIGNS = [
 ];
 const WORDS = ['null', '1e999', '-0', '__proto__', 'constructor', '“', '。', '😀', '<wbr>', '//', '/*', '&amp;'];
 
-function noise(dice: Dice): string {
+function noise(dice: RandomStream): string {
   return Array.from({ length: dice.between(1, 4) }, () => dice.pick([...SIGNS, ...WORDS])).join('');
 }
 
 type Node = { [name: string]: unknown };
 
-function scenarioFrom(dice: Dice): Node {
+function scenarioFrom(dice: RandomStream): Node {
   return JSON.parse(dice.pick(SCENARIOS)) as Node;
 }
 
@@ -95,7 +95,7 @@ const EXTREMES: readonly unknown[] = [
 ];
 
 /** A value with some of its parts replaced, left out, doubled or taken from another one. */
-function changedValue(dice: Dice, value: Node): Node {
+function changedValue(dice: RandomStream, value: Node): Node {
   for (let times = dice.pick([1, 1, 1, 2, 4]); times > 0; times--) {
     const places = placesIn(value);
     const { parent, name } = dice.pick(places);
@@ -129,7 +129,7 @@ function placesIn(value: Node): { readonly parent: Node; readonly name: string }
   return places.length > 0 ? places : [{ parent: value, name: 'raftlight' }];
 }
 
-function payloadOf(dice: Dice): Node {
+function payloadOf(dice: RandomStream): Node {
   const { library: _, variants: __, ...scenario } = scenarioFrom(dice);
   const far = dice.chance(90) ? 900 : 1_000_000_000;
   const payload: Node = { scenario, engine: 1, step: dice.between(0, far), fingerprint: '0123456789abcdef' };
@@ -143,14 +143,14 @@ function payloadOf(dice: Dice): Node {
 }
 
 /** With a right checksum, whatever is in it. */
-function linkOf(dice: Dice, payload: Node): string {
+function linkOf(dice: RandomStream, payload: Node): string {
   const packed = toBase64url(deflateRawSync(JSON.stringify(payload)));
   const version = (payload['choices'] === undefined) === dice.chance(98) ? 1 : 2;
   return `#/run/v${version}.${packed}.${hash64(packed).slice(0, 8)}`;
 }
 
 /** As editors save files. */
-function encoded(dice: Dice, text: string): Uint8Array {
+function encoded(dice: RandomStream, text: string): Uint8Array {
   return dice.pick<() => Uint8Array>([
     () => Buffer.from(text),
     () => Buffer.from(text),

@@ -2,7 +2,7 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
-import { CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import Inspector from '../../../src/page/details/inspector.tsx';
 import { commandsFor } from '../../../src/page/menus/commands.ts';
 import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
@@ -14,7 +14,7 @@ import { closeAnswer } from '../../../src/page/why-not/questions.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, deeds, leader, openRun, openSceneAt, seek, seekStep, select, world } from '../page.tsx';
 
-const CLIENT = CLIENT_BASE + 1;
+const CLIENT = CLIENT_ADDRESS_BASE + 1;
 
 // The panel comes when it is first asked for: how long that takes on a busy machine is not the matter here.
 beforeAll(() => import('../../../src/page/why-not/why-not-panel.tsx'));

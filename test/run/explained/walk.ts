@@ -1,6 +1,6 @@
-import { citedBy } from '../../../src/engine/cluster/cited.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
-import { nameOf, nameOfMessage } from '../../../src/engine/cluster/names.ts';
+import { getCitedRule } from '../../../src/engine/cluster/cited-rule.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
+import { formatAddress, formatMessageRef } from '../../../src/engine/cluster/names.ts';
 import {
   type ClusterHost,
   type ClusterRun,
@@ -40,7 +40,7 @@ export function walk(
   visit: (taken: Taken) => void,
 ): void {
   const { untilUs = Infinity, steps = Infinity } = limit;
-  const run = openRun(spec, null, true);
+  const run = openClusterRun(spec, null, true);
   let before = aroundOf(run);
   while (run.step < steps && run.nextAtUs() <= untilUs && run.advance()) {
     const after = aroundOf(run);
@@ -62,7 +62,7 @@ function aroundOf(run: ClusterRun): Around {
   const world = run.world();
   const { timerDueUs, links } = world;
   return {
-    messages: new Set(messagesInFlight(world).map(nameOfMessage)),
+    messages: new Set(messagesInFlight(world).map(formatMessageRef)),
     cut: links.map(({ cut }) => (cut ? '1' : '0')).join(''),
     timerDueUs,
     hosts: world.hosts.length,
@@ -81,12 +81,12 @@ function unexplainedFields({ before, after, events }: Taken): string[] {
   const own = events.filter(({ server }) => server === after.address);
   // A value that was set by hand needs no rule: that it was is what is told.
   if (own.some(({ fact }) => fact.type === 'EditedByHand')) return [];
-  if (own.some(({ fact }) => FAULTS.has(fact.type) && citedBy(fact) !== null)) return [];
+  if (own.some(({ fact }) => FAULTS.has(fact.type) && getCitedRule(fact) !== null)) return [];
   return changesOf(before, after)
     .filter((change) => !isExplained(change, own))
     .map(
       ({ field, place }) =>
-        `${nameOf(after.address)} ${field}${place === null ? '' : `[${place}]`} changed by ${told(own)}`,
+        `${formatAddress(after.address)} ${field}${place === null ? '' : `[${place}]`} changed by ${told(own)}`,
     );
 }
 
@@ -94,7 +94,7 @@ function isExplained(change: Change, events: readonly TraceEvent[]): boolean {
   const explanations = EXPLAINED.get(change.field);
   if (explanations === undefined) throw new Error(`nobody says what may change ${change.field}`);
   const isBy = ({ fact }: TraceEvent, { type, rule, fits }: Explanation): boolean =>
-    fact.type === type && fits(fact, change) && (rule ?? citedBy(fact) ?? nameOfDeed(fact)) !== null;
+    fact.type === type && fits(fact, change) && (rule ?? getCitedRule(fact) ?? nameOfDeed(fact)) !== null;
   return events.some((event) => explanations.some((explanation) => isBy(event, explanation)));
 }
 
@@ -182,7 +182,7 @@ function wrongLog({ before, after, events }: Taken): string[] {
   return fits
     ? []
     : [
-        `${nameOf(after.address)} has a log from ${is.baseIndex} to ${is.lastIndex}, told from ${made.base} to ${made.last}`,
+        `${formatAddress(after.address)} has a log from ${is.baseIndex} to ${is.lastIndex}, told from ${made.base} to ${made.last}`,
       ];
 }
 
@@ -222,7 +222,7 @@ function wrongAround({ around: { before, after }, events, addresses }: Taken): s
   const about = new Map<string, Set<string>>();
   for (const { fact } of events) {
     if (!('envelope' in fact)) continue;
-    const name = nameOfMessage(fact.envelope);
+    const name = formatMessageRef(fact.envelope);
     about.set(name, (about.get(name) ?? new Set()).add(fact.type));
   }
   const isTold = (name: string, ...types: string[]): boolean =>
@@ -246,7 +246,8 @@ function wrongAround({ around: { before, after }, events, addresses }: Taken): s
     const own = events.filter(({ server }) => server === address);
     const isSet = due !== Infinity;
     const fits = own.some(({ fact }) => setsOrStops(fact, index % TIMER_NAMES.length, isSet));
-    if (!fits) complaints.push(`a timer of ${nameOf(address ?? 0)} is ${isSet ? 'set' : 'stopped'} by ${told(own)}`);
+    if (!fits)
+      complaints.push(`a timer of ${formatAddress(address ?? 0)} is ${isSet ? 'set' : 'stopped'} by ${told(own)}`);
   });
   return complaints;
 }

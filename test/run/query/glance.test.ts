@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stateHash, stateHashWith } from '../../../src/engine/cluster/encode.ts';
+import { stateHash, stateHashInSlices } from '../../../src/engine/cluster/encode.ts';
 import { parseCondition } from '../../../src/run/query/compile.ts';
 import { Glance } from '../../../src/run/query/glance.ts';
 import { hitsBetween } from '../../../src/run/query/scan.ts';
@@ -33,6 +33,6 @@ it.each(['event.type == "Crashed"', 'S2.commitIndex > 700'])('a glance finds %s 
 it('the hash of a long run is the same with pauses', async () => {
   const world = timeline.worldAt(timeline.steps);
   let pauses = 0;
-  expect(await stateHashWith(world, () => Promise.resolve(pauses++))).toBe(stateHash(world));
+  expect(await stateHashInSlices(world, () => Promise.resolve(pauses++))).toBe(stateHash(world));
   expect(pauses).toBeGreaterThan(10);
 });

@@ -1,4 +1,4 @@
-import type { Fact, Wire } from '../../../src/engine/cluster/types.ts';
+import type { Fact, WireMessage } from '../../../src/engine/cluster/types.ts';
 import type { Server } from '../../../src/raft/server.ts';
 
 /**
@@ -18,7 +18,7 @@ export interface Decided {
   readonly was: Server;
   readonly is: Server;
   /** What it has just received. */
-  readonly message: Wire | null;
+  readonly message: WireMessage | null;
   /** The types of all events of the step. */
   readonly types: readonly Fact['type'][];
 }

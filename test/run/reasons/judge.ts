@@ -3,11 +3,11 @@ import {
   BROKEN_RULE_NAMES,
   type BrokenRuleName,
 } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { nameOf } from '../../../src/engine/cluster/names.ts';
+import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { ClusterRun, ClusterSpec, TraceEvent } from '../../../src/engine/cluster/types.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { reasonOf } from '../../../src/page/details/reason.ts';
 import type { Decision } from '../../../src/raft/rules.ts';
@@ -33,7 +33,7 @@ export interface Judged {
 }
 
 /** The switches without which a broken rule would never come into play. */
-function switchesFor(rule: BrokenRuleName, dice: Dice): Partial<Switches> {
+function switchesFor(rule: BrokenRuleName, dice: RandomStream): Partial<Switches> {
   const isAbout = (group: keyof typeof BROKEN_RULE_GROUPS): boolean => rule in BROKEN_RULE_GROUPS[group];
   const changes = isAbout('membership') || /Outsider|outsider|OpenConf/.test(rule);
   return {
@@ -57,13 +57,13 @@ export function brokenRunOf(seed: number): Timeline {
   const rule = BROKEN_RULE_NAMES[(37 * seed) % BROKEN_RULE_NAMES.length] ?? 'voteTwice';
   const breaking = (spec: ClusterSpec): ClusterSpec => ({
     ...spec,
-    raft: { ...spec.raft, ...switchesFor(rule, new Dice(seed, 81)) },
+    raft: { ...spec.raft, ...switchesFor(rule, new RandomStream(seed, 81)) },
     broken: [rule],
   });
   for (let attempt = 1; ; attempt++) {
     const { spec, faultySteps: steps } = runSwarm(ATTEMPTS * seed + attempt, breaking);
     const hashOf = (one: ClusterSpec): string => {
-      const run = openRun(one);
+      const run = openClusterRun(one);
       while (run.step < steps && run.advance());
       return stateHash(run.world());
     };
@@ -118,7 +118,7 @@ function decidedIn(run: ClusterRun, { fact }: TraceEvent, { rule, values, outcom
 
 /** The first step in which the run goes another way than without its broken rules. */
 function partingOf({ spec, steps }: Timeline): number | null {
-  const [broken, raft] = [openRun(spec, null, true), openRun({ ...spec, broken: [] }, null, true)];
+  const [broken, raft] = [openClusterRun(spec, null, true), openClusterRun({ ...spec, broken: [] }, null, true)];
   const told = ({ events }: ClusterRun): string => JSON.stringify(events.map(traceLine));
   while (broken.step < steps && broken.advance()) {
     if (!raft.advance() || told(broken) !== told(raft)) return broken.step;
@@ -134,7 +134,7 @@ export function judgeReasons(timeline: Timeline): Judged {
     if (!mistakes.has(kind)) mistakes.set(kind, step);
   };
   const names = (event: TraceEvent): boolean =>
-    reasonOf(event, timeline, en, nameOf).broken.some((line) => labels.every((label) => line.includes(label)));
+    reasonOf(event, timeline, en, formatAddress).broken.some((line) => labels.every((label) => line.includes(label)));
   const toBeNamed: TraceEvent[] = [];
   let decisions = 0;
   const visit = (run: ClusterRun): undefined => {
@@ -143,7 +143,7 @@ export function judgeReasons(timeline: Timeline): Judged {
       const decided = decision === undefined ? null : decidedIn(run, event, decision);
       if (decided === null) continue;
       decisions++;
-      const why = en.describe(event, nameOf, doubtsAt(timeline, event)).ruling?.why ?? '';
+      const why = en.describe(event, formatAddress, doubtsAt(timeline, event)).ruling?.why ?? '';
       const [told = '', doubt] = why.split(' The safety rule ');
       if (doubt?.includes('need not hold') === true && !labels.some((label) => doubt.includes(label)))
         note(doubt, run.step);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nameOf } from '../../../src/engine/cluster/names.ts';
+import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { Fact } from '../../../src/engine/cluster/types.ts';
 import { type EventReason, reasonOf } from '../../../src/page/details/reason.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -11,7 +11,7 @@ import { brokenRunOf, judgeReasons } from './judge.ts';
 function reasons(members: object, isMeant: (fact: Fact) => boolean): EventReason[] {
   const timeline = played({ raftlight: 1, servers: 3, network: { latencyMs: 10 }, ...members }, { atUs: 1_000_000 });
   const events = Array.from({ length: timeline.steps }, (_, before) => timeline.eventsOf(before + 1)).flat();
-  return events.filter(({ fact }) => isMeant(fact)).map((event) => reasonOf(event, timeline, en, nameOf));
+  return events.filter(({ fact }) => isMeant(fact)).map((event) => reasonOf(event, timeline, en, formatAddress));
 }
 
 const wins = (fact: Fact): boolean => fact.type === 'RoleChanged' && fact.to === 'leader';

@@ -2,11 +2,11 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { hash64 } from '../../../src/base/hash.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterAction } from '../../../src/engine/cluster/types.ts';
-import { choicesIn } from '../../../src/engine/simulation/choice.ts';
-import { CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
+import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { compression } from '../../../src/page/state/compression.ts';
 import { placedActionToJson } from '../../../src/run/scenario/action-json.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
@@ -39,7 +39,7 @@ function scheduled(ground: Scenario, picks: readonly number[]): { scenario: Scen
   timeline.extendTo({ steps: (picks[0] ?? 0) % 90 });
   for (const [place, pick] of picks.entries()) {
     const { steps } = timeline;
-    const possible = choicesIn(timeline.worldAt(steps));
+    const possible = listStepChoices(timeline.worldAt(steps));
     const choice = place % 61 === 60 ? undefined : possible[pick % Math.max(1, possible.length)];
     const action = choice ?? commandOf(place);
     timeline = timeline.branch(steps, [{ place: { afterStep: steps }, action }]);
@@ -51,11 +51,15 @@ function scheduled(ground: Scenario, picks: readonly number[]): { scenario: Scen
 }
 
 function commandOf(value: number): ClusterAction {
-  return { do: 'tell', address: CLIENT_BASE + 1, order: { operation: { kind: 'set', key: 'x', value }, server: null } };
+  return {
+    do: 'tell',
+    address: CLIENT_ADDRESS_BASE + 1,
+    order: { operation: { kind: 'set', key: 'x', value }, server: null },
+  };
 }
 
 function endOf(scenario: Scenario, steps: number): string {
-  const run = openRun(toSpec(scenario), null, true);
+  const run = openClusterRun(toSpec(scenario), null, true);
   while (run.step < steps) run.advance();
   return stateHash(run.world());
 }
@@ -97,7 +101,7 @@ describe('a run whose steps are chosen by hand', () => {
     fc.assert(
       fc.property(anyPicks, (picks) => {
         const { scenario, steps } = scheduled({ raftlight: 1, servers: 3 }, picks);
-        const run = openRun(toSpec(scenario), null, true);
+        const run = openClusterRun(toSpec(scenario), null, true);
         let beforeUs = 0;
         while (run.step < steps) {
           run.advance();

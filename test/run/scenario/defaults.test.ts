@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../src/raft/switches.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
@@ -10,7 +10,7 @@ import { sceneOf } from '../../scenes/support.ts';
 
 /** Who leads in which term when, up to a time. */
 function elections(scenario: Scenario, untilUs: number): string[] {
-  const run = openRun(toSpec(scenario), null, true);
+  const run = openClusterRun(toSpec(scenario), null, true);
   const found: string[] = [];
   while (run.advance(untilUs)) {
     for (const { server, atUs, fact } of run.events) {
@@ -52,7 +52,7 @@ describe('presets', () => {
     const submit = { do: 'submit', client: 'C1', command: 'set x 3', server: 'S1' } as const;
     const scenario: Scenario = { ...defaultScenario, raft, actions: [{ at: 300, ...submit }] };
     expect(elections(scenario, 2_000_000)).toHaveLength(1);
-    const run = openRun(toSpec(scenario));
+    const run = openClusterRun(toSpec(scenario));
     while (run.advance(2_000_000));
     const members = run.hosts.flatMap(({ state }) =>
       state.kind === 'server' ? [state.machine.contents.get('x')] : [],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ABSENT_SWITCHES } from '../../../src/raft/switches.ts';
+import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { problemText } from '../../../src/run/scenario/problem.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
@@ -182,7 +182,7 @@ describe('toSpec', () => {
       electionTimeout: { lowUs: 150_000, highUs: 300_000 },
       heartbeatUs: 50_000,
       clientTimeoutUs: 1_000_000,
-      raft: ABSENT_SWITCHES,
+      raft: DEFAULT_SWITCHES,
       holdMessages: false,
       freezeTimers: false,
       initial: [null, null],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { drawBits } from '../../../src/base/draw.ts';
+import { randomBits } from '../../../src/base/random.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { LogicalClocks, shortestChain } from '../../../src/run/timeline/causality.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
@@ -42,8 +42,8 @@ describe('happens-before', () => {
       const past = pastOfSteps(timeline);
       const clocks = new LogicalClocks(timeline.index, 9);
       for (let nth = 0; nth < 2500; nth++) {
-        const a = 1 + (drawBits(seed, 8, 1, 0, nth) % timeline.steps);
-        const b = nth === 0 ? a : 1 + (drawBits(seed, 8, 2, 0, nth) % timeline.steps);
+        const a = 1 + (randomBits(seed, 8, 1, 0, nth) % timeline.steps);
+        const b = nth === 0 ? a : 1 + (randomBits(seed, 8, 2, 0, nth) % timeline.steps);
         const [pastOfA, pastOfB] = [past[a], past[b]];
         const verdict = clocks.compare(a, b);
         if (!pastOfA || !pastOfB) {
@@ -67,8 +67,8 @@ describe('happens-before', () => {
       const { index } = timeline;
       const clocks = new LogicalClocks(index, 9);
       for (let nth = 0; nth < 300; nth++) {
-        const a = 1 + (drawBits(seed, 8, 3, 0, nth) % timeline.steps);
-        const b = 1 + (drawBits(seed, 8, 4, 0, nth) % timeline.steps);
+        const a = 1 + (randomBits(seed, 8, 3, 0, nth) % timeline.steps);
+        const b = 1 + (randomBits(seed, 8, 4, 0, nth) % timeline.steps);
         const verdict = clocks.compare(a, b);
         const chain = shortestChain(index, a, b);
         expect(chain !== null, `seed ${seed}, ${a} to ${b}`).toBe(verdict === 'before' || verdict === 'same');

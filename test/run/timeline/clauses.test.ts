@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { boxesOf, CLAUSE_IDS, type ClauseId, clauseFor, clausesOf } from '../../../src/engine/cluster/clauses.ts';
+import {
+  CLAUSE_IDS,
+  type ClauseId,
+  findClauseForRule,
+  listActiveClauses,
+  listClauseBoxes,
+} from '../../../src/engine/cluster/clauses.ts';
 import { rules } from '../../../src/raft/rules.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
 import { ClauseTally } from '../../../src/run/timeline/clause-tally.ts';
@@ -17,31 +23,39 @@ const NOBODY = (): boolean => false;
 
 describe('the clauses on one page', () => {
   it('stand in one box each, and every rule that decides has a clause', () => {
-    const all = boxesOf(toSpec({ raftlight: 1, servers: 3 }).raft, () => true).flatMap(({ clauses }) => clauses);
+    const all = listClauseBoxes(toSpec({ raftlight: 1, servers: 3 }).raft, () => true).flatMap(
+      ({ clauses }) => clauses,
+    );
     expect([...all].sort()).toEqual([...CLAUSE_IDS].sort());
-    const boxes = boxesOf(toSpec({ raftlight: 1, servers: 3 }).raft, () => true);
+    const boxes = listClauseBoxes(toSpec({ raftlight: 1, servers: 3 }).raft, () => true);
     // An election without an own vote is a case of the election timeout.
-    expect(Object.keys(rules).filter((rule) => clauseFor(rule, boxes) === null)).toEqual(['removedServerElectionRule']);
+    expect(Object.keys(rules).filter((rule) => findClauseForRule(rule, boxes) === null)).toEqual([
+      'removedServerElectionRule',
+    ]);
   });
 
   it('each of them is at work in some run', () => {
-    const seen = new Set(EVERY_STEP.flatMap((step) => step.flatMap((event) => clausesOf(event, step))));
+    const seen = new Set(EVERY_STEP.flatMap((step) => step.flatMap((event) => listActiveClauses(event, step))));
     expect(CLAUSE_IDS.filter((id) => !seen.has(id))).toEqual([]);
   });
 
   it('a mechanism has a box only where it is on, or has been at work by hand', () => {
     const boxes = (raft: object, wasAtWork: (id: ClauseId) => boolean = NOBODY): string[] =>
-      boxesOf(toSpec({ raftlight: 1, servers: 3, raft }).raft, wasAtWork).map(({ id }) => id);
+      listClauseBoxes(toSpec({ raftlight: 1, servers: 3, raft }).raft, wasAtWork).map(({ id }) => id);
     const basic = ['state', 'vote', 'append', 'all', 'followers', 'candidates', 'leaders'];
     expect(boxes({})).toEqual(basic);
     expect(boxes({ preVote: true })).toEqual([...basic, 'trouble']);
     expect(boxes({ sessions: 'sessions', reads: 'lease' })).toEqual([...basic, 'clients', 'reads']);
     expect(boxes({}, (id) => id === 'snapshotTake')).toEqual([...basic, 'snapshots']);
-    expect(clauseFor('commitRule', boxesOf(toSpec({ raftlight: 1, servers: 3 }).raft, NOBODY))).toBe('leaderCommit');
-    expect(clauseFor('matchIndexRule', boxesOf(toSpec({ raftlight: 1, servers: 3 }).raft, NOBODY))).toBe(
-      'leaderSuccess',
+    expect(findClauseForRule('commitRule', listClauseBoxes(toSpec({ raftlight: 1, servers: 3 }).raft, NOBODY))).toBe(
+      'leaderCommit',
     );
-    expect(clauseFor('retainedEntriesRule', boxesOf(toSpec({ raftlight: 1, servers: 3 }).raft, NOBODY))).toBeNull();
+    expect(
+      findClauseForRule('matchIndexRule', listClauseBoxes(toSpec({ raftlight: 1, servers: 3 }).raft, NOBODY)),
+    ).toBe('leaderSuccess');
+    expect(
+      findClauseForRule('retainedEntriesRule', listClauseBoxes(toSpec({ raftlight: 1, servers: 3 }).raft, NOBODY)),
+    ).toBeNull();
   });
 
   it('have words', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { engineOf, openRun } from '../../../src/engine/cluster/cluster.ts';
+import { createEngine, openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec, TraceEvent, World } from '../../../src/engine/cluster/types.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
@@ -15,7 +15,7 @@ const STEPS = many(500, 1500);
 
 /** The world after every step, by straight play. */
 function straight(spec: ClusterSpec, steps: number): World[] {
-  const run = openRun(spec);
+  const run = openClusterRun(spec);
   const worlds = [run.world()];
   while (worlds.length <= steps && run.advance()) worlds.push(run.world());
   return worlds;
@@ -137,7 +137,7 @@ describe('the index', () => {
 
 describe('explained events', () => {
   const eventsByTrace = (spec: ClusterSpec, steps: number): TraceEvent[][] => {
-    const run = engineOf(spec).open(null, true);
+    const run = createEngine(spec).open(null, true);
     const all = [[...run.events]];
     while (all.length <= steps && run.advance()) all.push([...run.events]);
     return all;

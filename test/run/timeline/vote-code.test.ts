@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { raftTrace, slideTrace } from '../../../src/engine/cluster/vote-code.ts';
+import { traceRaftVoteCode, traceSlideVoteCode } from '../../../src/engine/cluster/vote-code.ts';
 import type { VoteValues } from '../../../src/raft/rules/basic.ts';
 import { lastVoteStep, type VoteStep } from '../../../src/run/timeline/vote-step.ts';
 import { played } from '../../played.ts';
@@ -37,13 +37,13 @@ describe('RequestVote as code', () => {
     ['an older term', { currentTerm: 6 }, false, false],
     ['a log that misses something', { currentTerm: 4, lastLogIndex: 2 }, true, false],
   ])('%s', (_, change, slide, raft) => {
-    expect(slideTrace({ ...ASKED, ...change }).granted).toBe(slide);
-    expect(raftTrace({ ...ASKED, ...change }).granted).toBe(raft);
+    expect(traceSlideVoteCode({ ...ASKED, ...change }).granted).toBe(slide);
+    expect(traceRaftVoteCode({ ...ASKED, ...change }).granted).toBe(raft);
   });
 
   it('takes line by line: what is not reached is not lit', () => {
-    expect(slideTrace(ASKED).lines).toEqual(['on', 'newer', 'else', 'refuse']);
-    expect(raftTrace({ ...ASKED, votedFor: 2 }).lines).toEqual([
+    expect(traceSlideVoteCode(ASKED).lines).toEqual(['on', 'newer', 'else', 'refuse']);
+    expect(traceRaftVoteCode({ ...ASKED, votedFor: 2 }).lines).toEqual([
       'on',
       'newer',
       'same',
@@ -52,7 +52,7 @@ describe('RequestVote as code', () => {
       'save',
       'answer',
     ]);
-    expect(raftTrace({ ...ASKED, currentTerm: 4 }).lines.slice(1, 6)).toEqual([
+    expect(traceRaftVoteCode({ ...ASKED, currentTerm: 4 }).lines.slice(1, 6)).toEqual([
       'newer',
       'term',
       'role',
@@ -70,12 +70,12 @@ describe('RequestVote as code', () => {
   ])('Raft’s lines say what a run of Raft does: %s %s', async (id, variant) => {
     const steps = await decided(id, variant, 1500);
     expect(steps.length).toBeGreaterThan(1);
-    for (const { asked, granted } of steps) expect(raftTrace(asked).granted).toBe(granted);
+    for (const { asked, granted } of steps) expect(traceRaftVoteCode(asked).granted).toBe(granted);
   });
 
   it.each(['off', 'lost-off'])('the slide’s lines say what a run with its rule does: %s', async (variant) => {
     const steps = await decided('request-vote-slide', variant, 1000);
-    expect(steps.some(({ asked, granted }) => raftTrace(asked).granted !== granted)).toBe(true);
-    for (const { asked, granted } of steps) expect(slideTrace(asked).granted).toBe(granted);
+    expect(steps.some(({ asked, granted }) => traceRaftVoteCode(asked).granted !== granted)).toBe(true);
+    for (const { asked, granted } of steps) expect(traceSlideVoteCode(asked).granted).toBe(granted);
   });
 });

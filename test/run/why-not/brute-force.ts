@@ -1,6 +1,6 @@
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { type Condition, idOf } from '../../../src/run/why-not/condition.ts';
 import { type WhyNotQuestion, whyNot } from '../../../src/run/why-not/why-not.ts';
@@ -25,8 +25,8 @@ export interface Trial {
 /** A state that a cluster of the swarm was in, some time on its way. */
 export function stateOf(seed: number): { readonly spec: ClusterSpec; readonly world: World } {
   const { spec, faultySteps } = runSwarm(seed);
-  const run = openRun(spec);
-  const step = new Dice(seed, 77).between(Math.floor(faultySteps / 10), faultySteps);
+  const run = openClusterRun(spec);
+  const step = new RandomStream(seed, 77).between(Math.floor(faultySteps / 10), faultySteps);
   while (run.step < step && run.advance());
   return { spec, world: run.world() };
 }
@@ -34,7 +34,7 @@ export function stateOf(seed: number): { readonly spec: ClusterSpec; readonly wo
 /** Asks a random question of a random state, of a kind that is as likely as any other. Null where there is none. */
 export function tryOne(seed: number): Trial | null {
   const { spec, world } = stateOf(seed);
-  const dice = new Dice(seed, 78);
+  const dice = new RandomStream(seed, 78);
   const all = questionsAbout(world);
   if (all.length === 0) return null;
   const kind = dice.pick([...new Set(all.map((question) => question.kind))]);

@@ -1,8 +1,8 @@
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
-import { leaderIn } from '../../../src/engine/cluster/leader.ts';
-import { nameOf } from '../../../src/engine/cluster/names.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
+import { findCurrentLeader } from '../../../src/engine/cluster/leader.ts';
+import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { ClusterAction, ClusterRun, World } from '../../../src/engine/cluster/types.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { Outlook } from '../../../src/run/why-not/outlook.ts';
 import { helpOf } from '../../../src/run/why-not/shown.ts';
@@ -29,7 +29,7 @@ export function questionsFor(timeline: Timeline, seed: number): WhyNotQuestion[]
   const open = questionsAbout(endOf(timeline).world);
   const oneOf = (kind: WhyNotQuestion['kind']): WhyNotQuestion[] => {
     const some = open.filter((question) => question.kind === kind);
-    return some.length === 0 ? [] : [new Dice(seed, 80).pick(some)];
+    return some.length === 0 ? [] : [new RandomStream(seed, 80).pick(some)];
   };
   return [{ kind: 'anyLeader' }, ...oneOf('commit'), ...oneOf('answer')];
 }
@@ -38,15 +38,15 @@ export function judge(timeline: Timeline, question: WhyNotQuestion): Verdict {
   const { spec, world } = endOf(timeline);
   const outlook = new Outlook(spec, world, question);
   while (!outlook.isComplete) outlook.look();
-  const leader = leaderIn(world)?.raft.id ?? null;
+  const leader = findCurrentLeader(world)?.raft.id ?? null;
   const committed = timeline.commitments.inFact(spec, world);
-  const answer = speech.answerText({ ...whyNot(spec, world, question), outlook, leader, committed }, nameOf);
+  const answer = speech.answerText({ ...whyNot(spec, world, question), outlook, leader, committed }, formatAddress);
   const evidence = new Evidence(timeline, answer, (forUs) => whenItHappens({ spec, world }, question, forUs));
   const helps = (actions: readonly ClusterAction[]) => repairHelps(afterActing(timeline, actions), question, outlook);
   const bad = outlook.repairs.filter(({ actions }) => !helps(actions));
   const misses = [
     ...falseSentencesOf(answer, evidence, question.kind === 'anyLeader'),
-    ...bad.map(({ actions }) => `does not help: ${speech.repairText(actions, nameOf)}`),
+    ...bad.map(({ actions }) => `does not help: ${speech.repairText(actions, formatAddress)}`),
     ...omissions(timeline, question, outlook, evidence),
   ];
   return { answer, repairs: outlook.repairs.length, misses };
@@ -86,7 +86,7 @@ function repairHelps(moment: Moment, question: WhyNotQuestion, { aim }: Outlook)
 
 /** When the entry is committed, or the client stops waiting, and how. */
 function whenItHappens({ spec, world }: Moment, question: WhyNotQuestion, forUs: number) {
-  const run = openRun(spec, world);
+  const run = openClusterRun(spec, world);
   while (run.advance(world.nowUs + forUs)) {
     const outcome = outcomeIn(run, question);
     if (outcome !== null) return { atUs: run.nowUs, outcome };

@@ -1,4 +1,4 @@
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -7,16 +7,16 @@ import {
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
   TIMER_NAMES,
-  type Wire,
+  type WireMessage,
   type World,
 } from '../../../src/engine/cluster/types.ts';
-import { act } from '../../../src/engine/simulation/actions.ts';
-import { whenItReads } from '../../../src/engine/simulation/clock.ts';
-import { type Address, CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
-import { NOTHING_DONE } from '../../../src/engine/simulation/world.ts';
+import { runActionNow } from '../../../src/engine/simulation/actions.ts';
+import { localToVirtualTime } from '../../../src/engine/simulation/clock.ts';
+import { type Address, CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
+import { INITIAL_PLAN_PROGRESS } from '../../../src/engine/simulation/world.ts';
 import type { Server } from '../../../src/raft/server.ts';
 
-type Meant = (message: Wire) => boolean;
+type Meant = (message: WireMessage) => boolean;
 const ANY: Meant = () => true;
 
 /**
@@ -29,7 +29,7 @@ export class Lab {
 
   constructor(spec: ClusterSpec, world: World) {
     this.spec = { ...spec, actions: [], holdMessages: true };
-    this.run = openRun(this.spec, world);
+    this.run = openClusterRun(this.spec, world);
     this.quieten();
   }
 
@@ -44,7 +44,7 @@ export class Lab {
   }
 
   act(action: ClusterAction): void {
-    act(this.run, action);
+    runActionNow(this.run, action);
   }
 
   isCut(from: Address, to: Address): boolean {
@@ -86,7 +86,7 @@ export class Lab {
   waitForSilence(id: number, electionTimeoutUs: number): void {
     const { clock } = this.run.host(id);
     const { heardLeaderUs } = this.server(id);
-    if (heardLeaderUs !== null) this.waitUntil(whenItReads(clock, heardLeaderUs + electionTimeoutUs));
+    if (heardLeaderUs !== null) this.waitUntil(localToVirtualTime(clock, heardLeaderUs + electionTimeoutUs));
   }
 
   /** Time goes by, and nothing else. */
@@ -94,9 +94,12 @@ export class Lab {
     if (atUs <= this.run.nowUs) return;
     // An action that is ignored, as its server is there already: a step at that time, and no more.
     const nothing = { place: { atUs }, action: { do: 'join', server: 1 } as const };
-    this.run = openRun({ ...this.spec, actions: [nothing] }, { ...this.run.world(), actionsDone: NOTHING_DONE });
+    this.run = openClusterRun(
+      { ...this.spec, actions: [nothing] },
+      { ...this.run.world(), actionsDone: INITIAL_PLAN_PROGRESS },
+    );
     this.settle();
-    this.run = openRun(this.spec, { ...this.run.world(), actionsDone: NOTHING_DONE });
+    this.run = openClusterRun(this.spec, { ...this.run.world(), actionsDone: INITIAL_PLAN_PROGRESS });
   }
 
   /** What is on its way there arrives, in the order of sending, unless the link is cut. Tells how much that was. */
@@ -164,7 +167,7 @@ export class Lab {
   /** A command for a leader, from the first client that reaches it. */
   command(leader: number): void {
     for (const { address } of this.run.hosts) {
-      if (address <= CLIENT_BASE || this.isCut(address, leader)) continue;
+      if (address <= CLIENT_ADDRESS_BASE || this.isCut(address, leader)) continue;
       const operation = { kind: 'set', key: 'more', value: 1 } as const;
       this.act({ do: 'tell', address, order: { operation, server: leader } });
       this.settle();

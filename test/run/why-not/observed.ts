@@ -1,7 +1,7 @@
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterRun, ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
-import { act } from '../../../src/engine/simulation/actions.ts';
-import { CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
+import { runActionNow } from '../../../src/engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 
@@ -59,7 +59,7 @@ export interface Observed {
 }
 
 export function observe({ spec, world }: Moment, forUs: number): Observed {
-  const run = openRun(spec, world);
+  const run = openClusterRun(spec, world);
   const reigns = new Map<string, Reign>();
   const candidates = new Map<number, number[]>();
   const actions: Observed['actions'][number][] = [];
@@ -116,8 +116,8 @@ function changedIn({ links, hosts }: ClusterRun, before: World['links']): string
  */
 export function commitsAfter(moment: Moment, forUs: number): { readonly atUs: number; readonly server: number }[] {
   const { spec, world } = moment;
-  const run = openRun(spec, world);
-  const client = CLIENT_BASE + 1;
+  const run = openClusterRun(spec, world);
+  const client = CLIENT_ADDRESS_BASE + 1;
   const isOld = (index: number, term?: number) => serversIn(world).some(({ log }) => log.termAt(index) === term);
   const commits: { atUs: number; server: number }[] = [];
   let askAtUs = world.nowUs;
@@ -135,10 +135,14 @@ export function commitsAfter(moment: Moment, forUs: number): { readonly atUs: nu
         [client, server],
         [server, client],
       ] as const) {
-        act(run, { do: 'heal', from, to });
-        act(run, { do: 'setLink', from, to, change: { lossPpm: 0 } });
+        runActionNow(run, { do: 'heal', from, to });
+        runActionNow(run, { do: 'setLink', from, to, change: { lossPpm: 0 } });
       }
-      act(run, { do: 'tell', address: client, order: { operation: { kind: 'set', key: 'probe', value: 1 }, server } });
+      runActionNow(run, {
+        do: 'tell',
+        address: client,
+        order: { operation: { kind: 'set', key: 'probe', value: 1 }, server },
+      });
     }
   }
   return commits;

@@ -1,5 +1,5 @@
 import type { ClusterAction, ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { played } from '../../played.ts';
 import { stateOf } from './brute-force.ts';
@@ -22,7 +22,7 @@ export function outageOf(seed: number): Outage {
   const kind = KINDS[seed % KINDS.length] ?? 'plain';
   for (let attempt = 0; ; attempt++) {
     const own = 100 * seed + attempt;
-    const dice = new Dice(own, 79);
+    const dice = new RandomStream(own, 79);
     const until = { atUs: dice.between(1500, 4000) * 1000 };
     const timeline = kind === 'swarm' ? swarmOutage(own, dice) : played(scenarioOf(own, kind, dice), until);
     if (isInTrouble(endOf(timeline))) return { kind, timeline };
@@ -39,7 +39,7 @@ function isInTrouble(moment: Moment): boolean {
 }
 
 /** A cluster with any settings, some time on its way through random faults, and some more of them just now. */
-function swarmOutage(seed: number, dice: Dice): Timeline {
+function swarmOutage(seed: number, dice: RandomStream): Timeline {
   const { spec, world } = stateOf(seed);
   const servers = world.hosts.filter(({ state }) => state.kind === 'server').map(({ address }) => address);
   const past = spec.actions.filter(({ place }) => 'afterStep' in place && place.afterStep < world.step);
@@ -51,7 +51,7 @@ function swarmOutage(seed: number, dice: Dice): Timeline {
   return played(outage, { steps: world.step + now.length });
 }
 
-function faultOn(dice: Dice, servers: readonly number[]): ClusterAction {
+function faultOn(dice: RandomStream, servers: readonly number[]): ClusterAction {
   const server = dice.pick(servers);
   const to = dice.pick(servers.filter((other) => other !== server).concat(servers.length === 1 ? servers : []));
   return dice.pick<ClusterAction>([
@@ -66,7 +66,7 @@ function faultOn(dice: Dice, servers: readonly number[]): ClusterAction {
 }
 
 /** A file as a person writes it: faults at about one second, often a busy client, and sometimes more to come. */
-function scenarioOf(seed: number, kind: Outage['kind'], dice: Dice): object {
+function scenarioOf(seed: number, kind: Outage['kind'], dice: RandomStream): object {
   const servers = Array.from({ length: dice.pick([3, 3, 4, 5, 5, 7]) }, (_, place) => `S${place + 1}`);
   const flags = ['preVote', 'stickiness', 'checkQuorum'].map((flag) => [flag, dice.chance(25)] as const);
   const faults = kind === 'plain' ? dice.between(1, servers.length + 1) : dice.between(0, servers.length - 2);
@@ -88,12 +88,12 @@ function scenarioOf(seed: number, kind: Outage['kind'], dice: Dice): object {
   };
 }
 
-function twoOf(dice: Dice, servers: readonly string[]) {
+function twoOf(dice: RandomStream, servers: readonly string[]) {
   const from = dice.pick(servers);
   return { from, to: dice.pick(servers.filter((other) => other !== from)) };
 }
 
-function fileFault(dice: Dice, servers: readonly string[]): object {
+function fileFault(dice: RandomStream, servers: readonly string[]): object {
   const { from: server, to } = twoOf(dice, servers);
   return dice.pick<object>([
     { do: 'crash', server },
@@ -105,7 +105,7 @@ function fileFault(dice: Dice, servers: readonly string[]): object {
   ]);
 }
 
-function oddFaults(kind: Outage['kind'], dice: Dice, servers: readonly string[]): object[] {
+function oddFaults(kind: Outage['kind'], dice: RandomStream, servers: readonly string[]): object[] {
   const some = Array.from({ length: dice.between(1, 2 * servers.length) }, () => twoOf(dice, servers));
   if (kind === 'lossy') {
     return some.map((link) => ({ at: 900, do: 'setLink', ...link, both: true, lossPercent: dice.pick([60, 90, 100]) }));

@@ -1,5 +1,5 @@
 import type { World } from '../../../src/engine/cluster/types.ts';
-import { CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import type { ConditionClaim } from '../../../src/run/why-not/condition.ts';
 
@@ -11,7 +11,7 @@ export function plainTruth(claim: ConditionClaim, world: World): boolean | null 
   const servers = world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
   const server = (id: number | null): Server | undefined => servers[(id ?? 0) - 1];
   const place = (address: number): number =>
-    address > CLIENT_BASE ? servers.length + address - CLIENT_BASE - 1 : address - 1;
+    address > CLIENT_ADDRESS_BASE ? servers.length + address - CLIENT_ADDRESS_BASE - 1 : address - 1;
   const holds = (id: number, index: number, term: number): boolean => {
     const log = server(id)?.log;
     return log !== undefined && (index < log.baseIndex || log.termAt(index) === term);

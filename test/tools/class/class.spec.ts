@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type Browser, firefox, type Page } from '@playwright/test';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -120,7 +120,7 @@ async function expectSameRunEverywhere(browser: Browser, phone: Page, hash: stri
 async function answerInGroups(
   room: Page,
   phones: readonly SimulatedPhone[],
-  dice: Dice,
+  dice: RandomStream,
   round: readonly Choice[],
   wrong: readonly string[],
 ): Promise<void> {
@@ -340,7 +340,7 @@ if (IS_WHOLE) {
       const code = await openClass(room, server, 'class-is-the-cluster', en.menus.present);
       const phones = phonesFor(server, code, 400);
       const seen = await phoneAt(browser, server.phones + code);
-      const dice = new Dice(1);
+      const dice = new RandomStream(1);
       try {
         await expect(room.locator('.class-large')).toContainText(words.here(401));
         for (const [nth, round] of planned.rounds.entries()) {

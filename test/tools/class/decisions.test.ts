@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { compression } from '../../../src/page/state/compression.ts';
 import { placedActionToJson } from '../../../src/run/scenario/action-json.ts';
 import { readLink, runLink } from '../../../src/run/scenario/link.ts';
@@ -88,7 +88,7 @@ describe('the class as the cluster', () => {
   it.each(seeds)(
     'blames somebody for each broken rule, and replays from its link, with random mistakes %i',
     async (seed) => {
-      const dice = new Dice(seed);
+      const dice = new RandomStream(seed);
       const scenario: Scenario =
         seed % 2 === 0 ? scene : { ...scene, seed, network: {}, disks: { writeMs: seed % 4 === 1 ? 0 : [1, 4] } };
       const { timeline, lastStep } = await playedBy(scenario, (round) =>

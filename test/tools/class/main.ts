@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { Agent } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { totalOf } from '../../../src/tools/class/model/poll.ts';
 import type { LecturerHears, Screen, View } from '../../../src/tools/class/model/wire.ts';
 import { ClassServer, nonsenseFor, phonesFor, post, SimulatedPhone } from './hall.ts';
@@ -23,7 +23,7 @@ const VIEWS = [
   LETTERS,
 ];
 
-const dice = new Dice(1);
+const dice = new RandomStream(1);
 // The program of the package: the sources come with a source map, which takes 37 MB of memory.
 const server = await new ClassServer('lib/raftlight.js').start();
 const everybody: SimulatedPhone[] = [];

@@ -1,4 +1,4 @@
-import { bitsToRange, drawBits, Purpose } from '../../../src/base/draw.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
 import type { Log } from './samples.ts';
 
 /** Draws a number from the first to the second, both included. */
@@ -53,5 +53,7 @@ export const damages = Object.keys(DAMAGES) as Damage[];
 /** The same seed does the same to the same logs. */
 export function damaged(logs: readonly Log[], damage: Damage, seed: number): Log[] {
   let nth = 0;
-  return DAMAGES[damage](logs, (low, high) => bitsToRange(drawBits(seed, Purpose.swarm, 2, 0, nth++), low, high));
+  return DAMAGES[damage](logs, (low, high) =>
+    bitsToRange(randomBits(seed, RandomPurpose.swarm, 2, 0, nth++), low, high),
+  );
 }

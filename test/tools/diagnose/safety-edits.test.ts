@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { bitsToRange, drawBits, Purpose } from '../../../src/base/draw.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
 import { checkSafety } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
 import { many } from '../../whole.ts';
 import { recordingOf, traceOf } from './samples.ts';
@@ -52,7 +52,7 @@ function eventOf(line: string): TracedEvent {
 /** Changes one value of one line. */
 function edited(seed: number) {
   let nth = 0;
-  const draw: Draw = (count) => bitsToRange(drawBits(seed, Purpose.swarm, 0, 0, nth++), 0, count - 1);
+  const draw: Draw = (count) => bitsToRange(randomBits(seed, RandomPurpose.swarm, 0, 0, nth++), 0, count - 1);
   const at = draw(lines.length);
   const line = JSON.parse(lines[at] ?? '') as { event: TracedEvent };
   const { event } = line;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { traceLine } from '../../../src/run/scenario/trace-json.ts';
 import { checkSafety } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
@@ -12,7 +12,7 @@ import { recordingOf } from './samples.ts';
 /** The trace of a random run with faults, with these rules broken. */
 function traceOf(seed: number, ...broken: BrokenRuleName[]): string[] {
   const { spec, faultySteps } = runSwarm(seed, (plain) => breaking(plain, ...broken));
-  const run = openRun(spec, null, true);
+  const run = openClusterRun(spec, null, true);
   const lines: string[] = [];
   do lines.push(...run.events.map((event) => JSON.stringify(traceLine(event))));
   while (run.step < faultySteps && run.advance());

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bitsToRange, drawBits, Purpose } from '../../../src/base/draw.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
 import { checkSafety } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
 import { many } from '../../whole.ts';
 import { CLUSTERS, INTERACTIONS, type Log, logsOf, recordingOf, traceOf } from './samples.ts';
@@ -11,7 +11,7 @@ function violationsOf(logs: readonly Log[]) {
 /** Leaves out lines, writes some twice, and cuts off an end. */
 function damaged(logs: readonly Log[], seed: number): Log[] {
   let nth = 0;
-  const draw = (count: number): number => bitsToRange(drawBits(seed, Purpose.swarm, 1, 0, nth++), 0, count - 1);
+  const draw = (count: number): number => bitsToRange(randomBits(seed, RandomPurpose.swarm, 1, 0, nth++), 0, count - 1);
   const percent = [2, 10, 40][draw(3)] ?? 0;
   return logs.map(({ name, lines }) => {
     const from = draw(4) === 0 ? draw(lines.length) : 0;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
@@ -44,7 +44,7 @@ it('shows a run as it was measured', () => {
   const [measured] = play(combination, 'newLeader', 7, 1);
   const { scenario, atUs } = oneRun(combination, 'newLeader', 7);
   const spec = toSpec(scenario);
-  const run = openRun(spec);
+  const run = openClusterRun(spec);
   const first = untilLeader(run, 0, spec);
   while (run.advance(atUs));
   untilLeader(run, first?.term ?? 0, spec);

@@ -1,8 +1,8 @@
-import { drawBits, Purpose } from '../../../src/base/draw.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
-import { leaderIn } from '../../../src/engine/cluster/leader.ts';
+import { RandomPurpose, randomBits } from '../../../src/base/random.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
+import { findCurrentLeader } from '../../../src/engine/cluster/leader.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { carryOut } from '../../../src/engine/simulation/actions.ts';
+import { runActionStep } from '../../../src/engine/simulation/actions.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import type { Timeout } from '../../../src/tools/experiment/model/advice.ts';
@@ -26,7 +26,7 @@ export function advised(scenario: Scenario, { timeoutMs, longestMs, heartbeatMs 
 
 /** Plays a cluster for so long. Its leader crashes at a random time of each stretch, and comes back after ten seconds. */
 export function watchCluster(spec: ClusterSpec, seed: number, seconds: number, crashEvery: number): Watched {
-  const run = openRun({ ...spec, seed });
+  const run = openClusterRun({ ...spec, seed });
   const outages: number[] = [];
   let needless = 0;
   let term = 0;
@@ -44,16 +44,16 @@ export function watchCluster(spec: ClusterSpec, seed: number, seconds: number, c
   };
   let crashes = 0;
   for (let from = 0; from < seconds; from += crashEvery) {
-    const part = (drawBits(seed, Purpose.experiment, 1, 0, from) / 2 ** 32) * 0.5 + 0.25;
+    const part = (randomBits(seed, RandomPurpose.experiment, 1, 0, from) / 2 ** 32) * 0.5 + 0.25;
     const atUs = Math.round((from + crashEvery * part) * SECOND_US);
     playTo(atUs);
-    const leader = leaderIn(run)?.raft.id ?? 1;
-    carryOut(run, { do: 'crash', server: leader }, atUs);
+    const leader = findCurrentLeader(run)?.raft.id ?? 1;
+    runActionStep(run, { do: 'crash', server: leader }, atUs);
     crashes++;
     crashedUs = atUs;
     const backUs = atUs + 10 * SECOND_US;
     playTo(backUs);
-    carryOut(run, { do: 'restart', server: leader }, backUs);
+    runActionStep(run, { do: 'restart', server: leader }, backUs);
     playTo(Math.min(seconds, from + crashEvery) * SECOND_US);
   }
   return { crashes, needless, outages };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { openMonitor } from '../../../src/engine/safety/monitor.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { playPlan } from '../../../src/tools/practise/model/possible/play-plan.ts';
 import { type DrawnMoment, isPossible } from '../../../src/tools/practise/model/possible/possible.ts';
 import { treeOf } from '../../../src/tools/practise/model/possible/tree.ts';
@@ -27,8 +27,8 @@ function logsOf({ hosts }: Pick<ClusterRun, 'hosts'>): string[] {
 
 /** Plays the run to the end of its actions. No safety rule may fall on the way. */
 function played(spec: ClusterSpec): ClusterRun {
-  const run = openRun(spec);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
   while (run.step < spec.actions.length) {
     run.advance();
     expect(monitor.observe(run)).toEqual([]);

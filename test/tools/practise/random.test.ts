@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { compression } from '../../../src/page/state/compression.ts';
 import { linkTooLong, runLink } from '../../../src/run/scenario/link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
@@ -103,7 +103,7 @@ describe('the keys, found in another way', () => {
         const own = moment.logs[moment.leader - 1] as LogTerms;
         const kept = new Set<number>();
         for (let future = 0; future < 400; future++) {
-          const dice = new Dice(future);
+          const dice = new RandomStream(future);
           let { logs } = moment;
           for (let term = moment.term + 1; term < moment.term + 5; term++) {
             const leader = dice.pick(winners(logs)) - 1;

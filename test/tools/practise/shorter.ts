@@ -1,7 +1,7 @@
 import { US_PER_MS } from '../../../src/base/time.ts';
-import { nameOfMessage } from '../../../src/engine/cluster/names.ts';
+import { formatMessageRef } from '../../../src/engine/cluster/names.ts';
 import type { World } from '../../../src/engine/cluster/types.ts';
-import { Dice } from '../../../src/engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { placedActionFromJson } from '../../../src/run/scenario/action-json.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
@@ -15,10 +15,10 @@ import { Timeline } from '../../../src/run/timeline/timeline.ts';
 const WAIT_MS = 1300;
 
 /** An act that can be done now, as a link writes it. */
-function drawAct(dice: Dice, world: World, servers: number, value: number): string {
+function drawAct(dice: RandomStream, world: World, servers: number, value: number): string {
   const server = (): string => `S${dice.between(1, servers)}`;
   const some = (): string => [...new Set([server(), server()])].join('-');
-  const messages = messagesInFlight(world).map((ref) => nameOfMessage(ref).replace(/[>#]/g, '-'));
+  const messages = messagesInFlight(world).map((ref) => formatMessageRef(ref).replace(/[>#]/g, '-'));
   const stopped = world.hosts.flatMap(({ address, up, paused }) =>
     up && !paused ? [] : [`${up ? 'resume' : 'restart'}-S${address}`],
   );
@@ -38,7 +38,7 @@ function drawAct(dice: Dice, world: World, servers: number, value: number): stri
 
 /** A run with so many acts. Half of them come within a round trip of the act before. */
 export function randomRun(start: Scenario, count: number, seed: number): { timeline: Timeline; acts: string } {
-  const dice = new Dice(seed);
+  const dice = new RandomStream(seed);
   const acts: string[] = [];
   let timeline = Timeline.of(toSpec(start));
   let atMs = 1;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
 import { scenarioOfRun, toSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
@@ -28,7 +28,7 @@ test('figure 8: a client reads a committed value, the entry is overwritten, and 
   timeline.extendTo({ steps: step });
   expect(timeline.violations[0]?.invariant).toBe('commitOwnTerm');
   expect(timeline.violations).toContainEqual(expect.objectContaining({ invariant: 'committedStays', step }));
-  const run = openRun(saved);
+  const run = openClusterRun(saved);
   while (run.step < harm.step && run.advance());
   const { state } = run.host(CLIENT);
   const answers = state.kind === 'client' ? state.finished.toArray().filter(({ outcome }) => outcome === 'ok') : [];

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
-import { openMonitor } from '../../../src/engine/safety/monitor.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { type Bounds, ExhaustiveSearch } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
 import type { Wanted } from '../../../src/tools/search/model/moves.ts';
 import { specOf } from '../../engine/safety/spec.ts';
@@ -60,8 +60,8 @@ test.each(SHORTEST)('%s: %s falls after %i events at the earliest', (name, falls
   const { foundRun } = search.progress;
   expect(foundRun?.moves).toHaveLength(events);
   // It is an ordinary run: opened anew, it breaks the rule in its last event and not before.
-  const run = openRun(foundRun?.spec ?? spec);
-  const monitor = openMonitor(foundRun?.spec ?? spec, run.world());
+  const run = openClusterRun(foundRun?.spec ?? spec);
+  const monitor = createInvariantMonitor(foundRun?.spec ?? spec, run.world());
   const fell: number[] = [];
   while (run.step < events) {
     run.advance();

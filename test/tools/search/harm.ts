@@ -1,5 +1,5 @@
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterRun } from '../../../src/engine/cluster/types.ts';
 import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
 import { scenarioOfRun, toSpec } from '../../../src/run/scenario/spec.ts';
@@ -27,7 +27,7 @@ export function doubtsAbout({ spec, step, harm, later = 0 }: FoundRun, times: nu
     ...spec,
     actions: spec.actions.slice(0, spec.actions.length - later),
   });
-  const end = openRun(toSpec(saved));
+  const end = openClusterRun(toSpec(saved));
   while (end.step < step && end.advance());
   const timeoutMs = spec.electionTimeout.highUs / 1000;
   const msAfter = (timeouts: number): number => Math.ceil(end.nowUs / 1000 + timeouts * timeoutMs);
@@ -35,7 +35,7 @@ export function doubtsAbout({ spec, step, harm, later = 0 }: FoundRun, times: nu
     const commands = moments.map(
       (at) => ({ at: msAfter(at), do: 'submit', client: 'C1', command: 'set probe 1', server: 'leader' }) as const,
     );
-    const run = openRun(toSpec({ ...scenario, actions: [...(scenario.actions ?? []), ...commands] }));
+    const run = openClusterRun(toSpec({ ...scenario, actions: [...(scenario.actions ?? []), ...commands] }));
     while (run.advance(1000 * msAfter(Math.max(...moments) + WATCHED)));
     return run;
   };

@@ -1,5 +1,5 @@
-import { canonical, type Json } from '../../../src/base/canonical.ts';
-import { engineOf } from '../../../src/engine/cluster/cluster.ts';
+import { canonicalJson, type Json } from '../../../src/base/canonical.ts';
+import { createEngine } from '../../../src/engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterRun,
@@ -7,8 +7,8 @@ import {
   ELECTION_TIMER,
   type World,
 } from '../../../src/engine/cluster/types.ts';
-import { act } from '../../../src/engine/simulation/actions.ts';
-import { CLIENT_BASE } from '../../../src/engine/simulation/types.ts';
+import { runActionNow } from '../../../src/engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import {
   encodeHistory,
@@ -30,7 +30,7 @@ import { actionOf, type Move } from '../../../src/tools/search/model/moves.ts';
  * simulation, and a state is a text. Nothing is remembered but these texts.
  */
 export function countStates(spec: ClusterSpec, elections: number, commands: number): number {
-  const engine = engineOf(spec);
+  const engine = createEngine(spec);
   const orders = permutations(Array.from({ length: spec.servers }, (_, place) => place + 1));
   const seen = new Set<string>();
   let level: State[] = [{ world: engine.open(null, false).world(), history: NO_HISTORY, commands: 0 }];
@@ -41,7 +41,7 @@ export function countStates(spec: ClusterSpec, elections: number, commands: numb
       for (const moves of possible(state, elections, commands)) {
         const run = engine.open(state.world, false);
         const before = serversOf(run.hosts);
-        for (const move of moves) act(run, actionOf(run, move) as ClusterAction);
+        for (const move of moves) runActionNow(run, actionOf(run, move) as ClusterAction);
         let history: History | null = state.history;
         for (const [place, after] of serversOf(run.hosts).entries()) {
           const was = before[place] as Server;
@@ -78,11 +78,11 @@ function messagesIn({ world }: State): Delivery[] {
   const servers = serversOf(world.hosts);
   const found = new Map<string, Delivery>();
   for (const item of world.queue) {
-    if (item.kind !== 'envelope' || item.from > CLIENT_BASE || item.to > CLIENT_BASE) continue;
+    if (item.kind !== 'envelope' || item.from > CLIENT_ADDRESS_BASE || item.to > CLIENT_ADDRESS_BASE) continue;
     const message = { from: item.from, to: item.to, message: item.message as never };
     const server = servers[item.to - 1] as Server;
     if (!matters(traitOfMessage(message), traitOfStanding({ server, up: true }), false)) continue;
-    found.set(canonical(encodeOnItsWay(message)), { do: 'deliver', ...message });
+    found.set(canonicalJson(encodeOnItsWay(message)), { do: 'deliver', ...message });
   }
   return [...found.values()];
 }
@@ -93,7 +93,7 @@ function possible(state: State, elections: number, commands: number): Move[][] {
     if (role !== 'leader' && currentTerm < elections) events.push([{ do: 'timer', host: id, timer: ELECTION_TIMER }]);
     if (role !== 'leader' || state.commands >= commands) continue;
     const operation = { kind: 'set', key: 'x', value: state.commands + 1 } as const;
-    const client = CLIENT_BASE + 1;
+    const client = CLIENT_ADDRESS_BASE + 1;
     const message = { type: 'ClientRequest', request: state.commands + 1, operation } as const;
     events.push([
       { do: 'act', action: { do: 'tell', address: client, order: { operation, server: id } } },
@@ -111,7 +111,7 @@ function keyOf(state: State, orders: readonly (readonly number[])[]): string {
     history: encodeHistory(state.history),
     commands: state.commands,
   };
-  const texts = orders.map((order) => canonical(sorted(data, order)));
+  const texts = orders.map((order) => canonicalJson(sorted(data, order)));
   return texts.reduce((least, text) => (text < least ? text : least));
 }
 
@@ -124,7 +124,7 @@ function sorted(value: Json, order: readonly number[], key = ''): Json {
     const items = value.map((item: Json) => sorted(item, order));
     const isSet =
       ['servers', 'messages'].includes(key) || items.every((item) => typeof item === 'string' && /^S\d$/.test(item));
-    return isSet ? items.sort((a, b) => (canonical(a) < canonical(b) ? -1 : 1)) : items;
+    return isSet ? items.sort((a, b) => (canonicalJson(a) < canonicalJson(b) ? -1 : 1)) : items;
   }
   const members = Object.entries(value).map(([member, inner]): [string, Json] => [
     sorted(member, order) as string,

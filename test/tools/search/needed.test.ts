@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { onlyNeeded, type WhatStays } from '../../../src/tools/search/model/needed.ts';
 import { atMs, specOf, tell } from '../../engine/safety/spec.ts';
 
 function runAt(spec: ClusterSpec, step: number): ClusterRun {
-  const run = openRun(spec);
+  const run = openClusterRun(spec);
   while (run.step < step && run.advance());
   return run;
 }

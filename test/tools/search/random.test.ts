@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import type { Violation } from '../../../src/engine/safety/invariants.ts';
-import { openMonitor } from '../../../src/engine/safety/monitor.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { judgeOf } from '../../../src/run/query/goal.ts';
 import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
@@ -22,8 +22,8 @@ function find(name: BrokenRuleName, seed: number): FoundRun {
 
 /** What an ordinary run of this scenario breaks, up to this step. */
 function brokenUntil(spec: ClusterSpec, step: number): readonly Violation[] {
-  const run = openRun(spec);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
   const found: Violation[] = [];
   while (run.step < step && run.advance()) found.push(...monitor.observe(run));
   return found;

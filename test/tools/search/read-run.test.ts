@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { onlyNeeded, onlyNeededFor } from '../../../src/tools/search/model/needed.ts';
 import { atMs, specOf, tell } from '../../engine/safety/spec.ts';
 
@@ -18,7 +18,7 @@ const spec = specOf({
 const step = 400;
 
 function rafts(from: typeof spec, until: number) {
-  const run = openRun(from);
+  const run = openClusterRun(from);
   while (run.step < until && run.advance());
   return run.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
 }

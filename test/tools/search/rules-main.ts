@@ -1,8 +1,8 @@
 import {
   BROKEN_RULE_NAMES,
   type BrokenRuleName,
-  brokenRule,
-  isRecovering,
+  getBrokenRule,
+  preservesLiveness,
 } from '../../../src/engine/broken-rules/broken-rules.ts';
 import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
 import { toSpec } from '../../../src/run/scenario/spec.ts';
@@ -41,7 +41,7 @@ function find(name: BrokenRuleName, limit: number): void {
   if (foundRun === null) {
     console.log(`${name} | nothing in ${events} events | ${foundAfter}`);
     // Where no safety rule falls, a rule may only cost time.
-    if (brokenRule(name).falls !== undefined) process.exitCode = 1;
+    if (getBrokenRule(name).falls !== undefined) process.exitCode = 1;
     return;
   }
   report(name, foundRun, `${foundAfter} | ${seconds().toFixed(1)}`);
@@ -51,7 +51,7 @@ function report(name: BrokenRuleName, foundRun: FoundRun, times: string): void {
   const { broken, harm, moves, spec } = foundRun;
   const names = broken.map(({ invariant }) => invariant).join(' ');
   const doubts = harm?.kind === 'standstill' || harm?.kind === 'leftOut' ? doubtsAbout(foundRun, 60) : [];
-  if (isRecovering(name) || doubts.length > 0) process.exitCode = 1;
+  if (preservesLiveness(name) || doubts.length > 0) process.exitCode = 1;
   console.log([name, names, harm?.kind ?? '', times, moves.length, spec.servers, ...doubts.slice(0, 2)].join(' | '));
 }
 
@@ -74,7 +74,7 @@ if (first === 'kept') keep(Number(rest[0] ?? 10_000_000));
 else {
   console.log('rule | breaks | harm | seconds until a run was found | seconds in all | events | servers');
   const names = BROKEN_RULE_NAMES.filter((name) => rest.length === 0 || rest.includes(name));
-  const hasFalls = (name: BrokenRuleName): boolean => brokenRule(name).falls !== undefined;
+  const hasFalls = (name: BrokenRuleName): boolean => getBrokenRule(name).falls !== undefined;
   for (const name of [...names.filter(hasFalls), ...names.filter((other) => !hasFalls(other))])
     find(name, Number(first));
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { BROKEN_RULE_NAMES, brokenRule, isRecovering } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../src/engine/cluster/cluster.ts';
+import { BROKEN_RULE_NAMES, getBrokenRule, preservesLiveness } from '../../../src/engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
 import { scenarioOfRun, toSpec } from '../../../src/run/scenario/spec.ts';
 import type { PlacedActionJson, Scenario } from '../../../src/run/scenario/types.ts';
@@ -24,7 +24,7 @@ function events(...written: readonly (string | object)[]): PlacedActionJson[] {
 
 function harmAtEnd(scenario: Scenario) {
   const spec = toSpec(scenario);
-  const run = openRun(spec);
+  const run = openClusterRun(spec);
   while (run.step < spec.actions.length && run.advance());
   return lastingHarm(spec, run.world(), THOROUGH);
 }
@@ -77,8 +77,8 @@ test('the standstill that is found lasts whenever commands come, and Raft does b
 });
 
 // `npm run more -- broken-rules` tries each of them for a minute.
-test.each(BROKEN_RULE_NAMES.filter(isRecovering))('%s: every cluster recovers', (name) => {
-  expect(brokenRule(name).falls).toBeUndefined();
+test.each(BROKEN_RULE_NAMES.filter(preservesLiveness))('%s: every cluster recovers', (name) => {
+  expect(getBrokenRule(name).falls).toBeUndefined();
   const search = searchForHarm(name, 1);
   search.advance(many(10_000, 200_000));
   expect(search.progress.foundRun).toBeNull();

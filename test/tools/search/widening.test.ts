@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { ABSENT_SWITCHES } from '../../../src/raft/switches.ts';
+import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
 import { WideningSearch } from '../../../src/tools/search/model/methods.ts';
 import { specOf } from '../../engine/safety/spec.ts';
 
 test('clusters that can change also change in the runs that are tried', () => {
-  const raft = { ...ABSENT_SWITCHES, membership: 'single' } as const;
+  const raft = { ...DEFAULT_SWITCHES, membership: 'single' } as const;
   const triedIn = (change: Parameters<typeof specOf>[0]) => {
     const search = new WideningSearch(
       { spec: specOf({ servers: 3, ...change }), step: 0 },

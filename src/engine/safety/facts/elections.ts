@@ -1,14 +1,14 @@
 import { at } from '../../../base/assert.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 import type { Log } from '../../../raft/log.ts';
-import { Ledger } from './journal.ts';
+import { RewindableMap } from './journal.ts';
 
 /** The votes that were ever on disk. */
-export class Votes {
+export class VoteHistory {
   /** By voter and term, the candidates as a set of bits: one bit, unless a rule is broken. */
-  private readonly candidates: Ledger<number, number>;
+  private readonly candidates: RewindableMap<number, number>;
 
-  constructor(candidates = new Ledger<number, number>()) {
+  constructor(candidates = new RewindableMap<number, number>()) {
     this.candidates = candidates;
   }
 
@@ -17,18 +17,18 @@ export class Votes {
   }
 
   has(voter: ServerId, term: number, candidate: ServerId): boolean {
-    return (this.of(voter, term) & (1 << candidate)) !== 0;
+    return (this.candidateBits(voter, term) & (1 << candidate)) !== 0;
   }
 
   /** A candidate other than this one that the voter voted for in that term, or null. */
-  other(voter: ServerId, term: number, candidate: ServerId): ServerId | null {
-    const bits = this.of(voter, term) & ~(1 << candidate);
+  findOtherCandidate(voter: ServerId, term: number, candidate: ServerId): ServerId | null {
+    const bits = this.candidateBits(voter, term) & ~(1 << candidate);
     return bits === 0 ? null : 31 - Math.clz32(bits);
   }
 
   add(voter: ServerId, term: number, candidate: ServerId): void {
     if (!this.has(voter, term, candidate)) {
-      this.candidates.set(keyOf(voter, term), this.of(voter, term) | (1 << candidate));
+      this.candidates.set(voteKey(voter, term), this.candidateBits(voter, term) | (1 << candidate));
     }
   }
 
@@ -36,17 +36,17 @@ export class Votes {
     this.candidates.rewind(count);
   }
 
-  copy(): Votes {
-    return new Votes(this.candidates.copy());
+  copy(): VoteHistory {
+    return new VoteHistory(this.candidates.copy());
   }
 
-  private of(voter: ServerId, term: number): number {
-    return this.candidates.at(keyOf(voter, term)) ?? 0;
+  private candidateBits(voter: ServerId, term: number): number {
+    return this.candidates.at(voteKey(voter, term)) ?? 0;
   }
 }
 
 /** Server ids are below 32. */
-function keyOf(voter: ServerId, term: number): number {
+function voteKey(voter: ServerId, term: number): number {
   return term * 32 + voter;
 }
 
@@ -69,7 +69,7 @@ export class ElectedLeaders {
   }
 
   /** The first leader that was elected in a term. */
-  of(term: number): ElectedLeader | undefined {
+  firstInTerm(term: number): ElectedLeader | undefined {
     return this.firstOfTerm.get(term);
   }
 
@@ -81,13 +81,13 @@ export class ElectedLeaders {
   }
 
   /** Those of terms after `term`. Nearly always there are none, which costs one comparison. */
-  after(term: number): readonly ElectedLeader[] {
+  afterTerm(term: number): readonly ElectedLeader[] {
     const { list, highest } = this;
-    let place = list.length - 1;
-    if ((highest[place] ?? 0) <= term) return NONE;
+    let position = list.length - 1;
+    if ((highest[position] ?? 0) <= term) return NONE;
     const later: ElectedLeader[] = [];
-    for (; place >= 0 && at(highest, place) > term; place--) {
-      const leadership = at(list, place);
+    for (; position >= 0 && at(highest, position) > term; position--) {
+      const leadership = at(list, position);
       if (leadership.term > term) later.push(leadership);
     }
     return later;
@@ -111,6 +111,6 @@ export class ElectedLeaders {
 const NONE: readonly ElectedLeader[] = [];
 
 /** Whether a log holds the entry of `term` at `index`; a compacted prefix is committed and counts as held. */
-export function holds(log: Log, index: number, term: number): boolean {
+export function logHoldsEntry(log: Log, index: number, term: number): boolean {
   return index <= log.baseIndex || log.termAt(index) === term;
 }

@@ -4,26 +4,26 @@ import type { Entry } from '../../../raft/log.ts';
 import { formatCommand } from '../../cluster/command-text.ts';
 
 /** An entry that was in some log, with the term of the one before it. */
-export interface EntryFact {
+export interface SeenEntry {
   readonly index: number;
   readonly entry: Entry;
   readonly prevTerm: number;
   /** The first server in whose log it was seen. */
   readonly holder: ServerId;
   /** Another fact about the same index. */
-  readonly next: EntryFact | null;
+  readonly next: SeenEntry | null;
 }
 
 /** Every entry that was ever in a log, found by (index, term). */
 export class SeenEntries {
-  private heads: (EntryFact | null)[] = [];
-  private journal: EntryFact[] = [];
+  private heads: (SeenEntry | null)[] = [];
+  private journal: SeenEntry[] = [];
 
   get count(): number {
     return this.journal.length;
   }
 
-  find(index: number, term: number): EntryFact | null {
+  find(index: number, term: number): SeenEntry | null {
     let fact = this.heads[index] ?? null;
     while (fact !== null && fact.entry.term !== term) fact = fact.next;
     return fact;
@@ -32,7 +32,7 @@ export class SeenEntries {
   add(index: number, entry: Entry, prevTerm: number, holder: ServerId): void {
     const { heads } = this;
     while (heads.length <= index) heads.push(null);
-    const fact: EntryFact = { index, entry, prevTerm, holder, next: heads[index] ?? null };
+    const fact: SeenEntry = { index, entry, prevTerm, holder, next: heads[index] ?? null };
     heads[index] = fact;
     this.journal.push(fact);
   }
@@ -53,12 +53,12 @@ export class SeenEntries {
 }
 
 /** Entries are passed on, not copied, so that identity nearly always answers. */
-export function sameEntry(a: Entry, b: Entry): boolean {
+export function entriesEqual(a: Entry, b: Entry): boolean {
   return a === b || (a.term === b.term && formatCommand(a.command) === formatCommand(b.command));
 }
 
 /** An entry that every leader of a term after `sinceTerm` has to hold. */
-export interface Promised {
+export interface RequiredEntry {
   readonly index: number;
   readonly entryTerm: number;
   readonly sinceTerm: number;
@@ -68,11 +68,11 @@ export interface Promised {
  * Promises about entries: committed (leaderCompleteness), or acknowledged to a client (acknowledgedStays). By Log Matching the one with the highest
  * index speaks for all before it, so an election asks for one entry only.
  */
-export class Promises {
-  private list: Promised[] = [];
+export class RequiredEntries {
+  private list: RequiredEntry[] = [];
   /** By place: the highest sinceTerm, and the promise with the highest index, up to there. */
   private highestTerm: number[] = [];
-  private highest: Promised[] = [];
+  private highest: RequiredEntry[] = [];
 
   get count(): number {
     return this.list.length;
@@ -90,10 +90,10 @@ export class Promises {
     const highestTerm = this.highestTerm[last] ?? 0;
     const covered = highest !== undefined && highest.index >= index && highest.entryTerm >= entryTerm;
     if (covered && highestTerm <= sinceTerm) return false;
-    const promised: Promised = { index, entryTerm, sinceTerm };
-    this.list.push(promised);
+    const required: RequiredEntry = { index, entryTerm, sinceTerm };
+    this.list.push(required);
     this.highestTerm.push(Math.max(highestTerm, sinceTerm));
-    this.highest.push(highest !== undefined && highest.index > index ? highest : promised);
+    this.highest.push(highest !== undefined && highest.index > index ? highest : required);
     return true;
   }
 
@@ -101,11 +101,11 @@ export class Promises {
    * The promise with the highest index that binds a leader of `term`. Terms nearly always ascend, so that the last
    * place answers; a late commit by a deposed leader costs as many places as came in between.
    */
-  binding(term: number): Promised | null {
-    let best: Promised | null = null;
-    for (let place = this.list.length - 1; place >= 0; place--) {
-      const allBind = at(this.highestTerm, place) < term;
-      const candidate = allBind ? at(this.highest, place) : at(this.list, place);
+  highestRequiredFor(term: number): RequiredEntry | null {
+    let best: RequiredEntry | null = null;
+    for (let position = this.list.length - 1; position >= 0; position--) {
+      const allBind = at(this.highestTerm, position) < term;
+      const candidate = allBind ? at(this.highest, position) : at(this.list, position);
       if (candidate.sinceTerm < term && (best === null || candidate.index > best.index)) best = candidate;
       if (allBind) break;
     }
@@ -118,8 +118,8 @@ export class Promises {
     this.highest.length = this.list.length;
   }
 
-  copy(): Promises {
-    const copy = new Promises();
+  copy(): RequiredEntries {
+    const copy = new RequiredEntries();
     copy.list = this.list.slice();
     copy.highestTerm = this.highestTerm.slice();
     copy.highest = this.highest.slice();

@@ -1,5 +1,5 @@
 /** Facts in the order in which they were learnt. They are only ever added, so a count is enough to forget later ones. */
-export class Journal<T> {
+export class RewindableList<T> {
   private readonly list: T[];
 
   constructor(list: T[] = []) {
@@ -19,8 +19,8 @@ export class Journal<T> {
     return this.list;
   }
 
-  at(place: number): T | undefined {
-    return this.list[place];
+  at(index: number): T | undefined {
+    return this.list[index];
   }
 
   add(fact: T): void {
@@ -31,13 +31,13 @@ export class Journal<T> {
     this.list.length = Math.min(this.list.length, count);
   }
 
-  copy(): Journal<T> {
-    return new Journal(this.list.slice());
+  copy(): RewindableList<T> {
+    return new RewindableList(this.list.slice());
   }
 }
 
 /** Facts by a key. It also has what each key had before, in the order of the changes, so that it can come back. */
-export class Ledger<K, V> {
+export class RewindableMap<K, V> {
   private readonly values: Map<K, V>;
   private readonly changed: K[];
   private readonly before: (V | undefined)[];
@@ -71,7 +71,7 @@ export class Ledger<K, V> {
     }
   }
 
-  copy(): Ledger<K, V> {
-    return new Ledger(new Map(this.values), this.changed.slice(), this.before.slice());
+  copy(): RewindableMap<K, V> {
+    return new RewindableMap(new Map(this.values), this.changed.slice(), this.before.slice());
   }
 }

@@ -1,88 +1,106 @@
-import { firstPlace } from '../../../base/arrays.ts';
+import { lowerBound } from '../../../base/arrays.ts';
 import type { Operation } from '../../../raft/command.ts';
-import { raftConfigOf } from '../../cluster/cluster.ts';
+import { getServerRaftConfig } from '../../cluster/cluster.ts';
 import { formatOperation } from '../../cluster/command-text.ts';
 import type { ClusterHost, FinishedOperation } from '../../cluster/types.ts';
 import {
-  firstToldOtherwise,
-  noteAnswer,
-  type PlaceInLog,
-  placeInLog,
-  type ToldAnswer,
-  toldBefore,
+  findAnswerBeforeStart,
+  findFirstContradictingAnswer,
+  findLinearizationIndex,
+  type LinearizationIndex,
+  type ObservedAnswer,
+  recordAnswer,
 } from '../facts/answers.ts';
-import { wereClocksStrained } from '../facts/clocks.ts';
-import type { Dispute, Facts } from '../facts/facts.ts';
-import { type Call, clientsIn, finishedCall, givenHistory, historyOf, nameOfCall, opened } from '../history.ts';
-import type { Allowance, ClientAnswer, Counterexample, Invariants, Reporter } from '../invariant.ts';
-import { checkLinearizable, isOnKey } from '../linearizability.ts';
+import { wereLeasesUnsafe } from '../facts/clocks.ts';
+import type { LinearizabilityDispute, MonitorFacts } from '../facts/facts.ts';
+import {
+  buildClientHistory,
+  formatCallId,
+  type HistoryCall,
+  initialStateHistory,
+  listClients,
+  toHistoryCall,
+  withUnknownOutcome,
+} from '../history.ts';
+import type { ClientAnswer, Counterexample, InvariantTable, StaleReadExcuse, ViolationReporter } from '../invariant.ts';
+import { checkLinearizable, isKeyOperation } from '../linearizability.ts';
 
 /** What clients may rely on. */
-export const clients = {
+export const CLIENT_INVARIANTS = {
   linearizability: {
     title: 'Linearizability',
     statement: 'To its clients the cluster looks like one server that runs one command after the other.',
     /** Answers are compared with what the log says. */
     check(change, facts) {
-      facts.replay.follow(change, facts);
+      facts.replay.replayApplied(change, facts);
     },
     checkAnswer,
   },
-} as const satisfies Invariants;
+} as const satisfies InvariantTable;
 
 /**
  * Whether one order of all operations still explains what clients were told. The order of the log nearly always does, which
  * costs a few comparisons. Only where it does not, other orders are tried.
  */
-function checkAnswer(answer: ClientAnswer, facts: Facts, report: Reporter): void {
+function checkAnswer(answer: ClientAnswer, facts: MonitorFacts, report: ViolationReporter): void {
   const { client, finished } = answer;
   const { operation, result, outcome, read } = finished;
-  if (outcome !== 'ok' || result === null || !isOnKey(operation)) return;
-  const told = toldBefore(facts.answers, operation.key, finished);
-  const place = placeInLog(finished, operation, told?.index ?? 0, facts.replay);
+  if (outcome !== 'ok' || result === null || !isKeyOperation(operation)) return;
+  const earlier = findAnswerBeforeStart(facts.answers, operation.key, finished);
+  const logIndex = findLinearizationIndex(finished, operation, earlier?.index ?? 0, facts.replay);
   const isInDispute = facts.disputes.count > 0 && facts.disputes.at(operation.key)?.hasOtherOrder === true;
-  if (typeof place === 'number' && !isInDispute) {
+  if (typeof logIndex === 'number' && !isInDispute) {
     // Nobody relies on a local read, so it says nothing about the answers of others.
-    if (read !== 'local') noteAnswer(facts.answers, operation.key, place, client, finished);
+    if (read !== 'local') recordAnswer(facts.answers, operation.key, logIndex, client, finished);
     return;
   }
-  const contradicting = place === null && told !== null ? newerAnswer(told, finished, facts) : null;
-  if (read !== 'local') tryOtherOrders(answer, operation.key, { place, contradicting }, facts, report);
+  const contradicting = logIndex === null && earlier !== null ? findNewerAnswer(earlier, finished, facts) : null;
+  if (read !== 'local') tryOtherOrders(answer, operation.key, { place: logIndex, contradicting }, facts, report);
   else if (contradicting !== null) reportAnswer(answer, contradicting, 'localRead', report);
 }
 
 /** The first answer that shows that a direct read returned an old value. */
-function newerAnswer(told: ToldAnswer, { operation, read, result }: FinishedOperation, { replay }: Facts): Call | null {
-  if (read === undefined || result?.ok !== true || !isOnKey(operation)) return null;
-  const newer = firstToldOtherwise(told, operation.key, result.value, replay);
-  return finishedCall(newer.client, newer.operation);
+function findNewerAnswer(
+  earlier: ObservedAnswer,
+  { operation, read, result }: FinishedOperation,
+  { replay }: MonitorFacts,
+): HistoryCall | null {
+  if (read === undefined || result?.ok !== true || !isKeyOperation(operation)) return null;
+  const newer = findFirstContradictingAnswer(earlier, operation.key, result.value, replay);
+  return toHistoryCall(newer.client, newer.operation);
 }
 
 /** How many places all searches about one key may visit in a run, and each of them. After that the log alone decides. */
-const EFFORT = 20_000;
-const EFFORT_EACH = 4_000;
-const NO_DISPUTE: Dispute = { hasOtherOrder: false, effort: 0, reported: [] };
+const MAX_STATES_PER_KEY = 20_000;
+const MAX_STATES_PER_SEARCH = 4_000;
+const NO_DISPUTE: LinearizabilityDispute = { hasOtherOrder: false, effort: 0, reported: [] };
 
 /** What the order of the log says of an answer: where it stands in it, and which other answer contradicts it. */
-interface ByLog {
-  readonly place: PlaceInLog;
-  readonly contradicting: Call | null;
+interface LogOrderVerdict {
+  readonly place: LinearizationIndex;
+  readonly contradicting: HistoryCall | null;
 }
 
-function tryOtherOrders(answer: ClientAnswer, key: string, byLog: ByLog, facts: Facts, report: Reporter): void {
+function tryOtherOrders(
+  answer: ClientAnswer,
+  key: string,
+  byLog: LogOrderVerdict,
+  facts: MonitorFacts,
+  report: ViolationReporter,
+): void {
   const { client, finished } = answer;
-  const name = nameOfCall({ client, request: finished.request });
+  const name = formatCallId({ client, request: finished.request });
   let { hasOtherOrder, effort, reported } = facts.disputes.at(key) ?? NO_DISPUTE;
   let { contradicting } = byLog;
   // An entry that is not applied yet may still come to what the client was told.
   let isWrong = byLog.place === null && finished.index <= facts.replay.count;
-  if (effort < EFFORT) {
-    const history = historyAbout(key, answer.hosts, reported, facts);
-    const { verdict, places } = checkLinearizable(history, EFFORT_EACH);
+  if (effort < MAX_STATES_PER_KEY) {
+    const history = historyForKey(key, answer.hosts, reported, facts);
+    const { verdict, places } = checkLinearizable(history, MAX_STATES_PER_SEARCH);
     effort += places;
     if (verdict !== 'gaveUp') isWrong = verdict === 'violated';
     if (verdict === 'violated' && contradicting === null) {
-      const search = firstAgainst(name, history);
+      const search = findFirstConflictingCall(name, history);
       contradicting = search.found;
       effort += search.places;
     }
@@ -90,21 +108,26 @@ function tryOtherOrders(answer: ClientAnswer, key: string, byLog: ByLog, facts: 
   if (isWrong) reported = [...reported, name];
   else hasOtherOrder = true;
   facts.disputes.set(key, { hasOtherOrder, effort, reported });
-  if (isWrong) reportAnswer(answer, contradicting, allowanceFor(answer, facts), report);
+  if (isWrong) reportAnswer(answer, contradicting, findStaleReadExcuse(answer, facts), report);
 }
 
 /** Everything that clients asked and were told about a key, but for local reads and what was reported. */
-function historyAbout(key: string, hosts: readonly ClusterHost[], reported: readonly string[], facts: Facts): Call[] {
-  const isAbout = (operation: Operation): boolean => isOnKey(operation) && operation.key === key;
+function historyForKey(
+  key: string,
+  hosts: readonly ClusterHost[],
+  reported: readonly string[],
+  facts: MonitorFacts,
+): HistoryCall[] {
+  const isAbout = (operation: Operation): boolean => isKeyOperation(operation) && operation.key === key;
   const wrong = new Set(reported);
-  const given = givenHistory({ hosts: facts.first }).filter(({ operation }) => isAbout(operation));
-  const seen = historyOf(clientsIn(hosts), isAbout).filter(({ read }) => read !== 'local');
-  const calls = [...given, ...seen.map((call) => (wrong.has(nameOfCall(call)) ? opened(call) : call))];
-  return facts.sessions === 'off' ? [...calls, ...furtherRuns(calls, facts)] : calls;
+  const given = initialStateHistory({ hosts: facts.first }).filter(({ operation }) => isAbout(operation));
+  const seen = buildClientHistory(listClients(hosts), isAbout).filter(({ read }) => read !== 'local');
+  const calls = [...given, ...seen.map((call) => (wrong.has(formatCallId(call)) ? withUnknownOutcome(call) : call))];
+  return facts.sessions === 'off' ? [...calls, ...duplicateExecutions(calls, facts)] : calls;
 }
 
 /** Without sessions, a command that is in the log more than once runs more than once. Nobody has promised anything else. */
-function furtherRuns(calls: readonly Call[], { replay }: Facts): Call[] {
+function duplicateExecutions(calls: readonly HistoryCall[], { replay }: MonitorFacts): HistoryCall[] {
   const runs = new Map<Operation, number>();
   for (let index = 1; index <= replay.count; index++) {
     const entry = replay.entryAt(index);
@@ -116,38 +139,46 @@ function furtherRuns(calls: readonly Call[], { replay }: Facts): Call[] {
   return calls.flatMap((call) => {
     const further = Math.max(0, runs.get(call.operation) ?? 0);
     runs.set(call.operation, 0);
-    return new Array<Call>(further).fill(opened(call));
+    return new Array<HistoryCall>(further).fill(withUnknownOutcome(call));
   });
 }
 
 /** The first answer after which this one could not be right any more. Null if it never could. */
-function firstAgainst(name: string, history: readonly Call[]): { found: Call | null; places: number } {
+function findFirstConflictingCall(
+  name: string,
+  history: readonly HistoryCall[],
+): { found: HistoryCall | null; places: number } {
   let places = 0;
   const others = history
-    .filter((call) => call.client !== 0 && call.result !== null && nameOfCall(call) !== name)
+    .filter((call) => call.client !== 0 && call.result !== null && formatCallId(call) !== name)
     .sort((a, b) => a.returnedStep - b.returnedStep);
   const isPossibleWith = (count: number): boolean => {
     const later = new Set(others.slice(count));
-    const known = history.map((call) => (later.has(call) ? opened(call) : call));
-    const verdict = checkLinearizable(known, EFFORT_EACH);
+    const known = history.map((call) => (later.has(call) ? withUnknownOutcome(call) : call));
+    const verdict = checkLinearizable(known, MAX_STATES_PER_SEARCH);
     places += verdict.places;
     return verdict.verdict !== 'violated';
   };
-  const found = others[firstPlace(0, others.length, isPossibleWith) - 1] ?? null;
+  const found = others[lowerBound(0, others.length, isPossibleWith) - 1] ?? null;
   return { found, places };
 }
 
 /** Why the settings allow an old value; null if they do not. */
-function allowanceFor({ finished, hosts }: ClientAnswer, facts: Facts): Allowance | null {
+function findStaleReadExcuse({ finished, hosts }: ClientAnswer, facts: MonitorFacts): StaleReadExcuse | null {
   const { read, startedAtUs, finishedAtUs } = finished;
   if (read !== 'lease') return null;
-  const heedsCandidates = ({ address, state, switches }: ClusterHost): boolean =>
-    state.kind === 'server' && !raftConfigOf(facts.spec, address, false, switches).stickiness;
-  if (hosts.some(heedsCandidates)) return 'leaseWithoutStickiness';
-  return wereClocksStrained(facts, startedAtUs, finishedAtUs) ? 'leaseByWrongClocks' : null;
+  const lacksStickiness = ({ address, state, switches }: ClusterHost): boolean =>
+    state.kind === 'server' && !getServerRaftConfig(facts.spec, address, false, switches).stickiness;
+  if (hosts.some(lacksStickiness)) return 'leaseWithoutStickiness';
+  return wereLeasesUnsafe(facts, startedAtUs, finishedAtUs) ? 'leaseByWrongClocks' : null;
 }
 
-function reportAnswer(answer: ClientAnswer, other: Call | null, allowedBy: Allowance | null, report: Reporter): void {
+function reportAnswer(
+  answer: ClientAnswer,
+  other: HistoryCall | null,
+  allowedBy: StaleReadExcuse | null,
+  report: ViolationReporter,
+): void {
   const { client, finished } = answer;
   const { request, server, operation, result, startedAtUs, finishedAtUs, startedStep } = finished;
   const values: Counterexample['values'] = {
@@ -165,5 +196,5 @@ function reportAnswer(answer: ClientAnswer, other: Call | null, allowedBy: Allow
     // Equal times do not show which came first.
     ...(other?.returnedAtUs === startedAtUs && { askedStep: startedStep, otherAnsweredStep: other.returnedStep }),
   };
-  report({ servers: [server], values, ...(allowedBy !== null && { allowedBy }) }, nameOfCall({ client, request }));
+  report({ servers: [server], values, ...(allowedBy !== null && { allowedBy }) }, formatCallId({ client, request }));
 }

@@ -1,18 +1,18 @@
 import type { Server } from '../../../raft/server.ts';
-import { lostEntries, wonElection } from '../change.ts';
-import { type ElectedLeaders, holds } from '../facts/elections.ts';
-import { type Promised, type Promises, sameEntry } from '../facts/entries.ts';
-import type { Invariants, Reporter } from '../invariant.ts';
+import { hasLostEntries, hasWonElection } from '../change.ts';
+import { type ElectedLeaders, logHoldsEntry } from '../facts/elections.ts';
+import { entriesEqual, type RequiredEntries, type RequiredEntry } from '../facts/entries.ts';
+import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 
 /** What is committed, and that it stays. */
-export const commits = {
+export const COMMIT_INVARIANTS = {
   commitIndexOrder: {
     title: 'Commit goes forward',
     statement: 'commitIndex never decreases while a server runs.',
     /** It also lies between the last applied entry and the end of the log. */
     check({ ran, was, is }, _, report) {
       const back = ran && is.commitIndex < was.commitIndex;
-      if (!back && (inOrder(is) || !inOrder(was))) return;
+      if (!back && (hasOrderedIndexes(is) || !hasOrderedIndexes(was))) return;
       const values = {
         commitIndexBefore: was.commitIndex,
         commitIndex: is.commitIndex,
@@ -35,11 +35,11 @@ export const commits = {
       const { was, is, ran, firstNew } = change;
       // With a broken rule, or by hand, commitIndex can have gone back behind what was applied.
       const committed = Math.max(was.commitIndex, was.lastApplied);
-      if (!ran || firstNew > committed || !lostEntries(change)) return;
+      if (!ran || firstNew > committed || !hasLostEntries(change)) return;
       for (let index = firstNew; index <= committed; index++) {
         const before = was.log.entryAt(index);
         const after = is.log.entryAt(index);
-        if (before === undefined || (after !== undefined && sameEntry(before, after))) continue;
+        if (before === undefined || (after !== undefined && entriesEqual(before, after))) continue;
         const values = { entryTerm: before.term, termThere: after?.term ?? null, commitIndex: committed };
         report({ servers: [is.id], values, index, term: is.currentTerm }, `${is.id}:${index}:${is.currentTerm}`);
         return;
@@ -72,7 +72,7 @@ export const commits = {
      */
     check(change, { committed, leaders }, report) {
       const { was, is } = change;
-      if (wonElection(change)) checkNewLeader(is, committed, 'committedInTerm', report);
+      if (hasWonElection(change)) checkNewLeader(is, committed, 'committedInTerm', report);
       if (!change.ran || is.commitIndex <= was.commitIndex) return;
       const index = is.commitIndex;
       const entryTerm = is.log.termAt(index);
@@ -85,7 +85,7 @@ export const commits = {
     title: 'Acknowledged commands stay',
     statement: 'A command that was confirmed to its client is in every later leader’s log.',
     check(change, { acknowledged }, report) {
-      if (wonElection(change)) checkNewLeader(change.is, acknowledged, 'acknowledgedInTerm', report);
+      if (hasWonElection(change)) checkNewLeader(change.is, acknowledged, 'acknowledgedInTerm', report);
     },
     /**
      * Only the leader that appended an entry acknowledges it, in the entry's own term, so leaders of later terms must have
@@ -101,9 +101,9 @@ export const commits = {
       checkLaterLeaders(leaders, from, { index, entryTerm, sinceTerm }, 'acknowledgedInTerm', report);
     },
   },
-} as const satisfies Invariants;
+} as const satisfies InvariantTable;
 
-function inOrder({ log, snapshot, lastApplied, commitIndex }: Server): boolean {
+function hasOrderedIndexes({ log, snapshot, lastApplied, commitIndex }: Server): boolean {
   const covered = Math.max(log.baseIndex, snapshot?.lastIndex ?? 0);
   return covered <= lastApplied && lastApplied <= commitIndex && commitIndex <= log.lastIndex;
 }
@@ -112,11 +112,16 @@ function inOrder({ log, snapshot, lastApplied, commitIndex }: Server): boolean {
 type SinceName = 'committedInTerm' | 'acknowledgedInTerm';
 
 /** Reports a new leader whose log lacks an entry that all leaders since an earlier term must have. */
-function checkNewLeader(leader: Server, promises: Promises, sinceName: SinceName, report: Reporter): void {
+function checkNewLeader(
+  leader: Server,
+  requiredEntries: RequiredEntries,
+  sinceName: SinceName,
+  report: ViolationReporter,
+): void {
   const { id, currentTerm: term, log } = leader;
-  const promised = promises.binding(term);
-  if (promised === null || holds(log, promised.index, promised.entryTerm)) return;
-  const { index, entryTerm, sinceTerm } = promised;
+  const required = requiredEntries.highestRequiredFor(term);
+  if (required === null || logHoldsEntry(log, required.index, required.entryTerm)) return;
+  const { index, entryTerm, sinceTerm } = required;
   const values = { [sinceName]: sinceTerm, entryTerm, leaderTermThere: log.termAt(index) ?? null };
   report({ servers: [id], values, index, term }, `${term}`);
 }
@@ -125,12 +130,12 @@ function checkNewLeader(leader: Server, promises: Promises, sinceName: SinceName
 function checkLaterLeaders(
   leaders: ElectedLeaders,
   server: number,
-  { index, entryTerm, sinceTerm }: Promised,
+  { index, entryTerm, sinceTerm }: RequiredEntry,
   sinceName: SinceName,
-  report: Reporter,
+  report: ViolationReporter,
 ): void {
-  for (const { id, term, log } of leaders.after(sinceTerm)) {
-    if (holds(log, index, entryTerm)) continue;
+  for (const { id, term, log } of leaders.afterTerm(sinceTerm)) {
+    if (logHoldsEntry(log, index, entryTerm)) continue;
     const values = { [sinceName]: sinceTerm, entryTerm, leaderTermThere: log.termAt(index) ?? null };
     report({ servers: [server, id], values, index, term }, `${term}`);
   }

@@ -11,11 +11,11 @@ import { configurationAt, latestConfiguration } from '../../../raft/log.ts';
 import type { Server } from '../../../raft/server.ts';
 import { formatConfiguration } from '../../cluster/command-text.ts';
 import type { ServerChange } from '../change.ts';
-import type { Invariants, Reporter } from '../invariant.ts';
-import { isOnDisk } from './disks.ts';
+import type { InvariantTable, ViolationReporter } from '../invariant.ts';
+import { isEntryOnDisk } from './disks.ts';
 
 /** Configurations, and who counts in them. */
-export const configurations = {
+export const CONFIGURATION_INVARIANTS = {
   onlyVotersCount: {
     title: 'Only voters count',
     statement: 'A commit needs the disks of a majority of the voters. No other server counts.',
@@ -38,7 +38,7 @@ export const configurations = {
         const { index, term, before, configuration } = added;
         const committedIndex = committed.highestIndex;
         const open = before.index > is.log.baseIndex && before.index > committedIndex;
-        if (!open && follows(before.configuration, configuration)) continue;
+        if (!open && isValidSuccessor(before.configuration, configuration)) continue;
         const values = { ...configurationTexts(added), indexBefore: before.index, committedIndex };
         report({ servers: [is.id], values, index, term: is.currentTerm }, `${index}:${term}`);
       }
@@ -52,23 +52,23 @@ export const configurations = {
     check({ is, firstNew }, _, report) {
       for (const added of newConfigurations(is, firstNew)) {
         const { index, term, before, configuration } = added;
-        if (!canDecideApart(before.configuration, configuration)) continue;
+        if (!haveDisjointQuorums(before.configuration, configuration)) continue;
         const example = { servers: [is.id], values: configurationTexts(added), index, term: is.currentTerm };
         report(example, `${index}:${term}`);
       }
     },
   },
-} as const satisfies Invariants;
+} as const satisfies InvariantTable;
 
 /** A step may commit and change the configuration, so either of the two configurations may have decided. */
-function checkCommit({ was, is, ran, hosts }: ServerChange, report: Reporter): void {
+function checkCommit({ was, is, ran, hosts }: ServerChange, report: ViolationReporter): void {
   if (!ran || was.role !== 'leader' || is.commitIndex <= was.commitIndex || was.currentTerm !== is.currentTerm) return;
   const { id, currentTerm: term, commitIndex: index } = is;
   const entryTerm = is.log.termAt(index);
   if (entryTerm === undefined) return;
-  const holders = hosts.filter((host) => isOnDisk(host, index, entryTerm)).map(({ address }) => address);
-  const configuration = configurationInForce(is);
-  if (isQuorum(configurationInForce(was), holders) || isQuorum(configuration, holders)) return;
+  const holders = hosts.filter((host) => isEntryOnDisk(host, index, entryTerm)).map(({ address }) => address);
+  const configuration = getEffectiveConfiguration(is);
+  if (isQuorum(getEffectiveConfiguration(was), holders) || isQuorum(configuration, holders)) return;
   const values = {
     configuration: formatConfiguration(configuration),
     holders: holders.map((holder) => `S${holder}`).join(','),
@@ -77,8 +77,8 @@ function checkCommit({ was, is, ran, hosts }: ServerChange, report: Reporter): v
 }
 
 /** The configuration that a server uses is the latest in its log. */
-function checkConfigurationInUse({ is }: ServerChange, report: Reporter): void {
-  const configuration = configurationInForce(is);
+function checkConfigurationInUse({ is }: ServerChange, report: ViolationReporter): void {
+  const configuration = getEffectiveConfiguration(is);
   if (configuration === is.configuration) return;
   const { id, currentTerm: term, configurationIndex: index } = is;
   const values = { believed: formatConfiguration(is.configuration), configuration: formatConfiguration(configuration) };
@@ -86,7 +86,7 @@ function checkConfigurationInUse({ is }: ServerChange, report: Reporter): void {
 }
 
 /** A snapshot has the configuration as of its last index. This is checked as long as the log still has that entry. */
-function checkSnapshot({ is }: ServerChange, report: Reporter): void {
+function checkSnapshot({ is }: ServerChange, report: ViolationReporter): void {
   const { id, currentTerm: term, log, snapshot, baseConfiguration } = is;
   if (snapshot === null || snapshot.lastIndex < log.baseIndex || snapshot.lastIndex > log.lastIndex) return;
   const { lastIndex: index, configuration: believed } = snapshot;
@@ -97,7 +97,7 @@ function checkSnapshot({ is }: ServerChange, report: Reporter): void {
 }
 
 /** Whether the second can come right after the first: by one voter, or into or out of a joint configuration. */
-function follows(first: Configuration, second: Configuration): boolean {
+function isValidSuccessor(first: Configuration, second: Configuration): boolean {
   const voters = (configuration: Configuration): Configuration => configurationOfVoters(configuration.voters);
   if (first.old !== null) return second.old === null && sameConfiguration(voters(first), voters(second));
   if (second.old !== null) return sameConfiguration(voters(first), configurationOfVoters(second.old));
@@ -108,10 +108,10 @@ function follows(first: Configuration, second: Configuration): boolean {
  * Whether each of two configurations can have a majority without a server in common. Tries every set of servers: there are
  * nine at most, and configurations change rarely.
  */
-export function canDecideApart(one: Configuration, other: Configuration): boolean {
+export function haveDisjointQuorums(one: Configuration, other: Configuration): boolean {
   const servers = union(membersOf(one), membersOf(other));
   for (let set = 0; set < 1 << servers.length; set++) {
-    const inside = servers.filter((_, place) => (set & (1 << place)) !== 0);
+    const inside = servers.filter((_, bit) => (set & (1 << bit)) !== 0);
     const outside = servers.filter((id) => !inside.includes(id));
     if (isQuorum(one, inside) && isQuorum(other, outside)) return true;
   }
@@ -152,7 +152,7 @@ function configurationTexts({ before, configuration }: NewConfiguration) {
  * The latest configuration in a server's log, whatever the server itself believes. It costs a look at one entry, and
  * a search only where the server is wrong about it.
  */
-export function configurationInForce({
+export function getEffectiveConfiguration({
   log,
   configuration,
   configurationIndex,

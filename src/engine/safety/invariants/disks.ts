@@ -2,13 +2,13 @@ import { type Configuration, isQuorum, type ServerId, votersOf } from '../../../
 import type { AppendEntriesResponse } from '../../../raft/messages.ts';
 import type { Durable } from '../../../raft/server.ts';
 import type { ClusterHost } from '../../cluster/types.ts';
-import { firstDifference, type ServerChange } from '../change.ts';
-import { holds } from '../facts/elections.ts';
-import type { CommittedEntry, Facts } from '../facts/facts.ts';
-import type { Invariants, Reporter } from '../invariant.ts';
+import { firstChangedLogIndex, type ServerChange } from '../change.ts';
+import { logHoldsEntry } from '../facts/elections.ts';
+import type { CommittedEntry, MonitorFacts } from '../facts/facts.ts';
+import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 
 /** What is on disk, and when. */
-export const disks = {
+export const DISK_INVARIANTS = {
   committedIsDurable: {
     title: 'Committed means durable',
     statement: 'A committed entry is on the disks of a majority.',
@@ -35,12 +35,12 @@ export const disks = {
       const { disk } = sender;
       if (disk === null) return;
       const { term } = message;
-      const fine =
+      const isDurable =
         disk.currentTerm >= term &&
         (message.type === 'RequestVoteResponse'
           ? !message.voteGranted || disk.currentTerm > term || disk.votedFor === to
           : message.matchIndex === 0 || entriesDurable(message, disk, sender));
-      if (fine) return;
+      if (isDurable) return;
       const values = {
         reply: message.type,
         currentTermOnDisk: disk.currentTerm,
@@ -51,34 +51,38 @@ export const disks = {
       report({ servers: [from, to], values, index, term }, `${from}:${to}:${message.type}:${term}:${index}`);
     },
   },
-} as const satisfies Invariants;
+} as const satisfies InvariantTable;
 
-function checkDisk({ before, after, is, hosts }: ServerChange, { durable }: Facts, report: Reporter): void {
+function checkDisk(
+  { before, after, is, hosts }: ServerChange,
+  { durable }: MonitorFacts,
+  report: ViolationReporter,
+): void {
   if (before.disk === after.disk || before.disk === null || after.disk === null) return;
-  const lost = firstDifference(before.disk.log, after.disk.log);
+  const lost = firstChangedLogIndex(before.disk.log, after.disk.log);
   if (lost > before.disk.log.lastIndex) return;
   if (!before.up || !after.up) durable.add(null);
   else for (const entry of committedFrom(lost, durable)) checkDisks(entry, is.id, hosts, report);
 }
 
 /** What was committed from an index on since a disk was last wiped, the latest first. Nearly always little or nothing. */
-function committedFrom(index: number, durables: Facts['durable']): readonly CommittedEntry[] {
+function committedFrom(index: number, durables: MonitorFacts['durable']): readonly CommittedEntry[] {
   const found: CommittedEntry[] = [];
-  for (let place = durables.count - 1; place >= 0; place--) {
-    const durable = durables.at(place) ?? null;
+  for (let position = durables.count - 1; position >= 0; position--) {
+    const durable = durables.at(position) ?? null;
     if (durable === null || durable.index < index) break;
     found.push(durable);
   }
   return found;
 }
 
-function checkCommit({ was, is, ran, hosts }: ServerChange, facts: Facts, report: Reporter): void {
+function checkCommit({ was, is, ran, hosts }: ServerChange, facts: MonitorFacts, report: ViolationReporter): void {
   if (!ran || is.role !== 'leader' || is.commitIndex <= was.commitIndex) return;
   const index = is.commitIndex;
   const term = is.log.termAt(index) ?? 0;
   // If a step commits and then changes the configuration, the one before the change decided.
   const changed = was.role === 'leader' && was.configuration !== is.configuration;
-  const decided = changed && isQuorum(was.configuration, holdersOf(was.configuration, hosts, index, term));
+  const decided = changed && isQuorum(was.configuration, listDurableHolders(was.configuration, hosts, index, term));
   const durable: CommittedEntry = { index, term, configuration: decided ? was.configuration : is.configuration };
   facts.durable.add(durable);
   checkDisks(durable, is.id, hosts, report);
@@ -88,21 +92,21 @@ function checkDisks(
   { index, term, configuration }: CommittedEntry,
   id: number,
   hosts: ServerChange['hosts'],
-  report: Reporter,
+  report: ViolationReporter,
 ): void {
-  const holders = holdersOf(configuration, hosts, index, term);
+  const holders = listDurableHolders(configuration, hosts, index, term);
   if (isQuorum(configuration, holders)) return;
   const values = { disks: holders.length, voters: configuration.voters.length, entryTerm: term };
   report({ servers: [id], values, index, term }, `${index}:${term}`);
 }
 
-function holdersOf(
+function listDurableHolders(
   configuration: Configuration,
   hosts: ServerChange['hosts'],
   index: number,
   term: number,
 ): ServerId[] {
-  return votersOf(configuration).filter((voter) => isOnDisk(hosts[voter - 1], index, term));
+  return votersOf(configuration).filter((voter) => isEntryOnDisk(hosts[voter - 1], index, term));
 }
 
 type Stored = Pick<AppendEntriesResponse, 'matchIndex' | 'term'>;
@@ -121,6 +125,6 @@ function entriesDurable({ matchIndex, term }: Stored, disk: Durable, sender: Clu
 }
 
 /** Whether a server's disk has the entry of `term` at `index`. */
-export function isOnDisk(host: ClusterHost | undefined, index: number, term: number): boolean {
-  return host?.disk !== undefined && host.disk !== null && holds(host.disk.log, index, term);
+export function isEntryOnDisk(host: ClusterHost | undefined, index: number, term: number): boolean {
+  return host?.disk !== undefined && host.disk !== null && logHoldsEntry(host.disk.log, index, term);
 }

@@ -1,18 +1,18 @@
 import { isQuorum, type ServerId } from '../../../raft/configuration.ts';
-import { wonElection } from '../change.ts';
-import type { Invariants, Reporter } from '../invariant.ts';
-import { configurationInForce } from './configurations.ts';
+import { hasWonElection } from '../change.ts';
+import type { InvariantTable, ViolationReporter } from '../invariant.ts';
+import { getEffectiveConfiguration } from './configurations.ts';
 
 /** Terms, votes and leaders. */
-export const elections = {
+export const ELECTION_INVARIANTS = {
   electionSafety: {
     title: 'Election Safety',
     statement: 'A term has at most one leader.',
     /** When a server wins an election: whether its term already had a leader. */
     check(change, { leaders }, report) {
-      if (!wonElection(change)) return;
+      if (!hasWonElection(change)) return;
       const { id, currentTerm: term, log } = change.is;
-      const earlier = leaders.of(term);
+      const earlier = leaders.firstInTerm(term);
       leaders.add({ term, id, log });
       if (earlier === undefined) return;
       report({ servers: [id, earlier.id], values: { leader: id, earlierLeader: earlier.id }, term }, `${term}:${id}`);
@@ -25,17 +25,17 @@ export const elections = {
     trustsFirstState: true,
     check(change, { votes }, report) {
       const { is } = change;
-      if (is.role !== 'leader' || !wonElection(change)) return;
+      if (is.role !== 'leader' || !hasWonElection(change)) return;
       const { id, currentTerm: term } = is;
       const votesGranted = [...new Set(is.votesGranted)];
-      const configuration = configurationInForce(is);
+      const configuration = getEffectiveConfiguration(is);
       if (!isQuorum(configuration, votesGranted)) {
         const values = { votes: votesGranted.length, voters: configuration.voters.length };
         report({ servers: [id], values, term }, `${id}:${term}`);
       }
       for (const voter of votesGranted) {
         if (votes.has(voter, term, id)) continue;
-        const values = { voter, candidate: id, votedForOnDisk: votes.other(voter, term, id) };
+        const values = { voter, candidate: id, votedForOnDisk: votes.findOtherCandidate(voter, term, id) };
         report({ servers: [id, voter], values, term }, `${id}:${term}:${voter}`);
       }
     },
@@ -49,30 +49,36 @@ export const elections = {
      * remembered here, because a disk that was wiped has lost them.
      */
     check({ before, after, was, is, ran }, { votes }, report) {
-      if (ran) compare('memory', is.id, was, is, report);
-      else if (after.disk !== null) compareStart(is.id, after.disk, is, report);
+      if (ran) checkTermAndVote('memory', is.id, was, is, report);
+      else if (after.disk !== null) checkRestart(is.id, after.disk, is, report);
       const { disk } = after;
       if (disk === before.disk || disk === null || before.disk === null) return;
       // A server that knows that its disk was emptied relies on no term and no vote that were on it.
       const wasEmptied = disk.mayVote === 'onceCaughtUp' && before.disk.mayVote !== 'onceCaughtUp';
-      if (!wasEmptied) compare('disk', is.id, before.disk, disk, report);
+      if (!wasEmptied) checkTermAndVote('disk', is.id, before.disk, disk, report);
       if (disk.votedFor === null) return;
-      const other = votes.other(is.id, disk.currentTerm, disk.votedFor);
+      const other = votes.findOtherCandidate(is.id, disk.currentTerm, disk.votedFor);
       votes.add(is.id, disk.currentTerm, disk.votedFor);
-      if (other !== null) voteChanged('disk', is.id, disk.currentTerm, other, disk.votedFor, report);
+      if (other !== null) reportChangedVote('disk', is.id, disk.currentTerm, other, disk.votedFor, report);
     },
   },
-} as const satisfies Invariants;
+} as const satisfies InvariantTable;
 
 interface TermAndVote {
   readonly currentTerm: number;
   readonly votedFor: ServerId | null;
 }
 
-function compare(where: string, id: ServerId, was: TermAndVote, is: TermAndVote, report: Reporter): void {
+function checkTermAndVote(
+  where: string,
+  id: ServerId,
+  was: TermAndVote,
+  is: TermAndVote,
+  report: ViolationReporter,
+): void {
   if (is.currentTerm === was.currentTerm) {
     if (was.votedFor !== null && is.votedFor !== was.votedFor) {
-      voteChanged(where, id, is.currentTerm, was.votedFor, is.votedFor, report);
+      reportChangedVote(where, id, is.currentTerm, was.votedFor, is.votedFor, report);
     }
   } else if (is.currentTerm < was.currentTerm) {
     const values = { where, currentTermBefore: was.currentTerm, currentTerm: is.currentTerm };
@@ -80,19 +86,19 @@ function compare(where: string, id: ServerId, was: TermAndVote, is: TermAndVote,
   }
 }
 
-function compareStart(id: ServerId, disk: TermAndVote, memory: TermAndVote, report: Reporter): void {
+function checkRestart(id: ServerId, disk: TermAndVote, memory: TermAndVote, report: ViolationReporter): void {
   if (memory.currentTerm === disk.currentTerm && memory.votedFor === disk.votedFor) return;
-  if (memory.currentTerm !== disk.currentTerm) compare('restart', id, disk, memory, report);
-  else voteChanged('restart', id, disk.currentTerm, disk.votedFor, memory.votedFor, report);
+  if (memory.currentTerm !== disk.currentTerm) checkTermAndVote('restart', id, disk, memory, report);
+  else reportChangedVote('restart', id, disk.currentTerm, disk.votedFor, memory.votedFor, report);
 }
 
-function voteChanged(
+function reportChangedVote(
   where: string,
   id: ServerId,
   term: number,
   votedForBefore: ServerId | null,
   votedFor: ServerId | null,
-  report: Reporter,
+  report: ViolationReporter,
 ): void {
   // Memory and disk show the same change one after the other, so it has one key for both.
   report({ servers: [id], values: { where, votedForBefore, votedFor }, term }, `${id}:${term}:vote`);

@@ -1,12 +1,12 @@
-import { followersOf, isFollowed, type Leader, type Server } from '../../../raft/server.ts';
+import { followersOf, isReplicationTarget, type Leader, type Server } from '../../../raft/server.ts';
 import type { ClusterHost } from '../../cluster/types.ts';
-import { lostEntries, type ServerChange, wonElection } from '../change.ts';
-import { sameEntry } from '../facts/entries.ts';
-import type { Facts } from '../facts/facts.ts';
-import type { Invariants, Reporter } from '../invariant.ts';
+import { hasLostEntries, hasWonElection, type ServerChange } from '../change.ts';
+import { entriesEqual } from '../facts/entries.ts';
+import type { MonitorFacts } from '../facts/facts.ts';
+import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 
 /** What is in the logs, and what a leader knows of them. */
-export const logs = {
+export const LOG_INVARIANTS = {
   logMatching: {
     title: 'Log Matching',
     statement: 'Entries with equal index and term are equal, and so is everything before them.',
@@ -42,11 +42,11 @@ export const logs = {
     /** When a leader's log changes, also in the step in which it wins: whether an entry that it had is gone. */
     check(change, _, report) {
       const { is, was, firstNew } = change;
-      if (is.role !== 'leader' || !change.ran || !lostEntries(change)) return;
+      if (is.role !== 'leader' || !change.ran || !hasLostEntries(change)) return;
       const values = {
         lastLogIndexBefore: was.log.lastIndex,
         lastLogIndex: is.log.lastIndex,
-        won: wonElection(change),
+        won: hasWonElection(change),
       };
       report(
         { servers: [is.id], values, index: firstNew, term: is.currentTerm },
@@ -64,12 +64,12 @@ export const logs = {
      */
     check(change, _, report) {
       checkFollowersOf(change, report);
-      if (lostEntries(change)) checkLeadersOf(change.is, change.hosts, report);
+      if (hasLostEntries(change)) checkLeadersOf(change.is, change.hosts, report);
     },
   },
-} as const satisfies Invariants;
+} as const satisfies InvariantTable;
 
-function checkNewEntries({ is, firstNew }: ServerChange, { entries }: Facts, report: Reporter): void {
+function checkNewEntries({ is, firstNew }: ServerChange, { entries }: MonitorFacts, report: ViolationReporter): void {
   const { log } = is;
   for (let index = firstNew; index <= log.lastIndex; index++) {
     const entry = log.entryAt(index);
@@ -80,7 +80,7 @@ function checkNewEntries({ is, firstNew }: ServerChange, { entries }: Facts, rep
       entries.add(index, entry, prevTerm, is.id);
       continue;
     }
-    const same = sameEntry(known.entry, entry);
+    const same = entriesEqual(known.entry, entry);
     if (same && known.prevTerm === prevTerm) continue;
     const values = { sameEntry: same, prevTerm, knownPrevTerm: known.prevTerm };
     report({ servers: [is.id, known.holder], values, index, term: entry.term }, `${index}:${entry.term}:${is.id}`);
@@ -88,7 +88,11 @@ function checkNewEntries({ is, firstNew }: ServerChange, { entries }: Facts, rep
 }
 
 /** A snapshot stands for the entries up to its last one: that entry has one term, in all snapshots and logs. */
-function checkSnapshot({ was, is }: ServerChange, { snapshots, applied }: Facts, report: Reporter): void {
+function checkSnapshot(
+  { was, is }: ServerChange,
+  { snapshots, applied }: MonitorFacts,
+  report: ViolationReporter,
+): void {
   const { snapshot, id } = is;
   if (snapshot === null || snapshot === was.snapshot) return;
   const { lastIndex, lastTerm } = snapshot;
@@ -100,34 +104,34 @@ function checkSnapshot({ was, is }: ServerChange, { snapshots, applied }: Facts,
   report({ servers, values: { lastTerm, knownTerm }, index: lastIndex, term: lastTerm }, `snapshot:${lastIndex}:${id}`);
 }
 
-function checkFollowersOf(change: ServerChange, report: Reporter): void {
+function checkFollowersOf(change: ServerChange, report: ViolationReporter): void {
   const { is, was, hosts } = change;
   if (is.role !== 'leader') return;
-  const all = was.role !== 'leader' || wonElection(change) || lostEntries(change);
+  const all = was.role !== 'leader' || hasWonElection(change) || hasLostEntries(change);
   if (!all && was.nextIndex === is.nextIndex && was.matchIndex === is.matchIndex) return;
   for (const id of followersOf(is)) {
     const moved = all || was.matchIndex[id] !== is.matchIndex[id] || was.nextIndex[id] !== is.nextIndex[id];
-    if (moved) checkFollower(is, raftOf(hosts[id - 1]), id, report);
+    if (moved) checkFollower(is, getRaftServer(hosts[id - 1]), id, report);
   }
 }
 
-function raftOf(host: ClusterHost | undefined): Server | null {
+function getRaftServer(host: ClusterHost | undefined): Server | null {
   return host?.state.kind === 'server' ? host.state.raft : null;
 }
 
-function checkLeadersOf(follower: Server, hosts: ServerChange['hosts'], report: Reporter): void {
+function checkLeadersOf(follower: Server, hosts: ServerChange['hosts'], report: ViolationReporter): void {
   for (const host of hosts) {
-    const other = raftOf(host);
+    const other = getRaftServer(host);
     if (other === null || other.role !== 'leader' || other.id === follower.id) continue;
-    if (isFollowed(other, follower.id)) checkFollower(other, follower, follower.id, report);
+    if (isReplicationTarget(other, follower.id)) checkFollower(other, follower, follower.id, report);
   }
 }
 
-function checkFollower(leader: Leader, follower: Server | null, id: number, report: Reporter): void {
+function checkFollower(leader: Leader, follower: Server | null, id: number, report: ViolationReporter): void {
   const matchIndex = leader.matchIndex[id] ?? 0;
   const nextIndex = leader.nextIndex[id] ?? 0;
   const ordered = matchIndex < nextIndex && nextIndex <= leader.log.lastIndex + 1;
-  if (ordered && (follower === null || share(leader, follower, matchIndex))) return;
+  if (ordered && (follower === null || logsAgreeAt(leader, follower, matchIndex))) return;
   const values = {
     matchIndex,
     nextIndex,
@@ -142,7 +146,7 @@ function checkFollower(leader: Leader, follower: Server | null, id: number, repo
 }
 
 /** Two logs that share one entry share all entries before it, so only the entry at `index` is compared. */
-function share(leader: Server, follower: Server, index: number): boolean {
+function logsAgreeAt(leader: Server, follower: Server, index: number): boolean {
   if (follower.currentTerm > leader.currentTerm) return true;
   // A follower that knows that it lost its log says so with its next answer.
   if (follower.mayVote === 'onceCaughtUp') return true;

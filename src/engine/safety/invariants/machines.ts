@@ -1,14 +1,19 @@
-import { canonical, type Json } from '../../../base/canonical.ts';
+import { canonicalJson, type Json } from '../../../base/canonical.ts';
 import type { Snapshot } from '../../../raft/extensions/state.ts';
-import { EMPTY_MACHINE, itemsOf, type Machine, machineOf } from '../../cluster/machine.ts';
-import { filterAlike } from '../../cluster/sessions.ts';
+import {
+  EMPTY_STATE_MACHINE,
+  listSortedKeyValues,
+  machineFromSnapshotData,
+  type StateMachine,
+} from '../../cluster/machine.ts';
+import { sessionStatesEqual } from '../../cluster/sessions.ts';
 import type { ServerChange } from '../change.ts';
-import { sameEntry } from '../facts/entries.ts';
-import type { Facts } from '../facts/facts.ts';
-import type { Invariants, Reporter } from '../invariant.ts';
+import { entriesEqual } from '../facts/entries.ts';
+import type { MonitorFacts } from '../facts/facts.ts';
+import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 
 /** What the state machines have applied. */
-export const machines = {
+export const STATE_MACHINE_INVARIANTS = {
   stateMachineSafety: {
     title: 'State Machine Safety',
     statement: 'Two servers never apply different entries at the same index.',
@@ -29,13 +34,13 @@ export const machines = {
      */
     check(change, facts, report) {
       if (facts.sessions === 'off' || change.is.lastApplied <= change.was.lastApplied) return;
-      if (facts.sessions === 'scanLog') checkCopies(change, facts, report);
+      if (facts.sessions === 'scanLog') checkDuplicates(change, facts, report);
       else checkMachine(change, facts, report);
     },
   },
-} as const satisfies Invariants;
+} as const satisfies InvariantTable;
 
-function checkApplied({ was, is }: ServerChange, { applied }: Facts, report: Reporter): void {
+function checkApplied({ was, is }: ServerChange, { applied }: MonitorFacts, report: ViolationReporter): void {
   let differedBefore = false;
   for (let index = was.lastApplied + 1; index <= is.lastApplied; index++) {
     const entry = is.log.entryAt(index);
@@ -47,7 +52,7 @@ function checkApplied({ was, is }: ServerChange, { applied }: Facts, report: Rep
       continue;
     }
     if (known === null) continue;
-    const differs = !sameEntry(known.entry, entry);
+    const differs = !entriesEqual(known.entry, entry);
     // Entries after a difference differ because of it, so only the first one is reported.
     if (differs && !differedBefore) {
       const values = { appliedTerm: entry.term, earlierTerm: known.entry.term };
@@ -58,7 +63,7 @@ function checkApplied({ was, is }: ServerChange, { applied }: Facts, report: Rep
 }
 
 /** All snapshots that end at the same index have the same contents. */
-function checkSnapshot({ was, is }: ServerChange, { snapshots }: Facts, report: Reporter): void {
+function checkSnapshot({ was, is }: ServerChange, { snapshots }: MonitorFacts, report: ViolationReporter): void {
   const { snapshot, id } = is;
   if (snapshot === null || snapshot === was.snapshot) return;
   const { lastIndex: index, lastTerm: term, data } = snapshot;
@@ -68,17 +73,17 @@ function checkSnapshot({ was, is }: ServerChange, { snapshots }: Facts, report: 
     return;
   }
   if (known.snapshot.data === data) return;
-  const values = { contents: contentsOf(snapshot), knownContents: contentsOf(known.snapshot) };
+  const values = { contents: serializeContents(snapshot), knownContents: serializeContents(known.snapshot) };
   if (values.contents === values.knownContents) return;
   report({ servers: [id, known.server], values, index, term }, `snapshot:${index}:${id}`);
 }
 
-function contentsOf({ data }: Snapshot): string {
-  const items: Json = itemsOf(machineOf(data));
-  return canonical(items);
+function serializeContents({ data }: Snapshot): string {
+  const items: Json = listSortedKeyValues(machineFromSnapshotData(data));
+  return canonicalJson(items);
 }
 
-function checkCopies({ was, is }: ServerChange, { copies }: Facts, report: Reporter): void {
+function checkDuplicates({ was, is }: ServerChange, { copies }: MonitorFacts, report: ViolationReporter): void {
   for (let index = was.lastApplied + 1; index <= is.lastApplied; index++) {
     const command = is.log.entryAt(index)?.command;
     if (command?.kind !== 'client' || command.tag === undefined) continue;
@@ -93,7 +98,11 @@ function checkCopies({ was, is }: ServerChange, { copies }: Facts, report: Repor
   }
 }
 
-function checkMachine({ before, after, was, is, ran }: ServerChange, facts: Facts, report: Reporter): void {
+function checkMachine(
+  { before, after, was, is, ran }: ServerChange,
+  facts: MonitorFacts,
+  report: ViolationReporter,
+): void {
   if (after.state.kind !== 'server') return;
   const { machines, applied } = facts;
   const { machine } = after.state;
@@ -103,29 +112,33 @@ function checkMachine({ before, after, was, is, ran }: ServerChange, facts: Fact
     else machines.apply(entry.command);
   }
   const expected = machines.at(is.lastApplied);
-  if (expected === null) machines.take(is.lastApplied, machine);
+  if (expected === null) machines.setKnown(is.lastApplied, machine);
   // If they differed before this step, that was reported then.
   const wasExpected = ran && before.state.kind === 'server' ? machines.at(was.lastApplied) : null;
-  const agreed =
+  const baseline =
     wasExpected === null || before.state.kind !== 'server' ? null : ([before.state.machine, wasExpected] as const);
-  if (expected === null || isSame(machine, expected, agreed)) return;
+  if (expected === null || machinesEqual(machine, expected, baseline)) return;
   const values = {
     sessions: [...machine.sessions.keys()].join(' '),
     sessionsByLog: [...expected.sessions.keys()].join(' '),
-    contents: pairsIn(machine),
-    contentsByLog: pairsIn(expected),
+    contents: formatContents(machine),
+    contentsByLog: formatContents(expected),
   };
   report({ servers: [is.id], values, index: is.lastApplied }, `${is.id}:${after.life}`);
 }
 
-function isSame(a: Machine, b: Machine, agreed: readonly [Machine, Machine] | null): boolean {
+function machinesEqual(
+  a: StateMachine,
+  b: StateMachine,
+  baseline: readonly [StateMachine, StateMachine] | null,
+): boolean {
   if (a.contents !== b.contents) {
     if (a.contents.size !== b.contents.size) return false;
     for (const [key, value] of a.contents) if (b.contents.get(key) !== value) return false;
   }
-  return filterAlike(a, b, agreed);
+  return sessionStatesEqual(a, b, baseline);
 }
 
-function pairsIn({ contents }: Machine = EMPTY_MACHINE): string {
+function formatContents({ contents }: StateMachine = EMPTY_STATE_MACHINE): string {
   return [...contents].map(([key, value]) => `${key}=${value}`).join(' ');
 }

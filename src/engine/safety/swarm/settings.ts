@@ -1,54 +1,54 @@
-import { ABSENT_SWITCHES, type Switches } from '../../../raft/switches.ts';
+import { DEFAULT_SWITCHES, type Switches } from '../../../raft/switches.ts';
 import type { ClusterSpec } from '../../cluster/types.ts';
-import { TRUE_RATE_PPM } from '../../simulation/clock.ts';
-import type { Link, WriteLatency } from '../../simulation/types.ts';
-import { Dice } from './dice.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '../../simulation/clock.ts';
+import type { NetworkLink, WriteLatency } from '../../simulation/types.ts';
+import { RandomStream } from './random-stream.ts';
 
 /**
  * A cluster drawn at random, without actions. Every switch and limit varies; times stay in a range in which a cluster
  * without faults makes progress (T§3.9: broadcast time well below the election timeout), so that liveness can be asked.
  */
-export function drawSettings(seed: number, dice: Dice): ClusterSpec {
-  const servers = dice.weighted([
+export function sampleClusterSpec(seed: number, random: RandomStream): ClusterSpec {
+  const servers = random.weighted([
     [45, 5],
     [30, 3],
-    [25, dice.between(1, 9)],
+    [25, random.between(1, 9)],
   ]);
-  const clients = dice.between(1, 3);
-  const lowUs = dice.between(100, 300) * 1000;
-  const spreadUs = dice.pick([lowUs, lowUs, Math.floor(lowUs / 2)]);
+  const clients = random.between(1, 3);
+  const lowUs = random.between(100, 300) * 1000;
+  const spreadUs = random.pick([lowUs, lowUs, Math.floor(lowUs / 2)]);
   const spec: ClusterSpec = {
     seed,
     servers,
     clients,
     configuration: Array.from({ length: servers }, (_, index) => index + 1),
     raft: {
-      ...ABSENT_SWITCHES,
-      maxEntriesPerAppend: dice.pick([1, 2, 3, 10, 100]),
-      noOpOnElection: dice.chance(50),
-      conflictHint: dice.chance(50),
-      checkQuorum: dice.chance(50),
-      stickiness: dice.chance(50),
-      preVote: dice.chance(50),
-      leadershipTransfer: dice.chance(50),
-      ...drawDiskSwitches(new Dice(seed, DISKS)),
-      heartbeatsPassDisk: new Dice(seed, PASSING).chance(50),
-      groupCommit: new Dice(seed, JOINING).chance(50),
-      ...drawSnapshots(new Dice(seed, SNAPSHOTS)),
-      ...drawSessions(lowUs, new Dice(seed, SESSIONS)),
-      ...drawReads(new Dice(seed, READS)),
+      ...DEFAULT_SWITCHES,
+      maxEntriesPerAppend: random.pick([1, 2, 3, 10, 100]),
+      noOpOnElection: random.chance(50),
+      conflictHint: random.chance(50),
+      checkQuorum: random.chance(50),
+      stickiness: random.chance(50),
+      preVote: random.chance(50),
+      leadershipTransfer: random.chance(50),
+      ...sampleDiskSwitches(new RandomStream(seed, DISKS_STREAM)),
+      heartbeatsPassDisk: new RandomStream(seed, HEARTBEATS_STREAM).chance(50),
+      groupCommit: new RandomStream(seed, GROUP_COMMIT_STREAM).chance(50),
+      ...sampleSnapshots(new RandomStream(seed, SNAPSHOTS_STREAM)),
+      ...sampleSessions(lowUs, new RandomStream(seed, SESSIONS_STREAM)),
+      ...sampleReads(new RandomStream(seed, READS_STREAM)),
     },
     broken: [],
-    ...drawServerFlags(servers, dice),
+    ...sampleServerFlags(servers, random),
     electionTimeout: { lowUs, highUs: lowUs + spreadUs },
-    heartbeatUs: Math.floor(lowUs / dice.between(2, 5)),
-    clientTimeoutUs: lowUs * dice.between(2, 6),
-    links: drawLinks(servers + clients, lowUs, dice),
+    heartbeatUs: Math.floor(lowUs / random.between(2, 5)),
+    clientTimeoutUs: lowUs * random.between(2, 6),
+    links: sampleLinks(servers + clients, lowUs, random),
     newcomer: {
       link: { lowUs: 0, highUs: 0, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] },
       writeLatency: { lowUs: 0, highUs: 0 },
     },
-    writeLatency: slowAtTimes(drawDisks(servers, lowUs, dice), lowUs, new Dice(seed, SLOW_WRITES)),
+    writeLatency: addSlowWrites(sampleDisks(servers, lowUs, random), lowUs, new RandomStream(seed, SLOW_WRITES_STREAM)),
     scriptedTimeouts: Array.from({ length: servers }, () => []),
     holdMessages: false,
     freezeTimers: false,
@@ -56,17 +56,17 @@ export function drawSettings(seed: number, dice: Dice): ClusterSpec {
     messages: [],
     actions: [],
   };
-  return { ...spec, ...drawClocks(spec, new Dice(seed, CLOCKS)) };
+  return { ...spec, ...sampleClocks(spec, new RandomStream(seed, CLOCKS_STREAM)) };
 }
 
 /**
  * How a cluster of the swarm changes its configuration, if it does: then some servers wait to be added. With stickiness,
  * as servers that were left out would depose every leader for ever, and liveness could not be asked.
  */
-export function drawMembership(spec: ClusterSpec, dice: Dice): ClusterSpec {
-  const membership = dice.named({ off: 2, single: 1, joint: 1 });
+export function sampleMembership(spec: ClusterSpec, random: RandomStream): ClusterSpec {
+  const membership = random.weightedKey({ off: 2, single: 1, joint: 1 });
   if (membership === 'off') return spec;
-  const waiting = spec.configuration.filter(() => dice.chance(30));
+  const waiting = spec.configuration.filter(() => random.chance(30));
   const configuration = spec.configuration.filter((id) => !waiting.includes(id));
   return {
     ...spec,
@@ -76,116 +76,120 @@ export function drawMembership(spec: ClusterSpec, dice: Dice): ClusterSpec {
       stickiness: true,
       membership,
       commitBeforeChange: true,
-      catchUpRounds: dice.pick([0, 1, 3, 10]),
+      catchUpRounds: random.pick([0, 1, 3, 10]),
     },
   };
 }
 
 /** The stream that reads are drawn from. */
-const READS = 9;
+const READS_STREAM = 9;
 
 /** How a `get` is served. Leases need stickiness, so where they are drawn it is on, whatever was drawn for it. */
-function drawReads(
-  dice: Dice,
+function sampleReads(
+  random: RandomStream,
 ): Partial<Pick<Switches, 'reads' | 'clockDriftPercent' | 'monotonicReads' | 'stickiness'>> {
-  const reads = dice.named({ log: 35, readIndex: 35, lease: 30 });
-  const drawn = { reads, clockDriftPercent: dice.pick([0, 10, 50]), monotonicReads: dice.chance(50) };
-  return reads === 'lease' ? { ...drawn, stickiness: true } : drawn;
+  const reads = random.weightedKey({ log: 35, readIndex: 35, lease: 30 });
+  const sampled = { reads, clockDriftPercent: random.pick([0, 10, 50]), monotonicReads: random.chance(50) };
+  return reads === 'lease' ? { ...sampled, stickiness: true } : sampled;
 }
 
 /** In some clusters each server has PreVote or not, whatever the others have. */
-function drawServerFlags(servers: number, dice: Dice): Pick<ClusterSpec, 'serverFlags'> {
-  if (!dice.chance(20)) return {};
-  return { serverFlags: Array.from({ length: servers }, () => ({ preVote: dice.chance(50) })) };
+function sampleServerFlags(servers: number, random: RandomStream): Pick<ClusterSpec, 'serverFlags'> {
+  if (!random.chance(20)) return {};
+  return { serverFlags: Array.from({ length: servers }, () => ({ preVote: random.chance(50) })) };
 }
 
 /** The stream that snapshots are drawn from. */
-const SNAPSHOTS = 1;
-const DISKS = 2;
-const SLOW_WRITES = 3;
-const PASSING = 12;
-const JOINING = 21;
+const SNAPSHOTS_STREAM = 1;
+const DISKS_STREAM = 2;
+const SLOW_WRITES_STREAM = 3;
+const HEARTBEATS_STREAM = 12;
+const GROUP_COMMIT_STREAM = 21;
 
 type DiskSwitches = 'parallelLeaderWrite' | 'overlapVoteWrite' | 'pipelining' | 'maxInFlight';
 
-function drawDiskSwitches(dice: Dice): Pick<Switches, DiskSwitches> {
+function sampleDiskSwitches(random: RandomStream): Pick<Switches, DiskSwitches> {
   return {
-    parallelLeaderWrite: dice.chance(50),
-    overlapVoteWrite: dice.chance(50),
-    pipelining: dice.chance(50),
-    maxInFlight: dice.pick([1, 2, 5, 10]),
+    parallelLeaderWrite: random.chance(50),
+    overlapVoteWrite: random.chance(50),
+    pipelining: random.chance(50),
+    maxInFlight: random.pick([1, 2, 5, 10]),
   };
 }
 
 /** The stream that clocks are drawn from, and how far they may be off either way. */
-const CLOCKS = 11;
-const MOST_DRIFT_PPM = 50_000;
+const CLOCKS_STREAM = 11;
+const MAX_DRIFT_PPM = 50_000;
 
 /** By how many percent the fastest of these clocks outruns the slowest: 1.05 / 0.95, rounded up. */
-const MOST_DRIFT_PERCENT = 11;
+const MAX_DRIFT_PERCENT = 11;
 
 /** In two of five clusters no clock runs true, unless leases are to hold that do not allow for it. */
-function drawClocks({ servers, raft }: ClusterSpec, dice: Dice): Pick<ClusterSpec, 'clockRates'> {
-  const trusting = raft.reads === 'lease' && raft.clockDriftPercent < MOST_DRIFT_PERCENT;
-  if (!dice.chance(40) || trusting) return {};
-  const rate = (): number => TRUE_RATE_PPM + dice.between(-MOST_DRIFT_PPM, MOST_DRIFT_PPM);
+function sampleClocks({ servers, raft }: ClusterSpec, random: RandomStream): Pick<ClusterSpec, 'clockRates'> {
+  const trusting = raft.reads === 'lease' && raft.clockDriftPercent < MAX_DRIFT_PERCENT;
+  if (!random.chance(40) || trusting) return {};
+  const rate = (): number => NOMINAL_CLOCK_RATE_PPM + random.between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM);
   return { clockRates: Array.from({ length: servers }, rate) };
 }
 
 /** None in two of five clusters; else often enough that servers fall behind them. */
-function drawSnapshots(dice: Dice): Pick<Switches, 'snapshotEntries' | 'snapshotFactor' | 'snapshotChunk'> {
+function sampleSnapshots(random: RandomStream): Pick<Switches, 'snapshotEntries' | 'snapshotFactor' | 'snapshotChunk'> {
   return {
-    snapshotEntries: dice.pick([0, 0, 2, 5, 10]),
-    snapshotFactor: dice.pick([0, 0, 2]),
-    snapshotChunk: dice.pick([0, 1, 2]),
+    snapshotEntries: random.pick([0, 0, 2, 5, 10]),
+    snapshotFactor: random.pick([0, 0, 2]),
+    snapshotChunk: random.pick([0, 1, 2]),
   };
 }
 
 /** The stream that sessions are drawn from. */
-const SESSIONS = 7;
+const SESSIONS_STREAM = 7;
 
 /** Clients that ask again, and what keeps their commands from running twice. */
-function drawSessions(timeoutUs: number, dice: Dice) {
-  const expires = dice.chance(50);
-  const drawn = {
-    clientRetries: dice.chance(40) ? 0 : dice.between(1, 6),
-    sessions: dice.named({ off: 40, scanLog: 10, sessions: 50 }),
-    sessionLimit: dice.chance(50) ? 0 : dice.between(1, 3),
-    sessionTimeoutMs: expires ? Math.floor((timeoutUs * dice.between(5, 20)) / 1000) : 0,
+function sampleSessions(timeoutUs: number, random: RandomStream) {
+  const expires = random.chance(50);
+  const sampled = {
+    clientRetries: random.chance(40) ? 0 : random.between(1, 6),
+    sessions: random.weightedKey({ off: 40, scanLog: 10, sessions: 50 }),
+    sessionLimit: random.chance(50) ? 0 : random.between(1, 3),
+    sessionTimeoutMs: expires ? Math.floor((timeoutUs * random.between(5, 20)) / 1000) : 0,
   };
   // A scan finds only what the log still holds: with snapshots a command may run twice (exactlyOnce), as its test shows.
-  return drawn.sessions === 'scanLog' ? { ...drawn, snapshotEntries: 0 } : drawn;
+  return sampled.sessions === 'scanLog' ? { ...sampled, snapshotEntries: 0 } : sampled;
 }
 
-function drawLinks(hosts: number, timeoutUs: number, dice: Dice): Link[] {
-  const highUs = Math.floor(timeoutUs / dice.between(12, 50));
-  const lossPpm = dice.chance(50) ? 0 : dice.between(1, 100_000);
-  const duplicatePpm = dice.chance(50) ? 0 : dice.between(1, 100_000);
-  const link: Link = {
-    lowUs: Math.floor(highUs / dice.between(1, 10)),
+function sampleLinks(hosts: number, timeoutUs: number, random: RandomStream): NetworkLink[] {
+  const highUs = Math.floor(timeoutUs / random.between(12, 50));
+  const lossPpm = random.chance(50) ? 0 : random.between(1, 100_000);
+  const duplicatePpm = random.chance(50) ? 0 : random.between(1, 100_000);
+  const link: NetworkLink = {
+    lowUs: Math.floor(highUs / random.between(1, 10)),
     highUs,
     lossPpm,
     duplicatePpm,
     cut: false,
     scriptedUs: [],
   };
-  return new Array<Link>(hosts * hosts).fill(link);
+  return new Array<NetworkLink>(hosts * hosts).fill(link);
 }
 
 /** No latency at all, quick disks, or one slow one among them. */
-function drawDisks(servers: number, timeoutUs: number, dice: Dice): WriteLatency[] {
-  const quickUs = dice.chance(40) ? 0 : Math.floor(timeoutUs / dice.between(15, 100));
+function sampleDisks(servers: number, timeoutUs: number, random: RandomStream): WriteLatency[] {
+  const quickUs = random.chance(40) ? 0 : Math.floor(timeoutUs / random.between(15, 100));
   const disks = Array.from({ length: servers }, () => ({ lowUs: Math.floor(quickUs / 4), highUs: quickUs }));
-  const slowUs = Math.floor(timeoutUs / dice.between(3, 10));
-  if (dice.chance(30)) disks[dice.between(0, servers - 1)] = { lowUs: Math.floor(slowUs / 2), highUs: slowUs };
+  const slowUs = Math.floor(timeoutUs / random.between(3, 10));
+  if (random.chance(30)) disks[random.between(0, servers - 1)] = { lowUs: Math.floor(slowUs / 2), highUs: slowUs };
   return disks;
 }
 
 /** In half of the clusters some writes take much longer than most. */
-function slowAtTimes(disks: readonly WriteLatency[], timeoutUs: number, dice: Dice): readonly WriteLatency[] {
-  if (dice.chance(50)) return disks;
-  const highUs = Math.floor(timeoutUs / dice.between(3, 10));
-  const slow = { ppm: dice.between(1000, 200_000), lowUs: Math.floor(highUs / 2), highUs };
+function addSlowWrites(
+  disks: readonly WriteLatency[],
+  timeoutUs: number,
+  random: RandomStream,
+): readonly WriteLatency[] {
+  if (random.chance(50)) return disks;
+  const highUs = Math.floor(timeoutUs / random.between(3, 10));
+  const slow = { ppm: random.between(1000, 200_000), lowUs: Math.floor(highUs / 2), highUs };
   return disks.map((disk) => ({ ...disk, slow }));
 }
 

@@ -1,12 +1,12 @@
-import { openRun } from '../../cluster/cluster.ts';
+import { openClusterRun } from '../../cluster/cluster.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterRun, ClusterSpec } from '../../cluster/types.ts';
-import { act } from '../../simulation/actions.ts';
-import { type Healing, healAndDemand } from '../healing.ts';
+import { runActionNow } from '../../simulation/actions.ts';
+import { healAndCheckRecovery, type RecoveryResult } from '../healing.ts';
 import type { Violation } from '../invariants.ts';
-import { type Monitor, openMonitor } from '../monitor.ts';
-import { Dice } from './dice.ts';
-import { drawChange, drawCommand, drawFault, type Fault } from './faults.ts';
-import { commandBudget, drawMembership, drawSettings } from './settings.ts';
+import { createInvariantMonitor, type InvariantMonitor } from '../monitor.ts';
+import { type SwarmFault, sampleClientCommand, sampleConfigurationChange, sampleFault } from './faults.ts';
+import { RandomStream } from './random-stream.ts';
+import { commandBudget, sampleClusterSpec, sampleMembership } from './settings.ts';
 
 /** One seed of the swarm, played to its end. */
 export interface SwarmResult {
@@ -15,9 +15,9 @@ export interface SwarmResult {
   /** Steps of the faulty part, and of all. */
   readonly faultySteps: number;
   readonly steps: number;
-  readonly faults: ReadonlyMap<Fault, number>;
+  readonly faults: ReadonlyMap<SwarmFault, number>;
   readonly violations: readonly Violation[];
-  readonly healing: Healing;
+  readonly healing: RecoveryResult;
 }
 
 /**
@@ -30,10 +30,10 @@ export function runSwarm(
   change: (spec: ClusterSpec) => ClusterSpec = (spec) => spec,
   observe: (run: ClusterRun) => void = () => undefined,
 ): SwarmResult {
-  const dice = new Dice(seed);
-  const changes = new Dice(seed, MEMBERSHIP_STREAM);
-  const swarm = new Swarm(change(drawMembership(drawSettings(seed, dice), changes)), dice, changes, observe);
-  swarm.play();
+  const random = new RandomStream(seed);
+  const changes = new RandomStream(seed, MEMBERSHIP_STREAM);
+  const swarm = new Swarm(change(sampleMembership(sampleClusterSpec(seed, random), changes)), random, changes, observe);
+  swarm.injectFaults();
   return swarm.heal();
 }
 
@@ -42,45 +42,45 @@ const MEMBERSHIP_STREAM = 1;
 
 class Swarm {
   private readonly spec: ClusterSpec;
-  private readonly dice: Dice;
-  private readonly changes: Dice;
+  private readonly dice: RandomStream;
+  private readonly changes: RandomStream;
   private readonly observe: (run: ClusterRun) => void;
   private readonly run: ClusterRun;
-  private readonly monitor: Monitor;
+  private readonly monitor: InvariantMonitor;
   private readonly violations: Violation[] = [];
   private readonly actions: ClusterPlacedAction[] = [];
-  private readonly faults = new Map<Fault, number>();
+  private readonly faults = new Map<SwarmFault, number>();
 
-  constructor(spec: ClusterSpec, dice: Dice, changes: Dice, observe: (run: ClusterRun) => void) {
+  constructor(spec: ClusterSpec, random: RandomStream, changes: RandomStream, observe: (run: ClusterRun) => void) {
     this.spec = spec;
-    this.dice = dice;
+    this.dice = random;
     this.changes = changes;
     this.observe = observe;
-    this.run = openRun(spec);
-    this.monitor = openMonitor(spec, this.run.world());
+    this.run = openClusterRun(spec);
+    this.monitor = createInvariantMonitor(spec, this.run.world());
   }
 
   /** Faults and commands at drawn times, over some tens of election timeouts. */
-  play(): void {
-    const { dice, run, spec } = this;
+  injectFaults(): void {
+    const { dice: random, run, spec } = this;
     const { lowUs } = spec.electionTimeout;
-    const endUs = lowUs * dice.between(20, 80);
-    const faultGapUs = Math.floor((lowUs * dice.between(1, 16)) / 4);
-    const commandGapUs = Math.floor((lowUs * dice.between(1, 16)) / 8);
-    let faultAtUs = dice.between(0, 2 * faultGapUs);
-    let commandAtUs = dice.between(0, 2 * commandGapUs);
+    const endUs = lowUs * random.between(20, 80);
+    const faultGapUs = Math.floor((lowUs * random.between(1, 16)) / 4);
+    const commandGapUs = Math.floor((lowUs * random.between(1, 16)) / 8);
+    let faultAtUs = random.between(0, 2 * faultGapUs);
+    let commandAtUs = random.between(0, 2 * commandGapUs);
     let commandsLeft = commandBudget(spec);
     while (Math.min(faultAtUs, commandAtUs) < endUs) {
       this.advanceTo(Math.min(faultAtUs, commandAtUs));
       if (faultAtUs < commandAtUs) {
-        faultAtUs += dice.between(0, 2 * faultGapUs);
-        const { fault, actions } = drawFault(run, spec, dice);
+        faultAtUs += random.between(0, 2 * faultGapUs);
+        const { fault, actions } = sampleFault(run, spec, random);
         if (actions.length > 0) this.faults.set(fault, (this.faults.get(fault) ?? 0) + 1);
         for (const action of actions) this.act(action);
         this.changeConfiguration();
       } else {
-        commandAtUs += dice.between(0, 2 * commandGapUs);
-        if (spec.clients > 0 && commandsLeft-- > 0) this.act(drawCommand(run, spec, dice));
+        commandAtUs += random.between(0, 2 * commandGapUs);
+        if (spec.clients > 0 && commandsLeft-- > 0) this.act(sampleClientCommand(run, spec, random));
       }
     }
     this.advanceTo(endUs);
@@ -88,10 +88,10 @@ class Swarm {
 
   heal(): SwarmResult {
     const { run, spec, faults, violations, actions } = this;
-    const played = { ...spec, actions };
-    const healing = healAndDemand(played, run.world(), this.monitor);
+    const withActions = { ...spec, actions };
+    const healing = healAndCheckRecovery(withActions, run.world(), this.monitor);
     return {
-      spec: played,
+      spec: withActions,
       faultySteps: run.step,
       steps: healing.run.step,
       faults,
@@ -101,14 +101,14 @@ class Swarm {
   }
 
   private advanceTo(limitUs: number): void {
-    while (this.run.advance(limitUs)) this.look();
+    while (this.run.advance(limitUs)) this.checkStep();
   }
 
   /** Every now and then somebody tells a server to change the configuration. */
   private changeConfiguration(): void {
     const { run, spec, changes, faults } = this;
     if (spec.raft.membership === 'off' || !changes.chance(60)) return;
-    const action = drawChange(run, spec, changes);
+    const action = sampleConfigurationChange(run, spec, changes);
     if (action === null) return;
     faults.set('changeConfiguration', (faults.get('changeConfiguration') ?? 0) + 1);
     this.act(action);
@@ -116,11 +116,11 @@ class Swarm {
 
   private act(action: ClusterAction): void {
     this.actions.push({ place: { afterStep: this.run.step }, action });
-    act(this.run, action);
-    this.look();
+    runActionNow(this.run, action);
+    this.checkStep();
   }
 
-  private look(): void {
+  private checkStep(): void {
     this.observe(this.run);
     const found = this.monitor.observe(this.run);
     if (found.length > 0) this.violations.push(...found);

@@ -1,10 +1,10 @@
 import { US_PER_SECOND } from '../../../base/time.ts';
-import { openRun } from '../../../engine/cluster/cluster.ts';
-import { nameOfMessage } from '../../../engine/cluster/names.ts';
+import { openClusterRun } from '../../../engine/cluster/cluster.ts';
+import { formatMessageRef } from '../../../engine/cluster/names.ts';
 import type { ClusterPlacedAction, ClusterRun, ClusterSpec } from '../../../engine/cluster/types.ts';
 import type { Violation } from '../../../engine/safety/invariants.ts';
-import { openMonitor } from '../../../engine/safety/monitor.ts';
-import { carryOut } from '../../../engine/simulation/actions.ts';
+import { createInvariantMonitor } from '../../../engine/safety/monitor.ts';
+import { runActionStep } from '../../../engine/simulation/actions.ts';
 import type { MessageRef } from '../../../engine/simulation/types.ts';
 import { commitValues, storedBy } from '../../../raft/basic/leader.ts';
 import type { AppendEntriesRequest, RequestVoteRequest } from '../../../raft/messages.ts';
@@ -120,7 +120,7 @@ export function nextRound(timeline: Timeline, step: number, decided: readonly st
     const next = nextChoice(
       timeline,
       step,
-      (one) => !round.includes(one) && !decided.includes(nameOfMessage(one.message)),
+      (one) => !round.includes(one) && !decided.includes(formatMessageRef(one.message)),
     );
     if (next === null) return round;
     const [first = next] = round;
@@ -149,7 +149,7 @@ export function withAnswers(timeline: Timeline, round: readonly Choice[], answer
     const answer = answers[nth] ?? raft;
     if (answer === raft) return;
     // An earlier answer of the round can change how many events come before this one.
-    const choice = nextChoice(run, from, (one) => nameOfMessage(one.message) === nameOfMessage(message));
+    const choice = nextChoice(run, from, (one) => formatMessageRef(one.message) === formatMessageRef(message));
     if (choice === null) return;
     const { step, atUs } = choice;
     const place = atUs > run.index.atUs(step - 1) ? { atUs } : { afterStep: step - 1 };
@@ -183,16 +183,16 @@ function byTime(timeline: Timeline, placed: ClusterPlacedAction): ClusterPlacedA
 }
 
 function breaksWith(spec: ClusterSpec, wrong: readonly Choice[], violation: Violation): boolean {
-  const run = openRun(spec);
-  const monitor = openMonitor(spec, run.world());
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
   const isSame = ({ invariant, servers, atUs }: Violation): boolean =>
     invariant === violation.invariant && servers[0] === violation.servers[0] && atUs === violation.atUs;
   for (let left = wrong; run.nextAtUs() <= violation.atUs; ) {
     const item = run.nextAction() === null ? run.queue.peek() : undefined;
     const isDue = item?.kind === 'envelope' && item.dueAtUs === run.nextAtUs();
-    const choice = isDue ? left.find(({ message }) => nameOfMessage(message) === nameOfMessage(item)) : undefined;
+    const choice = isDue ? left.find(({ message }) => formatMessageRef(message) === formatMessageRef(item)) : undefined;
     if (choice === undefined) run.advance();
-    else carryOut(run, { do: 'decide', message: choice.message, answer: !choice.raft }, run.nextAtUs());
+    else runActionStep(run, { do: 'decide', message: choice.message, answer: !choice.raft }, run.nextAtUs());
     left = left.filter((other) => other !== choice);
     if (monitor.observe(run).some(isSame)) return true;
   }

@@ -1,5 +1,5 @@
 import { hash64 } from '../../../base/hash.ts';
-import { labelOf } from '../../../engine/cluster/command-text.ts';
+import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import type { World } from '../../../engine/cluster/types.ts';
 import { rightGuess } from '../../../page/headline/said.ts';
 import { beatsOf, stopOf } from '../../../page/state/beats.ts';
@@ -46,7 +46,9 @@ export function logsOf(state: AppState, servers: ReturnType<typeof serversIn>): 
     state: up ? theClass.inTerm(common.roles[role], currentTerm) : common.down,
     cells: Array.from({ length: Math.max(0, log.lastIndex - firstIndex + 1) }, (_, nth) => {
       const entry = log.entryAt(firstIndex + nth);
-      return entry === undefined ? ([0, '…'] as const) : ([entry.term, isShort ? labelOf(entry.command) : ''] as const);
+      return entry === undefined
+        ? ([0, '…'] as const)
+        : ([entry.term, isShort ? formatCommandLabel(entry.command) : ''] as const);
     }),
   }));
   return { firstIndex, rows };

@@ -1,7 +1,7 @@
 import { hash64 } from '../../../base/hash.ts';
-import { onceFor } from '../../../base/once.ts';
-import { labelOf } from '../../../engine/cluster/command-text.ts';
-import { nameOfMessage } from '../../../engine/cluster/names.ts';
+import { weakMemoize } from '../../../base/memoize.ts';
+import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
+import { formatMessageRef } from '../../../engine/cluster/names.ts';
 import type { Violation } from '../../../engine/safety/invariants.ts';
 import { lastBroken } from '../../../page/headline/said.ts';
 import { takeLead } from '../../../page/state/audience.ts';
@@ -77,7 +77,7 @@ export function shownVerdicts(state: AppState, { decided }: Shared): Shared['dec
 
 function verdictOf({ deciding, heard }: Shared, { message, raft }: Choice): Verdict {
   const server = message.to;
-  const known = { message: nameOfMessage(message), server, raft };
+  const known = { message: formatMessageRef(message), server, raft };
   const entered = deciding?.hands[server];
   if (entered !== undefined) return { ...known, answer: entered, votes: null, isNamed: true };
   const { [YES]: yes = 0, [NO]: no = 0 } = heard[deciding?.poll ?? '']?.[server - 1] ?? {};
@@ -142,7 +142,7 @@ function situationOf(state: AppState, choice: Choice): string[] {
   const yours = words.yourLog(log.lastIndex, log.lastTerm);
   if (choice.kind === 'entries') {
     const { term, entries, prevLogIndex, prevLogTerm } = choice.request;
-    const commands = entriesOf(entries).map(({ command }) => labelOf(command));
+    const commands = entriesOf(entries).map(({ command }) => formatCommandLabel(command));
     const sent = [...commands.slice(0, 4), ...(commands.length > 4 ? ['…'] : [])].join(common.signs.name);
     return [words.sends(sender, term, sent), words.comesAfter(prevLogIndex, prevLogTerm), yours];
   }
@@ -154,7 +154,7 @@ function situationOf(state: AppState, choice: Choice): string[] {
 }
 
 /** Finding them plays the run again several times. A violation belongs to one past, so its culprits never change. */
-const culpritsFor = onceFor((violation: Violation) => culpritsOf(currentTimeline(appStore.getState()), violation));
+const culpritsFor = weakMemoize((violation: Violation) => culpritsOf(currentTimeline(appStore.getState()), violation));
 
 /** Which decisions broke a safety rule. Null if none did, and empty if only small groups made them. */
 export function blameOf(state: AppState, now: Shared, violation: Violation): string | null {
@@ -162,7 +162,7 @@ export function blameOf(state: AppState, now: Shared, violation: Violation): str
   const name = namesOf(state.scenario);
   const culprits = culpritsFor(violation);
   const sentences = culprits
-    .filter(({ message }) => now.named.includes(nameOfMessage(message)))
+    .filter(({ message }) => now.named.includes(formatMessageRef(message)))
     .map((choice) => {
       const say = theClass.culprit[choice.kind][choice.raft ? 'no' : 'yes'];
       return say(name(choice.message.to), name(choice.message.from), numberIn(choice));

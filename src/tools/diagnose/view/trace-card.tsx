@@ -1,5 +1,5 @@
 import './own-raft.css';
-import { labelOf } from '../../../engine/cluster/command-text.ts';
+import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 
 import { Button } from '../../../page/shared/button.tsx';
 import { appStore, useApp } from '../../../page/state/hooks.ts';
@@ -141,7 +141,9 @@ function Outcome({
               <text x={CELL.width / 2} y={-4}>
                 {entry && index}
               </text>
-              {entry && <Marks marks={entryMarks({ ...CELL, ...entry, command: labelOf(entry.command), state })} />}
+              {entry && (
+                <Marks marks={entryMarks({ ...CELL, ...entry, command: formatCommandLabel(entry.command), state })} />
+              )}
             </g>
           );
         })}

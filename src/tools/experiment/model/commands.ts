@@ -1,16 +1,16 @@
-import { leaderIn } from '../../../engine/cluster/leader.ts';
+import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
 import type { ClientMember, ClusterRun, ClusterSpec, FinishedOperation } from '../../../engine/cluster/types.ts';
-import { carryOut } from '../../../engine/simulation/actions.ts';
-import { CLIENT_BASE } from '../../../engine/simulation/types.ts';
+import { runActionStep } from '../../../engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../engine/simulation/types.ts';
 import { crashLeader, openNth, untilLeader } from './elections.ts';
 import type { Load } from './settings.ts';
 
 /** The clients are all asked alike, one after the other. */
 function ask(run: ClusterRun, spec: ClusterSpec, nth: number, atUs: number, knowsLeader: boolean): void {
-  const address = CLIENT_BASE + 1 + (nth % spec.clients);
+  const address = CLIENT_ADDRESS_BASE + 1 + (nth % spec.clients);
   const operation = { kind: 'set', key: 'x', value: nth } as const;
-  const server = knowsLeader ? (leaderIn(run)?.raft.id ?? null) : null;
-  carryOut(run, { do: 'tell', address, order: { operation, server } }, atUs);
+  const server = knowsLeader ? (findCurrentLeader(run)?.raft.id ?? null) : null;
+  runActionStep(run, { do: 'tell', address, order: { operation, server } }, atUs);
 }
 
 /** The commands of a client that came to an end in the last step. */
@@ -70,7 +70,7 @@ export function lostCommands(spec: ClusterSpec, { commandsPerSecond }: Load, nth
   let asked = 0;
   for (let atUs = crash.atUs; atUs < limitUs; atUs += gapUs) {
     while (run.advance(atUs));
-    const leader = leaderIn(run);
+    const leader = findCurrentLeader(run);
     if (leader !== null && leader.raft.currentTerm > crash.term) break;
     ask(run, spec, asked++, atUs, false);
   }

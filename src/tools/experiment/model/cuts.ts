@@ -1,6 +1,6 @@
-import { leaderIn } from '../../../engine/cluster/leader.ts';
+import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
-import { carryOut } from '../../../engine/simulation/actions.ts';
+import { runActionStep } from '../../../engine/simulation/actions.ts';
 import { votersOf } from '../../../raft/configuration.ts';
 import { openNth, partOf, untilLeader } from './elections.ts';
 import type { Load } from './settings.ts';
@@ -21,7 +21,7 @@ export function losesLeader(spec: ClusterSpec, from: CutFrom, { cutTimeouts }: L
   const { lowUs, highUs } = spec.electionTimeout;
   const cutAtUs = run.nowUs + highUs + partOf(run, spec.heartbeatUs);
   while (run.advance(cutAtUs));
-  const leader = leaderIn(run)?.raft;
+  const leader = findCurrentLeader(run)?.raft;
   if (leader === undefined) return Infinity;
   const voters = votersOf(leader.configuration).filter((id) => run.host(id).up);
   const followers = voters.filter((id) => id !== leader.id);
@@ -33,10 +33,10 @@ export function losesLeader(spec: ClusterSpec, from: CutFrom, { cutTimeouts }: L
       { from: id, to: follower },
     ])
     .filter((ends) => run.links[run.linkIndex(ends.from, ends.to)]?.cut === false);
-  for (const ends of connections) carryOut(run, { do: 'cut', ...ends }, cutAtUs);
+  for (const ends of connections) runActionStep(run, { do: 'cut', ...ends }, cutAtUs);
   const restoredAtUs = cutAtUs + Math.round(cutTimeouts * lowUs);
   while (run.advance(restoredAtUs));
-  for (const ends of connections) carryOut(run, { do: 'heal', ...ends }, restoredAtUs);
+  for (const ends of connections) runActionStep(run, { do: 'heal', ...ends }, restoredAtUs);
   while (run.advance(restoredAtUs + AFTERWARDS * highUs));
-  return Number(leaderIn(run)?.raft.currentTerm !== leader.currentTerm);
+  return Number(findCurrentLeader(run)?.raft.currentTerm !== leader.currentTerm);
 }

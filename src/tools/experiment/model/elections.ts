@@ -1,8 +1,8 @@
-import { bitsToRange, drawBits, Purpose } from '../../../base/draw.ts';
-import { engineOf } from '../../../engine/cluster/cluster.ts';
-import { highestTerm, leaderIn } from '../../../engine/cluster/leader.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '../../../base/random.ts';
+import { createEngine } from '../../../engine/cluster/cluster.ts';
+import { findCurrentLeader, highestTerm } from '../../../engine/cluster/leader.ts';
 import type { ClusterRun, ClusterSpec } from '../../../engine/cluster/types.ts';
-import { carryOut } from '../../../engine/simulation/actions.ts';
+import { runActionStep } from '../../../engine/simulation/actions.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 
 /** After so many of the longest election timeouts without a leader, nobody waits any longer. */
@@ -14,11 +14,11 @@ function patienceUs({ electionTimeout }: ClusterSpec): number {
 
 /** A run of an experiment. All that is random in it follows from the seed of the scenario and the number of the run. */
 export function openNth(spec: ClusterSpec, nth: number): ClusterRun {
-  return engineOf({ ...spec, seed: seedOf(spec, nth) }).open(null, false);
+  return createEngine({ ...spec, seed: seedOf(spec, nth) }).open(null, false);
 }
 
 export function seedOf({ seed }: ClusterSpec, nth: number): number {
-  return drawBits(seed, Purpose.experiment, 0, 0, nth);
+  return randomBits(seed, RandomPurpose.experiment, 0, 0, nth);
 }
 
 interface Lead {
@@ -29,7 +29,7 @@ interface Lead {
 /** Plays on until a server leads in a later term than this. Null if that takes too long. */
 export function untilLeader(run: ClusterRun, term: number, spec: ClusterSpec): Lead | null {
   const limitUs = run.nowUs + patienceUs(spec);
-  const leader = leaderIn(run);
+  const leader = findCurrentLeader(run);
   if (leader !== null && leader.raft.currentTerm > term) return leadOf(leader.raft);
   while (run.advance(limitUs)) {
     const state = run.record.after?.state;
@@ -57,17 +57,17 @@ export function crashLeader(run: ClusterRun, spec: ClusterSpec): Crash | null {
   if (untilLeader(run, 0, spec) === null) return null;
   const atUs = run.nowUs + spec.heartbeatUs + partOf(run, spec.heartbeatUs);
   while (run.advance(atUs));
-  const leader = leaderIn(run);
+  const leader = findCurrentLeader(run);
   const lead = leader === null ? untilLeader(run, 0, spec) : leadOf(leader.raft);
   if (lead === null) return null;
   const crashedAtUs = Math.max(atUs, run.nowUs);
-  carryOut(run, { do: 'crash', server: lead.server }, crashedAtUs);
+  runActionStep(run, { do: 'crash', server: lead.server }, crashedAtUs);
   return { atUs: crashedAtUs, ...lead };
 }
 
 /** A random part of this time, which depends on the run alone. */
 export function partOf({ settings }: ClusterRun, wholeUs: number): number {
-  return bitsToRange(drawBits(settings.seed, Purpose.experiment, 0, 0, 0), 0, wholeUs - 1);
+  return bitsToRange(randomBits(settings.seed, RandomPurpose.experiment, 0, 0, 0), 0, wholeUs - 1);
 }
 
 /** A cluster that needs a leader, and since when. */
@@ -110,7 +110,7 @@ export function timeToFollowers(vacancy: Vacancy | null, spec: ClusterSpec): num
 
 /** Whether all servers that run know the leader of the newest term. */
 function allFollow(run: ClusterRun): boolean {
-  const leader = leaderIn(run)?.raft;
+  const leader = findCurrentLeader(run)?.raft;
   return run.hosts.every(({ up, state }) => {
     if (!up || state.kind !== 'server') return true;
     const { currentTerm, leaderId } = state.raft;
@@ -150,7 +150,7 @@ export function secondsWithoutLeader(spec: ClusterSpec, nth: number): number {
   const recoveryUs = RECOVERY * spec.electionTimeout.highUs;
   const afterCrash = leaderlessUs(run, crash.atUs, crash.atUs + recoveryUs) / 1_000_000;
   const restartUs = crash.atUs + recoveryUs;
-  carryOut(run, { do: 'restart', server: crash.server }, restartUs);
+  runActionStep(run, { do: 'restart', server: crash.server }, restartUs);
   const quietUs = restartUs + recoveryUs;
   while (run.advance(quietUs));
   const watchedUs = WATCHED_HEARTBEATS * spec.heartbeatUs;
@@ -162,10 +162,10 @@ export function secondsWithoutLeader(spec: ClusterSpec, nth: number): number {
 function leaderlessUs(run: ClusterRun, beginUs: number, endUs: number): number {
   let missingUs = 0;
   let sinceUs = beginUs;
-  let isLed = leaderIn(run) !== null;
+  let isLed = findCurrentLeader(run) !== null;
   while (run.advance(endUs)) {
     if (run.record.before?.state === run.record.after?.state) continue;
-    const leads = leaderIn(run) !== null;
+    const leads = findCurrentLeader(run) !== null;
     if (leads === isLed) continue;
     if (leads) missingUs += run.nowUs - sinceUs;
     else sinceUs = run.nowUs;

@@ -1,7 +1,7 @@
+import { omit } from '../../../base/omit.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { usToMs } from '../../../base/time.ts';
-import { without } from '../../../base/without.ts';
-import { nameOf } from '../../../engine/cluster/names.ts';
+import { formatAddress } from '../../../engine/cluster/names.ts';
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
 import { parseScenario } from '../../../run/scenario/parse.ts';
 import { problemText } from '../../../run/scenario/problem.ts';
@@ -57,7 +57,7 @@ export function combinationsOf({
   }
   const combinations: Combination[] = [];
   // Without what somebody does in it: the run is not to be the same each time.
-  const settings = without(scenario, 'actions', 'messages', 'beats', 'timers', 'holdMessages', 'view');
+  const settings = omit(scenario, 'actions', 'messages', 'beats', 'timers', 'holdMessages', 'view');
   for (const values of everyChoice(vary)) {
     const prepared = prepare({ scenario: settings, load: STANDARD_LOAD }, vary, values);
     if (!prepared.ok) return prepared;
@@ -118,6 +118,6 @@ export function oneRun(
   const scenario: Scenario = { ...cluster.scenario, seed: seedOf(cluster.spec, nth) };
   const crash = MEASURES[measure].crashes ? crashLeader(openNth(cluster.spec, nth), cluster.spec) : null;
   if (crash === null) return { scenario, atUs: 0 };
-  const actions = [{ at: usToMs(crash.atUs), do: 'crash', server: nameOf(crash.server) }] as const;
+  const actions = [{ at: usToMs(crash.atUs), do: 'crash', server: formatAddress(crash.server) }] as const;
   return { scenario: { ...scenario, actions }, atUs: crash.atUs };
 }

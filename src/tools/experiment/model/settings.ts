@@ -1,6 +1,6 @@
-import { nearest } from '../../../base/near.ts';
+import { findClosestName } from '../../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
-import { nameOf } from '../../../engine/cluster/names.ts';
+import { formatAddress } from '../../../engine/cluster/names.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../raft/switches.ts';
 import { STANDARD } from '../../../run/scenario/published.ts';
 import {
@@ -107,7 +107,7 @@ const OWN_SETTINGS = {
   /** So many servers vote, the first ones. The others wait to be added. */
   voters: inScenario((scenario, count) => ({
     ...scenario,
-    configuration: Array.from({ length: count }, (_, place) => nameOf(place + 1)),
+    configuration: Array.from({ length: count }, (_, place) => formatAddress(place + 1)),
   })),
   commandsAtOnce: (setup, value) => ({ ...setup, load: { ...setup.load, commandsAtOnce: value } }),
   commandsPerSecond: (setup, value) => ({ ...setup, load: { ...setup.load, commandsPerSecond: value } }),
@@ -140,7 +140,7 @@ export function changesOthers(name: string): boolean {
 const CONNECTION = /^(S[1-9])-(S[1-9])$/;
 
 export function connectionNames(servers: number): readonly string[] {
-  const ids = Array.from({ length: servers }, (_, place) => nameOf(place + 1));
+  const ids = Array.from({ length: servers }, (_, place) => formatAddress(place + 1));
   return ids.flatMap((from, place) => ids.slice(place + 1).map((to) => `${from}-${to}`));
 }
 
@@ -163,7 +163,7 @@ export function withSetting(setup: Setup, name: string, value: SettingValue): Re
     return ok({ ...setup, scenario: withLatency(scenario, [from, to], value as RangeJson) });
   }
   if (PLACES.top.includes(name)) return ok({ ...setup, scenario: { ...scenario, [name]: value } });
-  return fail({ kind: 'unknownSetting', name, meant: nearest(name, SETTING_NAMES) });
+  return fail({ kind: 'unknownSetting', name, meant: findClosestName(name, SETTING_NAMES) });
 }
 
 /** A switch with several ways calls one of them `off`. */
@@ -192,7 +192,7 @@ function withLatency(scenario: Scenario, ends: readonly [string, string], latenc
 
 function serversOf({ servers }: Scenario): readonly ServerJson[] {
   return typeof servers === 'number'
-    ? Array.from({ length: servers }, (_, place) => ({ id: nameOf(place + 1) }))
+    ? Array.from({ length: servers }, (_, place) => ({ id: formatAddress(place + 1) }))
     : servers;
 }
 

@@ -1,5 +1,5 @@
-import { without } from '../../../base/without.ts';
-import { openRun } from '../../../engine/cluster/cluster.ts';
+import { omit } from '../../../base/omit.ts';
+import { openClusterRun } from '../../../engine/cluster/cluster.ts';
 import { stateHash } from '../../../engine/cluster/encode.ts';
 import { compression } from '../../../page/state/compression.ts';
 import { SWITCH_NAMES, SWITCHES, type Switch } from '../../../raft/switches.ts';
@@ -36,10 +36,10 @@ const FIRST_QUESTION: WrittenQuestion = {
 
 /** The link that opens Experiment with this question, over this cluster. */
 export async function experimentHash(written: WrittenQuestion, scenario: Scenario): Promise<string> {
-  const cluster = without(scenario, 'actions', 'beats');
+  const cluster = omit(scenario, 'actions', 'beats');
   const view = { experiment: JSON.stringify(written) };
   const position = { step: 0, offsetUs: 0 };
-  const fingerprint = stateHash(openRun(toSpec(cluster)).world());
+  const fingerprint = stateHash(openClusterRun(toSpec(cluster)).world());
   return runLink({ scenario: cluster, position, fingerprint, branch: null, view }, compression);
 }
 

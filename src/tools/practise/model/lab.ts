@@ -1,4 +1,4 @@
-import { type BrokenRuleName, brokenRule } from '../../../engine/broken-rules/broken-rules.ts';
+import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { withActs } from '../../../run/scenario/written-link.ts';
 import { startOf } from './tasks.ts';
@@ -59,5 +59,5 @@ export function labRuleOf({ broken = [] }: Scenario): LabRule | undefined {
 
 /** Whether a guess is right: several broken rules can break the same rule of Raft, and to name that is enough. */
 export function isFound({ broken = [] }: Scenario, guess: BrokenRuleName): boolean {
-  return broken.some((name) => name === guess || brokenRule(name).breaks === brokenRule(guess).breaks);
+  return broken.some((name) => name === guess || getBrokenRule(name).breaks === getBrokenRule(guess).breaks);
 }

@@ -1,4 +1,4 @@
-import { nearest } from '../../../base/near.ts';
+import { findClosestName } from '../../../base/closest-name.ts';
 import { emptyCluster } from '../../../run/scenario/defaults.ts';
 import type { Scenario, TextJson } from '../../../run/scenario/types.ts';
 import { wordAmong } from '../../../run/scenario/written-link.ts';
@@ -48,7 +48,7 @@ export function taskNamed(written: string): Task | undefined {
 }
 
 export function nearestTask(written: string): string | null {
-  return nearest(written, NAMES);
+  return findClosestName(written, NAMES);
 }
 
 /** Servers in term 1, which S1 leads. The run has no past in which an act could be hidden. */

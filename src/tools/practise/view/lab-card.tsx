@@ -3,7 +3,7 @@ import '../../../page/windows/controls.css';
 import '../../../page/windows/dialogs.css';
 import { useEffect, useState } from 'react';
 import { at } from '../../../base/assert.ts';
-import { type BrokenRuleName, brokenRule } from '../../../engine/broken-rules/broken-rules.ts';
+import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
 import { appStore, useApp } from '../../../page/state/hooks.ts';
 import { keptValue } from '../../../page/state/kept.ts';
 import { showRule } from '../../../page/state/panels.ts';
@@ -99,13 +99,13 @@ function Told({ end }: { readonly end: LabEnd }) {
       <h2>{lab.ends[end]}</h2>
       {broken.map((name) => (
         <div key={name}>
-          <p className="window-note">{lab.here(ruleTitle(brokenRule(name).breaks), brokenRules[name])}</p>
+          <p className="window-note">{lab.here(ruleTitle(getBrokenRule(name).breaks), brokenRules[name])}</p>
           {instead[name] !== undefined && <p className="window-note">{lab.raft(instead[name])}</p>}
         </div>
       ))}
       <div className="ways">
         {first !== undefined && (
-          <Button className="way" onClick={() => showRule(brokenRule(first).breaks)}>
+          <Button className="way" onClick={() => showRule(getBrokenRule(first).breaks)}>
             {lab.rule}
           </Button>
         )}

@@ -1,5 +1,5 @@
 import { at } from '../../../base/assert.ts';
-import { type Engine, engineOf } from '../../../engine/cluster/cluster.ts';
+import { type ClusterEngine, createEngine } from '../../../engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterRun,
@@ -7,9 +7,9 @@ import {
   HEARTBEAT_TIMER,
   type World,
 } from '../../../engine/cluster/types.ts';
-import { type Monitor, type MonitorMark, openMonitor } from '../../../engine/safety/monitor.ts';
-import { Dice } from '../../../engine/safety/swarm/dice.ts';
-import { act } from '../../../engine/simulation/actions.ts';
+import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '../../../engine/safety/monitor.ts';
+import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '../../../engine/simulation/actions.ts';
 import { messagesUnderWay, type Start, type Wanted } from './moves.ts';
 import type { Chance, Progress, Search } from './search.ts';
 
@@ -18,7 +18,7 @@ interface Origin {
   futures: number;
   hits: number;
   readonly world: World;
-  readonly monitor: Monitor;
+  readonly monitor: InvariantMonitor;
   readonly mark: MonitorMark;
 }
 
@@ -36,9 +36,9 @@ const MOST_ORIGINS = 200;
  * the run ended with. Where their share jumps, the harm was done.
  */
 export class Chances implements Search {
-  private readonly engine: Engine;
+  private readonly engine: ClusterEngine;
   private readonly wanted: Wanted;
-  private readonly dice: Dice;
+  private readonly dice: RandomStream;
   private readonly origins: Origin[] = [];
   private events = 0;
   private turn = 0;
@@ -46,9 +46,9 @@ export class Chances implements Search {
   /** `end` is the event of this run that has what is wanted. */
   constructor({ spec, step: end }: Start, wanted: Wanted, seed: number) {
     this.wanted = wanted;
-    this.dice = new Dice(seed);
-    const run = engineOf(spec).open(null, false);
-    const monitor = openMonitor(spec, run.world());
+    this.dice = new RandomStream(seed);
+    const run = createEngine(spec).open(null, false);
+    const monitor = createInvariantMonitor(spec, run.world());
     const keep = (): void => {
       if (run.step <= end - MOST_ORIGINS) return;
       const fork = monitor.fork(monitor.mark());
@@ -59,7 +59,7 @@ export class Chances implements Search {
       monitor.observe(run);
       keep();
     }
-    this.engine = engineOf({ ...spec, actions: [] });
+    this.engine = createEngine({ ...spec, actions: [] });
   }
 
   private get isComplete(): boolean {
@@ -87,7 +87,7 @@ export class Chances implements Search {
     for (let left = LENGTH; left > 0; left--) {
       const action = nextOf(run, this.dice);
       if (action === null) continue;
-      act(run, action);
+      runActionNow(run, action);
       this.events++;
       if (!this.wanted(run, monitor.observe(run), this.engine.spec)) continue;
       origin.hits++;
@@ -100,7 +100,7 @@ export class Chances implements Search {
  * Anything that can happen without anybody's help: a message arrives, late or not, a disk has written, a timer runs out. So the
  * shares tell what is likely, and not what somebody could bring about who looks for harm.
  */
-function nextOf(run: ClusterRun, dice: Dice): ClusterAction | null {
+function nextOf(run: ClusterRun, dice: RandomStream): ClusterAction | null {
   const host = dice.pick(run.hosts);
   const [write] = host.writes;
   if (write !== undefined) return { do: 'takeWrite', server: host.address, write: write.ordinal };

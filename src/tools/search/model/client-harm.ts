@@ -1,6 +1,6 @@
 import type { ClusterAction, ClusterRun } from '../../../engine/cluster/types.ts';
 import type { InvariantName, Violation } from '../../../engine/safety/invariants.ts';
-import { isOnKey } from '../../../engine/safety/linearizability.ts';
+import { isKeyOperation } from '../../../engine/safety/linearizability.ts';
 import { isClient } from '../../../engine/simulation/types.ts';
 import type { Value } from '../../../raft/command.ts';
 import type { Entry } from '../../../raft/log.ts';
@@ -107,7 +107,7 @@ function lostWrite(run: ClusterRun, broken: readonly Violation[]): LostWrite | n
 function keyWrittenBy(entry: Entry | undefined): string | null {
   if (entry?.command.kind !== 'client') return null;
   const { operation } = entry.command;
-  return isOnKey(operation) && operation.kind !== 'get' ? operation.key : null;
+  return isKeyOperation(operation) && operation.kind !== 'get' ? operation.key : null;
 }
 
 /**

@@ -1,8 +1,8 @@
 import { at } from '../../../base/assert.ts';
 import type { ClusterAction, World } from '../../../engine/cluster/types.ts';
-import type { Monitor, MonitorMark } from '../../../engine/safety/monitor.ts';
-import type { Dice } from '../../../engine/safety/swarm/dice.ts';
-import { act } from '../../../engine/simulation/actions.ts';
+import type { InvariantMonitor, MonitorMark } from '../../../engine/safety/monitor.ts';
+import type { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '../../../engine/simulation/actions.ts';
 import type { Opening, Wanted } from './moves.ts';
 import { cellOf, DETAILS, kindOf } from './state-kinds.ts';
 import { Walk } from './walk.ts';
@@ -10,7 +10,7 @@ import { Walk } from './walk.ts';
 /** A moment from which the search can go on, and the events that led there, the last one first. */
 interface KeptMoment {
   readonly world: World;
-  readonly monitor: Monitor;
+  readonly monitor: InvariantMonitor;
   readonly mark: MonitorMark;
   readonly past: Past | null;
   readonly depth: number;
@@ -32,7 +32,7 @@ const DEEPEST = 60;
 export class Explorer {
   private readonly opening: Opening;
   private readonly wanted: Wanted;
-  private readonly dice: Dice;
+  private readonly dice: RandomStream;
   private readonly first: KeptMoment;
   /** The moments from which the search can go on, by the kind of their state. */
   private readonly kinds = new Map<number, KeptMoment[]>();
@@ -45,7 +45,7 @@ export class Explorer {
   events = 0;
   depth = 0;
 
-  constructor(opening: Opening, wanted: Wanted, dice: Dice) {
+  constructor(opening: Opening, wanted: Wanted, dice: RandomStream) {
     this.opening = opening;
     this.wanted = wanted;
     this.dice = dice;
@@ -53,7 +53,7 @@ export class Explorer {
     const { run, monitor } = opening.open();
     let past: Past | null = null;
     for (const action of opening.faults) {
-      act(run, action);
+      runActionNow(run, action);
       monitor.observe(run);
       past = { action, before: past };
     }
@@ -79,7 +79,7 @@ export class Explorer {
     for (let left = this.dice.between(4, 24); left > 0; left--) {
       const action = walk.next(run);
       if (action === null) continue;
-      act(run, action);
+      runActionNow(run, action);
       this.events++;
       past = { action, before: past };
       depth++;

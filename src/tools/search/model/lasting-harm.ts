@@ -1,6 +1,6 @@
 import { at } from '../../../base/assert.ts';
-import { openRun } from '../../../engine/cluster/cluster.ts';
-import { leaderIn } from '../../../engine/cluster/leader.ts';
+import { openClusterRun } from '../../../engine/cluster/cluster.ts';
+import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
 import type {
   ClusterPlacedAction,
   ClusterRun,
@@ -8,9 +8,9 @@ import type {
   FinishedOperation,
   World,
 } from '../../../engine/cluster/types.ts';
-import { HEALING_TIMEOUTS } from '../../../engine/safety/healing.ts';
-import { Dice } from '../../../engine/safety/swarm/dice.ts';
-import { carryOut } from '../../../engine/simulation/actions.ts';
+import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
+import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
+import { runActionStep } from '../../../engine/simulation/actions.ts';
 import { membersOf, type ServerId } from '../../../raft/configuration.ts';
 import type { Server } from '../../../raft/server.ts';
 import type { Harm } from './moves.ts';
@@ -25,7 +25,7 @@ interface Effort {
 }
 
 /** Enough to make a run short, and what has to hold before a run is shown. */
-export const QUICK: Effort = { tries: 3, timeouts: HEALING_TIMEOUTS };
+export const QUICK: Effort = { tries: 3, timeouts: RECOVERY_LIMIT_IN_TIMEOUTS };
 export const THOROUGH: Effort = { tries: 16, timeouts: 100 };
 
 /**
@@ -42,16 +42,16 @@ export function lastingHarm(spec: ClusterSpec, world: World, { tries, timeouts }
     JSON.stringify(harmIn(sendCommands(spec, world, nth, timeouts))) === JSON.stringify(harm);
   if (!all.slice(1).every(endsAlike)) return null;
   const kept = { ...spec, broken: [] };
-  const withRules = openRun(kept);
+  const withRules = openClusterRun(kept);
   while (withRules.step < world.step && withRules.advance());
   const recovers = (start: World): boolean =>
-    all.every((nth) => sendCommands(kept, start, nth, 2 * HEALING_TIMEOUTS).behind?.length === 0);
+    all.every((nth) => sendCommands(kept, start, nth, 2 * RECOVERY_LIMIT_IN_TIMEOUTS).behind?.length === 0);
   return recovers(world) && recovers(withRules.world()) ? harm : null;
 }
 
 /** Commands after this moment, with which the harm shows when somebody plays the run on. */
 export function commandsAfter(spec: ClusterSpec, world: World): readonly ClusterPlacedAction[] {
-  return sendCommands(spec, world, 0, HEALING_TIMEOUTS).commands;
+  return sendCommands(spec, world, 0, RECOVERY_LIMIT_IN_TIMEOUTS).commands;
 }
 
 function harmIn({ hasCommitted, behind }: Try): LastingHarm | null {
@@ -73,9 +73,9 @@ const GAPS = [4, 1, 12, 0.25];
 
 /** The client sends each command to the server that leads in the newest term, whatever the terms of the others are. */
 function sendCommands(spec: ClusterSpec, world: World, nth: number, timeouts: number): Try {
-  const run = openRun({ ...spec, actions: [] }, nth === 0 ? world : withOtherTimers(world, spec, nth));
+  const run = openClusterRun({ ...spec, actions: [] }, nth === 0 ? world : withOtherTimers(world, spec, nth));
   const { highUs } = spec.electionTimeout;
-  const dice = new Dice(nth, 1);
+  const dice = new RandomStream(nth, 1);
   const gapUs = Math.floor(at(GAPS, nth % GAPS.length) * highUs);
   const endUs = run.nowUs + timeouts * highUs;
   const committed = furthestIn(run).commitIndex;
@@ -89,11 +89,11 @@ function sendCommands(spec: ClusterSpec, world: World, nth: number, timeouts: nu
     while (run.advance(atUs - 1));
     confirmed ??= firstConfirmed(run, asked);
     if (confirmed !== null && lacking(run, confirmed).length === 0) break;
-    const server = leaderIn(run)?.raft.id ?? dice.between(1, spec.servers);
+    const server = findCurrentLeader(run)?.raft.id ?? dice.between(1, spec.servers);
     const operation = { kind: 'set', key: 'x', value: commands.length + 1 } as const;
     const action = { do: 'tell', address: CLIENT, order: { operation, server } } as const;
     commands.push({ place: { atUs }, action });
-    carryOut(run, action, atUs);
+    runActionStep(run, action, atUs);
   }
   const hasCommitted = furthestIn(run).commitIndex > committed;
   return { hasCommitted, behind: confirmed && lacking(run, confirmed), commands };
@@ -123,7 +123,7 @@ function lacking(run: ClusterRun, { index, term }: FinishedOperation): readonly 
 
 /** The same moment, after which other timeouts are drawn. Where all are equal, the running timers stand elsewhere instead. */
 function withOtherTimers(world: World, { electionTimeout }: ClusterSpec, luck: number): World {
-  const dice = new Dice(luck);
+  const dice = new RandomStream(luck);
   const { lowUs, highUs } = electionTimeout;
   const mostUs = lowUs === highUs ? highUs : 0;
   return {

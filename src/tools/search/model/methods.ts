@@ -1,5 +1,5 @@
 import { at } from '../../../base/assert.ts';
-import { type BrokenRuleName, brokenRule } from '../../../engine/broken-rules/broken-rules.ts';
+import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
 import type { ConfigurationChange } from '../../../raft/configuration.ts';
 import { Chances } from './chances.ts';
@@ -22,7 +22,7 @@ interface Sought extends Start {
 
 /** Whether a rule is broken without which no safety rule falls: then a standstill of the cluster is looked for. */
 export function isHarmless(breaking: BrokenRuleName | null): boolean {
-  return breaking !== null && brokenRule(breaking).falls === undefined;
+  return breaking !== null && getBrokenRule(breaking).falls === undefined;
 }
 
 /** Whoever searches again takes the next seed, which must not be one that was tried already. */

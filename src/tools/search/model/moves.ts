@@ -1,19 +1,19 @@
-import { type Engine, engineOf } from '../../../engine/cluster/cluster.ts';
+import { type ClusterEngine, createEngine } from '../../../engine/cluster/cluster.ts';
 import type {
   ClusterAction,
   ClusterEnvelope,
   ClusterPlacedAction,
   ClusterRun,
   ClusterSpec,
-  Wire,
+  WireMessage,
   World,
 } from '../../../engine/cluster/types.ts';
 import type { Violation } from '../../../engine/safety/invariants.ts';
-import { type Monitor, type MonitorMark, openMonitor } from '../../../engine/safety/monitor.ts';
-import { act } from '../../../engine/simulation/actions.ts';
-import { isChoice, isSameMessage } from '../../../engine/simulation/choice.ts';
-import { takenActions } from '../../../engine/simulation/plan.ts';
-import { StepKind } from '../../../engine/simulation/stage.ts';
+import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '../../../engine/safety/monitor.ts';
+import { runActionNow } from '../../../engine/simulation/actions.ts';
+import { isSameMessage, isStepChoice } from '../../../engine/simulation/choice.ts';
+import { listTakenActions } from '../../../engine/simulation/plan.ts';
+import { StepKind } from '../../../engine/simulation/simulation-core.ts';
 import type { Address } from '../../../engine/simulation/types.ts';
 import type { Value } from '../../../raft/command.ts';
 import type { EntryRange } from '../../../raft/log.ts';
@@ -23,7 +23,12 @@ import type { EntryRange } from '../../../raft/log.ts';
  * found again after events before it were left out.
  */
 export type Move =
-  | { readonly do: 'deliver' | 'duplicate'; readonly from: Address; readonly to: Address; readonly message: Wire }
+  | {
+      readonly do: 'deliver' | 'duplicate';
+      readonly from: Address;
+      readonly to: Address;
+      readonly message: WireMessage;
+    }
   | { readonly do: 'timer'; readonly host: Address; readonly timer: number }
   | { readonly do: 'write'; readonly server: Address }
   /** A fault, or something that a client or a user asks for. */
@@ -97,27 +102,27 @@ export class Opening {
   readonly looksAtEnd: boolean;
   readonly faults: readonly ClusterAction[];
   private readonly world: World;
-  private readonly monitor: Monitor;
+  private readonly monitor: InvariantMonitor;
   private readonly mark: MonitorMark;
   private readonly explains: boolean;
-  private readonly engine: Engine;
+  private readonly engine: ClusterEngine;
 
   constructor({ spec, step, explains = false, looksAtEnd = false, faults = [] }: Start) {
     this.faults = faults;
     this.looksAtEnd = looksAtEnd;
     this.explains = explains;
-    const engine = engineOf(spec);
+    const engine = createEngine(spec);
     const run = engine.open(null, false);
-    this.monitor = openMonitor(spec, run.world());
+    this.monitor = createInvariantMonitor(spec, run.world());
     while (run.step < step && run.advance()) this.monitor.observe(run);
     this.world = run.world();
-    this.spec = { ...spec, actions: takenActions(engine.plan, this.world.actionsDone) };
+    this.spec = { ...spec, actions: listTakenActions(engine.plan, this.world.actionsDone) };
     this.mark = this.monitor.mark();
-    this.engine = engineOf({ ...this.spec, actions: [] });
+    this.engine = createEngine({ ...this.spec, actions: [] });
   }
 
   /** The run at the start. Only the last one that was opened may go on: they share what is known of the past. */
-  open(): { run: ClusterRun; monitor: Monitor } {
+  open(): { run: ClusterRun; monitor: InvariantMonitor } {
     this.monitor.rewind(this.mark);
     return { run: this.goOn(this.world), monitor: this.monitor };
   }
@@ -146,7 +151,7 @@ export function playMoves(opening: Opening, moves: readonly Move[], wanted: Want
     if (action === null) continue;
     taken.push(move);
     actions.push({ place: { afterStep: run.step }, action });
-    act(run, action);
+    runActionNow(run, action);
     broken = monitor.observe(run);
     if (!looksAtEnd && wanted(run, broken, spec)) return foundRun();
   }
@@ -162,7 +167,7 @@ export function foundRunOf(opening: Opening, actions: readonly ClusterAction[]):
   for (const action of actions) {
     moves.push(moveOf(run, action));
     placed.push({ place: { afterStep: run.step }, action });
-    act(run, action);
+    runActionNow(run, action);
     broken = monitor.observe(run);
   }
   return { spec: { ...opening.spec, actions: [...opening.spec.actions, ...placed] }, moves, step: run.step, broken };
@@ -240,11 +245,11 @@ function messageLike(run: ClusterRun, { from, to, message }: Delivery): ClusterE
     .reduce((a, b) => ((a.ordinal - b.ordinal || a.copy - b.copy) <= 0 ? a : b));
 }
 
-function termOf(message: Wire): number {
+function termOf(message: WireMessage): number {
   return 'term' in message ? message.term : 0;
 }
 
-function fieldsInCommon(a: Wire, b: Wire): number {
+function fieldsInCommon(a: WireMessage, b: WireMessage): number {
   const theirs = b as unknown as { readonly [name: string]: unknown };
   return Object.entries(a).filter(([name, value]) => isSame(value, theirs[name])).length;
 }
@@ -264,14 +269,14 @@ function isRange(value: unknown): value is EntryRange {
  * connections, lost messages, frozen servers. To leave out these events has the same effect.
  */
 export function movesOf({ spec, step }: Start): readonly Move[] {
-  const run = engineOf(spec).open(null, false);
+  const run = createEngine(spec).open(null, false);
   const moves: Move[] = [];
   while (run.step < step) {
     const action = run.nextAction()?.action ?? null;
     const planned = action === null ? null : plannedMove(run, action);
     const timer = run.timers.firstBefore(Infinity);
     if (!run.advance()) break;
-    const move = action === null || isChoice(action) ? moveOfStep(run, timer, action) : planned;
+    const move = action === null || isStepChoice(action) ? moveOfStep(run, timer, action) : planned;
     if (move !== null) moves.push(move);
     for (const { copy, doomed, from, to, message } of run.record.sent) {
       if (copy > 0 && !doomed) moves.push({ do: 'duplicate', from, to, message });

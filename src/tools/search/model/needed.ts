@@ -1,10 +1,10 @@
-import { canonical } from '../../../base/canonical.ts';
-import { openRun } from '../../../engine/cluster/cluster.ts';
+import { canonicalJson } from '../../../base/canonical.ts';
+import { openClusterRun } from '../../../engine/cluster/cluster.ts';
 import { encodeEntry } from '../../../engine/cluster/encode-parts.ts';
 import type { ClusterHost, ClusterRun } from '../../../engine/cluster/types.ts';
 import type { Violation } from '../../../engine/safety/invariants.ts';
-import { openMonitor } from '../../../engine/safety/monitor.ts';
-import { StepKind } from '../../../engine/simulation/stage.ts';
+import { createInvariantMonitor } from '../../../engine/safety/monitor.ts';
+import { StepKind } from '../../../engine/simulation/simulation-core.ts';
 import { calmed, movesOf, Opening, playMoves, type Start, type Wanted } from './moves.ts';
 import type { Search } from './search.ts';
 import { Shortening } from './shorten.ts';
@@ -14,8 +14,8 @@ export type WhatStays = 'event' | 'state';
 
 /** Leaves out what this moment of a run does not need. */
 export function onlyNeeded(moment: Start, kept: WhatStays): Search {
-  const run = openRun(moment.spec);
-  const monitor = openMonitor(moment.spec, run.world());
+  const run = openClusterRun(moment.spec);
+  const monitor = createInvariantMonitor(moment.spec, run.world());
   let broken: readonly Violation[] = [];
   while (run.step < moment.step && run.advance()) broken = monitor.observe(run);
   return onlyNeededFor(moment, kept === 'state' ? sameState(run) : sameEvent(run, broken));
@@ -61,6 +61,6 @@ function isAlike(a: ClusterHost, b: ClusterHost | null | undefined): boolean {
   const [one, other] = [a.state.raft, b.state.raft];
   if (one.role !== other.role || one.currentTerm !== other.currentTerm || one.votedFor !== other.votedFor) return false;
   if (one.commitIndex !== other.commitIndex || one.log.lastIndex !== other.log.lastIndex) return false;
-  const textOf = ({ log }: typeof one): string => canonical(log.toArray().map(encodeEntry));
+  const textOf = ({ log }: typeof one): string => canonicalJson(log.toArray().map(encodeEntry));
   return one.log === other.log || textOf(one) === textOf(other);
 }

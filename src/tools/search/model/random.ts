@@ -1,7 +1,7 @@
 import { at } from '../../../base/assert.ts';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
-import { Dice } from '../../../engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
 import { Explorer } from './explorer.ts';
 import { betterRun, type FoundRun, foundRunOf, Opening, type Start, type Wanted } from './moves.ts';
 import { Reigns } from './reigns.ts';
@@ -72,7 +72,9 @@ export class RandomSearch implements Search {
   constructor(plan: Plan) {
     this.plan = plan;
     const { sources, wanted, seed } = plan;
-    this.players = sources.map(([Player, start], nth) => new Player(new Opening(start), wanted, new Dice(seed, nth)));
+    this.players = sources.map(
+      ([Player, start], nth) => new Player(new Opening(start), wanted, new RandomStream(seed, nth)),
+    );
   }
 
   get progress(): Progress {

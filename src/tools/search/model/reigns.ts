@@ -1,4 +1,4 @@
-import { highestTerm, leaderIn } from '../../../engine/cluster/leader.ts';
+import { findCurrentLeader, highestTerm } from '../../../engine/cluster/leader.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
@@ -6,18 +6,18 @@ import {
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
 } from '../../../engine/cluster/types.ts';
-import type { Monitor } from '../../../engine/safety/monitor.ts';
-import type { Dice } from '../../../engine/safety/swarm/dice.ts';
-import { drawChange } from '../../../engine/safety/swarm/faults.ts';
-import { act } from '../../../engine/simulation/actions.ts';
-import { CLIENT_BASE, isClient } from '../../../engine/simulation/types.ts';
-import { refOf } from '../../../engine/simulation/world.ts';
+import type { InvariantMonitor } from '../../../engine/safety/monitor.ts';
+import { sampleConfigurationChange } from '../../../engine/safety/swarm/faults.ts';
+import type { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '../../../engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE, isClient } from '../../../engine/simulation/types.ts';
+import { toMessageRef } from '../../../engine/simulation/world.ts';
 import type { Operation, ReadMode } from '../../../raft/command.ts';
 import type { Server } from '../../../raft/server.ts';
 import { messagesUnderWay, type Opening, type Wanted } from './moves.ts';
 
 /** The client that sends the commands of a script. */
-export const CLIENT = CLIENT_BASE + 1;
+export const CLIENT = CLIENT_ADDRESS_BASE + 1;
 
 /** With a broken rule, two servers can answer each other for ever. */
 const LONGEST_TALK = 30;
@@ -28,7 +28,7 @@ export class Script {
   readonly run: ClusterRun;
   isFound = false;
   private readonly opening: Opening;
-  private readonly monitor: Monitor;
+  private readonly monitor: InvariantMonitor;
   private readonly wanted: Wanted;
 
   constructor(opening: Opening, wanted: Wanted = () => false) {
@@ -39,13 +39,13 @@ export class Script {
 
   take(action: ClusterAction): void {
     if (this.isFound) return;
-    act(this.run, action);
+    runActionNow(this.run, action);
     this.actions.push(action);
     this.isFound = this.wanted(this.run, this.monitor.observe(this.run), this.opening.spec);
   }
 
   deliver(envelope: ClusterEnvelope): void {
-    this.take({ do: 'takeMessage', message: refOf(envelope) });
+    this.take({ do: 'takeMessage', message: toMessageRef(envelope) });
   }
 
   /** What this server and the others have sent each other after step `since` arrives in its order, and so do the answers. */
@@ -91,7 +91,7 @@ const MOST_REIGNS = 6;
 export class Reigns {
   private readonly opening: Opening;
   private readonly wanted: Wanted;
-  private readonly dice: Dice;
+  private readonly dice: RandomStream;
   private writes = 0;
   /** In this run: how many of a hundred orders change the configuration. */
   private changes = 0;
@@ -99,7 +99,7 @@ export class Reigns {
   events = 0;
   depth = 0;
 
-  constructor(opening: Opening, wanted: Wanted, dice: Dice) {
+  constructor(opening: Opening, wanted: Wanted, dice: RandomStream) {
     this.opening = opening;
     this.wanted = wanted;
     this.dice = dice;
@@ -121,7 +121,7 @@ export class Reigns {
     const { dice } = this;
     const { run } = script;
     const servers = this.shuffled(run.hosts.map(({ address }) => address).filter((address) => !isClient(address)));
-    const last = leaderIn(run)?.raft.id;
+    const last = findCurrentLeader(run)?.raft.id;
     const leader = isFirst && last !== undefined && dice.chance(70) ? last : servers.find((id) => id !== last);
     if (leader === undefined) return;
     const others = servers.filter((id) => id !== leader);
@@ -159,7 +159,9 @@ export class Reigns {
     const { dice } = this;
     const { spec } = this.opening;
     if (dice.chance(this.changes)) {
-      const change = dice.chance(80) ? this.oneVoter(script, leader) : drawChange(script.run, spec, dice);
+      const change = dice.chance(80)
+        ? this.oneVoter(script, leader)
+        : sampleConfigurationChange(script.run, spec, dice);
       if (change !== null) script.take(change);
     } else if (spec.clients > 0) {
       const reads = this.writes > 0 && dice.chance(25);

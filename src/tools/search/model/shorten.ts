@@ -1,5 +1,5 @@
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
-import { ABSENT_SWITCHES, SWITCH_NAMES, type SwitchName } from '../../../raft/switches.ts';
+import { DEFAULT_SWITCHES, SWITCH_NAMES, type SwitchName } from '../../../raft/switches.ts';
 import { type FoundRun, Opening, playMoves, type Start, type Wanted } from './moves.ts';
 import type { Progress, Search } from './search.ts';
 import { withServers } from './starts.ts';
@@ -114,9 +114,9 @@ function withPlainSettings({ start, foundRun }: StartedRun, wanted: Wanted, ordi
   attempt((spec) => ({ ...spec, links, newcomer }));
   attempt((spec) => ({ ...spec, electionTimeout, clientTimeoutUs }));
   attempt((spec) => ({ ...spec, configuration }));
-  attempt((spec) => ({ ...spec, raft: ABSENT_SWITCHES }));
+  attempt((spec) => ({ ...spec, raft: DEFAULT_SWITCHES }));
   const withoutSwitch = (name: SwitchName): void =>
-    attempt((spec) => ({ ...spec, raft: { ...spec.raft, [name]: ABSENT_SWITCHES[name] } }));
+    attempt((spec) => ({ ...spec, raft: { ...spec.raft, [name]: DEFAULT_SWITCHES[name] } }));
   SWITCH_NAMES.forEach(withoutSwitch);
   return found;
 }

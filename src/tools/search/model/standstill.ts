@@ -1,13 +1,13 @@
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { openRun } from '../../../engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterRun, ClusterSpec } from '../../../engine/cluster/types.ts';
-import { healAndDemand } from '../../../engine/safety/healing.ts';
-import { openMonitor } from '../../../engine/safety/monitor.ts';
-import { Dice } from '../../../engine/safety/swarm/dice.ts';
-import { drawChange } from '../../../engine/safety/swarm/faults.ts';
+import { healAndCheckRecovery } from '../../../engine/safety/healing.ts';
+import { createInvariantMonitor } from '../../../engine/safety/monitor.ts';
+import { sampleConfigurationChange } from '../../../engine/safety/swarm/faults.ts';
+import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../engine/safety/swarm/swarm.ts';
-import { act } from '../../../engine/simulation/actions.ts';
-import { TRUE_RATE_PPM } from '../../../engine/simulation/clock.ts';
+import { runActionNow } from '../../../engine/simulation/actions.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '../../../engine/simulation/clock.ts';
 import { commandsAfter, lastingHarm, QUICK, THOROUGH } from './lasting-harm.ts';
 import {
   betterRun,
@@ -77,7 +77,7 @@ export class StandstillSearch implements Search {
   private play(): void {
     const { broken, ordinary, seed } = this;
     const nth = seed * RUNS_OF_A_SEED + this.runs++;
-    const dice = new Dice(nth, SETTINGS);
+    const dice = new RandomStream(nth, SETTINGS);
     let spec = ordinary;
     const suspects: Suspect[] = [];
     let nextStep = 0;
@@ -100,12 +100,12 @@ export class StandstillSearch implements Search {
   }
 
   /** Mends all faults at this moment of a run, and waits whether the cluster commits something. */
-  private tryAt(run: ClusterRun, spec: ClusterSpec, dice: Dice): Suspect | null {
+  private tryAt(run: ClusterRun, spec: ClusterSpec, dice: RandomStream): Suspect | null {
     const { step } = run;
-    const mended = openRun({ ...spec, actions: [] }, run.world());
+    const mended = openClusterRun({ ...spec, actions: [] }, run.world());
     const mending = mend(mended, spec, dice);
     const world = mended.world();
-    const healing = healAndDemand(spec, world, openMonitor(spec, world));
+    const healing = healAndCheckRecovery(spec, world, createInvariantMonitor(spec, world));
     this.events += healing.run.step - mended.step;
     return healing.ok ? null : { spec, step, mending };
   }
@@ -148,7 +148,7 @@ function withOwnFirstEvent({ start, foundRun }: StartedRun): FoundRun {
 /** The run with its harm, and with the commands that show it. Null if a long look finds that the cluster gets over it. */
 function confirmed(foundRun: FoundRun): FoundRun | null {
   const { spec, step } = foundRun;
-  const run = openRun(spec);
+  const run = openClusterRun(spec);
   while (run.step < step && run.advance());
   const world = run.world();
   const harm = lastingHarm(spec, world, THOROUGH);
@@ -164,20 +164,21 @@ const MOST_PPM = 500_000;
  * Makes all servers run and reach each other. What was on its way is lost. An administrator may do something first: change the
  * configuration, take snapshots, restart all servers, switch PreVote on, and clocks may begin to run fast. Returns what was done.
  */
-function mend(run: ClusterRun, spec: ClusterSpec, dice: Dice): readonly ClusterAction[] {
+function mend(run: ClusterRun, spec: ClusterSpec, dice: RandomStream): readonly ClusterAction[] {
   const done: ClusterAction[] = [];
   const take = (action: ClusterAction): void => {
-    act(run, action);
+    runActionNow(run, action);
     done.push(action);
   };
   const servers = Array.from({ length: spec.servers }, (_, place) => place + 1);
   const some = (percent: number): readonly number[] => servers.filter(() => dice.chance(percent));
-  const change = spec.raft.membership !== 'off' && dice.chance(30) ? drawChange(run, spec, dice) : null;
+  const change = spec.raft.membership !== 'off' && dice.chance(30) ? sampleConfigurationChange(run, spec, dice) : null;
   if (change !== null) take(change);
   if (dice.chance(30)) for (const address of some(40)) take({ do: 'tell', address, order: { type: 'TakeSnapshot' } });
   if (dice.chance(50)) for (const server of servers) take({ do: 'crash', server });
   if (dice.chance(50)) {
-    for (const server of servers) take({ do: 'setClock', server, ratePpm: TRUE_RATE_PPM + dice.between(0, MOST_PPM) });
+    for (const server of servers)
+      take({ do: 'setClock', server, ratePpm: NOMINAL_CLOCK_RATE_PPM + dice.between(0, MOST_PPM) });
   }
   if (dice.chance(20)) for (const server of servers) take({ do: 'setSwitches', server, switches: { preVote: true } });
   for (const server of servers) if (!run.host(server).up) take({ do: 'restart', server });
@@ -187,7 +188,7 @@ function mend(run: ClusterRun, spec: ClusterSpec, dice: Dice): readonly ClusterA
 }
 
 /** A cluster of three to five servers with the switches and the first voters of `drawn`. */
-function drawCluster({ raft, configuration }: ClusterSpec, ordinary: ClusterSpec, dice: Dice): ClusterSpec {
+function drawCluster({ raft, configuration }: ClusterSpec, ordinary: ClusterSpec, dice: RandomStream): ClusterSpec {
   const spec = withServers(ordinary, dice.between(3, 5));
   const membership = dice.pick(['off', 'single', 'joint'] as const);
   const voters = configuration.filter((id) => id <= spec.servers);
@@ -199,7 +200,7 @@ function drawCluster({ raft, configuration }: ClusterSpec, ordinary: ClusterSpec
 }
 
 /** Often elections are hard, though possible: the network is slow, or all timeouts are nearly the same. */
-function withTimes(spec: ClusterSpec, dice: Dice): ClusterSpec {
+function withTimes(spec: ClusterSpec, dice: RandomStream): ClusterSpec {
   const { lowUs, highUs } = spec.electionTimeout;
   const spreadUs = dice.pick([0, Math.floor(lowUs / 15), highUs - lowUs]);
   const latencyUs = Math.floor((lowUs * dice.between(15, 35)) / 100);
@@ -214,7 +215,7 @@ function withTimes(spec: ClusterSpec, dice: Dice): ClusterSpec {
 }
 
 /** What one of the servers sends arrives late, until all faults are mended: the others hear that it answers much later. */
-function withSlowSender(spec: ClusterSpec, dice: Dice): ClusterSpec {
+function withSlowSender(spec: ClusterSpec, dice: RandomStream): ClusterSpec {
   const { links, servers, clients, electionTimeout } = spec;
   const sender = dice.between(1, servers) - 1;
   const latencyUs = Math.floor((electionTimeout.lowUs * dice.between(60, 100)) / 100);

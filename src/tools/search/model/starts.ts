@@ -1,9 +1,9 @@
-import { type BrokenRuleName, brokenRule } from '../../../engine/broken-rules/broken-rules.ts';
-import { disks } from '../../../engine/broken-rules/disks.ts';
+import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
+import { BROKEN_DISK_RULES } from '../../../engine/broken-rules/disks.ts';
 import type { ClusterAction, ClusterSpec } from '../../../engine/cluster/types.ts';
-import { TRUE_RATE_PPM } from '../../../engine/simulation/clock.ts';
-import type { Link } from '../../../engine/simulation/types.ts';
-import { ABSENT_SWITCHES, SWITCH_NAMES, SWITCHES, type Switches, type SwitchName } from '../../../raft/switches.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '../../../engine/simulation/clock.ts';
+import type { NetworkLink } from '../../../engine/simulation/types.ts';
+import { DEFAULT_SWITCHES, SWITCH_NAMES, SWITCHES, type Switches, type SwitchName } from '../../../raft/switches.ts';
 import type { Start } from './moves.ts';
 
 const CLOCK_DRIFT_PERCENT = 100;
@@ -15,7 +15,7 @@ const CLOCK_DRIFT_PERCENT = 100;
  */
 export function startsWith(broken: BrokenRuleName, ordinary: ClusterSpec): readonly Start[] {
   const faults = faultsThatMatter(broken, ordinary);
-  const switches = isAboutLeases(broken) ? [QUICK] : [ABSENT_SWITCHES, EVERYTHING, QUICK];
+  const switches = isAboutLeases(broken) ? [QUICK] : [DEFAULT_SWITCHES, EVERYTHING, QUICK];
   return [ordinary, withServers(ordinary, MOST_SERVERS)].flatMap((spec) =>
     switches.map((raft) => ({
       spec: { ...(raft === QUICK ? withPatience(spec) : spec), raft, broken: [broken], actions: [] },
@@ -27,17 +27,17 @@ export function startsWith(broken: BrokenRuleName, ordinary: ClusterSpec): reado
 
 /** Some rules matter only on slow disks, or where the clock of a leader is slow. These faults begin each run. */
 function faultsThatMatter(broken: BrokenRuleName, { configuration }: ClusterSpec): readonly ClusterAction[] {
-  if (broken in disks) return configuration.map((server) => ({ do: 'setDisk', server, speed: SLOW_DISK }));
-  return brokenRule(broken).breaks === 'leaseRule' ? [{ do: 'setClock', server: 1, ratePpm: SLOW_CLOCK_PPM }] : [];
+  if (broken in BROKEN_DISK_RULES) return configuration.map((server) => ({ do: 'setDisk', server, speed: SLOW_DISK }));
+  return getBrokenRule(broken).breaks === 'leaseRule' ? [{ do: 'setClock', server: 1, ratePpm: SLOW_CLOCK_PPM }] : [];
 }
 
 function isAboutLeases(broken: BrokenRuleName): boolean {
-  const { breaks, decides = {} } = brokenRule(broken);
+  const { breaks, decides = {} } = getBrokenRule(broken);
   return breaks === 'leaseRule' || 'leaseRule' in decides;
 }
 
 /** As slow as the limit allows. */
-const SLOW_CLOCK_PPM = Math.ceil((TRUE_RATE_PPM * 100) / (100 + CLOCK_DRIFT_PERCENT));
+const SLOW_CLOCK_PPM = Math.ceil((NOMINAL_CLOCK_RATE_PPM * 100) / (100 + CLOCK_DRIFT_PERCENT));
 
 /** Each write takes as long as a message. */
 export const SLOW_DISK = { lowUs: 10_000, highUs: 10_000 };
@@ -63,7 +63,7 @@ export function withServers(spec: ClusterSpec, servers: number): ClusterSpec {
     ...spec,
     servers,
     configuration: Array.from({ length: servers }, (_, place) => place + 1),
-    links: new Array<Link>(hosts * hosts).fill(link),
+    links: new Array<NetworkLink>(hosts * hosts).fill(link),
     writeLatency: each(writeLatency),
     scriptedTimeouts: each([]),
     initial: each(null),
@@ -79,7 +79,7 @@ const LIMITS: Partial<Switches> = {
 };
 
 const EVERYTHING: Switches = {
-  ...ABSENT_SWITCHES,
+  ...DEFAULT_SWITCHES,
   ...Object.fromEntries(SWITCH_NAMES.flatMap((name) => fullyOn(name))),
   ...LIMITS,
   reads: 'log',

@@ -1,5 +1,5 @@
 import type { ClientMember, ClusterHost, ClusterRun } from '../../../engine/cluster/types.ts';
-import { rateOf, readingAt, TRUE_RATE_PPM } from '../../../engine/simulation/clock.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM, readClockAt } from '../../../engine/simulation/clock.ts';
 import { mayBeReplacedByOrder } from '../../../raft/extensions/transfer.ts';
 import type { Server } from '../../../raft/server.ts';
 
@@ -13,7 +13,7 @@ export const DETAILS: readonly ((host: ClusterHost, run: ClusterRun) => boolean)
   // Its log starts with a snapshot.
   ({ state }) => state.kind === 'server' && state.raft.log.baseIndex > 0,
   ({ writes }) => writes.length > 0,
-  ({ clock }) => rateOf(clock) !== TRUE_RATE_PPM,
+  ({ clock }) => getClockRate(clock) !== NOMINAL_CLOCK_RATE_PPM,
 ];
 
 /** More than there are kinds of states. */
@@ -90,7 +90,9 @@ function few(count: number): number {
 
 function hasLease({ state, clock }: ClusterHost, { nowUs }: ClusterRun): boolean {
   return (
-    state.kind === 'server' && state.raft.role === 'leader' && state.raft.rounds.leaseUntilUs > readingAt(clock, nowUs)
+    state.kind === 'server' &&
+    state.raft.role === 'leader' &&
+    state.raft.rounds.leaseUntilUs > readClockAt(clock, nowUs)
   );
 }
 

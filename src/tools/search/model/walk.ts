@@ -7,10 +7,10 @@ import {
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
 } from '../../../engine/cluster/types.ts';
-import type { Dice } from '../../../engine/safety/swarm/dice.ts';
-import { drawChange } from '../../../engine/safety/swarm/faults.ts';
-import { rateOf, TRUE_RATE_PPM } from '../../../engine/simulation/clock.ts';
-import { CLIENT_BASE } from '../../../engine/simulation/types.ts';
+import { sampleConfigurationChange } from '../../../engine/safety/swarm/faults.ts';
+import type { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../../engine/simulation/clock.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../engine/simulation/types.ts';
 import type { Operation, ReadMode } from '../../../raft/command.ts';
 import { messagesUnderWay } from './moves.ts';
 import { SLOW_DISK } from './starts.ts';
@@ -50,7 +50,7 @@ type QueuedItem = ReturnType<ClusterRun['queue']['items']>[number];
  */
 export class Walk {
   private readonly spec: ClusterSpec;
-  private readonly dice: Dice;
+  private readonly dice: RandomStream;
   private readonly weights: readonly (readonly [weight: number, kind: Kind])[];
   /** How often clients read, compared with their other commands, and in which way. */
   private readonly reads: number;
@@ -68,7 +68,7 @@ export class Walk {
   /** Then messages from before this step come late: not while everything is in order. */
   private sentFrom = 0;
 
-  constructor(spec: ClusterSpec, dice: Dice) {
+  constructor(spec: ClusterSpec, dice: RandomStream) {
     this.spec = spec;
     this.dice = dice;
     const without = new Set(OPTIONAL.filter(() => dice.chance(50)));
@@ -100,7 +100,7 @@ export class Walk {
       case 'command':
         return this.command(run);
       case 'change':
-        return drawChange(run, this.spec, this.dice);
+        return sampleConfigurationChange(run, this.spec, this.dice);
       default:
         return this.ofServer(kind, run);
     }
@@ -111,7 +111,7 @@ export class Walk {
     this.eventsLeft = dice.between(3, 25);
     this.isOrdinary = dice.chance(60);
     this.sentFrom = dice.chance(50) ? run.step : 0;
-    const servers = run.hosts.filter(({ address }) => address <= CLIENT_BASE).map(({ address }) => address);
+    const servers = run.hosts.filter(({ address }) => address <= CLIENT_ADDRESS_BASE).map(({ address }) => address);
     const wanted = dice.between(Math.ceil(servers.length / 2), servers.length);
     // The others elect another leader as soon as theirs is out of reach.
     const leader = dice.chance(40) ? servers.findIndex((address) => leads(run.host(address))) : -1;
@@ -121,7 +121,7 @@ export class Walk {
   }
 
   private takesPart(address: number): boolean {
-    return address > CLIENT_BASE || this.group.has(address);
+    return address > CLIENT_ADDRESS_BASE || this.group.has(address);
   }
 
   private message(run: ClusterRun, what: 'takeMessage' | 'duplicate'): ClusterAction | null {
@@ -202,10 +202,10 @@ export class Walk {
       [2, { kind: 'add', key, amount: value }],
       [this.reads, { kind: 'get', key }],
     ]);
-    const servers = run.hosts.filter(({ address, up }) => address <= CLIENT_BASE && up);
+    const servers = run.hosts.filter(({ address, up }) => address <= CLIENT_ADDRESS_BASE && up);
     const leaders = servers.filter(leads);
     if (leaders.length === 0) return null;
-    const address = CLIENT_BASE + dice.between(1, spec.clients);
+    const address = CLIENT_ADDRESS_BASE + dice.between(1, spec.clients);
     const server = dice.pick(dice.chance(65) ? leaders : servers).address;
     const how = operation.kind === 'get' ? { read: this.how } : {};
     return { do: 'tell', address, order: { operation, server, ...how } };
@@ -227,8 +227,12 @@ export class Walk {
           order: { type: 'TransferLeadership', to: dice.between(1, this.spec.servers) },
         };
       case 'clock': {
-        const slow = Math.ceil((TRUE_RATE_PPM * 100) / (100 + this.spec.raft.clockDriftPercent));
-        return { do: 'setClock', server, ratePpm: rateOf(clock) === TRUE_RATE_PPM ? slow : TRUE_RATE_PPM };
+        const slow = Math.ceil((NOMINAL_CLOCK_RATE_PPM * 100) / (100 + this.spec.raft.clockDriftPercent));
+        return {
+          do: 'setClock',
+          server,
+          ratePpm: getClockRate(clock) === NOMINAL_CLOCK_RATE_PPM ? slow : NOMINAL_CLOCK_RATE_PPM,
+        };
       }
       case 'disk':
         return { do: 'setDisk', server, speed: SLOW_DISK };
@@ -240,7 +244,7 @@ export class Walk {
   }
 
   private servers(run: ClusterRun): readonly ClusterHost[] {
-    return run.hosts.filter(({ address }) => address <= CLIENT_BASE && this.group.has(address));
+    return run.hosts.filter(({ address }) => address <= CLIENT_ADDRESS_BASE && this.group.has(address));
   }
 }
 
@@ -249,7 +253,7 @@ function wasJustAnswered({ state }: ClusterHost, nowUs: number): boolean {
 }
 
 function isClient(address: number): boolean {
-  return address > CLIENT_BASE;
+  return address > CLIENT_ADDRESS_BASE;
 }
 
 function leads({ up, state }: ClusterHost): boolean {

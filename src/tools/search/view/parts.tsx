@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { HEALING_TIMEOUTS } from '../../../engine/safety/healing.ts';
+import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import type { Running } from '../../../page/shared/work.ts';
 import { appStore, useTimeline } from '../../../page/state/hooks.ts';
@@ -148,7 +148,8 @@ export function AnnouncedEvent({ timeline, step }: Slots['event']) {
   const show = (): void => {
     const { stepForward, seekTime } = appStore.getState();
     // A single event does not show that nothing happens after it.
-    if (lasts) seekTime(timeline.index.atUs(last.step) + HEALING_TIMEOUTS * timeline.spec.electionTimeout.highUs);
+    if (lasts)
+      seekTime(timeline.index.atUs(last.step) + RECOVERY_LIMIT_IN_TIMEOUTS * timeline.spec.electionTimeout.highUs);
     else stepForward();
   };
   return (

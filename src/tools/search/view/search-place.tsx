@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { type BrokenRuleName, brokenRule, isRecovering } from '../../../engine/broken-rules/broken-rules.ts';
+import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '../../../engine/broken-rules/broken-rules.ts';
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { PlaceHead } from '../../../page/shell/place-page.tsx';
@@ -105,7 +105,7 @@ function Search({ aim, breaking }: Wanted) {
     const world = currentTimeline(appStore.getState()).worldAt(task.step);
     return breaking === undefined && !isShortening(aim) && judgeOf(aim).isReachedAt(world);
   });
-  const why = breaking !== undefined && isRecovering(breaking) ? words.whyRecovers[breaking] : null;
+  const why = breaking !== undefined && preservesLiveness(breaking) ? words.whyRecovers[breaking] : null;
   const isNeeded = !isReached && why === null;
   useEffect(() => {
     if (isNeeded) beginSearch(task, usualLength(task));
@@ -231,7 +231,7 @@ function Found(props: { readonly task: SearchTask; readonly found: FoundScenario
 /** What else a broken rule does, in fewer or in more events: a vote that is given twice, or two leaders in one term. */
 function OtherHarm({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
   const { findRun: words, invariants } = useText();
-  const falls = isShortening(task.aim) ? [] : brokenIn(task).flatMap((name) => brokenRule(name).falls ?? []);
+  const falls = isShortening(task.aim) ? [] : brokenIn(task).flatMap((name) => getBrokenRule(name).falls ?? []);
   const others = (Object.keys(invariants) as InvariantName[]).filter(
     (name) => falls.includes(name) && !found.broken.includes(name),
   );

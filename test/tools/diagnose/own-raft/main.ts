@@ -1,5 +1,9 @@
-import { BROKEN_RULE_GROUPS, BROKEN_RULE_NAMES, brokenRule } from '../../../../src/engine/broken-rules/broken-rules.ts';
-import { Dice } from '../../../../src/engine/safety/swarm/dice.ts';
+import {
+  BROKEN_RULE_GROUPS,
+  BROKEN_RULE_NAMES,
+  getBrokenRule,
+} from '../../../../src/engine/broken-rules/broken-rules.ts';
+import { RandomStream } from '../../../../src/engine/safety/swarm/random-stream.ts';
 import { randomTrace, trial } from './trials.ts';
 import { checked } from './written.ts';
 
@@ -23,11 +27,11 @@ console.log(`${alarms} alarms in ${runs} runs without a broken rule`);
 
 const outcomes = new Map<string, string[]>();
 for (let [seed, done] = [firstSeed, 0]; done < runs; seed++) {
-  const rule = new Dice(seed, 99).pick(rules);
+  const rule = new RandomStream(seed, 99).pick(rules);
   const result = await trial(seed, rule);
   if (result === null) continue;
   done++;
-  const key = `${brokenRule(rule).falls === undefined ? 'costs time' : 'breaks safety'}: ${result.outcome}`;
+  const key = `${getBrokenRule(rule).falls === undefined ? 'costs time' : 'breaks safety'}: ${result.outcome}`;
   outcomes.set(key, [...(outcomes.get(key) ?? []), `${rule} ${seed} ${result.said}`.trim()]);
   if (result.outcome === 'too early') alarms++;
 }

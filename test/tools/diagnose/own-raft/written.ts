@@ -1,4 +1,4 @@
-import { engineOf, openRun } from '../../../../src/engine/cluster/cluster.ts';
+import { createEngine, openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
 import { formatCommand } from '../../../../src/engine/cluster/command-text.ts';
 import {
   type ClusterHost,
@@ -6,9 +6,9 @@ import {
   type ClusterSpec,
   ELECTION_TIMER,
   type Fact,
-  type Wire,
+  type WireMessage,
 } from '../../../../src/engine/cluster/types.ts';
-import { StepKind } from '../../../../src/engine/simulation/stage.ts';
+import { StepKind } from '../../../../src/engine/simulation/simulation-core.ts';
 import { type Entry, entriesOf } from '../../../../src/raft/log.ts';
 import type { Durable, Server } from '../../../../src/raft/server.ts';
 import { checkTraces, TraceSource } from '../../../../src/tools/diagnose/model/own-raft/read-trace.ts';
@@ -31,7 +31,7 @@ function entryJson({ term, command }: Entry): Struct {
 }
 
 /** Undefined for messages that the format does not have. */
-function messageJson(message: Wire | undefined): Struct | undefined {
+function messageJson(message: WireMessage | undefined): Struct | undefined {
   if (message === undefined || !/^(RequestVote|PreVote|AppendEntries|InstallSnapshot)/.test(message.type))
     return undefined;
   if (message.type === 'AppendEntriesRequest')
@@ -46,7 +46,7 @@ class Writer {
   readonly lines: Written[] = [];
   private readonly run: ClusterRun;
   private readonly logs: Map<string, readonly Entry[]>;
-  private readonly requests: WeakMap<Wire, Wire>;
+  private readonly requests: WeakMap<WireMessage, WireMessage>;
   private readonly timers: Map<number, number>;
 
   /** It goes on from what `other` has written. */
@@ -135,7 +135,7 @@ class Writer {
 }
 
 function begun(spec: ClusterSpec): { readonly run: ClusterRun; readonly writer: Writer } {
-  const run = openRun(spec, null, true);
+  const run = openClusterRun(spec, null, true);
   const writer = new Writer(run);
   const voters = spec.raft.membership === 'off' ? undefined : spec.configuration;
   writer.lines.push({ atUs: 0, type: 'Cluster', event: 0, name: `seed ${spec.seed}`, servers: spec.servers, voters });
@@ -152,7 +152,7 @@ export function written(spec: ClusterSpec, steps: number): Written[] {
 
 /** For each event from `first` on: its lines, and the lines that unbroken Raft writes from the same state. */
 export function* besideRaft(spec: ClusterSpec, first: number, steps: number) {
-  const raft = engineOf({ ...spec, broken: [] });
+  const raft = createEngine({ ...spec, broken: [] });
   const { run, writer } = begun(spec);
   while (run.step < first - 1 && run.advance()) writer.step();
   while (run.step < steps) {

@@ -1,4 +1,4 @@
-import { onceFor } from '../../../../base/once.ts';
+import { weakMemoize } from '../../../../base/memoize.ts';
 import type {
   Complaint,
   Count,
@@ -153,7 +153,7 @@ export interface LeaderlessTime {
 }
 
 /** When there was no leader, by time. */
-export const leaderlessTimes = onceFor(({ findings, toUs: endUs }: LogReport): readonly LeaderlessTime[] =>
+export const leaderlessTimes = weakMemoize(({ findings, toUs: endUs }: LogReport): readonly LeaderlessTime[] =>
   findings
     .filter((finding) => finding.type === 'leaderChange')
     .map((finding) => ({ finding, fromUs: finding.fromUs, toUs: finding.toUs ?? endUs ?? finding.fromUs }))
@@ -179,7 +179,7 @@ export function outages(report: LogReport): readonly LeaderlessTime[] {
 }
 
 /** The outages, the one that matters most first. */
-export const worstOutages = onceFor((report: LogReport): readonly LeaderlessTime[] => byWeight(outages(report)));
+export const worstOutages = weakMemoize((report: LogReport): readonly LeaderlessTime[] => byWeight(outages(report)));
 
 export function isOrdered({ finding }: Pick<LeaderlessTime, 'finding'>): boolean {
   const { cause } = finding;

@@ -1,4 +1,4 @@
-import { nearest } from '../../../../base/near.ts';
+import { findClosestName } from '../../../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../../../base/result.ts';
 import { isRecord, type Json } from '../read/server-line.ts';
 import { TIME_UNITS, type TimeUnit, timeEnds } from '../read/time.ts';
@@ -114,7 +114,7 @@ function oneOf<Word extends string>(
   const text = typeof found === 'string' ? found.trim() : '';
   const word = words.find((known) => known === text.toLowerCase());
   if (word !== undefined) return word;
-  const near = text === '' ? null : nearest(text, words);
+  const near = text === '' ? null : findClosestName(text, words);
   problems.push({ path, kind: 'notOneOf', found: shown(found), known: words, near });
   return null;
 }

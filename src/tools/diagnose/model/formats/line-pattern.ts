@@ -1,4 +1,4 @@
-import { nearest } from '../../../../base/near.ts';
+import { findClosestName } from '../../../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../../../base/result.ts';
 import { timeEnds } from '../read/time.ts';
 
@@ -57,7 +57,8 @@ export function readPattern(sample: string): Result<LinePattern, PatternProblem>
   for (const mark of text.matchAll(MARK)) {
     const [whole, written = ''] = mark;
     const name = LINE_PARTS.find((part) => part === written.toLowerCase());
-    if (name === undefined) return fail({ kind: 'unknownPart', name: written, near: nearest(written, LINE_PARTS) });
+    if (name === undefined)
+      return fail({ kind: 'unknownPart', name: written, near: findClosestName(written, LINE_PARTS) });
     if (name !== 'any' && parts.has(name)) return fail({ kind: 'partTwice', name });
     if (last?.end === mark.index) return fail({ kind: 'noTextBetween', name: last.name, next: name });
     parts.add(name);

@@ -1,5 +1,5 @@
 import { type Configuration, isQuorum } from '../../../../raft/configuration.ts';
-import { copyOf, freshDurable, fromDisk, type Server } from '../../../../raft/server.ts';
+import { cloneServer, createDurableState, restoreFromDisk, type Server } from '../../../../raft/server.ts';
 import { Answers, type Handled, keyOf } from './answers.ts';
 import { Calls } from './calls.ts';
 import { compare, compareSent, type Found, isHarmless } from './compare.ts';
@@ -125,7 +125,7 @@ export class ClusterCheck {
   }
 
   private start(line: Line, state: ToldState): Server {
-    const blank = fromDisk(line.server, freshDurable(this.lines.configuration));
+    const blank = restoreFromDisk(line.server, createDurableState(this.lines.configuration));
     const own = inRole(toldServer(blank, { ...state, changedFrom: 1 }, this.snapshots), state.role, NO_RIGHTS);
     const server = this.servers.get(own.id) ?? new TracedServer(own);
     const lost = server.lostBy(own, line.atUs);
@@ -241,7 +241,7 @@ export class ClusterCheck {
       this.note(['ownVoteUnsaved', server.savedValues()], server.election ?? step);
     if (!commits || own.commitIndex > rights.mayCommit || own.commitIndex <= log.lastIndex) return;
     if ([before, own].some((one) => majorityHas(one, rights, log.lastIndex) >= own.commitIndex)) return;
-    const raft = Object.assign(copyOf(own), { commitIndex: before.commitIndex });
+    const raft = Object.assign(cloneServer(own), { commitIndex: before.commitIndex });
     this.note(['commitsUnsaved', server.savedValues()], { ...step, raft });
   }
 

@@ -1,4 +1,4 @@
-import { snapshotDataWith } from '../../../../engine/cluster/machine.ts';
+import { createSnapshotData } from '../../../../engine/cluster/machine.ts';
 import { type Command, NO_OP } from '../../../../raft/command.ts';
 import { type Configuration, configurationOfVoters, union } from '../../../../raft/configuration.ts';
 import { type Entry, Log } from '../../../../raft/log.ts';
@@ -16,7 +16,7 @@ const ROLES: readonly Role[] = ['pre-candidate', 'candidate', 'leader', 'followe
 const MOST_SERVERS = 99;
 const MOST_SHARED_ENTRIES = 100_000;
 /** A trace does not tell what is in a snapshot. */
-export const NO_DATA = snapshotDataWith(new Map());
+export const NO_DATA = createSnapshotData(new Map());
 
 export type Rpc = Extract<Message, { readonly type: Call }>;
 

@@ -1,6 +1,6 @@
 import { type ClusterAction, type ClusterSpec, ELECTION_TIMER } from '../../../../engine/cluster/types.ts';
 import { NO_CONFIGURATION } from '../../../../raft/configuration.ts';
-import { freshDurable, fromDisk } from '../../../../raft/server.ts';
+import { createDurableState, restoreFromDisk } from '../../../../raft/server.ts';
 import { toSpec } from '../../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../../run/scenario/types.ts';
 import type { ClusterResult } from './findings.ts';
@@ -19,7 +19,7 @@ export async function recordedRun(
 ) {
   const frames: Frame[] = [];
   const first = cluster.names.map((_, place): Replay['first'][number] => {
-    return { server: fromDisk(place + 1, freshDurable(NO_CONFIGURATION)), up: false };
+    return { server: restoreFromDisk(place + 1, createDurableState(NO_CONFIGURATION)), up: false };
   });
   const end = Math.min(cluster.place.nth + cluster.lines, nth + AROUND);
   await checkTraces(sources, (line, server) => {

@@ -1,18 +1,18 @@
-import { memberOf } from '../../../../engine/cluster/member.ts';
+import { createServerMember } from '../../../../engine/cluster/member.ts';
 import {
+  type ClusterMember,
   type ClusterNote,
   type ClusterOrder,
   type ClusterSpec,
   type Disk,
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
-  type Member,
-  type Wire,
+  type WireMessage,
 } from '../../../../engine/cluster/types.ts';
-import { causeOfSending, firstEvents } from '../../../../engine/simulation/events.ts';
+import { refsToFirstEvents, refToSendEvent } from '../../../../engine/simulation/events.ts';
 import { Simulation } from '../../../../engine/simulation/simulation.ts';
-import { StepKind } from '../../../../engine/simulation/stage.ts';
-import { durableOf, fromDisk, type Server } from '../../../../raft/server.ts';
+import { StepKind } from '../../../../engine/simulation/simulation-core.ts';
+import { extractDurableState, restoreFromDisk, type Server } from '../../../../raft/server.ts';
 import { keyOf } from './answers.ts';
 import { isYes, type Line, type Rpc } from './lines.ts';
 import { LINES_AT_ONCE, type TraceSource } from './read-trace.ts';
@@ -109,16 +109,16 @@ function isTrueOf(note: ClusterNote, { line, server }: Frame): boolean {
 }
 
 /** A run that takes its steps from a trace. With the first action of a person, Raft takes over. */
-export class Replay extends Simulation<Member, Disk, Wire, ClusterNote, ClusterOrder> {
+export class Replay extends Simulation<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder> {
   played: readonly Played[] = [];
   first: readonly { readonly server: Server; readonly up: boolean }[] = [];
   timing: Pick<ClusterSpec, 'electionTimeout' | 'heartbeatUs'> | null = null;
   /** No timer is set as long as the trace plays. */
-  private isRaft = this.timers.kept().timerDraws.some((draws) => draws > 0);
+  private isRaft = this.timers.toTables().timerDraws.some((draws) => draws > 0);
 
   override start(): void {
     for (const { server, up } of this.first) {
-      this.become(memberOf(server), server).up = up;
+      this.become(createServerMember(server), server).up = up;
       if (up) this.emit(server.id, { type: 'Started' }, []);
     }
   }
@@ -149,8 +149,11 @@ export class Replay extends Simulation<Member, Disk, Wire, ClusterNote, ClusterO
     }
   }
 
-  private become(member: Member, raft: Server) {
-    return Object.assign(this.replace(this.host(raft.id)), { state: { ...member, raft }, disk: durableOf(raft) });
+  private become(member: ClusterMember, raft: Server) {
+    return Object.assign(this.replace(this.host(raft.id)), {
+      state: { ...member, raft },
+      disk: extractDurableState(raft),
+    });
   }
 
   private play(event: Played): void {
@@ -161,14 +164,17 @@ export class Replay extends Simulation<Member, Disk, Wire, ClusterNote, ClusterO
     );
     if (envelope !== undefined && ends?.doomed) return this.takeItem(envelope, atUs);
     const kind = ['TimerFired', 'MessageSent'].includes(line.type) ? StepKind.timer : StepKind.action;
-    this.begin(envelope === undefined ? kind : StepKind.delivery, atUs, this.step + 1);
+    this.beginStep(envelope === undefined ? kind : StepKind.delivery, atUs, this.step + 1);
     this.record.address = id;
     if (envelope?.kind === 'envelope') {
       this.record.envelope = envelope;
-      this.emit(id, { type: 'MessageReceived', envelope, byHand: false }, [causeOfSending(envelope)]);
+      this.emit(id, { type: 'MessageReceived', envelope, byHand: false }, [refToSendEvent(envelope)]);
     }
     if (line.type === 'Crashed' || line.type === 'Started') {
-      const host = this.become(memberOf(server), line.type === 'Started' ? server : fromDisk(id, server));
+      const host = this.become(
+        createServerMember(server),
+        line.type === 'Started' ? server : restoreFromDisk(id, server),
+      );
       [host.up, host.life] = [line.type === 'Started', host.life + Number(line.type === 'Started')];
       this.emit(id, host.up ? { type: 'Restarted' } : { type: 'Crashed', lostWrites: 0 }, []);
     } else if (line.type !== 'MessageSent') this.become(this.explained(event), server);
@@ -181,7 +187,7 @@ export class Replay extends Simulation<Member, Disk, Wire, ClusterNote, ClusterO
   }
 
   /** Lets Raft take the step on trial, for its events. */
-  private explained(event: Played): Member {
+  private explained(event: Played): ClusterMember {
     const { line, server, ends } = event;
     const { state: before } = this.host(server.id);
     const fired =
@@ -194,7 +200,7 @@ export class Replay extends Simulation<Member, Disk, Wire, ClusterNote, ClusterO
     });
     for (const effect of effects)
       if (effect.type === 'Note' && isTrueOf(effect.note, event))
-        this.emit(server.id, effect.note, firstEvents(effect.causes));
+        this.emit(server.id, effect.note, refsToFirstEvents(effect.causes));
     const { log } = before.kind === 'server' ? before.raft : server;
     const count = server.role === 'leader' ? server.log.lastIndex - log.lastIndex : 0;
     if (count > 0) this.emit(server.id, { type: 'EntriesAppended', firstIndex: log.lastIndex + 1, count }, []);

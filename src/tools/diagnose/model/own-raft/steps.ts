@@ -1,12 +1,18 @@
-import { labelOf } from '../../../../engine/cluster/command-text.ts';
+import { formatCommandLabel } from '../../../../engine/cluster/command-text.ts';
 import { asLeader } from '../../../../raft/basic/leader.ts';
-import { type Configuration, countIn, isQuorum, quorumIndex, union } from '../../../../raft/configuration.ts';
+import { type Configuration, countVotersAmong, isQuorum, quorumIndex, union } from '../../../../raft/configuration.ts';
 import type { Input } from '../../../../raft/inputs-and-effects.ts';
 import { configurationAt, type Entry, type Log, latestConfiguration } from '../../../../raft/log.ts';
 import type { Message } from '../../../../raft/messages.ts';
-import { CandidateShape, copyOf, FollowerShape, PreCandidateShape, type Server } from '../../../../raft/server.ts';
+import {
+  cloneServer,
+  MutableCandidate,
+  MutableFollower,
+  MutablePreCandidate,
+  type Server,
+} from '../../../../raft/server.ts';
 import { step } from '../../../../raft/step.ts';
-import { ABSENT_SWITCHES } from '../../../../raft/switches.ts';
+import { DEFAULT_SWITCHES } from '../../../../raft/switches.ts';
 import type { Values } from './findings.ts';
 import { isYes, type Line, NO_DATA, type Rpc, type ToldState } from './lines.ts';
 
@@ -44,13 +50,13 @@ export interface Step {
 }
 
 /** Without an election timeout, Raft grants every pre-vote that the logs allow: a trace does not tell the timeout. */
-const PLAIN = { ...ABSENT_SWITCHES, electionTimeoutUs: 0, explain: false };
+const PLAIN = { ...DEFAULT_SWITCHES, electionTimeoutUs: 0, explain: false };
 const WITH_PRE_VOTE = { ...PLAIN, preVote: true };
 
 /** The server as a line tells it. `snapshots` has the configuration at the end of each snapshot of the cluster. */
-export function toldServer(before: Server, told: ToldState, snapshots: Map<number, Configuration>): FollowerShape {
+export function toldServer(before: Server, told: ToldState, snapshots: Map<number, Configuration>): MutableFollower {
   const { log, changedFrom } = told;
-  const server = new FollowerShape(before);
+  const server = new MutableFollower(before);
   server.currentTerm = told.currentTerm;
   server.votedFor = told.votedFor;
   server.log = log;
@@ -80,12 +86,12 @@ export function toldServer(before: Server, told: ToldState, snapshots: Map<numbe
 }
 
 export function inRole(server: Server, role: Server['role'], { votes, preVotes, confirmed }: Rights): Server {
-  const follower = new FollowerShape(server);
+  const follower = new MutableFollower(server);
   if (role === 'follower') return follower;
   if (role === 'candidate')
-    return new CandidateShape(server, { votesGranted: votes, votesRefused: [], byTransfer: false });
+    return new MutableCandidate(server, { votesGranted: votes, votesRefused: [], byTransfer: false });
   if (role === 'pre-candidate')
-    return new PreCandidateShape(server, { preVotesGranted: preVotes, preVotesRefused: [] });
+    return new MutablePreCandidate(server, { preVotesGranted: preVotes, preVotesRefused: [] });
   const leader = asLeader(follower, votes, 0);
   leader.matchIndex = leader.matchIndex.map((_, id) => Math.min(confirmed[id] ?? 0, server.log.lastIndex));
   leader.nextIndex = leader.matchIndex.map((index) => (index || server.log.lastIndex) + 1);
@@ -125,7 +131,7 @@ export function concluded(rights: Rights, server: Server): Rights {
 
 /** What a server has done without a line before it handles a request: a snapshot installed, or own entries appended. */
 function caughtUp(before: Server, { log }: Server, { offered, mayLead, term }: Rights): Server {
-  const server = copyOf(before);
+  const server = cloneServer(before);
   if (offered.some(({ lastIndex, lastTerm }) => lastIndex === log.baseIndex && lastTerm === log.baseTerm))
     server.log = server.log.coveredBy(log.baseIndex, log.baseTerm);
   for (;;) {
@@ -151,7 +157,7 @@ function rightsAfter(taken: Omit<Step, 'own' | 'raftAnswer' | 'rights'>, told: S
 }
 
 /** Gives the engine's `step` what the line tells. */
-export function stepOf(line: Line, last: Server, told: FollowerShape, toldRole: Server['role'], had: Rights): Step {
+export function stepOf(line: Line, last: Server, told: MutableFollower, toldRole: Server['role'], had: Rights): Step {
   const message = line.message && asMeant(line.message, line.request);
   const before = message?.type === 'AppendEntriesRequest' ? caughtUp(last, told, had) : last;
   const isSameTerm = told.currentTerm === before.currentTerm;
@@ -163,7 +169,7 @@ export function stepOf(line: Line, last: Server, told: FollowerShape, toldRole: 
       ? { type: timesOut ? 'ElectionTimerFired' : 'StateGiven', localUs: 0 }
       : { type: 'MessageReceived', from: line.peer, message, localUs: 0 };
   const config = role === 'pre-candidate' ? WITH_PRE_VOTE : PLAIN;
-  const { server: raft, effects } = step(timesOut ? new FollowerShape(before) : before, input, config);
+  const { server: raft, effects } = step(timesOut ? new MutableFollower(before) : before, input, config);
   const sent = effects.filter((effect) => effect.type === 'Send').find((one) => one.message.type.endsWith('Response'));
   const rights = rightsAfter({ line, message, before, raft, had }, told, role);
   told.leaderId = raft.leaderId === told.id ? null : raft.leaderId;
@@ -173,7 +179,10 @@ export function stepOf(line: Line, last: Server, told: FollowerShape, toldRole: 
 
 export function isSameEntry(one: Entry | undefined, other: Entry | undefined): boolean {
   if (one === undefined || other === undefined) return one === other;
-  return one.term === other.term && (one.command === other.command || labelOf(one.command) === labelOf(other.command));
+  return (
+    one.term === other.term &&
+    (one.command === other.command || formatCommandLabel(one.command) === formatCommandLabel(other.command))
+  );
 }
 
 /** The first index from `from` on at which two logs differ, outside of their snapshots. Infinity if there is none. */
@@ -203,7 +212,7 @@ export function valuesOf({ line, message, before, own, rights }: Step): Values {
     lastTerm: before.log.lastTerm,
     newLastIndex: own.log.lastIndex,
     voters: own.configuration.voters.length,
-    votes: countIn(own.configuration.voters, rights.votes),
+    votes: countVotersAmong(own.configuration.voters, rights.votes),
     prevLogIndex: append?.prevLogIndex,
     prevLogTerm: append?.prevLogTerm,
     termThere: before.log.termAt(append?.prevLogIndex ?? 0) ?? null,

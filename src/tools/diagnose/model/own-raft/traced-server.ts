@@ -1,4 +1,4 @@
-import { labelOf } from '../../../../engine/cluster/command-text.ts';
+import { formatCommandLabel } from '../../../../engine/cluster/command-text.ts';
 import type { Durable, Server } from '../../../../raft/server.ts';
 import type { Found } from './compare.ts';
 import type { Call, Values } from './findings.ts';
@@ -122,7 +122,7 @@ export class TracedServer {
     const held = log.entryAt(index)?.command;
     if (held?.kind !== 'client' || command === '') return null;
     // Some state machines get their commands in another form than the log has.
-    this.tellsCommands ||= labelOf(held) === command;
-    return this.tellsCommands && labelOf(held) !== command ? ['appliesOther', values] : null;
+    this.tellsCommands ||= formatCommandLabel(held) === command;
+    return this.tellsCommands && formatCommandLabel(held) !== command ? ['appliesOther', values] : null;
   }
 }

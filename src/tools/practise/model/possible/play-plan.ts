@@ -1,4 +1,4 @@
-import { openRun } from '../../../../engine/cluster/cluster.ts';
+import { openClusterRun } from '../../../../engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterPlacedAction,
@@ -7,8 +7,8 @@ import {
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
 } from '../../../../engine/cluster/types.ts';
-import { act } from '../../../../engine/simulation/actions.ts';
-import { CLIENT_BASE } from '../../../../engine/simulation/types.ts';
+import { runActionNow } from '../../../../engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../../engine/simulation/types.ts';
 import type { Message } from '../../../../raft/messages.ts';
 import type { Server } from '../../../../raft/server.ts';
 import type { DrawnMoment, TermPlan } from './possible.ts';
@@ -30,7 +30,7 @@ class Director {
   private readonly run: ClusterRun;
 
   constructor(spec: ClusterSpec) {
-    this.run = openRun(spec);
+    this.run = openClusterRun(spec);
   }
 
   playTerm({ term, leader, voters, appends, followers }: TermPlan): void {
@@ -56,7 +56,7 @@ class Director {
   }
 
   private command(leader: number): void {
-    const client = CLIENT_BASE + 1;
+    const client = CLIENT_ADDRESS_BASE + 1;
     const value = this.raft(leader).log.lastIndex + 1;
     this.do({ do: 'tell', address: client, order: { operation: { kind: 'set', key: 'x', value }, server: leader } });
     this.deliver(client, leader, 'ClientRequest');
@@ -81,7 +81,7 @@ class Director {
 
   /** The newest message of this type arrives. False if there is none of the sender's present term. */
   private deliver(from: number, to: number, type: Message['type'] | 'ClientRequest'): boolean {
-    const term = from > CLIENT_BASE ? null : this.raft(from).currentTerm;
+    const term = from > CLIENT_ADDRESS_BASE ? null : this.raft(from).currentTerm;
     let newest: { ordinal: number; copy: number } | null = null;
     for (const item of this.run.queue.items()) {
       if (item.kind !== 'envelope' || item.from !== from || item.to !== to || item.message.type !== type) continue;
@@ -96,7 +96,7 @@ class Director {
 
   private do(action: ClusterAction): void {
     this.actions.push({ place: { afterStep: this.run.step }, action });
-    act(this.run, action);
+    runActionNow(this.run, action);
   }
 
   private raft(id: number): Server {

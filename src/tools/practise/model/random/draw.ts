@@ -1,5 +1,5 @@
 import { at } from '../../../../base/assert.ts';
-import { Dice } from '../../../../engine/safety/swarm/dice.ts';
+import { RandomStream } from '../../../../engine/safety/swarm/random-stream.ts';
 import { majorityOf } from '../../../../raft/configuration.ts';
 import { type LogTerms, treeOf } from '../possible/tree.ts';
 import {
@@ -38,7 +38,7 @@ const SIZES: Readonly<Record<Level, HistorySize>> = {
 const MOST_MOMENTS = 20_000;
 
 export function drawQuestion({ kind, level, seed }: RandomOrder): RandomQuestion {
-  const dice = new Dice(seed, STREAMS[kind] + level);
+  const dice = new RandomStream(seed, STREAMS[kind] + level);
   for (let nth = 0; nth < MOST_MOMENTS; nth++) {
     const question = about[kind](drawElection(dice, SIZES[level]), level, dice);
     if (question !== null) return question;
@@ -51,7 +51,7 @@ const STREAMS: Readonly<Record<RandomKind, number>> = { legalLog: 10, followerLo
 
 /** What can be asked about a moment. Null if it is not worth asking. */
 const about: Readonly<
-  Record<RandomKind, (moment: ElectionOutcome, level: Level, dice: Dice) => RandomQuestion | null>
+  Record<RandomKind, (moment: ElectionOutcome, level: Level, dice: RandomStream) => RandomQuestion | null>
 > = {
   legalLog: (moment, level, dice) => {
     const asked = legalLog(moment, level);
@@ -157,7 +157,7 @@ function followerLog({ logs, leader }: ElectionOutcome, level: Level): Asked | n
 
 /** The right log among three impossible ones, for more than one reason. Null if there are too few that look like it. */
 function choicesFor(
-  dice: Dice,
+  dice: RandomStream,
   { logs, term }: ElectionOutcome,
   { server, whyNot }: Asked,
 ): readonly LogChoice[] | null {
@@ -177,7 +177,7 @@ function choicesFor(
 }
 
 /** A log in which one entry has another term, is missing, or is there twice. */
-function changed(dice: Dice, log: LogTerms, term: number): LogTerms {
+function changed(dice: RandomStream, log: LogTerms, term: number): LogTerms {
   const place = dice.between(0, log.length - 1);
   const entry = at(log, place);
   const other = Math.max(1, entry + dice.pick([-1, 1, 1, 2]));

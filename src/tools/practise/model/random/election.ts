@@ -1,4 +1,4 @@
-import type { Dice } from '../../../../engine/safety/swarm/dice.ts';
+import type { RandomStream } from '../../../../engine/safety/swarm/random-stream.ts';
 import { majorityOf } from '../../../../raft/configuration.ts';
 import type { TermPlan } from '../possible/possible.ts';
 import type { LogTerms } from '../possible/tree.ts';
@@ -39,7 +39,7 @@ export function sharedLength(a: LogTerms, b: LogTerms): number {
 }
 
 /** A random history: each leader reaches only some of the others, and some of them only with a part of its entries. */
-export function drawElection(dice: Dice, { servers, terms, longest }: HistorySize): ElectionOutcome {
+export function drawElection(dice: RandomStream, { servers, terms, longest }: HistorySize): ElectionOutcome {
   let logs: readonly LogTerms[] = Array.from({ length: servers }, () => []);
   const plans: TermPlan[] = [];
   for (let term = 1; term <= terms; term++) {

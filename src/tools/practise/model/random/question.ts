@@ -1,5 +1,5 @@
-import { openRun } from '../../../../engine/cluster/cluster.ts';
-import { nameOf } from '../../../../engine/cluster/names.ts';
+import { openClusterRun } from '../../../../engine/cluster/cluster.ts';
+import { formatAddress } from '../../../../engine/cluster/names.ts';
 import { placedActionToJson } from '../../../../run/scenario/action-json.ts';
 import { toSpec } from '../../../../run/scenario/spec.ts';
 import type { BeatJson, Scenario, ServerJson, TextJson } from '../../../../run/scenario/types.ts';
@@ -108,12 +108,12 @@ export function scenarioOf(question: RandomQuestion, title: string, texts: Texts
     const { afterStep, ...run } = historyOf(question.moment);
     const choices = question.choices.map(({ log, why }, nth) => ({
       says: { en: logText(log) },
-      holds: hasLog(nameOf(question.server), log),
+      holds: hasLog(formatAddress(question.server), log),
       ...(why !== null && { reply: reply(nth) }),
     }));
     return { ...common, ...run, beats: [{ ...beat, choices, reveal: { afterStep } }] };
   }
-  const server = nameOf(question.candidate);
+  const server = formatAddress(question.candidate);
   const leads = { when: { type: 'RoleChanged', server, to: 'leader' }, text: say(({ after }) => after) };
   return {
     ...common,
@@ -129,11 +129,11 @@ function tapOf(
   reply: (nth: number) => TextJson,
 ): NonNullable<BeatJson['tap']> {
   if (question.kind === 'winners') {
-    const replies = question.beliefs.map(({ answer }, nth) => ({ to: answer.map(nameOf), says: reply(nth) }));
+    const replies = question.beliefs.map(({ answer }, nth) => ({ to: answer.map(formatAddress), says: reply(nth) }));
     return { servers: 'couldWin', replies };
   }
   const replies = question.beliefs.map(({ answer }, nth) => ({ to: answer, says: reply(nth) }));
-  return { index: `safeIndex(${nameOf(question.moment.leader)})`, replies };
+  return { index: `safeIndex(${formatAddress(question.moment.leader)})`, replies };
 }
 
 /** The condition that a server has this log. */
@@ -149,7 +149,7 @@ function historyOf(
   const { logs, terms } = moment;
   const start: Scenario = { raftlight: 1, servers: logs.length, network: { latencyMs: 15 } };
   const { raft, actions, ...spec } = playPlan(toSpec(start), terms, { logs });
-  const run = openRun({ ...spec, raft, actions });
+  const run = openClusterRun({ ...spec, raft, actions });
   while (run.step < actions.length) run.advance();
   const speed = Math.min(1, Math.ceil(run.nowUs / WATCHED_S / 10_000) / 100);
   return {
@@ -167,10 +167,10 @@ function serversAt({ logs, leader, term, terms }: ElectionOutcome, leads: boolea
   return logs.map((log, place) => {
     const state = {
       currentTerm: term,
-      ...(voters.includes(place + 1) && { votedFor: nameOf(leader) }),
+      ...(voters.includes(place + 1) && { votedFor: formatAddress(leader) }),
       log: log.map((entry, before) => ({ term: entry, command: `set x ${before + 1}${LETTERS[entry]}` })),
     };
-    const role = { role: 'leader', votes: voters.map(nameOf) } as const;
-    return { id: nameOf(place + 1), state: leads && place === leader - 1 ? { ...state, ...role } : state };
+    const role = { role: 'leader', votes: voters.map(formatAddress) } as const;
+    return { id: formatAddress(place + 1), state: leads && place === leader - 1 ? { ...state, ...role } : state };
   });
 }

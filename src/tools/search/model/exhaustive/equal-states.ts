@@ -1,4 +1,4 @@
-import { canonical, type Json } from '../../../../base/canonical.ts';
+import { canonicalJson, type Json } from '../../../../base/canonical.ts';
 import { NumberList, type SeenStates } from './tables.ts';
 
 /**
@@ -129,7 +129,7 @@ export class Catalogue<T> {
 
   numberOf(part: T): number {
     const data = this.encode(part);
-    const text = canonical(data);
+    const text = canonicalJson(data);
     const known = this.numbers.get(text);
     if (known !== undefined) return known;
     const number = this.parts.push(part) - 1;

@@ -2,7 +2,7 @@ import { at } from '../../../../base/assert.ts';
 import { isClient } from '../../../../engine/simulation/types.ts';
 import type { ConfigurationChange } from '../../../../raft/configuration.ts';
 import type { Message } from '../../../../raft/messages.ts';
-import { copyOf, type Server } from '../../../../raft/server.ts';
+import { cloneServer, type Server } from '../../../../raft/server.ts';
 import { type FoundRun, Opening, playMoves, type Start, type Wanted } from '../moves.ts';
 import type { Progress, Search } from '../search.ts';
 import { type Renaming, renamingsOf, Sums } from './equal-states.ts';
@@ -278,7 +278,7 @@ function firstState(opening: Opening): FirstState {
 
 /** The same server before it was elected and had committed anything. */
 function blank(server: Server): Server {
-  const draft = copyOf(server);
+  const draft = cloneServer(server);
   draft.currentTerm = 0;
   draft.commitIndex = 0;
   return draft;

@@ -1,6 +1,6 @@
-import { withAt } from '../../../../base/arrays.ts';
-import { canonical, type Json } from '../../../../base/canonical.ts';
-import { nameOf } from '../../../../engine/cluster/names.ts';
+import { replacedAt } from '../../../../base/arrays.ts';
+import { canonicalJson, type Json } from '../../../../base/canonical.ts';
+import { formatAddress } from '../../../../engine/cluster/names.ts';
 import type { ServerId } from '../../../../raft/configuration.ts';
 import type { Entry } from '../../../../raft/log.ts';
 import type { Server } from '../../../../raft/server.ts';
@@ -27,7 +27,7 @@ export const NO_HISTORY: History = { leaders: [], committed: [] };
 
 export function encodeHistory({ leaders, committed }: History): Json {
   return {
-    leaders: Object.fromEntries(leaders.flatMap((id, term) => (id === null ? [] : [[term, nameOf(id)]]))),
+    leaders: Object.fromEntries(leaders.flatMap((id, term) => (id === null ? [] : [[term, formatAddress(id)]]))),
     committed: committed.map((known) => known && [known.sinceTerm, encodeEntryWithNames(known.entry)]),
   };
 }
@@ -66,7 +66,7 @@ export function extended(history: History, before: Server, after: Server): Histo
     const entry = after.log.entryAt(index);
     const known = committed[index - 1] ?? null;
     if (entry === undefined || (known !== null && !isSame(known.entry, entry))) return null;
-    if (known === null) committed = withAt(committed, index - 1, { entry, sinceTerm: term });
+    if (known === null) committed = replacedAt(committed, index - 1, { entry, sinceTerm: term });
   }
   return { leaders, committed };
 }
@@ -77,5 +77,7 @@ function holds({ log }: Server, index: number, entry: Entry): boolean {
 }
 
 function isSame(a: Entry, b: Entry): boolean {
-  return a === b || (a.term === b.term && canonical(encodeEntryWithNames(a)) === canonical(encodeEntryWithNames(b)));
+  return (
+    a === b || (a.term === b.term && canonicalJson(encodeEntryWithNames(a)) === canonicalJson(encodeEntryWithNames(b)))
+  );
 }

@@ -1,10 +1,15 @@
 import type { Json, JsonRecord } from '../../../../base/canonical.ts';
-import { encodeDurable, encodeEntry, encodeMessage, encodeVolatile } from '../../../../engine/cluster/encode-parts.ts';
-import { nameOf } from '../../../../engine/cluster/names.ts';
+import {
+  encodeDurableState,
+  encodeEntry,
+  encodeMessage,
+  encodeVolatileState,
+} from '../../../../engine/cluster/encode-parts.ts';
+import { formatAddress } from '../../../../engine/cluster/names.ts';
 import type { Configuration, ServerId } from '../../../../raft/configuration.ts';
 import { type Entry, entriesOf } from '../../../../raft/log.ts';
 import type { Message } from '../../../../raft/messages.ts';
-import { durableOf, type Server } from '../../../../raft/server.ts';
+import { extractDurableState, type Server } from '../../../../raft/server.ts';
 
 /**
  * The parts of a state as data. Two parts with the same data can be exchanged in every run: what cannot matter any more is
@@ -25,11 +30,14 @@ export interface OnItsWay {
 
 /** `remembers`: the switches make servers remember when they heard from each other. */
 export function encodeStanding({ server, up }: Standing, remembers: boolean): Json {
-  const disk = { ...encodeDurable(durableOf(server), 0), log: server.log.toArray().map(encodeEntryWithNames) };
-  const id = nameOf(server.id);
+  const disk = {
+    ...encodeDurableState(extractDurableState(server), 0),
+    log: server.log.toArray().map(encodeEntryWithNames),
+  };
+  const id = formatAddress(server.id);
   if (!up) return { id, down: true, ...disk };
   // Only waiting reads are encoded lazily, and nobody reads here.
-  const { votesGranted, leaderId, ...memory } = encodeVolatile(server) as JsonRecord;
+  const { votesGranted, leaderId, ...memory } = encodeVolatileState(server) as JsonRecord;
   return {
     id,
     ...disk,
@@ -41,7 +49,7 @@ export function encodeStanding({ server, up }: Standing, remembers: boolean): Js
 }
 
 export function encodeOnItsWay({ from, to, message }: OnItsWay): Json {
-  const ends = { from: nameOf(from), to: nameOf(to) };
+  const ends = { from: formatAddress(from), to: formatAddress(to) };
   if (message.type !== 'AppendEntriesRequest') return { ...ends, ...encodeMessage(message) };
   return { ...ends, ...encodeMessage(message), entries: entriesOf(message.entries).map(encodeEntryWithNames) };
 }
@@ -53,7 +61,11 @@ export function encodeEntryWithNames(entry: Entry): Json {
 }
 
 function namesIn({ voters, learners, old }: Configuration): { readonly [key: string]: Json } {
-  return { voters: voters.map(nameOf), learners: learners.map(nameOf), old: old === null ? null : old.map(nameOf) };
+  return {
+    voters: voters.map(formatAddress),
+    learners: learners.map(formatAddress),
+    old: old === null ? null : old.map(formatAddress),
+  };
 }
 
 /**

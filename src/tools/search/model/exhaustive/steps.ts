@@ -1,13 +1,13 @@
 import { at } from '../../../../base/assert.ts';
-import { type Behaviour, behaviourWith } from '../../../../engine/broken-rules/behaviour.ts';
-import { raftConfigOf } from '../../../../engine/cluster/cluster.ts';
+import { createServerBehaviour, type ServerBehaviour } from '../../../../engine/broken-rules/behaviour.ts';
+import { getServerRaftConfig } from '../../../../engine/cluster/cluster.ts';
 import { type ClusterSpec, ELECTION_TIMER, HEARTBEAT_TIMER } from '../../../../engine/cluster/types.ts';
-import { CLIENT_BASE } from '../../../../engine/simulation/types.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../../engine/simulation/types.ts';
 import type { Command } from '../../../../raft/command.ts';
 import type { ConfigurationChange, ServerId } from '../../../../raft/configuration.ts';
 import { rememberStart } from '../../../../raft/extensions/contact.ts';
 import type { Input } from '../../../../raft/inputs-and-effects.ts';
-import { copyOf, durableOf, type Server } from '../../../../raft/server.ts';
+import { cloneServer, extractDurableState, type Server } from '../../../../raft/server.ts';
 import type { RaftConfig } from '../../../../raft/switches.ts';
 import type { Move } from '../moves.ts';
 import { Catalogue, type Renaming } from './equal-states.ts';
@@ -46,14 +46,14 @@ export class Steps {
   private readonly known = new PairMap();
   private readonly knownHistories = new PairMap();
   private readonly older = new PairMap();
-  private readonly behaviour: Behaviour;
+  private readonly behaviour: ServerBehaviour;
   private readonly configs: readonly RaftConfig[];
   private readonly remembers: boolean;
   private readonly changes: readonly ConfigurationChange[];
 
   constructor(spec: ClusterSpec, changes: readonly ConfigurationChange[], renamings: readonly Renaming[]) {
-    this.behaviour = behaviourWith(spec.broken);
-    this.configs = Array.from({ length: spec.servers + 1 }, (_, id) => raftConfigOf(spec, id, false));
+    this.behaviour = createServerBehaviour(spec.broken);
+    this.configs = Array.from({ length: spec.servers + 1 }, (_, id) => getServerRaftConfig(spec, id, false));
     this.remembers = this.configs.some(({ stickiness, preVote, checkQuorum }) => stickiness || preVote || checkQuorum);
     this.changes = changes;
     this.standings = new Catalogue((standing) => encodeStanding(standing, this.remembers), traitOfStanding, renamings);
@@ -112,7 +112,7 @@ export class Steps {
 
   private serverAfter({ server, up }: Standing, happens: number, sent: OnItsWay[]): Server {
     if (happens === Happens.restart) {
-      const restarted = this.behaviour.restart(server.id, durableOf(server));
+      const restarted = this.behaviour.restart(server.id, extractDurableState(server));
       return rememberStart(restarted, NOW_US, this.configOf(server.id));
     }
     return up ? this.told(server, this.inputOf(happens), sent) : server;
@@ -161,7 +161,7 @@ function commandOf(nth: number): Command {
 /** Whoever has heard from another server has now heard from it an election timeout ago. That it was longer, nobody asks. */
 function aged(server: Server, timeoutUs: number): Server {
   const old = NOW_US - timeoutUs;
-  const draft = copyOf(server);
+  const draft = cloneServer(server);
   if (draft.heardLeaderUs !== null) draft.heardLeaderUs = old;
   if (draft.role === 'leader') draft.heardUs = draft.heardUs.map(() => old);
   return draft;
@@ -206,7 +206,7 @@ export function movesOfPath(events: readonly Event[], steps: Steps, changes: rea
 function commandTo(server: number, nth: number): Move[] {
   const command = commandOf(nth);
   if (command.kind !== 'client') return [];
-  const client = CLIENT_BASE + 1;
+  const client = CLIENT_ADDRESS_BASE + 1;
   const { operation } = command;
   return [
     { do: 'act', action: { do: 'tell', address: client, order: { operation, server } } },

@@ -1,5 +1,5 @@
 /** What a process can do that is worth a line in the trace. */
-export type Deed =
+export type ProcessEventKind =
   /** An event that the scenario gives a name. */
   | 'event'
   | 'holdsElection'

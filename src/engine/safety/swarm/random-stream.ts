@@ -1,8 +1,8 @@
 import { at } from '../../../base/assert.ts';
-import { bitsToRange, drawBits, Purpose } from '../../../base/draw.ts';
+import { bitsToRange, RandomPurpose, randomBits } from '../../../base/random.ts';
 
 /** A stream of keyed draws for one seed of the swarm: apart from the draws of the run that it shapes. */
-export class Dice {
+export class RandomStream {
   private readonly seed: number;
   private readonly stream: number;
   private rolled = 0;
@@ -15,7 +15,7 @@ export class Dice {
 
   /** An integer in [low, high], both included. */
   between(low: number, high: number): number {
-    return bitsToRange(drawBits(this.seed, Purpose.swarm, this.stream, 0, ++this.rolled), low, high);
+    return bitsToRange(randomBits(this.seed, RandomPurpose.swarm, this.stream, 0, ++this.rolled), low, high);
   }
 
   chance(percent: number): boolean {
@@ -28,19 +28,19 @@ export class Dice {
 
   /** One of the choices, as often as its weight says. */
   weighted<T>(choices: readonly (readonly [weight: number, choice: T])[]): T {
-    let left = this.between(
+    let remaining = this.between(
       1,
       choices.reduce((sum, [weight]) => sum + weight, 0),
     );
     for (const [weight, choice] of choices) {
-      left -= weight;
-      if (left <= 0) return choice;
+      remaining -= weight;
+      if (remaining <= 0) return choice;
     }
     throw new Error('the weights add up to less than was drawn');
   }
 
   /** One of the names, as often as its weight says. */
-  named<N extends string>(weights: { readonly [name in N]: number }): N {
+  weightedKey<N extends string>(weights: { readonly [name in N]: number }): N {
     return this.weighted((Object.entries(weights) as [N, number][]).map(([name, weight]) => [weight, name]));
   }
 }

@@ -2,7 +2,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type { Command, Operation, Value } from '../../raft/command.ts';
 import { type Configuration, union } from '../../raft/configuration.ts';
 import { formatConfiguration } from './command-text.ts';
-import { addressOf } from './names.ts';
+import { parseAddress } from './names.ts';
 
 const KEY = /^[A-Za-z_][A-Za-z0-9_]{0,31}$/;
 const INTEGER = /^-?\d{1,15}$/;
@@ -10,18 +10,18 @@ const WORD = /^[A-Za-z0-9_.-]{1,32}$/;
 
 const USAGE = 'write one of: set x 3, get x, add x 1, delete x, cas x 3 4, run name';
 
-function readValue(text: string | undefined): Value | null {
+function parseValue(text: string | undefined): Value | null {
   if (text === undefined) return null;
   if (INTEGER.test(text)) return Number(text);
   return WORD.test(text) ? text : null;
 }
 
 /** Whether a command can write this key. */
-export function isKey(text: string): boolean {
+export function isValidKey(text: string): boolean {
   return KEY.test(text);
 }
 
-export function isValue(value: unknown): value is Value {
+export function isValidValue(value: unknown): value is Value {
   if (typeof value === 'number') return INTEGER.test(String(value)) && !Object.is(value, -0);
   return typeof value === 'string' && WORD.test(value) && !INTEGER.test(value);
 }
@@ -29,11 +29,11 @@ export function isValue(value: unknown): value is Value {
 /** Reads `set x 3`, `get x`, `add x 1`, `delete x`, `cas x 3 4`, `run shl`. The error says what is expected. */
 export function parseOperation(text: string): Result<Operation, string> {
   const [verb, key = '', first, second, ...more] = text.trim().split(/\s+/);
-  const wrong = fail(`"${text}" is not a command: ${USAGE}`);
-  if (more.length > 0) return wrong;
-  if (verb === 'run') return WORD.test(key) && first === undefined ? ok({ kind: 'run', name: key }) : wrong;
-  if (!KEY.test(key)) return wrong;
-  return parseKeyed(verb, key, [first, second]) ?? wrong;
+  const invalid = fail(`"${text}" is not a command: ${USAGE}`);
+  if (more.length > 0) return invalid;
+  if (verb === 'run') return WORD.test(key) && first === undefined ? ok({ kind: 'run', name: key }) : invalid;
+  if (!KEY.test(key)) return invalid;
+  return parseKeyed(verb, key, [first, second]) ?? invalid;
 }
 
 function parseKeyed(
@@ -41,8 +41,8 @@ function parseKeyed(
   key: string,
   [first, second]: [string | undefined, string | undefined],
 ): Result<Operation, string> | null {
-  const value = readValue(first);
-  const next = readValue(second);
+  const value = parseValue(first);
+  const next = parseValue(second);
   if (verb === 'get' && first === undefined) return ok({ kind: 'get', key });
   if (verb === 'delete' && first === undefined) return ok({ kind: 'delete', key });
   if (verb === 'set' && value !== null && second === undefined) return ok({ kind: 'set', key, value });
@@ -55,30 +55,30 @@ function parseKeyed(
 /** The inverse of `formatCommand`. */
 export function parseCommand(text: string): Result<Command, string> {
   if (text === 'no-op') return ok({ kind: 'noop' });
-  const configuration = readConfiguration(text);
+  const configuration = parseConfiguration(text);
   if (configuration !== null) return ok({ kind: 'configuration', configuration });
   const operation = parseOperation(text);
   return operation.ok ? ok({ kind: 'client', operation: operation.value }) : operation;
 }
 
 const SERVERS = 'S[1-9](?:,S[1-9])*';
-const TEXT = new RegExp(`^configuration (?:(${SERVERS})>)?(${SERVERS})(?: learners (${SERVERS}))?$`);
+const CONFIGURATION_PATTERN = new RegExp(`^configuration (?:(${SERVERS})>)?(${SERVERS})(?: learners (${SERVERS}))?$`);
 
 /** The inverse of `formatConfiguration`. Null for anything else, and if a server is named twice. */
-function readConfiguration(text: string): Configuration | null {
-  const match = TEXT.exec(text);
+function parseConfiguration(text: string): Configuration | null {
+  const match = CONFIGURATION_PATTERN.exec(text);
   if (match === null) return null;
   const [, old, voters, learners] = match;
   const configuration: Configuration = {
-    voters: serversOf(voters),
-    learners: serversOf(learners),
-    old: old === undefined ? null : serversOf(old),
+    voters: parseServerList(voters),
+    learners: parseServerList(learners),
+    old: old === undefined ? null : parseServerList(old),
   };
   const votes = configuration.learners.some((id) => configuration.voters.includes(id));
   return votes || formatConfiguration(configuration).length !== text.length ? null : configuration;
 }
 
 /** Ascending and without duplicates. */
-function serversOf(names: string | undefined): readonly number[] {
-  return union([], [...new Set((names ?? '').split(',').flatMap((name) => addressOf(name) ?? []))]);
+function parseServerList(names: string | undefined): readonly number[] {
+  return union([], [...new Set((names ?? '').split(',').flatMap((name) => parseAddress(name) ?? []))]);
 }

@@ -4,7 +4,7 @@
  */
 
 /** The purpose of a random value. If one of these numbers changes, every published run changes. */
-export const Purpose = {
+export const RandomPurpose = {
   electionTimeout: 1,
   latency: 2,
   loss: 3,
@@ -18,7 +18,7 @@ export const Purpose = {
   experiment: 23,
   lesson: 30,
 } as const;
-export type Purpose = (typeof Purpose)[keyof typeof Purpose];
+export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose];
 
 function mix(hash: number, word: number): number {
   let k = Math.imul(word, 0xcc9e2d51);
@@ -29,17 +29,17 @@ function mix(hash: number, word: number): number {
 }
 
 /** 32 random bits (MurmurHash3 of all parameters). `whose` and `other` are addresses, `nth` is a count. */
-export function drawBits(seed: number, purpose: Purpose, whose: number, other: number, nth: number): number {
-  return nthBits(originOf(seed, purpose, whose, other), nth);
+export function randomBits(seed: number, purpose: RandomPurpose, owner: number, other: number, nth: number): number {
+  return nthBits(hashPrefix(seed, purpose, owner, other), nth);
 }
 
 /** What all values of one purpose and owner have in common. */
-function originOf(seed: number, purpose: Purpose, whose: number, other: number): number {
-  return mix(mix(mix(seed | 0, purpose), whose), other);
+function hashPrefix(seed: number, purpose: RandomPurpose, owner: number, other: number): number {
+  return mix(mix(mix(seed | 0, purpose), owner), other);
 }
 
-function nthBits(origin: number, nth: number): number {
-  let h = mix(origin, nth);
+function nthBits(prefix: number, nth: number): number {
+  let h = mix(prefix, nth);
   h ^= h >>> 16;
   h = Math.imul(h, 0x85ebca6b);
   h ^= h >>> 13;
@@ -48,25 +48,25 @@ function nthBits(origin: number, nth: number): number {
 }
 
 /** The same bits as `drawBits`, for one purpose of one run. What the values of an owner have in common is worked out once. */
-export class Draws {
+export class KeyedRandom {
   private readonly seed: number;
-  private readonly purpose: Purpose;
-  private readonly origins: number[][] = [];
+  private readonly purpose: RandomPurpose;
+  private readonly prefixes: number[][] = [];
 
-  constructor(seed: number, purpose: Purpose) {
+  constructor(seed: number, purpose: RandomPurpose) {
     this.seed = seed;
     this.purpose = purpose;
   }
 
-  bits(whose: number, other: number, nth: number): number {
-    return nthBits(this.origins[whose]?.[other] ?? this.origin(whose, other), nth);
+  bits(owner: number, other: number, nth: number): number {
+    return nthBits(this.prefixes[owner]?.[other] ?? this.cachePrefix(owner, other), nth);
   }
 
-  private origin(whose: number, other: number): number {
-    const origin = originOf(this.seed, this.purpose, whose, other);
-    this.origins[whose] ??= [];
-    this.origins[whose][other] = origin;
-    return origin;
+  private cachePrefix(owner: number, other: number): number {
+    const prefix = hashPrefix(this.seed, this.purpose, owner, other);
+    this.prefixes[owner] ??= [];
+    this.prefixes[owner][other] = prefix;
+    return prefix;
   }
 }
 

@@ -8,15 +8,15 @@ const MASK = WIDTH - 1;
 
 type Page<T> = readonly (T | undefined)[];
 
-const NO_PAGE: Page<never> = new Array<undefined>(WIDTH).fill(undefined);
+const EMPTY_PAGE: Page<never> = new Array<undefined>(WIDTH).fill(undefined);
 
 /** Earlier versions of two maps that were equal. Only what has changed since then has to be compared. */
-export interface Agreed<T> {
-  readonly one: Pages<T>;
-  readonly other: Pages<T>;
+export interface EqualityBaseline<T> {
+  readonly one: PagedMap<T>;
+  readonly other: PagedMap<T>;
 }
 
-export class Pages<T> implements Iterable<T> {
+export class PagedMap<T> implements Iterable<T> {
   readonly size: number;
   /** The number of the first page. */
   private readonly start: number;
@@ -28,8 +28,8 @@ export class Pages<T> implements Iterable<T> {
     this.pages = pages;
   }
 
-  static empty<T>(): Pages<T> {
-    return new Pages<T>(0, 0, []);
+  static empty<T>(): PagedMap<T> {
+    return new PagedMap<T>(0, 0, []);
   }
 
   /** The value of `number`, or undefined. */
@@ -37,65 +37,69 @@ export class Pages<T> implements Iterable<T> {
     return this.page(number >>> BITS)[number & MASK];
   }
 
-  with(number: number, value: T): Pages<T> {
-    const place = number >>> BITS;
+  with(number: number, value: T): PagedMap<T> {
+    const pageNumber = number >>> BITS;
     const size = this.get(number) === undefined ? this.size + 1 : this.size;
-    return new Pages(size, this.size === 0 ? place : Math.min(this.start, place), this.replaced(place, number, value));
+    return new PagedMap(
+      size,
+      this.size === 0 ? pageNumber : Math.min(this.start, pageNumber),
+      this.pagesWith(pageNumber, number, value),
+    );
   }
 
-  private replaced(place: number, number: number, value: T): readonly Page<T>[] {
-    const page = this.page(place).slice();
+  private pagesWith(pageNumber: number, number: number, value: T): readonly Page<T>[] {
+    const page = this.page(pageNumber).slice();
     page[number & MASK] = value;
     if (this.size === 0) return [page];
     const pages = this.pages.slice();
-    for (let before = this.start; before > place; before--) pages.unshift(NO_PAGE);
-    const start = Math.min(this.start, place);
-    while (pages.length <= place - start) pages.push(NO_PAGE);
-    pages[place - start] = page;
+    for (let before = this.start; before > pageNumber; before--) pages.unshift(EMPTY_PAGE);
+    const start = Math.min(this.start, pageNumber);
+    while (pages.length <= pageNumber - start) pages.push(EMPTY_PAGE);
+    pages[pageNumber - start] = page;
     return pages;
   }
 
-  without(number: number): Pages<T> {
+  without(number: number): PagedMap<T> {
     if (this.get(number) === undefined) return this;
-    if (this.size === 1) return Pages.empty();
+    if (this.size === 1) return PagedMap.empty();
     const page = this.page(number >>> BITS).slice();
     page[number & MASK] = undefined;
     const pages = this.pages.slice();
     pages[(number >>> BITS) - this.start] = page;
     let empty = 0;
     while (isEmpty(pages[empty])) empty++;
-    return new Pages(this.size - 1, this.start + empty, empty === 0 ? pages : pages.slice(empty));
+    return new PagedMap(this.size - 1, this.start + empty, empty === 0 ? pages : pages.slice(empty));
   }
 
   /** The value of the lowest number, or undefined. */
   get first(): T | undefined {
     for (const page of this.pages)
-      for (let place = 0; place < WIDTH; place++) if (page[place] !== undefined) return page[place];
+      for (let slot = 0; slot < WIDTH; slot++) if (page[slot] !== undefined) return page[slot];
     return undefined;
   }
 
   /** Without the numbers below `low`. */
-  from(low: number): Pages<T> {
+  from(low: number): PagedMap<T> {
     if (low >>> BITS < this.start) return this;
     const dropped = Math.min((low >>> BITS) - this.start, this.pages.length);
     const pages = this.pages.slice(dropped);
     const start = this.start + dropped;
-    let gone = countIn(this.pages, 0, dropped);
+    let removed = countValues(this.pages, 0, dropped);
     const first = pages[0];
     if (start === low >>> BITS && first !== undefined) {
-      const kept = first.map((value, place) => (place < (low & MASK) ? undefined : value));
-      gone += countIn([first], 0, 1) - countIn([kept], 0, 1);
-      pages[0] = kept;
+      const remaining = first.map((value, slot) => (slot < (low & MASK) ? undefined : value));
+      removed += countValues([first], 0, 1) - countValues([remaining], 0, 1);
+      pages[0] = remaining;
     }
-    if (gone === 0) return this;
-    return gone === this.size ? Pages.empty() : new Pages(this.size - gone, start, pages);
+    if (removed === 0) return this;
+    return removed === this.size ? PagedMap.empty() : new PagedMap(this.size - removed, start, pages);
   }
 
   /** By ascending number. Where time counts: iterating makes an object for each value. */
   forEach(visit: (value: T) => void): void {
     for (const page of this.pages) {
-      for (let place = 0; place < WIDTH; place++) {
-        const value = page[place];
+      for (let slot = 0; slot < WIDTH; slot++) {
+        const value = page[slot];
         if (value !== undefined) visit(value);
       }
     }
@@ -107,42 +111,43 @@ export class Pages<T> implements Iterable<T> {
   }
 
   /** Whether both maps are equal. What has not changed since `agreed` is not compared. */
-  isLike(other: Pages<T>, same: (a: T, b: T) => boolean, agreed: Agreed<T> | null): boolean {
+  equals(other: PagedMap<T>, same: (a: T, b: T) => boolean, baseline: EqualityBaseline<T> | null): boolean {
     if (this.size !== other.size) return false;
-    for (let place = this.start; place < this.start + this.pages.length; place++) {
-      const page = this.page(place);
-      const facing = other.page(place);
-      if (page === facing) continue;
-      if (agreed !== null && page === agreed.one.page(place) && facing === agreed.other.page(place)) continue;
-      if (!areAlike(page, facing, same)) return false;
+    for (let pageNumber = this.start; pageNumber < this.start + this.pages.length; pageNumber++) {
+      const page = this.page(pageNumber);
+      const otherPage = other.page(pageNumber);
+      if (page === otherPage) continue;
+      if (baseline !== null && page === baseline.one.page(pageNumber) && otherPage === baseline.other.page(pageNumber))
+        continue;
+      if (!pagesEqual(page, otherPage, same)) return false;
     }
     return true; // Both have the same size, and the other has every value of this one.
   }
 
-  private page(place: number): Page<T> {
-    return this.pages[place - this.start] ?? NO_PAGE;
+  private page(pageNumber: number): Page<T> {
+    return this.pages[pageNumber - this.start] ?? EMPTY_PAGE;
   }
 }
 
-function countIn<T>(pages: readonly Page<T>[], from: number, to: number): number {
+function countValues<T>(pages: readonly Page<T>[], from: number, to: number): number {
   let count = 0;
   for (let nth = from; nth < to; nth++) {
-    const page = pages[nth] ?? NO_PAGE;
-    for (let place = 0; place < WIDTH; place++) if (page[place] !== undefined) count++;
+    const page = pages[nth] ?? EMPTY_PAGE;
+    for (let slot = 0; slot < WIDTH; slot++) if (page[slot] !== undefined) count++;
   }
   return count;
 }
 
 function isEmpty<T>(page: Page<T> | undefined): boolean {
   if (page === undefined) return false;
-  for (let place = 0; place < WIDTH; place++) if (page[place] !== undefined) return false;
+  for (let slot = 0; slot < WIDTH; slot++) if (page[slot] !== undefined) return false;
   return true;
 }
 
-function areAlike<T>(a: Page<T>, b: Page<T>, same: (a: T, b: T) => boolean): boolean {
-  for (let place = 0; place < WIDTH; place++) {
-    const one = a[place];
-    const other = b[place];
+function pagesEqual<T>(a: Page<T>, b: Page<T>, same: (a: T, b: T) => boolean): boolean {
+  for (let slot = 0; slot < WIDTH; slot++) {
+    const one = a[slot];
+    const other = b[slot];
     if (one === undefined || other === undefined ? one !== other : !same(one, other)) return false;
   }
   return true;

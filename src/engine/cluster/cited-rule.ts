@@ -8,7 +8,7 @@ type DecidedType = Extract<Fact, { readonly decision: Decision }>['type'];
  * The rule behind each type of event that can be without a decision of its own, because it follows from another decision or
  * because there was nothing to decide. Null for actions of the user and for what the network does with messages.
  */
-const CITED: { readonly [T in Exclude<FactType, DecidedType>]: RuleName | null } = {
+const DEFAULT_RULE_BY_FACT: { readonly [T in Exclude<FactType, DecidedType>]: RuleName | null } = {
   Started: 'initialState',
   Joined: 'initialConfiguration',
   MessageSent: null,
@@ -88,8 +88,8 @@ const CITED: { readonly [T in Exclude<FactType, DecidedType>]: RuleName | null }
 };
 
 /** The rule that an event shows: the one that decided, else the one that it follows from. */
-export function citedBy(fact: Fact): RuleName | null {
-  const cited: { readonly [T in FactType]?: RuleName | null } = CITED;
+export function getCitedRule(fact: Fact): RuleName | null {
+  const cited: { readonly [T in FactType]?: RuleName | null } = DEFAULT_RULE_BY_FACT;
   const decision = 'decision' in fact ? fact.decision : undefined;
   return decision?.rule ?? cited[fact.type] ?? null;
 }

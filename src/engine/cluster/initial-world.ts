@@ -3,24 +3,24 @@ import { asLeader } from '../../raft/basic/leader.ts';
 import { configurationOfVoters, NO_CONFIGURATION } from '../../raft/configuration.ts';
 import { Log } from '../../raft/log.ts';
 import {
-  CandidateShape,
-  copyOf,
+  cloneServer,
+  createDurableState,
   type Durable,
   type Follower,
-  freshDurable,
-  fromDisk,
-  PreCandidateShape,
+  MutableCandidate,
+  MutablePreCandidate,
+  restoreFromDisk,
   type Server,
   withLog,
 } from '../../raft/server.ts';
-import type { SmallProtocol } from '../protocols/process.ts';
-import { clockAtRate, TRUE_RATE_PPM } from '../simulation/clock.ts';
-import { freshHost } from '../simulation/join.ts';
-import { CLIENT_BASE } from '../simulation/types.ts';
-import { NOTHING_DONE } from '../simulation/world.ts';
-import { freshClient } from './client.ts';
-import { MachineDraft, snapshotDataWith } from './machine.ts';
-import { memberOf } from './member.ts';
+import type { LessonProtocol } from '../protocols/process.ts';
+import { clockAtRate, NOMINAL_CLOCK_RATE_PPM } from '../simulation/clock.ts';
+import { createHost } from '../simulation/join.ts';
+import { CLIENT_ADDRESS_BASE } from '../simulation/types.ts';
+import { INITIAL_PLAN_PROGRESS } from '../simulation/world.ts';
+import { createClient } from './client.ts';
+import { createSnapshotData, StateMachineDraft } from './machine.ts';
+import { createServerMember } from './member.ts';
 import {
   type ClusterEnvelope,
   type ClusterHost,
@@ -32,21 +32,21 @@ import {
 } from './types.ts';
 
 /** The disk of a new server. It only holds the initial configuration, if the server is in it. */
-export function blankDurable(spec: ClusterSpec, id: number): Durable {
+export function createBlankDisk(spec: ClusterSpec, id: number): Durable {
   const { configuration: voters } = spec;
-  return freshDurable(voters.includes(id) ? configurationOfVoters(voters) : NO_CONFIGURATION);
+  return createDurableState(voters.includes(id) ? configurationOfVoters(voters) : NO_CONFIGURATION);
 }
 
 /** The state before the protocol has started. */
-export function firstWorld(spec: ClusterSpec): World {
+export function createInitialWorld(spec: ClusterSpec): World {
   const hosts: ClusterHost[] = [];
   for (let id = 1; id <= spec.servers; id++) {
-    const host = spec.lesson === undefined ? serverHost(spec, id) : processHost(spec, spec.lesson, id);
-    hosts.push({ ...host, clock: clockAtRate(spec.clockRates?.[id - 1] ?? TRUE_RATE_PPM) });
+    const host = spec.lesson === undefined ? createServerHost(spec, id) : createProcessHost(spec, spec.lesson, id);
+    hosts.push({ ...host, clock: clockAtRate(spec.clockRates?.[id - 1] ?? NOMINAL_CLOCK_RATE_PPM) });
   }
   for (let client = 1; client <= spec.clients; client++) {
-    const address = CLIENT_BASE + client;
-    hosts.push(freshHost(address, freshClient(address), null, true, allTimers(false)));
+    const address = CLIENT_ADDRESS_BASE + client;
+    hosts.push(createHost(address, createClient(address), null, true, frozenFlags(false)));
   }
   const count = hosts.length;
   assert(spec.links.length === count * count, 'a spec has a link for every pair of hosts');
@@ -67,7 +67,7 @@ export function firstWorld(spec: ClusterSpec): World {
     timerSetI: new Array<number>(timers).fill(-1),
     sentCounts,
     writeCounts: zeros(count),
-    actionsDone: NOTHING_DONE,
+    actionsDone: INITIAL_PLAN_PROGRESS,
   };
 }
 
@@ -76,43 +76,44 @@ function zeros(count: number): number[] {
 }
 
 /** By timer, whether it stands still. */
-function allTimers(frozen: boolean): readonly boolean[] {
+function frozenFlags(frozen: boolean): readonly boolean[] {
   return TIMER_NAMES.map(() => frozen);
 }
 
-function processHost(spec: ClusterSpec, lesson: SmallProtocol, id: number): ClusterHost {
+function createProcessHost(spec: ClusterSpec, lesson: LessonProtocol, id: number): ClusterHost {
   const up = spec.initial[id - 1]?.up ?? true;
-  return freshHost(id, lesson.restart(id, null), null, up, allTimers(spec.freezeTimers));
+  return createHost(id, lesson.restart(id, null), null, up, frozenFlags(spec.freezeTimers));
 }
 
-function serverHost(spec: ClusterSpec, id: number): ClusterHost {
+function createServerHost(spec: ClusterSpec, id: number): ClusterHost {
   const initial = spec.initial[id - 1] ?? null;
-  const fresh = blankDurable(spec, id);
-  if (initial === null) return freshHost(id, memberOf(fromDisk(id, fresh)), fresh, true, allTimers(spec.freezeTimers));
+  const fresh = createBlankDisk(spec, id);
+  if (initial === null)
+    return createHost(id, createServerMember(restoreFromDisk(id, fresh)), fresh, true, frozenFlags(spec.freezeTimers));
   const { currentTerm, votedFor } = initial;
   const { log, snapshot } = snapshotAndLog(spec, initial);
   const disk = withLog({ ...fresh, currentTerm, votedFor, snapshot }, log);
-  return freshHost(id, initialMember(id, disk, initial), disk, initial.up, allTimers(spec.freezeTimers));
+  return createHost(id, initialMember(id, disk, initial), disk, initial.up, frozenFlags(spec.freezeTimers));
 }
 
 function initialMember(id: number, disk: Durable, initial: InitialServer): ServerMember {
-  const follower = copyOf(fromDisk(id, disk));
-  if (!initial.up) return memberOf(follower);
+  const follower = cloneServer(restoreFromDisk(id, disk));
+  if (!initial.up) return createServerMember(follower);
   follower.leaderId = initial.leaderId;
   follower.commitIndex = Math.max(initial.commitIndex, follower.log.baseIndex);
   follower.lastApplied = follower.commitIndex;
-  return applied(memberOf(inRole(follower, initial)));
+  return withCommittedApplied(createServerMember(withInitialRole(follower, initial)));
 }
 
-function inRole(follower: Follower, initial: InitialServer): Server {
+function withInitialRole(follower: Follower, initial: InitialServer): Server {
   const { votesGranted } = initial;
   switch (initial.role) {
     case 'follower':
       return follower;
     case 'pre-candidate':
-      return new PreCandidateShape(follower, { preVotesGranted: votesGranted, preVotesRefused: [] });
+      return new MutablePreCandidate(follower, { preVotesGranted: votesGranted, preVotesRefused: [] });
     case 'candidate':
-      return new CandidateShape(follower, { votesGranted, votesRefused: [], byTransfer: false });
+      return new MutableCandidate(follower, { votesGranted, votesRefused: [], byTransfer: false });
     case 'leader':
       return initialLeader(follower, initial);
   }
@@ -128,17 +129,17 @@ function initialLeader(follower: Follower, { votesGranted, nextIndex, matchIndex
 function snapshotAndLog(spec: ClusterSpec, { snapshot, log }: InitialServer): Pick<Durable, 'snapshot' | 'log'> {
   if (snapshot === null) return { snapshot: null, log: Log.of(log) };
   const { lastIndex, lastTerm, contents } = snapshot;
-  const data = snapshotDataWith(new Map(contents));
+  const data = createSnapshotData(new Map(contents));
   const configuration = configurationOfVoters(spec.configuration);
   return { snapshot: { lastIndex, lastTerm, configuration, data }, log: Log.after(lastIndex, lastTerm, log) };
 }
 
 /** The state machine of a server that does not start empty: its snapshot, and then its committed entries. */
-function applied(member: ServerMember): ServerMember {
-  const draft = new MachineDraft(member.machine);
+function withCommittedApplied(member: ServerMember): ServerMember {
+  const draft = new StateMachineDraft(member.machine);
   const { log, commitIndex } = member.raft;
-  log.toArray().forEach((entry, place) => {
-    const index = log.baseIndex + place + 1;
+  log.toArray().forEach((entry, offset) => {
+    const index = log.baseIndex + offset + 1;
     if (index <= commitIndex) draft.apply(index, entry.command);
   });
   return { ...member, machine: draft.finish() };
