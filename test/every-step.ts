@@ -1,10 +1,10 @@
 import { openClusterRun } from '../src/engine/cluster/cluster.ts';
 import type { ClusterSpec, TraceEvent } from '../src/engine/cluster/types.ts';
 import { runSwarm } from '../src/engine/safety/swarm/swarm.ts';
-import { toSpec } from '../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../src/run/scenario/spec.ts';
 
 /** What is done by hand, and never by chance. */
-const BY_HAND = toSpec({
+const BY_HAND = scenarioToSpec({
   raftlight: 1,
   servers: 3,
   actions: [
@@ -23,7 +23,7 @@ const BY_HAND = toSpec({
 });
 
 /** A server loses its disk, and catches up before it votes. */
-const EMPTIED = toSpec({
+const EMPTIED = scenarioToSpec({
   raftlight: 1,
   servers: 3,
   raft: { noOpOnElection: true, preVote: true, catchUpBeforeVote: true },

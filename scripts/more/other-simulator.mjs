@@ -18,7 +18,7 @@ const COLD_PROCESSES = 21;
 
 const program = `
 import { parseScenario } from '${resolve('src/run/scenario/parse.ts')}';
-import { toSpec } from '${resolve('src/run/scenario/spec.ts')}';
+import { scenarioToSpec } from '${resolve('src/run/scenario/spec.ts')}';
 import { Timeline } from '${resolve('src/run/timeline/timeline.ts')}';
 import { run, scenario } from '@/lib/sim/simulation';
 
@@ -26,7 +26,7 @@ const raft = { electionTimeoutMs: [100, 200], heartbeatMs: 50 };
 const played = {
   ours: (seed) => {
     const parsed = parseScenario({ raftlight: 1, seed, servers: 5, clients: 0, raft, network: { latencyMs: [10, 15] } });
-    const timeline = Timeline.of(toSpec(parsed.value));
+    const timeline = Timeline.of(scenarioToSpec(parsed.value));
     timeline.extendTo({ atUs: 60_000_000 });
   },
   theirs: (seed) => {

@@ -1,7 +1,7 @@
 import { formatScenario } from '../run/scenario/format.ts';
 import { loadLesson } from '../run/scenario/lessons.ts';
-import { readScenario, readScenarioFile } from '../run/scenario/parse.ts';
-import { openScene } from '../run/scenario/scene.ts';
+import { parseScenarioFile, parseScenarioText } from '../run/scenario/parse.ts';
+import { loadSceneScenario } from '../run/scenario/scene.ts';
 import { playedRun } from './played-run.ts';
 import { type PlayedRun, type Problem, type Scenario, ScenarioError } from './run.ts';
 
@@ -33,7 +33,7 @@ export function parseScenario(source: ScenarioSource): {
   readonly warnings: readonly Problem[];
 } {
   const text = typeof source === 'string' || source instanceof Uint8Array ? source : JSON.stringify(source);
-  const read = typeof text === 'string' ? readScenario(text) : readScenarioFile(text);
+  const read = typeof text === 'string' ? parseScenarioText(text) : parseScenarioFile(text);
   if (!read.ok) throw new ScenarioError(read.error);
   return read.value;
 }
@@ -48,7 +48,7 @@ export async function openRun(source: ScenarioSource): Promise<PlayedRun> {
   const [, scene, variant = null] =
     (typeof source === 'string' ? /^scene:([^/]*)(?:\/(.*))?$/.exec(source) : null) ?? [];
   if (scene === undefined) return openScenario(parseScenario(source).scenario);
-  const opened = await openScene(scene, variant);
+  const opened = await loadSceneScenario(scene, variant);
   if (!opened.ok) throw new ScenarioError(opened.error);
   return openScenario(opened.value);
 }

@@ -2,16 +2,16 @@ import { msToUs, usToMs } from '../base/time.ts';
 import { stateHash } from '../engine/cluster/encode.ts';
 import { formatAddress } from '../engine/cluster/names.ts';
 import { INVARIANTS } from '../engine/safety/invariants.ts';
-import { placedActionFromJson, placedActionToJson } from '../run/scenario/action-json.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from '../run/scenario/action-json.ts';
 import { parseScenario } from '../run/scenario/parse.ts';
-import { toSpec } from '../run/scenario/spec.ts';
-import { messagesJson, serversJson } from '../run/scenario/state-json.ts';
-import { traceLine } from '../run/scenario/trace-json.ts';
-import type { PlacedActionJson, Scenario } from '../run/scenario/types.ts';
+import { scenarioToSpec } from '../run/scenario/spec.ts';
+import { messagesToJson, serversToJson } from '../run/scenario/state-json.ts';
+import { traceEventToJson } from '../run/scenario/trace-json.ts';
+import type { Scenario, ScheduledActionJson } from '../run/scenario/types.ts';
 import { Timeline } from '../run/timeline/timeline.ts';
 import { type ClusterState, type PlayedMoment, type PlayedRun, type RunEvent, ScenarioError } from './run.ts';
 
-export function playedRun(scenario: Scenario, timeline: Timeline = Timeline.of(toSpec(scenario))): PlayedRun {
+export function playedRun(scenario: Scenario, timeline: Timeline = Timeline.of(scenarioToSpec(scenario))): PlayedRun {
   const endOf = (): PlayedMoment => ({ step: timeline.steps, ms: usToMs(timeline.endUs) });
   /** How far the caller has let time pass. That may be later than the last event. */
   let passedUs = 0;
@@ -32,7 +32,7 @@ export function playedRun(scenario: Scenario, timeline: Timeline = Timeline.of(t
       });
     },
     get scenario() {
-      return { ...scenario, actions: timeline.spec.actions.map(placedActionToJson) };
+      return { ...scenario, actions: timeline.spec.actions.map(scheduledActionToJson) };
     },
     play(until = {}) {
       if (typeof until !== 'object')
@@ -47,20 +47,21 @@ export function playedRun(scenario: Scenario, timeline: Timeline = Timeline.of(t
     },
     state(step = timeline.steps) {
       const world = timeline.worldAt(step);
-      const [servers, messages] = [serversJson(world), messagesJson(world)];
+      const [servers, messages] = [serversToJson(world), messagesToJson(world)];
       return { servers, messages, hash: stateHash(world) } as unknown as ClusterState;
     },
-    events: (step = timeline.steps) => timeline.eventsOf(step).map((event) => traceLine(event) as unknown as RunEvent),
+    events: (step = timeline.steps) =>
+      timeline.eventsOf(step).map((event) => traceEventToJson(event) as unknown as RunEvent),
     act(action) {
       const place = passedUs > timeline.endUs ? { at: usToMs(passedUs) } : { afterStep: timeline.steps };
-      const placed = { ...action, ...place } as PlacedActionJson;
+      const placed = { ...action, ...place } as ScheduledActionJson;
       const changed = parseScenario({
         ...scenario,
-        actions: [...timeline.spec.actions.map(placedActionToJson), placed],
+        actions: [...timeline.spec.actions.map(scheduledActionToJson), placed],
       });
       if (!changed.ok) throw new ScenarioError(changed.error);
-      const actions = [...timeline.spec.actions, ...placedActionFromJson(placed)];
-      const branch = timeline.follow(timeline.steps, actions);
+      const actions = [...timeline.spec.actions, ...scheduledActionsFromJson(placed)];
+      const branch = timeline.branchWithActionList(timeline.steps, actions);
       branch.extendTo({ maxSteps: 1 });
       return playedRun(changed.value, branch);
     },

@@ -1,4 +1,4 @@
-import { problemText } from '../run/scenario/problem.ts';
+import { formatScenarioProblem } from '../run/scenario/problem.ts';
 import type { Scenario } from '../run/scenario/types.ts';
 
 export type { Scenario };
@@ -130,7 +130,7 @@ export class ScenarioError extends Error {
   readonly problems: readonly Problem[];
 
   constructor(problems: readonly Problem[]) {
-    super(problems.map(problemText).join('\n'));
+    super(problems.map(formatScenarioProblem).join('\n'));
     this.name = 'ScenarioError';
     this.problems = problems;
   }

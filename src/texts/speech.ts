@@ -5,13 +5,13 @@ import type { ClusterAction, FinishedOperation, TraceEvent, WireMessage } from '
 import type { ProcessValues as Remembered } from '../engine/protocols/process.ts';
 import type { Violation } from '../engine/safety/invariants.ts';
 import type { Address } from '../engine/simulation/types.ts';
-import type { ClaimState } from '../run/query/scan.ts';
+import type { ClaimVerdict } from '../run/query/scan.ts';
 import type { QueryProblem } from '../run/query/syntax.ts';
 import type { SceneProblem } from '../run/questions/check.ts';
-import type { Slip } from '../run/scenario/written-link.ts';
+import type { LinkParamWarning } from '../run/scenario/handwritten-link.ts';
 import type { ConditionClaim } from '../run/why-not/condition.ts';
-import type { Doubts } from '../run/why-not/departures.ts';
-import type { LeadershipNow } from '../run/why-not/standstill.ts';
+import type { RaftGuaranteeCaveats } from '../run/why-not/deviations.ts';
+import type { LeadershipStatus } from '../run/why-not/stall.ts';
 import type { WhyNotQuestion } from '../run/why-not/why-not.ts';
 import { actionText } from './say/actions.ts';
 import { outcomeText } from './say/choices.ts';
@@ -31,8 +31,11 @@ import type { EventText, NameOf } from './types.ts';
 /** What a language can say about things of a run: the case is chosen once for all of them. */
 export function speechOf(texts: Texts) {
   return {
-    describe: (event: Pick<TraceEvent, 'server' | 'fact'>, name: NameOf, doubts: Doubts | null = null): EventText =>
-      describe(event, name, texts, doubts),
+    describe: (
+      event: Pick<TraceEvent, 'server' | 'fact'>,
+      name: NameOf,
+      doubts: RaftGuaranteeCaveats | null = null,
+    ): EventText => describe(event, name, texts, doubts),
     thingOf: (message: WireMessage) => thingOf(message, texts),
     nounOf: (message: WireMessage) => nounOf(message, texts),
     resultOf: (result: CommandResult) => resultOf(result, texts),
@@ -45,12 +48,12 @@ export function speechOf(texts: Texts) {
       questionText(question, hasHappened, { name, texts }),
     claimText: (claim: ConditionClaim, holds: boolean, name: NameOf) => claimText(claim, holds, { name, texts }),
     answerText: (finding: Finding, name: NameOf) => answerText(finding, { name, texts }),
-    leadershipText: (leadership: LeadershipNow, name: NameOf) => leadershipText(leadership, { name, texts }),
+    leadershipText: (leadership: LeadershipStatus, name: NameOf) => leadershipText(leadership, { name, texts }),
     repairText: (actions: readonly ClusterAction[], name: NameOf) => repairText(actions, { name, texts }),
-    verdictText: (verdict: ClaimState) => verdictText(verdict, texts),
+    verdictText: (verdict: ClaimVerdict) => verdictText(verdict, texts),
     queryProblem: (problem: QueryProblem) => queryProblemText(problem, texts),
     sceneProblem: (problem: SceneProblem) => sceneProblemText(problem, texts),
-    slipsText: (slips: readonly Slip[]) => slipsText(slips, texts),
+    slipsText: (slips: readonly LinkParamWarning[]) => slipsText(slips, texts),
     namesText: (ids: readonly Address[], name: NameOf) => namesText(ids, { name, texts }),
     costOf: (broken: BrokenRuleName) => costText(broken, texts),
     editProblem: (edit: ServerEdit, problem: EditProblem, who: string, name: NameOf) =>

@@ -13,12 +13,12 @@ import { INVARIANTS_IN_CHECK_ORDER } from '../../src/engine/safety/invariants.ts
 import { createInvariantMonitor } from '../../src/engine/safety/monitor.ts';
 import { CLIENT_ADDRESS_BASE } from '../../src/engine/simulation/types.ts';
 import { parseCondition } from '../../src/run/query/compile.ts';
-import { hitsBetween } from '../../src/run/query/scan.ts';
+import { findHitsBetween } from '../../src/run/query/scan.ts';
 import { parseScenario } from '../../src/run/scenario/parse.ts';
 import { PRESETS } from '../../src/run/scenario/presets.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
-import { edited, partingOf } from '../../src/run/timeline/edit.ts';
+import { findDivergenceStep, replaceActionInRun } from '../../src/run/timeline/edit.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 
 const SECOND = 1_000_000;
@@ -43,7 +43,7 @@ const RAFTSCOPE: Scenario = {
 function specOf(scenario: Scenario): ClusterSpec {
   const parsed = parseScenario(scenario);
   if (!parsed.ok) throw new Error(parsed.error.map((problem) => JSON.stringify(problem)).join('\n'));
-  return toSpec(parsed.value);
+  return scenarioToSpec(parsed.value);
 }
 
 /** `perSecond` commands every simulated second, from one client to the server it last heard of as leader. */
@@ -205,7 +205,7 @@ function scans(): void {
     if ('problem' in parsed) throw new Error(source);
     const rates: number[] = [];
     for (let round = 0; round < 4; round++) {
-      const { ms } = timed(() => hitsBetween(timeline, parsed.query, 0, timeline.steps));
+      const { ms } = timed(() => findHitsBetween(timeline, parsed.query, 0, timeline.steps));
       rates.push((timeline.steps / ms) * 1000);
     }
     const wanted = name === 'event' ? '' : 'wanted 100,000';
@@ -262,7 +262,7 @@ function whatIfs(): void {
     });
     branching.push(branched.ms);
     const compared = timed(() => [
-      partingOf(short, branched.value),
+      findDivergenceStep(short, branched.value),
       diffWorlds(short.worldAt(short.steps), branched.value.worldAt(branched.value.steps)),
     ]);
     comparing.push(compared.ms);
@@ -272,7 +272,7 @@ function whatIfs(): void {
     if (first === undefined) throw new Error('nothing was done');
     editing.push(
       timed(() => {
-        const { timeline } = edited(long, first, []);
+        const { timeline } = replaceActionInRun(long, first, []);
         timeline.extendTo({ atUs: long.endUs });
         return timeline.worldAt(timeline.steps);
       }).ms,

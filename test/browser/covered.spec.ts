@@ -3,9 +3,9 @@ import type { Page } from '@playwright/test';
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import type { World } from '../../src/engine/cluster/types.ts';
 import { messagesInFlight } from '../../src/engine/simulation/world.ts';
-import { sceneLink } from '../../src/run/scenario/scene-link.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
-import type { PlacedActionJson } from '../../src/run/scenario/types.ts';
+import { formatSceneLink } from '../../src/run/scenario/scene-link.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
+import type { ScheduledActionJson } from '../../src/run/scenario/types.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { coveredOn } from './covered.ts';
@@ -54,7 +54,7 @@ async function randomMoment(seed: number, view: View): Promise<Moment> {
   const names = Array.from({ length: count }, (_, nth) => `S${nth + 1}`);
   const some = (): string => names[Math.floor(draw() * count)] ?? 'S1';
   const half = 1 + Math.floor(draw() * (count - 1));
-  const actions: PlacedActionJson[] = [
+  const actions: ScheduledActionJson[] = [
     { at: 200, do: 'submit', client: 'C1', command: 'set x 1' },
     { at: 210 + Math.round(draw() * 60), do: 'submit', client: 'C1', command: 'set y 2' },
     ...(draw() < 0.5 ? [{ at: 260, do: 'partition', groups: [names.slice(0, half), names.slice(half)] } as const] : []),
@@ -64,7 +64,7 @@ async function randomMoment(seed: number, view: View): Promise<Moment> {
   // Timeouts that lie close together make many candidates, and crowds of messages.
   const raft = { electionTimeoutMs: [150, draw() < 0.4 ? 175 : 300] } as const;
   const scenario = cluster(actions, { servers: count, seed, raft });
-  const timeline = Timeline.of(toSpec(scenario));
+  const timeline = Timeline.of(scenarioToSpec(scenario));
   for (let atMs = 150 + Math.round(draw() * 500); ; atMs += 7) {
     timeline.extendTo({ atUs: atMs * 1000 });
     const world = timeline.worldAt(timeline.steps);
@@ -78,7 +78,7 @@ async function stopsOf(scene: string, variant: string | null, view: View): Promi
   return stops.map(({ step, atUs }, nth) => {
     const position = { step, offsetUs: atUs - timeline.index.atUs(step) };
     const world = timeline.worldAt(step);
-    const hash = sceneLink({ scene, variant, position, fingerprint: stateHash(world), view });
+    const hash = formatSceneLink({ scene, variant, position, fingerprint: stateHash(world), view });
     return { said: `${scene} ${variant ?? ''}, stop ${nth + 1}`, hash, world };
   });
 }

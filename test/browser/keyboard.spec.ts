@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { LECTURE_LIST } from '../../src/run/scenario/playlist.ts';
+import { LECTURE_PLAYLIST } from '../../src/run/scenario/playlist.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { handOf } from './hands.ts';
@@ -24,7 +24,7 @@ async function expectFocusInPicture(page: Page): Promise<void> {
 test('a lecture is given by keys alone: answers, blank, pointer, pen, and on to the next scene', async ({ page }) => {
   const hand = handOf('keys', page);
   const heading = page.locator('.headline-main');
-  const next = LECTURE_LIST[LECTURE_LIST.findIndex(({ id }) => id === 'old-term-trap') + 1];
+  const next = LECTURE_PLAYLIST[LECTURE_PLAYLIST.findIndex(({ id }) => id === 'old-term-trap') + 1];
   await openScene(page, '#/scene/old-term-trap?m=stage');
   const answers = page.locator('.answer');
   await toQuestion(page, 'ArrowRight');

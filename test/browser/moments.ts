@@ -1,9 +1,9 @@
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { compression } from '../../src/page/state/compression.ts';
 import { defaultScenario } from '../../src/run/scenario/defaults.ts';
-import { runLink } from '../../src/run/scenario/link.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
-import type { PlacedActionJson, Scenario } from '../../src/run/scenario/types.ts';
+import { encodeRunLink } from '../../src/run/scenario/link.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '../../src/run/scenario/types.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 
 /** A place in a run that a test starts from, as the address after `#`. Computed here, in Node, by the same engine. */
@@ -14,7 +14,7 @@ export interface Moment {
 }
 
 /** The first visit's cluster, with things done to it. */
-export function cluster(actions: readonly PlacedActionJson[] = [], change: Partial<Scenario> = {}): Scenario {
+export function cluster(actions: readonly ScheduledActionJson[] = [], change: Partial<Scenario> = {}): Scenario {
   return { ...defaultScenario, ...change, ...(actions.length > 0 && { actions }) };
 }
 
@@ -22,7 +22,7 @@ export function cluster(actions: readonly PlacedActionJson[] = [], change: Parti
 export const ELECTED_MS = 185;
 
 /** Three commands through S1, from 200 ms on; all are stored and applied well before 400 ms. */
-export const THREE_COMMANDS: readonly PlacedActionJson[] = [
+export const THREE_COMMANDS: readonly ScheduledActionJson[] = [
   { at: 200, do: 'submit', client: 'C1', command: 'set x 1' },
   { at: 210, do: 'submit', client: 'C1', command: 'add x 2' },
   { at: 220, do: 'submit', client: 'C1', command: 'set y 7' },
@@ -31,14 +31,14 @@ export const THREE_COMMANDS: readonly PlacedActionJson[] = [
 export async function momentAt(
   scenario: Scenario,
   atMs: number,
-  view: Parameters<typeof runLink>[0]['view'] = {},
+  view: Parameters<typeof encodeRunLink>[0]['view'] = {},
 ): Promise<Moment> {
   const atUs = atMs * 1000;
-  const timeline = Timeline.of(toSpec(scenario));
+  const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ atUs });
   const step = timeline.index.stepAt(atUs);
   const position = { step, offsetUs: atUs - timeline.index.atUs(step) };
   const fingerprint = stateHash(timeline.worldAt(step));
-  const hash = await runLink({ scenario, position, fingerprint, branch: null, view }, compression);
+  const hash = await encodeRunLink({ scenario, position, fingerprint, branch: null, view }, compression);
   return { hash, step, stateHash: fingerprint };
 }

@@ -4,9 +4,9 @@ import { formatCommandLabel } from '../../src/engine/cluster/command-text.ts';
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import type { World } from '../../src/engine/cluster/types.ts';
 import { messagesInFlight } from '../../src/engine/simulation/world.ts';
-import { sceneLink } from '../../src/run/scenario/scene-link.ts';
-import { type BeatJson, labelOfAddress, type Scenario } from '../../src/run/scenario/types.ts';
-import type { Stop } from '../../src/run/timeline/beats.ts';
+import { formatSceneLink } from '../../src/run/scenario/scene-link.ts';
+import { getHostLabel, type Scenario, type StopJson } from '../../src/run/scenario/types.ts';
+import type { SceneStop } from '../../src/run/timeline/stop-finder.ts';
 import type { Timeline } from '../../src/run/timeline/timeline.ts';
 import { type Piece, piecesOn } from './faint.ts';
 import { expect, test } from './fixture.ts';
@@ -24,8 +24,8 @@ test.use({ viewport: { width: 1280, height: HEIGHT } });
 interface Told {
   readonly scenario: Scenario;
   readonly timeline: Timeline;
-  readonly stop: Stop;
-  readonly beat: BeatJson;
+  readonly stop: SceneStop;
+  readonly beat: StopJson;
 }
 
 /** What the sentences on the stage name: servers, indexes of the logs, and words of commands that the logs hold. */
@@ -35,7 +35,7 @@ function namedIn({ scenario, timeline, stop, beat }: Told): { readonly said: str
   const words = new Set(text.match(/[\p{L}\p{N}_]+/gu));
   const servers = world.hosts
     .filter(({ state }) => state.kind !== 'client')
-    .map(({ address }) => labelOfAddress(scenario, address))
+    .map(({ address }) => getHostLabel(scenario, address))
     .filter((name) => words.has(name));
   const logs = logsIn(world);
   const last = Math.max(0, ...logs.map(({ lastIndex }) => lastIndex));
@@ -135,7 +135,7 @@ async function troublesIn(page: Page, id: string): Promise<string[]> {
     if (beat === undefined) continue;
     const position = { step: stop.step, offsetUs: stop.atUs - timeline.index.atUs(stop.step) };
     const fingerprint = stateHash(timeline.worldAt(stop.step));
-    const link = sceneLink({ scene: id, variant: null, position, fingerprint, view: { mode: 'stage' } });
+    const link = formatSceneLink({ scene: id, variant: null, position, fingerprint, view: { mode: 'stage' } });
     const said = `${id}, stop ${nth + 1}`;
     await page.evaluate((to) => location.assign(to), link);
     await expect.poll(() => hashOf(page), said).toBe(fingerprint);

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { sceneLink } from '../../src/run/scenario/scene-link.ts';
+import { formatSceneLink } from '../../src/run/scenario/scene-link.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { complaints } from './axe.ts';
 import { expect, test } from './fixture.ts';
@@ -94,7 +94,7 @@ test.describe('on a screen of 1366 by 768', () => {
 
   test('a long run is counted in slices, while the page can be used', async ({ page }) => {
     const position = { step: 20_000, offsetUs: 0 };
-    await open(page, sceneLink({ scene: 'first-election', variant: null, position, view: {} }));
+    await open(page, formatSceneLink({ scene: 'first-election', variant: null, position, view: {} }));
     await expect.poll(() => stepOf(page)).toBe(20_000);
     await page.keyboard.press('s');
     await expect(page1(page)).toContainText(/counting, \d+ %/);

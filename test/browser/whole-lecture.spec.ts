@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContext, Page } from '@playwright/test';
-import { LECTURE_LIST, type Playlist, playlistText } from '../../src/run/scenario/playlist.ts';
+import { formatPlaylist, LECTURE_PLAYLIST, type Playlist } from '../../src/run/scenario/playlist.ts';
 import { expect, test } from './fixture.ts';
 import { playToStops } from './stops.ts';
 
@@ -94,7 +94,7 @@ const MOST_PRESSES = 1_500;
 const SEED = 90;
 
 /** From a disk only the last third, unless EVERY_WAY is set: it is the same page. */
-const FROM_DISK = process.env['EVERY_WAY'] === undefined ? LECTURE_LIST.slice(15) : LECTURE_LIST;
+const FROM_DISK = process.env['EVERY_WAY'] === undefined ? LECTURE_PLAYLIST.slice(15) : LECTURE_PLAYLIST;
 
 class Lecture {
   readonly page: Page;
@@ -182,7 +182,7 @@ async function give(browser: Browser, url: string, list: Playlist): Promise<Lect
   const page = await context.newPage();
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(error.message));
-  await page.goto(`${url}#/scene/${list[0]?.id ?? ''}?m=stage&list=${playlistText(list)}`);
+  await page.goto(`${url}#/scene/${list[0]?.id ?? ''}?m=stage&list=${formatPlaylist(list)}`);
   await page.waitForFunction(
     () => 'raftlight' in window && document.querySelector('.stage-box .headline-main') !== null,
   );
@@ -209,7 +209,7 @@ async function give(browser: Browser, url: string, list: Playlist): Promise<Lect
 }
 
 for (const [name, list, urlOf] of [
-  ['served', LECTURE_LIST, (baseURL: string) => baseURL],
+  ['served', LECTURE_PLAYLIST, (baseURL: string) => baseURL],
   ['from a disk, in one file', FROM_DISK, () => pathToFileURL('dist/raftlight.html').href],
 ] as const) {
   test(`ninety minutes, ${name}: no stop is lost`, async ({ browser, baseURL }, testInfo) => {

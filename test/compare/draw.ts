@@ -2,9 +2,9 @@ import type { BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.
 import { RandomStream } from '../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
 import { SWITCHES, type Switch } from '../../src/raft/switches.ts';
-import { placedActionToJson } from '../../src/run/scenario/action-json.ts';
+import { scheduledActionToJson } from '../../src/run/scenario/action-json.ts';
 import { parseScenario } from '../../src/run/scenario/parse.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 
 /** The random stream of these draws, apart from those of the swarm. */
 const STREAM = 20;
@@ -52,6 +52,6 @@ export function drawScenario(seed: number, known: Known): unknown {
   const parsed = parseScenario(settings);
   if (!parsed.ok) throw new Error(`seed ${seed}: ${JSON.stringify(parsed.error)}`);
   // Some broken rules let messages multiply without end: faults and commands are drawn for a cluster that breaks none.
-  const spec = { ...toSpec(parsed.value), broken: [] };
-  return { ...settings, actions: runSwarm(seed, () => spec).spec.actions.map(placedActionToJson) };
+  const spec = { ...scenarioToSpec(parsed.value), broken: [] };
+  return { ...settings, actions: runSwarm(seed, () => spec).spec.actions.map(scheduledActionToJson) };
 }

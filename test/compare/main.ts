@@ -10,8 +10,8 @@ import { SCENES } from 'virtual:scenes';
 import { BROKEN_RULE_NAMES } from '../../src/engine/broken-rules/broken-rules.ts';
 import { compression } from '../../src/page/state/compression.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
-import { readLink } from '../../src/run/scenario/link.ts';
-import { openScene } from '../../src/run/scenario/scene.ts';
+import { parseLink } from '../../src/run/scenario/link.ts';
+import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
 import { drawScenario, type Known } from './draw.ts';
 import { play } from './play.ts';
 
@@ -52,7 +52,7 @@ async function compare(name: string, scenario: unknown, most: number, traced: bo
 
 for (const { id, variants = [] } of values['random-only'] ? [] : SCENES) {
   for (const variant of [null, ...variants]) {
-    const scene = await openScene(id, variant);
+    const scene = await loadSceneScenario(id, variant);
     if (!scene.ok) throw new Error(`${id}: ${JSON.stringify(scene.error)}`);
     await compare(`scene ${id} ${variant ?? ''}`, scene.value, SCENE_STEPS, true);
   }
@@ -61,7 +61,7 @@ for (const { name, hash } of JSON.parse(readFileSync('test/golden/links.json', '
   name: string;
   hash: string;
 }[]) {
-  const link = await readLink(hash, compression);
+  const link = await parseLink(hash, compression);
   if (!link.ok || link.value.kind !== 'run') throw new Error(`${name} is no link of a run`);
   await compare(`link ${name}`, link.value.scenario, SCENE_STEPS, true);
 }

@@ -3,8 +3,8 @@ import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { loadLesson } from '../../src/run/scenario/lessons.ts';
 import { parseScenario } from '../../src/run/scenario/parse.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
-import { traceLine } from '../../src/run/scenario/trace-json.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
+import { traceEventToJson } from '../../src/run/scenario/trace-json.ts';
 
 /**
  * Plays a scenario and gives the `stateHash` after every step; with `traced`, the hash of the step's events as well.
@@ -14,10 +14,12 @@ export async function play(scenario: unknown, steps: number, traced: boolean): P
   const parsed = parseScenario(scenario);
   if (!parsed.ok) return [`refused: ${JSON.stringify(parsed.error)}`];
   await loadLesson(parsed.value);
-  const run = openClusterRun(toSpec(parsed.value), null, traced);
+  const run = openClusterRun(scenarioToSpec(parsed.value), null, traced);
   const hashes = [stateHash(run.world())];
   while (run.step < steps && run.advance()) {
-    const events = traced ? ` ${hash64(run.events.map((event) => JSON.stringify(traceLine(event))).join('\n'))}` : '';
+    const events = traced
+      ? ` ${hash64(run.events.map((event) => JSON.stringify(traceEventToJson(event))).join('\n'))}`
+      : '';
     hashes.push(`${stateHash(run.world())}${events}`);
   }
   return hashes;

@@ -19,7 +19,7 @@ import type { LessonProtocol, LessonSetting } from '../../src/engine/protocols/p
 import { primaryBackupProtocol } from '../../src/engine/protocols/replicas.ts';
 import { ringElectionProtocol } from '../../src/engine/protocols/ring.ts';
 import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import { internalHash } from '../engine/cluster/internal-hash.ts';
 
 export const SCENARIOS = 50;
@@ -73,7 +73,13 @@ function lessonOf(protocol: Protocol, acts: readonly string[]): ClusterSpec {
     const [process = '1', ...what] = act.split(' ');
     return { afterStep: place, do: 'act', server: `S${process}`, what: what.join(' ') } as const;
   });
-  const spec = toSpec({ raftlight: 1, servers: 4, clients: 0, clocks: { S2: { ratePpm: 1_010_000 } }, actions });
+  const spec = scenarioToSpec({
+    raftlight: 1,
+    servers: 4,
+    clients: 0,
+    clocks: { S2: { ratePpm: 1_010_000 } },
+    actions,
+  });
   const names = ['S1', 'S2', 'S3', 'S4'];
   return { ...spec, lesson: protocol(resolveLessonSetting({}, names, (address, nth) => (address * 7 + nth) % 99)) };
 }

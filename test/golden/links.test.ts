@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { canonicalScenario } from '../../src/run/scenario/format.ts';
-import { readLink } from '../../src/run/scenario/link.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
+import { parseLink } from '../../src/run/scenario/link.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import { compression } from '../../src/page/state/compression.ts';
 import { GOLDEN } from './links.ts';
 import { worldAt } from './world-at.ts';
@@ -19,12 +19,12 @@ const links = JSON.parse(readFileSync('test/golden/links.json', 'utf8')) as read
 
 describe('a link that was published', () => {
   it.each(links)('still opens on the same state: $name', async ({ name, step, stateHash: expected, hash }) => {
-    const outcome = await readLink(hash, compression);
+    const outcome = await parseLink(hash, compression);
     if (!outcome.ok || outcome.value.kind !== 'run') throw new Error('expected a run');
     const { scenario, position, fingerprint } = outcome.value;
     expect(position).toEqual({ step, offsetUs: 0 });
     expect(fingerprint).toBe(expected);
-    expect(stateHash(worldAt(toSpec(scenario), step))).toBe(expected);
+    expect(stateHash(worldAt(scenarioToSpec(scenario), step))).toBe(expected);
     const made = GOLDEN.find((golden) => golden.name === name);
     expect(made && canonicalScenario(made.scenario)).toEqual(scenario);
   });

@@ -1,6 +1,6 @@
 import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { runLink } from '../../src/run/scenario/link.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
+import { encodeRunLink } from '../../src/run/scenario/link.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import { compression } from '../../src/page/state/compression.ts';
 import { GOLDEN } from './links.ts';
 import { worldAt } from './world-at.ts';
@@ -9,9 +9,9 @@ import { worldAt } from './world-at.ts';
 // is copied from there: a published link stays as it is.
 const links = [];
 for (const { name, scenario, step } of GOLDEN) {
-  const fingerprint = stateHash(worldAt(toSpec(scenario), step));
+  const fingerprint = stateHash(worldAt(scenarioToSpec(scenario), step));
   const position = { step, offsetUs: 0 };
-  const hash = await runLink({ scenario, position, fingerprint, branch: null, view: {} }, compression);
+  const hash = await encodeRunLink({ scenario, position, fingerprint, branch: null, view: {} }, compression);
   links.push({ name, step, stateHash: fingerprint, hash });
 }
 process.stdout.write(`${JSON.stringify(links, null, 2)}\n`);

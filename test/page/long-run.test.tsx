@@ -73,9 +73,9 @@ it('searches the words of such a step in several goes, and finds each event once
   const step = applied[0]?.step ?? 0;
   const { search } = searchOf(`#${step} applied`, timeline(), messagesOf('en'), namesOf(app().scenario));
   if (search === null) throw new Error('nothing is searched');
-  while (!search.scan.goTo(step - 1, 64));
-  expect([search.scan.goTo(step), search.scan.step, search.found()]).toEqual([false, step - 1, []]);
-  while (!search.scan.goTo(step));
+  while (!search.scan.scanTo(step - 1, 64));
+  expect([search.scan.scanTo(step), search.scan.step, search.found()]).toEqual([false, step - 1, []]);
+  while (!search.scan.scanTo(step));
   expect(search.found()).toEqual(applied.map(({ i }) => ({ step, i })));
 });
 
@@ -131,7 +131,7 @@ it('draws thousands of commands on the map of what-ifs as one dot for each pixel
   open({ actions: [LOAD] });
   seekStep(15_000);
   render(<BranchesWindow />);
-  expect(timeline().deeds.length).toBeGreaterThan(2000);
+  expect(timeline().appliedActions.length).toBeGreaterThan(2000);
   expect(screen.getByRole('dialog').querySelectorAll('circle').length).toBeLessThan(1000);
 });
 

@@ -10,7 +10,7 @@ import type { Selection } from '../../src/page/state/types.ts';
 import { Dialogs } from '../../src/page/windows/dialogs.tsx';
 import type { Server } from '../../src/raft/server.ts';
 import { defaultScenario } from '../../src/run/scenario/defaults.ts';
-import { openScene } from '../../src/run/scenario/scene.ts';
+import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 
 /** The run that the page shows, and what a person does to it. React has drawn the change when a function here returns. */
@@ -50,7 +50,7 @@ export function openRun(changes: Partial<Scenario> = {}, atMs = 0): void {
 }
 
 export async function openSceneAt(id: string, variant: string | null = null, atMs = 0): Promise<Scenario> {
-  const scene = await openScene(id, variant);
+  const scene = await loadSceneScenario(id, variant);
   if (!scene.ok) throw new Error(`no scene ${id} ${variant}`);
   act(() => app().openScenario(scene.value, { kind: 'scene', id, variant }));
   if (atMs > 0) seek(atMs);

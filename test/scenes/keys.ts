@@ -1,18 +1,18 @@
 import { SCENES } from 'virtual:scenes';
-import { answerOf, type RightAnswer } from '../../src/run/questions/answer.ts';
-import { questionOf } from '../../src/run/questions/question.ts';
-import { placeFromJson } from '../../src/run/scenario/action-json.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
-import { type Scenario, textOfChoice } from '../../src/run/scenario/types.ts';
-import { BeatFinder, type Stop } from '../../src/run/timeline/beats.ts';
+import { type CorrectAnswer, evaluateQuestion } from '../../src/run/questions/answer.ts';
+import { parseQuestionOfStop } from '../../src/run/questions/question.ts';
+import { triggerFromJson } from '../../src/run/scenario/action-json.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
+import { getChoiceText, type Scenario } from '../../src/run/scenario/types.ts';
+import { type SceneStop, StopFinder } from '../../src/run/timeline/stop-finder.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 
 /** A question of a scene, where it is asked and decided, and what the engine finds. */
 export interface Keyed {
   readonly beat: number;
-  readonly asked: Stop;
-  readonly decided: Stop;
-  readonly answer: RightAnswer | null;
+  readonly asked: SceneStop;
+  readonly decided: SceneStop;
+  readonly answer: CorrectAnswer | null;
 }
 
 /** Every scene of the library and every variant, by its name: `old-term-trap/d2`. */
@@ -22,16 +22,16 @@ export const ALL_SCENES = SCENES.flatMap(({ id, variants = [] }) => [
 ]);
 
 /** What is right about one question; null where that is undecided, or not decided up to a time. Plays no further than needed. */
-export function answerIn(scenario: Scenario, beat: number, untilUs: number): RightAnswer | null {
+export function answerIn(scenario: Scenario, beat: number, untilUs: number): CorrectAnswer | null {
   const json = scenario.beats?.[beat];
-  const timeline = Timeline.of(toSpec(scenario));
-  const question = json === undefined ? null : questionOf(json, timeline.spec.servers);
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  const question = json === undefined ? null : parseQuestionOfStop(json, timeline.spec.servers);
   if (json === undefined || question === null) return null;
-  const asked = new BeatFinder(timeline, [placeFromJson(json)]);
-  const decided = new BeatFinder(timeline, [placeFromJson(json.reveal ?? json)]);
+  const asked = new StopFinder(timeline, [triggerFromJson(json)]);
+  const decided = new StopFinder(timeline, [triggerFromJson(json.reveal ?? json)]);
   for (;;) {
     const [from, to] = [asked.all()[0], decided.all()[0]];
-    if (from !== undefined && to !== undefined) return answerOf(timeline, question, from.step, to.step);
+    if (from !== undefined && to !== undefined) return evaluateQuestion(timeline, question, from.step, to.step);
     if (timeline.extendTo({ atUs: untilUs, maxSteps: STEPS_AT_ONCE }) === 0) return null;
   }
 }
@@ -44,7 +44,7 @@ export function answerText({ beats = [] }: Scenario, { beat, answer }: Keyed): s
   if (answer.kind === 'index') return `index ${answer.index}`;
   if (answer.kind === 'servers') return answer.servers.map((server) => `S${server}`).join(' ');
   const choice = answer.right === null ? undefined : beats[beat]?.choices?.[answer.right];
-  return choice === undefined ? 'undecided' : textOfChoice(choice).en;
+  return choice === undefined ? 'undecided' : getChoiceText(choice).en;
 }
 
 const known = new WeakMap<Scenario, readonly Keyed[]>();
@@ -58,19 +58,19 @@ export function keysOf(scenario: Scenario, atUs = 10_000_000): readonly Keyed[] 
 
 function findKeys(scenario: Scenario, atUs: number): Keyed[] {
   const beats = scenario.beats ?? [];
-  const timeline = Timeline.of(toSpec(scenario));
-  const asked = new BeatFinder(timeline, beats.map(placeFromJson));
-  const decided = new BeatFinder(
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  const asked = new StopFinder(timeline, beats.map(triggerFromJson));
+  const decided = new StopFinder(
     timeline,
-    beats.map((beat) => placeFromJson(beat.reveal ?? beat)),
+    beats.map((beat) => triggerFromJson(beat.reveal ?? beat)),
   );
-  const isFound = (finder: BeatFinder): boolean => finder.all().length === beats.length;
+  const isFound = (finder: StopFinder): boolean => finder.all().length === beats.length;
   while (timeline.extendTo({ atUs, maxSteps: STEPS_AT_ONCE }) > 0 && !(isFound(asked) && isFound(decided)));
   return beats.flatMap((json, beat) => {
-    const question = questionOf(json, timeline.spec.servers);
+    const question = parseQuestionOfStop(json, timeline.spec.servers);
     const from = asked.all().find((stop) => stop.beat === beat);
     const to = decided.all().find((stop) => stop.beat === beat);
     if (question === null || from === undefined || to === undefined) return [];
-    return [{ beat, asked: from, decided: to, answer: answerOf(timeline, question, from.step, to.step) }];
+    return [{ beat, asked: from, decided: to, answer: evaluateQuestion(timeline, question, from.step, to.step) }];
   });
 }

@@ -1,13 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { SCENES } from 'virtual:scenes';
 import { afterAll, describe, expect, it } from 'vitest';
-import { questionProblems } from '../../src/run/questions/question.ts';
-import { placeFromJson } from '../../src/run/scenario/action-json.ts';
+import { listQuestionParseErrors } from '../../src/run/questions/question.ts';
+import { triggerFromJson } from '../../src/run/scenario/action-json.ts';
 import { canonicalScenario, formatScenario } from '../../src/run/scenario/format.ts';
 import { parseScenario } from '../../src/run/scenario/parse.ts';
-import { readSceneLink } from '../../src/run/scenario/scene-link.ts';
-import { labelOfAddress, type PlaceJson, type Scenario } from '../../src/run/scenario/types.ts';
-import { BeatFinder, type Stop } from '../../src/run/timeline/beats.ts';
+import { parseSceneLink } from '../../src/run/scenario/scene-link.ts';
+import { getHostLabel, type Scenario, type TriggerJson } from '../../src/run/scenario/types.ts';
+import { type SceneStop, StopFinder } from '../../src/run/timeline/stop-finder.ts';
 import { contradictedBy } from './claims.ts';
 import { ALL_SCENES, answerText, keysOf } from './keys.ts';
 import { readStories, tell } from './story.ts';
@@ -44,11 +44,11 @@ const COST_ONLY_TIME: readonly string[] = [
 const AFTERWARDS_MS = 2_000;
 
 function playWhole(scenario: Scenario, id: string, variant: string | null): Promise<Played> {
-  const places: readonly PlaceJson[] = [...(scenario.actions ?? []), ...(scenario.beats ?? [])];
+  const places: readonly TriggerJson[] = [...(scenario.actions ?? []), ...(scenario.beats ?? [])];
   return play(id, variant, Math.max(0, ...places.map((place) => place.at ?? 0)) + AFTERWARDS_MS);
 }
 
-function isBefore(a: Stop, b: Stop): boolean {
+function isBefore(a: SceneStop, b: SceneStop): boolean {
   return a.step !== b.step ? a.step < b.step : a.atUs < b.atUs;
 }
 
@@ -68,7 +68,7 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
     const scenario = await sceneOf(id, variant);
     const played = await playWhole(scenario, id, variant);
     expect(played.facts('ActionIgnored').map(({ atUs, fact }) => `${atUs} ${fact.action}: ${fact.reason}`)).toEqual([]);
-    const stops = new BeatFinder(played.timeline, (scenario.beats ?? []).map(placeFromJson)).all();
+    const stops = new StopFinder(played.timeline, (scenario.beats ?? []).map(triggerFromJson)).all();
     // In the order in which they are told, each at a place of its own.
     expect(stops.map(({ beat }) => beat)).toEqual((scenario.beats ?? []).map((_, beat) => beat));
     const places = new Set(stops.map(({ step, atUs }) => `${step} ${atUs}`));
@@ -79,12 +79,12 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
     const scenario = await sceneOf(id, variant);
     const { timeline } = await playWhole(scenario, id, variant);
     const beats = scenario.beats ?? [];
-    const stops = new BeatFinder(timeline, beats.map(placeFromJson), () => true).all();
+    const stops = new StopFinder(timeline, beats.map(triggerFromJson), () => true).all();
     const wrong = stops.flatMap(({ beat, step }) => {
       const { text, question } = beats[beat] ?? {};
       const said = [text, question].flatMap((words) => (words === undefined ? [] : [words.en]));
       const found = said.flatMap((words) =>
-        contradictedBy(timeline.worldAt(step), (address) => labelOfAddress(scenario, address), words),
+        contradictedBy(timeline.worldAt(step), (address) => getHostLabel(scenario, address), words),
       );
       return found.map((claim) => `stop ${beat + 1}: ${claim}`);
     });
@@ -105,7 +105,9 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
   it('has questions that its run answers, each before the next is asked', async () => {
     const scenario = await sceneOf(id, variant);
     const { beats = [] } = scenario;
-    expect(questionProblems(scenario, (await playWhole(scenario, id, variant)).timeline.spec.servers)).toEqual([]);
+    expect(listQuestionParseErrors(scenario, (await playWhole(scenario, id, variant)).timeline.spec.servers)).toEqual(
+      [],
+    );
     const keys = keysOf(scenario);
     const asked = beats.flatMap(({ question }, beat) => (question === undefined ? [] : [beat]));
     expect(keys.map(({ beat }) => beat)).toEqual(asked);
@@ -157,7 +159,7 @@ describe('the library', () => {
       position: { step: 7 },
       view: { list: `repairing-logs/${variant}` },
     };
-    expect(readSceneLink(`${name}?s=7&list=${name}`)).toMatchObject({ value: link });
+    expect(parseSceneLink(`${name}?s=7&list=${name}`)).toMatchObject({ value: link });
   });
 
   it('has the figures of chapters 3 to 6 of the dissertation by their numbers', () => {

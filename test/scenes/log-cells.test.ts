@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
-import { placeFromJson } from '../../src/run/scenario/action-json.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
+import { triggerFromJson } from '../../src/run/scenario/action-json.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
-import { BeatFinder } from '../../src/run/timeline/beats.ts';
+import { StopFinder } from '../../src/run/timeline/stop-finder.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 import { ALL_SCENES, answerIn, type Keyed, keysOf } from './keys.ts';
 import { editedAfter, givenOtherwise, setOtherwise, submittedOtherwise } from './log-changes.ts';
@@ -63,9 +63,9 @@ const EXCUSED = Object.values(INDEPENDENT).flat();
 /** Right before the event that a question comes after, right after it, and at the stops before. */
 function placesOf({ scenario, key }: Asked): number[] {
   const { beats = [] } = scenario;
-  const timeline = Timeline.of(toSpec(scenario));
+  const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: key.asked.step });
-  const stops = new BeatFinder(timeline, beats.map(placeFromJson)).all();
+  const stops = new StopFinder(timeline, beats.map(triggerFromJson)).all();
   const earlier = stops.map(({ step }) => step).filter((step) => step < key.asked.step);
   const before = beats[key.beat]?.at === undefined ? [Math.max(0, key.asked.step - 1)] : [];
   return [...new Set([...before, key.asked.step, ...earlier.reverse(), 0])];

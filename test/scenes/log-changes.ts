@@ -1,8 +1,8 @@
 import { formatCommand } from '../../src/engine/cluster/command-text.ts';
 import { type Command, NO_OP } from '../../src/raft/command.ts';
 import { parseScenario } from '../../src/run/scenario/parse.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
-import type { EntryJson, PlacedActionJson, Scenario, ServerJson } from '../../src/run/scenario/types.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
+import type { EntryJson, Scenario, ScheduledActionJson, ServerJson } from '../../src/run/scenario/types.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 
 type State = NonNullable<ServerJson['state']>;
@@ -76,7 +76,7 @@ export function* submittedOtherwise(scenario: Scenario): Generator<Scenario> {
 export function* editedAfter(scenario: Scenario, step: number): Generator<Scenario> {
   for (const { server, index, entries } of cellsAfter(scenario, step)) {
     for (const entry of entries) {
-      const edit: PlacedActionJson = { afterStep: step, do: 'edit', server, log: { index, entry } };
+      const edit: ScheduledActionJson = { afterStep: step, do: 'edit', server, log: { index, entry } };
       yield* valid({ ...scenario, actions: [...(scenario.actions ?? []), edit] });
     }
   }
@@ -121,7 +121,7 @@ interface DrawnLog {
 
 /** The logs of the servers that run right after a step. */
 function logsAfter(scenario: Scenario, step: number): DrawnLog[] {
-  const timeline = Timeline.of(toSpec(scenario));
+  const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: step });
   return timeline.worldAt(step).hosts.flatMap(({ address, state, up }) => {
     if (state.kind !== 'server' || !up) return [];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.ts';
-import { type ClaimJson, isClaim, type Scenario } from '../../src/run/scenario/types.ts';
+import { type ClaimChoiceJson, isClaimChoice, type Scenario } from '../../src/run/scenario/types.ts';
 import { ALL_SCENES, keysOf } from './keys.ts';
 import { sceneOf } from './support.ts';
 
@@ -12,8 +12,8 @@ interface Mistaken {
   readonly rule: BrokenRuleName;
   readonly scenario: Scenario;
   readonly beat: number;
-  readonly wrong: ClaimJson;
-  readonly right: ClaimJson;
+  readonly wrong: ClaimChoiceJson;
+  readonly right: ClaimChoiceJson;
   readonly decidedUs: number;
 }
 
@@ -21,7 +21,7 @@ interface Mistaken {
 async function mistakesOf({ name: scene, id, variant }: (typeof ALL_SCENES)[number]): Promise<Mistaken[]> {
   const scenario = await sceneOf(id, variant);
   return keysOf(scenario).flatMap(({ beat, answer, decided }) => {
-    const claims = (scenario.beats?.[beat]?.choices ?? []).filter(isClaim);
+    const claims = (scenario.beats?.[beat]?.choices ?? []).filter(isClaimChoice);
     const right = answer?.kind === 'choice' && answer.right !== null ? claims[answer.right] : undefined;
     if (right === undefined) return [];
     return claims.flatMap((wrong) => {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { SWITCH_NAMES, type SwitchName } from '../../src/raft/switches.ts';
-import { answerOf } from '../../src/run/questions/answer.ts';
-import { questionOf } from '../../src/run/questions/question.ts';
-import { placeFromJson } from '../../src/run/scenario/action-json.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
+import { evaluateQuestion } from '../../src/run/questions/answer.ts';
+import { parseQuestionOfStop } from '../../src/run/questions/question.ts';
+import { triggerFromJson } from '../../src/run/scenario/action-json.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
-import { BeatFinder } from '../../src/run/timeline/beats.ts';
+import { StopFinder } from '../../src/run/timeline/stop-finder.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 import { ALL_SCENES, answerIn, answerText, keysOf } from './keys.ts';
 import { sceneOf } from './support.ts';
@@ -91,11 +91,11 @@ describe('a question in a room', () => {
   it('has its answer also on the page, which stops after the crashes, cuts and candidates of the same time', () => {
     const isOtherwise = ({ scenario, key, json }: Question): boolean => {
       if (json.at === undefined) return false;
-      const timeline = Timeline.of(toSpec(scenario));
+      const timeline = Timeline.of(scenarioToSpec(scenario));
       timeline.extendTo({ atUs: key.decided.atUs + 1 });
-      const [{ step } = key.asked] = new BeatFinder(timeline, [placeFromJson(json)], () => true).all();
-      const question = questionOf(json, timeline.spec.servers);
-      const answer = question && answerOf(timeline, question, step, json.reveal ? key.decided.step : step);
+      const [{ step } = key.asked] = new StopFinder(timeline, [triggerFromJson(json)], () => true).all();
+      const question = parseQuestionOfStop(json, timeline.spec.servers);
+      const answer = question && evaluateQuestion(timeline, question, step, json.reveal ? key.decided.step : step);
       return JSON.stringify(answer) !== JSON.stringify(key.answer);
     };
     expect(namesOf(isOtherwise)).toEqual([]);

@@ -1,7 +1,7 @@
 import { formatCommandLabel, formatConfigurationLabel } from '../../src/engine/cluster/command-text.ts';
 import { ELECTION_TIMER, type FactType } from '../../src/engine/cluster/types.ts';
-import { fieldsOf } from '../../src/run/scenario/facts.ts';
-import { traceLine } from '../../src/run/scenario/trace-json.ts';
+import { getFactFields } from '../../src/run/scenario/facts.ts';
+import { traceEventToJson } from '../../src/run/scenario/trace-json.ts';
 import { answerText, keysOf } from './keys.ts';
 import { type Played, verdict } from './support.ts';
 
@@ -114,10 +114,10 @@ export function tell(scene: Played, line: string): string {
 }
 
 function eventsOf(scene: Played, type: string): string[] {
-  const kinds = fieldsOf(type);
+  const kinds = getFactFields(type);
   if (kinds === null) throw new Error(`a story has no word "${type}"`);
   return scene.facts(type as FactType).map((event) => {
-    const line = traceLine(event);
+    const line = traceEventToJson(event);
     const values = Object.keys(kinds).map((field) => `${field}=${line[field] as string}`);
     return [event.atUs / 1000, line['server'] as string, ...values].join(' ');
   });

@@ -3,9 +3,9 @@ import type { Fact, FactType, TraceEvent } from '../../src/engine/cluster/types.
 import { buildClientHistory } from '../../src/engine/safety/history.ts';
 import { checkLinearizable } from '../../src/engine/safety/linearizability.ts';
 import type { ServerId } from '../../src/raft/configuration.ts';
-import { problemText } from '../../src/run/scenario/problem.ts';
-import { openScene } from '../../src/run/scenario/scene.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
+import { formatScenarioProblem } from '../../src/run/scenario/problem.ts';
+import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 
@@ -19,7 +19,7 @@ export class Played {
 
   constructor(scenario: Scenario, untilMs: number) {
     this.scenario = scenario;
-    this.timeline = Timeline.of(toSpec(scenario));
+    this.timeline = Timeline.of(scenarioToSpec(scenario));
     this.timeline.extendTo({ atUs: untilMs * 1000 });
   }
 
@@ -103,8 +103,8 @@ export function verdict(scene: Played): string {
 }
 
 export async function sceneOf(id: string, variant: string | null = null): Promise<Scenario> {
-  const scene = await openScene(id, variant);
-  if (!scene.ok) throw new Error(scene.error.map(problemText).join('\n'));
+  const scene = await loadSceneScenario(id, variant);
+  if (!scene.ok) throw new Error(scene.error.map(formatScenarioProblem).join('\n'));
   return scene.value;
 }
 

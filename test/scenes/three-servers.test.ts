@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { sceneProblems } from '../../src/run/questions/check.ts';
+import { validateScene } from '../../src/run/questions/check.ts';
 import { parseScenario } from '../../src/run/scenario/parse.ts';
-import { toSpec } from '../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 import { scenarioOf } from '../played.ts';
 
@@ -11,7 +11,7 @@ describe('the trap with three servers', () => {
 
   it('is refused as it is told: the step that is not possible is the first stop that is not reached', () => {
     const value = scenarioOf(told);
-    expect(sceneProblems(Timeline.of(toSpec(value)), value)).toEqual(
+    expect(validateScene(Timeline.of(scenarioToSpec(value)), value)).toEqual(
       [2, 3, 4].map((beat) => ({ kind: 'unreached', beat })),
     );
     expect(value.beats?.[2]?.text.en).toBe('n3 times out and becomes leader of term 2.');

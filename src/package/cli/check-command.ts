@@ -5,9 +5,9 @@ import { healAndCheckRecovery, RECOVERY_LIMIT_IN_TIMEOUTS, type RecoveryResult }
 import { describeViolation, INVARIANTS, type Violation } from '../../engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
 import { runSwarm } from '../../engine/safety/swarm/swarm.ts';
-import { placedActionToJson } from '../../run/scenario/action-json.ts';
+import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { Exit, type Io, showRunProgress } from './io.ts';
 import { fileIn, Misuse, type Verb } from './verb.ts';
@@ -64,7 +64,7 @@ interface SeedOutcome {
  * everything and demands a leader within 20 election timeouts and a command that commits.
  */
 function checkCommand(scenario: Scenario, args: CheckArguments, io: Io): Exit {
-  const spec = toSpec(scenario);
+  const spec = scenarioToSpec(scenario);
   const failures: SeedOutcome[] = [];
   for (let seed = args.firstSeed; seed <= args.lastSeed; seed++) {
     io.progress?.(`Seed ${seed} of ${args.firstSeed}..${args.lastSeed}, ${failures.length} failed`);
@@ -150,7 +150,7 @@ function report(args: CheckArguments, total: number, failures: readonly SeedOutc
 /** The failed seed as a scenario of its own: the faults have become actions, so that it opens in the page. */
 function saveCounterexample(scenario: Scenario, outcome: SeedOutcome, folder: string, io: Io): boolean {
   const { seed, faults } = outcome;
-  const actions = [...(scenario.actions ?? []), ...faults.map(placedActionToJson)];
+  const actions = [...(scenario.actions ?? []), ...faults.map(scheduledActionToJson)];
   const path = `${folder}/seed-${seed}.json`;
   try {
     const sink = io.open(path);

@@ -3,9 +3,9 @@ import { createServer } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { stateHash } from '../../engine/cluster/encode.ts';
-import { runLink } from '../../run/scenario/link.ts';
-import type { LinkView } from '../../run/scenario/scene-link.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
+import { encodeRunLink } from '../../run/scenario/link.ts';
+import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { listen, type RequestHandler, requestPath, sendFile, withErrorHandling } from './http.ts';
 import { Exit, type Io, type PageArguments } from './io.ts';
@@ -49,10 +49,10 @@ export function pageHandler(folder: string, hash: string): RequestHandler {
   };
 }
 
-export async function linkOf(scenario: Scenario, view: LinkView = {}): Promise<string> {
-  const world = openClusterRun(toSpec(scenario)).world();
+export async function linkOf(scenario: Scenario, view: LinkViewOptions = {}): Promise<string> {
+  const world = openClusterRun(scenarioToSpec(scenario)).world();
   const position = { step: 0, offsetUs: 0 };
-  return runLink(
+  return encodeRunLink(
     { scenario, position, fingerprint: stateHash(world), branch: null, view },
     {
       deflate: (bytes) => Promise.resolve(deflateRawSync(bytes)),

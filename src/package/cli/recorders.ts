@@ -1,6 +1,6 @@
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun, TraceEvent } from '../../engine/cluster/types.ts';
-import { traceLine } from '../../run/scenario/trace-json.ts';
+import { traceEventToJson } from '../../run/scenario/trace-json.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { principalOf } from '../../texts/principal.ts';
 import { speechOf } from '../../texts/speech.ts';
@@ -32,7 +32,7 @@ class TraceWriter implements Recorder {
   }
 
   write({ events }: ClusterRun): void {
-    for (const event of events) this.sink.write(`${JSON.stringify(traceLine(event))}\n`);
+    for (const event of events) this.sink.write(`${JSON.stringify(traceEventToJson(event))}\n`);
   }
 
   close(): void {

@@ -7,13 +7,13 @@ import { formatAddress } from '../../engine/cluster/names.ts';
 import type { ClusterRun, World } from '../../engine/cluster/types.ts';
 import { describeViolation, type Violation } from '../../engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
-import { placeFromJson } from '../../run/scenario/action-json.ts';
-import { STANDARD } from '../../run/scenario/published.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
-import { clientsJson, messagesJson, processesJson, serversJson } from '../../run/scenario/state-json.ts';
-import { labelOfAddress, type Scenario } from '../../run/scenario/types.ts';
-import { BeatFinder } from '../../run/timeline/beats.ts';
-import { isRefusal } from '../../run/timeline/changes.ts';
+import { triggerFromJson } from '../../run/scenario/action-json.ts';
+import { SCENARIO_DEFAULTS } from '../../run/scenario/published.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { clientsToJson, messagesToJson, processesToJson, serversToJson } from '../../run/scenario/state-json.ts';
+import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
+import { isActionRefusal } from '../../run/timeline/changes.ts';
+import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { findingOf } from '../../texts/say/violations.ts';
@@ -73,7 +73,7 @@ export const run: Verb = {
 
 /** `run`: plays a scenario up to a time or a step, watched by all invariants. */
 function runCommand(scenario: Scenario, args: RunArguments, io: Io): Exit {
-  const spec = toSpec(scenario);
+  const spec = scenarioToSpec(scenario);
   const recorders = openRecorders(args.trace, args.shiviz, io);
   if (recorders === null) return Exit.badInput;
   const run = openClusterRun(spec, null, recorders.length > 0);
@@ -133,16 +133,16 @@ function report(
   };
   return {
     ...(scenario.title !== undefined && { title: scenario.title }),
-    seed: scenario.seed ?? STANDARD.seed,
+    seed: scenario.seed ?? SCENARIO_DEFAULTS.seed,
     step: world.step,
     atUs: world.nowUs,
     broken,
     violations: violations.map(withNames),
     staleReads: staleReads.map(withNames),
-    servers: serversJson(world),
-    ...(scenario.lesson !== undefined && { processes: processesJson(world) }),
-    clients: clientsJson(world),
-    messages: messagesJson(world),
+    servers: serversToJson(world),
+    ...(scenario.lesson !== undefined && { processes: processesToJson(world) }),
+    clients: clientsToJson(world),
+    messages: messagesToJson(world),
     stateHash: stateHash(world),
     encoding: encodeWorld(world),
   };
@@ -154,7 +154,7 @@ function reportText(
   { violations, staleReads, broken }: RunFindings,
   state: boolean,
 ): string {
-  const seed = scenario.seed ?? STANDARD.seed;
+  const seed = scenario.seed ?? SCENARIO_DEFAULTS.seed;
   return [
     ...(broken.length === 0 ? [] : [`NOT RAFT: broken on purpose: ${broken.join(', ')}`]),
     ...(state ? [stateText(scenario, world)] : []),
@@ -184,7 +184,7 @@ class UndoneActions {
   private readonly explains: boolean;
 
   constructor(scenario: Scenario, run: ClusterRun) {
-    this.name = (address) => labelOfAddress(scenario, address);
+    this.name = (address) => getHostLabel(scenario, address);
     this.explains = run.explaining;
   }
 
@@ -195,7 +195,7 @@ class UndoneActions {
   see({ record, events }: ClusterRun): void {
     if (record.action === null) return;
     for (const event of events) {
-      if (!isRefusal(event)) continue;
+      if (!isActionRefusal(event)) continue;
       const { sentence } = speech.describe(event, this.name);
       this.found.push(`event ${record.step}, ${formatMs(record.atUs)} ms: ${sentence}`);
     }
@@ -210,8 +210,8 @@ function unreachedStops(
 ): number[] {
   const { beats = [] } = scenario;
   if (beats.length === 0) return [];
-  const timeline = Timeline.of(toSpec(scenario));
+  const timeline = Timeline.of(scenarioToSpec(scenario));
   extendWithProgress(timeline, until, io);
-  const reached = new Set(new BeatFinder(timeline, beats.map(placeFromJson)).all().map(({ beat }) => beat));
+  const reached = new Set(new StopFinder(timeline, beats.map(triggerFromJson)).all().map(({ beat }) => beat));
   return beats.flatMap((_, beat) => (reached.has(beat) ? [] : [beat + 1]));
 }

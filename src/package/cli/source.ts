@@ -1,8 +1,8 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
-import { readScenarioFile } from '../../run/scenario/parse.ts';
-import { problemText, type ScenarioProblem } from '../../run/scenario/problem.ts';
-import { openScene } from '../../run/scenario/scene.ts';
+import { parseScenarioFile } from '../../run/scenario/parse.ts';
+import { formatScenarioProblem, type ScenarioProblem } from '../../run/scenario/problem.ts';
+import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { Io } from './io.ts';
 import type { Verb } from './verb.ts';
@@ -20,7 +20,7 @@ export async function readScenario(
 ): Promise<Result<Scenario, string>> {
   const scene = /^scene:([^/]*)(?:\/(.*))?$/.exec(file);
   if (scene !== null) {
-    const opened = await openScene(scene[1] ?? '', scene[2] ?? null);
+    const opened = await loadSceneScenario(scene[1] ?? '', scene[2] ?? null);
     return opened.ok ? opened : fail(linesOf(file, opened.error));
   }
   const [, kind = '', name = ''] = /^(\w+):(.*)$/.exec(file) ?? [];
@@ -32,7 +32,7 @@ export async function readScenario(
   } catch (error) {
     return fail(`${file}: ${reasonOf(error)}\nexpected the path of a scenario file, or scene:<id>`);
   }
-  const read = readScenarioFile(bytes);
+  const read = parseScenarioFile(bytes);
   if (!read.ok) return fail(linesOf(file, read.error));
   const { scenario, warnings } = read.value;
   if (warnings.length > 0) {
@@ -72,7 +72,7 @@ export function linesOf(file: string, problems: readonly ScenarioProblem[]): str
   return problems
     .map(({ line, column, ...problem }) => {
       const place = line === undefined ? file : `${file}:${line}:${column}`;
-      return `${place}: ${problemText(problem)}`;
+      return `${place}: ${formatScenarioProblem(problem)}`;
     })
     .join('\n');
 }

@@ -6,8 +6,8 @@ import { formatAddress, formatMessageRef } from '../../engine/cluster/names.ts';
 import type { ClusterEnvelope, ClusterHost, World } from '../../engine/cluster/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { Durable, Server } from '../../raft/server.ts';
-import { contentsOf, nameOrNull, roleJson } from '../../run/scenario/state-json.ts';
-import { labelOfAddress, type Scenario } from '../../run/scenario/types.ts';
+import { formatAddressOrNull, machineContentsToJson, roleStateToJson } from '../../run/scenario/state-json.ts';
+import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
 import { lessonTexts } from '../../texts/en/lesson-texts.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { fieldsOf } from '../../texts/say/lessons.ts';
@@ -44,7 +44,7 @@ export function stateText(scenario: Scenario, world: World): string {
 
 function headLine(scenario: Scenario, { address, up, paused }: ClusterHost, role: string): string {
   const name = formatAddress(address);
-  const label = labelOfAddress(scenario, address);
+  const label = getHostLabel(scenario, address);
   const standing = up ? `${role}${paused ? ' (paused)' : ''}` : 'down';
   return `${name}${label === name ? '' : ` "${label}"`} ${standing}`;
 }
@@ -63,10 +63,10 @@ function processLines(scenario: Scenario, host: ClusterHost): string[] {
 function serverLines(scenario: Scenario, host: ClusterHost): string[] {
   if (host.state.kind !== 'server') return [];
   const { raft, machine } = host.state;
-  const contents = itemsText(contentsOf(machine));
+  const contents = itemsText(machineContentsToJson(machine));
   return [
     headLine(scenario, host, raft.role),
-    `  ${durableText(raft)}, commitIndex ${raft.commitIndex}, lastApplied ${raft.lastApplied}, leaderId ${nameOrNull(raft.leaderId) ?? 'none'}`,
+    `  ${durableText(raft)}, commitIndex ${raft.commitIndex}, lastApplied ${raft.lastApplied}, leaderId ${formatAddressOrNull(raft.leaderId) ?? 'none'}`,
     ...roleLines(raft),
     `  log ${logText(raft)}`,
     `  kv ${contents}`,
@@ -84,7 +84,9 @@ function itemsText(contents: object): string {
 function snapshotLines({ snapshot }: Server): string[] {
   if (snapshot === null) return [];
   const { lastIndex, lastTerm, data } = snapshot;
-  return [`  snapshot up to ${lastIndex}:${lastTerm}, kv ${itemsText(contentsOf(machineFromSnapshotData(data)))}`];
+  return [
+    `  snapshot up to ${lastIndex}:${lastTerm}, kv ${itemsText(machineContentsToJson(machineFromSnapshotData(data)))}`,
+  ];
 }
 
 /** What each client was told, and what it still waits for. */
@@ -100,7 +102,7 @@ function clientLines({ address, state }: ClusterHost): string[] {
 }
 
 function durableText({ currentTerm, votedFor }: Durable): string {
-  return `currentTerm ${currentTerm}, votedFor ${nameOrNull(votedFor) ?? 'none'}`;
+  return `currentTerm ${currentTerm}, votedFor ${formatAddressOrNull(votedFor) ?? 'none'}`;
 }
 
 /** `1:1 set x 3` is index 1, term 1. */
@@ -112,7 +114,7 @@ function logText({ log }: Durable): string {
 }
 
 function roleLines(server: Server): string[] {
-  return Object.entries(roleJson(server)).map(([name, value]) => {
+  return Object.entries(roleStateToJson(server)).map(([name, value]) => {
     const values = Array.isArray(value) ? value : Object.entries(value ?? {}).map(([id, index]) => `${id}=${index}`);
     return `  ${name} ${values.join(' ') || 'none'}`;
   });

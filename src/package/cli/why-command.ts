@@ -4,14 +4,19 @@ import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { World } from '../../engine/cluster/types.ts';
-import { placedActionToJson } from '../../run/scenario/action-json.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
-import { labelOfAddress, type Scenario } from '../../run/scenario/types.ts';
-import { Commitments } from '../../run/timeline/commitments.ts';
-import type { Condition } from '../../run/why-not/condition.ts';
-import { Outlook } from '../../run/why-not/outlook.ts';
-import { chosenOf, helpOf, partsShown, stateOf } from '../../run/why-not/shown.ts';
-import { entryQuestion, type WhyNotQuestion, whyNot } from '../../run/why-not/why-not.ts';
+import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
+import { CommitHistory } from '../../run/timeline/commitments.ts';
+import type { WhyNotCondition } from '../../run/why-not/condition.ts';
+import {
+  getConditionDisplayState,
+  getRepairsHeadingKey,
+  getServersNeededForMajority,
+  getVisibleSubconditions,
+} from '../../run/why-not/display.ts';
+import { WhyNotForecast } from '../../run/why-not/forecast.ts';
+import { answerWhyNotQuestion, createQuestionForLogIndex, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import { whyNot as words } from '../../texts/en/questions.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { speechOf } from '../../texts/speech.ts';
@@ -53,27 +58,30 @@ export const why: Verb = {
 
 /** `why`: why nobody leads at a moment, or why a server does not, an entry is not committed, or a client has no answer. */
 function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
-  const spec = toSpec(scenario);
+  const spec = scenarioToSpec(scenario);
   const run = openClusterRun(spec);
-  const commitments = Commitments.of(run.world());
+  const commitments = CommitHistory.of(run.world());
   while (run.advance(args.atUs)) {
-    commitments.see(run.record);
+    commitments.observe(run.record);
     showRunProgress(io, run.step, run.nowUs, args.atUs);
   }
   const world = run.world();
-  const name = (address: number): string => labelOfAddress(scenario, address);
+  const name = (address: number): string => getHostLabel(scenario, address);
   const question = questionAbout(args.about, world, name);
   if (!question.ok) {
     io.err(`--about: ${question.error}\n`);
     return Exit.badInput;
   }
-  const answer = whyNot(spec, world, question.value);
-  const outlook = new Outlook(spec, world, question.value);
+  const answer = answerWhyNotQuestion(spec, world, question.value);
+  const outlook = new WhyNotForecast(spec, world, question.value);
   while (!outlook.isComplete) {
-    outlook.look();
+    outlook.advance();
     io.progress?.('Trying what would help');
   }
-  const [leader, committed] = [findCurrentLeader(world)?.raft.id ?? null, commitments.inFact(spec, world)];
+  const [leader, committed] = [
+    findCurrentLeader(world)?.raft.id ?? null,
+    commitments.getActualCommitPoint(spec, world),
+  ];
   const sentence = speech.answerText({ ...answer, outlook, leader, committed }, name);
   // A leader whom no majority answers is a leader, too.
   const isOpen = !answer.happened || question.value.kind === 'anyLeader';
@@ -81,7 +89,7 @@ function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
     ? []
     : outlook.repairs.map(({ actions }) => ({
         text: speech.repairText(actions, name),
-        actions: actions.map((action) => placedActionToJson({ place: { atUs: world.nowUs }, action })),
+        actions: actions.map((action) => scheduledActionToJson({ place: { atUs: world.nowUs }, action })),
       }));
   const conditions = answer.conditions.map((condition) => toldOf(condition, name));
   if (args.json) {
@@ -90,7 +98,7 @@ function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
     io.out(`${JSON.stringify({ step: world.step, atUs: world.nowUs, ...found }, null, 2)}\n`);
     return Exit.ok;
   }
-  const help = isOpen ? helpOf(outlook) : null;
+  const help = isOpen ? getRepairsHeadingKey(outlook) : null;
   const lines = [
     sentence,
     ...(help === null ? [] : [words.outlook[help], ...repairs.map(({ text }) => `  ${text}`)]),
@@ -102,17 +110,17 @@ function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
 
 /** A condition as the page lists it. */
 interface ToldCondition {
-  readonly state: ReturnType<typeof stateOf>;
+  readonly state: ReturnType<typeof getConditionDisplayState>;
   readonly text: string;
   readonly parts: readonly ToldCondition[];
 }
 
-function toldOf(condition: Condition, name: (address: number) => string): ToldCondition {
+function toldOf(condition: WhyNotCondition, name: (address: number) => string): ToldCondition {
   const { claim, holds } = condition;
-  const chosen = chosenOf(condition);
+  const chosen = getServersNeededForMajority(condition);
   const enough = chosen.length === 0 ? '' : ` ${words.enough(speech.namesText(chosen, name))}`;
-  const parts = partsShown(condition).map((part) => toldOf(part, name));
-  return { state: stateOf(condition), text: speech.claimText(claim, holds, name) + enough, parts };
+  const parts = getVisibleSubconditions(condition).map((part) => toldOf(part, name));
+  return { state: getConditionDisplayState(condition), text: speech.claimText(claim, holds, name) + enough, parts };
 }
 
 function linesOf(conditions: readonly ToldCondition[]): string[] {
@@ -129,7 +137,7 @@ function questionAbout(
 ): Result<WhyNotQuestion, string> {
   if (about === null) return ok({ kind: 'anyLeader' });
   if (/^\d+$/.test(about)) {
-    const question = entryQuestion(world, Number(about));
+    const question = createQuestionForLogIndex(world, Number(about));
     return question === null ? fail(`no server has an entry at index ${about}`) : ok(question);
   }
   const host = world.hosts.find(({ address }) => formatAddress(address) === about || name(address) === about);

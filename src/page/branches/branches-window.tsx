@@ -6,11 +6,11 @@ import type { ClusterPlacedAction } from '../../engine/cluster/types.ts';
 import { roleProps } from '../../picture/gestures/pointing.ts';
 import { type BranchLine, type BranchMap, branchMapFor } from '../../picture/layout/branch-map.ts';
 import { Drawing } from '../../picture/marks/drawing.tsx';
-import { placedActionFromJson, placedActionToJson } from '../../run/scenario/action-json.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from '../../run/scenario/action-json.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
-import { problemText } from '../../run/scenario/problem.ts';
-import type { PlacedActionJson } from '../../run/scenario/types.ts';
-import { edited, type PlannedAction, plannedIn } from '../../run/timeline/edit.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import type { ScheduledActionJson } from '../../run/scenario/types.ts';
+import { listActionsInRunOrder, type PlannedAction, replaceActionInRun } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
 import { isRunLong, useOwnTask } from '../shared/paced.ts';
@@ -150,7 +150,7 @@ function Line({ map, line, branch, isShown }: LineProps) {
   return (
     <g className={isShown ? 'branch-line shown' : 'branch-line'}>
       <path d={line.path} />
-      {placesOf(timeline.deeds).map((x) => (
+      {placesOf(timeline.appliedActions).map((x) => (
         <circle key={x} cx={x} cy={y} r={4} />
       ))}
       {placesOf(timeline.violations).map((x) => (
@@ -176,14 +176,14 @@ function DeedList({ branch, onEdited }: Props) {
   const words = text.branches;
   const name = useNames();
   const { timeline } = branch;
-  const planned = plannedIn(timeline);
+  const planned = listActionsInRunOrder(timeline);
   const section = useRef<HTMLElement>(null);
   // What was pressed may be gone with its row.
   useEffect(() => {
     if (document.activeElement === document.body) section.current?.focus();
   });
   const run = (target: ClusterPlacedAction, by: readonly ClusterPlacedAction[], title: string): void => {
-    const { timeline: next, sharedStep } = edited(timeline, target, by);
+    const { timeline: next, sharedStep } = replaceActionInRun(timeline, target, by);
     appStore.getState().openBranch(next, sharedStep, title);
     onEdited(words.opened(currentBranch(appStore.getState()).name, sharedStep, branch.name));
   };
@@ -286,7 +286,7 @@ interface EditorProps {
 function DeedEditor({ placed, branch, onApply }: EditorProps) {
   const words = useText().branches;
   const id = useId();
-  const [written, setWritten] = useState(() => textOf(placedActionToJson(placed)));
+  const [written, setWritten] = useState(() => textOf(scheduledActionToJson(placed)));
   const [problems, setProblems] = useState<readonly string[]>([]);
   const atUs = useApp((state) => state.cursor.atUs);
   const apply = (event: SubmitEvent): void => {
@@ -296,7 +296,7 @@ function DeedEditor({ placed, branch, onApply }: EditorProps) {
     else onApply(read.by);
   };
   const moveHere = (): void => {
-    const { afterStep: _, when: __, at: ___, ...rest } = placedActionToJson(placed);
+    const { afterStep: _, when: __, at: ___, ...rest } = scheduledActionToJson(placed);
     setWritten(textOf({ at: usToMs(atUs), ...rest }));
   };
   return (
@@ -320,7 +320,7 @@ function DeedEditor({ placed, branch, onApply }: EditorProps) {
   );
 }
 
-function textOf(json: PlacedActionJson): string {
+function textOf(json: ScheduledActionJson): string {
   return JSON.stringify(json, null, 1).replace(/\n\s*/g, ' ');
 }
 
@@ -337,9 +337,9 @@ function readDeed(written: string, placed: ClusterPlacedAction, branch: Branch, 
   if (typeof json !== 'object' || json === null || Array.isArray(json)) return { problems: [notJson] };
   const { scenario } = appStore.getState();
   const place = branch.timeline.spec.actions.indexOf(placed);
-  const actions = (scenarioOf(scenario, branch.timeline).actions ?? []).with(place, json as PlacedActionJson);
+  const actions = (scenarioOf(scenario, branch.timeline).actions ?? []).with(place, json as ScheduledActionJson);
   const parsed = parseScenario({ ...scenario, actions });
-  if (!parsed.ok) return { problems: parsed.error.map(problemText) };
+  if (!parsed.ok) return { problems: parsed.error.map(formatScenarioProblem) };
   const accepted = parsed.value.actions?.[place];
-  return accepted === undefined ? { problems: [notJson] } : { by: placedActionFromJson(accepted) };
+  return accepted === undefined ? { problems: [notJson] } : { by: scheduledActionsFromJson(accepted) };
 }

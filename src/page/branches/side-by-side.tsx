@@ -14,7 +14,7 @@ import { grown } from '../../picture/layout/point.ts';
 import { OUTER_RADIUS } from '../../picture/layout/ring.ts';
 import { Drawing, Marks } from '../../picture/marks/drawing.tsx';
 import { entriesOf } from '../../raft/log.ts';
-import { partingOf } from '../../run/timeline/edit.ts';
+import { findDivergenceStep } from '../../run/timeline/edit.ts';
 import { DifferenceTable } from '../details/parts.tsx';
 import { sentenceOf } from '../headline/said.ts';
 import type { Drawn } from '../shared/drawn.ts';
@@ -35,7 +35,7 @@ export default function SideBySide({ request }: { readonly request: SideBySideRe
   const one = useApp(currentBranch);
   const other = branches.find(({ id }) => id === request.other) ?? one;
   const [atUs, setTime] = useState(() => appStore.getState().cursor.atUs);
-  const parting = useMemo(() => partingOf(one.timeline, other.timeline), [one, other]);
+  const parting = useMemo(() => findDivergenceStep(one.timeline, other.timeline), [one, other]);
   const stepsAt = [one, other].map(({ timeline }) => timeline.index.stepAt(atUs));
   const [step = 0, otherStep = 0] = stepsAt;
   const differences = useMemo(

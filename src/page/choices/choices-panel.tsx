@@ -8,7 +8,7 @@ import { glyphMarks } from '../../picture/figure/message-glyph.ts';
 import { lookOf } from '../../picture/figure/message-look.ts';
 import { hoverProps } from '../../picture/gestures/pointing.ts';
 import { Marks } from '../../picture/marks/drawing.tsx';
-import { previewOf } from '../../run/timeline/edit.ts';
+import { previewActionEvents } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
 import { Button } from '../shared/button.tsx';
 import { usePacedStep } from '../shared/paced.ts';
@@ -72,7 +72,7 @@ export default function ChoicesPanel() {
                     choice={choice}
                     place={place}
                     world={world}
-                    preview={text.outcomeText(previewOf(timeline, step, choice), name)}
+                    preview={text.outcomeText(previewActionEvents(timeline, step, choice), name)}
                     onTake={() => take(place)}
                   />
                 );

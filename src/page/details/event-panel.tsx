@@ -6,8 +6,8 @@ import { isClient } from '../../engine/simulation/types.ts';
 import { middleOf } from '../../picture/gestures/pointing.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { doubtsAt } from '../../run/why-not/departures.ts';
-import { silencedBy } from '../../run/why-not/silenced.ts';
+import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
+import { findCauseOfTimeout } from '../../run/why-not/silence-cause.ts';
 import { principalOf } from '../../texts/principal.ts';
 import type { Ruling } from '../../texts/types.ts';
 import { headlineOf, useWords } from '../headline/said.ts';
@@ -41,7 +41,7 @@ export function EventPanel({ timeline, step, steps, i }: GrownStep & { readonly 
     [timeline, step],
   );
   if (event === null || (step === 0 && i === null)) return <p className="insp-note">{text.inspector.startHint}</p>;
-  const { title, sentence } = text.describe(event, name, doubtsAt(timeline, event));
+  const { title, sentence } = text.describe(event, name, getGuaranteeCaveatsAt(timeline, event));
   // The headline and the timeline say which event is the current one.
   const isTold = i === null || headline.includes(sentence);
   const reason = <Reason event={event} timeline={timeline} headline={headline} />;
@@ -246,7 +246,7 @@ function* causesOf(event: TraceEvent, timeline: Timeline): SlicedWork<TraceEvent
   while (open.length > 0 && found.size <= 4 * SHOWN) {
     if (isRunLong()) yield;
     const next = open.shift() as TraceEvent;
-    const silencer = silencedBy(next, timeline);
+    const silencer = findCauseOfTimeout(next, timeline);
     if (silencer !== null) {
       found.set(silencer.step, [silencer]);
       continue;

@@ -7,7 +7,7 @@ import { plotPath, plotX } from '../../picture/layout/plot.ts';
 import { ClaimState } from '../../picture/marks/claim-state.tsx';
 import { isQuorum } from '../../raft/configuration.ts';
 import type { Query } from '../../run/query/compile.ts';
-import { type Reading, watchOf } from '../../run/query/scan.ts';
+import { getWatchScan, type WatchReading } from '../../run/query/scan.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import { scheduling } from '../choices/scheduling.ts';
@@ -198,7 +198,7 @@ function WatchRow({
   readonly step: number;
 }) {
   const words = useText().watches;
-  const watch = watchOf(timeline, query);
+  const watch = getWatchScan(timeline, query);
   const scanning = useScans([watch], timeline.steps);
   const all = watch.readings;
   const past = all.filter((reading) => reading.step <= step);
@@ -231,7 +231,7 @@ function WatchRow({
 }
 
 function Plot(props: {
-  readonly readings: readonly Reading[];
+  readonly readings: readonly WatchReading[];
   readonly endUs: number;
   readonly atUs: number;
   readonly label: string;

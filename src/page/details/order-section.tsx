@@ -1,7 +1,12 @@
 import { useCallback, useMemo } from 'react';
 import { diffWorlds } from '../../engine/cluster/differences.ts';
-import { type ChainLink, clocksOf, type Stamp, shortestChain } from '../../run/timeline/causality.ts';
-import { partingOf } from '../../run/timeline/edit.ts';
+import {
+  type CausalChainLink,
+  findShortestCausalChain,
+  getLogicalClocks,
+  type LogicalTimestamp,
+} from '../../run/timeline/causality.ts';
+import { findDivergenceStep } from '../../run/timeline/edit.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { Button } from '../shared/button.tsx';
 import { conesIn } from '../shared/cones.ts';
@@ -30,7 +35,7 @@ const CLOCKS_AT_ONCE = 5000;
 
 function* growClocks(timeline: Timeline, step: number): SlicedWork<true> {
   for (let to = CLOCKS_AT_ONCE; to < step; to += CLOCKS_AT_ONCE) {
-    clocksOf(timeline).growTo(to);
+    getLogicalClocks(timeline).growTo(to);
     yield;
   }
   return true;
@@ -50,8 +55,8 @@ export function ComparedSection({ timeline, step }: Props) {
   if (!hasClocks || kept === null) return null;
   const isSameRun = kept.branch.timeline === timeline;
   if (isSameRun && kept.step === step) return <p className="insp-note">{order.kept(step)}</p>;
-  const stamp = clocksOf(timeline).stampOf(step);
-  const other = isSameRun ? clocksOf(timeline).stampOf(kept.step) : null;
+  const stamp = getLogicalClocks(timeline).getTimestamp(step);
+  const other = isSameRun ? getLogicalClocks(timeline).getTimestamp(kept.step) : null;
   return (
     <>
       {stamp !== null && other !== null && (
@@ -69,7 +74,7 @@ export function OrderSection({ timeline, step }: Props) {
   const { order } = useText();
   const kept = useKept();
   const isCompared = kept?.branch.timeline === timeline && kept.step !== step;
-  const stamp = !useHasClocks(timeline, step) || isCompared ? null : clocksOf(timeline).stampOf(step);
+  const stamp = !useHasClocks(timeline, step) || isCompared ? null : getLogicalClocks(timeline).getTimestamp(step);
   if (stamp === null) return null;
   return (
     <Section title={order.title} end={order.lamport(stamp.lamport)}>
@@ -99,7 +104,7 @@ function Differences(props: Props & { readonly other: Branch; readonly otherStep
     [isDue, timeline, step, other, otherStep],
   );
   const parting = useMemo(
-    () => (other.timeline === timeline ? null : partingOf(other.timeline, timeline)),
+    () => (other.timeline === timeline ? null : findDivergenceStep(other.timeline, timeline)),
     [timeline, other],
   );
   const { seekStep } = appStore.getState();
@@ -122,22 +127,22 @@ function Differences(props: Props & { readonly other: Branch; readonly otherStep
 
 interface Pair {
   readonly step: number;
-  readonly stamp: Stamp;
+  readonly stamp: LogicalTimestamp;
   readonly otherStep: number;
-  readonly other: Stamp;
+  readonly other: LogicalTimestamp;
 }
 
 function Comparison({ timeline, ...pair }: Pair & { readonly timeline: Timeline }) {
   const { step, stamp, otherStep, other } = pair;
   const { order } = useText();
-  const verdict = clocksOf(timeline).compare(otherStep, step);
+  const verdict = getLogicalClocks(timeline).compare(otherStep, step);
   const [first, second] = verdict === 'before' ? [otherStep, step] : [step, otherStep];
   return (
     <>
       <p>{verdict === 'concurrent' ? <Concurrent {...pair} /> : order.before(first, second)}</p>
       <Vectors stamp={stamp} step={step} other={other} otherStep={otherStep} />
       {verdict !== 'concurrent' && (
-        <Way timeline={timeline} links={shortestChain(timeline.index, first, second) ?? []} />
+        <Way timeline={timeline} links={findShortestCausalChain(timeline.index, first, second) ?? []} />
       )}
     </>
   );
@@ -146,7 +151,7 @@ function Comparison({ timeline, ...pair }: Pair & { readonly timeline: Timeline 
 function Concurrent({ step, stamp, otherStep, other }: Pair) {
   const { order, common } = useText();
   const name = useNames();
-  const more = (one: Stamp, two: Stamp): string =>
+  const more = (one: LogicalTimestamp, two: LogicalTimestamp): string =>
     [...one.vector]
       .filter(([host, known]) => known > (two.vector.get(host) ?? 0))
       .map(([host]) => name(host))
@@ -155,7 +160,7 @@ function Concurrent({ step, stamp, otherStep, other }: Pair) {
 }
 
 /** A row per host; with another event beside it, who knows more. */
-function Vectors(props: Omit<Pair, 'other'> & { readonly other: Stamp | null }) {
+function Vectors(props: Omit<Pair, 'other'> & { readonly other: LogicalTimestamp | null }) {
   const { step, stamp, otherStep, other } = props;
   const { order } = useText();
   const name = useNames();
@@ -198,7 +203,7 @@ function Sign({ known, otherKnown }: { readonly known: number; readonly otherKno
 }
 
 /** Every line jumps there. */
-function Way({ timeline, links }: { readonly timeline: Timeline; readonly links: readonly ChainLink[] }) {
+function Way({ timeline, links }: { readonly timeline: Timeline; readonly links: readonly CausalChainLink[] }) {
   const { order } = useText();
   const name = useNames();
   const { index } = timeline;

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { brokenIn, doubtsAt } from '../../run/why-not/departures.ts';
+import { findBrokenRulesAffectingStep, getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
 import type { Messages } from '../../texts/index.ts';
 import { fill } from '../../texts/text.ts';
 import type { NameOf, Ruling } from '../../texts/types.ts';
@@ -15,9 +15,9 @@ export interface EventReason {
 
 /** A decision names the rule that overruled it. Other broken rules show when the event is played again without them. */
 export function reasonOf(event: TraceEvent, timeline: Timeline, text: Messages, name: NameOf): EventReason {
-  const { sentence, ruling } = text.describe(event, name, doubtsAt(timeline, event));
+  const { sentence, ruling } = text.describe(event, name, getGuaranteeCaveatsAt(timeline, event));
   const decision = 'decision' in event.fact ? event.fact.decision : undefined;
-  const others = brokenIn(timeline, event.step)
+  const others = findBrokenRulesAffectingStep(timeline, event.step)
     .filter((rule) => rule !== decision?.brokenBy)
     .map((rule) => fill(text.decisions.departures.differs, { label: text.brokenRules[rule] }));
   const own = ruling?.broken ?? null;

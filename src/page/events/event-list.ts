@@ -1,13 +1,13 @@
 import type { TraceEvent } from '../../engine/cluster/types.ts';
-import { Mark, type MarkName } from '../../run/timeline/step-index.ts';
+import { StepMark, type StepMarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { principalOf } from '../../texts/principal.ts';
 
-type StepFilter = 'all' | MarkName;
+type StepFilter = 'all' | StepMarkName;
 
 /** The marks of several kinds in one number. */
-export function marksOf(kinds: readonly MarkName[]): number {
-  return kinds.reduce((marks, kind) => marks | Mark[kind], 0);
+export function marksOf(kinds: readonly StepMarkName[]): number {
+  return kinds.reduce((marks, kind) => marks | StepMark[kind], 0);
 }
 
 /** What is listed: steps of a kind, of a host; heartbeats that follow each other in one line. */
@@ -94,7 +94,7 @@ export class EventList {
   private isChosen(step: number): boolean {
     const { kind, host } = this.choice;
     const { index } = this.timeline;
-    if (kind !== 'all' && (index.marks(step) & Mark[kind]) === 0) return false;
+    if (kind !== 'all' && (index.marks(step) & StepMark[kind]) === 0) return false;
     return host === null || index.server(step) === host;
   }
 
@@ -110,7 +110,7 @@ export class EventList {
   }
 
   private beats(step: number): boolean {
-    return step >= 0 && (this.timeline.index.marks(step) & Mark.heartbeat) !== 0;
+    return step >= 0 && (this.timeline.index.marks(step) & StepMark.heartbeat) !== 0;
   }
 
   /** The steps of a line. */

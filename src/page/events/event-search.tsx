@@ -2,10 +2,10 @@ import { useEffect, useId, useRef, useState } from 'react';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { parseCondition, type Query } from '../../run/query/compile.ts';
-import { completionsAt } from '../../run/query/complete.ts';
-import { Glance } from '../../run/query/glance.ts';
-import { hitScanOf, Scan } from '../../run/query/scan.ts';
-import type { Scope } from '../../run/query/scope.ts';
+import { getQueryCompletions } from '../../run/query/complete.ts';
+import { SamplingSearch } from '../../run/query/sampling-search.ts';
+import { getHitScan, IncrementalScan } from '../../run/query/scan.ts';
+import type { QueryScope } from '../../run/query/scope.ts';
 import type { QueryProblem } from '../../run/query/syntax.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -141,7 +141,7 @@ export function EventSearchField({ written, onWrite, problem, servers, count, sc
   const [caret, setCaret] = useState(0);
   const id = useId();
   useFocusWhenWanted(input);
-  const { from, words } = completionsAt(written, caret, servers);
+  const { from, words } = getQueryCompletions(written, caret, servers);
   const before = written.slice(0, from);
   const goesOn = before === '' && written === '' ? [] : words.slice(0, MOST_WORDS);
   return (
@@ -201,9 +201,9 @@ function useFocusWhenWanted(input: { readonly current: HTMLInputElement | null }
 
 /** What is looked for in a run, and what has been found so far. */
 interface EventSearch {
-  readonly scan: Scan;
+  readonly scan: IncrementalScan;
   readonly found: () => readonly FoundEvent[];
-  readonly glance: Glance;
+  readonly glance: SamplingSearch;
   /** What the glance has found where the scan has not been yet. */
   readonly ahead: () => readonly FoundEvent[];
 }
@@ -225,7 +225,7 @@ export function searchOf(
   if (words.length === 0) return { search: null, problem: null };
   if (!SIGNS.test(written) && written.trim() !== 'logsDiffer') {
     const scan = new WordScan(timeline, words, (event) => textOf(event, text, name));
-    const glance = new Glance(timeline, EVERY_EVENT, (step) => {
+    const glance = new SamplingSearch(timeline, EVERY_EVENT, (step) => {
       let hits: FoundEvent[] = [];
       timeline.visitEvents(step, step, (_, events) => (hits = scan.hitsIn(events.slice(0, EVENTS_AT_ONCE))));
       return hits;
@@ -234,10 +234,16 @@ export function searchOf(
   }
   const parsed = parseCondition(written, timeline.spec.servers);
   if ('problem' in parsed) return { search: null, problem: parsed.problem };
-  return { search: searchBy(hitScanOf(timeline, parsed.query), new Glance(timeline, parsed.query)), problem: null };
+  return {
+    search: searchBy(getHitScan(timeline, parsed.query), new SamplingSearch(timeline, parsed.query)),
+    problem: null,
+  };
 }
 
-function searchBy(scan: Scan & { readonly hits: readonly FoundEvent[] }, glance: Glance): EventSearch {
+function searchBy(
+  scan: IncrementalScan & { readonly hits: readonly FoundEvent[] },
+  glance: SamplingSearch,
+): EventSearch {
   const listed = (hits: readonly FoundEvent[]) => (scan.query.usesEvents ? hits : hits.map(stepAlone));
   const ahead = () => listed(glance.hits.filter(({ step }) => step > scan.step));
   return { scan, glance, found: () => listed(scan.hits), ahead };
@@ -267,7 +273,7 @@ const EVERY_EVENT: Query = {
 const EVENTS_AT_ONCE = 1000;
 
 /** Finds the events that have all of some words. */
-class WordScan extends Scan {
+class WordScan extends IncrementalScan {
   readonly hits: FoundEvent[] = [];
   private readonly words: readonly string[];
   private readonly textOf: (event: TraceEvent) => string;
@@ -286,8 +292,8 @@ class WordScan extends Scan {
     return this.readTo;
   }
 
-  override goTo(step: number, most?: number): boolean {
-    if (this.unread.length === 0) super.goTo(step, most);
+  override scanTo(step: number, most?: number): boolean {
+    if (this.unread.length === 0) super.scanTo(step, most);
     this.found.push(...this.hitsIn(this.unread.splice(0, EVENTS_AT_ONCE)));
     if (this.unread.length > 0) return false;
     for (const hit of this.found.splice(0)) this.hits.push(hit);
@@ -295,7 +301,7 @@ class WordScan extends Scan {
     return this.readTo >= step;
   }
 
-  protected see(_: Scope, events: readonly TraceEvent[]): undefined {
+  protected visit(_: QueryScope, events: readonly TraceEvent[]): undefined {
     for (const event of events) this.unread.push(event);
   }
 

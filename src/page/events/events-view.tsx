@@ -4,8 +4,8 @@ import { memo, type RefObject, useCallback, useLayoutEffect, useMemo, useRef, us
 import { formatMs } from '../../base/time.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { openMenuHere } from '../../picture/gestures/pointing.ts';
-import { sideOf } from '../../run/timeline/cones.ts';
-import type { MarkName } from '../../run/timeline/step-index.ts';
+import { getCausalSide } from '../../run/timeline/cones.ts';
+import type { StepMarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { sentenceOf } from '../headline/said.ts';
 import { Button } from '../shared/button.tsx';
@@ -91,7 +91,7 @@ export default function EventsView() {
   );
 }
 
-const glanceOn = (glance: { readonly goOn: () => void }): void => glance.goOn();
+const glanceOn = (glance: { readonly advance: () => void }): void => glance.advance();
 
 /** The lines of the list, and what has been opened in it. */
 function useLines(timeline: Timeline, choice: ListChoice, written: string) {
@@ -165,7 +165,7 @@ function moveFrom(listed: OpenedList, direction: 1 | -1): void {
 function useSides(timeline: Timeline): (step: number) => EventRowProps['side'] {
   const cones = useSelectedCones();
   if (cones === null) return () => null;
-  return (step) => (step === cones.step ? null : (sideOf(cones, timeline.index, step) ?? 'apart'));
+  return (step) => (step === cones.step ? null : (getCausalSide(cones, timeline.index, step) ?? 'apart'));
 }
 
 /**
@@ -277,7 +277,14 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
   );
 });
 
-const WEIGHTY: readonly MarkName[] = ['roleChanged', 'committed', 'clientAnswered', 'action', 'violation', 'upOrDown'];
+const WEIGHTY: readonly StepMarkName[] = [
+  'roleChanged',
+  'committed',
+  'clientAnswered',
+  'action',
+  'violation',
+  'upOrDown',
+];
 const WEIGHTY_MARKS = marksOf(WEIGHTY);
 
 function weightOf(marks: number): string {

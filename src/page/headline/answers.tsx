@@ -1,7 +1,7 @@
 import { type MouseEvent, useEffect, useState } from 'react';
 import { takeClicks } from '../../picture/gestures/pointing.ts';
-import { type Guess, isRight } from '../../run/questions/answer.ts';
-import { textOfChoice } from '../../run/scenario/types.ts';
+import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
+import { getChoiceText } from '../../run/scenario/types.ts';
 import { Button } from '../shared/button.tsx';
 import { appStore, useApp, useAppObject, useMoment } from '../state/hooks.ts';
 import {
@@ -39,7 +39,7 @@ function AnswersTo(question: ShownQuestion) {
   const guessed = useApp((state) => state.guesses[beat] ?? SHOWN);
   const answer = stage === 'resolved' ? rightAnswer(appStore.getState(), beat) : null;
   const right = rightGuess(answer);
-  const isWrong = answer !== null && guessed !== SHOWN && !isRight(answer, guessed);
+  const isWrong = answer !== null && guessed !== SHOWN && !isGuessCorrect(answer, guessed);
   const { tap } = json;
   return (
     <fieldset tabIndex={-1} onClickCapture={keepFocus} className="answers" aria-label={words.text.stage.answers}>
@@ -74,11 +74,11 @@ function Choices({
   stage,
   guessed,
   right,
-}: ShownQuestion & { readonly guessed: Guess; readonly right: Guess | null }) {
+}: ShownQuestion & { readonly guessed: QuestionGuess; readonly right: QuestionGuess | null }) {
   const { text, say } = useWords();
   return json.choices?.map((choice, place) => (
     <Button
-      key={textOfChoice(choice).en}
+      key={getChoiceText(choice).en}
       className={right === place ? 'answer right' : 'answer'}
       aria-pressed={guessed === place}
       aria-disabled={stage !== 'asked'}
@@ -86,7 +86,7 @@ function Choices({
       onClick={() => stage === 'asked' && guess(appStore, beat, place)}
     >
       <b aria-hidden="true">{right === place ? '✓' : text.stage.letter(place)}</b>
-      <span>{say(textOfChoice(choice))}</span>
+      <span>{say(getChoiceText(choice))}</span>
     </Button>
   ));
 }

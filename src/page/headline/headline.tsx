@@ -4,7 +4,7 @@ import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names
 import { isClient } from '../../engine/simulation/types.ts';
 import { lettersOf } from '../../picture/layout/letters.ts';
 import { Octagon } from '../../picture/marks/icons.tsx';
-import { type FocusJson, textOfChoice } from '../../run/scenario/types.ts';
+import { type FocusJson, getChoiceText } from '../../run/scenario/types.ts';
 import { usePacedStep, useSpokenStep } from '../shared/paced.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { fromChosenCard, useArrival } from '../shell/motion.ts';
@@ -107,7 +107,7 @@ function spokenAnswers(state: AppStore, words: Words): string {
   const { json, beat } = question;
   if (question.stage === 'asked') {
     return (json.choices ?? [])
-      .map((one, place) => `${stage.letter(place)}: ${words.say(textOfChoice(one))}`)
+      .map((one, place) => `${stage.letter(place)}: ${words.say(getChoiceText(one))}`)
       .join('\n');
   }
   const right = rightGuess(rightAnswer(state, beat));

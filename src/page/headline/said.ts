@@ -2,10 +2,10 @@ import { US_PER_SECOND } from '../../base/time.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
-import { type Guess, isRight, type RightAnswer } from '../../run/questions/answer.ts';
-import { type BeatJson, isClaim, textOfChoice } from '../../run/scenario/types.ts';
-import { doubtsAt } from '../../run/why-not/departures.ts';
-import { leadershipIn, standstillAt } from '../../run/why-not/standstill.ts';
+import { type CorrectAnswer, isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
+import { getChoiceText, isClaimChoice, type StopJson } from '../../run/scenario/types.ts';
+import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
+import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
 import type { Messages } from '../../texts/index.ts';
 import { principalOf } from '../../texts/principal.ts';
 import type { NameOf } from '../../texts/types.ts';
@@ -31,25 +31,29 @@ export function useWords(): Words {
 }
 
 /** A guess, in words. */
-export function guessText({ text: { quiz, common }, say, name }: Words, json: BeatJson, guessed: Guess): string {
+export function guessText(
+  { text: { quiz, common }, say, name }: Words,
+  json: StopJson,
+  guessed: QuestionGuess,
+): string {
   if (typeof guessed !== 'number')
     return guessed.length === 0 ? quiz.noServer : guessed.map(name).join(common.signs.name);
   const choice = json.choices?.[guessed];
-  return choice === undefined ? quiz.index(guessed) : say(textOfChoice(choice));
+  return choice === undefined ? quiz.index(guessed) : say(getChoiceText(choice));
 }
 
 /** What is right, as if somebody had guessed it; null where the run does not decide. */
-export function rightGuess(answer: RightAnswer | null): Guess | null {
+export function rightGuess(answer: CorrectAnswer | null): QuestionGuess | null {
   if (answer === null) return null;
   if (answer.kind === 'choice') return answer.right;
   return answer.kind === 'index' ? answer.index : answer.servers;
 }
 
 /** What the scene replies to a wrong guess, and the broken rule with which it would be right. */
-export function repliesTo({ text, say }: Words, { choices = [], tap }: BeatJson, guessed: Guess): string[] {
+export function repliesTo({ text, say }: Words, { choices = [], tap }: StopJson, guessed: QuestionGuess): string[] {
   const choice = typeof guessed === 'number' ? choices[guessed] : undefined;
   const given = String(typeof guessed === 'number' ? guessed : guessed.map(formatAddress));
-  const claim = choice !== undefined && isClaim(choice) ? choice : undefined;
+  const claim = choice !== undefined && isClaimChoice(choice) ? choice : undefined;
   const reply = claim?.reply ?? tap?.replies?.find(({ to }) => String(to) === given)?.says;
   return [
     ...(reply === undefined ? [] : [say(reply)]),
@@ -127,7 +131,7 @@ function aboutQuestion(state: AppState, { say, text }: Words, { beat, json, stag
   }
   const guessed = state.guesses[beat] ?? SHOWN;
   const answer = guessed === SHOWN ? null : rightAnswer(state, beat);
-  const tag = answer === null ? '' : text.quiz[isRight(answer, guessed) ? 'right' : 'wrong'];
+  const tag = answer === null ? '' : text.quiz[isGuessCorrect(answer, guessed) ? 'right' : 'wrong'];
   if (json.because === undefined) return { kind: 'answer', tag, main: question };
   return { kind: 'answer', tag, above: question, main: say(json.because) };
 }
@@ -154,10 +158,10 @@ function runOf(state: AppStore, words: Words, paced: PacedStep): Said {
       ? { kind: 'state', above, main: rolesIn(worldOf(state), words) }
       : { kind: 'event', above, main: event() };
   }
-  const leadership = leadershipIn(timeline.spec, worldOf(state));
+  const leadership = getLeadershipStatus(timeline.spec, worldOf(state));
   const truth = text.leadershipText(leadership, name);
   if (whatIf !== null) {
-    const isOwnDeed = timeline.deeds.some((deed) => deed.step === step);
+    const isOwnDeed = timeline.appliedActions.some((deed) => deed.step === step);
     return { ...whatIf, main: truth, below: playing || isOwnDeed ? '' : event() };
   }
   const waiting = waitingAt({ timeline, step }, words);
@@ -176,7 +180,7 @@ function whatIfOf(state: AppState, { text, name }: Words): Omit<Said, 'main'> | 
   const plan = planOf(state);
   if (plan === null) return null;
   const timeline = currentTimeline(state);
-  const own = timeline.deeds.filter(({ step }) => step > plan.cursor.step && step <= state.cursor.step);
+  const own = timeline.appliedActions.filter(({ step }) => step > plan.cursor.step && step <= state.cursor.step);
   const named = own.slice(-NAMED_CHANGES).map(({ action, step }) => {
     const facts = 'message' in action ? timeline.eventsOf(step).map(({ fact }) => fact) : [];
     return text.actionText(action, name, facts.find((fact) => 'envelope' in fact)?.envelope.message);
@@ -201,7 +205,7 @@ function rolesIn({ hosts }: World, { text, name }: Omit<Words, 'say'>): string {
 
 /** That the cluster or a client has waited for long; empty if nobody has. */
 function waitingAt({ timeline, step }: PacedStep, { text, name }: Words): string {
-  const found = standstillAt(timeline, step);
+  const found = detectStallAt(timeline, step);
   if (found === null) return '';
   const { answer, leader } = text.narration.standstill;
   const seconds = ((timeline.index.atUs(step) - found.sinceUs) / US_PER_SECOND).toFixed(1);
@@ -215,7 +219,8 @@ export function sentenceOf(
   name: NameOf,
   event: TraceEvent | null = principalOf(timeline.eventsOf(step)),
 ): string {
-  if (step > 0) return event === null ? '' : text.describe(event, name, doubtsAt(timeline, event)).sentence;
+  if (step > 0)
+    return event === null ? '' : text.describe(event, name, getGuaranteeCaveatsAt(timeline, event)).sentence;
   if (timeline.spec.lesson !== undefined) return text.lessons.start;
   const areFollowers = timeline
     .worldAt(0)

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
-import { leadershipIn, standstillAt } from '../../run/why-not/standstill.ts';
+import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
 import { principalOf } from '../../texts/principal.ts';
 import { Button } from '../shared/button.tsx';
 import { usePacedStep } from '../shared/paced.ts';
@@ -27,7 +27,7 @@ export function Ways() {
   const { timeline, step } = usePacedStep();
   const broken = useApp(lastBroken);
   const isSurprise = useApp((state) => planOf(state) !== null || shownQuestion(state)?.stage === 'resolved');
-  const standstill = useApp(hasQuestions) ? null : standstillAt(timeline, step);
+  const standstill = useApp(hasQuestions) ? null : detectStallAt(timeline, step);
   const showBroken = (at: number): void => {
     appStore.getState().seekStep(at);
     // The first event of a step is only the arrival of a message. The reason stands with what the server decided.
@@ -89,7 +89,7 @@ function Next() {
 function troubleOf(state: AppStore): string | null {
   if (state.scenario.lesson !== undefined || planOf(state) === null) return null;
   const { spec } = currentTimeline(state);
-  const { cause } = leadershipIn(spec, worldOf(state));
+  const { cause } = getLeadershipStatus(spec, worldOf(state));
   return cause === null ? null : JSON.stringify([state.branchId, spec.actions.length, cause]);
 }
 

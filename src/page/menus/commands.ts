@@ -7,7 +7,7 @@ import { type Address, isClient, type MessageRef } from '../../engine/simulation
 import { formatMessageName, messagesInFlight } from '../../engine/simulation/world.ts';
 import { parseCondition } from '../../run/query/compile.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
-import { Mark } from '../../run/timeline/step-index.ts';
+import { StepMark } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { languages } from '../../texts/index.ts';
 import { loadLanguage } from '../../texts/lessons.ts';
@@ -188,8 +188,8 @@ function firstStepOf(index: number, term: number, timeline: Timeline): number | 
   const holds = (step: number): boolean =>
     timeline.worldAt(step).hosts.some(({ state }) => state.kind === 'server' && state.raft.log.termAt(index) === term);
   if (holds(0)) return 0;
-  let step = timeline.index.nearest(0, Mark.logChanged, 1);
-  while (step !== null && !holds(step)) step = timeline.index.nearest(step, Mark.logChanged, 1);
+  let step = timeline.index.nearest(0, StepMark.logChanged, 1);
+  while (step !== null && !holds(step)) step = timeline.index.nearest(step, StepMark.logChanged, 1);
   return step;
 }
 

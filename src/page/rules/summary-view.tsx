@@ -13,7 +13,7 @@ import {
   listClauseBoxes,
 } from '../../engine/cluster/clauses.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
-import { toldBroken } from '../../run/scenario/types.ts';
+import { getVisibleBrokenRules } from '../../run/scenario/types.ts';
 import { ClauseTally } from '../../run/timeline/clause-tally.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { principalOf } from '../../texts/principal.ts';
@@ -54,7 +54,9 @@ export default function SummaryView() {
     setOpen(clause);
   }
   const lit = useMemo(() => litAt(timeline, step), [timeline, step]);
-  const brokenRules = useApp(({ scenario }) => toldBroken(scenario)).map((name) => getBrokenRule(name).breaks);
+  const brokenRules = useApp(({ scenario }) => getVisibleBrokenRules(scenario)).map(
+    (name) => getBrokenRule(name).breaks,
+  );
   useInView(page, lit.first, open);
   const percent = timeline.steps === 0 ? 100 : Math.floor((100 * Math.max(0, tally.upTo)) / timeline.steps);
   return (
@@ -223,11 +225,13 @@ function ClausePlaces({ clause, timeline, tally, onClose }: PlacesProps) {
   const text = useText();
   const { summary: words } = text;
   const broken = useApp(({ scenario }) =>
-    toldBroken(scenario).find((name) => CLAUSES[clause].rules.some((rule) => rule === getBrokenRule(name).breaks)),
+    getVisibleBrokenRules(scenario).find((name) =>
+      CLAUSES[clause].rules.some((rule) => rule === getBrokenRule(name).breaks),
+    ),
   );
   const count = tally.count(clause);
   const [from, setFrom] = useState(() => {
-    const here = tally.before(clause, appStore.getState().cursor.step);
+    const here = tally.countBefore(clause, appStore.getState().cursor.step);
     return Math.max(0, Math.min(here - PAGE / 2, count - PAGE));
   });
   const to = Math.min(count, from + PAGE);

@@ -1,4 +1,4 @@
-import { type Cones, conesOf } from '../../run/timeline/cones.ts';
+import { type CausalCones, computeCausalCones } from '../../run/timeline/cones.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { appStore, useApp } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
@@ -6,18 +6,18 @@ import type { AppStore } from '../state/types.ts';
 
 interface Kept {
   readonly steps: number;
-  readonly cones: Cones | null;
+  readonly cones: CausalCones | null;
 }
 
 const kept = new WeakMap<Timeline, Map<number, Kept>>();
 
 /** The cones of an event as far as its run has been played: the same object until it has gone on. */
-export function conesIn(timeline: Timeline, step: number): Cones | null {
+export function conesIn(timeline: Timeline, step: number): CausalCones | null {
   const { steps, index } = timeline;
   if (step > steps) return null;
   const known = kept.get(timeline)?.get(step);
   if (known?.steps === steps) return known.cones;
-  const cones = conesOf(index, step, timeline.worldAt(step).hosts.length);
+  const cones = computeCausalCones(index, step, timeline.worldAt(step).hosts.length);
   // One event is looked at at a time, and beside it the current one.
   const few = new Map([...(kept.get(timeline) ?? [])].slice(-1));
   kept.set(timeline, few.set(step, { steps, cones }));
@@ -29,7 +29,7 @@ function selectedIn(state: AppStore): number | null {
 }
 
 /** The cones of the event that is selected; null while none is, and while the run plays. */
-export function useSelectedCones(): Cones | null {
+export function useSelectedCones(): CausalCones | null {
   const step = useApp(selectedIn);
   useApp((state) => (selectedIn(state) === null ? -1 : state.revision));
   return step === null ? null : conesIn(currentTimeline(appStore.getState()), step);

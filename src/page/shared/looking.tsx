@@ -1,5 +1,5 @@
 import { useEffect, useReducer, useState } from 'react';
-import type { Scan } from '../../run/query/scan.ts';
+import type { IncrementalScan } from '../../run/query/scan.ts';
 import { useText } from '../state/text.ts';
 import { Button } from './button.tsx';
 import { SHOWN_EVERY_MS, workForASlice } from './slices.ts';
@@ -21,7 +21,7 @@ export function Looking({ scanning }: { readonly scanning: Scanning }) {
 }
 
 /** So many steps take a few milliseconds, and a run that has grown by no more is looked at without a rest. */
-function stepsAtOnce({ query }: Scan): number {
+function stepsAtOnce({ query }: IncrementalScan): number {
   return query.usesEvents ? 64 : 512;
 }
 
@@ -34,17 +34,17 @@ export interface Scanning {
 }
 
 /** Brings scans up to a step, a slice at a time with rests in between, so that the page stays alive. */
-export function useScans(scans: readonly Scan[], step: number): Scanning {
+export function useScans(scans: readonly IncrementalScan[], step: number): Scanning {
   const [, showMore] = useReducer((count: number) => count + 1, 0);
   const [isStopped, setStopped] = useState(false);
-  for (const scan of scans) if (!isStopped && step - scan.step <= 4 * stepsAtOnce(scan)) scan.goTo(step, Infinity);
+  for (const scan of scans) if (!isStopped && step - scan.step <= 4 * stepsAtOnce(scan)) scan.scanTo(step, Infinity);
   const behind = scans.find((scan) => scan.step < step);
   const least = Math.min(step, ...scans.map((scan) => scan.step));
   useEffect(() => {
     if (behind === undefined || isStopped) return;
     const showAtMs = performance.now() + SHOWN_EVERY_MS;
     const slice = (): void => {
-      workForASlice(() => behind.goTo(step, stepsAtOnce(behind)));
+      workForASlice(() => behind.scanTo(step, stepsAtOnce(behind)));
       if (behind.step >= step || performance.now() > showAtMs) showMore();
       else timer = setTimeout(slice);
     };

@@ -1,5 +1,5 @@
 import { LIBRARY } from 'virtual:library';
-import { type Playlist, playlistText, type SceneRef } from '../../run/scenario/playlist.ts';
+import { formatPlaylist, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
 import { useSay, useText } from '../state/text.ts';
 
 /** A scene of a playlist, and the minutes after the start between which it is to be shown. */
@@ -11,7 +11,7 @@ interface Planned {
 
 /** When each scene of a playlist is due: as the lecture plans it, or as long as each takes with its questions. */
 export function planOf(list: Playlist): readonly Planned[] {
-  const isLecture = ['lecture', 'lecture-45'].includes(playlistText(list));
+  const isLecture = ['lecture', 'lecture-45'].includes(formatPlaylist(list));
   let from = 0;
   return list.map((ref) => {
     const scene = LIBRARY.find(({ id }) => id === ref.id);

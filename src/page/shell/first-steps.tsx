@@ -112,11 +112,11 @@ function NextSteps({ lesson: { says }, next }: { readonly lesson: Lesson; readon
 
 /** Lists of scenes come later than the first steps. */
 async function openPath(): Promise<void> {
-  const [{ openPlaylist }, { NAMED_LISTS }] = await naming(
+  const [{ openPlaylist }, { NAMED_PLAYLISTS }] = await naming(
     'scene',
     Promise.all([import('../state/playlist.ts'), import('../../run/scenario/playlist.ts')]),
   );
-  await openPlaylist(appStore, NAMED_LISTS.path);
+  await openPlaylist(appStore, NAMED_PLAYLISTS.path);
 }
 
 /** The crashed server comes back first, so that the cluster never runs out of servers. */
@@ -259,7 +259,7 @@ function takenAway(action: ClusterAction): Address | null {
 /** Where the first election after the last act began, and who began it. Before it, an earlier candidate may still give up. */
 function firstElection(timeline: Timeline, step: number): { readonly step: number; readonly candidate: Server } | null {
   const after = (from: number): number => timeline.nearest(from, ['roleChanged'], 1) ?? Infinity;
-  const acted = timeline.deeds.findLast((deed) => deed.step <= step)?.step ?? 0;
+  const acted = timeline.appliedActions.findLast((deed) => deed.step <= step)?.step ?? 0;
   for (let at = after(acted); at <= step; at = after(at)) {
     const candidate = serverAt(timeline.worldAt(at), timeline.index.server(at) ?? 0);
     if (candidate?.role === 'candidate') return { step: at, candidate };

@@ -7,10 +7,10 @@ import type { Mark } from '../../picture/figure/mark.ts';
 import { type Subject, subjectOf } from '../../picture/figure/subject.ts';
 import { Drawing, Marks } from '../../picture/marks/drawing.tsx';
 import { usePatterns } from '../../picture/marks/patterns.ts';
-import { placeFromJson } from '../../run/scenario/action-json.ts';
-import { openScene } from '../../run/scenario/scene.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
-import { BeatFinder } from '../../run/timeline/beats.ts';
+import { triggerFromJson } from '../../run/scenario/action-json.ts';
+import { loadSceneScenario } from '../../run/scenario/scene.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import { useText } from '../state/text.ts';
@@ -45,12 +45,12 @@ export default function SmallPicture({ scene }: { readonly scene: string }) {
 const LONGEST_US = 60 * US_PER_SECOND;
 
 async function marksOf(scene: string, text: Messages): Promise<Mark[] | null> {
-  const opened = await openScene(scene);
+  const opened = await loadSceneScenario(scene);
   if (!opened.ok) return null;
   const { beats = [] } = opened.value;
   const beat = beats.find(({ question }) => question !== undefined) ?? { at: 0 };
-  const timeline = Timeline.of(toSpec(opened.value));
-  const finder = new BeatFinder(timeline, [placeFromJson(beat)], () => true);
+  const timeline = Timeline.of(scenarioToSpec(opened.value));
+  const finder = new StopFinder(timeline, [triggerFromJson(beat)], () => true);
   for (let atUs = US_PER_SECOND / 4; atUs < LONGEST_US; atUs *= 2) {
     timeline.extendTo({ atUs });
     const [stop] = finder.all();

@@ -1,4 +1,4 @@
-import { linkTooLong } from '../../run/scenario/link.ts';
+import { isLinkTooLong } from '../../run/scenario/link.ts';
 import { loadMessages, type Messages, messagesOf } from '../../texts/index.ts';
 import { isRunLong } from '../shared/paced.ts';
 import { keyOf } from '../state/kept.ts';
@@ -149,7 +149,7 @@ async function hashOfMoment(app: App): Promise<string> {
   if (state.firstVisit && currentTimeline(state).spec.actions.length === 0) return '#/';
   const hash = await linkHash(app, isEmbedded(state) ? state.view : listView(state));
   // The link to a recorded run names a place, which is not on show.
-  return placeAt(hash) !== null || linkTooLong(location.href.replace(/#.*$/, '') + hash) ? '#/' : hash;
+  return placeAt(hash) !== null || isLinkTooLong(location.href.replace(/#.*$/, '') + hash) ? '#/' : hash;
 }
 
 /**

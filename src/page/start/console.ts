@@ -1,5 +1,5 @@
 import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
-import { traceLine } from '../../run/scenario/trace-json.ts';
+import { traceEventToJson } from '../../run/scenario/trace-json.ts';
 import { scenarioOf } from '../state/session.ts';
 import { type App, currentTimeline } from '../state/store.ts';
 
@@ -31,7 +31,7 @@ export function offerConsole(app: App): void {
     },
     state: () => encodeWorld(world()),
     stateHash: () => stateHash(world()),
-    events: (step = app.getState().cursor.step) => currentTimeline(app.getState()).eventsOf(step).map(traceLine),
+    events: (step = app.getState().cursor.step) => currentTimeline(app.getState()).eventsOf(step).map(traceEventToJson),
     scenario: () => scenarioOf(app.getState().scenario, currentTimeline(app.getState())),
   };
 }

@@ -1,11 +1,11 @@
 import { US_PER_MS, US_PER_SECOND, usToMs } from '../../base/time.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import { INVARIANTS } from '../../engine/safety/invariants.ts';
-import { placedActionFromJson } from '../../run/scenario/action-json.ts';
+import { scheduledActionsFromJson } from '../../run/scenario/action-json.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
-import { problemText } from '../../run/scenario/problem.ts';
-import type { PlacedActionJson } from '../../run/scenario/types.ts';
-import { isRefusal } from '../../run/timeline/changes.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import type { ScheduledActionJson } from '../../run/scenario/types.ts';
+import { isActionRefusal } from '../../run/timeline/changes.ts';
 import { loadMessages, messagesOf } from '../../texts/index.ts';
 import { arrived, openFile } from '../state/share.ts';
 import { type App, currentTimeline, isEmbedded } from '../state/store.ts';
@@ -90,10 +90,10 @@ async function obey(app: App, { raftlight, text, step, ms, action, shown }: Comm
       document.documentElement.classList.toggle('without-controls', shown === false);
       return null;
     case 'act': {
-      const placed = { ...(action as object), at: 0 } as PlacedActionJson;
+      const placed = { ...(action as object), at: 0 } as ScheduledActionJson;
       const checked = parseScenario({ ...state.scenario, actions: [placed] });
-      if (!checked.ok) return checked.error.map(problemText).join('\n');
-      state.act(...placedActionFromJson(placed).map((one) => one.action));
+      if (!checked.ok) return checked.error.map(formatScenarioProblem).join('\n');
+      state.act(...scheduledActionsFromJson(placed).map((one) => one.action));
       return refusalOf(app);
     }
   }
@@ -102,7 +102,7 @@ async function obey(app: App, { raftlight, text, step, ms, action, shown }: Comm
 /** Why the action that was done last had no effect. Null if it had one. */
 async function refusalOf(app: App): Promise<string | null> {
   const { cursor, language, scenario } = app.getState();
-  const refusal = currentTimeline(app.getState()).eventsOf(cursor.step).find(isRefusal);
+  const refusal = currentTimeline(app.getState()).eventsOf(cursor.step).find(isActionRefusal);
   if (refusal === undefined) return null;
   await loadMessages(language);
   return messagesOf(language).describe(refusal, namesOf(scenario)).sentence;

@@ -1,4 +1,4 @@
-import { currentRef, sceneRefText } from '../../run/scenario/playlist.ts';
+import { formatSceneRef, resolveMergedScene } from '../../run/scenario/playlist.ts';
 import { keptValue } from './kept.ts';
 
 /** What was answered right and wrong, by scene. */
@@ -12,7 +12,7 @@ function read(text: string | null): KeptAnswers {
   const kept: unknown = JSON.parse(text ?? '{}');
   const scenes = typeof kept === 'object' && kept !== null ? Object.entries(kept as KeptAnswers) : [];
   // Answers go with a scene that has become a variant of another one.
-  const current = (name: string): string => sceneRefText(currentRef({ id: name, variant: null }));
+  const current = (name: string): string => formatSceneRef(resolveMergedScene({ id: name, variant: null }));
   return Object.fromEntries(scenes.map(([name, given]) => [current(name), given]));
 }
 

@@ -1,26 +1,26 @@
-import { placeFromJson } from '../../run/scenario/action-json.ts';
-import type { BeatJson, PlaceJson } from '../../run/scenario/types.ts';
-import { BeatFinder, type Stop } from '../../run/timeline/beats.ts';
+import { triggerFromJson } from '../../run/scenario/action-json.ts';
+import type { StopJson, TriggerJson } from '../../run/scenario/types.ts';
+import { type SceneStop, StopFinder } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { currentTimeline } from './store.ts';
 import type { AppState } from './types.ts';
 
-const NONE: readonly BeatJson[] = [];
+const NONE: readonly StopJson[] = [];
 
 /** Finds a place of each beat in the run on show. */
 function finderOf(
-  placeOf: (beat: BeatJson) => PlaceJson,
-  isStop: (beat: BeatJson) => boolean,
-): (state: AppState) => BeatFinder {
+  placeOf: (beat: StopJson) => TriggerJson,
+  isStop: (beat: StopJson) => boolean,
+): (state: AppState) => StopFinder {
   // By run and by list of beats: whoever writes a scene changes the list, and the run stays.
-  const finders = new WeakMap<Timeline, { readonly beats: readonly BeatJson[]; readonly finder: BeatFinder }>();
+  const finders = new WeakMap<Timeline, { readonly beats: readonly StopJson[]; readonly finder: StopFinder }>();
   return (state) => {
     const timeline = currentTimeline(state);
     const beats = state.scenario.beats ?? NONE;
     const known = finders.get(timeline);
     if (known?.beats === beats) return known.finder;
-    const places = beats.map((beat) => placeFromJson(placeOf(beat)));
-    const finder = new BeatFinder(timeline, places, (beat) => beats[beat] !== undefined && isStop(beats[beat]));
+    const places = beats.map((beat) => triggerFromJson(placeOf(beat)));
+    const finder = new StopFinder(timeline, places, (beat) => beats[beat] !== undefined && isStop(beats[beat]));
     finders.set(timeline, { beats, finder });
     return finder;
   };
@@ -38,12 +38,12 @@ export const revealsOf = finderOf(
   ({ reveal }) => reveal === undefined,
 );
 
-export function stopOf(finder: BeatFinder, beat: number): Stop | null {
+export function stopOf(finder: StopFinder, beat: number): SceneStop | null {
   return finder.all().find((stop) => stop.beat === beat) ?? null;
 }
 
 /** The beat at which the cursor stands; null between beats and while playing. */
-export function currentBeat(state: AppState): BeatJson | null {
+export function currentBeat(state: AppState): StopJson | null {
   const { beats } = state.scenario;
   if (beats === undefined || state.playing) return null;
   const beat = beatsOf(state).at(state.cursor);
@@ -51,7 +51,7 @@ export function currentBeat(state: AppState): BeatJson | null {
 }
 
 /** The last beat that the run has reached, also while it plays on from there; null before the first one. */
-export function passedBeat(state: AppState): BeatJson | null {
+export function passedBeat(state: AppState): StopJson | null {
   const finder = beatsOf(state);
   const beat = finder.at(state.cursor) ?? finder.nearest(state.cursor, -1)?.beat;
   return beat === undefined ? null : (state.scenario.beats?.[beat] ?? null);

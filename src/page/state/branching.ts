@@ -1,7 +1,7 @@
 import { at } from '../../base/assert.ts';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import type { ActionTrigger } from '../../engine/simulation/types.ts';
-import type { BeatJson, Scenario } from '../../run/scenario/types.ts';
+import type { Scenario, StopJson } from '../../run/scenario/types.ts';
 import type { Branch, Cursor, Source } from './types.ts';
 
 /** What undo brings back: timelines are never changed by going elsewhere, so references are enough. */
@@ -26,7 +26,7 @@ function leaving({ branches, branchId, cursor, scenario: { beats = [] } }: Snaps
   return branches.map((branch) => (branch.id === branchId ? { ...branch, cursor, beats } : branch));
 }
 
-function withBeats(scenario: Scenario, beats: readonly BeatJson[] | undefined): Scenario {
+function withBeats(scenario: Scenario, beats: readonly StopJson[] | undefined): Scenario {
   const { beats: own = [], ...rest } = scenario;
   if (beats === undefined || (beats.length === own.length && beats.every((beat, nth) => beat === own[nth])))
     return scenario;
@@ -96,7 +96,7 @@ export function branchOf(now: Snapshot): Branch {
 export function withBranch(
   now: Snapshot,
   fresh: Omit<Branch, 'id' | 'parent' | 'beats'>,
-  beats?: readonly BeatJson[],
+  beats?: readonly StopJson[],
 ): Snapshot {
   const id = Math.max(...now.branches.map((other) => other.id)) + 1;
   const branches = [...leaving(now), { ...fresh, id, parent: now.branchId }];

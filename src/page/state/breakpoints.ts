@@ -1,5 +1,5 @@
 import type { Query } from '../../run/query/compile.ts';
-import { type Hit, hitScanOf, hitsBetween } from '../../run/query/scan.ts';
+import { findHitsBetween, getHitScan, type QueryHit } from '../../run/query/scan.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Breakpoint } from './types.ts';
 
@@ -19,10 +19,10 @@ function stopsBetween(
   from: number,
   to: number,
   most = Infinity,
-): readonly Hit[] {
-  if (fromHit <= 1) return hitsBetween(timeline, query, from, to, most);
-  const scan = hitScanOf(timeline, query);
-  scan.goTo(to);
+): readonly QueryHit[] {
+  if (fromHit <= 1) return findHitsBetween(timeline, query, from, to, most);
+  const scan = getHitScan(timeline, query);
+  scan.scanTo(to);
   return scan.hits
     .slice(fromHit - 1)
     .filter(({ step }) => step >= from && step <= to)
@@ -72,7 +72,7 @@ export class StopSearch {
   private countsUpTo(step: number): boolean {
     return this.breakpoints
       .filter(({ fromHit }) => fromHit > 1)
-      .every(({ query }) => hitScanOf(this.timeline, query).goTo(step, this.sliceSteps));
+      .every(({ query }) => getHitScan(this.timeline, query).scanTo(step, this.sliceSteps));
   }
 
   private sliceAhead(): number | null | undefined {

@@ -1,8 +1,8 @@
 import { assert } from '../../base/assert.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
-import type { BeatFinder } from '../../run/timeline/beats.ts';
 import { StepIndex } from '../../run/timeline/step-index.ts';
+import type { StopFinder } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { firstMoment, type RecordedStart } from './first-moment.ts';
 import type { AppState } from './types.ts';
@@ -11,7 +11,7 @@ import type { AppState } from './types.ts';
 interface Engine {
   readonly runOf: (scenario: Scenario) => Timeline;
   /** The stops of the scenario on show, in its run. */
-  readonly beatsOf: (state: AppState) => BeatFinder;
+  readonly beatsOf: (state: AppState) => StopFinder;
   /** Works out what the views want to know of every step. */
   readonly lookAtAll: (run: Timeline) => void;
 }
@@ -42,7 +42,7 @@ export function runOf(scenario: Scenario): Timeline {
   return recordedRun(JSON.parse(firstMoment) as RecordedStart);
 }
 
-export function beatsIn(state: AppState): BeatFinder {
+export function beatsIn(state: AppState): StopFinder {
   assert(engine !== null, 'the engine is loaded before a scene is opened');
   return engine.beatsOf(state);
 }

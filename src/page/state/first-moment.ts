@@ -1,6 +1,6 @@
 import type { ClusterSpec } from '../../engine/cluster/types.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { type TermChange, Timeline } from '../../run/timeline/timeline.ts';
 
 /** Just before the second round of heartbeats: a cluster in which somebody already leads, and which moves. */
@@ -21,7 +21,7 @@ export interface RecordedStart {
 }
 
 function record(): RecordedStart {
-  const timeline = Timeline.of(toSpec(defaultScenario));
+  const timeline = Timeline.of(scenarioToSpec(defaultScenario));
   timeline.extendTo({ atUs: FIRST_MOMENT_US });
   const { index, steps, termChanges, spec } = timeline;
   const switchedOn = Object.entries(spec.raft).filter(([, value]) => value !== false);

@@ -1,9 +1,9 @@
 import type { SceneEntry } from 'virtual:scenes';
 import { stateHash } from '../../engine/cluster/encode.ts';
-import { sceneNamed } from '../../run/scenario/playlist.ts';
-import { openScene } from '../../run/scenario/scene.ts';
+import { findSceneByName } from '../../run/scenario/playlist.ts';
+import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import type { SceneLink } from '../../run/scenario/scene-link.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 
 /** Nobody links to a later moment of a scene, and to play so far takes no time that a person notices. */
@@ -15,7 +15,7 @@ const LAST_STEP = 5_000;
  */
 export async function variantOfLink(link: SceneLink): Promise<string | null> {
   const { scene, variant, position, fingerprint } = link;
-  const entry = sceneNamed(scene);
+  const entry = findSceneByName(scene);
   const step = position?.step ?? 0;
   if (entry?.former === undefined || variant !== null || step === 0 || step > LAST_STEP) return variant;
   const [now, before] = [await hashAt(entry, null, step), await hashAt(entry, entry.former, step)];
@@ -25,9 +25,9 @@ export async function variantOfLink(link: SceneLink): Promise<string | null> {
 
 /** Empty where the run does not get so far. */
 async function hashAt({ id }: SceneEntry, variant: string | null, step: number): Promise<string> {
-  const scene = await openScene(id, variant);
+  const scene = await loadSceneScenario(id, variant);
   if (!scene.ok) return '';
-  const timeline = Timeline.of(toSpec(scene.value));
+  const timeline = Timeline.of(scenarioToSpec(scene.value));
   timeline.extendTo({ atUs: Infinity, maxSteps: step });
   return timeline.steps < step ? '' : stateHash(timeline.worldAt(step));
 }

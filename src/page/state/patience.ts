@@ -1,4 +1,4 @@
-import type { Pause } from '../../run/scenario/packed-choices.ts';
+import type { ProgressYield } from '../../run/scenario/packed-choices.ts';
 import type { Playhead } from './playhead.ts';
 import type { App } from './store.ts';
 
@@ -6,7 +6,7 @@ import type { App } from './store.ts';
 const PATIENCE_MS = 15;
 
 /** Pauses for work that nobody waits for. */
-export function quietPauses(): Pause {
+export function quietPauses(): ProgressYield {
   let sinceMs = performance.now();
   return async () => {
     if (performance.now() - sinceMs < PATIENCE_MS) return true;
@@ -17,7 +17,7 @@ export function quietPauses(): Pause {
 }
 
 /** Does work that a person waits for: if it is long, the page shows how far it is, and a way to stop it. */
-export async function withProgress<T>({ playhead }: App, work: (pause: Pause) => Promise<T>): Promise<T> {
+export async function withProgress<T>({ playhead }: App, work: (pause: ProgressYield) => Promise<T>): Promise<T> {
   const pauses = new ShownPauses(playhead);
   const outcome = await work((done) => pauses.next(done));
   pauses.end();

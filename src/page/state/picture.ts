@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { PictureName, Scenario, StampsName } from '../../run/scenario/types.ts';
+import type { LogicalClockKind, PictureName, Scenario } from '../../run/scenario/types.ts';
 import { useApp } from './hooks.ts';
 import { openPanel } from './panels.ts';
 
@@ -17,7 +17,7 @@ function choice<T>(first: (scenario: Scenario) => T) {
 }
 
 /** What stands on the events of the space-time diagram. */
-const stamps = choice<StampsName>(({ view }) => view?.stamps ?? 'none');
+const stamps = choice<LogicalClockKind>(({ view }) => view?.stamps ?? 'none');
 export const { of: stampsOf, useChosen: useStamps, choose: chooseStamps } = stamps;
 
 /** The picture that a scene brings. Small protocols have none, as these pictures speak of Raft's elections and terms. */

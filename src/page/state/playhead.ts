@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { US_PER_SECOND } from '../../base/time.ts';
-import type { GrowthLimit, Timeline } from '../../run/timeline/timeline.ts';
+import type { SimulationLimit, Timeline } from '../../run/timeline/timeline.ts';
 import { beatsIn, lookAtAll } from './engine.ts';
 import { showMoment } from './frame.ts';
 import type { AppStore, Cursor } from './types.ts';
@@ -31,7 +31,7 @@ interface Glide {
 }
 
 /** Plays on for as long as a frame may take. The rest comes in the next ones. */
-function growForAFrame(timeline: Timeline, limit: GrowthLimit): void {
+function growForAFrame(timeline: Timeline, limit: SimulationLimit): void {
   const beginMs = performance.now();
   while (timeline.extendTo({ ...limit, maxSteps: STEPS_BETWEEN_LOOKS }) === STEPS_BETWEEN_LOOKS) {
     lookAtAll(timeline);

@@ -1,15 +1,15 @@
 import { SCENES } from 'virtual:scenes';
 import {
-  LECTURE_LIST,
+  findSceneByName,
+  formatPlaylist,
+  indexInPlaylist,
+  LECTURE_PLAYLIST,
   type Playlist,
-  placeIn,
-  playlistText,
-  readPlaylist,
+  parsePlaylist,
   type SceneRef,
-  sceneNamed,
 } from '../../run/scenario/playlist.ts';
-import { openScene } from '../../run/scenario/scene.ts';
-import { type LinkView, sceneLink } from '../../run/scenario/scene-link.ts';
+import { loadSceneScenario } from '../../run/scenario/scene.ts';
+import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { keptValue } from './kept.ts';
 import { naming } from './missing.ts';
 import { closePlace } from './place.ts';
@@ -30,12 +30,12 @@ export function placeOf(state: Pick<AppState, 'view' | 'source'>): Place | null 
 }
 
 function inList(list: Playlist, ref: SceneRef): Place | null {
-  const place = placeIn(list, ref);
+  const place = indexInPlaylist(list, ref);
   return place < 0 ? null : { list, place };
 }
 
 /** How a link within the playlist of the page asks to be looked at; beside the playlist, and without one, like any other. */
-export function listView(state: Pick<AppState, 'view' | 'source'>): LinkView {
+export function listView(state: Pick<AppState, 'view' | 'source'>): LinkViewOptions {
   const { list } = state.view;
   return list !== undefined && placeOf(state) !== null ? { list } : {};
 }
@@ -44,7 +44,7 @@ let read: { readonly text: string; readonly list: Playlist } = { text: '', list:
 
 function listOf(text: string): Playlist {
   if (read.text !== text) {
-    const outcome = readPlaylist(text);
+    const outcome = parsePlaylist(text);
     read = { text, list: outcome.ok ? outcome.value : [] };
   }
   return read.list;
@@ -57,7 +57,7 @@ function listOf(text: string): Playlist {
 export function presentedIn(state: Pick<AppState, 'view' | 'source'>): Place | null {
   const { view, source } = state;
   if (view.list !== undefined || source.kind !== 'scene') return placeOf(state);
-  return inList(LECTURE_LIST, source);
+  return inList(LECTURE_PLAYLIST, source);
 }
 
 /** What a presenter shows after or before the scene on show; null at the ends of the list, and without one. */
@@ -72,7 +72,7 @@ export function sceneAfter(state: Pick<AppState, 'view' | 'source'>): SceneRef |
   const here = placeOf(state);
   if (here !== null) return here.list[here.place + 1] ?? null;
   if (source.kind !== 'scene') return null;
-  const scene = sceneNamed(source.id);
+  const scene = findSceneByName(source.id);
   if (scene === undefined) return null;
   const parts = [null, ...(scene.then ?? [])];
   const part = parts.indexOf(source.variant) + 1;
@@ -84,7 +84,7 @@ export function sceneAfter(state: Pick<AppState, 'view' | 'source'>): SceneRef |
 
 /** Opens a scene of a playlist; the library has all scenes that a playlist can name. */
 export async function openRef(app: App, { id, variant }: SceneRef): Promise<void> {
-  const found = await naming('scene', openScene(id, variant));
+  const found = await naming('scene', loadSceneScenario(id, variant));
   if (found.ok) app.getState().openScenario(found.value, { kind: 'scene', id, variant });
   closePlace();
 }
@@ -94,14 +94,19 @@ export async function openPlaylist(app: App, list: Playlist, place = 0): Promise
   const ref = list[place];
   if (ref === undefined) return;
   await openRef(app, ref);
-  app.setState(({ view }) => ({ view: { ...view, list: playlistText(list) } }));
+  app.setState(({ view }) => ({ view: { ...view, list: formatPlaylist(list) } }));
 }
 
 /** What brings somebody else to the first scene of a playlist, after the address of the page. */
 export function playlistLink(list: Playlist): string {
   const [first] = list;
   if (first === undefined) throw new Error('an empty playlist has no link');
-  return sceneLink({ scene: first.id, variant: first.variant, position: null, view: { list: playlistText(list) } });
+  return formatSceneLink({
+    scene: first.id,
+    variant: first.variant,
+    position: null,
+    view: { list: formatPlaylist(list) },
+  });
 }
 
 /** The page goes on without its playlist. */
@@ -110,7 +115,7 @@ export function leavePlaylist(app: App): void {
 }
 
 /** The same way of looking in another mode, or in none: what belongs to a mode goes with it, the playlist stays. */
-export function withMode({ list }: LinkView, mode?: string): LinkView {
+export function withMode({ list }: LinkViewOptions, mode?: string): LinkViewOptions {
   return { ...(mode !== undefined && { mode }), ...(list !== undefined && { list }) };
 }
 
@@ -118,8 +123,8 @@ export function withMode({ list }: LinkView, mode?: string): LinkView {
 export const ownPlaylist = keptValue<Playlist>(
   'playlist',
   (text) => {
-    const outcome = readPlaylist(text ?? '');
+    const outcome = parsePlaylist(text ?? '');
     return outcome.ok ? outcome.value : [];
   },
-  playlistText,
+  formatPlaylist,
 );

@@ -1,5 +1,5 @@
 import type { SceneRef } from '../../run/scenario/playlist.ts';
-import type { Stop } from '../../run/timeline/beats.ts';
+import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import { isFollowing } from './audience.ts';
 import { beatsOf } from './beats.ts';
 import { planOf } from './branching.ts';
@@ -180,7 +180,7 @@ function reopenQuestion(app: App): void {
 }
 
 /** The stop at or before the cursor, in the scene's own run: where one was before improvising. */
-export function lastStop(app: App): Stop | null {
+export function lastStop(app: App): SceneStop | null {
   const state = app.getState();
   const cursor = app.playhead.position();
   const finder = beatsOf(state);
@@ -201,9 +201,9 @@ export function goToBeat(app: App, beat: number): void {
   const beats = beatsOf(app.getState());
   const known = beats.all().length;
   // A stop at a time is only settled when all of that time has been played.
-  const isSettled = (stop: Stop): boolean => stop.atUs < currentTimeline(app.getState()).nextAtUs;
-  const find = (): Stop | null => beats.all().find((stop) => stop.beat === beat && isSettled(stop)) ?? null;
-  const arrive = (found: Stop | null): void => {
+  const isSettled = (stop: SceneStop): boolean => stop.atUs < currentTimeline(app.getState()).nextAtUs;
+  const find = (): SceneStop | null => beats.all().find((stop) => stop.beat === beat && isSettled(stop)) ?? null;
+  const arrive = (found: SceneStop | null): void => {
     const stop = found ?? beats.all().at(-1);
     // The search gives up after a minute, but a scene may take longer from its first stop to its last.
     if (found === null && beats.all().length > known) goToBeat(app, beat);

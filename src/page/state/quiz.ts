@@ -1,7 +1,7 @@
-import { answerOf, isRight, type RightAnswer } from '../../run/questions/answer.ts';
-import { type BeatQuestion, questionOf } from '../../run/questions/question.ts';
-import type { BeatJson, Scenario } from '../../run/scenario/types.ts';
-import type { Stop } from '../../run/timeline/beats.ts';
+import { type CorrectAnswer, evaluateQuestion, isGuessCorrect } from '../../run/questions/answer.ts';
+import { type ParsedQuestion, parseQuestionOfStop } from '../../run/questions/question.ts';
+import type { Scenario, StopJson } from '../../run/scenario/types.ts';
+import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import { keepAnswer } from './answers.ts';
 import { beatsOf, revealsOf, stopOf } from './beats.ts';
 import { planOf } from './branching.ts';
@@ -36,12 +36,12 @@ function atOnce<T>(search: Generator<number, T>): T {
 }
 
 /** Where a question is decided; the run is played on as far as needed. Null when that moment does not come. */
-function resolvedAt(state: AppState, beat: number): Stop | null {
+function resolvedAt(state: AppState, beat: number): SceneStop | null {
   return atOnce(playUntil(currentTimeline(state), () => stopOf(revealsOf(state), beat)));
 }
 
 /** The same for somebody who waits: a long way shows progress, and can be stopped. */
-function whenResolved(app: App, beat: number, goOn: (stop: Stop | null) => void): void {
+function whenResolved(app: App, beat: number, goOn: (stop: SceneStop | null) => void): void {
   lookAhead(app, () => stopOf(revealsOf(app.getState()), beat), goOn, TO_A_STOP);
 }
 
@@ -67,7 +67,7 @@ export function questionAt(state: AppState): OnQuestion | null {
 }
 
 export interface ShownQuestion extends OnQuestion {
-  readonly json: BeatJson;
+  readonly json: StopJson;
 }
 
 /** The question on show, with the stop that asks it. Once its answer has been told, the stop where it was decided speaks. */
@@ -94,7 +94,7 @@ export function comparePlaces(a: Cursor, b: Cursor): number {
 }
 
 /** All stops of a scene that its run reaches, in their order; the run is played as far as needed. */
-export function stopsOf(scene: AppState): readonly Stop[] {
+export function stopsOf(scene: AppState): readonly SceneStop[] {
   const count = scene.scenario.beats?.length ?? 0;
   const finder = beatsOf(scene);
   atOnce(playUntil(currentTimeline(scene), () => (finder.all().length < count ? null : true)));
@@ -102,19 +102,19 @@ export function stopsOf(scene: AppState): readonly Stop[] {
 }
 
 /** What a beat asks. It has been read before the scenario was opened. */
-function questionIn(state: AppState, beat: BeatJson): BeatQuestion | null {
-  return questionOf(beat, currentTimeline(state).spec.servers);
+function questionIn(state: AppState, beat: StopJson): ParsedQuestion | null {
+  return parseQuestionOfStop(beat, currentTimeline(state).spec.servers);
 }
 
 /** What is right about the question of a beat, in the run on show; null when this run does not decide it. */
-export function rightAnswer(state: AppState, beat: number): RightAnswer | null {
+export function rightAnswer(state: AppState, beat: number): CorrectAnswer | null {
   const json = state.scenario.beats?.[beat];
   const resolved = resolvedAt(state, beat);
   // Only now: where it is asked is found when the run has been played as far as that.
   const asked = stopOf(beatsOf(state), beat);
   const question = json === undefined ? null : questionIn(state, json);
   if (question === null || asked === null || resolved === null) return null;
-  return answerOf(currentTimeline(state), question, asked.step, resolved.step);
+  return evaluateQuestion(currentTimeline(state), question, asked.step, resolved.step);
 }
 
 /**
@@ -142,13 +142,13 @@ export function guess(app: App, beat: number, guessed: Guesses[number]): void {
   });
 }
 
-function judge(app: App, beat: number, guessed: Guesses[number], answer: RightAnswer | null): void {
+function judge(app: App, beat: number, guessed: Guesses[number], answer: CorrectAnswer | null): void {
   const state = app.getState();
   const { source } = state;
   if (source.kind === 'scene' && answer !== null && !isEmbedded(state)) {
-    keepAnswer(source.id, source.variant, beat, isRight(answer, guessed));
+    keepAnswer(source.id, source.variant, beat, isGuessCorrect(answer, guessed));
   }
-  if (answer !== null) for (const { answered } of tools()) answered?.(source, isRight(answer, guessed));
+  if (answer !== null) for (const { answered } of tools()) answered?.(source, isGuessCorrect(answer, guessed));
   app.setState({ guesses: { ...state.guesses, [beat]: guessed } });
 }
 
@@ -165,7 +165,7 @@ export function showWithoutGuess(app: App, beat: number): void {
 }
 
 /** Plays to where a question is decided. */
-function playTo(app: App, stop: Stop | null): void {
+function playTo(app: App, stop: SceneStop | null): void {
   const cursor = app.playhead.settle();
   if (stop === null || comparePlaces(stop, cursor) <= 0) return;
   app.getState().play();

@@ -1,4 +1,4 @@
-import { type Parsed, parseClaim, parseCondition, parseQuery, type Query } from '../../run/query/compile.ts';
+import { parseClaim, parseCondition, parseQuery, type Query, type QueryParseResult } from '../../run/query/compile.ts';
 import { breakpointOf } from './breakpoints.ts';
 import { setClaims, setWatches, type WrittenQuestions } from './questions.ts';
 import type { App } from './store.ts';
@@ -16,7 +16,7 @@ export function recallQuestions(app: App, { breakpoints, watches, claims }: Writ
   setClaims(queriesOf(claims, parseClaim));
 }
 
-function queriesOf(sources: readonly string[], parse: (source: string) => Parsed): readonly Query[] {
+function queriesOf(sources: readonly string[], parse: (source: string) => QueryParseResult): readonly Query[] {
   return sources.flatMap((source) => {
     const parsed = parse(source);
     return 'query' in parsed ? [parsed.query] : [];

@@ -1,10 +1,10 @@
 import { weakMemoize } from '../../base/memoize.ts';
-import { placedActionToJson } from '../../run/scenario/action-json.ts';
+import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
-import type { LinkView } from '../../run/scenario/scene-link.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
-import type { PlacedActionJson, Scenario } from '../../run/scenario/types.ts';
+import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '../../run/scenario/types.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import type { AppState, Branch, Cursor, Guesses, RestoredSession, Source } from './types.ts';
 
@@ -13,7 +13,7 @@ export interface Session {
   readonly session: 1;
   readonly scenario: Scenario;
   readonly source: Source;
-  readonly view?: LinkView;
+  readonly view?: LinkViewOptions;
   readonly branches: readonly SessionBranch[];
   readonly branchId: number;
   readonly cursor: Cursor;
@@ -26,10 +26,10 @@ export interface Session {
 
 interface SessionBranch extends Omit<Branch, 'timeline'> {
   /** Left out where they are those of the scenario: the history takes long to copy thousands. */
-  readonly actions?: readonly PlacedActionJson[];
+  readonly actions?: readonly ScheduledActionJson[];
 }
 
-const actionsOf = weakMemoize(({ actions }: Timeline['spec']) => actions.map(placedActionToJson));
+const actionsOf = weakMemoize(({ actions }: Timeline['spec']) => actions.map(scheduledActionToJson));
 
 function isSameAction(one: Record<string, unknown>, other: Record<string, unknown> = {}): boolean {
   for (const key in one)
@@ -86,8 +86,8 @@ export function restoreSession(kept: unknown): RestoredSession | null {
   for (const { actions = session.scenario.actions, ...branch } of session.branches) {
     const parsed = parseScenario({ ...session.scenario, actions });
     if (!parsed.ok) return null;
-    const spec = toSpec(parsed.value);
-    const recorded = record && (branch.parent === null ? record : record.follow(0, spec.actions));
+    const spec = scenarioToSpec(parsed.value);
+    const recorded = record && (branch.parent === null ? record : record.branchWithActionList(0, spec.actions));
     branches.push({ ...branch, timeline: recorded ?? Timeline.of(spec) });
   }
   const { scenario, source, view = {}, branchId, cursor, firstVisit, guesses = {}, told = null } = session;

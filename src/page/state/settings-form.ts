@@ -1,12 +1,12 @@
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import { pickSwitches, SWITCHES } from '../../raft/switches.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
-import { STANDARD } from '../../run/scenario/published.ts';
+import { SCENARIO_DEFAULTS } from '../../run/scenario/published.ts';
 import {
   clientCount,
-  isSlowWrite,
-  type PlacedActionJson,
+  hasSlowWrites,
   type Scenario,
+  type ScheduledActionJson,
   serverCount,
 } from '../../run/scenario/types.ts';
 import type { Fields, Values } from './form.ts';
@@ -42,7 +42,7 @@ type Settings = Values<typeof SETTINGS>;
 /** A steady load: C1 writes again and again. It is an action as others are, known by these members. */
 const LOAD = { at: 0, do: 'submit', client: 'C1', command: 'add load 1', until: 600_000 } as const;
 
-function isLoad(action: PlacedActionJson): boolean {
+function isLoad(action: ScheduledActionJson): boolean {
   return action.do === 'submit' && action.command === LOAD.command && action.every !== undefined;
 }
 
@@ -55,21 +55,21 @@ function loadOf({ actions }: Scenario): number {
 /** What a scenario says, or means where it says nothing. */
 export function settingsOf(scenario: Scenario): Settings {
   const { raft = {}, network = {}, disks = {}, timers = {} } = scenario;
-  const { writeMs = STANDARD.writeMs } = disks;
+  const { writeMs = SCENARIO_DEFAULTS.writeMs } = disks;
   return {
     servers: serverCount(scenario),
     clients: clientCount(scenario),
-    seed: scenario.seed ?? STANDARD.seed,
-    election: raft.electionTimeoutMs ?? STANDARD.electionTimeoutMs,
-    heartbeat: raft.heartbeatMs ?? STANDARD.heartbeatMs,
-    clientTimeout: raft.clientTimeoutMs ?? STANDARD.clientTimeoutMs,
+    seed: scenario.seed ?? SCENARIO_DEFAULTS.seed,
+    election: raft.electionTimeoutMs ?? SCENARIO_DEFAULTS.electionTimeoutMs,
+    heartbeat: raft.heartbeatMs ?? SCENARIO_DEFAULTS.heartbeatMs,
+    clientTimeout: raft.clientTimeoutMs ?? SCENARIO_DEFAULTS.clientTimeoutMs,
     load: loadOf(scenario),
     frozen: timers.frozen ?? false,
     hold: scenario.holdMessages ?? false,
-    latency: network.latencyMs ?? STANDARD.latencyMs,
+    latency: network.latencyMs ?? SCENARIO_DEFAULTS.latencyMs,
     loss: network.lossPercent ?? 0,
     duplicates: network.duplicatePercent ?? 0,
-    write: isSlowWrite(writeMs) ? writeMs.range : writeMs,
+    write: hasSlowWrites(writeMs) ? writeMs.range : writeMs,
     ...pickSwitches(raft),
   };
 }
@@ -95,7 +95,7 @@ export function withSettings(scenario: Scenario, settings: Settings, broken: rea
     },
     network: { ...scenario.network, latencyMs: latency, lossPercent: loss, duplicatePercent: duplicates },
     // The settings have the range of most writes; slow ones stay as they are.
-    disks: { ...scenario.disks, writeMs: isSlowWrite(writeMs) ? { ...writeMs, range: write } : write },
+    disks: { ...scenario.disks, writeMs: hasSlowWrites(writeMs) ? { ...writeMs, range: write } : write },
     timers: { ...scenario.timers, frozen },
     ...(settings.hold && { holdMessages: true }),
     ...(broken.length > 0 && { broken }),

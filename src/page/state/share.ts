@@ -1,18 +1,23 @@
 import { US_PER_MS } from '../../base/time.ts';
 import { stateHashInSlices } from '../../engine/cluster/encode.ts';
-import { questionProblems } from '../../run/questions/question.ts';
-import type { LinkProblem } from '../../run/scenario/arrived-link.ts';
+import { listQuestionParseErrors } from '../../run/questions/question.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
+import type {
+  HandwrittenLink,
+  LinkMoment,
+  LinkParamWarning,
+  LinkToolRequest,
+} from '../../run/scenario/handwritten-link.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
-import { linkTooLong, type PageLink, readLink, runLink } from '../../run/scenario/link.ts';
-import type { Pause } from '../../run/scenario/packed-choices.ts';
-import { readScenarioFile } from '../../run/scenario/parse.ts';
-import { problemText } from '../../run/scenario/problem.ts';
-import { openScene } from '../../run/scenario/scene.ts';
-import { type LinkView, type SceneLink, sceneLink } from '../../run/scenario/scene-link.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
-import { type Scenario, serversInTheEnd } from '../../run/scenario/types.ts';
-import type { Slip, ToolRequest, WrittenLink, WrittenMoment } from '../../run/scenario/written-link.ts';
+import { encodeRunLink, isLinkTooLong, type PageLink, parseLink } from '../../run/scenario/link.ts';
+import type { LinkProblem } from '../../run/scenario/mangled-link.ts';
+import type { ProgressYield } from '../../run/scenario/packed-choices.ts';
+import { parseScenarioFile } from '../../run/scenario/parse.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import { loadSceneScenario } from '../../run/scenario/scene.ts';
+import { formatSceneLink, type LinkViewOptions, type SceneLink } from '../../run/scenario/scene-link.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { finalServerCount, type Scenario } from '../../run/scenario/types.ts';
 import { languageOf, loadMessages, messagesOf } from '../../texts/index.ts';
 import { loadLanguage } from '../../texts/lessons.ts';
 import { planOf } from './branching.ts';
@@ -34,18 +39,18 @@ export type Opening =
   | { readonly kind: 'problem'; readonly message: string }
   | { readonly kind: 'badLink'; readonly problem: Exclude<LinkProblem, { readonly kind: 'scenario' }> }
   /** A link that was written by hand is open, without the parts that were not understood. */
-  | { readonly kind: 'written'; readonly slips: readonly Slip[]; readonly request: ToolRequest | null }
+  | { readonly kind: 'written'; readonly slips: readonly LinkParamWarning[]; readonly request: LinkToolRequest | null }
   /** The engine of today computes another state at this step than the one that made the link. */
   | { readonly kind: 'differs'; readonly step: number };
 
 /** How the address of the page asks to be looked at: in the language that a link asked for, and within its playlist. */
-function ownView(state: AppState): LinkView {
+function ownView(state: AppState): LinkViewOptions {
   const { language, languageOfLink } = state;
   return { ...(languageOfLink && { language }), ...listView(state) };
 }
 
 /** The part of the address after `#` that brings somebody else to this very moment, to be looked at in this way. */
-export async function linkHash(app: App, view: LinkView = ownView(app.getState())): Promise<string> {
+export async function linkHash(app: App, view: LinkViewOptions = ownView(app.getState())): Promise<string> {
   for (const { hashOf } of tools()) {
     const hash = hashOf?.(app, view) ?? null;
     if (hash !== null) return hash;
@@ -54,7 +59,7 @@ export async function linkHash(app: App, view: LinkView = ownView(app.getState()
 }
 
 /** The link to the moment on show as a scene or a run, whichever tool has made it. */
-export async function plainHash(app: App, view: LinkView): Promise<string> {
+export async function plainHash(app: App, view: LinkViewOptions): Promise<string> {
   const state = app.getState();
   const { timeline, name, parent } = currentBranch(state);
   const cursor = app.playhead.position();
@@ -66,7 +71,7 @@ export async function plainHash(app: App, view: LinkView): Promise<string> {
   const isScene = source.kind === 'scene' && parent === null && isUntouched(state.scenario, timeline.spec.actions);
   if (isScene) {
     const atStart = position.step === 0 && position.offsetUs === 0;
-    return sceneLink({
+    return formatSceneLink({
       scene: source.id,
       variant: source.variant,
       position: atStart ? null : position,
@@ -76,12 +81,12 @@ export async function plainHash(app: App, view: LinkView): Promise<string> {
   }
   const scenario = scenarioOf(state.scenario, timeline);
   const link = { scenario, position, fingerprint, branch: parent === null ? null : name, view };
-  return runLink(link, compression, quietPauses());
+  return encodeRunLink(link, compression, quietPauses());
 }
 
 /** Compares what the engine plays: a file can say the same in other words, such as one cut for both directions. */
 function isUntouched(scenario: Scenario, actions: readonly unknown[]): boolean {
-  return JSON.stringify(toSpec(scenario).actions) === JSON.stringify(actions);
+  return JSON.stringify(scenarioToSpec(scenario).actions) === JSON.stringify(actions);
 }
 
 export interface Address {
@@ -90,15 +95,15 @@ export interface Address {
 }
 
 /** The whole address of this moment, and whether it is too long to be sent safely: then a file is the way. */
-export async function shareAddress(app: App, page: string, view: LinkView = {}): Promise<Address> {
+export async function shareAddress(app: App, page: string, view: LinkViewOptions = {}): Promise<Address> {
   const url = `${page.replace(/#.*$/, '')}${await linkHash(app, view)}`;
-  return { url, tooLong: linkTooLong(url) };
+  return { url, tooLong: isLinkTooLong(url) };
 }
 
 /** Opens whatever stands after `#`. A link that cannot be opened leaves the page as it is. */
 export async function openHash(app: App, hash: string): Promise<Opening> {
   const pause = quietPauses();
-  const read = await withProgress(app, (shown) => readLink(hash, compression, shown));
+  const read = await withProgress(app, (shown) => parseLink(hash, compression, shown));
   // To read a large scenario, to open it and to hash its state take a while each.
   await pause(0);
   if (read.ok) return openLink(app, read.value, pause);
@@ -121,7 +126,7 @@ function fingerprintOfOld({ scene, variant }: SceneLink): string {
   return CORRECTED.includes(`${scene}/${variant ?? ''}`) ? 'corrected' : '';
 }
 
-async function openLink(app: App, link: PageLink, pause: Pause): Promise<Opening> {
+async function openLink(app: App, link: PageLink, pause: ProgressYield): Promise<Opening> {
   if (link.kind === 'home') return link;
   await speak(app, link.view.language);
   const { openScenario } = app.getState();
@@ -129,8 +134,8 @@ async function openLink(app: App, link: PageLink, pause: Pause): Promise<Opening
   if (link.kind === 'written') return openWritten(app, link, pause);
   if (link.kind === 'scene') {
     const variant = await variantOfLink(link);
-    const scene = await openScene(link.scene, variant);
-    if (!scene.ok) return { kind: 'problem', message: scene.error.map(problemText).join(' ') };
+    const scene = await loadSceneScenario(link.scene, variant);
+    if (!scene.ok) return { kind: 'problem', message: scene.error.map(formatScenarioProblem).join(' ') };
     openScenario(scene.value, { kind: 'scene', id: link.scene, variant });
     if (link.position === null) return { kind: 'fine' };
     app.getState().openAt(link.position.step, link.position.offsetUs);
@@ -146,7 +151,11 @@ async function openLink(app: App, link: PageLink, pause: Pause): Promise<Opening
   return opening.kind === 'fine' && link.choicesDiffer === true ? { kind: 'differs', step } : opening;
 }
 
-async function openWritten(app: App, { opens, moment, request, slips }: WrittenLink, pause: Pause): Promise<Opening> {
+async function openWritten(
+  app: App,
+  { opens, moment, request, slips }: HandwrittenLink,
+  pause: ProgressYield,
+): Promise<Opening> {
   const opened = { kind: 'written', slips, request } as const;
   if (opens === null) return opened;
   if ('kind' in opens) {
@@ -161,7 +170,7 @@ async function openWritten(app: App, { opens, moment, request, slips }: WrittenL
 }
 
 /** False if the scene has no such stop. */
-export async function goToMoment(app: App, moment: WrittenMoment): Promise<boolean> {
+export async function goToMoment(app: App, moment: LinkMoment): Promise<boolean> {
   const { scenario, seekTime, openAt } = app.getState();
   if ('atMs' in moment) seekTime(Math.round(moment.atMs * US_PER_MS));
   else if ('event' in moment) openAt(moment.event, 0);
@@ -172,7 +181,7 @@ export async function goToMoment(app: App, moment: WrittenMoment): Promise<boole
 }
 
 /** Whether the run stands at this step where it stood for whoever made the link, as far as the fingerprint tells. */
-async function compared(app: App, step: number, pause: Pause, fingerprint: string): Promise<Opening> {
+async function compared(app: App, step: number, pause: ProgressYield, fingerprint: string): Promise<Opening> {
   if (fingerprint === '') return { kind: 'fine' };
   const { timeline } = currentBranch(app.getState());
   await arrived(app);
@@ -216,10 +225,10 @@ export function fileNameOf(title: string): string {
 
 /** What is wrong with the first question of a scenario that cannot be read, and where; null when all can. */
 async function questionProblem(app: App, scenario: Scenario): Promise<string | null> {
-  const servers = serversInTheEnd(scenario);
+  const servers = finalServerCount(scenario);
   const pause = quietPauses();
   for (const [place, beat] of (scenario.beats ?? []).entries()) {
-    const [found] = questionProblems({ ...scenario, beats: [beat] }, servers);
+    const [found] = listQuestionParseErrors({ ...scenario, beats: [beat] }, servers);
     if (found !== undefined) {
       await loadMessages(app.getState().language);
       const { queryProblem } = messagesOf(app.getState().language);
@@ -238,15 +247,17 @@ export async function openFile(app: App, file: Pick<File, 'name' | 'size' | 'arr
   await loadMessages(app.getState().language);
   const { links } = messagesOf(app.getState().language);
   if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
-  const read = readScenarioFile(new Uint8Array(await file.arrayBuffer()));
-  if (!read.ok) return { kind: 'problem', message: read.error.map(problemText).join('\n') };
+  const read = parseScenarioFile(new Uint8Array(await file.arrayBuffer()));
+  if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };
   const { scenario, warnings } = read.value;
   await loadLesson(scenario);
   const bad = await questionProblem(app, scenario);
   if (bad !== null) return { kind: 'problem', message: bad };
   app.getState().openScenario(scenario, { kind: 'file', name: file.name });
   if (warnings.length > 0) {
-    app.getState().setNotice({ kind: 'info', text: links.warnings(file.name, warnings.map(problemText).join('; ')) });
+    app
+      .getState()
+      .setNotice({ kind: 'info', text: links.warnings(file.name, warnings.map(formatScenarioProblem).join('; ')) });
   }
   return { kind: 'fine' };
 }

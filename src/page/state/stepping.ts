@@ -1,7 +1,7 @@
 import { US_PER_SECOND } from '../../base/time.ts';
 import { parseCondition } from '../../run/query/compile.ts';
-import { differingEntry } from '../../run/query/values.ts';
-import { wordBack } from '../../run/timeline/cones.ts';
+import { findLogDivergence } from '../../run/query/values.ts';
+import { findFirstCausalReply } from '../../run/timeline/cones.ts';
 import type { StepIndex } from '../../run/timeline/step-index.ts';
 import { messagesOf } from '../../texts/index.ts';
 import { breakpointOf, StopSearch } from './breakpoints.ts';
@@ -24,7 +24,7 @@ export function stepOver(app: App): void {
 export function stepOut(app: App): void {
   const { step } = app.playhead.settle();
   const { index } = currentTimeline(app.getState());
-  go(app, () => wordBack(index, step));
+  go(app, () => findFirstCausalReply(index, step));
 }
 
 function go(app: App, find: (seen: number) => number | null): void {
@@ -68,7 +68,7 @@ export function runToDifferingLogs(app: App): void {
   const parsed = parseCondition('logsDiffer');
   const words = messagesOf(language).logs;
   const arrive = (step: number | null): void => {
-    const entry = step === null ? null : differingEntry(timeline.worldAt(step).hosts);
+    const entry = step === null ? null : findLogDivergence(timeline.worldAt(step).hosts);
     if (step === null || entry === null) return setNotice({ kind: 'info', text: words.neverDiffer });
     seekStep(step);
     const { index, term, servers } = entry;
@@ -78,7 +78,7 @@ export function runToDifferingLogs(app: App): void {
     setNotice({ kind: 'info', text: words.differSince(step, index, name(servers[0]), name(servers[1])) });
   };
   pause();
-  if ('problem' in parsed || differingEntry(timeline.worldAt(0).hosts) !== null) return arrive(0);
+  if ('problem' in parsed || findLogDivergence(timeline.worldAt(0).hosts) !== null) return arrive(0);
   // What is planned belongs to the run, with the second that follows it, also where it has not been played yet.
   const plannedUs = (scenario.actions ?? []).reduce((last, { at = 0 }) => Math.max(last, at * 1000), 0) + US_PER_SECOND;
   const whole = { us: Math.max(timeline.endUs, plannedUs), steps: timeline.steps + AHEAD.steps };

@@ -3,7 +3,7 @@ import { at } from '../../base/assert.ts';
 import { US_PER_SECOND } from '../../base/time.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
-import type { Stop } from '../../run/timeline/beats.ts';
+import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language, Messages } from '../../texts/index.ts';
 import { afterActions, branchOf, onBranch, type Snapshot, withBranch, without } from './branching.ts';
@@ -217,8 +217,8 @@ export function lookAhead<T>(
 /** Goes to the next or previous stop of a scene, if there is one. Forward it plays on. */
 function findStop(app: App, direction: 1 | -1, moveTo: (cursor: Cursor) => void): void {
   const [from, beats] = [app.playhead.settle(), beatsIn(app.getState())];
-  const find = (): Stop | null => beats.nearest(from, direction);
-  const arrive = (stop: Stop | null): void => {
+  const find = (): SceneStop | null => beats.nearest(from, direction);
+  const arrive = (stop: SceneStop | null): void => {
     if (stop !== null) moveTo({ step: stop.step, atUs: stop.atUs });
   };
   if (direction === 1) lookAhead(app, find, arrive, TO_A_STOP);

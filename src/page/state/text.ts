@@ -1,5 +1,5 @@
 import { weakMemoize } from '../../base/memoize.ts';
-import { labelOfAddress, type Scenario, type TextJson } from '../../run/scenario/types.ts';
+import { getHostLabel, type Scenario, type TranslatedTextJson } from '../../run/scenario/types.ts';
 import { type Language, type Messages, messagesOf } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
 import { useApp } from './hooks.ts';
@@ -18,15 +18,15 @@ export function useOwn<T>(words: { readonly [L in Language]: T }): T {
 }
 
 /** A text of a scenario, as its author wrote it: in the person's language, or as written. */
-export function useSay(): (text: TextJson | string) => string {
+export function useSay(): (text: TranslatedTextJson | string) => string {
   return sayIn(useApp((state) => state.language));
 }
 
-export function sayIn(language: Language): (text: TextJson | string) => string {
+export function sayIn(language: Language): (text: TranslatedTextJson | string) => string {
   const { sayings } = messagesOf(language);
   return (text) => {
     if (typeof text === 'string') return sayings[text] ?? text;
-    const own: string | undefined = (text as Partial<TextJson>)[language];
+    const own: string | undefined = (text as Partial<TranslatedTextJson>)[language];
     return own ?? sayings[text.en] ?? text.en;
   };
 }
@@ -42,7 +42,7 @@ export function useTitle(): string {
 /** What the page calls servers and clients of a scenario; the same function for the same scenario. */
 export const namesOf = weakMemoize((scenario: Scenario): NameOf => {
   const isLesson = scenario.lesson !== undefined;
-  return Object.assign((address: number) => labelOfAddress(scenario, address), { isLesson });
+  return Object.assign((address: number) => getHostLabel(scenario, address), { isLesson });
 });
 
 export function useNames(): NameOf {

@@ -3,10 +3,10 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
-import type { Goal } from '../../run/query/goal.ts';
+import type { SearchGoal } from '../../run/query/goal.ts';
+import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
 import type { Playlist } from '../../run/scenario/playlist.ts';
-import type { LinkView } from '../../run/scenario/scene-link.ts';
-import type { ToolRequest } from '../../run/scenario/written-link.ts';
+import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Command, CommandContext } from './command.ts';
 import type { DialogRequest, Windows } from './open-dialog.ts';
@@ -37,9 +37,9 @@ export interface Tool {
   /** An arrow was pressed. True if the tool has used the press, so that the run stays where it is. */
   readonly turn?: (direction: 1 | -1) => boolean;
   /** A link was opened, with all that it says. The answer is a sentence about what the tool did not understand. */
-  readonly openLink?: (view: LinkView, request: ToolRequest | null) => Promise<string | null> | undefined;
+  readonly openLink?: (view: LinkViewOptions, request: LinkToolRequest | null) => Promise<string | null> | undefined;
   /** The link to the moment on show, if the tool has made the run and needs a link of its own for it. */
-  readonly hashOf?: (app: App, view: LinkView) => Promise<string> | null;
+  readonly hashOf?: (app: App, view: LinkViewOptions) => Promise<string> | null;
   /** What follows a scene that this tool has made; null if it has not made it. */
   readonly next?: (source: Source) => ((app: App) => Promise<void>) | null;
   /** A question of the scene on show was answered. */
@@ -69,7 +69,7 @@ export interface Slots extends Record<Place, { readonly part: string }> {
   timeline: { readonly timeline: Timeline; readonly span: number; readonly width: number; readonly base: number };
   /** Beside the name of a rule or property. `breaking`: a rule that servers would break. */
   rule: {
-    readonly goal: Goal;
+    readonly goal: SearchGoal;
     readonly breaking?: BrokenRuleName;
     readonly what: string;
     readonly isShort?: boolean;

@@ -1,9 +1,9 @@
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import type { Query } from '../../run/query/compile.ts';
-import type { LinkView } from '../../run/scenario/scene-link.ts';
-import type { BeatJson, Scenario } from '../../run/scenario/types.ts';
-import type { MarkName } from '../../run/timeline/step-index.ts';
+import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import type { Scenario, StopJson } from '../../run/scenario/types.ts';
+import type { StepMarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language } from '../../texts/index.ts';
 
@@ -35,7 +35,7 @@ export interface Branch {
   /** Where the cursor was when this branch was left. */
   readonly cursor: Cursor;
   /** The stops of the scenario at that time. Absent in sessions of older pages, where all branches had the same. */
-  readonly beats?: readonly BeatJson[];
+  readonly beats?: readonly StopJson[];
 }
 
 /**
@@ -87,7 +87,7 @@ export interface AppState {
   readonly scenario: Scenario;
   readonly source: Source;
   /** How to look at it, as the link says by which it was opened. */
-  readonly view: LinkView;
+  readonly view: LinkViewOptions;
   readonly branches: readonly Branch[];
   readonly branchId: number;
   readonly cursor: Cursor;
@@ -146,7 +146,7 @@ export interface AppActions {
   readonly stepForward: () => void;
   readonly stepBack: () => void;
   /** The next or previous step of one of these kinds; forward it plays on until one comes (at most 10 virtual seconds). */
-  readonly jump: (kinds: readonly MarkName[], direction: 1 | -1) => void;
+  readonly jump: (kinds: readonly StepMarkName[], direction: 1 | -1) => void;
   readonly setBreakpoints: (breakpoints: readonly Breakpoint[]) => void;
   /** To the next or previous stop of a scene; forward it plays on until one comes (at most 60 virtual seconds). */
   readonly jumpBeat: (direction: 1 | -1) => void;
@@ -162,7 +162,7 @@ export interface AppActions {
   /** Does the same again and again from now on, for so long. */
   readonly repeat: (action: ClusterAction, times: { readonly everyUs: number; readonly forUs: number }) => void;
   /** Shows another run that shares the one on show up to `forkStep`, at the same time, played as far as that one was. It has the same stops, or these. */
-  readonly openBranch: (timeline: Timeline, forkStep: number, name: string, beats?: readonly BeatJson[]) => void;
+  readonly openBranch: (timeline: Timeline, forkStep: number, name: string, beats?: readonly StopJson[]) => void;
   readonly undo: () => void;
   readonly redo: () => void;
   readonly switchBranch: (id: number) => void;

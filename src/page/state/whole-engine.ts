@@ -1,7 +1,7 @@
-import { bringWithLessons } from '../../run/scenario/lessons.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
-import { clocksOf } from '../../run/timeline/causality.ts';
-import { laneTimesOf } from '../../run/timeline/lane-times.ts';
+import { setLessonTextsLoader } from '../../run/scenario/lessons.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { getLogicalClocks } from '../../run/timeline/causality.ts';
+import { getHostEventTimes } from '../../run/timeline/lane-times.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
 import { beatsOf } from './beats.ts';
@@ -9,13 +9,13 @@ import { provideEngine } from './engine.ts';
 import { appStore } from './hooks.ts';
 
 provideEngine({
-  runOf: (scenario) => Timeline.of(toSpec(scenario)),
+  runOf: (scenario) => Timeline.of(scenarioToSpec(scenario)),
   beatsOf,
   lookAtAll: (run) => {
-    clocksOf(run).growTo(run.steps);
-    laneTimesOf(run);
+    getLogicalClocks(run).growTo(run.steps);
+    getHostEventTimes(run);
   },
 });
 
 /** The page shows no small protocol before it has the words for it. */
-bringWithLessons(() => loadLessonTexts(appStore.getState().language));
+setLessonTextsLoader(() => loadLessonTexts(appStore.getState().language));

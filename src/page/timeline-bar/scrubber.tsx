@@ -1,8 +1,8 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { formatMs, US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
 import { patternFill, termStyle } from '../../picture/figure/term-pattern.ts';
-import type { BeatJson } from '../../run/scenario/types.ts';
-import type { Stop } from '../../run/timeline/beats.ts';
+import type { StopJson } from '../../run/scenario/types.ts';
+import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
 import { usePacedStep } from '../shared/paced.ts';
 import { type SlicedWork, useResult } from '../shared/slices.ts';
@@ -26,7 +26,7 @@ const PAGE_STEPS = 20;
 export interface Plan {
   /** A copy of the scene's run that has been played to its last stop. */
   readonly run: Timeline;
-  readonly stops: readonly Stop[];
+  readonly stops: readonly SceneStop[];
   readonly branchId: number;
   /** A what-if is on show. */
   readonly isLeft: boolean;
@@ -59,9 +59,9 @@ export function usePlan(): Plan | null {
 }
 
 /** Plays a copy, because the panels show all that was played of the run itself. */
-function* playAhead(timeline: Timeline, beats: readonly BeatJson[]): SlicedWork<Pick<Plan, 'run' | 'stops'>> {
+function* playAhead(timeline: Timeline, beats: readonly StopJson[]): SlicedWork<Pick<Plan, 'run' | 'stops'>> {
   const state = appStore.getState();
-  const run = timeline.follow(timeline.steps, timeline.spec.actions);
+  const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
   const branches = [{ ...currentBranch(state), timeline: run }];
   const finder = beatsIn({ ...state, scenario: { ...state.scenario, beats }, branches });
   yield* playUntil(run, () => finder.all()[beats.length - 1] ?? null);
@@ -247,7 +247,7 @@ function Stops({ plan, width, xOf }: Scale & { readonly plan: Plan }) {
     const most = width - (stops.length - 1 - xs.length) * pitch;
     xs.push(Math.min(most, Math.max(xOf(atUs), (xs.at(-1) ?? -pitch) + pitch)));
   }
-  const go = (event: PointerEvent, stop: Stop): void => {
+  const go = (event: PointerEvent, stop: SceneStop): void => {
     event.stopPropagation();
     appStore.getState().switchBranch(plan.branchId);
     currentTimeline(appStore.getState()).extendTo({ steps: stop.step });

@@ -4,11 +4,23 @@ import { formatMs } from '../../base/time.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { type ClusterAction, HEARTBEAT_TIMER, type World } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { type Condition, idOf, missingOf, type Next } from '../../run/why-not/condition.ts';
-import { Outlook } from '../../run/why-not/outlook.ts';
-import { type ConditionState, chosenOf, helpOf, isSaid, partsShown, stateOf } from '../../run/why-not/shown.ts';
-import { SinceWhen } from '../../run/why-not/since.ts';
-import { whyNot as answerTo, type WhyNot, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
+import {
+  type ConditionRemedy,
+  filterUnmetConditions,
+  getConditionId,
+  type WhyNotCondition,
+} from '../../run/why-not/condition.ts';
+import { ConditionLastChangeFinder } from '../../run/why-not/condition-history.ts';
+import {
+  type ConditionDisplayState,
+  getConditionDisplayState,
+  getRepairsHeadingKey,
+  getServersNeededForMajority,
+  getVisibleSubconditions,
+  isOnlyAwaitingMessages,
+} from '../../run/why-not/display.ts';
+import { WhyNotForecast } from '../../run/why-not/forecast.ts';
+import { answerWhyNotQuestion, type WhyNotAnswer, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
 import { Section } from '../details/parts.tsx';
@@ -28,14 +40,17 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
   const name = useNames();
   const { timeline, step } = usePacedStep();
   const heading = useRef<HTMLHeadingElement>(null);
-  const answer = useMemo(() => answerTo(timeline.spec, timeline.worldAt(step), question), [timeline, step, question]);
+  const answer = useMemo(
+    () => answerWhyNotQuestion(timeline.spec, timeline.worldAt(step), question),
+    [timeline, step, question],
+  );
   const since = useSince(timeline, step, answer);
   const outlook = useOutlook(timeline, step, question);
   const world = timeline.worldAt(step);
   // What is offered as a repair is not offered twice.
   const offered = outlook?.repairs.map(({ actions }) => JSON.stringify(actions)) ?? [];
   // Another server's heartbeats set a timer again before it runs out.
-  const comes = (next: Next): boolean => {
+  const comes = (next: ConditionRemedy): boolean => {
     if (next.kind === 'act') return !offered.includes(JSON.stringify(next.actions));
     return (
       outlook === null || !('server' in next) || next.kind === 'command' || outlook.waiting?.server === next.server
@@ -48,7 +63,7 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
   const { happened, conditions } = answer;
   const leader = findCurrentLeader(world)?.raft.id ?? null;
   const sentence = (): string => {
-    const committed = timeline.commitments.inFact(timeline.spec, world);
+    const committed = timeline.commitments.getActualCommitPoint(timeline.spec, world);
     if (outlook?.isKnown === true) return text.answerText({ ...answer, outlook, leader, committed }, name);
     const head = text.questionText(question, happened, name);
     return happened || outlook !== null ? head : `${head} ${reasonOf(conditions, text, name)}`;
@@ -82,22 +97,22 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
 }
 
 /** The first thing that is missing. */
-function reasonOf(conditions: readonly Condition[], text: Messages, name: NameOf): string {
-  const first = missingOf(conditions)[0];
+function reasonOf(conditions: readonly WhyNotCondition[], text: Messages, name: NameOf): string {
+  const first = filterUnmetConditions(conditions)[0];
   return first === undefined ? text.whyNot.nothingMissing : text.claimText(first.claim, false, name);
 }
 
-const lookOn = (search: Outlook | SinceWhen): void => search.look();
+const lookOn = (search: WhyNotForecast | ConditionLastChangeFinder): void => search.advance();
 
 /** What comes of it if everybody waits. Null for votes and candidates. It is found out bit by bit. */
-export function useOutlook(timeline: Timeline, step: number, question: WhyNotQuestion): Outlook | null {
+export function useOutlook(timeline: Timeline, step: number, question: WhyNotQuestion): WhyNotForecast | null {
   const outlook = useMemo(() => {
     if (question.kind === 'stand' || question.kind === 'vote') return null;
-    const begun = new Outlook(timeline.spec, timeline.worldAt(step), question);
+    const begun = new WhyNotForecast(timeline.spec, timeline.worldAt(step), question);
     // Mostly one slice is enough to say what comes. In a long run the answer itself has taken its time.
     if (!isRunLong())
       workForASlice(() => {
-        begun.look();
+        begun.advance();
         return begun.isKnown;
       });
     return begun;
@@ -107,7 +122,7 @@ export function useOutlook(timeline: Timeline, step: number, question: WhyNotQue
 }
 
 interface OutlookProps {
-  readonly outlook: Outlook;
+  readonly outlook: WhyNotForecast;
   readonly nowUs: number;
 }
 
@@ -115,7 +130,7 @@ interface OutlookProps {
 function OutlookPart({ outlook, nowUs }: OutlookProps) {
   const words = useText().whyNot.outlook;
   const { waiting, repairs } = outlook;
-  const help = helpOf(outlook);
+  const help = getRepairsHeadingKey(outlook);
   return (
     <>
       {waiting !== null && waiting.leads !== 'now' && waiting.atUs > nowUs && (
@@ -138,8 +153,8 @@ function OutlookPart({ outlook, nowUs }: OutlookProps) {
 }
 
 /** Looks back from where the answer was given. */
-function useSince(timeline: Timeline, step: number, answer: WhyNot): Since {
-  const search = useMemo(() => new SinceWhen(timeline, step, answer), [timeline, step, answer]);
+function useSince(timeline: Timeline, step: number, answer: WhyNotAnswer): Since {
+  const search = useMemo(() => new ConditionLastChangeFinder(timeline, step, answer), [timeline, step, answer]);
   useInSlices(search, lookOn);
   return search.found;
 }
@@ -148,31 +163,38 @@ function useSince(timeline: Timeline, step: number, answer: WhyNot): Since {
 type Since = ReadonlyMap<string, number>;
 
 interface Props {
-  readonly condition: Condition;
+  readonly condition: WhyNotCondition;
   readonly since: Since;
   readonly timeline: Timeline;
   /** Whether this comes by itself, if everybody waits. */
-  readonly comes: (next: Next) => boolean;
+  readonly comes: (next: ConditionRemedy) => boolean;
 }
 
 /** One condition: whether it holds, what it says, since when, what would make it true, and what it comes down to. */
 function ConditionItem({ condition, since, timeline, comes }: Props) {
   const { holds, parts } = condition;
-  const shown = partsShown(condition);
-  const state = stateOf(condition);
-  const next = isSaid(condition) ? (missingOf(parts)[0]?.next ?? []) : condition.next;
+  const shown = getVisibleSubconditions(condition);
+  const state = getConditionDisplayState(condition);
+  const next = isOnlyAwaitingMessages(condition) ? (filterUnmetConditions(parts)[0]?.next ?? []) : condition.next;
   return (
     <li className={`whynot-condition whynot-${state}`}>
       <Mark state={state} />
       <div>
         <p>
-          <Sentence condition={condition} /> <SinceLine step={since.get(idOf(condition)) ?? null} timeline={timeline} />
+          <Sentence condition={condition} />{' '}
+          <SinceLine step={since.get(getConditionId(condition)) ?? null} timeline={timeline} />
         </p>
         {!holds && <NextSteps steps={next.filter(comes)} />}
         {shown.length > 0 && (
           <ol>
             {shown.map((part) => (
-              <ConditionItem key={idOf(part)} condition={part} since={since} timeline={timeline} comes={comes} />
+              <ConditionItem
+                key={getConditionId(part)}
+                condition={part}
+                since={since}
+                timeline={timeline}
+                comes={comes}
+              />
             ))}
           </ol>
         )}
@@ -182,14 +204,14 @@ function ConditionItem({ condition, since, timeline, comes }: Props) {
 }
 
 /** What it says, who would be enough, and the rule that asks for it. */
-function Sentence({ condition }: { readonly condition: Condition }) {
+function Sentence({ condition }: { readonly condition: WhyNotCondition }) {
   const { whyNot, claimText, namesText, ruleAndSource } = useText();
   const name = useNames();
   const { claim, rule, holds } = condition;
-  const chosen = chosenOf(condition);
+  const chosen = getServersNeededForMajority(condition);
   return (
     <>
-      <span className="visually-hidden">{whyNot[stateOf(condition)]} </span>
+      <span className="visually-hidden">{whyNot[getConditionDisplayState(condition)]} </span>
       {claimText(claim, holds, name)}
       {chosen.length > 0 && ` ${whyNot.enough(namesText(chosen, name))}`}{' '}
       {rule !== null && <span className="whynot-rule">{ruleAndSource(rule)}</span>}
@@ -215,7 +237,7 @@ const SHAPES = {
 } as const;
 
 /** A tick, a cross or an open ring: the shape tells, whatever the colour. */
-function Mark({ state }: { readonly state: ConditionState }) {
+function Mark({ state }: { readonly state: ConditionDisplayState }) {
   return (
     <svg className="whynot-mark" width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
       <path d={SHAPES[state]} />
@@ -224,7 +246,7 @@ function Mark({ state }: { readonly state: ConditionState }) {
 }
 
 /** What would make a condition true: a button where the page can do it, a time where it comes by itself. */
-function NextSteps({ steps }: { readonly steps: readonly Next[] }) {
+function NextSteps({ steps }: { readonly steps: readonly ConditionRemedy[] }) {
   const { whyNot } = useText();
   if (steps.length === 0) return null;
   return (
@@ -238,7 +260,7 @@ function NextSteps({ steps }: { readonly steps: readonly Next[] }) {
   );
 }
 
-function NextStep({ step }: { readonly step: Next }) {
+function NextStep({ step }: { readonly step: ConditionRemedy }) {
   const { whyNot } = useText();
   switch (step.kind) {
     case 'act':
@@ -267,7 +289,7 @@ function TimeButton({ text, atUs }: { readonly text: string; readonly atUs: numb
   return <Button onClick={() => appStore.getState().seekTime(atUs)}>{text}</Button>;
 }
 
-function MessageStep({ step }: { readonly step: Extract<Next, { kind: 'message' }> }) {
+function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind: 'message' }> }) {
   const text = useText();
   const { world } = useMoment();
   const { whyNot } = text;

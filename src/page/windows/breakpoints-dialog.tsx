@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { at } from '../../base/assert.ts';
 import { formatMs } from '../../base/time.ts';
 import { parseCondition } from '../../run/query/compile.ts';
-import { type Hit, hitScanOf } from '../../run/query/scan.ts';
+import { getHitScan, type QueryHit } from '../../run/query/scan.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { useBeginning } from '../details/parts.tsx';
 import { toldBy } from '../events/event-list.ts';
@@ -26,7 +26,7 @@ export default function BreakpointsDialog() {
   const breakpoints = useApp((state) => state.breakpoints);
   const here = useApp((state) => state.cursor.step);
   const timeline = useTimeline();
-  const scans = breakpoints.map(({ query }) => hitScanOf(timeline, query));
+  const scans = breakpoints.map(({ query }) => getHitScan(timeline, query));
   const scanning = useScans(scans, timeline.steps);
   const isListed = useOwnTask(isRunLong());
   const { setBreakpoints } = appStore.getState();
@@ -129,7 +129,7 @@ interface Props {
   readonly timeline: Timeline;
   readonly breakpoints: readonly Breakpoint[];
   /** Of each breakpoint, all that was found so far. */
-  readonly hits: readonly (readonly Hit[])[];
+  readonly hits: readonly (readonly QueryHit[])[];
 }
 
 /** Every step of the run so far at which one of the breakpoints that are on is hit; each line jumps there. */
@@ -165,7 +165,7 @@ function BreakpointHits({ timeline, breakpoints, hits }: Props) {
   );
 }
 
-interface NumberedHit extends Hit {
+interface NumberedHit extends QueryHit {
   /** Which hit of its breakpoint, from 1; and which breakpoint. */
   readonly nth: number;
   readonly place: number;

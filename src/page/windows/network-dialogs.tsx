@@ -3,7 +3,7 @@ import { US_PER_MS } from '../../base/time.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address, NetworkLink } from '../../engine/simulation/types.ts';
 import { majorityOf } from '../../raft/configuration.ts';
-import { ppmOf, ppmToPercent, rangeToJson } from '../../run/scenario/units.ts';
+import { percentToPpm, ppmToPercent, rangeToJson } from '../../run/scenario/units.ts';
 import { thingOf } from '../menus/commands.ts';
 import { isCut, linkAt, serversOf } from '../menus/who.ts';
 import { contextOf } from '../state/command.ts';
@@ -88,8 +88,8 @@ function actionsFor(
   const wanted: Partial<Omit<NetworkLink, 'cut'>> = {
     lowUs: Math.round(low * US_PER_MS),
     highUs: Math.round(high * US_PER_MS),
-    lossPpm: ppmOf(loss),
-    duplicatePpm: ppmOf(duplicates),
+    lossPpm: percentToPpm(loss),
+    duplicatePpm: percentToPpm(duplicates),
   };
   const isNew = (Object.keys(wanted) as (keyof typeof wanted)[]).some((key) => link?.[key] !== wanted[key]);
   const actions: ClusterAction[] = isNew ? [{ do: 'setLink', from, to, change: wanted }] : [];

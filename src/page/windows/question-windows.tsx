@@ -1,8 +1,8 @@
 import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useRef, useState } from 'react';
 import { ClaimState } from '../../picture/marks/claim-state.tsx';
 import { parseClaim, parseQuery, type Query } from '../../run/query/compile.ts';
-import { completionsAt } from '../../run/query/complete.ts';
-import { goalOf } from '../../run/query/goal.ts';
+import { getQueryCompletions } from '../../run/query/complete.ts';
+import { claimToSearchGoal } from '../../run/query/goal.ts';
 import { Button } from '../shared/button.tsx';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { useTimeline } from '../state/hooks.ts';
@@ -87,7 +87,7 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
   const parsed = source === '' ? null : parse(source, servers);
   const problem = parsed !== null && 'problem' in parsed ? parsed.problem : null;
   const refusal = parsed !== null && 'query' in parsed ? (refuse?.(parsed.query) ?? null) : null;
-  const completion = completionsAt(source, caret, servers, claims);
+  const completion = getQueryCompletions(source, caret, servers, claims);
   const add = (event: SubmitEvent): void => {
     event.preventDefault();
     if (parsed === null || 'problem' in parsed || refusal !== null) return;
@@ -178,7 +178,7 @@ export function PropertiesDialog() {
       queries={useClaims()}
       onChange={setClaims}
       beneath={(claim) => {
-        const goal = goalOf(claim);
+        const goal = claimToSearchGoal(claim);
         return (
           <>
             <ClaimState claim={claim} onGo={closeDialog} />

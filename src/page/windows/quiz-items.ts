@@ -1,8 +1,8 @@
 import { stateHash } from '../../engine/cluster/encode.ts';
-import type { QuizItem, QuizKey, RightAnswer } from '../../run/questions/answer.ts';
-import { runLink } from '../../run/scenario/link.ts';
-import { sceneLink } from '../../run/scenario/scene-link.ts';
-import { textOfChoice } from '../../run/scenario/types.ts';
+import type { CorrectAnswer, QuizAnswerKey, QuizItem } from '../../run/questions/answer.ts';
+import { encodeRunLink } from '../../run/scenario/link.ts';
+import { formatSceneLink } from '../../run/scenario/scene-link.ts';
+import { getChoiceText } from '../../run/scenario/types.ts';
 import { guessText, rightGuess, type Words } from '../headline/said.ts';
 import { pageAddress } from '../shared/page-address.ts';
 import { beatsOf, revealsOf, stopOf } from '../state/beats.ts';
@@ -29,7 +29,7 @@ export function quizItems(state: AppState, words: Words): Promise<readonly Scene
         beat,
         text: words.say(json.text),
         question,
-        choices: (json.choices ?? []).map((choice) => words.say(textOfChoice(choice))),
+        choices: (json.choices ?? []).map((choice) => words.say(getChoiceText(choice))),
         key: keyOf(answer, scene, beat, words),
         right: right === null ? null : guessText(words, json, right),
         because: json.because === undefined ? '' : words.say(json.because),
@@ -39,7 +39,12 @@ export function quizItems(state: AppState, words: Words): Promise<readonly Scene
   );
 }
 
-function keyOf(answer: RightAnswer | null, scene: AppState, beat: number, { name, text }: Words): QuizKey | null {
+function keyOf(
+  answer: CorrectAnswer | null,
+  scene: AppState,
+  beat: number,
+  { name, text }: Words,
+): QuizAnswerKey | null {
   if (answer === null) return null;
   if (answer.kind === 'choice') return answer.right === null ? null : { kind: 'choice', right: answer.right };
   if (answer.kind === 'index') return answer;
@@ -58,7 +63,7 @@ async function linkTo(scene: AppState, beat: number): Promise<string> {
   const timeline = currentTimeline(scene);
   const position = { step: stop.step, offsetUs: stop.atUs - timeline.index.atUs(stop.step) };
   if (source.kind === 'scene')
-    return url + sceneLink({ scene: source.id, variant: source.variant, position, view: {} });
+    return url + formatSceneLink({ scene: source.id, variant: source.variant, position, view: {} });
   const fingerprint = stateHash(timeline.worldAt(stop.step));
-  return url + (await runLink({ scenario, position, fingerprint, branch: null, view: {} }, compression));
+  return url + (await encodeRunLink({ scenario, position, fingerprint, branch: null, view: {} }, compression));
 }

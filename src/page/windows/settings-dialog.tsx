@@ -7,8 +7,8 @@ import {
 } from '../../engine/broken-rules/broken-rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../raft/switches.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
-import { PRESETS, presetOf } from '../../run/scenario/presets.ts';
-import { problemText } from '../../run/scenario/problem.ts';
+import { findMatchingPreset, PRESETS } from '../../run/scenario/presets.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
 import { type Form, formOf, readForm } from '../state/form.ts';
 import { appStore, useApp } from '../state/hooks.ts';
@@ -48,7 +48,7 @@ export default function SettingsDialog() {
     const read = readForm(SETTINGS, form, labels, text);
     if ('problems' in read) return setProblems(read.problems);
     const checked = parseScenario(withSettings(scenario, read.values, broken));
-    if (!checked.ok) return setProblems(checked.error.map(problemText));
+    if (!checked.ok) return setProblems(checked.error.map(formatScenarioProblem));
     closeDialog();
     appStore.getState().changeScenario(() => checked.value);
     appStore.getState().play();
@@ -93,7 +93,7 @@ function PresetField({ form, onChange }: PartProps) {
   const labels = useLabels();
   const say = useSay();
   const read = readForm(SWITCHES, form, labels, text);
-  const preset = 'values' in read ? presetOf(read.values) : null;
+  const preset = 'values' in read ? findMatchingPreset(read.values) : null;
   const presets = PRESETS.map(({ id, title }) => ({ value: id, label: say(title) }));
   return (
     <ChoiceField

@@ -1,5 +1,5 @@
 import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react';
-import type { LinkView } from '../../run/scenario/scene-link.ts';
+import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { Button } from '../shared/button.tsx';
 import { frameCode, opensOnlyHere, pageAddress } from '../shared/page-address.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
@@ -86,7 +86,7 @@ function OpenFile({ onProblem }: { readonly onProblem: (problem: string) => void
 type Tell = (problem: string) => void;
 
 /** The address of this moment, to be looked at in a way; null until it is made. */
-function useAddress({ mode, theme, language }: LinkView, onProblem: Tell): Address | null {
+function useAddress({ mode, theme, language }: LinkViewOptions, onProblem: Tell): Address | null {
   const { failed } = useText().dialogs.share;
   const [address, setAddress] = useState<Address | null>(null);
   useEffect(() => {

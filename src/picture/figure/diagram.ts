@@ -1,8 +1,8 @@
 import { weakMemoize } from '../../base/memoize.ts';
 import { formatMs } from '../../base/time.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { laneTimesOf } from '../../run/timeline/lane-times.ts';
-import { type Passage, passagesBetween } from '../../run/timeline/passages.ts';
+import { getHostEventTimes } from '../../run/timeline/lane-times.ts';
+import { listMessageTransits, type MessageTransit } from '../../run/timeline/message-transits.ts';
 import { type Box, between, boxAround, ORIGIN, overlaps } from '../layout/point.ts';
 import {
   crowdPath,
@@ -37,7 +37,9 @@ export interface DiagramPicture {
 }
 
 /** While a run plays, the frame stays and most messages do, too. */
-const slantsIn = weakMemoize((frame: SpaceTimeFrame) => weakMemoize((passage: Passage) => slantOf(frame, passage)));
+const slantsIn = weakMemoize((frame: SpaceTimeFrame) =>
+  weakMemoize((passage: MessageTransit) => slantOf(frame, passage)),
+);
 
 /** Who said what to whom, and when: a lane for each server and client, time to the right, and messages slanted. */
 export function diagramPicture(shown: Shown, frame: SpaceTimeFrame, stretch: Stretch): DiagramPicture {
@@ -91,7 +93,7 @@ export function diagramFigure(subject: Subject): Figure {
     left,
   };
   const fromStep = timeline.index.stepAt(fromUs);
-  const passages = step - fromStep > MOST_EVENTS ? null : passagesBetween(timeline, fromStep, step);
+  const passages = step - fromStep > MOST_EVENTS ? null : listMessageTransits(timeline, fromStep, step);
   const notes = [
     name.isLesson === true ? text.spacetime.lessonLegend : text.spacetime.legend,
     ...(passages === null ? [text.figures.bars(step - fromStep)] : []),
@@ -112,12 +114,14 @@ const BAR = 3;
 
 /** Where events lie too close together to be drawn: how many each lane has, as bars over it. */
 function crowdMarks(frame: SpaceTimeFrame, { timeline, atUs }: Shown): Mark[] {
-  const times = laneTimesOf(timeline);
+  const times = getHostEventTimes(timeline);
   const { addresses, left, right, window } = frame;
   const parts = Math.max(1, Math.floor((right - left) / BAR));
   const passed = Math.floor(((atUs - window.fromUs) / window.spanUs) * parts);
   const counts = addresses.map((address) =>
-    times.countsOf(address, window.fromUs, window.spanUs, parts).map((count, part) => (part < passed ? count : 0)),
+    times
+      .countPerBucket(address, window.fromUs, window.spanUs, parts)
+      .map((count, part) => (part < passed ? count : 0)),
   );
   const most = Math.max(1, ...counts.map((lane) => Math.max(...lane)));
   const d = addresses.map((address, lane) => crowdPath(frame, address, counts[lane] ?? [], most)).join('');
@@ -154,7 +158,10 @@ const strokeOf = weakMemoize((slant: Slant) => {
 });
 
 /** A cross where a message was lost, and two bars where one is held. */
-const FATES: { readonly [fate in Passage['fate']]?: string } = { lost: 'l7 7m0 -7l-7 7', held: 'm1 -1.5v10m5 0v-10' };
+const FATES: { readonly [fate in MessageTransit['fate']]?: string } = {
+  lost: 'l7 7m0 -7l-7 7',
+  held: 'm1 -1.5v10m5 0v-10',
+};
 
 /** Messages that look the same are one path, so that a thousand cost little more than ten. A duplicate begins at a ring. */
 function slantMarks(slants: readonly Slant[]): Mark[] {

@@ -1,5 +1,5 @@
 import { isClient } from '../../engine/simulation/types.ts';
-import { type CutChange, type LaneChange, pairName } from '../../run/timeline/changes.ts';
+import { type CutChange, getServerPairKey, type LaneChange } from '../../run/timeline/changes.ts';
 import type { Messages } from '../../texts/index.ts';
 import {
   type Band,
@@ -73,7 +73,7 @@ function cutMarks(frame: SpaceTimeFrame, { cutChanges, endUs }: LaneStory, text:
   return servers.slice(1).flatMap((server, place) => {
     const above = servers[place] ?? server;
     const y = (laneY(frame, above) + laneY(frame, server)) / 2;
-    return cutStretches(frame, cutChanges, pairName(above, server), endUs).flatMap(({ from, to }) => {
+    return cutStretches(frame, cutChanges, getServerPairKey(above, server), endUs).flatMap(({ from, to }) => {
       const start = Math.max(frame.left, from);
       if (to <= start) return [];
       const line = levelLine(start, to, y, { thickness: 1.6, dash: [2, 4], className: 'st-cut' });

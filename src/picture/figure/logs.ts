@@ -93,7 +93,7 @@ interface Table extends LogsWish, Size {
 export function logsPicture(wish: LogsWish, size: Size): LogsPicture {
   const { timeline, world, isAsking, events = [] } = wish;
   const rows = rowsOf(world);
-  const committed = isAsking ? null : timeline.commitments.inFact(timeline.spec, world);
+  const committed = isAsking ? null : timeline.commitments.getActualCommitPoint(timeline.spec, world);
   const needs = needsOf(wish, rows, committed, size);
   const grid = logGridFor(size, needs);
   const table = { ...wish, ...size, grid, rows, committed, leader: leaderIn(rows, wish.selected ?? null) };

@@ -1,17 +1,17 @@
 import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
-import { type Scenario, toldBroken } from '../../run/scenario/types.ts';
-import { editedSince, overruledUntil } from '../../run/timeline/edit.ts';
+import { getVisibleBrokenRules, type Scenario } from '../../run/scenario/types.ts';
+import { findFirstManualEditStep, listOverruledSteps } from '../../run/timeline/edit.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 
 /** Why a run is not Raft at a moment: rules that are broken on purpose, and values or decisions that were set by hand. */
 export function notRaftReasons(scenario: Scenario, timeline: Timeline, step: number, text: Messages): string[] {
-  const rules = toldBroken(scenario).map((name) => text.ruleTitle(getBrokenRule(name).breaks));
+  const rules = getVisibleBrokenRules(scenario).map((name) => text.ruleTitle(getBrokenRule(name).breaks));
   return [
     ...new Set(rules),
     ...(scenario.secret === true ? [text.lab.unknown] : []),
-    ...(editedSince(timeline, step) === null ? [] : [text.edits.byHand]),
-    ...(overruledUntil(timeline, step).length === 0 ? [] : [text.edits.told]),
+    ...(findFirstManualEditStep(timeline, step) === null ? [] : [text.edits.byHand]),
+    ...(listOverruledSteps(timeline, step).length === 0 ? [] : [text.edits.told]),
   ];
 }
 

@@ -2,8 +2,8 @@ import { formatMs } from '../../base/time.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { LaneChange } from '../../run/timeline/changes.ts';
-import { type Passage, passagesBetween } from '../../run/timeline/passages.ts';
-import { Mark } from '../../run/timeline/step-index.ts';
+import { listMessageTransits, type MessageTransit } from '../../run/timeline/message-transits.ts';
+import { StepMark } from '../../run/timeline/step-index.ts';
 import { lookOf } from './message-look.ts';
 import { notRaftText } from './not-raft.ts';
 import { oneLine } from './one-line.ts';
@@ -11,7 +11,7 @@ import { addressesIn, type Subject } from './subject.ts';
 
 /** What happened in a stretch, line by line: a message that ended, or what became of a server. */
 type Line =
-  | { readonly kind: 'message'; readonly atUs: number; readonly step: number; readonly passage: Passage }
+  | { readonly kind: 'message'; readonly atUs: number; readonly step: number; readonly passage: MessageTransit }
   | {
       readonly kind: 'note';
       readonly atUs: number;
@@ -24,10 +24,10 @@ type Line =
 function linesOf(subject: Subject): Line[] {
   const { timeline, step, fromUs } = subject;
   const first = timeline.index.stepAt(fromUs);
-  const messages = passagesBetween(timeline, first, step).flatMap((passage): Line[] => {
+  const messages = listMessageTransits(timeline, first, step).flatMap((passage): Line[] => {
     const { endStep, endAtUs, fate, envelope } = passage;
     if (endStep === null || endStep <= first) return [];
-    if ((timeline.index.marks(fate === 'lost' ? envelope.sentStep : endStep) & Mark.heartbeat) !== 0) return [];
+    if ((timeline.index.marks(fate === 'lost' ? envelope.sentStep : endStep) & StepMark.heartbeat) !== 0) return [];
     return [{ kind: 'message', atUs: endAtUs, step: endStep, passage }];
   });
   const notes = timeline.laneChanges

@@ -1,6 +1,6 @@
 import { type Address, isClient } from '../../engine/simulation/types.ts';
-import type { StampsName } from '../../run/scenario/types.ts';
-import { clocksOf, vectorText } from '../../run/timeline/causality.ts';
+import type { LogicalClockKind } from '../../run/scenario/types.ts';
+import { formatVectorClock, getLogicalClocks } from '../../run/timeline/causality.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { laneY, type SpaceTimeFrame, type Stretch, xOf } from '../layout/space-time.ts';
 
@@ -27,7 +27,7 @@ export function stationsOf(
   frame: SpaceTimeFrame,
   timeline: Timeline,
   { fromStep, toStep, passages }: Stretch,
-  stamps: StampsName,
+  stamps: LogicalClockKind,
 ): Station[] {
   if (toStep - fromStep > MOST_EVENTS) return [];
   const servers = frame.addresses.filter((address) => !isClient(address));
@@ -68,7 +68,7 @@ function eventsWithStamps(
   timeline: Timeline,
   from: number,
   to: number,
-  stamps: StampsName,
+  stamps: LogicalClockKind,
   servers: readonly Address[],
 ): StampedEvent[] {
   const names = new Map<number, string>();
@@ -80,8 +80,9 @@ function eventsWithStamps(
   for (let step = from; step <= to; step++) {
     const address = timeline.index.server(step);
     if (address === null) continue;
-    const clocks = stamps === 'none' ? null : clocksOf(timeline).stampOf(step);
-    const stamp = clocks === null ? '' : stamps === 'lamport' ? String(clocks.lamport) : vectorText(clocks, servers);
+    const clocks = stamps === 'none' ? null : getLogicalClocks(timeline).getTimestamp(step);
+    const stamp =
+      clocks === null ? '' : stamps === 'lamport' ? String(clocks.lamport) : formatVectorClock(clocks, servers);
     found.push({ step, address, name: names.get(step) ?? '', stamp });
   }
   return found;

@@ -1,5 +1,5 @@
 import { isClient } from '../../engine/simulation/types.ts';
-import { labelOfAddress, type Scenario, type StampsName } from '../../run/scenario/types.ts';
+import { getHostLabel, type LogicalClockKind, type Scenario } from '../../run/scenario/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
@@ -24,7 +24,7 @@ export interface Subject {
   readonly isAsking?: boolean;
   readonly name: NameOf;
   /** What stands on the events of a diagram. */
-  readonly stamps: StampsName;
+  readonly stamps: LogicalClockKind;
   /** Why the run is not Raft; empty if it is. */
   readonly notRaft: readonly string[];
   readonly text: Messages;
@@ -45,7 +45,7 @@ export function subjectOf(
   text: Messages,
 ): Subject {
   const isLesson = scenario.lesson !== undefined;
-  const name = Object.assign((address: number) => labelOfAddress(scenario, address), { isLesson });
+  const name = Object.assign((address: number) => getHostLabel(scenario, address), { isLesson });
   const notRaft = notRaftReasons(scenario, timeline, moment.step, text);
   const stamps = scenario.view?.stamps ?? 'none';
   return { timeline, step: moment.step, atUs: moment.atUs, fromUs, name, stamps, notRaft, text };

@@ -3,7 +3,11 @@ import { type RefObject, useCallback, useEffect, useRef, useState } from 'react'
 import { subscribeFrame } from '../../page/state/frame.ts';
 import { appStore } from '../../page/state/hooks.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
-import { type Passage, passagesBetween, passagesUpTo } from '../../run/timeline/passages.ts';
+import {
+  listMessageTransits,
+  listMessageTransitsIncrementally,
+  type MessageTransit,
+} from '../../run/timeline/message-transits.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { type SpaceTimeFrame, type Stretch, type TimeWindow, windowAround } from '../layout/space-time.ts';
 
@@ -88,7 +92,8 @@ export function stretchOf(timeline: Timeline, steps: number, { window, left, rig
   const counts = Array.from({ length: PARTS }, (_, part) => stepAt(part + 1) - stepAt(part));
   if (Math.max(...counts) > ((right - left) / PARTS) * MOST_PER_PX) return { fromStep, toStep, passages: null };
   // At the end of a run that grows, each step is walked once.
-  if (toStep === steps) return { fromStep, toStep, passages: passagesUpTo(timeline, fromStep, toStep) };
+  if (toStep === steps)
+    return { fromStep, toStep, passages: listMessageTransitsIncrementally(timeline, fromStep, toStep) };
   const endUs = window.fromUs + window.spanUs;
   const passages = passagesAround(timeline, fromStep, toStep).filter(
     ({ envelope, endAtUs }) => envelope.sentAtUs <= endUs && endAtUs >= window.fromUs,
@@ -99,7 +104,7 @@ export function stretchOf(timeline: Timeline, steps: number, { window, left, rig
 interface Walked {
   readonly fromStep: number;
   readonly toStep: number;
-  readonly passages: readonly Passage[];
+  readonly passages: readonly MessageTransit[];
 }
 
 const walked = new WeakMap<Timeline, Walked>();
@@ -107,7 +112,7 @@ const walked = new WeakMap<Timeline, Walked>();
 const LONGEST = 8;
 
 /** The passages of a stretch and of some steps on both sides, so that a hand that moves on a little need not wait. */
-function passagesAround(timeline: Timeline, fromStep: number, toStep: number): readonly Passage[] {
+function passagesAround(timeline: Timeline, fromStep: number, toStep: number): readonly MessageTransit[] {
   const known = walked.get(timeline);
   const length = Math.max(64, toStep - fromStep);
   if (known !== undefined && known.fromStep <= fromStep && known.toStep >= toStep) {
@@ -115,7 +120,7 @@ function passagesAround(timeline: Timeline, fromStep: number, toStep: number): r
   }
   const from = Math.max(0, fromStep - (length >> 1));
   const to = Math.min(timeline.steps, toStep + (length >> 1));
-  const passages = passagesBetween(timeline, from, to);
+  const passages = listMessageTransits(timeline, from, to);
   walked.set(timeline, { fromStep: from, toStep: to, passages });
   return passages;
 }

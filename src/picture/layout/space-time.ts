@@ -1,6 +1,6 @@
 import { scaleLinear } from 'd3';
 import type { CutChange, LaneChange } from '../../run/timeline/changes.ts';
-import type { Passage } from '../../run/timeline/passages.ts';
+import type { MessageTransit } from '../../run/timeline/message-transits.ts';
 import { between, distanceToLine, nearestShare, type Point, type Size } from './point.ts';
 
 /** A stretch of virtual time, microseconds. */
@@ -28,7 +28,7 @@ export interface Stretch {
   readonly fromStep: number;
   readonly toStep: number;
   /** null: too many to be told apart. */
-  readonly passages: readonly Passage[] | null;
+  readonly passages: readonly MessageTransit[] | null;
 }
 
 const AXIS = 26;
@@ -136,7 +136,7 @@ export function dotsPath(dots: readonly Point[]): string {
 
 /** A message as a slanted line, from when and where it left to when and where it ended. */
 export interface Slant {
-  readonly passage: Passage;
+  readonly passage: MessageTransit;
   readonly start: Point;
   readonly end: Point;
 }
@@ -144,7 +144,7 @@ export interface Slant {
 /** How far down a lost message's line is drawn: it died on the road, not at its receiver. */
 const LOST_AT = 0.72;
 
-export function slantOf(frame: SpaceTimeFrame, passage: Passage): Slant {
+export function slantOf(frame: SpaceTimeFrame, passage: MessageTransit): Slant {
   const { envelope, endAtUs, fate } = passage;
   const start = { x: xOf(frame, envelope.sentAtUs), y: laneY(frame, envelope.from) };
   const end = { x: xOf(frame, endAtUs), y: laneY(frame, envelope.to) };

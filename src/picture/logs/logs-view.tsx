@@ -25,7 +25,7 @@ import { runToDifferingLogs } from '../../page/state/stepping.ts';
 import { isEmbedded, isInRoom } from '../../page/state/store.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
-import type { BeatJson } from '../../run/scenario/types.ts';
+import type { StopJson } from '../../run/scenario/types.ts';
 import { rowsOf } from '../figure/log-facts.ts';
 import { cellMarks, type LogCell, type LogsPicture, type LogsWish, logsPicture, placedCell } from '../figure/logs.ts';
 import {
@@ -61,7 +61,7 @@ export function LogsView() {
 }
 
 /** The marks that a stop speaks of. Every scene has its texts in English. */
-const spokenAt = weakMemoize(({ text, question, because }: BeatJson) => {
+const spokenAt = weakMemoize(({ text, question, because }: StopJson) => {
   const said = [text.en, question?.en, because?.en].join();
   return {
     hasState: /\bappl(y|ie)|commitIndex|state machine/.test(said),

@@ -5,7 +5,7 @@ import { useGrowth } from '../../page/shared/paced.ts';
 import { appStore, useApp, useTimeline } from '../../page/state/hooks.ts';
 import { useText } from '../../page/state/text.ts';
 import type { Query } from '../../run/query/compile.ts';
-import { type ClaimScan, claimScanOf } from '../../run/query/scan.ts';
+import { type ClaimScan, getClaimScan } from '../../run/query/scan.ts';
 import { truthPieces } from '../layout/truth-strip.ts';
 
 const SIZE = { width: 240, height: 14 };
@@ -26,7 +26,7 @@ export function ClaimState({ claim, onGo = () => undefined }: Props) {
   const { claims: words, verdictText } = useText();
   const timeline = useTimeline();
   useGrowth();
-  const scan = claimScanOf(timeline, claim);
+  const scan = getClaimScan(timeline, claim);
   const scanning = useScans([scan], timeline.steps);
   const { verdict } = scan;
   const said = verdictText(verdict);

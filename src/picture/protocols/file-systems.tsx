@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { type FileSharingCosts, measureFileSharingCosts } from '../../engine/safety/file-costs.ts';
 import { useText } from '../../page/state/text.ts';
-import { openScene } from '../../run/scenario/scene.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
+import { loadSceneScenario } from '../../run/scenario/scene.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
 
 const SCENE = 'who-has-the-file';
 const VARIANTS = { index: null, flooding: 'flooding', 'super-peers': 'super-peers', tracker: 'tracker' } as const;
@@ -15,8 +15,8 @@ let counted: Promise<Counted> | null = null;
 async function countAll(): Promise<Counted> {
   const rows: [System, FileSharingCosts][] = [];
   for (const [system, variant] of Object.entries(VARIANTS) as [System, string | null][]) {
-    const scene = await openScene(SCENE, variant);
-    if (scene.ok) rows.push([system, measureFileSharingCosts(toSpec(scene.value))]);
+    const scene = await loadSceneScenario(SCENE, variant);
+    if (scene.ok) rows.push([system, measureFileSharingCosts(scenarioToSpec(scene.value))]);
   }
   return rows;
 }

@@ -3,7 +3,7 @@ import { Button } from '../../page/shared/button.tsx';
 import { usePacedStep } from '../../page/shared/paced.ts';
 import { appStore } from '../../page/state/hooks.ts';
 import { useNames, useText } from '../../page/state/text.ts';
-import { type ClockRow, clockRows } from '../../run/timeline/two-clocks.ts';
+import { type LamportAndTermRow, listLamportAndTermRows } from '../../run/timeline/two-clocks.ts';
 import { principalOf } from '../../texts/principal.ts';
 import { termStyle } from '../figure/term-pattern.ts';
 import type { PictureProps } from './picture-panel.tsx';
@@ -16,7 +16,7 @@ export default function TwoClocks({ isAsking }: PictureProps) {
   const { twoClocks: words } = useText();
   const { timeline, step } = usePacedStep();
   const from = Math.max(1, step - STEPS + 1);
-  const rows = useMemo(() => clockRows(timeline, from, step), [timeline, from, step]);
+  const rows = useMemo(() => listLamportAndTermRows(timeline, from, step), [timeline, from, step]);
   return (
     <div className="two-clocks">
       <table>
@@ -45,7 +45,7 @@ export default function TwoClocks({ isAsking }: PictureProps) {
   );
 }
 
-function Row({ row, isCurrent }: { readonly row: ClockRow; readonly isCurrent: boolean }) {
+function Row({ row, isCurrent }: { readonly row: LamportAndTermRow; readonly isCurrent: boolean }) {
   const text = useText();
   const name = useNames();
   const { twoClocks: words } = text;
@@ -70,7 +70,7 @@ function Row({ row, isCurrent }: { readonly row: ClockRow; readonly isCurrent: b
   );
 }
 
-function TermCells({ row: { term } }: { readonly row: ClockRow }) {
+function TermCells({ row: { term } }: { readonly row: LamportAndTermRow }) {
   const { twoClocks: words } = useText();
   if (term === null) return <td colSpan={2}>{words.noTerm}</td>;
   return (
@@ -88,7 +88,7 @@ function TermCells({ row: { term } }: { readonly row: ClockRow }) {
 }
 
 /** How a term came to be what it is. */
-function TermWay({ own, heard, by }: NonNullable<ClockRow['term']>) {
+function TermWay({ own, heard, by }: NonNullable<LamportAndTermRow['term']>) {
   const { twoClocks: words } = useText();
   if (by === 'byHand') return words.byHand;
   if (by === 'stands') return <code>{words.plusOne(own)}</code>;

@@ -12,7 +12,7 @@ import { usePacedStep } from '../../page/shared/paced.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import type { VoteValues } from '../../raft/rules/basic.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
-import { lastVoteStep, type VoteStep } from '../../run/timeline/vote-step.ts';
+import { findLastVoteDecision, type VoteDecisionStep } from '../../run/timeline/vote-step.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { NameOf } from '../../texts/types.ts';
 import type { PictureProps } from './picture-panel.tsx';
@@ -32,7 +32,7 @@ export default function VoteCode({ isAsking }: PictureProps) {
   const { voteCode: words } = useText();
   const { timeline, step } = usePacedStep();
   const name = useNames();
-  const last = useMemo(() => (isAsking ? null : lastVoteStep(timeline, step)), [timeline, step, isAsking]);
+  const last = useMemo(() => (isAsking ? null : findLastVoteDecision(timeline, step)), [timeline, step, isAsking]);
   const isSlide = timeline.spec.broken.includes('voteInNewerTermOnly');
   const slide = last === null ? null : traceSlideVoteCode(last.asked);
   const raft = last === null ? null : traceRaftVoteCode(last.asked);
@@ -75,7 +75,7 @@ export default function VoteCode({ isAsking }: PictureProps) {
 
 type Words = Messages['voteCode'];
 
-function verdictOf({ asked, voter }: VoteStep, words: Words, name: NameOf): string {
+function verdictOf({ asked, voter }: VoteDecisionStep, words: Words, name: NameOf): string {
   const [slide, raft] = [traceSlideVoteCode(asked).granted, traceRaftVoteCode(asked).granted];
   if (slide === raft) return slide ? words.bothGrant : words.bothRefuse;
   return slide ? words.slideAlone(name(voter)) : words.part(name(voter));
@@ -88,7 +88,7 @@ interface ListingProps<L extends SlideVoteCodeLine | RaftVoteCodeLine> {
   readonly lines: readonly L[];
   readonly code: { readonly [line in L]: string };
   readonly rules?: { readonly [line in L]?: RuleName };
-  readonly last: VoteStep | null;
+  readonly last: VoteDecisionStep | null;
   /** What the last request took. */
   readonly trace: VoteCodeTrace<L> | null;
   /** Whether the two come to different answers. */

@@ -7,10 +7,10 @@ import { useApp } from '../../page/state/hooks.ts';
 import { useClaims } from '../../page/state/questions.ts';
 import { sameSelection } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
-import { claimScanOf } from '../../run/query/scan.ts';
-import { clocksOf, type Stamp } from '../../run/timeline/causality.ts';
-import type { Cones } from '../../run/timeline/cones.ts';
-import type { Passage } from '../../run/timeline/passages.ts';
+import { getClaimScan } from '../../run/query/scan.ts';
+import { getLogicalClocks, type LogicalTimestamp } from '../../run/timeline/causality.ts';
+import type { CausalCones } from '../../run/timeline/cones.ts';
+import type { MessageTransit } from '../../run/timeline/message-transits.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { DiagramPicture } from '../figure/diagram.ts';
 import { wordsAt } from '../figure/subject.ts';
@@ -32,13 +32,13 @@ export function ConeArea({
   timeline,
   cones,
   side,
-}: InFrame & { readonly cones: Cones; readonly side: 'past' | 'future' }) {
+}: InFrame & { readonly cones: CausalCones; readonly side: 'past' | 'future' }) {
   const times = new Map([...cones[side]].map(([address, step]) => [address, timeline.index.atUs(step)]));
   return <path className={side === 'past' ? 'st-cone' : 'st-cone-future'} d={coneOutline(frame, times, side)} />;
 }
 
 interface LightsProps extends InFrame, PacedStep, Pick<DiagramPicture, 'slants'> {
-  readonly cones: Cones | null;
+  readonly cones: CausalCones | null;
   /** The event that others are compared with. */
   readonly kept: number | null;
 }
@@ -46,7 +46,7 @@ interface LightsProps extends InFrame, PacedStep, Pick<DiagramPicture, 'slants'>
 /** In the accent: the event on show with its messages, the selected message, and the messages of causes and effects. */
 export function Lights({ frame, timeline: { index }, step, slants, cones, kept }: LightsProps) {
   const selection = useApp((state) => state.selection);
-  const lit = (className: string, isLit: (passage: Passage) => boolean) => {
+  const lit = (className: string, isLit: (passage: MessageTransit) => boolean) => {
     const paths = slants.filter(({ passage }) => isLit(passage)).map(slantPath);
     return <path className={className} d={paths.join('')} />;
   };
@@ -96,7 +96,7 @@ export function TimeCursor({ frame, veil }: { readonly frame: SpaceTimeFrame; re
 /** Under the lanes, a row for each property: marked where its condition breaks or shows it. The details say it in words. */
 export function ClaimRows({ frame, timeline }: InFrame) {
   const words = useText().claims;
-  const scans = useClaims().map((claim) => claimScanOf(timeline, claim));
+  const scans = useClaims().map((claim) => getClaimScan(timeline, claim));
   useScans(scans, timeline.steps);
   const x = (step: number): number => xOf(frame, timeline.index.atUs(step));
   return scans.map(({ query, truths, step }, place) => {
@@ -122,15 +122,15 @@ const SIGNS = { before: '<', after: '>', concurrent: '∥', same: '=' } as const
 export function Verdict({ timeline, step, kept }: PacedStep & { readonly kept: number }) {
   const nameOf = (other: number): string => nameOfStep(timeline, other);
   const { spacetime } = useText();
-  const clocks = clocksOf(timeline);
-  const [one, other] = [clocks.stampOf(kept), clocks.stampOf(step)];
+  const clocks = getLogicalClocks(timeline);
+  const [one, other] = [clocks.getTimestamp(kept), clocks.getTimestamp(step)];
   const verdict = clocks.compare(kept, step);
   if (one === null || other === null || verdict === null || verdict === 'same') return null;
   const servers = timeline
     .worldAt(step)
     .hosts.map(({ address }) => address)
     .filter((address) => !isClient(address));
-  const known = ({ vector }: Stamp): number[] => servers.map((address) => vector.get(address) ?? 0);
+  const known = ({ vector }: LogicalTimestamp): number[] => servers.map((address) => vector.get(address) ?? 0);
   const others = known(other);
   const pairs = known(one).map((number, place) => {
     const facing = others[place] ?? 0;

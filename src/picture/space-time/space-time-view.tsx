@@ -15,7 +15,7 @@ import { isAsking } from '../../page/state/quiz.ts';
 import { currentTimeline, isInRoom } from '../../page/state/store.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
-import type { StampsName } from '../../run/scenario/types.ts';
+import type { LogicalClockKind } from '../../run/scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
 import { principalOf } from '../../texts/principal.ts';
 import { type DiagramPicture, diagramPicture, laneName, lanesLeft } from '../figure/diagram.ts';
@@ -81,7 +81,7 @@ function useDiagram(size: Size) {
 }
 
 /** The causes and effects that are lit, and the event that was kept for comparison. */
-function useLit({ timeline, step }: PacedStep, stamps: StampsName, isTelling: boolean) {
+function useLit({ timeline, step }: PacedStep, stamps: LogicalClockKind, isTelling: boolean) {
   const selected = useSelectedCones();
   // Clocks count what an event could know of, so they come with its causes.
   const cones = isTelling ? (selected ?? (stamps === 'none' ? null : conesIn(timeline, step))) : null;
@@ -137,7 +137,15 @@ function Diagram() {
   );
 }
 
-function Tools({ stamps, isLit, zoom }: { readonly stamps: StampsName; readonly isLit: boolean; readonly zoom: Zoom }) {
+function Tools({
+  stamps,
+  isLit,
+  zoom,
+}: {
+  readonly stamps: LogicalClockKind;
+  readonly isLit: boolean;
+  readonly zoom: Zoom;
+}) {
   const text = useText().spacetime;
   const light = (): void => {
     const store = appStore.getState();
@@ -153,7 +161,7 @@ function Tools({ stamps, isLit, zoom }: { readonly stamps: StampsName; readonly 
       <select
         aria-label={text.clocks}
         value={stamps}
-        onChange={({ target }) => chooseStamps(appStore.getState().scenario, target.value as StampsName)}
+        onChange={({ target }) => chooseStamps(appStore.getState().scenario, target.value as LogicalClockKind)}
       >
         {Object.entries(text.stampNames).map(([name, label]) => (
           <option key={name} value={name}>

@@ -2,37 +2,44 @@ import { assertNever } from '../../base/assert.ts';
 import { findClosestName } from '../../base/closest-name.ts';
 import { INVARIANTS } from '../../engine/safety/invariants.ts';
 import { CLIENT_ADDRESS_BASE } from '../../engine/simulation/types.ts';
-import { fieldNames, fieldOf, PLACES } from './fields.ts';
-import { type Narrowed, narrowed } from './narrow.ts';
-import type { Scope } from './scope.ts';
-import { CLAIMS, type ClaimWord, QueryError, type QueryNode, type QueryProblem, syntaxOf } from './syntax.ts';
+import { findQueryField, listQueryFieldNames, SUBSCRIPT_ACCESSORS } from './fields.ts';
+import { deriveStepPrefilter, type StepPrefilter } from './narrow.ts';
+import type { QueryScope } from './scope.ts';
 import {
-  compared,
+  CLAIM_KEYWORDS,
+  type ClaimKeyword,
+  parseQuerySyntax,
+  QueryError,
+  type QueryNode,
+  type QueryProblem,
+} from './syntax.ts';
+import {
+  applyArithmetic,
+  applyComparison,
   countServers,
-  differingEntry,
-  extreme,
-  hostNamed,
-  ifThere,
-  isLeader,
-  type PlainValue,
-  plainOf,
+  excludeLessonProcess,
+  findHostOrNull,
+  findLogDivergence,
+  isRunningLeader,
+  mapUnlessNull,
+  minOrMaxOverServers,
   type QueryField,
   type QueryKind,
+  type QueryScalar,
   type QueryValue,
-  reckon,
   type ServerHost,
-  serverOnly,
+  toQueryScalar,
 } from './values.ts';
 
 /** `self`: whom a bare field is of, inside of `count(...)` and its like. */
-type ReadQueryPart = (scope: Scope, self: ServerHost | null) => QueryValue;
+type Evaluator = (scope: QueryScope, self: ServerHost | null) => QueryValue;
 
-interface QueryPart {
+interface CompiledExpression {
   readonly kind: QueryKind;
   /** All that it can be, where that is a list of words. */
   readonly words?: readonly string[] | undefined;
   readonly meant?: QueryField['meant'];
-  readonly read: ReadQueryPart;
+  readonly read: Evaluator;
 }
 
 /** A question that has been read and checked. */
@@ -40,24 +47,24 @@ export interface Query {
   readonly source: string;
   readonly kind: 'number' | 'text' | 'flag' | 'any';
   /** What it claims of the whole run; null for a question about a moment. */
-  readonly claim: ClaimWord | null;
+  readonly claim: ClaimKeyword | null;
   /** Whether it asks about events: then it is answered for each event of a step. */
   readonly usesEvents: boolean;
   /** What all events that meet it have in common. */
-  readonly narrowed: Narrowed;
+  readonly narrowed: StepPrefilter;
   /** Whether its answer can change in a step in which no host changes. */
   readonly usesEveryStep: boolean;
   /** `self`: the server that bare fields are of, in a question about each server. */
-  readonly read: (scope: Scope, self?: ServerHost) => PlainValue;
+  readonly read: (scope: QueryScope, self?: ServerHost) => QueryScalar;
 }
 
 /** What can stand alone in a question. */
-const GLOBALS: { readonly [name: string]: QueryPart } = {
+const GLOBALS: { readonly [name: string]: CompiledExpression } = {
   time: { kind: 'number', read: ({ nowUs }) => nowUs / 1000 },
   step: { kind: 'number', read: ({ step }) => step },
   event: { kind: 'event', read: ({ event }) => event },
   broken: { kind: 'flag', read: ({ broken }) => broken.length > 0 },
-  logsDiffer: { kind: 'flag', read: ({ hosts }) => differingEntry(hosts) !== null },
+  logsDiffer: { kind: 'flag', read: ({ hosts }) => findLogDivergence(hosts) !== null },
 };
 
 const CALLS = ['leader', 'count', 'any', 'all', 'min', 'max', 'broken'] as const;
@@ -66,19 +73,23 @@ const RUN_CALLS = ['times', 'timesInAll', 'couldWin', 'safeIndex', 'order', 'lam
 type CallName = (typeof CALLS)[number] | (typeof RUN_CALLS)[number];
 
 /** The names that a question can begin with; `insideServers` where bare fields of a server are meant. */
-export function globalNames(insideServers: boolean): readonly string[] {
-  return [...(insideServers ? fieldNames('server') : []), ...CALLS.filter(isCall), ...Object.keys(GLOBALS)];
+export function listGlobalQueryNames(insideServers: boolean): readonly string[] {
+  return [
+    ...(insideServers ? listQueryFieldNames('server') : []),
+    ...CALLS.filter(isQueryFunction),
+    ...Object.keys(GLOBALS),
+  ];
 }
 
 /** Whether a name needs a bracket after it. */
-export function isCall(name: string): boolean {
+export function isQueryFunction(name: string): boolean {
   return CALLS.some((call) => call === name) && name !== 'broken';
 }
 
-export type Parsed = { readonly query: Query } | { readonly problem: QueryProblem };
+export type QueryParseResult = { readonly query: Query } | { readonly problem: QueryProblem };
 
 /** Reads and checks a question about a moment; what is wrong with it comes back with its place. `servers`: how many there are. */
-export function parseQuery(source: string, servers = 9): Parsed {
+export function parseQuery(source: string, servers = 9): QueryParseResult {
   const parsed = parse(source, servers);
   if ('problem' in parsed || parsed.query.claim === null) return parsed;
   const { claim: word } = parsed.query;
@@ -86,13 +97,13 @@ export function parseQuery(source: string, servers = 9): Parsed {
 }
 
 /** The same, for a question that is true or false. */
-export function parseCondition(source: string, servers = 9): Parsed {
-  return wantFlag(parseQuery(source, servers), source);
+export function parseCondition(source: string, servers = 9): QueryParseResult {
+  return requireBoolean(parseQuery(source, servers), source);
 }
 
 /** Reads what is claimed of a whole run: `always`, `sometimes` or `eventually`, and a condition. */
-export function parseClaim(source: string, servers = 9): Parsed {
-  const parsed = wantFlag(parse(source, servers), source);
+export function parseClaim(source: string, servers = 9): QueryParseResult {
+  const parsed = requireBoolean(parse(source, servers), source);
   if ('problem' in parsed || parsed.query.claim !== null) return parsed;
   return { problem: { type: 'noClaim', at: 0, length: source.length } };
 }
@@ -101,25 +112,25 @@ export function parseClaim(source: string, servers = 9): Parsed {
  * Reads a question of a scene: about the moment of its answer, and about what happened since it was asked. `perServer`: it
  * is asked of each server, whose fields stand bare.
  */
-export function parseAboutRun(source: string, servers = 9, perServer = false): Parsed {
+export function parseSceneQuery(source: string, servers = 9, perServer = false): QueryParseResult {
   return parse(source, servers, true, perServer);
 }
 
-function wantFlag(parsed: Parsed, source: string): Parsed {
+function requireBoolean(parsed: QueryParseResult, source: string): QueryParseResult {
   if ('problem' in parsed || parsed.query.kind === 'flag' || parsed.query.kind === 'any') return parsed;
   return { problem: { type: 'wrongKind', wanted: 'flag', found: parsed.query.kind, at: 0, length: source.length } };
 }
 
-function parse(source: string, servers: number, isAboutRun = false, perServer = false): Parsed {
+function parse(source: string, servers: number, isAboutRun = false, perServer = false): QueryParseResult {
   try {
-    const checker = new Checker(servers, isAboutRun);
-    const { claim, node } = syntaxOf(source);
-    const { kind, read } = checker.part(node, perServer);
+    const compiler = new QueryCompiler(servers, isAboutRun);
+    const { claim, node } = parseQuerySyntax(source);
+    const { kind, read } = compiler.compile(node, perServer);
     const plain = kind === 'number' || kind === 'text' || kind === 'flag' ? kind : 'any';
-    const { usesEvents, usesEveryStep } = checker;
-    const answer = (scope: Scope, self?: ServerHost): PlainValue => plainOf(read(scope, self ?? null));
+    const { usesEvents, usesEveryStep } = compiler;
+    const answer = (scope: QueryScope, self?: ServerHost): QueryScalar => toQueryScalar(read(scope, self ?? null));
     const common = { source, kind: plain, claim: claim?.word ?? null, usesEvents, usesEveryStep } as const;
-    return { query: { ...common, narrowed: narrowed(node), read: answer } };
+    return { query: { ...common, narrowed: deriveStepPrefilter(node), read: answer } };
   } catch (error) {
     if (error instanceof QueryError) return { problem: error.problem };
     throw error;
@@ -130,11 +141,14 @@ function parse(source: string, servers: number, isAboutRun = false, perServer = 
  * What the last part of an unfinished question is: of `leader(S1) && S2.log[3]`, an entry; and the words that it can be.
  * Null: not to be told.
  */
-export function partAt(before: string, servers: number): Pick<QueryPart, 'kind' | 'words'> | null {
+export function inferTrailingExpression(
+  before: string,
+  servers: number,
+): Pick<CompiledExpression, 'kind' | 'words'> | null {
   const part = /(?:[A-Za-z_][A-Za-z0-9_]*)(?:\.[A-Za-z_][A-Za-z0-9_]*|\[[^[\]]*\])*$/.exec(before)?.[0];
-  if (part === undefined || CLAIMS.some((word) => word === part)) return null;
+  if (part === undefined || CLAIM_KEYWORDS.some((word) => word === part)) return null;
   try {
-    return new Checker(servers).part(syntaxOf(part).node, true);
+    return new QueryCompiler(servers).compile(parseQuerySyntax(part).node, true);
   } catch (error) {
     if (error instanceof QueryError) return null;
     throw error;
@@ -143,7 +157,7 @@ export function partAt(before: string, servers: number): Pick<QueryPart, 'kind' 
 
 const COMPARABLE: readonly QueryKind[] = ['number', 'text', 'flag', 'address', 'log', 'any'];
 
-class Checker {
+class QueryCompiler {
   usesEvents = false;
   usesEveryStep = false;
   private readonly servers: number;
@@ -155,7 +169,7 @@ class Checker {
   }
 
   /** `inside`: within `count(...)` and its like, where bare fields are a server's. */
-  part(node: QueryNode, inside: boolean): QueryPart {
+  compile(node: QueryNode, inside: boolean): CompiledExpression {
     switch (node.type) {
       case 'literal':
         return literal(node.value);
@@ -164,16 +178,16 @@ class Checker {
       case 'field':
         return this.field(node, inside);
       case 'place':
-        return this.placeIn(node, inside);
+        return this.subscript(node, inside);
       case 'call':
         return this.call(node, inside);
       case 'not': {
-        const of = this.wanted(node.of, 'flag', inside);
+        const of = this.compileAs(node.of, 'flag', inside);
         return { kind: 'flag', read: (scope, self) => of(scope, self) !== true };
       }
       case 'minus': {
-        const of = this.wanted(node.of, 'number', inside);
-        return { kind: 'number', read: (scope, self) => reckon('-', 0, of(scope, self)) };
+        const of = this.compileAs(node.of, 'number', inside);
+        return { kind: 'number', read: (scope, self) => applyArithmetic('-', 0, of(scope, self)) };
       }
       case 'both':
       case 'either':
@@ -181,9 +195,12 @@ class Checker {
       case 'compare':
         return this.compare(node, inside);
       case 'reckon': {
-        const left = this.wanted(node.left, 'number', inside);
-        const right = this.wanted(node.right, 'number', inside);
-        return { kind: 'number', read: (scope, self) => reckon(node.sign, left(scope, self), right(scope, self)) };
+        const left = this.compileAs(node.left, 'number', inside);
+        const right = this.compileAs(node.right, 'number', inside);
+        return {
+          kind: 'number',
+          read: (scope, self) => applyArithmetic(node.sign, left(scope, self), right(scope, self)),
+        };
       }
       default:
         return assertNever(node);
@@ -191,14 +208,14 @@ class Checker {
   }
 
   /** A part of the kind that its place asks for. */
-  private wanted(node: QueryNode, kind: QueryKind, inside: boolean): ReadQueryPart {
-    const part = this.part(node, inside);
+  private compileAs(node: QueryNode, kind: QueryKind, inside: boolean): Evaluator {
+    const part = this.compile(node, inside);
     if (part.kind === kind || part.kind === 'any') return part.read;
     throw new QueryError({ type: 'wrongKind', wanted: kind, found: part.kind, at: node.at, length: node.length });
   }
 
-  private name(node: QueryNode, name: string, inside: boolean): QueryPart {
-    const own = inside ? fieldOf('server', name) : null;
+  private name(node: QueryNode, name: string, inside: boolean): CompiledExpression {
+    const own = inside ? findQueryField('server', name) : null;
     if (own !== null) return { ...own, read: (_, self) => (self === null ? null : own.read(self as never)) };
     const known = Object.hasOwn(GLOBALS, name) ? GLOBALS[name] : undefined;
     if (known !== undefined) {
@@ -207,77 +224,83 @@ class Checker {
       return known;
     }
     const { at, length } = node;
-    if (/^C[1-9]$/.test(name)) return clientNamed(CLIENT_ADDRESS_BASE + Number(name.slice(1)));
+    if (/^C[1-9]$/.test(name)) return clientExpression(CLIENT_ADDRESS_BASE + Number(name.slice(1)));
     if (inside && this.isAboutRun && name === 'couldWin') {
       return { kind: 'flag', read: ({ run }, self) => self !== null && run?.couldWin(self.address) === true };
     }
-    if (/^S[1-9]$/.test(name) && Number(name.slice(1)) <= this.servers) return serverNamed(Number(name.slice(1)));
-    if (fieldOf('server', name) !== null) throw new QueryError({ type: 'onlyInside', name, at, length });
-    const servers = Array.from({ length: this.servers }, (_, place) => `S${place + 1}`);
-    const near = isCall(name) ? `${name}(…)` : findClosestName(name, [...globalNames(inside), ...servers]);
+    if (/^S[1-9]$/.test(name) && Number(name.slice(1)) <= this.servers) return serverExpression(Number(name.slice(1)));
+    if (findQueryField('server', name) !== null) throw new QueryError({ type: 'onlyInside', name, at, length });
+    const servers = Array.from({ length: this.servers }, (_, index) => `S${index + 1}`);
+    const near = isQueryFunction(name)
+      ? `${name}(…)`
+      : findClosestName(name, [...listGlobalQueryNames(inside), ...servers]);
     throw new QueryError({ type: 'unknownName', name, near, at, length });
   }
 
-  private field(node: Extract<QueryNode, { readonly type: 'field' }>, inside: boolean): QueryPart {
-    const of = this.part(node.of, inside);
-    const field = fieldOf(of.kind, node.name);
+  private field(node: Extract<QueryNode, { readonly type: 'field' }>, inside: boolean): CompiledExpression {
+    const of = this.compile(node.of, inside);
+    const field = findQueryField(of.kind, node.name);
     if (field === null) {
       const { name, nameAt: at } = node;
-      const near = findClosestName(name, fieldNames(of.kind));
+      const near = findClosestName(name, listQueryFieldNames(of.kind));
       throw new QueryError({ type: 'unknownField', name, of: of.kind, near, at, length: name.length });
     }
-    return { ...field, read: (scope, self) => ifThere(of.read(scope, self), field.read) };
+    return { ...field, read: (scope, self) => mapUnlessNull(of.read(scope, self), field.read) };
   }
 
-  private placeIn(node: Extract<QueryNode, { readonly type: 'place' }>, inside: boolean): QueryPart {
-    const of = this.part(node.of, inside);
-    const place = PLACES[of.kind];
-    if (place === undefined) {
+  private subscript(node: Extract<QueryNode, { readonly type: 'place' }>, inside: boolean): CompiledExpression {
+    const of = this.compile(node.of, inside);
+    const indexer = SUBSCRIPT_ACCESSORS[of.kind];
+    if (indexer === undefined) {
       const { at, length } = node.of;
       throw new QueryError({ type: 'wrongKind', wanted: 'log', found: of.kind, at, length });
     }
-    const key = place.key === 'address' ? this.addressOf(node.key, inside) : this.wanted(node.key, place.key, inside);
+    const key =
+      indexer.key === 'address' ? this.compileAddress(node.key, inside) : this.compileAs(node.key, indexer.key, inside);
     return {
-      kind: place.kind,
+      kind: indexer.kind,
       read: (scope, self) => {
-        const at = plainOf(key(scope, self));
-        return at === null ? null : ifThere(of.read(scope, self), (thing) => place.read(thing, at));
+        const at = toQueryScalar(key(scope, self));
+        return at === null ? null : mapUnlessNull(of.read(scope, self), (target) => indexer.read(target, at));
       },
     };
   }
 
-  private addressOf(node: QueryNode, inside: boolean): ReadQueryPart {
-    const part = this.part(node, inside);
+  private compileAddress(node: QueryNode, inside: boolean): Evaluator {
+    const part = this.compile(node, inside);
     if (part.kind === 'server') return part.read;
-    return this.wanted(node, 'address', inside);
+    return this.compileAs(node, 'address', inside);
   }
 
-  private call(node: Extract<QueryNode, { readonly type: 'call' }>, inside: boolean): QueryPart {
+  private call(node: Extract<QueryNode, { readonly type: 'call' }>, inside: boolean): CompiledExpression {
     const { name, argument, at } = node;
     switch (name as CallName) {
       case 'leader': {
-        const server = this.wanted(argument, 'server', inside);
-        return { kind: 'flag', read: (scope, self) => isLeader(server(scope, self)) };
+        const server = this.compileAs(argument, 'server', inside);
+        return { kind: 'flag', read: (scope, self) => isRunningLeader(server(scope, self)) };
       }
       case 'broken':
         return this.broken(argument);
       case 'count': {
-        const holds = this.holding(argument);
+        const holds = this.serverCounter(argument);
         return { kind: 'number', read: (scope) => holds(scope).holding };
       }
       case 'any': {
-        const holds = this.holding(argument);
+        const holds = this.serverCounter(argument);
         return { kind: 'flag', read: (scope) => holds(scope).holding > 0 };
       }
       case 'all': {
-        const holds = this.holding(argument);
+        const holds = this.serverCounter(argument);
         return { kind: 'flag', read: (scope) => holds(scope).holding === holds(scope).all };
       }
       case 'min':
       case 'max': {
-        const value = this.wanted(argument, 'number', true);
+        const value = this.compileAs(argument, 'number', true);
         const direction = name === 'max' ? 1 : -1;
-        return { kind: 'number', read: (scope) => extreme(scope.hosts, (self) => value(scope, self), direction) };
+        return {
+          kind: 'number',
+          read: (scope) => minOrMaxOverServers(scope.hosts, (self) => value(scope, self), direction),
+        };
       }
       case 'times':
       case 'timesInAll':
@@ -287,15 +310,15 @@ class Checker {
       case 'lamport':
       case 'vector':
       case 'remembers':
-        if (this.isAboutRun) return this.ofRun(name as (typeof RUN_CALLS)[number], argument, inside);
+        if (this.isAboutRun) return this.runCall(name as (typeof RUN_CALLS)[number], argument, inside);
     }
     throw new QueryError({ type: 'unknownName', name, near: findClosestName(name, CALLS), at, length: name.length });
   }
 
-  private ofRun(name: (typeof RUN_CALLS)[number], argument: QueryNode, inside: boolean): QueryPart {
+  private runCall(name: (typeof RUN_CALLS)[number], argument: QueryNode, inside: boolean): CompiledExpression {
     if (name === 'times' || name === 'timesInAll') {
       const outside = this.usesEvents;
-      const holds = this.wanted(argument, 'flag', inside);
+      const holds = this.compileAs(argument, 'flag', inside);
       // The events are those of the run, not one of the step at which it is answered.
       this.usesEvents = outside;
       return {
@@ -304,27 +327,28 @@ class Checker {
       };
     }
     if (name === 'order' || name === 'lamport' || name === 'vector' || name === 'remembers') {
-      const about = this.wanted(argument, 'text', inside);
-      const read: ReadQueryPart = (scope, self) => scope.run?.lesson(name, String(plainOf(about(scope, self)))) ?? null;
+      const about = this.compileAs(argument, 'text', inside);
+      const read: Evaluator = (scope, self) =>
+        scope.run?.lesson(name, String(toQueryScalar(about(scope, self)))) ?? null;
       return { kind: 'any', read };
     }
-    const server = this.wanted(argument, 'server', inside);
-    const addressOf = (scope: Scope, self: ServerHost | null): number | null =>
+    const server = this.compileAs(argument, 'server', inside);
+    const addressOf = (scope: QueryScope, self: ServerHost | null): number | null =>
       (server(scope, self) as ServerHost | null)?.address ?? null;
     if (name === 'couldWin') {
-      const couldWin: ReadQueryPart = (scope, self) => scope.run?.couldWin(addressOf(scope, self) ?? 0) === true;
+      const couldWin: Evaluator = (scope, self) => scope.run?.couldWin(addressOf(scope, self) ?? 0) === true;
       return { kind: 'flag', read: couldWin };
     }
     return { kind: 'number', read: (scope, self) => scope.run?.safeIndex(addressOf(scope, self) ?? 0) ?? null };
   }
 
   /** Of how many servers a condition holds. */
-  private holding(argument: QueryNode): (scope: Scope) => ReturnType<typeof countServers> {
-    const holds = this.wanted(argument, 'flag', true);
+  private serverCounter(argument: QueryNode): (scope: QueryScope) => ReturnType<typeof countServers> {
+    const holds = this.compileAs(argument, 'flag', true);
     return (scope) => countServers(scope.hosts, (self) => holds(scope, self) === true);
   }
 
-  private broken(argument: QueryNode): QueryPart {
+  private broken(argument: QueryNode): CompiledExpression {
     const { at, length } = argument;
     const name = argument.type === 'name' ? argument.name : '';
     const invariant = Object.values(INVARIANTS).find((known) => known.name === name || known.code === name);
@@ -335,17 +359,17 @@ class Checker {
     return { kind: 'flag', read: ({ broken }) => broken.includes(invariant.name) };
   }
 
-  private logic(node: Extract<QueryNode, { readonly type: 'both' | 'either' }>, inside: boolean): QueryPart {
-    const left = this.wanted(node.left, 'flag', inside);
-    const right = this.wanted(node.right, 'flag', inside);
+  private logic(node: Extract<QueryNode, { readonly type: 'both' | 'either' }>, inside: boolean): CompiledExpression {
+    const left = this.compileAs(node.left, 'flag', inside);
+    const right = this.compileAs(node.right, 'flag', inside);
     if (node.type === 'both') {
       return { kind: 'flag', read: (scope, self) => left(scope, self) === true && right(scope, self) === true };
     }
     return { kind: 'flag', read: (scope, self) => left(scope, self) === true || right(scope, self) === true };
   }
 
-  private compare(node: Extract<QueryNode, { readonly type: 'compare' }>, inside: boolean): QueryPart {
-    const [left, right] = [this.part(node.left, inside), this.part(node.right, inside)];
+  private compare(node: Extract<QueryNode, { readonly type: 'compare' }>, inside: boolean): CompiledExpression {
+    const [left, right] = [this.compile(node.left, inside), this.compile(node.right, inside)];
     const [one, other] = [comparableKind(left.kind), comparableKind(right.kind)];
     const { at, length, sign } = node;
     const isOrder = sign !== '==' && sign !== '!=';
@@ -355,20 +379,24 @@ class Checker {
     if (!COMPARABLE.includes(one) || !COMPARABLE.includes(other) || !fits || (isOrder && !orders)) {
       throw new QueryError({ type: 'notComparable', left: left.kind, right: right.kind, at, length });
     }
-    const [readLeft, readRight] = [wordOr(left.read, node.left, right), wordOr(right.read, node.right, left)];
+    const [readLeft, readRight] = [
+      resolveEnumLiteral(left.read, node.left, right),
+      resolveEnumLiteral(right.read, node.right, left),
+    ];
     return {
       kind: 'flag',
-      read: (scope, self) => compared(sign, plainOf(readLeft(scope, self)), plainOf(readRight(scope, self))),
+      read: (scope, self) =>
+        applyComparison(sign, toQueryScalar(readLeft(scope, self)), toQueryScalar(readRight(scope, self))),
     };
   }
 }
 
 /** A text that is compared with something has to be one of its words, or another name for one. */
-function wordOr(
-  read: ReadQueryPart,
+function resolveEnumLiteral(
+  read: Evaluator,
   { type, at, length, ...node }: QueryNode,
-  { words, meant }: QueryPart,
-): ReadQueryPart {
+  { words, meant }: CompiledExpression,
+): Evaluator {
   if (words === undefined || type !== 'literal' || !('value' in node) || typeof node.value !== 'string') return read;
   const word = meant?.(node.value) ?? node.value;
   if (!words.includes(word))
@@ -381,16 +409,16 @@ function comparableKind(kind: QueryKind): QueryKind {
   return kind === 'server' ? 'address' : kind;
 }
 
-function literal(value: PlainValue): QueryPart {
+function literal(value: QueryScalar): CompiledExpression {
   if (value === null) return { kind: 'any', read: () => null };
   const kind = typeof value === 'number' ? 'number' : typeof value === 'boolean' ? 'flag' : 'text';
   return { kind, read: () => value };
 }
 
-function clientNamed(address: number): QueryPart {
-  return { kind: 'client', read: ({ hosts }) => hostNamed(hosts, address) };
+function clientExpression(address: number): CompiledExpression {
+  return { kind: 'client', read: ({ hosts }) => findHostOrNull(hosts, address) };
 }
 
-function serverNamed(address: number): QueryPart {
-  return { kind: 'server', read: ({ hosts }) => serverOnly(hostNamed(hosts, address)) };
+function serverExpression(address: number): CompiledExpression {
+  return { kind: 'server', read: ({ hosts }) => excludeLessonProcess(findHostOrNull(hosts, address)) };
 }

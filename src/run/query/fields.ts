@@ -16,8 +16,8 @@ import { votersOf } from '../../raft/configuration.ts';
 import type { Entry, Log } from '../../raft/log.ts';
 import { findRuleByNameOrCode, RULE_NAMES } from '../../raft/rules/catalog.ts';
 import type { Role } from '../../raft/server.ts';
-import { FACT_FIELDS, fieldsOf } from '../scenario/facts.ts';
-import type { PlainValue, QueryField, QueryKind, QueryValue, ServerHost } from './values.ts';
+import { FACT_FIELDS, getFactFields } from '../scenario/facts.ts';
+import type { QueryField, QueryKind, QueryScalar, QueryValue, ServerHost } from './values.ts';
 
 type QueryFields = { readonly [name: string]: QueryField };
 
@@ -74,8 +74,8 @@ const SERVER: QueryFields = {
 
 type ClientHost = ClusterHost & { readonly state: ClientMember };
 
-function finishedAt({ state: { finished } }: ClientHost, place: number): FinishedOperation | null {
-  return finished.get(place) ?? null;
+function finishedAt({ state: { finished } }: ClientHost, index: number): FinishedOperation | null {
+  return finished.get(index) ?? null;
 }
 
 const CLIENT: QueryFields = {
@@ -126,22 +126,22 @@ const FIELDS: { readonly [kind in QueryKind]: QueryFields } = {
 };
 
 /** The names of a thing's fields. An event's depend on its type: those that some event has. */
-export function fieldNames(kind: QueryKind): readonly string[] {
+export function listQueryFieldNames(kind: QueryKind): readonly string[] {
   return kind === 'event' ? [...EVENT_FIELDS.keys()] : Object.keys(FIELDS[kind]);
 }
 
-export function fieldOf(kind: QueryKind, name: string): QueryField | null {
+export function findQueryField(kind: QueryKind, name: string): QueryField | null {
   if (kind === 'event') return EVENT_FIELDS.get(name) ?? null;
   const fields = FIELDS[kind];
   return Object.hasOwn(fields, name) ? (fields[name] ?? null) : null;
 }
 
 /** What stands in brackets after a thing, and what comes of it. */
-export const PLACES: {
+export const SUBSCRIPT_ACCESSORS: {
   readonly [kind in QueryKind]?: {
     readonly key: QueryKind;
     readonly kind: QueryKind;
-    readonly read: (of: never, key: PlainValue) => QueryValue;
+    readonly read: (of: never, key: QueryScalar) => QueryValue;
   };
 } = {
   log: { key: 'number', kind: 'entry', read: (log: Log, index) => log.entryAt(Number(index)) ?? null },
@@ -160,7 +160,7 @@ export const PLACES: {
   machine: {
     key: 'text',
     kind: 'any',
-    read: (contents: ReadonlyMap<string, PlainValue>, key) => contents.get(String(key)) ?? null,
+    read: (contents: ReadonlyMap<string, QueryScalar>, key) => contents.get(String(key)) ?? null,
   },
 };
 
@@ -188,7 +188,7 @@ const MESSAGES: { readonly [type in WireMessage['type']]: true } = {
 };
 
 /** Of what kind a field of a fact is in a question, by its kind in files. */
-const KIND_OF: { readonly [kind in FieldKind]: QueryKind } = {
+const QUERY_KIND_BY_FIELD_KIND: { readonly [kind in FieldKind]: QueryKind } = {
   address: 'address',
   timer: 'text',
   number: 'number',
@@ -197,9 +197,9 @@ const KIND_OF: { readonly [kind in FieldKind]: QueryKind } = {
 };
 
 /** The fields that some event has: what all have, what messages have, then those of the facts. `any`: it depends on the type. */
-const EVENT_FIELDS: ReadonlyMap<string, QueryField> = fieldsOfEvents();
+const EVENT_FIELDS: ReadonlyMap<string, QueryField> = buildEventFields();
 
-function fieldsOfEvents(): Map<string, QueryField> {
+function buildEventFields(): Map<string, QueryField> {
   const kinds = new Map<string, QueryKind>([
     ['type', 'text'],
     ['server', 'address'],
@@ -217,7 +217,10 @@ function fieldsOfEvents(): Map<string, QueryField> {
   for (const fields of Object.values(FACT_FIELDS)) {
     for (const [name, kind] of Object.entries<FieldKind>(fields)) {
       const known = kinds.get(name);
-      kinds.set(name, known === undefined || known === KIND_OF[kind] ? KIND_OF[kind] : 'any');
+      kinds.set(
+        name,
+        known === undefined || known === QUERY_KIND_BY_FIELD_KIND[kind] ? QUERY_KIND_BY_FIELD_KIND[kind] : 'any',
+      );
     }
   }
   const words: { readonly [name: string]: readonly string[] } = {
@@ -236,7 +239,7 @@ function fieldsOfEvents(): Map<string, QueryField> {
   return new Map([...kinds].map(([name, kind]) => [name, field(name, kind)]));
 }
 
-function eventValue({ fact, server }: TraceEvent, name: string): PlainValue {
+function eventValue({ fact, server }: TraceEvent, name: string): QueryScalar {
   if (name === 'type') return fact.type;
   if (name === 'server') return addressName(server);
   if (name === 'rule') return 'decision' in fact ? fact.decision.rule : null;
@@ -245,7 +248,7 @@ function eventValue({ fact, server }: TraceEvent, name: string): PlainValue {
 }
 
 /** What an event about a message tells of it; undefined for what is no member of a message. */
-function envelopeValue(envelope: ClusterEnvelope, name: string): PlainValue | undefined {
+function envelopeValue(envelope: ClusterEnvelope, name: string): QueryScalar | undefined {
   const { message } = envelope;
   if (name === 'message') return message.type;
   if (name === 'from' || name === 'to') return formatAddress(envelope[name]);
@@ -259,11 +262,11 @@ function envelopeValue(envelope: ClusterEnvelope, name: string): PlainValue | un
   return undefined;
 }
 
-function factValue(fact: Fact, name: string): PlainValue {
-  const kind = fieldsOf(fact.type)?.[name];
+function factValue(fact: Fact, name: string): QueryScalar {
+  const kind = getFactFields(fact.type)?.[name];
   const value = (fact as Fact & { readonly [field: string]: unknown })[name];
   if (kind === undefined) return null;
   if (kind === 'address') return addressName(typeof value === 'number' ? value : null);
   if (kind === 'timer') return TIMER_NAMES[Number(value)] ?? null;
-  return typeof value === 'object' || value === undefined ? null : (value as PlainValue);
+  return typeof value === 'object' || value === undefined ? null : (value as QueryScalar);
 }

@@ -1,10 +1,10 @@
 import type { ClusterRun, World } from '../../engine/cluster/types.ts';
 import type { InvariantName, Violation } from '../../engine/safety/invariants.ts';
 import { parseClaim, type Query } from './compile.ts';
-import type { Scope } from './scope.ts';
+import type { QueryScope } from './scope.ts';
 
 /** What a run is to be found for. Plain data. */
-export type Goal =
+export type SearchGoal =
   /** It breaks any safety rule, or a certain one. */
   | { readonly kind: 'anyRule' }
   | { readonly kind: 'rule'; readonly rule: InvariantName }
@@ -12,7 +12,7 @@ export type Goal =
   | { readonly kind: 'always' | 'sometimes'; readonly source: string };
 
 /** Tells whether a run has come to a goal. */
-export interface Judge {
+export interface GoalChecker {
   /** Whether it has to see the events of each step. */
   readonly explains: boolean;
   /** Whether it can be seen where all runs are tried, which look only at what servers do among themselves. */
@@ -24,34 +24,34 @@ export interface Judge {
 }
 
 /** Null for `eventually`: it says that something will still happen, and no run that ends can show the contrary. */
-export function goalOf({ claim, source }: Query): Goal | null {
+export function claimToSearchGoal({ claim, source }: Query): SearchGoal | null {
   return claim === 'always' || claim === 'sometimes' ? { kind: claim, source } : null;
 }
 
-const AMONG_SERVERS: readonly InvariantName[] = [
+const SERVER_ONLY_INVARIANTS: readonly InvariantName[] = [
   'electionSafety',
   'leaderCompleteness',
   'stateMachineSafety',
   'committedStays',
 ];
 
-export function judgeOf(goal: Goal): Judge {
-  if ('source' in goal) return judgeOfClaim(goal.source, goal.kind === 'sometimes');
-  const isMeant = ({ invariant }: Violation): boolean => goal.kind === 'anyRule' || invariant === goal.rule;
+export function createGoalChecker(goal: SearchGoal): GoalChecker {
+  if ('source' in goal) return createClaimChecker(goal.source, goal.kind === 'sometimes');
+  const isTarget = ({ invariant }: Violation): boolean => goal.kind === 'anyRule' || invariant === goal.rule;
   return {
     explains: false,
-    isAmongServers: goal.kind === 'anyRule' || AMONG_SERVERS.includes(goal.rule),
-    isReached: (_, broken) => broken.some(isMeant),
+    isAmongServers: goal.kind === 'anyRule' || SERVER_ONLY_INVARIANTS.includes(goal.rule),
+    isReached: (_, broken) => broken.some(isTarget),
     isReachedAt: () => false,
   };
 }
 
 /** `decisive`: what the condition has to be for the claim to be decided. */
-function judgeOfClaim(source: string, decisive: boolean): Judge {
+function createClaimChecker(source: string, decisive: boolean): GoalChecker {
   const parsed = parseClaim(source);
   if ('problem' in parsed) throw new Error(`no claim: ${source}`);
   const { usesEvents, read } = parsed.query;
-  const decides = (scope: Scope): boolean => (read(scope) === true) === decisive;
+  const decides = (scope: QueryScope): boolean => (read(scope) === true) === decisive;
   return {
     explains: usesEvents,
     isAmongServers: false,

@@ -1,12 +1,12 @@
 import type { ClusterHost, TraceEvent } from '../../engine/cluster/types.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import type { PlainValue } from './values.ts';
+import type { QueryScalar } from './values.ts';
 
-export type LessonCall = 'order' | 'lamport' | 'vector' | 'remembers';
+export type LessonQueryFunction = 'order' | 'lamport' | 'vector' | 'remembers';
 
 /** What a question is asked of: the state right after a step, and one of its events where the question is about events. */
-export interface Scope {
+export interface QueryScope {
   readonly nowUs: number;
   readonly step: number;
   readonly hosts: readonly ClusterHost[];
@@ -14,15 +14,15 @@ export interface Scope {
   /** The safety rules that this step was found to break. */
   readonly broken: readonly InvariantName[];
   /** Only where a question may be about more than a moment (`parseAboutRun`). */
-  readonly run?: RunScope;
+  readonly run?: RunQueryScope;
 }
 
 /** What is known of a run where a question of a scene is resolved. */
-export interface RunScope {
+export interface RunQueryScope {
   /** How many events since the question was asked meet a condition. */
-  readonly times: (holds: (scope: Scope) => boolean) => number;
+  readonly times: (holds: (scope: QueryScope) => boolean) => number;
   /** The same since the run began. */
-  readonly timesInAll: (holds: (scope: Scope) => boolean) => number;
+  readonly timesInAll: (holds: (scope: QueryScope) => boolean) => number;
   /** Whether a server would win if it stood for election now. */
   readonly couldWin: (server: Address) => boolean;
   /** Up to which index of its log no election that could be won now can undo anything. */
@@ -31,5 +31,5 @@ export interface RunScope {
    * Of a lesson: how two of its events are ordered (`c e`: `before`, `after`, `concurrent`), the clocks of one (`c`), what a
    * process remembers (`S5.election`).
    */
-  readonly lesson: (what: LessonCall, about: string) => PlainValue;
+  readonly lesson: (what: LessonQueryFunction, about: string) => QueryScalar;
 }

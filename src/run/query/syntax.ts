@@ -1,8 +1,8 @@
 import type { QueryKind } from './values.ts';
 
 /** What can be claimed of a whole run, in one word before a condition. */
-export const CLAIMS = ['always', 'sometimes', 'eventually'] as const;
-export type ClaimWord = (typeof CLAIMS)[number];
+export const CLAIM_KEYWORDS = ['always', 'sometimes', 'eventually'] as const;
+export type ClaimKeyword = (typeof CLAIM_KEYWORDS)[number];
 
 /** What is wrong with a question, and where: `at` counts characters from 0. The words are in the message tables. */
 export type QueryProblem = { readonly at: number; readonly length: number } & (
@@ -19,7 +19,7 @@ export type QueryProblem = { readonly at: number; readonly length: number } & (
   | { readonly type: 'unknownWord'; readonly word: string; readonly near: string | null }
   | { readonly type: 'unknownInvariant'; readonly name: string }
   /** `always` and its like where a question about a moment is asked for, and the other way round. */
-  | { readonly type: 'isClaim'; readonly word: ClaimWord }
+  | { readonly type: 'isClaim'; readonly word: ClaimKeyword }
   | { readonly type: 'noClaim' }
 );
 
@@ -51,59 +51,59 @@ export type QueryNode = { readonly at: number; readonly length: number } & (
   | { readonly type: 'reckon'; readonly sign: '+' | '-' | '*'; readonly left: QueryNode; readonly right: QueryNode }
 );
 
-const DEEPEST = 40;
+const MAX_DEPTH = 40;
 
 /** A question as a tree, and the word before it that makes it a claim about the whole run. */
-interface Syntax {
-  readonly claim: { readonly word: ClaimWord; readonly at: number } | null;
+interface QuerySyntaxTree {
+  readonly claim: { readonly word: ClaimKeyword; readonly at: number } | null;
   readonly node: QueryNode;
 }
 
 /** Reads a question: `||` binds loosest, then `&&`, comparisons, `+ -`, `*`, and `! -` tightest. Throws QueryError. */
-export function syntaxOf(source: string): Syntax {
-  return new QueryReader(tokensOf(source)).all();
+export function parseQuerySyntax(source: string): QuerySyntaxTree {
+  return new QueryParser(tokenize(source)).parse();
 }
 
-class QueryReader {
+class QueryParser {
   private readonly tokens: readonly QueryToken[];
-  private place = 0;
+  private position = 0;
   private depth = 0;
 
   constructor(tokens: readonly QueryToken[]) {
     this.tokens = tokens;
   }
 
-  all(): Syntax {
+  parse(): QuerySyntaxTree {
     const claim = this.claim();
-    const node = this.either();
+    const node = this.disjunction();
     if (this.next.kind !== 'end') throw this.expected('end');
     return { claim, node };
   }
 
-  private claim(): Syntax['claim'] {
+  private claim(): QuerySyntaxTree['claim'] {
     const { kind, text, at } = this.next;
-    const word = kind === 'name' ? CLAIMS.find((other) => other === text) : undefined;
+    const word = kind === 'name' ? CLAIM_KEYWORDS.find((other) => other === text) : undefined;
     if (word === undefined) return null;
     this.take();
     return { word, at };
   }
 
   private get next(): QueryToken {
-    return this.tokens[this.place] as QueryToken;
+    return this.tokens[this.position] as QueryToken;
   }
 
   private take(): QueryToken {
     const token = this.next;
-    if (token.kind !== 'end') this.place++;
+    if (token.kind !== 'end') this.position++;
     return token;
   }
 
   /** Takes one of these signs if it comes next. */
-  private sign<S extends string>(...signs: readonly S[]): S | null {
+  private acceptSign<S extends string>(...signs: readonly S[]): S | null {
     const { kind, text } = this.next;
     const found = signs.find((sign) => sign === text) ?? null;
     if (kind !== 'sign' || found === null) return null;
-    this.place++;
+    this.position++;
     return found;
   }
 
@@ -118,22 +118,23 @@ class QueryReader {
   }
 
   /** A question comes from a link or a file: it may not make the reader run out of stack. */
-  private deepen(): void {
+  private enterNested(): void {
     this.depth++;
-    if (this.depth > DEEPEST) throw new QueryError({ type: 'tooDeep', at: this.next.at, length: this.next.length });
+    if (this.depth > MAX_DEPTH) throw new QueryError({ type: 'tooDeep', at: this.next.at, length: this.next.length });
   }
 
-  private either(): QueryNode {
-    this.deepen();
-    let left = this.both();
-    while (this.sign('||') !== null) left = spanning(left, this.both(), (right) => ({ type: 'either', left, right }));
+  private disjunction(): QueryNode {
+    this.enterNested();
+    let left = this.conjunction();
+    while (this.acceptSign('||') !== null)
+      left = spanning(left, this.conjunction(), (right) => ({ type: 'either', left, right }));
     this.depth--;
     return left;
   }
 
-  private both(): QueryNode {
+  private conjunction(): QueryNode {
     let left = this.comparison();
-    while (this.sign('&&') !== null) {
+    while (this.acceptSign('&&') !== null) {
       const first = left;
       left = spanning(first, this.comparison(), (right) => ({ type: 'both', left: first, right }));
     }
@@ -142,14 +143,14 @@ class QueryReader {
 
   private comparison(): QueryNode {
     const left = this.sum();
-    const sign = this.sign(...COMPARISONS);
+    const sign = this.acceptSign(...COMPARISONS);
     if (sign === null) return left;
     return spanning(left, this.sum(), (right) => ({ type: 'compare', sign, left, right }));
   }
 
   private sum(): QueryNode {
     let left = this.product();
-    for (let sign = this.sign('+', '-'); sign !== null; sign = this.sign('+', '-')) {
+    for (let sign = this.acceptSign('+', '-'); sign !== null; sign = this.acceptSign('+', '-')) {
       const [first, by] = [left, sign];
       left = spanning(first, this.product(), (right) => ({ type: 'reckon', sign: by, left: first, right }));
     }
@@ -157,34 +158,34 @@ class QueryReader {
   }
 
   private product(): QueryNode {
-    let left = this.single();
-    while (this.sign('*') !== null) {
+    let left = this.unary();
+    while (this.acceptSign('*') !== null) {
       const first = left;
-      left = spanning(first, this.single(), (right) => ({ type: 'reckon', sign: '*', left: first, right }));
+      left = spanning(first, this.unary(), (right) => ({ type: 'reckon', sign: '*', left: first, right }));
     }
     return left;
   }
 
-  private single(): QueryNode {
+  private unary(): QueryNode {
     const start = this.next;
-    const sign = this.sign('!', '-');
-    if (sign === null) return this.parts();
-    this.deepen();
-    const of = this.single();
+    const sign = this.acceptSign('!', '-');
+    if (sign === null) return this.postfix();
+    this.enterNested();
+    const of = this.unary();
     this.depth--;
     return { type: sign === '!' ? 'not' : 'minus', of, at: start.at, length: of.at + of.length - start.at };
   }
 
-  private parts(): QueryNode {
+  private postfix(): QueryNode {
     let node = this.primary();
     for (;;) {
       const of = node;
-      if (this.sign('.') !== null) {
+      if (this.acceptSign('.') !== null) {
         if (this.next.kind !== 'name') throw this.expected('field');
         const { text, at, length } = this.take();
         node = { type: 'field', of, name: text, nameAt: at, at: of.at, length: at + length - of.at };
-      } else if (this.sign('[') !== null) {
-        const key = this.either();
+      } else if (this.acceptSign('[') !== null) {
+        const key = this.disjunction();
         const end = this.close(']');
         node = { type: 'place', of, key, at: of.at, length: end.at + 1 - of.at };
       } else return node;
@@ -193,8 +194,8 @@ class QueryReader {
 
   private primary(): QueryNode {
     const { at, length } = this.next;
-    if (this.sign('(') !== null) {
-      const inner = this.either();
+    if (this.acceptSign('(') !== null) {
+      const inner = this.disjunction();
       this.close(')');
       return inner;
     }
@@ -205,8 +206,8 @@ class QueryReader {
     if (kind === 'text') return { type: 'literal', value: text, at, length };
     if (text === 'true' || text === 'false') return { type: 'literal', value: text === 'true', at, length };
     if (text === 'none') return { type: 'literal', value: null, at, length };
-    if (this.sign('(') === null) return { type: 'name', name: text, at, length };
-    const argument = this.either();
+    if (this.acceptSign('(') === null) return { type: 'name', name: text, at, length };
+    const argument = this.disjunction();
     const end = this.close(')');
     return { type: 'call', name: text, argument, at, length: end.at + 1 - at };
   }
@@ -226,28 +227,34 @@ interface QueryToken {
   readonly length: number;
 }
 
-const PATTERN = /\s*(?:(\d+(?:\.\d+)?)|([A-Za-z_][A-Za-z0-9_]*)|"([^"\n]*)"|(&&|\|\||==|!=|<=|>=|[<>!+\-*().,[\]]))/y;
+const TOKEN_PATTERN =
+  /\s*(?:(\d+(?:\.\d+)?)|([A-Za-z_][A-Za-z0-9_]*)|"([^"\n]*)"|(&&|\|\||==|!=|<=|>=|[<>!+\-*().,[\]]))/y;
 
 /** The words and signs of a question; the last token is its end. */
-function tokensOf(source: string): QueryToken[] {
+function tokenize(source: string): QueryToken[] {
   const tokens: QueryToken[] = [];
-  let place = 0;
-  while (source.slice(place).trim() !== '') {
-    PATTERN.lastIndex = place;
-    const found = PATTERN.exec(source);
-    if (found === null) throw strayAt(source, place);
+  let position = 0;
+  while (source.slice(position).trim() !== '') {
+    TOKEN_PATTERN.lastIndex = position;
+    const found = TOKEN_PATTERN.exec(source);
+    if (found === null) throw unexpectedCharacterError(source, position);
     const [all, number, name, text, sign] = found;
     const kind = number !== undefined ? 'number' : name !== undefined ? 'name' : text !== undefined ? 'text' : 'sign';
-    const start = place + all.length - all.trimStart().length;
-    tokens.push({ kind, text: number ?? name ?? text ?? sign ?? '', at: start, length: PATTERN.lastIndex - start });
-    place = PATTERN.lastIndex;
+    const start = position + all.length - all.trimStart().length;
+    tokens.push({
+      kind,
+      text: number ?? name ?? text ?? sign ?? '',
+      at: start,
+      length: TOKEN_PATTERN.lastIndex - start,
+    });
+    position = TOKEN_PATTERN.lastIndex;
   }
   tokens.push({ kind: 'end', text: '', at: source.length, length: 0 });
   return tokens;
 }
 
-function strayAt(source: string, place: number): QueryError {
-  const at = place + source.slice(place).length - source.slice(place).trimStart().length;
+function unexpectedCharacterError(source: string, position: number): QueryError {
+  const at = position + source.slice(position).length - source.slice(position).trimStart().length;
   const found = source.charAt(at);
   const type = found === '"' ? { type: 'openText' as const } : { type: 'strayCharacter' as const, found };
   return new QueryError({ at, length: found === '"' ? source.length - at : 1, ...type });

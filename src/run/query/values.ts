@@ -19,9 +19,9 @@ export type QueryKind =
   | 'operation'
   | 'any';
 
-export type PlainValue = number | string | boolean | null;
+export type QueryScalar = number | string | boolean | null;
 /** A value while a question is answered; null is nothing: a field of nothing is nothing. */
-export type QueryValue = PlainValue | object;
+export type QueryValue = QueryScalar | object;
 
 /** A field of a thing: of what kind it is, and how it is read. */
 export interface QueryField {
@@ -36,35 +36,35 @@ export interface QueryField {
 export type ServerHost = ClusterHost & { readonly state: ServerMember };
 
 /** A thing stands for its name, and a log for the index and term of its last entry, which by log matching name all of it. */
-export function plainOf(value: QueryValue): PlainValue {
+export function toQueryScalar(value: QueryValue): QueryScalar {
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof Log) return `${value.lastIndex}@${value.lastTerm}`;
   return 'address' in value && typeof value.address === 'number' ? formatAddress(value.address) : null;
 }
 
 /** What is read of nothing is nothing. */
-export function ifThere(of: QueryValue, read: (of: never) => QueryValue): QueryValue {
+export function mapUnlessNull(of: QueryValue, read: (of: never) => QueryValue): QueryValue {
   return of === null ? null : read(of as never);
 }
 
 /** Hosts stand in the order of their addresses, servers first: it is nearly always where it is looked for first. */
-export function hostNamed(hosts: readonly ClusterHost[], address: number): ClusterHost | null {
+export function findHostOrNull(hosts: readonly ClusterHost[], address: number): ClusterHost | null {
   const host = hosts[address - 1];
   return host?.address === address ? host : (hosts.find((other) => other.address === address) ?? null);
 }
 
-export function isLeader(value: QueryValue): boolean {
+export function isRunningLeader(value: QueryValue): boolean {
   const host = value as ServerHost | null;
   return host?.up === true && host.state.raft.role === 'leader';
 }
 
-export function reckon(sign: '+' | '-' | '*', left: QueryValue, right: QueryValue): number | null {
+export function applyArithmetic(sign: '+' | '-' | '*', left: QueryValue, right: QueryValue): number | null {
   if (typeof left !== 'number' || typeof right !== 'number') return null;
   return sign === '+' ? left + right : sign === '-' ? left - right : left * right;
 }
 
 /** Nothing equals nothing, and is neither smaller nor larger than anything. */
-export function compared(sign: string, left: PlainValue, right: PlainValue): boolean {
+export function applyComparison(sign: string, left: QueryScalar, right: QueryScalar): boolean {
   if (sign === '==') return left === right;
   if (sign === '!=') return left !== right;
   if (typeof left !== 'number' || typeof right !== 'number') return false;
@@ -88,7 +88,7 @@ export function countServers(
 }
 
 /** The largest (direction 1) or smallest (-1) number among the servers; null when none has one. */
-export function extreme(
+export function minOrMaxOverServers(
   hosts: readonly ClusterHost[],
   value: (server: ServerHost) => QueryValue,
   direction: 1 | -1,
@@ -103,7 +103,7 @@ export function extreme(
 }
 
 /** A process of a lesson has none of the fields of a server. */
-export function serverOnly(host: ClusterHost | null): ClusterHost | null {
+export function excludeLessonProcess(host: ClusterHost | null): ClusterHost | null {
   return host?.state.kind === 'process' ? null : host;
 }
 
@@ -111,16 +111,16 @@ export function serverOnly(host: ClusterHost | null): ClusterHost | null {
  * The newer of the two entries with which two logs part; null while logs differ only in length. By log matching, two logs
  * that agree at the last index that both have agree before it, too.
  */
-export function differingEntry(
+export function findLogDivergence(
   hosts: readonly ClusterHost[],
 ): { readonly index: number; readonly term: number; readonly servers: readonly [number, number] } | null {
   const all = hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
   for (const { id, log: one } of all) {
     for (const { id: otherId, log: other } of all) {
       let index = Math.min(one.lastIndex, other.lastIndex);
-      const folded = Math.max(one.baseIndex, other.baseIndex);
-      if (index <= folded || one.termAt(index) === other.termAt(index)) continue;
-      while (index - 1 > folded && one.termAt(index - 1) !== other.termAt(index - 1)) index--;
+      const compacted = Math.max(one.baseIndex, other.baseIndex);
+      if (index <= compacted || one.termAt(index) === other.termAt(index)) continue;
+      while (index - 1 > compacted && one.termAt(index - 1) !== other.termAt(index - 1)) index--;
       return { index, term: Math.max(one.termAt(index) ?? 0, other.termAt(index) ?? 0), servers: [id, otherId] };
     }
   }

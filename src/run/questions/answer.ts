@@ -2,16 +2,16 @@ import { formatAddress, parseAddress } from '../../engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun } from '../../engine/cluster/types.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { Query } from '../query/compile.ts';
-import type { LessonCall, RunScope, Scope } from '../query/scope.ts';
+import type { LessonQueryFunction, QueryScope, RunQueryScope } from '../query/scope.ts';
 import type { ServerHost } from '../query/values.ts';
-import { clocksOf, vectorText } from '../timeline/causality.ts';
+import { formatVectorClock, getLogicalClocks } from '../timeline/causality.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { couldWin, safeIndex } from '../why-not/election.ts';
-import { Sight } from '../why-not/sight.ts';
-import type { BeatQuestion } from './question.ts';
+import { ClusterView } from '../why-not/cluster-view.ts';
+import { computeSafeLogIndex, couldWinElection } from '../why-not/election.ts';
+import type { ParsedQuestion } from './question.ts';
 
 /** What is right, as the run has it. */
-export type RightAnswer =
+export type CorrectAnswer =
   /**
    * The place of the only choice that holds; null when none does or several do: then the run does not answer it. `holding`:
    * how many do.
@@ -21,26 +21,26 @@ export type RightAnswer =
   | { readonly kind: 'servers'; readonly servers: readonly Address[] };
 
 /** What somebody said before it was shown. */
-export type Guess = number | readonly Address[];
+export type QuestionGuess = number | readonly Address[];
 
 /**
  * Reads the answer off a run. `asked` is the step after which it is asked, `resolved` the one after which it is decided;
  * both have been played. Null for a question that nobody can be right about.
  */
-export function answerOf(
+export function evaluateQuestion(
   timeline: Timeline,
-  question: BeatQuestion,
+  question: ParsedQuestion,
   asked: number,
   resolved: number,
-): RightAnswer | null {
-  const scope = scopeOf(timeline, asked, resolved);
+): CorrectAnswer | null {
+  const scope = createScope(timeline, asked, resolved);
   switch (question.kind) {
     case 'open':
       return null;
     case 'typed':
       return { kind: 'choice', right: question.right, holding: 1 };
     case 'choice': {
-      const holding = question.claims.flatMap((claim, place) => (claim.read(scope) === true ? [place] : []));
+      const holding = question.claims.flatMap((claim, index) => (claim.read(scope) === true ? [index] : []));
       const right = holding.length === 1 ? (holding[0] ?? null) : null;
       return { kind: 'choice', right, holding: holding.length };
     }
@@ -49,11 +49,11 @@ export function answerOf(
       return { kind: 'index', index: typeof index === 'number' ? index : 0 };
     }
     case 'servers':
-      return { kind: 'servers', servers: serversFor(question.holds, scope) };
+      return { kind: 'servers', servers: listMatchingServers(question.holds, scope) };
   }
 }
 
-export function isRight(answer: RightAnswer, guess: Guess): boolean {
+export function isGuessCorrect(answer: CorrectAnswer, guess: QuestionGuess): boolean {
   if (answer.kind === 'choice') return answer.right === guess;
   if (answer.kind === 'index') return answer.index === guess;
   return (
@@ -63,58 +63,63 @@ export function isRight(answer: RightAnswer, guess: Guess): boolean {
   );
 }
 
-function serversFor(holds: Query, scope: Scope): Address[] {
+function listMatchingServers(holds: Query, scope: QueryScope): Address[] {
   const servers = scope.hosts.filter((host: ClusterHost): host is ServerHost => host.state.kind === 'server');
   return servers.filter((server) => holds.read(scope, server) === true).map(({ address }) => address);
 }
 
-function scopeOf(timeline: Timeline, asked: number, resolved: number): Scope {
+function createScope(timeline: Timeline, asked: number, resolved: number): QueryScope {
   const world = timeline.worldAt(resolved);
   const { nowUs, hosts } = world;
-  const sight = new Sight(timeline.spec, world);
-  const run: RunScope = {
-    times: (holds) => timesBetween(timeline, asked, resolved, holds),
-    timesInAll: (holds) => timesBetween(timeline, 0, resolved, holds),
-    couldWin: (server) => couldWin(sight, server),
-    safeIndex: (server) => safeIndex(sight, server),
-    lesson: (what, about) => lessonAnswer(timeline, resolved, what, about),
+  const view = new ClusterView(timeline.spec, world);
+  const run: RunQueryScope = {
+    times: (holds) => countMatchingEvents(timeline, asked, resolved, holds),
+    timesInAll: (holds) => countMatchingEvents(timeline, 0, resolved, holds),
+    couldWin: (server) => couldWinElection(view, server),
+    safeIndex: (server) => computeSafeLogIndex(view, server),
+    lesson: (what, about) => evaluateLessonQuery(timeline, resolved, what, about),
   };
   const broken = timeline.violations.filter(({ step }) => step <= resolved).map(({ invariant }) => invariant);
   return { nowUs, step: resolved, hosts, event: null, broken, run };
 }
 
 /** How many events after `asked` up to and including `resolved` meet a condition. */
-function timesBetween(timeline: Timeline, asked: number, resolved: number, holds: (scope: Scope) => boolean): number {
+function countMatchingEvents(
+  timeline: Timeline,
+  asked: number,
+  resolved: number,
+  holds: (scope: QueryScope) => boolean,
+): number {
   let count = 0;
   if (resolved <= asked) return 0;
-  const see = ({ hosts, nowUs, step, events }: ClusterRun): undefined => {
+  const visit = ({ hosts, nowUs, step, events }: ClusterRun): undefined => {
     for (const event of events) if (holds({ nowUs, step, hosts, event, broken: [] })) count++;
   };
-  timeline.visitRuns(asked + 1, resolved, see, () => true);
+  timeline.visitRuns(asked + 1, resolved, visit, () => true);
   return count;
 }
 
 /** What a question about a lesson is answered by, right after a step; null for what is not there. */
-export function lessonAnswer(
+export function evaluateLessonQuery(
   timeline: Timeline,
   step: number,
-  what: LessonCall,
+  what: LessonQueryFunction,
   about: string,
 ): string | number | null {
-  if (what === 'remembers') return remembered(timeline, step, about);
-  const clocks = clocksOf(timeline);
-  const [one, other] = about.split(' ').map((name) => stepNamed(timeline, name, step));
+  if (what === 'remembers') return readProcessValue(timeline, step, about);
+  const clocks = getLogicalClocks(timeline);
+  const [one, other] = about.split(' ').map((name) => findNamedEvent(timeline, name, step));
   if (one === null || one === undefined) return null;
   if (what === 'order') return other === null || other === undefined ? null : clocks.compare(one, other);
-  const stamp = clocks.stampOf(one);
+  const stamp = clocks.getTimestamp(one);
   if (stamp === null) return null;
   const { hosts } = timeline.worldAt(one);
   const servers = hosts.flatMap(({ address }) => (isClient(address) ? [] : [address]));
-  return what === 'lamport' ? stamp.lamport : vectorText(stamp, servers);
+  return what === 'lamport' ? stamp.lamport : formatVectorClock(stamp, servers);
 }
 
 /** The step of the first event with this name, up to and including `until`. */
-function stepNamed(timeline: Timeline, name: string, until: number): number | null {
+function findNamedEvent(timeline: Timeline, name: string, until: number): number | null {
   const found: number[] = [];
   timeline.visitEvents(0, until, (step, events) => {
     if (events.some(({ fact }) => fact.type === 'Did' && fact.event === name)) found.push(step);
@@ -122,20 +127,20 @@ function stepNamed(timeline: Timeline, name: string, until: number): number | nu
   return found[0] ?? null;
 }
 
-type Remembered = Extract<ClusterHost['state'], { readonly kind: 'process' }>['values'][string];
+type ProcessValue = Extract<ClusterHost['state'], { readonly kind: 'process' }>['values'][string];
 
 /** Values that hold a process, or several. */
-const PROCESSES: readonly string[] = ['coordinator', 'holder', 'predecessor', 'successors'];
+const ADDRESS_FIELDS: readonly string[] = ['coordinator', 'holder', 'predecessor', 'successors'];
 
 /** `S5.election`: what a process remembers, or the name of a process that it remembers. Of a list: `S1 S2`, or `2=5 7=3`. */
-function remembered(timeline: Timeline, step: number, path: string): string | number | null {
+function readProcessValue(timeline: Timeline, step: number, path: string): string | number | null {
   const [host = '', field = ''] = path.split('.');
   const address = parseAddress(host);
   const state = timeline.worldAt(step).hosts.find((other) => other.address === address)?.state;
   const value = state?.kind === 'process' ? state.values[field] : undefined;
-  const named = (one: Remembered): string | number | null => {
+  const named = (one: ProcessValue): string | number | null => {
     if (Array.isArray(one)) return one.join('=');
-    if (typeof one === 'number') return PROCESSES.includes(field) ? formatAddress(one) : one;
+    if (typeof one === 'number') return ADDRESS_FIELDS.includes(field) ? formatAddress(one) : one;
     return one === null ? null : String(one);
   };
   if (value === undefined) return null;
@@ -149,7 +154,7 @@ export interface QuizItem {
   /** Empty where it is answered on the picture or talked about. */
   readonly choices: readonly string[];
   /** Null where nobody can be right. */
-  readonly key: QuizKey | null;
+  readonly key: QuizAnswerKey | null;
   /** The key in words. */
   readonly right: string | null;
   readonly because: string;
@@ -157,14 +162,14 @@ export interface QuizItem {
   readonly link: string;
 }
 
-export type QuizKey =
+export type QuizAnswerKey =
   /** The place of the right choice. */
   | { readonly kind: 'choice'; readonly right: number }
   | { readonly kind: 'index'; readonly index: number }
   /** Everything that can be ticked. At least one is right: where no server is, that is "nobody". */
-  | { readonly kind: 'servers'; readonly options: readonly ServerOption[] };
+  | { readonly kind: 'servers'; readonly options: readonly QuizServerOption[] };
 
-export interface ServerOption {
+export interface QuizServerOption {
   readonly name: string;
   readonly isRight: boolean;
 }

@@ -1,10 +1,10 @@
 import type { InvariantName } from '../../engine/safety/invariants.ts';
-import { placeFromJson } from '../scenario/action-json.ts';
+import { triggerFromJson } from '../scenario/action-json.ts';
 import type { Scenario } from '../scenario/types.ts';
-import { BeatFinder } from '../timeline/beats.ts';
+import { StopFinder } from '../timeline/stop-finder.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { answerOf } from './answer.ts';
-import { questionOf, questionProblems } from './question.ts';
+import { evaluateQuestion } from './answer.ts';
+import { listQuestionParseErrors, parseQuestionOfStop } from './question.ts';
 
 /** What keeps a scene from being one that can be shown. */
 export type SceneProblem =
@@ -19,30 +19,30 @@ export type SceneProblem =
   | { readonly kind: 'noTitle' };
 
 /** As far as a scene is played to find what is wrong with it. */
-const MOST_STEPS = 20_000;
-const LONGEST_US = 60_000_000;
+const MAX_STEPS = 20_000;
+const MAX_TIME_US = 60_000_000;
 
 /** Plays a scene to its end and tells what is missing in it or not possible. The run has to be one of this scenario. */
-export function sceneProblems(timeline: Timeline, scenario: Scenario): SceneProblem[] {
+export function validateScene(timeline: Timeline, scenario: Scenario): SceneProblem[] {
   const { beats = [], title = '', broken = [] } = scenario;
-  timeline.extendTo({ atUs: LONGEST_US, steps: MOST_STEPS });
+  timeline.extendTo({ atUs: MAX_TIME_US, steps: MAX_STEPS });
   const found: SceneProblem[] = [];
   if (title === '') found.push({ kind: 'noTitle' });
   if (beats.length === 0) found.push({ kind: 'noBeats' });
-  found.push(...vainDeeds(timeline));
+  found.push(...findIgnoredActions(timeline));
   if (broken.length === 0) {
     found.push(
       ...timeline.violations.slice(0, 1).map(({ step, invariant }) => ({ kind: 'broken' as const, step, invariant })),
     );
   }
   const { servers } = timeline.spec;
-  const unreadable = questionProblems(scenario, servers);
+  const unreadable = listQuestionParseErrors(scenario, servers);
   found.push(...unreadable.map(({ beat, member }) => ({ kind: 'unreadable' as const, beat, member })));
   // As on the page, a stop comes after the crashes, cuts and candidates of its time.
-  const asked = new BeatFinder(timeline, beats.map(placeFromJson), () => true).all();
-  const decided = new BeatFinder(
+  const asked = new StopFinder(timeline, beats.map(triggerFromJson), () => true).all();
+  const decided = new StopFinder(
     timeline,
-    beats.map((beat) => placeFromJson(beat.reveal ?? beat)),
+    beats.map((beat) => triggerFromJson(beat.reveal ?? beat)),
     (beat) => beats[beat]?.reveal === undefined,
   ).all();
   beats.forEach((json, beat) => {
@@ -51,8 +51,8 @@ export function sceneProblems(timeline: Timeline, scenario: Scenario): SceneProb
     if (json.text.en.trim() === '') found.push({ kind: 'silent', beat });
     if (from === undefined || to === undefined) found.push({ kind: 'unreached', beat });
     else if (!unreadable.some((problem) => problem.beat === beat)) {
-      const question = questionOf(json, servers);
-      const answer = question === null ? null : answerOf(timeline, question, from.step, to.step);
+      const question = parseQuestionOfStop(json, servers);
+      const answer = question === null ? null : evaluateQuestion(timeline, question, from.step, to.step);
       if (answer?.kind === 'choice' && answer.right === null)
         found.push({ kind: 'undecided', beat, holding: answer.holding });
     }
@@ -60,9 +60,9 @@ export function sceneProblems(timeline: Timeline, scenario: Scenario): SceneProb
   return found;
 }
 
-function vainDeeds(timeline: Timeline): SceneProblem[] {
+function findIgnoredActions(timeline: Timeline): SceneProblem[] {
   const found: SceneProblem[] = [];
-  for (const { step } of timeline.deeds) {
+  for (const { step } of timeline.appliedActions) {
     for (const { fact } of timeline.eventsOf(step)) {
       if (fact.type === 'ActionIgnored') found.push({ kind: 'vain', step, action: fact.action, reason: fact.reason });
     }

@@ -1,9 +1,9 @@
-import { type Parsed, parseAboutRun, type Query } from '../query/compile.ts';
+import { parseSceneQuery, type Query, type QueryParseResult } from '../query/compile.ts';
 import type { QueryProblem } from '../query/syntax.ts';
-import { type BeatJson, isClaim, type Scenario } from '../scenario/types.ts';
+import { isClaimChoice, type Scenario, type StopJson } from '../scenario/types.ts';
 
 /** What a beat asks, read: what is to be found out when it is resolved. */
-export type BeatQuestion =
+export type ParsedQuestion =
   /** Which choice holds; one that no run decides is typed in. */
   | { readonly kind: 'choice'; readonly claims: readonly Query[] }
   | { readonly kind: 'typed'; readonly right: number }
@@ -15,7 +15,7 @@ export type BeatQuestion =
   | { readonly kind: 'open' };
 
 /** A condition or value of a question that cannot be read. */
-export interface QuestionProblem {
+export interface QuestionParseError {
   readonly beat: number;
   /** Of the beat: `choices[1].holds`, `tap.servers`. */
   readonly member: string;
@@ -24,8 +24,8 @@ export interface QuestionProblem {
 }
 
 /** Null for a beat that asks nothing. */
-export function questionOf(beat: BeatJson, servers: number): BeatQuestion | null {
-  const parts = partsOf(beat, servers);
+export function parseQuestionOfStop(beat: StopJson, servers: number): ParsedQuestion | null {
+  const parts = parseQueries(beat, servers);
   if (parts === null) return null;
   const queries = parts.map(({ parsed, member }) => {
     if ('query' in parsed) return parsed.query;
@@ -40,9 +40,9 @@ export function questionOf(beat: BeatJson, servers: number): BeatQuestion | null
 }
 
 /** What cannot be read in the questions of a scenario, each with its place: to be asked before it is opened. */
-export function questionProblems(scenario: Scenario, servers: number): QuestionProblem[] {
+export function listQuestionParseErrors(scenario: Scenario, servers: number): QuestionParseError[] {
   return (scenario.beats ?? []).flatMap((json, beat) =>
-    (partsOf(json, servers) ?? []).flatMap(({ member, source, parsed }) =>
+    (parseQueries(json, servers) ?? []).flatMap(({ member, source, parsed }) =>
       'problem' in parsed ? [{ beat, member, source, problem: parsed.problem }] : [],
     ),
   );
@@ -51,28 +51,33 @@ export function questionProblems(scenario: Scenario, servers: number): QuestionP
 interface QuestionPart {
   readonly member: string;
   readonly source: string;
-  readonly parsed: Parsed;
+  readonly parsed: QueryParseResult;
 }
 
-function partsOf(beat: BeatJson, servers: number): QuestionPart[] | null {
+function parseQueries(beat: StopJson, servers: number): QuestionPart[] | null {
   if (beat.question === undefined) return null;
   const part = (member: string, source: string, kind: 'flag' | 'number', perServer = false): QuestionPart => ({
     member,
     source,
-    parsed: readPart(source, servers, kind, perServer),
+    parsed: parseQuestionQuery(source, servers, kind, perServer),
   });
   const { tap, choices = [] } = beat;
   if (tap !== undefined) {
     return 'index' in tap ? [part('tap.index', tap.index, 'number')] : [part('tap.servers', tap.servers, 'flag', true)];
   }
-  return choices.flatMap((choice, place) =>
-    isClaim(choice) ? [part(`choices[${place}].holds`, choice.holds, 'flag')] : [],
+  return choices.flatMap((choice, index) =>
+    isClaimChoice(choice) ? [part(`choices[${index}].holds`, choice.holds, 'flag')] : [],
   );
 }
 
 /** What a question asks of the run. `perServer`: of each server, whose fields stand bare. */
-export function readPart(source: string, servers: number, wanted: 'flag' | 'number', perServer = false): Parsed {
-  const parsed = parseAboutRun(source, servers, perServer);
+export function parseQuestionQuery(
+  source: string,
+  servers: number,
+  wanted: 'flag' | 'number',
+  perServer = false,
+): QueryParseResult {
+  const parsed = parseSceneQuery(source, servers, perServer);
   if ('problem' in parsed || parsed.query.kind === wanted || parsed.query.kind === 'any') return parsed;
   return { problem: { type: 'wrongKind', wanted, found: parsed.query.kind, at: 0, length: source.length } };
 }

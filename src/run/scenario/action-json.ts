@@ -17,69 +17,79 @@ import type { ConfigurationChange } from '../../raft/configuration.ts';
 import type { Entry } from '../../raft/log.ts';
 import { pickFlags } from '../../raft/switches.ts';
 import { predicateFromJson, predicateToJson } from './predicate-json.ts';
-import type { ActionOf, EntryJson, PlacedActionJson, PlaceJson } from './types.ts';
-import { ppmOf, ppmToPercent, rangeOf, rangeToJson, usOf, writeOf, writeToJson } from './units.ts';
+import type { ActionJsonOfKind, EntryJson, ScheduledActionJson, TriggerJson } from './types.ts';
+import {
+  msToUsOrThrow,
+  percentToPpm,
+  ppmToPercent,
+  rangeFromJson,
+  rangeToJson,
+  writeLatencyFromJson,
+  writeLatencyToJson,
+} from './units.ts';
 
 /** Between the actions of a scenario and those of the engine. What is read here has been validated. */
 
-export function placeFromJson(place: PlaceJson): ActionTrigger {
-  if (place.at !== undefined) return { atUs: usOf(place.at) };
+export function triggerFromJson(place: TriggerJson): ActionTrigger {
+  if (place.at !== undefined) return { atUs: msToUsOrThrow(place.at) };
   if (place.afterStep !== undefined) return { afterStep: place.afterStep };
   if (place.when !== undefined) return { when: predicateFromJson(place.when) };
   throw new Error('a place has "at", "afterStep" or "when"');
 }
 
 /** A member of an action as it is called in the engine, and how its value is read and written. */
-interface ActionMember {
+interface FieldCodec {
   readonly name: string;
   readonly read: (json: never) => unknown;
   readonly write: (value: never) => unknown;
 }
 
-function member<J, E>(name: string, read: (json: J) => E, write: (value: E) => J): ActionMember {
+function fieldCodec<J, E>(name: string, read: (json: J) => E, write: (value: E) => J): FieldCodec {
   return { name, read, write };
 }
 
-const same = <T>(value: T): T => value;
+const identity = <T>(value: T): T => value;
 
 /** The members of what befalls servers, messages and connections, by their names in a scenario. */
-const MEMBERS: { readonly [name: string]: ActionMember } = {
-  server: member('server', parseAddressOrThrow, formatAddress),
-  from: member('from', parseAddressOrThrow, formatAddress),
-  to: member('to', parseAddressOrThrow, formatAddress),
-  groups: member(
+const FIELD_CODECS: { readonly [name: string]: FieldCodec } = {
+  server: fieldCodec('server', parseAddressOrThrow, formatAddress),
+  from: fieldCodec('from', parseAddressOrThrow, formatAddress),
+  to: fieldCodec('to', parseAddressOrThrow, formatAddress),
+  groups: fieldCodec(
     'groups',
     (groups: readonly (readonly string[])[]) => groups.map((group) => group.map(parseAddressOrThrow)),
     (groups) => groups.map((group) => group.map(formatAddress)),
   ),
-  message: member('message', refOf, formatMessageRef),
-  timer: member('timer', (name: (typeof TIMER_NAMES)[number]) => TIMER_NAMES.indexOf(name), timerNameOf),
-  byMs: member('byUs', usOf, usToMs),
-  jumpMs: member('jumpUs', usOf, usToMs),
-  ratePpm: member('ratePpm', same, same),
-  write: member('write', same, same),
-  answer: member('answer', same, same),
+  message: fieldCodec('message', parseMessageRefOrThrow, formatMessageRef),
+  timer: fieldCodec('timer', (name: (typeof TIMER_NAMES)[number]) => TIMER_NAMES.indexOf(name), getTimerName),
+  byMs: fieldCodec('byUs', msToUsOrThrow, usToMs),
+  jumpMs: fieldCodec('jumpUs', msToUsOrThrow, usToMs),
+  ratePpm: fieldCodec('ratePpm', identity, identity),
+  write: fieldCodec('write', identity, identity),
+  answer: fieldCodec('answer', identity, identity),
 };
 
-function refOf(name: string): MessageRef {
+function parseMessageRefOrThrow(name: string): MessageRef {
   const ref = parseMessageRef(name);
   if (ref === null) throw new Error(`"${name}" is not the name of a message`);
   return ref;
 }
 
-function timerNameOf(timer: number): (typeof TIMER_NAMES)[number] {
+function getTimerName(timer: number): (typeof TIMER_NAMES)[number] {
   const name = TIMER_NAMES[timer];
   if (name === undefined) throw new Error(`there is no timer ${timer}`);
   return name;
 }
 
 /** The members of what changes a connection, a disk or the switches of a server. */
-function changeIn(json: PlacedActionJson): object {
+function changeFieldsFromJson(json: ScheduledActionJson): object {
   switch (json.do) {
     case 'setLink':
-      return { change: linkChangeOf(json) };
+      return { change: linkChangeFromJson(json) };
     case 'setDisk':
-      return { speed: json.hangs === true ? 'hangs' : json.writeMs === undefined ? null : writeOf(json.writeMs) };
+      return {
+        speed: json.hangs === true ? 'hangs' : json.writeMs === undefined ? null : writeLatencyFromJson(json.writeMs),
+      };
     case 'setSwitches':
       return { switches: pickFlags(json) };
     default:
@@ -87,13 +97,13 @@ function changeIn(json: PlacedActionJson): object {
   }
 }
 
-function changeToJson(action: ClusterAction): object {
+function changeFieldsToJson(action: ClusterAction): object {
   switch (action.do) {
     case 'setLink':
       return linkChangeToJson(action.change);
     case 'setDisk':
       if (action.speed === 'hangs') return { hangs: true };
-      return action.speed === null ? {} : { writeMs: writeToJson(action.speed) };
+      return action.speed === null ? {} : { writeMs: writeLatencyToJson(action.speed) };
     case 'setSwitches':
       return action.switches;
     default:
@@ -102,18 +112,18 @@ function changeToJson(action: ClusterAction): object {
 }
 
 /** One entry of a scenario's actions; `both` directions of a connection are two actions of the engine. */
-export function placedActionFromJson(json: PlacedActionJson): readonly ClusterPlacedAction[] {
-  const place = repeated(placeFromJson(json), json);
+export function scheduledActionsFromJson(json: ScheduledActionJson): readonly ClusterPlacedAction[] {
+  const place = withRepeat(triggerFromJson(json), json);
   return actionsFromJson(json).map((action) => ({ place, action, ...(json.off === true && { off: true as const }) }));
 }
 
-function repeated(place: ActionTrigger, { every, until }: PlacedActionJson): ActionTrigger {
+function withRepeat(place: ActionTrigger, { every, until }: ScheduledActionJson): ActionTrigger {
   if (!('atUs' in place) || every === undefined || until === undefined) return place;
-  return { ...place, repeat: { everyUs: usOf(every), untilUs: usOf(until) } };
+  return { ...place, repeat: { everyUs: msToUsOrThrow(every), untilUs: msToUsOrThrow(until) } };
 }
 
-function actionsFromJson(json: PlacedActionJson): readonly ClusterAction[] {
-  const tell = (name: string, order: ClusterOrder): ClusterAction[] => {
+function actionsFromJson(json: ScheduledActionJson): readonly ClusterAction[] {
+  const orderAction = (name: string, order: ClusterOrder): ClusterAction[] => {
     return [{ do: 'tell', address: parseAddressOrThrow(name), order }];
   };
   switch (json.do) {
@@ -121,7 +131,7 @@ function actionsFromJson(json: PlacedActionJson): readonly ClusterAction[] {
       const operation = parseOperation(json.command);
       if (!operation.ok) throw new Error(operation.error);
       const server = json.server === undefined ? null : parseAddressOrThrow(json.server);
-      return tell(json.client, {
+      return orderAction(json.client, {
         operation: operation.value,
         server,
         ...(json.read !== undefined && { read: json.read }),
@@ -130,28 +140,28 @@ function actionsFromJson(json: PlacedActionJson): readonly ClusterAction[] {
     case 'takeTimer':
       return [{ do: 'takeTimer', server: parseAddressOrThrow(json.host), timer: TIMER_NAMES.indexOf(json.timer) }];
     case 'edit':
-      return editsFromJson(json).flatMap((edit) => tell(json.server, { type: 'Edit', edit }));
+      return editsFromJson(json).flatMap((edit) => orderAction(json.server, { type: 'Edit', edit }));
     case 'addServer':
     case 'removeServer':
     case 'addLearner':
     case 'promote':
     case 'demote':
     case 'changeConfiguration':
-      return tell(json.server, { type: 'ChangeConfiguration', change: changeFromJson(json) });
+      return orderAction(json.server, { type: 'ChangeConfiguration', change: changeFromJson(json) });
     case 'snapshot':
-      return tell(json.server, { type: 'TakeSnapshot' });
+      return orderAction(json.server, { type: 'TakeSnapshot' });
     case 'act': {
       const to = json.to === undefined ? null : parseAddressOrThrow(json.to);
-      return tell(json.server, { type: 'Act', what: json.what, to });
+      return orderAction(json.server, { type: 'Act', what: json.what, to });
     }
     case 'transfer':
-      return tell(json.server, { type: 'TransferLeadership', to: parseAddressOrThrow(json.to) });
+      return orderAction(json.server, { type: 'TransferLeadership', to: parseAddressOrThrow(json.to) });
     default: {
       const members = Object.entries(json).flatMap(([name, value]) => {
-        const member = MEMBERS[name];
+        const member = FIELD_CODECS[name];
         return member === undefined ? [] : [[member.name, member.read(value as never)] as const];
       });
-      const action = { do: json.do, ...Object.fromEntries(members), ...changeIn(json) } as ClusterAction;
+      const action = { do: json.do, ...Object.fromEntries(members), ...changeFieldsFromJson(json) } as ClusterAction;
       const isBoth = 'from' in action && 'both' in json && json.both;
       return isBoth ? [action, { ...action, from: action.to, to: action.from }] : [action];
     }
@@ -159,18 +169,18 @@ function actionsFromJson(json: PlacedActionJson): readonly ClusterAction[] {
 }
 
 /** What a scenario says of a connection. */
-export function linkChangeOf(
-  json: Pick<ActionOf<'setLink'>, 'latencyMs' | 'lossPercent' | 'duplicatePercent' | 'scriptMs'>,
+export function linkChangeFromJson(
+  json: Pick<ActionJsonOfKind<'setLink'>, 'latencyMs' | 'lossPercent' | 'duplicatePercent' | 'scriptMs'>,
 ): Partial<Omit<NetworkLink, 'cut'>> {
   return {
-    ...(json.latencyMs !== undefined && rangeOf(json.latencyMs)),
-    ...(json.lossPercent !== undefined && { lossPpm: ppmOf(json.lossPercent) }),
-    ...(json.duplicatePercent !== undefined && { duplicatePpm: ppmOf(json.duplicatePercent) }),
-    ...(json.scriptMs !== undefined && { scriptedUs: json.scriptMs.map(usOf) }),
+    ...(json.latencyMs !== undefined && rangeFromJson(json.latencyMs)),
+    ...(json.lossPercent !== undefined && { lossPpm: percentToPpm(json.lossPercent) }),
+    ...(json.duplicatePercent !== undefined && { duplicatePpm: percentToPpm(json.duplicatePercent) }),
+    ...(json.scriptMs !== undefined && { scriptedUs: json.scriptMs.map(msToUsOrThrow) }),
   };
 }
 
-function placeToJson(place: ActionTrigger): PlaceJson {
+function triggerToJson(place: ActionTrigger): TriggerJson {
   if ('atUs' in place) {
     const { atUs, repeat } = place;
     const again = repeat && { every: usToMs(repeat.everyUs), until: usToMs(repeat.untilUs) };
@@ -180,26 +190,26 @@ function placeToJson(place: ActionTrigger): PlaceJson {
   return { when: predicateToJson(place.when) };
 }
 
-export function placedActionToJson(placed: ClusterPlacedAction): PlacedActionJson {
+export function scheduledActionToJson(placed: ClusterPlacedAction): ScheduledActionJson {
   const off = placed.off === true ? { off: true as const } : {};
-  return { ...placeToJson(placed.place), ...actionToJson(placed.action), ...off } as PlacedActionJson;
+  return { ...triggerToJson(placed.place), ...actionToJson(placed.action), ...off } as ScheduledActionJson;
 }
 
 /** The inverse of `actionsFromJson`, one action at a time. */
 function actionToJson(action: ClusterAction): object {
   switch (action.do) {
     case 'tell': {
-      const { do: what, ...said } = orderToJson(action.order);
-      return { do: what, [what === 'submit' ? 'client' : 'server']: formatAddress(action.address), ...said };
+      const { do: what, ...fields } = orderToJson(action.order);
+      return { do: what, [what === 'submit' ? 'client' : 'server']: formatAddress(action.address), ...fields };
     }
     case 'takeTimer':
-      return { do: 'takeTimer', host: formatAddress(action.server), timer: timerNameOf(action.timer) };
+      return { do: 'takeTimer', host: formatAddress(action.server), timer: getTimerName(action.timer) };
     default: {
-      const members = Object.entries(MEMBERS).flatMap(([name, member]) => {
+      const members = Object.entries(FIELD_CODECS).flatMap(([name, member]) => {
         const value = (action as { readonly [member: string]: unknown })[member.name];
         return value === undefined ? [] : [[name, member.write(value as never)] as const];
       });
-      return { do: action.do, ...Object.fromEntries(members), ...changeToJson(action) };
+      return { do: action.do, ...Object.fromEntries(members), ...changeFieldsToJson(action) };
     }
   }
 }
@@ -240,7 +250,7 @@ function linkChangeToJson(change: Partial<Omit<NetworkLink, 'cut'>>) {
 }
 
 /** The member that names whom a change of the configuration is about. */
-const WHOM = {
+const TARGET_FIELD_BY_CHANGE = {
   addServer: 'add',
   addLearner: 'add',
   removeServer: 'remove',
@@ -249,34 +259,34 @@ const WHOM = {
 } as const;
 
 /** Actions by which a server is told to change the configuration. */
-type ChangeJson = ActionOf<keyof typeof WHOM | 'changeConfiguration'>;
+type ChangeJson = ActionJsonOfKind<keyof typeof TARGET_FIELD_BY_CHANGE | 'changeConfiguration'>;
 
 function changeFromJson(json: ChangeJson): ConfigurationChange {
   if (json.do === 'changeConfiguration') return { kind: 'setVoters', voters: json.voters.map(parseAddressOrThrow) };
   const members: { readonly [member: string]: unknown } = json;
-  return { kind: json.do, server: parseAddressOrThrow(String(members[WHOM[json.do]])) };
+  return { kind: json.do, server: parseAddressOrThrow(String(members[TARGET_FIELD_BY_CHANGE[json.do]])) };
 }
 
 /** The inverse of `changeFromJson`, without the server that is told. */
 function configurationToJson(change: ConfigurationChange) {
   if (change.kind === 'setVoters')
     return { do: 'changeConfiguration' as const, voters: change.voters.map(formatAddress) };
-  return { do: change.kind, [WHOM[change.kind]]: formatAddress(change.server) };
+  return { do: change.kind, [TARGET_FIELD_BY_CHANGE[change.kind]]: formatAddress(change.server) };
 }
 
 /** The edits of an action, in the order in which they are made. */
-export function editsFromJson(json: ActionOf<'edit'>): ServerEdit[] {
+export function editsFromJson(json: ActionJsonOfKind<'edit'>): ServerEdit[] {
   const { currentTerm, votedFor, log, commitIndex, lastApplied, role, leaderId, votes, contents } = json;
   const edits: ServerEdit[] = [];
   if (currentTerm !== undefined) edits.push({ field: 'currentTerm', value: currentTerm });
-  if (votedFor !== undefined) edits.push({ field: 'votedFor', value: addressOrNobody(votedFor) });
+  if (votedFor !== undefined) edits.push({ field: 'votedFor', value: parseNullableAddress(votedFor) });
   if (log !== undefined) {
-    edits.push({ field: 'log', index: log.index, value: log.entry === null ? null : entryOf(log.entry) });
+    edits.push({ field: 'log', index: log.index, value: log.entry === null ? null : entryFromJson(log.entry) });
   }
   if (commitIndex !== undefined) edits.push({ field: 'commitIndex', value: commitIndex });
   if (lastApplied !== undefined) edits.push({ field: 'lastApplied', value: lastApplied });
   if (role !== undefined) edits.push({ field: 'role', value: role });
-  if (leaderId !== undefined) edits.push({ field: 'leaderId', value: addressOrNobody(leaderId) });
+  if (leaderId !== undefined) edits.push({ field: 'leaderId', value: parseNullableAddress(leaderId) });
   if (votes !== undefined) edits.push({ field: 'votes', value: votes.map(parseAddressOrThrow) });
   for (const field of ['nextIndex', 'matchIndex'] as const) {
     for (const [of, value] of Object.entries(json[field] ?? {}))
@@ -286,12 +296,12 @@ export function editsFromJson(json: ActionOf<'edit'>): ServerEdit[] {
   return edits;
 }
 
-function addressOrNobody(name: string | null): number | null {
+function parseNullableAddress(name: string | null): number | null {
   return name === null ? null : parseAddressOrThrow(name);
 }
 
 /** The inverse of `editsFromJson`, one edit at a time. */
-export function editToJson(edit: ServerEdit): Omit<ActionOf<'edit'>, 'do' | 'server'> {
+export function editToJson(edit: ServerEdit): Omit<ActionJsonOfKind<'edit'>, 'do' | 'server'> {
   switch (edit.field) {
     case 'currentTerm':
     case 'commitIndex':
@@ -319,12 +329,12 @@ function entryToJson({ term, command }: Entry): EntryJson {
 }
 
 /** A bare term is a no-op. */
-export function entryOf(json: EntryJson): Entry {
+export function entryFromJson(json: EntryJson): Entry {
   if (typeof json === 'number') return { term: json, command: NO_OP };
-  return { term: json.term, command: commandOf(json.command) };
+  return { term: json.term, command: parseCommandOrThrow(json.command) };
 }
 
-function commandOf(text: string): Command {
+function parseCommandOrThrow(text: string): Command {
   const command = parseCommand(text);
   if (!command.ok) throw new Error(command.error);
   return command.value;

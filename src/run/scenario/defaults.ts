@@ -12,7 +12,7 @@ export const defaultScenario: Scenario = {
 };
 
 /** A cluster that starts empty, as a search needs it that breaks a rule. */
-export function emptyCluster(servers: number): Scenario {
+export function emptyClusterScenario(servers: number): Scenario {
   const { title: _, ...ordinary } = defaultScenario;
   return { ...ordinary, servers };
 }

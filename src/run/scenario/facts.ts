@@ -23,21 +23,21 @@ const FACTS: { readonly [type: string]: FactMembers } = {
 
 /** Every type of trace event, with the members that a condition can compare. */
 export const FACT_FIELDS: { readonly [type: string]: FactFields } = Object.fromEntries(
-  Object.entries(FACTS).map(([type, members]) => [type, plainOf(members)]),
+  Object.entries(FACTS).map(([type, members]) => [type, scalarFields(members)]),
 );
 
 /** What a text of an event can say, if it is one of a few; otherwise nothing. */
-export function optionsOf(type: string, field: string): readonly string[] {
+export function getFactFieldOptions(type: string, field: string): readonly string[] {
   return FACTS[type]?.[field]?.options ?? [];
 }
 
-function plainOf(members: FactMembers): FactFields {
+function scalarFields(members: FactMembers): FactFields {
   return Object.fromEntries(
     Object.entries(members).flatMap(([name, { kind }]) => (kind === null ? [] : [[name, kind] as const])),
   );
 }
 
 /** The members of a kind of event, or null when there is no such kind. */
-export function fieldsOf(type: string): FactFields | null {
+export function getFactFields(type: string): FactFields | null {
   return Object.hasOwn(FACT_FIELDS, type) ? (FACT_FIELDS[type] ?? null) : null;
 }

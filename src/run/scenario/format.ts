@@ -1,16 +1,16 @@
 import { formatAddress } from '../../engine/cluster/names.ts';
 import { scenarioSchema } from './schema.ts';
-import { ownFlags } from './spec.ts';
+import { canonicalValue } from './schema-walk.ts';
+import { getServerFlagOverrides } from './spec.ts';
 import {
-  baseOf,
+  getInitialVoters,
+  getSnapshotLastIndex,
   type MessageJson,
   type Scenario,
   type ServerJson,
   type ServerStateJson,
   serverCount,
-  votersOf,
 } from './types.ts';
-import { canonicalValue } from './walk.ts';
 
 const WIDTH = 100;
 
@@ -30,10 +30,10 @@ type Loose<T> = { readonly [K in keyof T]: T[K] | undefined };
 /** Leaves out what follows from other members. The schema knows the defaults that are always the same. */
 function withoutImplied(scenario: Scenario): object {
   const { servers, messages = [], raft } = scenario;
-  const voters = votersOf(scenario);
+  const voters = getInitialVoters(scenario);
   const serverWithoutImplied = (server: ServerJson): Loose<ServerJson> => {
     const { id, state } = server;
-    return { ...server, raft: ownFlags(server, raft), state: state && stateWithoutImplied(id, state) };
+    return { ...server, raft: getServerFlagOverrides(server, raft), state: state && stateWithoutImplied(id, state) };
   };
   return {
     ...scenario,
@@ -53,9 +53,9 @@ function stateWithoutImplied(id: string, state: ServerStateJson): ServerStateJso
   const { role = 'follower', log = [], votes, votedFor, commitIndex, nextIndex = {} } = state;
   const isAsking = role === 'candidate' || role === 'pre-candidate';
   const ownVote = role === 'candidate' || role === 'leader' ? id : undefined;
-  const base = baseOf(state);
+  const base = getSnapshotLastIndex(state);
   const next = base + log.length + 1;
-  const left: Loose<ServerStateJson> = {
+  const reduced: Loose<ServerStateJson> = {
     ...state,
     votedFor: votedFor === ownVote ? undefined : votedFor,
     commitIndex: commitIndex === base ? undefined : commitIndex,
@@ -63,7 +63,7 @@ function stateWithoutImplied(id: string, state: ServerStateJson): ServerStateJso
     votes: isAsking && votes?.length === 1 ? undefined : votes,
     nextIndex: Object.fromEntries(Object.entries(nextIndex).filter(([, index]) => index !== next)),
   };
-  return left as ServerStateJson;
+  return reduced as ServerStateJson;
 }
 
 /**
@@ -71,30 +71,30 @@ function stateWithoutImplied(id: string, state: ServerStateJson): ServerStateJso
  * different. JSON, two spaces; what fits into a line stands in one.
  */
 export function formatScenario(scenario: Scenario): string {
-  return `${printed(canonicalScenario(scenario), '', 0)}\n`;
+  return `${prettyPrint(canonicalScenario(scenario), '', 0)}\n`;
 }
 
 /** `used` is how much of the line is taken already. */
-function printed(value: unknown, indent: string, used: number): string {
-  const line = inOneLine(value);
+function prettyPrint(value: unknown, indent: string, used: number): string {
+  const line = printOneLine(value);
   if (typeof value !== 'object' || value === null) return line;
   const isTop = indent === '' && used === 0;
   if (!isTop && indent.length + used + line.length <= WIDTH) return line;
   const inner = `${indent}  `;
   if (Array.isArray(value)) {
-    const items = (value as readonly unknown[]).map((item) => `${inner}${printed(item, inner, 0)}`);
+    const items = (value as readonly unknown[]).map((item) => `${inner}${prettyPrint(item, inner, 0)}`);
     return items.length === 0 ? '[]' : `[\n${items.join(',\n')}\n${indent}]`;
   }
   const members = Object.entries(value).map(([key, member]) => {
     const name = `${JSON.stringify(key)}: `;
-    return `${inner}${name}${printed(member, inner, name.length)}`;
+    return `${inner}${name}${prettyPrint(member, inner, name.length)}`;
   });
   return `{\n${members.join(',\n')}\n${indent}}`;
 }
 
-function inOneLine(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(inOneLine).join(', ')}]`;
+function printOneLine(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(printOneLine).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const members = Object.entries(value).map(([key, member]) => `${JSON.stringify(key)}: ${inOneLine(member)}`);
+  const members = Object.entries(value).map(([key, member]) => `${JSON.stringify(key)}: ${printOneLine(member)}`);
   return members.length === 0 ? '{}' : `{ ${members.join(', ')} }`;
 }

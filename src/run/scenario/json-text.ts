@@ -1,10 +1,10 @@
 import { getNodeValue, type Node, type ParseError, parseTree } from 'jsonc-parser';
 import { lowerBound } from '../../base/arrays.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { MAX_PROBLEMS, type Path, pathText, type ScenarioProblem } from './problem.ts';
+import { formatJsonPath, type JsonPath, MAX_PROBLEMS, type ScenarioProblem } from './problem.ts';
 
 /** What a text says, and where in it each part stands. */
-export interface JsonText {
+export interface ParsedJsonText {
   readonly value: unknown;
   /** Names that stand twice in one object. The last one counts. */
   readonly repeated: readonly ScenarioProblem[];
@@ -13,15 +13,15 @@ export interface JsonText {
 }
 
 /** JSON as people write it: comments and a comma after the last member do no harm. */
-export function readJsonText(text: string): Result<JsonText, readonly ScenarioProblem[]> {
+export function parseLenientJson(text: string): Result<ParsedJsonText, readonly ScenarioProblem[]> {
   const source = new LocatedText(text);
-  const quick = parsedQuickly(text);
+  const quick = tryParseStrict(text);
   if (quick !== null) return ok({ ...quick, repeated: [], locate: (problems) => source.locate(problems) });
   const tree = source.read();
   if (!tree.ok) return tree;
   return ok({
     value: getNodeValue(tree.value) as unknown,
-    repeated: source.repeatedNames(tree.value),
+    repeated: source.findDuplicateKeys(tree.value),
     locate: (problems) => source.locate(problems),
   });
 }
@@ -30,22 +30,22 @@ export function readJsonText(text: string): Result<JsonText, readonly ScenarioPr
  * Reads another file that people write as JSON, as leniently as a scenario: in any encoding and with comments. What
  * `check` finds wrong gets its place in the text.
  */
-export function readJsonFile<Value>(
+export function parseLenientJsonFile<Value>(
   bytes: Uint8Array,
   check: (json: unknown) => Result<Value, readonly ScenarioProblem[]>,
 ): Result<Value, readonly ScenarioProblem[]> {
-  const read = readJsonText(fileText(bytes).text);
+  const read = parseLenientJson(decodeFileText(bytes).text);
   if (!read.ok) return read;
   const checked = check(read.value.value);
   return checked.ok ? checked : fail(read.value.locate(checked.error));
 }
 
 /** The text of a file, and whether its encoding is a guess. */
-export function fileText(bytes: Uint8Array): { readonly text: string; readonly isGuess: boolean } {
+export function decodeFileText(bytes: Uint8Array): { readonly text: string; readonly isGuess: boolean } {
   const [first, second] = bytes;
   const isUtf16 = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
-  const isTurned = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
-  if (isUtf16 || isTurned) {
+  const isUtf16BigEndian = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
+  if (isUtf16 || isUtf16BigEndian) {
     return { text: new TextDecoder(isUtf16 ? 'utf-16le' : 'utf-16be').decode(bytes), isGuess: false };
   }
   try {
@@ -57,22 +57,22 @@ export function fileText(bytes: Uint8Array): { readonly text: string; readonly i
 }
 
 /** Plain JSON in which every name counts. Reading a text with all its places takes ten times as long. */
-function parsedQuickly(text: string): { readonly value: unknown } | null {
+function tryParseStrict(text: string): { readonly value: unknown } | null {
   try {
     const value = JSON.parse(text) as unknown;
     let names = 0;
     for (const [, colon] of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"(\s*:)?/g)) if (colon !== undefined) names++;
-    return names === countNames(value) ? { value } : null;
+    return names === countKeys(value) ? { value } : null;
   } catch {
     return null;
   }
 }
 
-function countNames(value: unknown): number {
+function countKeys(value: unknown): number {
   if (typeof value !== 'object' || value === null) return 0;
   const members = Object.values(value);
   let count = Array.isArray(value) ? 0 : members.length;
-  for (const member of members) count += countNames(member);
+  for (const member of members) count += countKeys(member);
   return count;
 }
 
@@ -90,24 +90,25 @@ class LocatedText {
   /** The text as a tree, or what is wrong with it: one problem a line, since one slip leads to several. */
   read(): Result<Node, readonly ScenarioProblem[]> {
     const errors: ParseError[] = [];
-    const tree = treeOf(this.text, errors);
+    const tree = tryParseTree(this.text, errors);
     if (tree === 'tooDeep') return fail([{ path: '', message: 'this is nested too deep' }]);
     if (tree !== undefined && errors.length === 0) return ok(tree);
     const lines = new Map<number, ScenarioProblem>();
     for (const { error, offset, length } of errors) {
-      const place = this.placeOf(offset);
+      const position = this.positionAt(offset);
       const found = this.text.slice(offset, offset + length);
-      if (!lines.has(place.line)) lines.set(place.line, { path: '', message: syntaxMessage(error, found), ...place });
+      if (!lines.has(position.line))
+        lines.set(position.line, { path: '', message: syntaxMessage(error, found), ...position });
     }
     return fail([...lines.values()].slice(0, MAX_PROBLEMS));
   }
 
-  private placeOf(offset: number): { readonly line: number; readonly column: number } {
-    const line = lowerBound(0, this.lineStarts.length, (place) => (this.lineStarts[place] ?? 0) <= offset);
+  private positionAt(offset: number): { readonly line: number; readonly column: number } {
+    const line = lowerBound(0, this.lineStarts.length, (index) => (this.lineStarts[index] ?? 0) <= offset);
     return { line, column: offset - (this.lineStarts[line - 1] ?? 0) + 1 };
   }
 
-  repeatedNames(tree: Node): ScenarioProblem[] {
+  findDuplicateKeys(tree: Node): ScenarioProblem[] {
     const problems: ScenarioProblem[] = [];
     visit(tree, [], (node, path) => {
       const first = new Map<string, number>();
@@ -116,29 +117,33 @@ class LocatedText {
         const before = first.get(name.value as string);
         first.set(name.value as string, name.offset);
         if (before === undefined) continue;
-        const message = `this stands twice, first in line ${this.placeOf(before).line}; the last one counts`;
-        problems.push({ path: pathText([...path, name.value as string]), message, ...this.placeOf(name.offset) });
+        const message = `this stands twice, first in line ${this.positionAt(before).line}; the last one counts`;
+        problems.push({
+          path: formatJsonPath([...path, name.value as string]),
+          message,
+          ...this.positionAt(name.offset),
+        });
       }
     });
     return problems;
   }
 
   locate(problems: readonly ScenarioProblem[]): readonly ScenarioProblem[] {
-    const tree = treeOf(this.text, []);
+    const tree = tryParseTree(this.text, []);
     if (problems.length === 0 || tree === undefined || tree === 'tooDeep') return problems;
-    const places = new Map<string, number>();
-    visit(tree, [], (node, path) => places.set(pathText(path), node.offset));
+    const offsets = new Map<string, number>();
+    visit(tree, [], (node, path) => offsets.set(formatJsonPath(path), node.offset));
     const located = problems.map((problem) => {
       // What is missing has no place of its own; the object that lacks it has one.
       let { path } = problem;
-      while (path !== '' && !places.has(path)) path = path.replace(/(^|\.)[^.[\]]*$|\[[^[\]]*\]$/, '');
-      return { ...problem, ...this.placeOf(places.get(path) ?? 0) };
+      while (path !== '' && !offsets.has(path)) path = path.replace(/(^|\.)[^.[\]]*$|\[[^[\]]*\]$/, '');
+      return { ...problem, ...this.positionAt(offsets.get(path) ?? 0) };
     });
     return located.sort((a, b) => a.line - b.line || a.column - b.column);
   }
 }
 
-function treeOf(text: string, errors: ParseError[]): Node | undefined | 'tooDeep' {
+function tryParseTree(text: string, errors: ParseError[]): Node | undefined | 'tooDeep' {
   try {
     return parseTree(text, errors, { allowTrailingComma: true });
   } catch {
@@ -149,18 +154,18 @@ function treeOf(text: string, errors: ParseError[]): Node | undefined | 'tooDeep
 /** No scenario goes deeper. A text can go so deep that following it would exhaust the program. */
 const MAX_DEPTH = 20;
 
-function visit(node: Node, path: Path, see: (node: Node, path: Path) => void): void {
+function visit(node: Node, path: JsonPath, callback: (node: Node, path: JsonPath) => void): void {
   if (path.length > MAX_DEPTH) return;
-  see(node, path);
+  callback(node, path);
   node.children?.forEach((child, index) => {
     const [name, value] = child.type === 'property' ? (child.children ?? []) : [];
-    if (name === undefined) visit(child, [...path, index], see);
-    else if (value !== undefined) visit(value, [...path, name.value as string], see);
+    if (name === undefined) visit(child, [...path, index], callback);
+    else if (value !== undefined) visit(value, [...path, name.value as string], callback);
   });
 }
 
 /** By the number that the library gives to each kind of error. */
-const SYNTAX: readonly (string | undefined)[] = [
+const SYNTAX_MESSAGES: readonly (string | undefined)[] = [
   undefined,
   'expected a value: texts and names stand in straight double quotes',
   'this is not a number as JSON writes it',
@@ -181,7 +186,7 @@ const SYNTAX: readonly (string | undefined)[] = [
 ];
 
 function syntaxMessage(error: number, found: string): string {
-  const expected = SYNTAX[error] ?? 'this is not JSON';
+  const expected = SYNTAX_MESSAGES[error] ?? 'this is not JSON';
   const shown = found.length > 30 ? `${found.slice(0, 28)}...` : found;
   return `${expected}, found ${shown.trim() === '' ? 'the end of the text' : shown}`;
 }

@@ -2,24 +2,37 @@ import * as v from 'valibot';
 import { canonicalJsonChunks, type Json } from '../../base/canonical.ts';
 import { hash64 } from '../../base/hash.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { decoded, type LinkProblem, partAfter, problem, runReadings } from './arrived-link.ts';
 import { canonicalScenario } from './format.ts';
+import { type HandwrittenLink, parseHandwrittenLink } from './handwritten-link.ts';
 import { loadLesson } from './lessons.ts';
-import { noPause, type PackedChoices, type Pause, packChoices, STOPPED, unpackChoices } from './packed-choices.ts';
+import {
+  decodeMangledLink,
+  extractLinkPath,
+  failWithLinkProblem,
+  type LinkProblem,
+  runLinkCandidates,
+} from './mangled-link.ts';
+import {
+  noYield,
+  type PackedChoices,
+  type ProgressYield,
+  packChoices,
+  UNPACKING_CANCELLED,
+  unpackChoices,
+} from './packed-choices.ts';
 import { parseScenario } from './parse.ts';
-import { list, object, plainObject, text, whole } from './pieces.ts';
-import { problemText } from './problem.ts';
+import { formatScenarioProblem } from './problem.ts';
 import {
   type LinkPosition,
-  type LinkView,
+  type LinkViewOptions,
+  linkViewSchema,
   MAX_OFFSET_US,
   MAX_STEP,
-  readSceneLink,
+  parseSceneLink,
   type SceneLink,
-  viewSchema,
 } from './scene-link.ts';
-import type { PlacedActionJson, Scenario } from './types.ts';
-import { readWrittenLink, type WrittenLink } from './written-link.ts';
+import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema } from './schema-builders.ts';
+import type { Scenario, ScheduledActionJson } from './types.ts';
 
 /**
  * Links: everything after `#`, so that nothing of it is sent to a server (docs/scenario-format.md). `#/scene/<id>` opens
@@ -50,12 +63,12 @@ export interface RunLink {
   readonly fingerprint: string;
   /** The name of the branch, if it has one. */
   readonly branch: string | null;
-  readonly view: LinkView;
+  readonly view: LinkViewOptions;
   /** After its steps that were chosen by hand another state is computed here than by that engine. */
   readonly choicesDiffer?: boolean;
 }
 
-export type PageLink = { readonly kind: 'home' } | SceneLink | RunLink | WrittenLink;
+export type PageLink = { readonly kind: 'home' } | SceneLink | RunLink | HandwrittenLink;
 
 /** Raw deflate (RFC 1951). */
 export interface Compression {
@@ -64,19 +77,19 @@ export interface Compression {
   inflate(bytes: Uint8Array, limit: number): Promise<Result<Uint8Array, 'tooLarge' | 'damaged'>>;
 }
 
-export function linkTooLong(address: string): boolean {
+export function isLinkTooLong(address: string): boolean {
   return address.length > MAX_LINK_LENGTH;
 }
 
 /** The link of any run, with its scenario in it. */
-export async function runLink(
+export async function encodeRunLink(
   link: Omit<RunLink, 'kind' | 'engine'>,
   compression: Compression,
-  pause = noPause,
+  pause = noYield,
 ): Promise<string> {
   const { position, fingerprint, branch } = link;
   const { list: _, ...view } = link.view;
-  const scenario = await canonicalWith(link.scenario, pause);
+  const scenario = await canonicalizeInSlices(link.scenario, pause);
   const packedChoices = await packChoices(scenario, pause);
   const payload = canonicalJsonChunks({
     scenario: (packedChoices?.scenario ?? scenario) as unknown as Json,
@@ -96,25 +109,25 @@ export async function runLink(
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
   await pause(1);
   const version = packedChoices === null ? LINK_VERSION : LINK_VERSION_WITH_CHOICES;
-  return `#/run/v${version}.${packed}.${checksumOf(packed)}`;
+  return `#/run/v${version}.${packed}.${computeChecksum(packed)}`;
 }
 
-const ACTIONS_AT_ONCE = 500;
+const ACTIONS_PER_SLICE = 500;
 
 /** The canonical form, with pauses between the actions: a script may have written 20,000 of them. */
-async function canonicalWith(scenario: Scenario, pause: Pause): Promise<Scenario> {
+async function canonicalizeInSlices(scenario: Scenario, pause: ProgressYield): Promise<Scenario> {
   const { actions: all = [] } = scenario;
-  if (all.length <= ACTIONS_AT_ONCE) return canonicalScenario(scenario);
-  const actions: PlacedActionJson[] = [];
-  for (let first = 0; first < all.length; first += ACTIONS_AT_ONCE) {
-    const some = all.slice(first, first + ACTIONS_AT_ONCE);
-    actions.push(...(canonicalScenario({ ...scenario, actions: some }).actions ?? []));
+  if (all.length <= ACTIONS_PER_SLICE) return canonicalScenario(scenario);
+  const actions: ScheduledActionJson[] = [];
+  for (let first = 0; first < all.length; first += ACTIONS_PER_SLICE) {
+    const slice = all.slice(first, first + ACTIONS_PER_SLICE);
+    actions.push(...(canonicalScenario({ ...scenario, actions: slice }).actions ?? []));
     await pause(0);
   }
   return { ...canonicalScenario({ ...scenario, actions: [] }), actions };
 }
 
-function checksumOf(packed: string): string {
+function computeChecksum(packed: string): string {
   return hash64(packed).slice(0, 8);
 }
 
@@ -127,37 +140,37 @@ function asciiBytes(json: string): Uint8Array {
 }
 
 /** Reads what stands after the address, `#` included. Whatever it is, the outcome is a link or a sentence. */
-export async function readLink(
+export async function parseLink(
   hash: string,
   compression: Compression,
-  pause = noPause,
+  pause = noYield,
 ): Promise<Result<PageLink, LinkProblem>> {
-  if (hash.length > MAX_DECODED_LENGTH) return problem('tooLarge');
-  const written = readWrittenLink(hash);
+  if (hash.length > MAX_DECODED_LENGTH) return failWithLinkProblem('tooLarge');
+  const written = parseHandwrittenLink(hash);
   if (written !== null) return written;
-  const plain = decoded(hash);
-  const scene = /^#\/scene\/([^#]*)$/.exec(hash)?.[1] ?? partAfter('scene', plain);
-  if (scene !== null) return readSceneLink(scene);
-  const run = partAfter('run', plain);
-  if (run !== null) return readRunLink(run, compression, pause);
+  const plain = decodeMangledLink(hash);
+  const scene = /^#\/scene\/([^#]*)$/.exec(hash)?.[1] ?? extractLinkPath('scene', plain);
+  if (scene !== null) return parseSceneLink(scene);
+  const run = extractLinkPath('run', plain);
+  if (run !== null) return parseRunLink(run, compression, pause);
   // Nothing but punctuation, or what a page with the link has added to every address.
   if (/^[^A-Za-z0-9?]*(?:(?:\?|:~:).*)?$/s.test(plain)) return ok({ kind: 'home' });
-  return problem(/^#\/(?:s|sc|sce|scen|scene|r|ru|run)$/.test(plain) ? 'cutOff' : 'foreign');
+  return failWithLinkProblem(/^#\/(?:s|sc|sce|scen|scene|r|ru|run)$/.test(plain) ? 'cutOff' : 'foreign');
 }
 
-async function readRunLink(
-  arrived: string,
+async function parseRunLink(
+  received: string,
   compression: Compression,
-  pause: Pause,
+  pause: ProgressYield,
 ): Promise<Result<PageLink, LinkProblem>> {
-  const parts = runParts(arrived);
+  const parts = findRunParts(received);
   if (!parts.ok) return parts;
   const { packed, version } = parts.value;
   const bytes = fromBase64url(packed);
-  if (!bytes.ok) return problem('foreign');
+  if (!bytes.ok) return failWithLinkProblem('foreign');
   const inflated = await compression.inflate(bytes.value, MAX_INFLATED_BYTES);
-  if (!inflated.ok) return problem(inflated.error === 'tooLarge' ? 'tooLarge' : 'foreign');
-  return readPayload(inflated.value, version === LINK_VERSION_WITH_CHOICES, pause);
+  if (!inflated.ok) return failWithLinkProblem(inflated.error === 'tooLarge' ? 'tooLarge' : 'foreign');
+  return parsePayload(inflated.value, version === LINK_VERSION_WITH_CHOICES, pause);
 }
 
 interface RunParts {
@@ -166,58 +179,61 @@ interface RunParts {
 }
 
 /** Finds the reading whose checksum holds. If there is none, the likeliest one says what has happened to the link. */
-function runParts(arrived: string): Result<RunParts, LinkProblem> {
+function findRunParts(received: string): Result<RunParts, LinkProblem> {
   let likeliest: { readonly version: number; readonly checksum: string | undefined } | null = null;
-  for (const reading of runReadings(arrived)) {
-    const found = /^v(\d{1,6})\.([^.]*)(?:\.([0-9a-f]{8}))?/.exec(reading);
+  for (const candidate of runLinkCandidates(received)) {
+    const found = /^v(\d{1,6})\.([^.]*)(?:\.([0-9a-f]{8}))?/.exec(candidate);
     if (found === null) continue;
     const [, digits, packed = '', checksum] = found;
     const version = Number(digits);
-    if (version > LINK_VERSION_WITH_CHOICES) return problem('newer');
-    if (version >= LINK_VERSION && checksum === checksumOf(packed)) return ok({ version, packed });
+    if (version > LINK_VERSION_WITH_CHOICES) return failWithLinkProblem('newer');
+    if (version >= LINK_VERSION && checksum === computeChecksum(packed)) return ok({ version, packed });
     likeliest ??= { version, checksum };
   }
-  if (likeliest === null) return problem(/^v?\d*$/.test(arrived) ? 'cutOff' : 'foreign');
-  if (likeliest.version < LINK_VERSION) return problem('foreign');
+  if (likeliest === null) return failWithLinkProblem(/^v?\d*$/.test(received) ? 'cutOff' : 'foreign');
+  if (likeliest.version < LINK_VERSION) return failWithLinkProblem('foreign');
   // Programs that show a long address in short put dots for what they leave out.
-  const isShortened = /(?:…|\.\.)[\w-]/.test(arrived);
-  return problem(likeliest.checksum === undefined || isShortened ? 'cutOff' : 'changed');
+  const isShortened = /(?:…|\.\.)[\w-]/.test(received);
+  return failWithLinkProblem(likeliest.checksum === undefined || isShortened ? 'cutOff' : 'changed');
 }
 
 const MAX_RUNS = 5_000;
 
-const packedChoicesSchema = object({
-  runs: list(MAX_RUNS, v.tuple([whole(0, MAX_STEP), whole(0, MAX_STEP), text(10_000)])),
-  after: text(16),
+const packedChoicesSchema = objectSchema({
+  runs: listSchema(MAX_RUNS, v.tuple([integerSchema(0, MAX_STEP), integerSchema(0, MAX_STEP), textSchema(10_000)])),
+  after: textSchema(16),
 });
 
-const payloadSchema = object({
-  scenario: plainObject,
+const payloadSchema = objectSchema({
+  scenario: plainObjectSchema,
   choices: v.exactOptional(packedChoicesSchema),
-  engine: whole(1, 1_000_000),
-  step: whole(0, MAX_STEP),
-  offsetUs: v.exactOptional(whole(0, MAX_OFFSET_US)),
+  engine: integerSchema(1, 1_000_000),
+  step: integerSchema(0, MAX_STEP),
+  offsetUs: v.exactOptional(integerSchema(0, MAX_OFFSET_US)),
   fingerprint: v.custom<string>((value) => typeof value === 'string' && /^[0-9a-f]{16}$/.test(value)),
-  branch: v.exactOptional(text(200)),
-  view: v.exactOptional(viewSchema),
+  branch: v.exactOptional(textSchema(200)),
+  view: v.exactOptional(linkViewSchema),
 });
 
-async function readPayload(
+async function parsePayload(
   bytes: Uint8Array,
   hasChoices: boolean,
-  pause: Pause,
+  pause: ProgressYield,
 ): Promise<Result<PageLink, LinkProblem>> {
   const json = readJson(bytes);
-  if (json === null) return problem('foreign');
+  if (json === null) return failWithLinkProblem('foreign');
   const payload = v.safeParse(payloadSchema, json);
-  if (!payload.success) return problem('foreign');
+  if (!payload.success) return failWithLinkProblem('foreign');
   const { step, offsetUs = 0, engine, fingerprint, branch = null, view = {}, choices } = payload.output;
-  if (hasChoices !== (choices !== undefined)) return problem('foreign');
-  const read = readScenario(payload.output.scenario);
+  if (hasChoices !== (choices !== undefined)) return failWithLinkProblem('foreign');
+  const read = parseLinkedScenario(payload.output.scenario);
   if (read.ok) await loadLesson(read.value.scenario);
-  const whole = read.ok && choices !== undefined ? await withChoices(read.value, choices, pause) : read;
-  if (!whole.ok) return whole.error === STOPPED ? problem(STOPPED) : fail({ kind: 'scenario', message: whole.error });
-  const { scenario, same } = whole.value;
+  const restored = read.ok && choices !== undefined ? await restoreChoices(read.value, choices, pause) : read;
+  if (!restored.ok)
+    return restored.error === UNPACKING_CANCELLED
+      ? failWithLinkProblem(UNPACKING_CANCELLED)
+      : fail({ kind: 'scenario', message: restored.error });
+  const { scenario, same } = restored.value;
   const position = { step, offsetUs };
   const differ = same ? {} : { choicesDiffer: true };
   return ok({ kind: 'run', scenario, position, engine, fingerprint, branch, view, ...differ });
@@ -225,23 +241,23 @@ async function readPayload(
 
 type LinkedScenario = Result<{ readonly scenario: Scenario; readonly same: boolean }, string>;
 
-function readScenario(json: unknown): LinkedScenario {
+function parseLinkedScenario(json: unknown): LinkedScenario {
   const parsed = parseScenario(json);
   if (parsed.ok) return ok({ scenario: parsed.value, same: true });
   const [first] = parsed.error;
-  const reason = first === undefined ? '' : `: ${problemText(first)}`;
+  const reason = first === undefined ? '' : `: ${formatScenarioProblem(first)}`;
   return fail(`The scenario in this link cannot be opened${reason}`);
 }
 
 /** Choices are found again by playing the run. What comes of it is read like every other scenario. */
-async function withChoices(
+async function restoreChoices(
   { scenario }: { readonly scenario: Scenario },
   choices: PackedChoices,
-  pause: Pause,
+  pause: ProgressYield,
 ): Promise<LinkedScenario> {
   const unpacked = await unpackChoices(scenario, choices, pause);
   if (!unpacked.ok) return unpacked;
-  const read = readScenario(unpacked.value.scenario);
+  const read = parseLinkedScenario(unpacked.value.scenario);
   return read.ok ? ok({ scenario: read.value.scenario, same: unpacked.value.same }) : read;
 }
 
@@ -265,9 +281,9 @@ const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 export function toBase64url(bytes: Uint8Array): string {
   let text = '';
   for (let index = 0; index < bytes.length; index += 3) {
-    const left = Math.min(3, bytes.length - index);
+    const byteCount = Math.min(3, bytes.length - index);
     const word = ((bytes[index] ?? 0) << 16) | ((bytes[index + 1] ?? 0) << 8) | (bytes[index + 2] ?? 0);
-    for (let place = 0; place <= left; place++) text += ALPHABET.charAt((word >>> (18 - 6 * place)) & 63);
+    for (let sextet = 0; sextet <= byteCount; sextet++) text += ALPHABET.charAt((word >>> (18 - 6 * sextet)) & 63);
   }
   return text;
 }
@@ -278,7 +294,7 @@ export function fromBase64url(text: string): Result<Uint8Array, 'damaged'> {
   const bytes = new Uint8Array(length);
   let word = 0;
   let bits = 0;
-  let place = 0;
+  let written = 0;
   for (let index = 0; index < text.length; index++) {
     const value = ALPHABET.indexOf(text.charAt(index));
     if (value < 0) return fail('damaged');
@@ -286,7 +302,7 @@ export function fromBase64url(text: string): Result<Uint8Array, 'damaged'> {
     bits += 6;
     if (bits >= 8) {
       bits -= 8;
-      bytes[place++] = (word >>> bits) & 0xff;
+      bytes[written++] = (word >>> bits) & 0xff;
     }
   }
   const rest = word & ((1 << bits) - 1);

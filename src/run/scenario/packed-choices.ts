@@ -3,9 +3,9 @@ import { createEngine, exceedsRunLimits } from '../../engine/cluster/cluster.ts'
 import { stateHash } from '../../engine/cluster/encode.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '../../engine/cluster/types.ts';
 import { isSameChoice, isStepChoice, listStepChoices } from '../../engine/simulation/choice.ts';
-import { placedActionFromJson, placedActionToJson } from './action-json.ts';
-import { toSpec } from './spec.ts';
-import type { PlacedActionJson, Scenario } from './types.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from './action-json.ts';
+import { scenarioToSpec } from './spec.ts';
+import type { Scenario, ScheduledActionJson } from './types.ts';
 
 /**
  * Steps that a user chose, in one or two characters each. A character stands for a rank: which of all possible next steps
@@ -21,68 +21,68 @@ export interface PackedChoices {
 }
 
 /** To be awaited between the parts of long work, with how much of it is done, 0 to 1. False: nobody waits for the rest. */
-export type Pause = (done: number) => Promise<boolean>;
+export type ProgressYield = (done: number) => Promise<boolean>;
 
-export const noPause: Pause = () => Promise.resolve(true);
+export const noYield: ProgressYield = () => Promise.resolve(true);
 
 /** Nobody plays a run further than this for its choices: later ones stand in the link as they are. */
 const MAX_REPLAYED_STEPS = 20_000;
 const MAX_CHOICES = 5_000;
 /** Fewer in a row are not worth their place. */
-const FEWEST = 4;
+const MIN_SEQUENCE_LENGTH = 4;
 const HASH_DIGITS = 8;
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 /** A rank below this is one digit. The other digits lead a second one. */
-const SHORT = 48;
-const RANKS = SHORT + (DIGITS.length - SHORT) * DIGITS.length;
+const SINGLE_DIGIT_RANKS = 48;
+const RANK_COUNT = SINGLE_DIGIT_RANKS + (DIGITS.length - SINGLE_DIGIT_RANKS) * DIGITS.length;
 
-function written(rank: number): string {
-  if (rank < SHORT) return DIGITS.charAt(rank);
-  const rest = rank - SHORT;
+function encodeRank(rank: number): string {
+  if (rank < SINGLE_DIGIT_RANKS) return DIGITS.charAt(rank);
+  const rest = rank - SINGLE_DIGIT_RANKS;
   const lead = Math.floor(rest / DIGITS.length);
-  return `${DIGITS.charAt(SHORT + lead)}${DIGITS.charAt(rest % DIGITS.length)}`;
+  return `${DIGITS.charAt(SINGLE_DIGIT_RANKS + lead)}${DIGITS.charAt(rest % DIGITS.length)}`;
 }
 
 /** Null when these are no ranks. */
-function ranksIn(text: string): number[] | null {
+function decodeRanks(text: string): number[] | null {
   const ranks: number[] = [];
-  for (let place = 0; place < text.length; place++) {
-    const digit = DIGITS.indexOf(text.charAt(place));
+  for (let index = 0; index < text.length; index++) {
+    const digit = DIGITS.indexOf(text.charAt(index));
     if (digit < 0) return null;
-    if (digit < SHORT) {
+    if (digit < SINGLE_DIGIT_RANKS) {
       ranks.push(digit);
       continue;
     }
-    place++;
-    const second = place < text.length ? DIGITS.indexOf(text.charAt(place)) : -1;
+    index++;
+    const second = index < text.length ? DIGITS.indexOf(text.charAt(index)) : -1;
     if (second < 0) return null;
-    ranks.push(SHORT + (digit - SHORT) * DIGITS.length + second);
+    ranks.push(SINGLE_DIGIT_RANKS + (digit - SINGLE_DIGIT_RANKS) * DIGITS.length + second);
   }
   return ranks;
 }
 
 /** The entries `first` .. `end - 1` of a list of actions: choices, each right after the one before. */
-interface ChoiceStretch {
+interface ChoiceSequence {
   readonly first: number;
   readonly end: number;
   readonly afterStep: number;
 }
 
-function stretchesIn(list: readonly PlacedActionJson[]): ChoiceStretch[] {
-  const stretches: ChoiceStretch[] = [];
+function findChoiceSequences(list: readonly ScheduledActionJson[]): ChoiceSequence[] {
+  const sequences: ChoiceSequence[] = [];
   let first = 0;
-  for (let place = 1; place <= list.length; place++) {
-    const start = stepOf(list[first]);
-    if (start !== null && place < list.length && stepOf(list[place]) === start + place - first) continue;
-    if (start !== null && place - first >= FEWEST) stretches.push({ first, end: place, afterStep: start });
-    first = place;
+  for (let index = 1; index <= list.length; index++) {
+    const start = choiceAfterStep(list[first]);
+    if (start !== null && index < list.length && choiceAfterStep(list[index]) === start + index - first) continue;
+    if (start !== null && index - first >= MIN_SEQUENCE_LENGTH) sequences.push({ first, end: index, afterStep: start });
+    first = index;
   }
-  return stretches;
+  return sequences;
 }
 
 /** After which step a choice is placed; null for everything else. */
-function stepOf(action: PlacedActionJson | undefined): number | null {
+function choiceAfterStep(action: ScheduledActionJson | undefined): number | null {
   const isChosen = action?.do === 'takeMessage' || action?.do === 'takeTimer' || action?.do === 'takeWrite';
   return isChosen && action.off !== true ? (action.afterStep ?? null) : null;
 }
@@ -90,38 +90,42 @@ function stepOf(action: PlacedActionJson | undefined): number | null {
 /** The scenario without its choices, and these apart from it; null when there is nothing to pack. */
 export async function packChoices(
   scenario: Scenario,
-  pause: Pause,
+  pause: ProgressYield,
 ): Promise<{ scenario: Scenario; choices: PackedChoices } | null> {
   const list = scenario.actions ?? [];
-  const stretches = stretchesIn(list);
-  const count = stretches.reduce((sum, { first, end }) => sum + end - first, 0);
+  const sequences = findChoiceSequences(list);
+  const count = sequences.reduce((sum, { first, end }) => sum + end - first, 0);
   if (count === 0 || count > MAX_CHOICES) return null;
-  const actions = list.map(placedActionFromJson);
-  const chosen = stretches.map(({ first, end }) => actions.slice(first, end).flat());
-  const played = await playedRanks(specWith(scenario, actions.flat()), new Set(chosen.flat()), pause);
+  const actions = list.map(scheduledActionsFromJson);
+  const chosen = sequences.map(({ first, end }) => actions.slice(first, end).flat());
+  const replayed = await replayForRanks(specWith(scenario, actions.flat()), new Set(chosen.flat()), pause);
   // One that could not be taken, or comes too late: all stand in the link as they are.
-  if (played.ranks.size < count) return null;
-  const runs = stretches.map(({ first, afterStep }, place) => {
-    const ranks = (chosen[place] ?? []).map((action) => written(played.ranks.get(action) ?? 0));
+  if (replayed.ranks.size < count) return null;
+  const runs = sequences.map(({ first, afterStep }, index) => {
+    const ranks = (chosen[index] ?? []).map((action) => encodeRank(replayed.ranks.get(action) ?? 0));
     return [first, afterStep, ranks.join('')] as const;
   });
-  const left = list.filter((_, place) => !stretches.some(({ first, end }) => place >= first && place < end));
-  return { scenario: { ...scenario, actions: left }, choices: { runs, after: played.after } };
+  const remaining = list.filter((_, index) => !sequences.some(({ first, end }) => index >= first && index < end));
+  return { scenario: { ...scenario, actions: remaining }, choices: { runs, after: replayed.after } };
 }
 
 function specWith(scenario: Scenario, actions: readonly ClusterPlacedAction[]): ClusterSpec {
   const { actions: _, ...rest } = scenario;
-  return { ...toSpec(rest), actions };
+  return { ...scenarioToSpec(rest), actions };
 }
 
-interface Played {
+interface ReplayedRanks {
   readonly ranks: ReadonlyMap<ClusterPlacedAction, number>;
   /** Right after the last of them. */
   readonly after: string;
 }
 
 /** Plays the run until all these choices are made, and says which of the possible steps each took. */
-async function playedRanks(spec: ClusterSpec, wanted: ReadonlySet<ClusterPlacedAction>, pause: Pause): Promise<Played> {
+async function replayForRanks(
+  spec: ClusterSpec,
+  wanted: ReadonlySet<ClusterPlacedAction>,
+  pause: ProgressYield,
+): Promise<ReplayedRanks> {
   const ranks = new Map<ClusterPlacedAction, number>();
   const run = createEngine(spec).open(null, false);
   for (let seen = 0; seen < wanted.size && run.step < MAX_REPLAYED_STEPS; ) {
@@ -131,7 +135,7 @@ async function playedRanks(spec: ClusterSpec, wanted: ReadonlySet<ClusterPlacedA
       const rank = isStepChoice(action)
         ? listStepChoices(run.world()).findIndex((other) => isSameChoice(other, action))
         : -1;
-      if (rank >= 0 && rank < RANKS) ranks.set(next, rank);
+      if (rank >= 0 && rank < RANK_COUNT) ranks.set(next, rank);
       seen++;
     }
     if (exceedsRunLimits(run) || !run.advance() || !(await pause(seen / wanted.size))) break;
@@ -140,7 +144,7 @@ async function playedRanks(spec: ClusterSpec, wanted: ReadonlySet<ClusterPlacedA
 }
 
 /** A choice whose rank is known, and not yet what it means. */
-interface Unknown {
+interface UnresolvedChoice {
   readonly place: { readonly afterStep: number };
   action: ClusterAction;
   readonly rank: number;
@@ -153,68 +157,70 @@ interface Unknown {
 export async function unpackChoices(
   scenario: Scenario,
   { runs, after }: PackedChoices,
-  pause: Pause,
+  pause: ProgressYield,
 ): Promise<Result<{ readonly scenario: Scenario; readonly same: boolean }, string>> {
-  const stretches: Unknown[][] = [];
+  const sequences: UnresolvedChoice[][] = [];
   for (const [, afterStep, text] of runs) {
-    const ranks = text.length > 2 * MAX_CHOICES ? null : ranksIn(text);
-    if (ranks === null || afterStep + ranks.length > MAX_REPLAYED_STEPS) return fail(UNREADABLE);
-    stretches.push(ranks.map((rank, n) => ({ place: { afterStep: afterStep + n }, action: { do: 'healAll' }, rank })));
+    const ranks = text.length > 2 * MAX_CHOICES ? null : decodeRanks(text);
+    if (ranks === null || afterStep + ranks.length > MAX_REPLAYED_STEPS) return fail(UNREADABLE_MESSAGE);
+    sequences.push(ranks.map((rank, n) => ({ place: { afterStep: afterStep + n }, action: { do: 'healAll' }, rank })));
   }
-  const all = stretches.flat();
-  if (all.length > MAX_CHOICES) return fail(UNREADABLE);
-  const found = await findAgain(
-    specWith(scenario, spliced(scenario, runs, stretches, placedActionFromJson).flat()),
+  const all = sequences.flat();
+  if (all.length > MAX_CHOICES) return fail(UNREADABLE_MESSAGE);
+  const found = await resolveChoices(
+    specWith(scenario, spliceSequences(scenario, runs, sequences, scheduledActionsFromJson).flat()),
     new Set(all),
     pause,
   );
   if (!found.ok) return found;
-  const named = stretches.map((stretch) => stretch.map(({ place, action }) => placedActionToJson({ place, action })));
-  const actions = spliced(scenario, runs, named, (action) => action);
+  const named = sequences.map((sequence) =>
+    sequence.map(({ place, action }) => scheduledActionToJson({ place, action })),
+  );
+  const actions = spliceSequences(scenario, runs, named, (action) => action);
   return ok({ scenario: { ...scenario, actions }, same: found.value === after });
 }
 
 /** The list of actions with a list in the place of each run. */
-function spliced<T, U>(
+function spliceSequences<T, U>(
   { actions = [] }: Scenario,
   runs: PackedChoices['runs'],
-  stretches: readonly (readonly U[])[],
-  member: (action: PlacedActionJson) => T,
+  sequences: readonly (readonly U[])[],
+  convert: (action: ScheduledActionJson) => T,
 ): (T | U)[] {
-  const whole: (T | U)[] = actions.map(member);
-  for (const [run, [place]] of runs.entries()) whole.splice(place, 0, ...(stretches[run] ?? []));
-  return whole;
+  const merged: (T | U)[] = actions.map(convert);
+  for (const [run, [index]] of runs.entries()) merged.splice(index, 0, ...(sequences[run] ?? []));
+  return merged;
 }
 
-const UNREADABLE =
+const UNREADABLE_MESSAGE =
   'This link holds steps that were chosen by hand, and that part of it cannot be read. Ask for the scenario as a file.';
 
 /** In place of a sentence: nobody waited until all choices were found. */
-export const STOPPED = 'stopped';
+export const UNPACKING_CANCELLED = 'stopped';
 
 /** Plays the run, and gives every choice its meaning when its turn comes. The outcome is the state after the last one. */
-async function findAgain(
+async function resolveChoices(
   spec: ClusterSpec,
-  unknown: ReadonlySet<Unknown>,
-  pause: Pause,
+  unknown: ReadonlySet<UnresolvedChoice>,
+  pause: ProgressYield,
 ): Promise<Result<string, string>> {
   const run = createEngine(spec).open(null, false);
   for (let seen = 0; seen < unknown.size; ) {
-    const next = run.nextAction() as Unknown | null;
+    const next = run.nextAction() as UnresolvedChoice | null;
     if (next !== null && unknown.has(next)) {
       const possible = listStepChoices(run.world());
       const choice = possible[next.rank];
-      if (choice === undefined) return fail(lostAt(run.step + 1, possible.length));
+      if (choice === undefined) return fail(formatUnresolvedMessage(run.step + 1, possible.length));
       next.action = choice;
       seen++;
     }
-    if (run.step >= MAX_REPLAYED_STEPS || !run.advance()) return fail(UNREADABLE);
-    if (!(await pause(seen / unknown.size))) return fail(STOPPED);
+    if (run.step >= MAX_REPLAYED_STEPS || !run.advance()) return fail(UNREADABLE_MESSAGE);
+    if (!(await pause(seen / unknown.size))) return fail(UNPACKING_CANCELLED);
   }
-  return (await pause(1)) ? ok(stateHash(run.world()).slice(0, HASH_DIGITS)) : fail(STOPPED);
+  return (await pause(1)) ? ok(stateHash(run.world()).slice(0, HASH_DIGITS)) : fail(UNPACKING_CANCELLED);
 }
 
-function lostAt(step: number, possible: number): string {
+function formatUnresolvedMessage(step: number, possible: number): string {
   return (
     `This link holds steps that were chosen by hand, and event ${step} cannot be found again: ` +
     `only ${possible} ${possible === 1 ? 'step is' : 'steps are'} possible there now. Ask for the scenario as a file.`

@@ -11,19 +11,19 @@ export interface SceneRef {
 export type Playlist = readonly SceneRef[];
 
 /** Longer ones would make links that cannot be sent. */
-export const MAX_PLAYLIST = 80;
+export const MAX_PLAYLIST_LENGTH = 80;
 
 /** The lecture of ninety minutes. Its other scenes are for home and for the laboratory. */
-export const LECTURE_LIST: Playlist = SCENES.filter(({ lectureMinutes }) => lectureMinutes !== undefined).map(
+export const LECTURE_PLAYLIST: Playlist = SCENES.filter(({ lectureMinutes }) => lectureMinutes !== undefined).map(
   ({ id }) => ({ id, variant: null }),
 );
 
-const listOf = (...ids: readonly string[]): Playlist => ids.map((id) => ({ id, variant: null }));
+const toPlaylist = (...ids: readonly string[]): Playlist => ids.map((id) => ({ id, variant: null }));
 
 /** The lists that links know by name; no scene is called so. */
-export const NAMED_LISTS = {
+export const NAMED_PLAYLISTS = {
   /** For whoever learns Raft alone. `path` of the texts tells the story that joins them. */
-  path: listOf(
+  path: toPlaylist(
     'same-log',
     'first-election',
     'split-vote',
@@ -35,7 +35,7 @@ export const NAMED_LISTS = {
     'old-term-trap',
     'deposed-leader-commits',
   ),
-  'lecture-45': listOf(
+  'lecture-45': toPlaylist(
     'same-log',
     'how-many-may-die',
     'first-election',
@@ -48,38 +48,41 @@ export const NAMED_LISTS = {
     'old-term-trap',
     'joint-consensus',
   ),
-  lecture: LECTURE_LIST,
+  lecture: LECTURE_PLAYLIST,
 };
 
 /** `old-term-trap/off`, as links write it. */
-export function sceneRefText({ id, variant }: SceneRef): string {
+export function formatSceneRef({ id, variant }: SceneRef): string {
   return variant === null ? id : `${id}/${variant}`;
 }
 
 /** What a link carries: `lecture`, or `same-log,old-term-trap/off`. */
-export function playlistText(list: Playlist): string {
-  const written = list.map(sceneRefText).join(',');
-  return Object.entries(NAMED_LISTS).find(([, named]) => named.map(sceneRefText).join(',') === written)?.[0] ?? written;
+export function formatPlaylist(list: Playlist): string {
+  const written = list.map(formatSceneRef).join(',');
+  return (
+    Object.entries(NAMED_PLAYLISTS).find(([, named]) => named.map(formatSceneRef).join(',') === written)?.[0] ?? written
+  );
 }
 
 /**
  * Reads what a link or a person wrote; names of figures become the scenes that they stand for. The problem is an English
  * sentence that names the word which is not in the library.
  */
-export function readPlaylist(text: string): Result<Playlist, string> {
-  for (const [name, named] of Object.entries(NAMED_LISTS)) if (text === name) return ok(named);
+export function parsePlaylist(text: string): Result<Playlist, string> {
+  for (const [name, named] of Object.entries(NAMED_PLAYLISTS)) if (text === name) return ok(named);
   const words = text.split(',').filter((word) => word !== '');
   if (words.length === 0) return fail('The playlist of this link is empty. Name scenes of the library, with commas.');
-  if (words.length > MAX_PLAYLIST) return fail(`The playlist of this link is longer than ${MAX_PLAYLIST} scenes.`);
+  if (words.length > MAX_PLAYLIST_LENGTH)
+    return fail(`The playlist of this link is longer than ${MAX_PLAYLIST_LENGTH} scenes.`);
   const list: SceneRef[] = [];
   for (const word of words) {
-    const found = sceneRef(word);
+    const found = parseSceneRef(word);
     if (found === null) {
       return fail(
         `The playlist of this link names “${word.slice(0, 60)}”, which is not in the library. Correct the link, or open the scene without the list.`,
       );
     }
-    if (list.some((other) => sceneRefText(other) === sceneRefText(found))) {
+    if (list.some((other) => formatSceneRef(other) === formatSceneRef(found))) {
       return fail(`The playlist of this link names “${word}” twice. Each scene stands in a playlist once.`);
     }
     list.push(found);
@@ -88,29 +91,29 @@ export function readPlaylist(text: string): Result<Playlist, string> {
 }
 
 /** A scene by its name or by another name of it, such as the number of a figure. */
-export function sceneNamed(name: string, scenes: readonly SceneEntry[] = SCENES): SceneEntry | undefined {
+export function findSceneByName(name: string, scenes: readonly SceneEntry[] = SCENES): SceneEntry | undefined {
   return scenes.find(({ id, aliases }) => id === name || aliases?.includes(name) === true);
 }
 
 /** Where a scene stands that has become a variant of another one. Every other scene stands where it is said to. */
-export function currentRef(ref: SceneRef, scenes: readonly SceneEntry[] = SCENES): SceneRef {
-  const name = sceneRefText(ref);
+export function resolveMergedScene(ref: SceneRef, scenes: readonly SceneEntry[] = SCENES): SceneRef {
+  const name = formatSceneRef(ref);
   for (const { id, merged = {} } of scenes)
     if (Object.hasOwn(merged, name)) return { id, variant: merged[name] ?? null };
   return ref;
 }
 
-function sceneRef(word: string): SceneRef | null {
+function parseSceneRef(word: string): SceneRef | null {
   const [written = '', part = null, ...more] = word.split('/');
-  const { id: name, variant } = currentRef({ id: written, variant: part });
-  const scene = sceneNamed(name);
+  const { id: name, variant } = resolveMergedScene({ id: written, variant: part });
+  const scene = findSceneByName(name);
   if (scene === undefined || more.length > 0) return null;
   if (variant !== null && scene.variants?.includes(variant) !== true) return null;
   return { id: scene.id, variant };
 }
 
 /** Where in a playlist a scene stands; -1 when it is not in it. A variant stands where its scene does, if only that is in it. */
-export function placeIn(list: Playlist, { id, variant }: SceneRef): number {
+export function indexInPlaylist(list: Playlist, { id, variant }: SceneRef): number {
   const exact = list.findIndex((other) => other.id === id && other.variant === variant);
   return exact >= 0 ? exact : list.findIndex((other) => other.id === id && other.variant === null);
 }

@@ -1,36 +1,42 @@
 import { formatAddress, parseAddress, parseAddressOrThrow } from '../../engine/cluster/names.ts';
 import { TIMER_NAMES } from '../../engine/cluster/types.ts';
 import type { EventPredicate } from '../../engine/simulation/types.ts';
-import { FACT_FIELDS, type FieldKind, fieldsOf } from './facts.ts';
-import { shown, suggestion } from './pieces.ts';
-import type { Path, Problems } from './problem.ts';
+import { FACT_FIELDS, type FieldKind, getFactFields } from './facts.ts';
+import type { JsonPath, ProblemCollector } from './problem.ts';
+import { formatDidYouMean, formatValueForError } from './schema-builders.ts';
 import type { PredicateJson } from './types.ts';
 
 type ComparedValue = EventPredicate['fields'][string];
 
 /** What complains about names that do not exist. */
 interface NameCheck {
-  check(name: string | undefined, path: Path): void;
+  check(name: string | undefined, path: JsonPath): void;
 }
 
 /** Whether a predicate names a kind of event that exists, and values that its members can have. */
-export function checkPredicate(when: PredicateJson, path: Path, known: NameCheck, problems: Problems): void {
+export function checkPredicate(
+  when: PredicateJson,
+  path: JsonPath,
+  known: NameCheck,
+  problems: ProblemCollector,
+): void {
   known.check(when.server, [...path, 'server']);
-  const kinds = fieldsOf(when.type);
+  const kinds = getFactFields(when.type);
   if (kinds === null) {
     const all = Object.keys(FACT_FIELDS).join(', ');
     problems.add(
       [...path, 'type'],
-      `there is no event "${when.type}"; there are ${all}${suggestion(when.type, Object.keys(FACT_FIELDS))}`,
+      `there is no event "${when.type}"; there are ${all}${formatDidYouMean(when.type, Object.keys(FACT_FIELDS))}`,
     );
     return;
   }
-  for (const [field, value] of fieldsIn(when)) {
+  for (const [field, value] of comparedFields(when)) {
     const kind = Object.hasOwn(kinds, field) ? kinds[field] : undefined;
     if (kind === undefined) {
       const names = ['server', 'nth', ...Object.keys(kinds)].join(', ');
       problems.add([...path, field], `${when.type} cannot be told by this; it can by ${names}`);
-    } else if (!fits(kind, value)) problems.add([...path, field], `expected ${EXPECTED[kind]}, found ${shown(value)}`);
+    } else if (!matchesKind(kind, value))
+      problems.add([...path, field], `expected ${EXPECTED[kind]}, found ${formatValueForError(value)}`);
     else if (kind === 'address' && typeof value === 'string') known.check(value, [...path, field]);
   }
 }
@@ -43,7 +49,7 @@ const EXPECTED: { readonly [K in FieldKind]: string } = {
   flag: 'true or false',
 };
 
-function fits(kind: FieldKind, value: ComparedValue): boolean {
+function matchesKind(kind: FieldKind, value: ComparedValue): boolean {
   switch (kind) {
     case 'address':
       return value === null || (typeof value === 'string' && parseAddress(value) !== null);
@@ -58,7 +64,7 @@ function fits(kind: FieldKind, value: ComparedValue): boolean {
   }
 }
 
-function fieldsIn(when: PredicateJson): [string, ComparedValue][] {
+function comparedFields(when: PredicateJson): [string, ComparedValue][] {
   const fields: [string, ComparedValue][] = [];
   for (const field of Object.keys(when).sort()) {
     const value = when[field];
@@ -69,7 +75,7 @@ function fieldsIn(when: PredicateJson): [string, ComparedValue][] {
 
 /** The inverse of `predicateFromJson`, with the default left out. */
 export function predicateToJson(predicate: EventPredicate): PredicateJson {
-  const kinds = fieldsOf(predicate.type) ?? {};
+  const kinds = getFactFields(predicate.type) ?? {};
   const fields: { [name: string]: ComparedValue } = {};
   for (const field of Object.keys(predicate.fields).sort()) {
     const value = predicate.fields[field] ?? null;

@@ -5,13 +5,13 @@ import type { RaftJson } from './types.ts';
  * A named choice of switches. A scenario that uses one has all of its switches written out, so that a preset can get
  * further mechanisms without changing any scenario. docs/scenario-format.md has them as a table.
  */
-export interface Preset {
+export interface RaftPreset {
   readonly id: string;
   readonly title: string;
   readonly raft: Switches;
 }
 
-function preset(id: string, title: string, chosen: Partial<Switches>): Preset {
+function preset(id: string, title: string, chosen: Partial<Switches>): RaftPreset {
   return { id, title, raft: pickSwitches(chosen) };
 }
 
@@ -21,7 +21,7 @@ const ALL_FLAGS: Partial<Switches> = Object.fromEntries(
 );
 
 /** A value whose reason is not plain has it beside it. § is Ongaro's dissertation. */
-export const PRESETS: readonly Preset[] = [
+export const PRESETS: readonly RaftPreset[] = [
   preset('paper-basics', 'paper basics', {}),
   preset('dissertation', 'dissertation, everything on', {
     ...ALL_FLAGS,
@@ -67,7 +67,7 @@ export const PRESETS: readonly Preset[] = [
 ];
 
 /** The preset whose switches a scenario has; null when it is none of them. */
-export function presetOf(raft: RaftJson | undefined): Preset | null {
+export function findMatchingPreset(raft: RaftJson | undefined): RaftPreset | null {
   const chosen = pickSwitches(raft ?? {});
   return PRESETS.find((preset) => SWITCH_NAMES.every((name) => preset.raft[name] === chosen[name])) ?? null;
 }

@@ -10,10 +10,10 @@ export interface ScenarioProblem {
 /** More than these are not reported: the first ones usually explain the others. */
 export const MAX_PROBLEMS = 20;
 
-export type Path = readonly (string | number)[];
+export type JsonPath = readonly (string | number)[];
 
 /** `['actions', 3, 'server']` becomes `actions[3].server`. */
-export function pathText(path: Path): string {
+export function formatJsonPath(path: JsonPath): string {
   let text = '';
   for (const part of path) {
     if (typeof part === 'number') text += `[${part}]`;
@@ -24,16 +24,16 @@ export function pathText(path: Path): string {
 }
 
 /** One line a problem, the place first. */
-export function problemText({ path, message, line, column }: ScenarioProblem): string {
-  const place = line === undefined ? '' : `line ${line}, column ${column}: `;
-  return path === '' ? place + message : `${place}${path}: ${message}`;
+export function formatScenarioProblem({ path, message, line, column }: ScenarioProblem): string {
+  const position = line === undefined ? '' : `line ${line}, column ${column}: `;
+  return path === '' ? position + message : `${position}${path}: ${message}`;
 }
 
 /** Collects problems up to the limit. */
-export class Problems {
+export class ProblemCollector {
   readonly list: ScenarioProblem[] = [];
 
-  add(path: Path, message: string): void {
-    if (this.list.length < MAX_PROBLEMS) this.list.push({ path: pathText(path), message });
+  add(path: JsonPath, message: string): void {
+    if (this.list.length < MAX_PROBLEMS) this.list.push({ path: formatJsonPath(path), message });
   }
 }

@@ -4,7 +4,7 @@ import { BROKEN_RULE_NAMES, type BrokenRuleName } from '../../engine/broken-rule
 export type MsRange = number | readonly [number, number];
 
 /** What an absent member of a scenario means. These never change: a scenario published today means the same for ever. */
-export const STANDARD = {
+export const SCENARIO_DEFAULTS = {
   seed: 1,
   clients: 1,
   electionTimeoutMs: [150, 300] as MsRange,
@@ -15,7 +15,7 @@ export const STANDARD = {
 } as const;
 
 /** In this order the canonical text names the rules that a scenario breaks, so it must not change. Newer rules follow. */
-export const PUBLISHED = `
+export const PUBLISHED_BROKEN_RULE_ORDER = `
   voteTwice forgetVoteOnRestart forgetTailOnRestart keepVoteInNewTerm voteInNewerTermOnly longerLogWins
   countStaleVotes countStaleAcks ignoreTermInAnswers skipConsistencyCheck trustHeartbeats answerOwnLength
   alwaysTruncate commitToLastLogIndex commitGoesBack leaderOverwrites entryOfOldTerm matchWholeLog commitOldTerm
@@ -33,9 +33,11 @@ export const PUBLISHED = `
   .trim()
   .split(/\s+/);
 
-function placeOf(name: BrokenRuleName): number {
-  const place = PUBLISHED.indexOf(name);
-  return place < 0 ? PUBLISHED.length : place;
+function publishedIndex(name: BrokenRuleName): number {
+  const index = PUBLISHED_BROKEN_RULE_ORDER.indexOf(name);
+  return index < 0 ? PUBLISHED_BROKEN_RULE_ORDER.length : index;
 }
 
-export const BROKEN_RULES_IN_ORDER = [...BROKEN_RULE_NAMES].sort((a, b) => placeOf(a) - placeOf(b));
+export const BROKEN_RULES_IN_CANONICAL_ORDER = [...BROKEN_RULE_NAMES].sort(
+  (a, b) => publishedIndex(a) - publishedIndex(b),
+);

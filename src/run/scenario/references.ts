@@ -2,36 +2,36 @@ import { msToUs } from '../../base/time.ts';
 import { parseAddress, parseMessageRef } from '../../engine/cluster/names.ts';
 import { pickFlags } from '../../raft/switches.ts';
 import { editsFromJson } from './action-json.ts';
+import { checkInitialMessage, checkInitialServers } from './check-initial-state.ts';
 import { checkPredicate } from './predicate-json.ts';
-import type { Path, Problems } from './problem.ts';
+import type { JsonPath, ProblemCollector } from './problem.ts';
 import { scenarioSchema } from './schema.ts';
-import { checkMessage, checkServers } from './states.ts';
+import { visitHostReferences } from './schema-walk.ts';
 import {
-  type BeatJson,
   clientCount,
-  isClaim,
+  finalServerCount,
+  isClaimChoice,
   type LinkJson,
-  type PlacedActionJson,
-  type PlaceJson,
   type Scenario,
+  type ScheduledActionJson,
+  type StopJson,
   serverCount,
-  serversInTheEnd,
+  type TriggerJson,
 } from './types.ts';
-import { visitNames } from './walk.ts';
 
 /** Whether all that a scenario refers to exists, and whether its parts fit each other. Its shape is right already. */
-export function checkReferences(scenario: Scenario, problems: Problems): void {
+export function checkReferences(scenario: Scenario, problems: ProblemCollector): void {
   const known = new KnownNames(scenario, problems);
-  checkServers(scenario, known.voters, problems);
-  visitNames(scenarioSchema, scenario, [], (name, path) => {
+  checkInitialServers(scenario, known.voters, problems);
+  visitHostReferences(scenarioSchema, scenario, [], (name, path) => {
     // A message is named by its ends: S1>S2#5.
     for (const end of name.split(/[>#]/).slice(0, 2)) known.check(end, path);
   });
   scenario.messages?.forEach((message, index) => {
-    checkMessage(message, ['messages', index], problems);
+    checkInitialMessage(message, ['messages', index], problems);
   });
-  checkTwice(scenario.configuration ?? [], ['configuration'], problems);
-  checkTwice(
+  checkNoDuplicates(scenario.configuration ?? [], ['configuration'], problems);
+  checkNoDuplicates(
     (scenario.broken ?? []).map((name) => `"${name}"`),
     ['broken'],
     problems,
@@ -39,19 +39,19 @@ export function checkReferences(scenario: Scenario, problems: Problems): void {
   checkNetwork(scenario, problems);
   checkJoins(scenario, problems);
   scenario.actions?.forEach((action, index) => {
-    checkPlace(action, ['actions', index], known, problems);
+    checkTrigger(action, ['actions', index], known, problems);
     checkRepeat(action, ['actions', index], problems);
     checkAction(action, ['actions', index], known, problems);
   });
-  checkBeats(scenario, known, problems);
+  checkStops(scenario, known, problems);
   checkLesson(scenario, problems);
 }
 
 /** Only processes take part in a lesson, and only there can they be told to act. */
-function checkLesson(scenario: Scenario, problems: Problems): void {
+function checkLesson(scenario: Scenario, problems: ProblemCollector): void {
   const { lesson } = scenario;
   scenario.actions?.forEach((action, index) => {
-    if ((action.do === 'act') !== (lesson !== undefined) && TOLD.includes(action.do)) {
+    if ((action.do === 'act') !== (lesson !== undefined) && PROTOCOL_SPECIFIC_ACTIONS.includes(action.do)) {
       const found = lesson === undefined ? 'Raft' : `"${lesson.protocol}"`;
       problems.add(['actions', index, 'do'], `"${action.do}" means nothing to the servers: they run ${found}`);
     }
@@ -62,7 +62,7 @@ function checkLesson(scenario: Scenario, problems: Problems): void {
 }
 
 /** The orders that change which servers belong to the cluster. */
-export const CONFIGURATION_ORDERS: readonly string[] = [
+export const MEMBERSHIP_ACTION_NAMES: readonly string[] = [
   'addServer',
   'removeServer',
   'addLearner',
@@ -72,10 +72,18 @@ export const CONFIGURATION_ORDERS: readonly string[] = [
 ];
 
 /** What a server or client is told to do, rather than what befalls it. */
-const TOLD: readonly string[] = ['act', 'decide', 'submit', 'snapshot', 'transfer', 'join', ...CONFIGURATION_ORDERS];
+const PROTOCOL_SPECIFIC_ACTIONS: readonly string[] = [
+  'act',
+  'decide',
+  'submit',
+  'snapshot',
+  'transfer',
+  'join',
+  ...MEMBERSHIP_ACTION_NAMES,
+];
 
 /** Servers that join are numbered on, without gaps, and each joins once. */
-function checkJoins(scenario: Scenario, problems: Problems): void {
+function checkJoins(scenario: Scenario, problems: ProblemCollector): void {
   let next = serverCount(scenario) + 1;
   scenario.actions?.forEach((action, index) => {
     if (action.do !== 'join') return;
@@ -91,23 +99,23 @@ class KnownNames {
   readonly servers: number;
   readonly voters: readonly string[];
   /** With those that join later: whatever happens in the run can be about them. */
-  private readonly inTheEnd: number;
+  private readonly finalServerCount: number;
   private readonly clients: number;
-  private readonly problems: Problems;
+  private readonly problems: ProblemCollector;
 
-  constructor(scenario: Scenario, problems: Problems) {
+  constructor(scenario: Scenario, problems: ProblemCollector) {
     this.servers = serverCount(scenario);
-    this.voters = scenario.configuration ?? Array.from({ length: this.servers }, (_, place) => `S${place + 1}`);
-    this.inTheEnd = serversInTheEnd(scenario);
+    this.voters = scenario.configuration ?? Array.from({ length: this.servers }, (_, index) => `S${index + 1}`);
+    this.finalServerCount = finalServerCount(scenario);
     this.clients = clientCount(scenario);
     this.problems = problems;
   }
 
-  check(name: string | undefined, path: Path): void {
+  check(name: string | undefined, path: JsonPath): void {
     if (name === undefined || parseAddress(name) === null) return;
     const number = Number(name.slice(1));
     const happens = path[0] === 'actions' || path[0] === 'beats';
-    const servers = happens ? this.inTheEnd : this.servers;
+    const servers = happens ? this.finalServerCount : this.servers;
     if (name.startsWith('S') && number > servers) {
       const all = servers === 1 ? 'only S1' : `S1 to S${servers}`;
       this.problems.add(path, `there is no server ${name}; this scenario has ${all}`);
@@ -119,7 +127,7 @@ class KnownNames {
   }
 }
 
-function checkNetwork(scenario: Scenario, problems: Problems): void {
+function checkNetwork(scenario: Scenario, problems: ProblemCollector): void {
   const seen = new Set<string>();
   scenario.network?.links?.forEach((link, index) => {
     const path = ['network', 'links', index];
@@ -130,7 +138,7 @@ function checkNetwork(scenario: Scenario, problems: Problems): void {
   });
 }
 
-function checkEnds(link: Pick<LinkJson, 'from' | 'to'>, path: Path, problems: Problems): void {
+function checkEnds(link: Pick<LinkJson, 'from' | 'to'>, path: JsonPath, problems: ProblemCollector): void {
   if (link.from === link.to)
     problems.add([...path, 'to'], `a link leads from one to another, not from ${link.from} to itself`);
   else if (link.from.startsWith('C') && link.to.startsWith('C')) {
@@ -138,30 +146,30 @@ function checkEnds(link: Pick<LinkJson, 'from' | 'to'>, path: Path, problems: Pr
   }
 }
 
-function checkPlace(place: PlaceJson, path: Path, known: KnownNames, problems: Problems): void {
-  const given = [place.at, place.afterStep, place.when].filter((value) => value !== undefined).length;
+function checkTrigger(trigger: TriggerJson, path: JsonPath, known: KnownNames, problems: ProblemCollector): void {
+  const given = [trigger.at, trigger.afterStep, trigger.when].filter((value) => value !== undefined).length;
   if (given !== 1) {
     const found = given === 0 ? 'none' : given;
     problems.add(path, `expected exactly one of "at", "afterStep" and "when" to say when this happens, found ${found}`);
   }
-  if (place.when !== undefined) checkPredicate(place.when, [...path, 'when'], known, problems);
+  if (trigger.when !== undefined) checkPredicate(trigger.when, [...path, 'when'], known, problems);
 }
 
-const MOST_TIMES = 100_000;
+const MAX_REPEATS = 100_000;
 
 /** An action that comes again and again. */
-function checkRepeat({ at, every, until }: PlacedActionJson, path: Path, problems: Problems): void {
+function checkRepeat({ at, every, until }: ScheduledActionJson, path: JsonPath, problems: ProblemCollector): void {
   if (every === undefined && until === undefined) return;
   if (at === undefined || every === undefined || until === undefined) {
     problems.add(path, 'an action that is repeated has "at", "every" and "until"');
   } else if (until < at) problems.add([...path, 'until'], `expected a time after ${at}, found ${until}`);
-  else if ((until - at) / every > MOST_TIMES) {
-    problems.add([...path, 'every'], `this would repeat the action more than ${MOST_TIMES} times`);
+  else if ((until - at) / every > MAX_REPEATS) {
+    problems.add([...path, 'every'], `this would repeat the action more than ${MAX_REPEATS} times`);
   }
 }
 
 /** What a shape cannot say of an action. */
-function checkAction(action: PlacedActionJson, path: Path, known: KnownNames, problems: Problems): void {
+function checkAction(action: ScheduledActionJson, path: JsonPath, known: KnownNames, problems: ProblemCollector): void {
   switch (action.do) {
     case 'cut':
     case 'heal':
@@ -170,7 +178,7 @@ function checkAction(action: PlacedActionJson, path: Path, known: KnownNames, pr
     case 'partition':
       return checkGroups(action.groups, [...path, 'groups'], known, problems);
     case 'changeConfiguration':
-      return checkTwice(action.voters, [...path, 'voters'], problems);
+      return checkNoDuplicates(action.voters, [...path, 'voters'], problems);
     case 'setClock':
       if (action.ratePpm === undefined && action.jumpMs === undefined) {
         problems.add(path, 'expected "ratePpm", "jumpMs" or both to say what happens to the clock');
@@ -191,7 +199,7 @@ function checkAction(action: PlacedActionJson, path: Path, known: KnownNames, pr
       }
       return;
     case 'edit':
-      checkTwice(action.votes ?? [], [...path, 'votes'], problems);
+      checkNoDuplicates(action.votes ?? [], [...path, 'votes'], problems);
       if (editsFromJson(action).length > 0) return;
       problems.add(path, `expected at least one value to set, such as "currentTerm" or "nextIndex": { "S2": 1 }`);
       return;
@@ -199,17 +207,23 @@ function checkAction(action: PlacedActionJson, path: Path, known: KnownNames, pr
   }
 }
 
-function checkTwice(names: readonly string[], path: Path, problems: Problems): void {
+function checkNoDuplicates(names: readonly string[], path: JsonPath, problems: ProblemCollector): void {
   names.forEach((name, index) => {
     if (names.indexOf(name) < index) problems.add([...path, index], `${name} is named twice`);
   });
 }
 
-function checkGroups(groups: readonly (readonly string[])[], path: Path, known: KnownNames, problems: Problems): void {
+function checkGroups(
+  groups: readonly (readonly string[])[],
+  path: JsonPath,
+  known: KnownNames,
+  problems: ProblemCollector,
+): void {
   const seen = new Set<string>();
   groups.forEach((group, index) => {
-    group.forEach((name, place) => {
-      if (seen.has(name)) problems.add([...path, index, place], `${name} is in two places; a server is in one group`);
+    group.forEach((name, position) => {
+      if (seen.has(name))
+        problems.add([...path, index, position], `${name} is in two places; a server is in one group`);
       seen.add(name);
     });
   });
@@ -218,33 +232,33 @@ function checkGroups(groups: readonly (readonly string[])[], path: Path, known: 
   if (missing.length > 0) problems.add(path, `every server is in one group; ${missing.join(', ')} is in none`);
 }
 
-function checkBeats(scenario: Scenario, known: KnownNames, problems: Problems): void {
+function checkStops(scenario: Scenario, known: KnownNames, problems: ProblemCollector): void {
   let previousUs = 0;
-  scenario.beats?.forEach((beat, index) => {
+  scenario.beats?.forEach((stop, index) => {
     const path = ['beats', index];
-    checkPlace(beat, path, known, problems);
-    if (beat.reveal !== undefined) checkPlace(beat.reveal, [...path, 'reveal'], known, problems);
-    checkQuestion(beat, path, problems);
-    checkFocus(beat, path, known, problems);
-    if (beat.at === undefined) return;
-    const atUs = msToUs(beat.at) ?? 0;
+    checkTrigger(stop, path, known, problems);
+    if (stop.reveal !== undefined) checkTrigger(stop.reveal, [...path, 'reveal'], known, problems);
+    checkQuestion(stop, path, problems);
+    checkFocus(stop, path, known, problems);
+    if (stop.at === undefined) return;
+    const atUs = msToUs(stop.at) ?? 0;
     if (atUs < previousUs) problems.add([...path, 'at'], 'beats stand in the order of their times');
     previousUs = atUs;
   });
 }
 
-function checkQuestion(beat: BeatJson, path: Path, problems: Problems): void {
-  const { choices, answer, tap } = beat;
-  if (beat.question === undefined) {
+function checkQuestion(stop: StopJson, path: JsonPath, problems: ProblemCollector): void {
+  const { choices, answer, tap } = stop;
+  if (stop.question === undefined) {
     for (const member of ['choices', 'answer', 'tap', 'reveal', 'because'] as const) {
-      if (beat[member] !== undefined) problems.add([...path, member], 'this needs a "question"');
+      if (stop[member] !== undefined) problems.add([...path, member], 'this needs a "question"');
     }
   }
   const count = choices?.length ?? 0;
   if (answer !== undefined && answer >= count) {
     problems.add([...path, 'answer'], `expected the place of a choice from 0; there are ${count} choices`);
   }
-  const claims = (choices ?? []).filter(isClaim).length;
+  const claims = (choices ?? []).filter(isClaimChoice).length;
   if (claims > 0 && claims < count) {
     problems.add([...path, 'choices'], 'either every choice has "says" and "holds", or none has');
   }
@@ -256,7 +270,7 @@ function checkQuestion(beat: BeatJson, path: Path, problems: Problems): void {
   }
 }
 
-function checkFocus({ focus }: BeatJson, path: Path, known: KnownNames, problems: Problems): void {
+function checkFocus({ focus }: StopJson, path: JsonPath, known: KnownNames, problems: ProblemCollector): void {
   const light = focus?.light;
   if (typeof light !== 'string') return;
   const at = [...path, 'focus', 'light'];

@@ -2,12 +2,12 @@ import { SCENES } from 'virtual:scenes';
 import * as v from 'valibot';
 import { findClosestName } from '../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { decoded, type LinkProblem, problem, sceneReadings } from './arrived-link.ts';
-import { list, object, oneOf, text } from './pieces.ts';
-import { currentRef, playlistText, readPlaylist, sceneNamed, sceneRefText } from './playlist.ts';
+import { decodeMangledLink, failWithLinkProblem, type LinkProblem, sceneLinkCandidates } from './mangled-link.ts';
+import { findSceneByName, formatPlaylist, formatSceneRef, parsePlaylist, resolveMergedScene } from './playlist.ts';
+import { enumSchema, listSchema, objectSchema, textSchema } from './schema-builders.ts';
 
 /** What a link says about how to look at it. */
-export interface LinkView {
+export interface LinkViewOptions {
   readonly panels?: readonly string[];
   readonly language?: string;
   readonly mode?: string;
@@ -39,13 +39,13 @@ export interface SceneLink {
   readonly position: LinkPosition | null;
   /** How `stateHash` begins at this place, for whoever made the link. Older links have none. */
   readonly fingerprint?: string;
-  readonly view: LinkView;
+  readonly view: LinkViewOptions;
 }
 
 const FINGERPRINT_DIGITS = 8;
 
 /** The short link of a scene: `#/scene/figure-8/off?s=120&u=500&h=9f3e12ab`. */
-export function sceneLink(link: Omit<SceneLink, 'kind'>): string {
+export function formatSceneLink(link: Omit<SceneLink, 'kind'>): string {
   const { position, fingerprint, view } = link;
   const path = link.variant === null ? link.scene : `${link.scene}/${link.variant}`;
   const query = [
@@ -62,49 +62,49 @@ export function sceneLink(link: Omit<SceneLink, 'kind'>): string {
 }
 
 /** The query of a link as `sceneLink` writes it. */
-const QUERY_AS_MADE =
+const GENERATED_QUERY_PATTERN =
   /^[^?]*(?:\?(?:(?:[su]=\d+|h=[0-9a-f]{8}|p=[\w,%-]*|l=[A-Za-z]{2,3}(?:-\w+)*|m=(?:embed|speaker|stage)|t=\w+|list=[\w,/-]+)(?:&|$))+)?$/;
 
 /**
  * Reads what stands behind `#/scene/`. A short link has no checksum: of its readings, the first counts that names a scene
  * and looks as links are made or, if none does, the first that names a scene and says nothing impossible.
  */
-export function readSceneLink(arrived: string): Result<SceneLink, LinkProblem> {
-  if (!/[A-Za-z0-9]/.test(arrived)) return problem('cutOff');
-  const readings = [arrived, ...sceneReadings(decoded(arrived))];
-  const links = readings.map(readWritten);
-  const found = links.find(({ ok: isLink }, place) => isLink && QUERY_AS_MADE.test(readings[place] ?? ''));
+export function parseSceneLink(received: string): Result<SceneLink, LinkProblem> {
+  if (!/[A-Za-z0-9]/.test(received)) return failWithLinkProblem('cutOff');
+  const candidates = [received, ...sceneLinkCandidates(decodeMangledLink(received))];
+  const links = candidates.map(parseCandidate);
+  const found = links.find(({ ok: isLink }, index) => isLink && GENERATED_QUERY_PATTERN.test(candidates[index] ?? ''));
   // The later a reading, the less stands in it that is not of the link.
   return (
     found ??
     links.find((link) => link.ok) ??
     links.findLast((link) => !link.ok && link.error.kind !== 'foreign') ??
-    problem('foreign')
+    failWithLinkProblem('foreign')
   );
 }
 
-function readWritten(written: string): Result<SceneLink, LinkProblem> {
+function parseCandidate(written: string): Result<SceneLink, LinkProblem> {
   const match = /^([a-z0-9-]{1,40})(?:\/([a-z0-9-]{1,20}))?(?:\?([\w=&,/%-]*))?$/.exec(written);
-  if (match === null) return problem('foreign');
+  if (match === null) return failWithLinkProblem('foreign');
   const [, name = '', part = null, query = ''] = match;
-  const { id: scene, variant } = currentRef({ id: name, variant: part });
-  const known = sceneNamed(scene);
+  const { id: scene, variant } = resolveMergedScene({ id: name, variant: part });
+  const known = findSceneByName(scene);
   if (known === undefined || (variant !== null && known.variants?.includes(variant) !== true)) {
-    return noScene(scene, variant);
+    return failWithUnknownScene(scene, variant);
   }
   const values = new Map(query.split('&').map((pair): [string, string] => splitPair(pair)));
-  const place = readPlace(values);
-  const view = readView(values);
-  if (place === null || view === null) return problem('changed');
-  const playlist = readPlaylistOf(values.get('list'));
+  const location = parsePosition(values);
+  const view = parseViewParams(values);
+  if (location === null || view === null) return failWithLinkProblem('changed');
+  const playlist = parseListParam(values.get('list'));
   if (!playlist.ok) return playlist;
-  return ok({ kind: 'scene', scene, variant, ...place, view: { ...view, ...playlist.value } });
+  return ok({ kind: 'scene', scene, variant, ...location, view: { ...view, ...playlist.value } });
 }
 
 /** Null for what no link says. */
-function readPlace(values: ReadonlyMap<string, string>): Pick<SceneLink, 'position' | 'fingerprint'> | null {
-  const step = readNumber(values.get('s'), MAX_STEP);
-  const offsetUs = readNumber(values.get('u'), MAX_OFFSET_US);
+function parsePosition(values: ReadonlyMap<string, string>): Pick<SceneLink, 'position' | 'fingerprint'> | null {
+  const step = parseNumberParam(values.get('s'), MAX_STEP);
+  const offsetUs = parseNumberParam(values.get('u'), MAX_OFFSET_US);
   const fingerprint = values.get('h');
   if (step === 'wrong' || offsetUs === 'wrong') return null;
   const position = step === null ? null : { step, offsetUs: offsetUs ?? 0 };
@@ -112,42 +112,42 @@ function readPlace(values: ReadonlyMap<string, string>): Pick<SceneLink, 'positi
   return /^[0-9a-f]{8}$/.test(fingerprint) ? { position, fingerprint } : null;
 }
 
-function noScene(name: string, variant: string | null): Result<never, LinkProblem> {
+function failWithUnknownScene(name: string, variant: string | null): Result<never, LinkProblem> {
   const scene = variant === null ? name : `${name}/${variant}`;
-  const meant = nearestScene(name, variant);
-  const wayOut = meant === null ? 'Look for it among the scenes.' : `Did you mean "${meant}"?`;
-  return fail({ kind: 'noScene', scene, meant, message: `There is no scene "${scene}". ${wayOut}` });
+  const meant = findClosestScene(name, variant);
+  const hint = meant === null ? 'Look for it among the scenes.' : `Did you mean "${meant}"?`;
+  return fail({ kind: 'noScene', scene, meant, message: `There is no scene "${scene}". ${hint}` });
 }
 
 /** What a link probably means whose scene, or whose variant of a scene, there is not. */
-function nearestScene(name: string, variant: string | null): string | null {
-  const known = sceneNamed(name);
+function findClosestScene(name: string, variant: string | null): string | null {
+  const known = findSceneByName(name);
   if (known === undefined)
     return findClosestName(
       name,
       SCENES.flatMap(({ id, aliases = [] }) => [id, ...aliases]),
     );
-  return sceneRefText({ id: name, variant: findClosestName(variant ?? '', known.variants ?? []) });
+  return formatSceneRef({ id: name, variant: findClosestName(variant ?? '', known.variants ?? []) });
 }
 
-function readPlaylistOf(written: string | undefined): Result<Pick<LinkView, 'list'>, LinkProblem> {
+function parseListParam(written: string | undefined): Result<Pick<LinkViewOptions, 'list'>, LinkProblem> {
   if (written === undefined) return ok({});
   // Some programs write commas and slashes of an address as %2C and %2F.
-  const read = readPlaylist(written.replace(/%2c/gi, ',').replace(/%2f/gi, '/'));
-  return read.ok ? ok({ list: playlistText(read.value) }) : fail({ kind: 'scenario', message: read.error });
+  const read = parsePlaylist(written.replace(/%2c/gi, ',').replace(/%2f/gi, '/'));
+  return read.ok ? ok({ list: formatPlaylist(read.value) }) : fail({ kind: 'scenario', message: read.error });
 }
 
 function splitPair(pair: string): [string, string] {
-  const place = pair.indexOf('=');
-  return place < 0 ? [pair, ''] : [pair.slice(0, place), pair.slice(place + 1)];
+  const index = pair.indexOf('=');
+  return index < 0 ? [pair, ''] : [pair.slice(0, index), pair.slice(index + 1)];
 }
 
-function readNumber(text: string | undefined, max: number): number | null | 'wrong' {
+function parseNumberParam(text: string | undefined, max: number): number | null | 'wrong' {
   if (text === undefined) return null;
   return /^\d{1,13}$/.test(text) && Number(text) <= max ? Number(text) : 'wrong';
 }
 
-function readView(values: ReadonlyMap<string, string>): LinkView | null {
+function parseViewParams(values: ReadonlyMap<string, string>): LinkViewOptions | null {
   try {
     const [panels, language, mode, theme] = ['p', 'l', 'm', 't'].map((name) => values.get(name));
     const view = {
@@ -156,18 +156,18 @@ function readView(values: ReadonlyMap<string, string>): LinkView | null {
       ...(mode !== undefined && { mode: decodeURIComponent(mode) }),
       ...(theme !== undefined && { theme }),
     };
-    const outcome = v.safeParse(viewSchema, view);
+    const outcome = v.safeParse(linkViewSchema, view);
     return outcome.success ? outcome.output : null;
   } catch {
     return null; // decodeURIComponent refuses what is not percent-encoded UTF-8
   }
 }
 
-export const viewSchema = object({
-  panels: v.exactOptional(list(16, text(32))),
-  language: v.exactOptional(text(35)),
-  mode: v.exactOptional(text(32)),
-  theme: v.exactOptional(oneOf('light', 'dark')),
-  experiment: v.exactOptional(text(2000)),
-  task: v.exactOptional(text(100)),
+export const linkViewSchema = objectSchema({
+  panels: v.exactOptional(listSchema(16, textSchema(32))),
+  language: v.exactOptional(textSchema(35)),
+  mode: v.exactOptional(textSchema(32)),
+  theme: v.exactOptional(enumSchema('light', 'dark')),
+  experiment: v.exactOptional(textSchema(2000)),
+  task: v.exactOptional(textSchema(100)),
 });

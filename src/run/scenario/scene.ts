@@ -2,7 +2,7 @@ import { SCENES, type SceneEntry } from 'virtual:scenes';
 import { fail } from '../../base/result.ts';
 import { loadLesson } from './lessons.ts';
 import { type ParsedScenario, parseScenario } from './parse.ts';
-import { currentRef, sceneNamed } from './playlist.ts';
+import { findSceneByName, resolveMergedScene } from './playlist.ts';
 
 /** A file of the library: a scenario, and what each of its variants changes in it. */
 interface SceneFile {
@@ -21,30 +21,33 @@ interface VariantFile {
 }
 
 /** The scenario of a scene, or of its variant. The problem says which scenes or variants there are. */
-export async function openScene(
+export async function loadSceneScenario(
   name: string,
-  part: string | null = null,
+  requestedVariant: string | null = null,
   scenes: readonly SceneEntry[] = SCENES,
 ): Promise<ParsedScenario> {
-  const { id, variant } = currentRef({ id: name, variant: part }, scenes);
-  const scene = sceneNamed(id, scenes);
+  const { id, variant } = resolveMergedScene({ id: name, variant: requestedVariant }, scenes);
+  const scene = findSceneByName(id, scenes);
   if (scene === undefined) {
     return fail([
       { path: '', message: `there is no scene "${id}"; there are ${scenes.map((entry) => entry.id).join(', ')}` },
     ]);
   }
   if (variant !== null && scene.variants?.includes(variant) !== true) {
-    const there = scene.variants?.join(', ') ?? 'no variants';
-    return fail([{ path: '', message: `the scene "${id}" has no variant "${variant}"; it has ${there}` }]);
+    const available = scene.variants?.join(', ') ?? 'no variants';
+    return fail([{ path: '', message: `the scene "${id}" has no variant "${variant}"; it has ${available}` }]);
   }
   const file = (await scene.load()).default as SceneFile;
-  const parsed = parseScenario(variant === null ? file : withChange(file, file.variants?.[variant]));
+  const parsed = parseScenario(variant === null ? file : applyVariant(file, file.variants?.[variant]));
   if (parsed.ok) await loadLesson(parsed.value);
   return parsed;
 }
 
 /** Each member of a change replaces the scene's own as a whole; null leaves it out. */
-function withChange(scene: SceneFile, { listedAs: _, myths: __, formerly: ___, ...change }: VariantFile = {}): object {
+function applyVariant(
+  scene: SceneFile,
+  { listedAs: _, myths: __, formerly: ___, ...change }: VariantFile = {},
+): object {
   const members = Object.entries({ ...scene, ...change });
   return Object.fromEntries(members.filter(([, member]) => member !== null));
 }

@@ -7,12 +7,13 @@ import { configurationOfVoters, type ServerId } from '../../raft/configuration.t
 import { Log } from '../../raft/log.ts';
 import type { InstallSnapshotRequest, Message } from '../../raft/messages.ts';
 import { FLAG_NAMES, type Flags, pickSwitches, SWITCH_NAMES } from '../../raft/switches.ts';
-import { entryOf, linkChangeOf, placedActionFromJson, placedActionToJson } from './action-json.ts';
-import { lessonOf } from './lessons.ts';
-import { BROKEN_RULES_IN_ORDER, STANDARD } from './published.ts';
+import { entryFromJson, linkChangeFromJson, scheduledActionsFromJson, scheduledActionToJson } from './action-json.ts';
+import { createLessonProtocol } from './lessons.ts';
+import { BROKEN_RULES_IN_CANONICAL_ORDER, SCENARIO_DEFAULTS } from './published.ts';
 import {
-  baseOf,
   clientCount,
+  getInitialVoters,
+  getSnapshotLastIndex,
   type LinkJson,
   type MessageJson,
   type RaftJson,
@@ -21,161 +22,171 @@ import {
   type ServerStateJson,
   type SnapshotJson,
   serverCount,
-  votersOf,
 } from './types.ts';
-import { rangeOf, rangeToJson, usOf, writeOf } from './units.ts';
+import { msToUsOrThrow, rangeFromJson, rangeToJson, writeLatencyFromJson } from './units.ts';
 
 /** A scenario in the engine's own terms. The scenario has been accepted by `parseScenario`. */
-export function toSpec(scenario: Scenario): ClusterSpec {
+export function scenarioToSpec(scenario: Scenario): ClusterSpec {
   const servers = serverCount(scenario);
   const clients = clientCount(scenario);
   const { raft = {}, disks, timers } = scenario;
   const ids = Array.from({ length: servers }, (_, index) => index + 1);
   return {
-    seed: scenario.seed ?? STANDARD.seed,
+    seed: scenario.seed ?? SCENARIO_DEFAULTS.seed,
     servers,
     clients,
-    configuration: votersOf(scenario),
+    configuration: getInitialVoters(scenario),
     raft: pickSwitches(scenario.raft ?? {}),
-    broken: BROKEN_RULES_IN_ORDER.filter((name) => scenario.broken?.includes(name)),
+    broken: BROKEN_RULES_IN_CANONICAL_ORDER.filter((name) => scenario.broken?.includes(name)),
     ...(scenario.secret === true && { secret: true }),
-    ...serverFlagsOf(scenario),
-    electionTimeout: rangeOf(raft.electionTimeoutMs ?? STANDARD.electionTimeoutMs),
-    ...(raft.timeoutStepMs !== undefined && { timeoutStepUs: usOf(raft.timeoutStepMs) }),
-    heartbeatUs: usOf(raft.heartbeatMs ?? STANDARD.heartbeatMs),
-    clientTimeoutUs: usOf(raft.clientTimeoutMs ?? STANDARD.clientTimeoutMs),
-    ...workOf(raft),
-    newcomer: { link: commonLink(scenario), writeLatency: writeOf(disks?.writeMs ?? STANDARD.writeMs) },
-    links: linksOf(scenario, servers, clients),
-    writeLatency: ids.map((id) => writeOf(disks?.servers?.[`S${id}`] ?? disks?.writeMs ?? STANDARD.writeMs)),
-    scriptedTimeouts: ids.map((id) => (timers?.scriptMs?.[`S${id}`] ?? []).map(usOf)),
+    ...toServerFlags(scenario),
+    electionTimeout: rangeFromJson(raft.electionTimeoutMs ?? SCENARIO_DEFAULTS.electionTimeoutMs),
+    ...(raft.timeoutStepMs !== undefined && { timeoutStepUs: msToUsOrThrow(raft.timeoutStepMs) }),
+    heartbeatUs: msToUsOrThrow(raft.heartbeatMs ?? SCENARIO_DEFAULTS.heartbeatMs),
+    clientTimeoutUs: msToUsOrThrow(raft.clientTimeoutMs ?? SCENARIO_DEFAULTS.clientTimeoutMs),
+    ...toServerWork(raft),
+    newcomer: {
+      link: defaultLink(scenario),
+      writeLatency: writeLatencyFromJson(disks?.writeMs ?? SCENARIO_DEFAULTS.writeMs),
+    },
+    links: buildLinkMatrix(scenario, servers, clients),
+    writeLatency: ids.map((id) =>
+      writeLatencyFromJson(disks?.servers?.[`S${id}`] ?? disks?.writeMs ?? SCENARIO_DEFAULTS.writeMs),
+    ),
+    scriptedTimeouts: ids.map((id) => (timers?.scriptMs?.[`S${id}`] ?? []).map(msToUsOrThrow)),
     holdMessages: scenario.holdMessages ?? false,
     freezeTimers: timers?.frozen ?? false,
-    ...clockRatesOf(scenario, ids),
-    initial: ids.map((id) => initialOf(scenario, id)),
-    messages: (scenario.messages ?? []).map((message) => initialMessageOf(message, ids)),
-    actions: (scenario.actions ?? []).flatMap(placedActionFromJson),
-    ...lessonOf(scenario),
+    ...toClockRates(scenario, ids),
+    initial: ids.map((id) => toInitialServer(scenario, id)),
+    messages: (scenario.messages ?? []).map((message) => toInitialMessage(message, ids)),
+    actions: (scenario.actions ?? []).flatMap(scheduledActionsFromJson),
+    ...createLessonProtocol(scenario),
   };
 }
 
 /** Absent when servers need no time. */
-function workOf({ commandWorkMs = 0, entryWorkMs = 0 }: RaftJson): Pick<ClusterSpec, 'work'> {
+function toServerWork({ commandWorkMs = 0, entryWorkMs = 0 }: RaftJson): Pick<ClusterSpec, 'work'> {
   if (commandWorkMs === 0 && entryWorkMs === 0) return {};
-  return { work: { commandUs: usOf(commandWorkMs), entryUs: usOf(entryWorkMs) } };
+  return { work: { commandUs: msToUsOrThrow(commandWorkMs), entryUs: msToUsOrThrow(entryWorkMs) } };
 }
 
 /** Absent when all clocks run true. */
-function clockRatesOf({ clocks = {} }: Scenario, ids: readonly ServerId[]): Pick<ClusterSpec, 'clockRates'> {
+function toClockRates({ clocks = {} }: Scenario, ids: readonly ServerId[]): Pick<ClusterSpec, 'clockRates'> {
   const clockRates = ids.map((id) => clocks[`S${id}`]?.ratePpm ?? NOMINAL_CLOCK_RATE_PPM);
   return clockRates.every((rate) => rate === NOMINAL_CLOCK_RATE_PPM) ? {} : { clockRates };
 }
 
 /** The flags that are otherwise for a server than for the others; undefined when none is. */
-export function ownFlags({ raft: own = {} }: ServerJson, common: RaftJson = {}): Partial<Flags> | undefined {
+export function getServerFlagOverrides(
+  { raft: own = {} }: ServerJson,
+  common: RaftJson = {},
+): Partial<Flags> | undefined {
   const names = FLAG_NAMES.filter((name) => own[name] !== undefined && own[name] !== (common[name] ?? false));
   return names.length === 0 ? undefined : Object.fromEntries(names.map((name) => [name, own[name] === true]));
 }
 
 /** Absent when all servers have the same flags. */
-function serverFlagsOf({ servers, raft }: Scenario): Pick<ClusterSpec, 'serverFlags'> {
+function toServerFlags({ servers, raft }: Scenario): Pick<ClusterSpec, 'serverFlags'> {
   if (typeof servers === 'number') return {};
-  const serverFlags = servers.map((server) => ownFlags(server, raft) ?? null);
+  const serverFlags = servers.map((server) => getServerFlagOverrides(server, raft) ?? null);
   return serverFlags.every((flags) => flags === null) ? {} : { serverFlags };
 }
 
 /** By `from * hosts + to`, host indexes: servers, then clients. */
-function linksOf(scenario: Scenario, servers: number, clients: number): NetworkLink[] {
+function buildLinkMatrix(scenario: Scenario, servers: number, clients: number): NetworkLink[] {
   const { network = {} } = scenario;
-  const common = commonLink(scenario);
+  const common = defaultLink(scenario);
   const hosts = servers + clients;
   const links = new Array<NetworkLink>(hosts * hosts).fill(common);
   const indexOf = (name: string): number => {
     const address = parseAddressOrThrow(name);
     return address > CLIENT_ADDRESS_BASE ? servers + address - CLIENT_ADDRESS_BASE - 1 : address - 1;
   };
-  for (const link of network.links ?? []) links[indexOf(link.from) * hosts + indexOf(link.to)] = linkOf(common, link);
+  for (const link of network.links ?? [])
+    links[indexOf(link.from) * hosts + indexOf(link.to)] = withLinkOverrides(common, link);
   return links;
 }
 
 /** A link that nothing particular is said of. */
-function commonLink({ network = {} }: Scenario): NetworkLink {
-  const silent: NetworkLink = { lowUs: 0, highUs: 0, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
-  return linkOf(silent, { latencyMs: STANDARD.latencyMs, ...network });
+function defaultLink({ network = {} }: Scenario): NetworkLink {
+  const zeroLink: NetworkLink = { lowUs: 0, highUs: 0, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
+  return withLinkOverrides(zeroLink, { latencyMs: SCENARIO_DEFAULTS.latencyMs, ...network });
 }
 
-function linkOf(common: NetworkLink, json: Omit<LinkJson, 'from' | 'to'>): NetworkLink {
-  return { ...common, ...linkChangeOf(json), ...(json.cut !== undefined && { cut: json.cut }) };
+function withLinkOverrides(common: NetworkLink, json: Omit<LinkJson, 'from' | 'to'>): NetworkLink {
+  return { ...common, ...linkChangeFromJson(json), ...(json.cut !== undefined && { cut: json.cut }) };
 }
 
-function initialOf(scenario: Scenario, id: ServerId): InitialServer | null {
+function toInitialServer(scenario: Scenario, id: ServerId): InitialServer | null {
   const { servers } = scenario;
   const state = typeof servers === 'number' ? undefined : servers[id - 1]?.state;
   if (state === undefined) return null;
   const { role = 'follower' } = state;
   const own = role === 'candidate' || role === 'leader' ? id : null;
-  const log = (state.log ?? []).map(entryOf);
+  const log = (state.log ?? []).map(entryFromJson);
   const size = serverCount(scenario) + 1;
-  const base = baseOf(state);
+  const base = getSnapshotLastIndex(state);
   return {
     currentTerm: state.currentTerm ?? 0,
     votedFor: state.votedFor === undefined ? own : parseAddressOrThrow(state.votedFor),
     log,
-    snapshot: snapshotOf(state.snapshot),
+    snapshot: toInitialSnapshot(state.snapshot),
     commitIndex: Math.max(base, state.commitIndex ?? 0),
     role,
-    leaderId: leaderOf(state, role === 'leader' ? id : null),
+    leaderId: toLeaderId(state, role === 'leader' ? id : null),
     votesGranted: state.votes?.map(parseAddressOrThrow) ?? (role === 'follower' ? [] : [id]),
-    nextIndex: byServer(state.nextIndex, size, base + log.length + 1),
-    matchIndex: byServer(state.matchIndex, size, 0),
+    nextIndex: toIndexArray(state.nextIndex, size, base + log.length + 1),
+    matchIndex: toIndexArray(state.matchIndex, size, 0),
     up: state.down !== true,
   };
 }
 
-function snapshotOf(json: SnapshotJson | undefined): InitialSnapshot | null {
-  return json === undefined ? null : { lastIndex: json.lastIndex, lastTerm: json.lastTerm, contents: itemsIn(json) };
+function toInitialSnapshot(json: SnapshotJson | undefined): InitialSnapshot | null {
+  return json === undefined
+    ? null
+    : { lastIndex: json.lastIndex, lastTerm: json.lastTerm, contents: sortedContents(json) };
 }
 
-function itemsIn({ contents = {} }: SnapshotJson): InitialSnapshot['contents'] {
+function sortedContents({ contents = {} }: SnapshotJson): InitialSnapshot['contents'] {
   return Object.entries(contents).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-function leaderOf(state: ServerStateJson, own: ServerId | null): ServerId | null {
+function toLeaderId(state: ServerStateJson, own: ServerId | null): ServerId | null {
   return state.leaderId === undefined ? own : parseAddressOrThrow(state.leaderId);
 }
 
-function byServer(json: ServerStateJson['nextIndex'], size: number, absent: number): readonly number[] | null {
+function toIndexArray(json: ServerStateJson['nextIndex'], size: number, absent: number): readonly number[] | null {
   if (json === undefined || Object.values(json).every((index) => index === absent)) return null;
   return Array.from({ length: size }, (_, id) => json[`S${id}`] ?? absent);
 }
 
-function initialMessageOf(json: MessageJson, voters: readonly ServerId[]): InitialMessage {
-  return { from: parseAddressOrThrow(json.from), to: parseAddressOrThrow(json.to), message: messageOf(json, voters) };
+function toInitialMessage(json: MessageJson, voters: readonly ServerId[]): InitialMessage {
+  return { from: parseAddressOrThrow(json.from), to: parseAddressOrThrow(json.to), message: toMessage(json, voters) };
 }
 
-function messageOf(json: MessageJson, voters: readonly ServerId[]): Message {
+function toMessage(json: MessageJson, voters: readonly ServerId[]): Message {
   const { term } = json;
   switch (json.type) {
     case 'RequestVoteRequest':
-      return { type: json.type, term, ...candidacyOf(json), byTransfer: json.byTransfer ?? false };
+      return { type: json.type, term, ...toCandidateFields(json), byTransfer: json.byTransfer ?? false };
     case 'TimeoutNowRequest': {
       const { leaderId = json.from, lastLogIndex = 0 } = json;
       return { type: json.type, term, leaderId: parseAddressOrThrow(leaderId), lastLogIndex };
     }
     case 'PreVoteRequest':
-      return { type: json.type, term, ...candidacyOf(json) };
+      return { type: json.type, term, ...toCandidateFields(json) };
     case 'RequestVoteResponse':
     case 'PreVoteResponse':
       return { type: json.type, term, voteGranted: json.voteGranted };
     case 'AppendEntriesRequest':
-      return appendEntriesOf(json);
+      return toAppendEntries(json);
     case 'AppendEntriesResponse': {
       const { success, matchIndex = 0, prevLogIndex = 0, conflict } = json;
       const hint = conflict === undefined ? null : { term: conflict.term ?? null, index: conflict.index };
       return { type: json.type, term, success, matchIndex, prevLogIndex, conflict: hint };
     }
     case 'InstallSnapshotRequest':
-      return installOf(json, voters);
+      return toInstallSnapshot(json, voters);
     case 'InstallSnapshotResponse': {
       const { lastIndex, offset = 0, received = 0, matchIndex = 0 } = json;
       return { type: json.type, term, lastIndex, offset, received, matchIndex };
@@ -183,23 +194,23 @@ function messageOf(json: MessageJson, voters: readonly ServerId[]): Message {
   }
 }
 
-function candidacyOf(json: Extract<MessageJson, { readonly type: 'RequestVoteRequest' | 'PreVoteRequest' }>) {
+function toCandidateFields(json: Extract<MessageJson, { readonly type: 'RequestVoteRequest' | 'PreVoteRequest' }>) {
   const { candidateId = json.from, lastLogIndex = 0, lastLogTerm = 0 } = json;
   return { candidateId: parseAddressOrThrow(candidateId), lastLogIndex, lastLogTerm };
 }
 
-function appendEntriesOf(json: Extract<MessageJson, { readonly type: 'AppendEntriesRequest' }>): Message {
+function toAppendEntries(json: Extract<MessageJson, { readonly type: 'AppendEntriesRequest' }>): Message {
   const { type, term, leaderId = json.from, prevLogIndex = 0, prevLogTerm = 0, leaderCommit = 0 } = json;
-  const log = Log.of((json.entries ?? []).map(entryOf));
+  const log = Log.of((json.entries ?? []).map(entryFromJson));
   const entries = log.range(1, log.lastIndex);
   return { type, term, leaderId: parseAddressOrThrow(leaderId), prevLogIndex, prevLogTerm, entries, leaderCommit };
 }
 
 type InstallJson = Extract<MessageJson, { readonly type: 'InstallSnapshotRequest' }>;
 
-function installOf(json: InstallJson, voters: readonly ServerId[]): InstallSnapshotRequest {
+function toInstallSnapshot(json: InstallJson, voters: readonly ServerId[]): InstallSnapshotRequest {
   const { type, term, lastIndex, lastTerm } = json;
-  const data = createSnapshotData(new Map(itemsIn(json)));
+  const data = createSnapshotData(new Map(sortedContents(json)));
   return {
     type,
     term,
@@ -217,25 +228,25 @@ function installOf(json: InstallJson, voters: readonly ServerId[]): InstallSnaps
  * The scenario with the switches, broken rules and actions of a run that was made from it. It loses the stops of a scene: they
  * tell of another run.
  */
-export function scenarioOfRun(scenario: Scenario, spec: ClusterSpec): Scenario {
+export function mergeSpecIntoScenario(scenario: Scenario, spec: ClusterSpec): Scenario {
   const { servers, raft, broken, actions } = spec;
   const { broken: _, actions: __, beats: ___, ...rest } = scenario;
   const own = pickSwitches(scenario.raft ?? {});
   const isChanged = SWITCH_NAMES.some((name) => raft[name] !== own[name]);
-  const timeouts = otherTimeouts(toSpec(scenario), spec);
+  const timeouts = changedTimeouts(scenarioToSpec(scenario), spec);
   return {
     ...rest,
     // A search that starts with an empty cluster may have chosen a larger one.
     ...(servers !== serverCount(scenario) && { servers }),
-    ...otherCluster(scenario, spec),
+    ...changedClusterFields(scenario, spec),
     ...((isChanged || timeouts !== null) && { raft: { ...scenario.raft, ...pickSwitches(raft), ...timeouts } }),
     ...(broken.length > 0 && { broken }),
-    ...(actions.length > 0 && { actions: actions.map(placedActionToJson) }),
+    ...(actions.length > 0 && { actions: actions.map(scheduledActionToJson) }),
   };
 }
 
 /** The timeouts, if a search has chosen others. */
-function otherTimeouts(before: ClusterSpec, { electionTimeout, clientTimeoutUs }: ClusterSpec) {
+function changedTimeouts(before: ClusterSpec, { electionTimeout, clientTimeoutUs }: ClusterSpec) {
   const { lowUs, highUs } = before.electionTimeout;
   if (electionTimeout.lowUs === lowUs && electionTimeout.highUs === highUs) return null;
   return {
@@ -245,9 +256,9 @@ function otherTimeouts(before: ClusterSpec, { electionTimeout, clientTimeoutUs }
 }
 
 /** The first voters and the latency, where a search that starts with an empty cluster has chosen others. */
-function otherCluster(scenario: Scenario, spec: ClusterSpec): Partial<Scenario> {
+function changedClusterFields(scenario: Scenario, spec: ClusterSpec): Partial<Scenario> {
   const { newcomer, configuration } = spec;
-  const before = toSpec(scenario);
+  const before = scenarioToSpec(scenario);
   const { lowUs, highUs } = before.newcomer.link;
   const { link } = newcomer;
   const isAsFast = link.lowUs === lowUs && link.highUs === highUs;

@@ -9,12 +9,12 @@ import type { Configuration } from '../../raft/configuration.ts';
 import type { Durable, Server } from '../../raft/server.ts';
 
 /** Every server with the names of the paper, as other programs read it: nothing is left out. */
-export function serversJson(world: World): Json {
+export function serversToJson(world: World): Json {
   return world.hosts.map(serverJson).filter((server) => server !== null);
 }
 
 /** Every process of a small protocol, with all that it remembers. */
-export function processesJson({ hosts }: World): Json {
+export function processesToJson({ hosts }: World): Json {
   return hosts.flatMap((host) => {
     const { state } = host;
     return state.kind === 'process' ? [{ ...hostJson(host), leads: state.leads, remembers: state.values }] : [];
@@ -34,11 +34,11 @@ function serverJson(host: ClusterHost): JsonRecord | null {
     ...durableJson(raft),
     commitIndex: raft.commitIndex,
     lastApplied: raft.lastApplied,
-    leaderId: nameOrNull(raft.leaderId),
-    ...roleJson(raft),
+    leaderId: formatAddressOrNull(raft.leaderId),
+    ...roleStateToJson(raft),
     configuration: configurationJson(raft.configuration),
     snapshot: snapshotJson(raft.snapshot),
-    kv: contentsOf(machine),
+    kv: machineContentsToJson(machine),
     disk: host.disk === null ? null : durableJson(host.disk),
     pendingWrites: host.writes.length,
   };
@@ -55,15 +55,15 @@ function configurationJson({ voters, learners, old }: Configuration): JsonRecord
 function snapshotJson(snapshot: Server['snapshot']): JsonRecord | null {
   if (snapshot === null) return null;
   const { lastIndex, lastTerm, data } = snapshot;
-  return { lastIndex, lastTerm, kv: contentsOf(machineFromSnapshotData(data)) };
+  return { lastIndex, lastTerm, kv: machineContentsToJson(machineFromSnapshotData(data)) };
 }
 
-export function contentsOf({ contents }: Pick<StateMachine, 'contents'>): JsonRecord {
+export function machineContentsToJson({ contents }: Pick<StateMachine, 'contents'>): JsonRecord {
   return Object.fromEntries([...contents].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** Every client: what it waits for, and what it was told. */
-export function clientsJson(world: World): Json {
+export function clientsToJson(world: World): Json {
   return world.hosts.flatMap(({ address, state }) => {
     if (state.kind !== 'client') return [];
     const waiting = [...state.pending, ...state.queued.map(({ request, order }) => ({ request, ...order }))];
@@ -74,16 +74,16 @@ export function clientsJson(world: World): Json {
   });
 }
 
-export function nameOrNull(address: number | null): string | null {
+export function formatAddressOrNull(address: number | null): string | null {
   return address === null ? null : formatAddress(address);
 }
 
 function durableJson({ currentTerm, votedFor, log }: Durable): JsonRecord {
-  return { currentTerm, votedFor: nameOrNull(votedFor), log: log.toArray().map(encodeEntry) };
+  return { currentTerm, votedFor: formatAddressOrNull(votedFor), log: log.toArray().map(encodeEntry) };
 }
 
 /** What only a server in its role has. */
-export function roleJson(server: Server): JsonRecord {
+export function roleStateToJson(server: Server): JsonRecord {
   switch (server.role) {
     case 'follower':
       return {};
@@ -102,7 +102,7 @@ function byPeer(server: Server, values: readonly number[]): JsonRecord {
 }
 
 /** Messages between sender and receiver. `arriveAtUs` is null while a message is held. */
-export function messagesJson(world: World): Json {
+export function messagesToJson(world: World): Json {
   return messagesInFlight(world).map((envelope) => ({
     name: formatMessageRef(envelope),
     arriveAtUs: envelope.held ? null : envelope.arriveAtUs,

@@ -21,11 +21,11 @@ import type { NetworkLink } from '../../engine/simulation/types.ts';
 import { getRuleCode } from '../../raft/rules/catalog.ts';
 import type { Decision } from '../../raft/rules.ts';
 import { editToJson, orderToJson } from './action-json.ts';
-import { fieldsOf } from './facts.ts';
+import { getFactFields } from './facts.ts';
 import { ppmToPercent, rangeToJson } from './units.ts';
 
 /** One event as a line of a trace (docs/traces.md): addresses and timers by name, data beside the identity. */
-export function traceLine(event: TraceEvent): JsonRecord {
+export function traceEventToJson(event: TraceEvent): JsonRecord {
   const { step, i, atUs, server, causes, fact } = event;
   return {
     step,
@@ -35,30 +35,32 @@ export function traceLine(event: TraceEvent): JsonRecord {
     server: server === null ? null : formatAddress(server),
     // What was there before the run began has no event.
     causes: causes.filter((cause) => cause.i >= 0).map((cause) => [cause.step, cause.i]),
-    ...dataOf(fact),
+    ...factToJson(fact),
   };
 }
 
-function dataOf(fact: Fact): JsonRecord {
-  const kinds = fieldsOf(fact.type) ?? {};
+function factToJson(fact: Fact): JsonRecord {
+  const kinds = getFactFields(fact.type) ?? {};
   const data: { [name: string]: Json } = {};
   for (const [name, value] of Object.entries(fact)) {
     if (name === 'type' || name === 'envelope') continue;
     const kind = kinds[name];
     data[name] =
-      kind === undefined ? structured(name, fact, value) : plain(kind, value as string | number | boolean | null);
+      kind === undefined
+        ? structuredToJson(name, fact, value)
+        : scalarToJson(kind, value as string | number | boolean | null);
   }
-  return 'envelope' in fact ? { ...data, message: envelopeData(fact.envelope, fact.type === 'MessageSent') } : data;
+  return 'envelope' in fact ? { ...data, message: envelopeToJson(fact.envelope, fact.type === 'MessageSent') } : data;
 }
 
-function plain(kind: FieldKind, value: string | number | boolean | null): Json {
+function scalarToJson(kind: FieldKind, value: string | number | boolean | null): Json {
   if (typeof value !== 'number') return value;
   if (kind === 'address') return formatAddress(value);
   return kind === 'timer' ? (TIMER_NAMES[value] ?? value) : value;
 }
 
 /** Where it is going and what it says; when it leaves also how long it takes. */
-function envelopeData(envelope: ClusterEnvelope, leaving: boolean): JsonRecord {
+function envelopeToJson(envelope: ClusterEnvelope, leaving: boolean): JsonRecord {
   const { sentAtUs, arriveAtUs, doomed, held } = envelope;
   return {
     name: formatMessageRef(envelope),
@@ -70,10 +72,10 @@ function envelopeData(envelope: ClusterEnvelope, leaving: boolean): JsonRecord {
 }
 
 /** The members that are more than one plain value. */
-function structured(name: string, fact: Fact, value: unknown): Json {
+function structuredToJson(name: string, fact: Fact, value: unknown): Json {
   switch (name) {
     case 'decision':
-      return decisionData(value as Decision);
+      return decisionToJson(value as Decision);
     case 'removed':
       return 'removed' in fact ? fact.removed.map(encodeEntry) : null;
     case 'groups':
@@ -98,7 +100,7 @@ function structured(name: string, fact: Fact, value: unknown): Json {
     case 'problem':
       return value as Json;
     case 'link':
-      return linkData(value as NetworkLink);
+      return linkToJson(value as NetworkLink);
     case 'speed':
       return 'speed' in fact ? (fact.speed as Json) : null;
     case 'switches':
@@ -106,25 +108,25 @@ function structured(name: string, fact: Fact, value: unknown): Json {
     case 'values':
       return 'values' in fact ? fact.values : null;
     case 'order':
-      return orderData(value as ClusterOrder);
+      return orderToTraceJson(value as ClusterOrder);
     default:
       throw new Error(`the trace format has no place for ${fact.type}.${name}`);
   }
 }
 
-function decisionData({ rule, values, outcome, brokenBy }: Decision): JsonRecord {
+function decisionToJson({ rule, values, outcome, brokenBy }: Decision): JsonRecord {
   return { rule: getRuleCode(rule), values, outcome, brokenBy };
 }
 
 /** As in the action of a scenario that gives it, without whom it is given to. */
-function orderData(order: ClusterOrder): JsonRecord {
-  const { do: what, ...said } = orderToJson(order) as { readonly [member: string]: Json };
-  if (isClientOrder(order)) return said;
+function orderToTraceJson(order: ClusterOrder): JsonRecord {
+  const { do: what, ...fields } = orderToJson(order) as { readonly [member: string]: Json };
+  if (isClientOrder(order)) return fields;
   const isToNobody = 'type' in order && order.type === 'Act' && order.to === null;
-  return { do: what, ...said, ...(isToNobody && { to: null }) };
+  return { do: what, ...fields, ...(isToNobody && { to: null }) };
 }
 
-function linkData(link: NetworkLink): JsonRecord {
+function linkToJson(link: NetworkLink): JsonRecord {
   return {
     latencyMs: rangeToJson(link),
     lossPercent: ppmToPercent(link.lossPpm),

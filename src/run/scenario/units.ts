@@ -1,23 +1,23 @@
 import { msToUs, usToMs } from '../../base/time.ts';
 import type { WriteLatency } from '../../engine/simulation/types.ts';
-import { isSlowWrite, type RangeJson, type WriteJson } from './types.ts';
+import { hasSlowWrites, type RangeJson, type WriteLatencyJson } from './types.ts';
 
 /** Between the units of a scenario and those of the engine. What is read here has been validated. */
 
-export function usOf(ms: number): number {
+export function msToUsOrThrow(ms: number): number {
   const us = msToUs(ms);
   if (us === null) throw new Error(`${ms} ms has more than three decimals`);
   return us;
 }
 
-export function rangeOf(range: RangeJson): { lowUs: number; highUs: number } {
+export function rangeFromJson(range: RangeJson): { lowUs: number; highUs: number } {
   const [low, high] = typeof range === 'number' ? [range, range] : range;
-  return { lowUs: usOf(low), highUs: usOf(high) };
+  return { lowUs: msToUsOrThrow(low), highUs: msToUsOrThrow(high) };
 }
 
 const PPM_PER_PERCENT = 10_000;
 
-export function ppmOf(percent: number): number {
+export function percentToPpm(percent: number): number {
   return Math.round(percent * PPM_PER_PERCENT);
 }
 
@@ -29,13 +29,13 @@ export function ppmToPercent(ppm: number): number {
   return ppm / PPM_PER_PERCENT;
 }
 
-export function writeOf(json: WriteJson): WriteLatency {
-  if (!isSlowWrite(json)) return rangeOf(json);
-  if (json.slowPercent === 0) return rangeOf(json.range);
-  return { ...rangeOf(json.range), slow: { ppm: ppmOf(json.slowPercent), ...rangeOf(json.slowMs) } };
+export function writeLatencyFromJson(json: WriteLatencyJson): WriteLatency {
+  if (!hasSlowWrites(json)) return rangeFromJson(json);
+  if (json.slowPercent === 0) return rangeFromJson(json.range);
+  return { ...rangeFromJson(json.range), slow: { ppm: percentToPpm(json.slowPercent), ...rangeFromJson(json.slowMs) } };
 }
 
-export function writeToJson({ slow, ...range }: WriteLatency): WriteJson {
+export function writeLatencyToJson({ slow, ...range }: WriteLatency): WriteLatencyJson {
   if (slow === undefined) return rangeToJson(range);
   return { range: rangeToJson(range), slowPercent: ppmToPercent(slow.ppm), slowMs: rangeToJson(slow) };
 }

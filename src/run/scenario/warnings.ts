@@ -1,22 +1,23 @@
 import { SWITCHES, type SwitchName } from '../../raft/switches.ts';
-import { optionsOf } from './facts.ts';
-import { suggestion } from './pieces.ts';
-import { type Path, Problems, type ScenarioProblem } from './problem.ts';
-import { CONFIGURATION_ORDERS } from './references.ts';
-import type { PlacedActionJson, PlaceJson, Scenario } from './types.ts';
+import { getFactFieldOptions } from './facts.ts';
+import { type JsonPath, ProblemCollector, type ScenarioProblem } from './problem.ts';
+import { MEMBERSHIP_ACTION_NAMES } from './references.ts';
+import { formatDidYouMean } from './schema-builders.ts';
+import type { Scenario, ScheduledActionJson, TriggerJson } from './types.ts';
 
 /**
  * What is allowed in a scenario and will never happen. The run is the same with and without these parts, so they are no
  * errors, but whoever wrote them expected something.
  */
-export function warningsOf(scenario: Scenario): readonly ScenarioProblem[] {
-  const problems = new Problems();
+export function findScenarioWarnings(scenario: Scenario): readonly ScenarioProblem[] {
+  const problems = new ProblemCollector();
   const { actions = [], beats = [] } = scenario;
-  const done = new Done(scenario);
+  const prerequisites = new ActionPrerequisites(scenario);
   actions.forEach((action, index) => {
     const path = ['actions', index];
     checkWhen(action, path, scenario, problems);
-    const reason = action.off === true ? null : (refusal(action, scenario) ?? done.missingFor(action));
+    const reason =
+      action.off === true ? null : (findRefusalReason(action, scenario) ?? prerequisites.describeMissing(action));
     if (reason !== null) problems.add(path, reason);
   });
   beats.forEach((beat, index) => {
@@ -27,7 +28,7 @@ export function warningsOf(scenario: Scenario): readonly ScenarioProblem[] {
 }
 
 /** Events that only a mechanism brings about. */
-const NEEDED: { readonly [type: string]: SwitchName } = {
+const REQUIRED_SWITCH_BY_EVENT: { readonly [type: string]: SwitchName } = {
   PreVoteDecided: 'preVote',
   PreVoteCounted: 'preVote',
   CandidateIgnored: 'stickiness',
@@ -44,17 +45,17 @@ const NEEDED: { readonly [type: string]: SwitchName } = {
   SessionExpired: 'sessions',
 };
 
-function checkWhen({ when }: PlaceJson, path: Path, scenario: Scenario, problems: Problems): void {
+function checkWhen({ when }: TriggerJson, path: JsonPath, scenario: Scenario, problems: ProblemCollector): void {
   if (when === undefined) return;
-  const needed = NEEDED[when.type];
+  const needed = REQUIRED_SWITCH_BY_EVENT[when.type];
   if (needed !== undefined && !isOn(scenario, needed)) {
     problems.add([...path, 'when', 'type'], `this event never happens, because raft.${needed} is off`);
   }
   for (const [field, value] of Object.entries(when)) {
-    const options = optionsOf(when.type, field);
+    const options = getFactFieldOptions(when.type, field);
     if (typeof value !== 'string' || options.length === 0 || options.includes(value)) continue;
     const expected = options.map((option) => JSON.stringify(option)).join(', ');
-    const message = `this is never ${JSON.stringify(value)}; it can be ${expected}${suggestion(value, options)}`;
+    const message = `this is never ${JSON.stringify(value)}; it can be ${expected}${formatDidYouMean(value, options)}`;
     problems.add([...path, 'when', field], message);
   }
 }
@@ -68,8 +69,8 @@ function isOn({ raft = {}, servers }: Scenario, name: SwitchName): boolean {
 }
 
 /** Why no server ever carries out this order. */
-function refusal(action: PlacedActionJson, scenario: Scenario): string | null {
-  if (CONFIGURATION_ORDERS.includes(action.do) && !isOn(scenario, 'membership')) {
+function findRefusalReason(action: ScheduledActionJson, scenario: Scenario): string | null {
+  if (MEMBERSHIP_ACTION_NAMES.includes(action.do) && !isOn(scenario, 'membership')) {
     return 'the servers refuse this, because raft.membership is off; expected "single" or "joint"';
   }
   if (action.do === 'transfer' && !isOn(scenario, 'leadershipTransfer')) {
@@ -79,14 +80,14 @@ function refusal(action: PlacedActionJson, scenario: Scenario): string | null {
 }
 
 /** What has to happen to a server before this can: otherwise the action does nothing. */
-const UNDONE: { readonly [undoing: string]: readonly string[] } = {
+const PREREQUISITE_ACTIONS: { readonly [undoing: string]: readonly string[] } = {
   restart: ['crash', 'wipe'],
   resume: ['pause'],
   unfreezeTimer: ['freezeTimer'],
 };
 
 /** What the actions of a scenario do to whom, and what is so from the start. */
-class Done {
+class ActionPrerequisites {
   private readonly all: ReadonlySet<string>;
   private readonly scenario: Scenario;
 
@@ -97,16 +98,16 @@ class Done {
     );
   }
 
-  missingFor(action: PlacedActionJson): string | null {
-    const before = UNDONE[action.do];
+  describeMissing(action: ScheduledActionJson): string | null {
+    const before = PREREQUISITE_ACTIONS[action.do];
     if (before === undefined || !('server' in action)) return null;
     const { server } = action;
     const isDone = (what: string): boolean => this.all.has(`${what} ${server}`) || this.all.has(`${what} leader`);
-    if (server === 'leader' || before.some(isDone) || this.isSoAtFirst(action.do, server)) return null;
+    if (server === 'leader' || before.some(isDone) || this.holdsInitially(action.do, server)) return null;
     return `this does nothing, because no action does "${before[0]}" to ${server}`;
   }
 
-  private isSoAtFirst(undoing: string, server: string): boolean {
+  private holdsInitially(undoing: string, server: string): boolean {
     const { servers, timers } = this.scenario;
     if (undoing === 'unfreezeTimer') return timers?.frozen === true;
     return typeof servers !== 'number' && servers.some(({ id, state }) => id === server && state?.down === true);

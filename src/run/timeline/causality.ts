@@ -10,7 +10,7 @@ import type { Timeline } from './timeline.ts';
  */
 
 /** The clocks of an event. */
-export interface Stamp {
+export interface LogicalTimestamp {
   readonly address: Address;
   readonly lamport: number;
   /** By host: how many of its events are known here, the own ones up to this one; 0 of hosts that it knows nothing of. */
@@ -18,16 +18,16 @@ export interface Stamp {
 }
 
 /** `(2,1,0)`: a vector as lectures write it, a number for each of these hosts. */
-export function vectorText({ vector }: Stamp, hosts: readonly Address[]): string {
+export function formatVectorClock({ vector }: LogicalTimestamp, hosts: readonly Address[]): string {
   return `(${hosts.map((address) => vector.get(address) ?? 0).join(',')})`;
 }
 
 /** How one event stands to another. */
-export type EventOrder = 'same' | 'before' | 'after' | 'concurrent';
+export type CausalOrder = 'same' | 'before' | 'after' | 'concurrent';
 
 /** Steps in one piece of memory. */
-const ROWS = 4096;
-const MOST_SERVERS = 9;
+const ROWS_PER_CHUNK = 4096;
+const MAX_SERVERS = 9;
 
 /**
  * The clocks of a run, computed as far as anybody has asked: some million events a second. Each step has a row: Lamport's
@@ -45,24 +45,24 @@ export class LogicalClocks {
 
   constructor(index: StepIndex, clients: number) {
     this.index = index;
-    this.width = 1 + MOST_SERVERS + clients;
+    this.width = 1 + MAX_SERVERS + clients;
   }
 
   /** The clocks of an event; null for a step that happened to nobody. */
-  stampOf(step: number): Stamp | null {
+  getTimestamp(step: number): LogicalTimestamp | null {
     const row = this.rowOf(step);
     const [lamport = 0, ...known] = row;
     const address = this.index.server(step);
     if (address === null) return null;
-    return { address, lamport, vector: new Map(this.addresses.map((host, place) => [host, known[place] ?? 0])) };
+    return { address, lamport, vector: new Map(this.addresses.map((host, column) => [host, known[column] ?? 0])) };
   }
 
   /** How `step` stands to `other`, by their vectors alone; null when one of them happened to nobody. */
-  compare(step: number, other: number): EventOrder | null {
+  compare(step: number, other: number): CausalOrder | null {
     const [a, b] = [this.rowOf(step), this.rowOf(other)];
     if (a[0] === 0 || b[0] === 0) return null;
     if (step === other) return 'same';
-    return isWithin(a, b) ? 'before' : isWithin(b, a) ? 'after' : 'concurrent';
+    return isDominatedBy(a, b) ? 'before' : isDominatedBy(b, a) ? 'after' : 'concurrent';
   }
 
   /** Computes the clocks of all steps up to this one. */
@@ -76,59 +76,59 @@ export class LogicalClocks {
   }
 
   private row(step: number): Int32Array {
-    const from = (step % ROWS) * this.width;
+    const from = (step % ROWS_PER_CHUNK) * this.width;
     return this.chunkOf(step).subarray(from, from + this.width);
   }
 
   private grow(): void {
     const { index, addresses, latest, width } = this;
     const step = this.length++;
-    if (step % ROWS === 0) this.chunks.push(new Int32Array(ROWS * width));
+    if (step % ROWS_PER_CHUNK === 0) this.chunks.push(new Int32Array(ROWS_PER_CHUNK * width));
     const address = index.server(step);
     if (address === null) return;
-    let place = addresses.indexOf(address);
-    if (place < 0) place = addresses.push(address) - 1;
+    let column = addresses.indexOf(address);
+    if (column < 0) column = addresses.push(address) - 1;
     // Rows are read in place: an object for each of them would take five times as long.
     const rows = this.chunkOf(step);
-    const from = (step % ROWS) * width;
-    this.takeIn(rows, from, latest[place] ?? null);
-    this.takeIn(rows, from, index.toldBy(step));
+    const from = (step % ROWS_PER_CHUNK) * width;
+    this.mergeRow(rows, from, latest[column] ?? null);
+    this.mergeRow(rows, from, index.sendStep(step));
     rows[from] = (rows[from] as number) + 1;
-    rows[from + 1 + place] = (rows[from + 1 + place] as number) + 1;
-    latest[place] = step;
+    rows[from + 1 + column] = (rows[from + 1 + column] as number) + 1;
+    latest[column] = step;
   }
 
   /** Raises a row to what an earlier event knew. */
-  private takeIn(rows: Int32Array, from: number, earlier: number | null): void {
+  private mergeRow(rows: Int32Array, from: number, earlier: number | null): void {
     if (earlier === null) return;
     const known = this.chunkOf(earlier);
-    const start = (earlier % ROWS) * this.width;
+    const start = (earlier % ROWS_PER_CHUNK) * this.width;
     for (let at = 0; at <= this.addresses.length; at++)
       rows[from + at] = Math.max(rows[from + at] as number, known[start + at] as number);
   }
 
   private chunkOf(step: number): Int32Array {
-    return this.chunks[Math.floor(step / ROWS)] as Int32Array;
+    return this.chunks[Math.floor(step / ROWS_PER_CHUNK)] as Int32Array;
   }
 }
 
 const clocks = new WeakMap<StepIndex, LogicalClocks>();
 
 /** The clocks of a run, kept for as long as the run is. */
-export function clocksOf({ index, spec }: Timeline): LogicalClocks {
+export function getLogicalClocks({ index, spec }: Timeline): LogicalClocks {
   const known = clocks.get(index) ?? new LogicalClocks(index, spec.clients);
   clocks.set(index, known);
   return known;
 }
 
 /** Whether everything that one event knows is known at the other. */
-function isWithin(less: Int32Array, more: Int32Array): boolean {
+function isDominatedBy(less: Int32Array, more: Int32Array): boolean {
   for (let at = 1; at < less.length; at++) if ((less[at] as number) > (more[at] as number)) return false;
   return true;
 }
 
 /** One link of a causal chain: a host that goes on to a later event of its own, or a message. */
-export interface ChainLink {
+export interface CausalChainLink {
   readonly from: number;
   readonly to: number;
   readonly by: 'host' | 'message';
@@ -139,16 +139,20 @@ export interface ChainLink {
  * itself, null when there is none. Goes back from `later`: in every round, as many more messages, how late an event of
  * each host may have been.
  */
-export function shortestChain(index: StepIndex, step: number, later: number): readonly ChainLink[] | null {
+export function findShortestCausalChain(
+  index: StepIndex,
+  step: number,
+  later: number,
+): readonly CausalChainLink[] | null {
   const goal = index.server(step);
   const end = index.server(later);
   if (goal === null || end === null || step > later) return null;
   const reached = new Map<Address, ChainEvent>([[end, { step: later, receipt: null, next: null }]]);
-  let news = [...reached];
-  while (news.length > 0) {
+  let frontier = [...reached];
+  while (frontier.length > 0) {
     const found = reached.get(goal);
-    if (found !== undefined && found.step >= step) return linksFrom(step, found);
-    news = oneMessageBack(index, reached, news, step);
+    if (found !== undefined && found.step >= step) return toLinks(step, found);
+    frontier = expandFrontier(index, reached, frontier, step);
   }
   return null;
 }
@@ -160,29 +164,29 @@ interface ChainEvent {
   readonly next: ChainEvent | null;
 }
 
-function oneMessageBack(
+function expandFrontier(
   index: StepIndex,
   reached: Map<Address, ChainEvent>,
-  news: readonly (readonly [Address, ChainEvent])[],
+  frontier: readonly (readonly [Address, ChainEvent])[],
   earliest: number,
 ): [Address, ChainEvent][] {
   const better = new Map<Address, ChainEvent>();
-  for (const [address, reach] of news) {
+  for (const [address, reach] of frontier) {
     for (let receipt = reach.step; receipt > earliest; receipt--) {
       if (index.server(receipt) !== address) continue;
-      const sent = index.toldBy(receipt);
-      const teller = sent === null ? null : index.server(sent);
-      if (sent === null || teller === null || sent < earliest) continue;
-      const known = better.get(teller) ?? reached.get(teller);
-      if (known === undefined || sent > known.step) better.set(teller, { step: sent, receipt, next: reach });
+      const sent = index.sendStep(receipt);
+      const sender = sent === null ? null : index.server(sent);
+      if (sent === null || sender === null || sent < earliest) continue;
+      const known = better.get(sender) ?? reached.get(sender);
+      if (known === undefined || sent > known.step) better.set(sender, { step: sent, receipt, next: reach });
     }
   }
   for (const [address, reach] of better) reached.set(address, reach);
   return [...better];
 }
 
-function linksFrom(step: number, first: ChainEvent): ChainLink[] {
-  const links: ChainLink[] = [];
+function toLinks(step: number, first: ChainEvent): CausalChainLink[] {
+  const links: CausalChainLink[] = [];
   let at = step;
   for (let reach: ChainEvent | null = first; reach !== null; reach = reach.next) {
     if (reach.step > at) links.push({ from: at, to: reach.step, by: 'host' });

@@ -2,7 +2,7 @@ import type { Fact, TraceEvent } from '../../engine/cluster/types.ts';
 import type { EventRef } from '../../engine/simulation/types.ts';
 
 /** Whether an event is the one that a cause means by `find`. */
-function isFound(event: TraceEvent, find: string): boolean {
+function matchesCauseKey(event: TraceEvent, find: string): boolean {
   const fact: Fact = event.fact;
   switch (fact.type) {
     case 'MessageSent': {
@@ -24,14 +24,14 @@ function isFound(event: TraceEvent, find: string): boolean {
  */
 export function resolveCauses(
   events: readonly TraceEvent[],
-  eventsOf: (step: number) => readonly TraceEvent[],
+  getEvents: (step: number) => readonly TraceEvent[],
 ): TraceEvent[] {
   const resolve = (cause: EventRef): EventRef | null => {
     const { step, i, find } = cause;
     if (i >= 0) return { step, i };
     if (find === undefined) return null;
-    const found = eventsOf(step)
-      .filter((event) => isFound(event, find))
+    const found = getEvents(step)
+      .filter((event) => matchesCauseKey(event, find))
       .pop();
     return found === undefined ? null : { step, i: found.i };
   };

@@ -10,37 +10,37 @@ import {
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import type { Address, NetworkLink } from '../../engine/simulation/types.ts';
 import type { Role, Server } from '../../raft/server.ts';
-import { Mark, type StepIndex } from './step-index.ts';
+import { type StepIndex, StepMark } from './step-index.ts';
 
 /** What a step is worth jumping to, from the hosts before and after it. */
-export function marksOf(record: ClusterStep): number {
+export function computeStepMarks(record: ClusterStep): number {
   const { before, after, kind } = record;
-  let marks = kind === StepKind.delivery ? Mark.delivered : kind === StepKind.loss ? Mark.lost : 0;
+  let marks = kind === StepKind.delivery ? StepMark.delivered : kind === StepKind.loss ? StepMark.lost : 0;
   // What a person chose to come next is an action, too.
-  if (kind === StepKind.action || record.action !== null) marks |= Mark.action;
+  if (kind === StepKind.action || record.action !== null) marks |= StepMark.action;
   if (before === after || before === null || after === null) return marks;
-  return marks | marksOfChange(before, after);
+  return marks | computeHostMarks(before, after);
 }
 
-function marksOfChange(before: ClusterHost, after: ClusterHost): number {
-  const marks = before.up !== after.up || before.paused !== after.paused ? Mark.upOrDown : 0;
+function computeHostMarks(before: ClusterHost, after: ClusterHost): number {
+  const marks = before.up !== after.up || before.paused !== after.paused ? StepMark.upOrDown : 0;
   const old = before.state;
   const now = after.state;
   if (old === now) return marks;
   if (old.kind === 'client' && now.kind === 'client') {
-    return old.finished !== now.finished ? marks | Mark.clientAnswered : marks;
+    return old.finished !== now.finished ? marks | StepMark.clientAnswered : marks;
   }
   if (old.kind === 'process' && now.kind === 'process') {
-    return old.leads !== now.leads ? marks | Mark.roleChanged : marks;
+    return old.leads !== now.leads ? marks | StepMark.roleChanged : marks;
   }
-  return old.kind === 'server' && now.kind === 'server' ? marks | marksOfServer(old.raft, now.raft) : marks;
+  return old.kind === 'server' && now.kind === 'server' ? marks | computeServerMarks(old.raft, now.raft) : marks;
 }
 
-function marksOfServer(old: Server, now: Server): number {
-  let marks = old.role !== now.role ? Mark.roleChanged : 0;
-  if (old.currentTerm !== now.currentTerm) marks |= Mark.termChanged;
-  if (old.log !== now.log) marks |= Mark.logChanged;
-  if (now.role === 'leader' && now.commitIndex > old.commitIndex) marks |= Mark.committed;
+function computeServerMarks(old: Server, now: Server): number {
+  let marks = old.role !== now.role ? StepMark.roleChanged : 0;
+  if (old.currentTerm !== now.currentTerm) marks |= StepMark.termChanged;
+  if (old.log !== now.log) marks |= StepMark.logChanged;
+  if (now.role === 'leader' && now.commitIndex > old.commitIndex) marks |= StepMark.committed;
   return marks;
 }
 
@@ -48,26 +48,26 @@ function marksOfServer(old: Server, now: Server): number {
  * Whether a step is no more than the regular beat: heartbeats leave, one arrives, or the answer to one arrives, and
  * nothing that Raft decides by is different afterwards.
  */
-export function isHeartbeat(record: ClusterStep, index: StepIndex): boolean {
+export function isIdleHeartbeatStep(record: ClusterStep, index: StepIndex): boolean {
   const { kind, envelope, sent, before, after } = record;
-  if (kind === StepKind.timer) return sent.length > 0 && isSame(before, after) && areBeats(sent);
+  if (kind === StepKind.timer) return sent.length > 0 && isRaftStateUnchanged(before, after) && areHeartbeats(sent);
   if (kind !== StepKind.delivery || envelope === null) return false;
   const { message, sentStep } = envelope;
-  const isAnswer = message.type === 'AppendEntriesResponse' && (index.marks(sentStep) & Mark.heartbeat) !== 0;
-  return (isAnswer || isBeat(message)) && isSame(before, after);
+  const isAnswer = message.type === 'AppendEntriesResponse' && (index.marks(sentStep) & StepMark.heartbeat) !== 0;
+  return (isAnswer || isHeartbeatRequest(message)) && isRaftStateUnchanged(before, after);
 }
 
-function areBeats(sent: ClusterStep['sent']): boolean {
-  for (const { message } of sent) if (!isBeat(message)) return false;
+function areHeartbeats(sent: ClusterStep['sent']): boolean {
+  for (const { message } of sent) if (!isHeartbeatRequest(message)) return false;
   return true;
 }
 
-function isBeat(message: WireMessage): boolean {
+function isHeartbeatRequest(message: WireMessage): boolean {
   return message.type === 'AppendEntriesRequest' && message.entries.count === 0;
 }
 
 /** Whether a server knows, has and promises the same before and after a step. */
-function isSame(before: ClusterHost | null, after: ClusterHost | null): boolean {
+function isRaftStateUnchanged(before: ClusterHost | null, after: ClusterHost | null): boolean {
   if (before === after && before?.state.kind === 'server') return true;
   if (before?.state.kind !== 'server' || after?.state.kind !== 'server') return false;
   const old = before.state.raft;
@@ -76,12 +76,12 @@ function isSame(before: ClusterHost | null, after: ClusterHost | null): boolean 
   if (old.currentTerm !== now.currentTerm || old.log !== now.log || old.commitIndex !== now.commitIndex) return false;
   if (old.role !== now.role || old.leaderId !== now.leaderId) return false;
   if (old.role !== 'leader' || now.role !== 'leader') return true;
-  const knew = old.matchIndex;
-  return now.matchIndex.every((match, id) => match === knew[id]);
+  const oldMatchIndex = old.matchIndex;
+  return now.matchIndex.every((match, id) => match === oldMatchIndex[id]);
 }
 
 /** For the index of a run: the step that sent what arrived in this one; null when nothing did. */
-export function arrivedFrom({ kind, envelope, address }: ClusterStep): number | null {
+export function getSendStepOfDelivery({ kind, envelope, address }: ClusterStep): number | null {
   // Also one that the user delivers by hand, which is an action.
   return kind !== StepKind.loss && address !== null && envelope !== null ? envelope.sentStep : null;
 }
@@ -104,7 +104,7 @@ export interface CutChange {
 }
 
 /** What the lane of a host looks like; null for a client, whose lane never changes. */
-export function laneOf(host: ClusterHost, step: number, atUs: number): LaneChange | null {
+export function getLaneState(host: ClusterHost, step: number, atUs: number): LaneChange | null {
   const { state: member } = host;
   if (member.kind === 'client') return null;
   const state = !host.up ? 'down' : host.paused ? 'paused' : 'up';
@@ -117,17 +117,17 @@ export function laneOf(host: ClusterHost, step: number, atUs: number): LaneChang
 }
 
 /** The change of a lane that a step made; null when its lane goes on as it was. */
-export function laneChangeOf(record: ClusterStep): LaneChange | null {
+export function getLaneChange(record: ClusterStep): LaneChange | null {
   const { before, after, step, atUs } = record;
-  if (after !== null && record.action?.do === 'join') return laneOf(after, step, atUs);
+  if (after !== null && record.action?.do === 'join') return getLaneState(after, step, atUs);
   if (before === null || after === null || before === after) return null;
   const same = before.up === after.up && before.paused === after.paused && sameRole(before.state, after.state);
-  return same ? null : laneOf(after, step, atUs);
+  return same ? null : getLaneState(after, step, atUs);
 }
 
-function sameRole(was: ClusterMember, is: ClusterMember): boolean {
-  if (was.kind === 'server' && is.kind === 'server') return sameRaft(was.raft, is.raft);
-  return was.kind !== 'process' || is.kind !== 'process' || was.leads === is.leads;
+function sameRole(before: ClusterMember, after: ClusterMember): boolean {
+  if (before.kind === 'server' && after.kind === 'server') return sameRaft(before.raft, after.raft);
+  return before.kind !== 'process' || after.kind !== 'process' || before.leads === after.leads;
 }
 
 function sameRaft(before: Server, after: Server): boolean {
@@ -135,33 +135,33 @@ function sameRaft(before: Server, after: Server): boolean {
 }
 
 /** Whether a step could have cut or healed a link. */
-export function mayCut(record: ClusterStep): boolean {
+export function mayChangeLinks(record: ClusterStep): boolean {
   if (record.kind !== StepKind.action || record.action === null) return false;
   const { do: what } = record.action;
   return what === 'cut' || what === 'heal' || what === 'partition' || what === 'healAll' || what === 'join';
 }
 
 /** The pairs of servers between which nothing passes. `links` is by `from * hosts + to`; servers come first. */
-export function cutPairs(links: readonly NetworkLink[], hosts: number, servers: number): ReadonlySet<string> {
+export function listCutPairs(links: readonly NetworkLink[], hosts: number, servers: number): ReadonlySet<string> {
   const cut = new Set<string>();
   for (let from = 0; from < servers; from++) {
     for (let to = from + 1; to < servers; to++) {
-      if (links[from * hosts + to]?.cut && links[to * hosts + from]?.cut) cut.add(pairName(from + 1, to + 1));
+      if (links[from * hosts + to]?.cut && links[to * hosts + from]?.cut) cut.add(getServerPairKey(from + 1, to + 1));
     }
   }
   return cut;
 }
 
-export function pairName(a: Address, b: Address): string {
+export function getServerPairKey(a: Address, b: Address): string {
   return a < b ? `${a}-${b}` : `${b}-${a}`;
 }
 
 /** Whether an event says that an action could not be done. */
-export function isRefusal({ fact }: TraceEvent): boolean {
+export function isActionRefusal({ fact }: TraceEvent): boolean {
   if (fact.type === 'ChangeAnswered') return fact.status !== 'OK';
   return fact.type === 'ActionIgnored' || fact.type === 'EditRefused';
 }
 
-export function isMeddling(action: ClusterAction): boolean {
+export function isStateTamperingAction(action: ClusterAction): boolean {
   return action.do === 'tell' ? isEditOrder(action.order) : action.do === 'wipe' || action.do === 'decide';
 }

@@ -4,7 +4,7 @@ import type { StepIndex } from './step-index.ts';
 import type { Timeline } from './timeline.ts';
 
 /** When something happened to each host, ascending: so that how much happened in a stretch is two searches. Grows with the run. */
-export class LaneTimes {
+export class HostEventTimes {
   private readonly index: StepIndex;
   private readonly times = new Map<Address, number[]>();
   /** Steps below this one have been taken in. */
@@ -25,12 +25,12 @@ export class LaneTimes {
   }
 
   /** How many events a host had in each of so many equal parts of a stretch of time. */
-  countsOf(host: Address, fromUs: number, spanUs: number, parts: number): readonly number[] {
+  countPerBucket(host: Address, fromUs: number, spanUs: number, buckets: number): readonly number[] {
     const own = this.times.get(host) ?? [];
     const counts: number[] = [];
-    let before = firstFrom(own, fromUs);
-    for (let part = 1; part <= parts; part++) {
-      const after = firstFrom(own, fromUs + (spanUs * part) / parts, before);
+    let before = findFirstIndexFrom(own, fromUs);
+    for (let bucket = 1; bucket <= buckets; bucket++) {
+      const after = findFirstIndexFrom(own, fromUs + (spanUs * bucket) / buckets, before);
       counts.push(after - before);
       before = after;
     }
@@ -39,15 +39,15 @@ export class LaneTimes {
 }
 
 /** The place of the first time that is not before `atUs`, from `low` on. */
-function firstFrom(times: readonly number[], atUs: number, low = 0): number {
-  return lowerBound(low, times.length, (place) => (times[place] ?? 0) < atUs);
+function findFirstIndexFrom(times: readonly number[], atUs: number, low = 0): number {
+  return lowerBound(low, times.length, (index) => (times[index] ?? 0) < atUs);
 }
 
-const known = new WeakMap<StepIndex, LaneTimes>();
+const cache = new WeakMap<StepIndex, HostEventTimes>();
 
 /** The times of a run, kept for as long as it is, up to its end so far. */
-export function laneTimesOf({ index }: Timeline): LaneTimes {
-  const times = known.get(index) ?? new LaneTimes(index);
-  known.set(index, times);
+export function getHostEventTimes({ index }: Timeline): HostEventTimes {
+  const times = cache.get(index) ?? new HostEventTimes(index);
+  cache.set(index, times);
   return times.grow();
 }

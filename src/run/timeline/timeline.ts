@@ -19,30 +19,30 @@ import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from 
 import { computePlanProgress, listTakenActions, listTakenActionsUnexpanded } from '../../engine/simulation/plan.ts';
 import { resolveCauses } from './causes.ts';
 import {
-  arrivedFrom,
   type CutChange,
-  cutPairs,
-  isHeartbeat,
-  isMeddling,
+  computeStepMarks,
+  getLaneChange,
+  getLaneState,
+  getSendStepOfDelivery,
+  isIdleHeartbeatStep,
+  isStateTamperingAction,
   type LaneChange,
-  laneChangeOf,
-  laneOf,
-  marksOf,
-  mayCut,
+  listCutPairs,
+  mayChangeLinks,
 } from './changes.ts';
-import { Commitments } from './commitments.ts';
-import { Mark, type MarkName, StepIndex } from './step-index.ts';
+import { CommitHistory } from './commitments.ts';
+import { StepIndex, StepMark, type StepMarkName } from './step-index.ts';
 
 /** A checkpoint is taken after every step whose number is a multiple of this. */
-export const CHECKPOINT_EVERY = 176;
-const KEPT_EXPLANATIONS = 256;
-const KEPT_WORLDS = 4;
+export const CHECKPOINT_INTERVAL_STEPS = 176;
+const MAX_CACHED_EXPLANATIONS = 256;
+const MAX_CACHED_WORLDS = 4;
 /** Where steps were looked at last, worlds are kept this much closer together: to explain a step, its causes are played, too. */
-export const WAYPOINT_EVERY = 16;
-const KEPT_WAYPOINTS = 128;
+export const WAYPOINT_INTERVAL_STEPS = 16;
+const MAX_CACHED_WAYPOINTS = 128;
 
 /** An action that was taken, by the step in which it was. */
-export interface TakenAction {
+export interface AppliedAction {
   readonly step: number;
   readonly action: ClusterAction;
 }
@@ -75,7 +75,7 @@ interface Limits {
 }
 
 /** How far a run grows. One limit at least: a run has no end of its own. */
-export type GrowthLimit = { [L in keyof Limits]: Pick<Limits, L> & Partial<Limits> }[keyof Limits];
+export type SimulationLimit = { [L in keyof Limits]: Pick<Limits, L> & Partial<Limits> }[keyof Limits];
 
 /**
  * A run that can be moved in. It grows at its end (`extendTo`), any step up to there can be seen (`worldAt`) and
@@ -86,14 +86,14 @@ export class Timeline {
   /** Old values that clients were told, as the settings allow. */
   readonly staleReads: readonly Violation[];
   readonly termChanges: TermChange[];
-  readonly commitments: Commitments;
+  readonly commitments: CommitHistory;
   /** Ascending by step: how the lane of each server goes on. */
   readonly laneChanges: LaneChange[];
   readonly cutChanges: CutChange[];
   /** Ascending by step. */
-  readonly deeds: TakenAction[];
+  readonly appliedActions: AppliedAction[];
   /** The few among them that Raft does not provide for: values set by hand, emptied disks, and dictated decisions. */
-  readonly meddling: TakenAction[];
+  readonly tamperingActions: AppliedAction[];
   readonly index: StepIndex;
   /** The run ends here, because it has become too large. */
   isFull = false;
@@ -122,21 +122,21 @@ export class Timeline {
       this.checkpoints = [last];
       this.violations = monitor.atStart.slice();
       this.termChanges = [{ step: 0, atUs: 0, term: highestTerm(last.world) }];
-      this.commitments = Commitments.of(last.world);
-      this.laneChanges = last.world.hosts.map((host) => laneOf(host, 0, 0)).filter((change) => change !== null);
-      this.cutChanges = [{ step: 0, atUs: 0, cut: this.cutNow() }];
-      this.deeds = [];
+      this.commitments = CommitHistory.of(last.world);
+      this.laneChanges = last.world.hosts.map((host) => getLaneState(host, 0, 0)).filter((change) => change !== null);
+      this.cutChanges = [{ step: 0, atUs: 0, cut: this.getCutPairs() }];
+      this.appliedActions = [];
     } else {
       this.index = shared.index.fork(step);
-      this.checkpoints = shared.checkpoints.slice(0, Math.floor(step / CHECKPOINT_EVERY) + 1);
+      this.checkpoints = shared.checkpoints.slice(0, Math.floor(step / CHECKPOINT_INTERVAL_STEPS) + 1);
       this.violations = shared.violations.filter((violation) => violation.step <= step);
       this.termChanges = shared.termChanges.filter((change) => change.step <= step);
       this.commitments = shared.commitments.upTo(step);
       this.laneChanges = shared.laneChanges.filter((change) => change.step <= step);
       this.cutChanges = shared.cutChanges.filter((change) => change.step <= step);
-      this.deeds = shared.deeds.filter((deed) => deed.step <= step);
+      this.appliedActions = shared.appliedActions.filter((applied) => applied.step <= step);
     }
-    this.meddling = this.deeds.filter(({ action }) => isMeddling(action));
+    this.tamperingActions = this.appliedActions.filter(({ action }) => isStateTamperingAction(action));
   }
 
   /** The run of a spec, at its start. */
@@ -152,8 +152,8 @@ export class Timeline {
   }
 
   /** The engine that took a step, and the world before it, which counts its actions in the plan of that engine. */
-  outsetOf(step: number): readonly [ClusterEngine, World] {
-    const { engine, fromStep, world } = this.segmentOf(step);
+  getStateBeforeStep(step: number): readonly [ClusterEngine, World] {
+    const { engine, fromStep, world } = this.getSegment(step);
     return [engine, step - 1 === fromStep ? world : this.runAt(step - 1, null).world()];
   }
 
@@ -173,34 +173,34 @@ export class Timeline {
   }
 
   /** Plays on until `atUs` or `steps` is reached or `maxSteps` more were taken. Returns the number of steps taken. */
-  extendTo(limit: GrowthLimit): number {
+  extendTo(limit: SimulationLimit): number {
     const { atUs = Infinity, steps = Infinity, maxSteps = Infinity } = limit;
     assert(Math.min(atUs, steps, maxSteps) < Infinity, 'a run grows to a limit: atUs, steps or maxSteps');
     const first = this.steps;
     const last = Math.min(steps, first + maxSteps);
     let step = first;
     while (step < last && !this.isFull && this.frontier.advance(atUs)) {
-      this.take();
+      this.recordStep();
       step++;
     }
     return step - first;
   }
 
-  private take(): void {
+  private recordStep(): void {
     const { frontier, index } = this;
     const { record } = frontier;
-    const marks = marksOf(record) | (isHeartbeat(record, index) ? Mark.heartbeat : 0);
-    index.push(record.atUs, record.address, record.kind, marks, arrivedFrom(record));
-    if (record.after !== record.before || record.action !== null) this.noteChange(marks);
+    const marks = computeStepMarks(record) | (isIdleHeartbeatStep(record, index) ? StepMark.heartbeat : 0);
+    index.push(record.atUs, record.address, record.kind, marks, getSendStepOfDelivery(record));
+    if (record.after !== record.before || record.action !== null) this.recordChanges(marks);
     const broken = this.monitor.observe(frontier);
     if (broken.length > 0) {
       this.violations.push(...broken);
-      index.addMark(record.step, Mark.violation);
+      index.addMark(record.step, StepMark.violation);
     }
-    if (record.step % CHECKPOINT_EVERY === 0) this.checkpoints.push(this.checkpointNow());
+    if (record.step % CHECKPOINT_INTERVAL_STEPS === 0) this.checkpoints.push(this.createCheckpoint());
   }
 
-  private checkpointNow(): Checkpoint {
+  private createCheckpoint(): Checkpoint {
     const { frontier, checkpoints } = this;
     const last = at(checkpoints, checkpoints.length - 1);
     this.isFull = exceedsRunLimits(frontier);
@@ -208,23 +208,23 @@ export class Timeline {
     return { world: frontier.world(), mark: this.monitor.mark() };
   }
 
-  private noteChange(marks: number): void {
+  private recordChanges(marks: number): void {
     const { record } = this.frontier;
-    if ((marks & Mark.termChanged) !== 0) this.noteTerm();
-    this.commitments.see(record);
-    const lane = laneChangeOf(record);
+    if ((marks & StepMark.termChanged) !== 0) this.recordTerm();
+    this.commitments.observe(record);
+    const lane = getLaneChange(record);
     if (lane !== null) this.laneChanges.push(lane);
     const { step, action } = record;
-    if (action !== null) this.deeds.push({ step, action });
-    if (action !== null && isMeddling(action)) this.meddling.push({ step, action });
-    if (mayCut(record)) this.cutChanges.push({ step: record.step, atUs: record.atUs, cut: this.cutNow() });
+    if (action !== null) this.appliedActions.push({ step, action });
+    if (action !== null && isStateTamperingAction(action)) this.tamperingActions.push({ step, action });
+    if (mayChangeLinks(record)) this.cutChanges.push({ step: record.step, atUs: record.atUs, cut: this.getCutPairs() });
   }
 
-  private cutNow(): ReadonlySet<string> {
-    return cutPairs(this.frontier.links, this.frontier.hosts.length, this.frontier.serverCount);
+  private getCutPairs(): ReadonlySet<string> {
+    return listCutPairs(this.frontier.links, this.frontier.hosts.length, this.frontier.serverCount);
   }
 
-  private noteTerm(): void {
+  private recordTerm(): void {
     const { record } = this.frontier;
     const member = record.after?.state;
     if (member?.kind !== 'server') return;
@@ -236,44 +236,44 @@ export class Timeline {
 
   /** The world right after a step that has been played. The same object as long as a step is among the last asked for. */
   worldAt(step: number): World {
-    const known = this.worlds.get(step);
-    if (known !== undefined) return known;
+    const cached = this.worlds.get(step);
+    if (cached !== undefined) return cached;
     assert(step >= 0 && step <= this.steps, `step ${step} has been played`);
     this.viewer = this.runAt(step, this.viewer);
     const world = this.viewer.world();
-    const [longestKept] = this.worlds.keys();
-    if (this.worlds.size >= KEPT_WORLDS && longestKept !== undefined) this.worlds.delete(longestKept);
+    const [oldest] = this.worlds.keys();
+    if (this.worlds.size >= MAX_CACHED_WORLDS && oldest !== undefined) this.worlds.delete(oldest);
     this.worlds.set(step, world);
     return world;
   }
 
   /** A quiet run that stands right after `step`; `near` is used if it can get there by a short walk. */
   private runAt(step: number, near: ClusterRun | null): ClusterRun {
-    const { segment, start } = this.startFor(step);
-    const waypoint = this.waypoints.get(step - (step % WAYPOINT_EVERY));
+    const { segment, start } = this.findReplayStart(step);
+    const waypoint = this.waypoints.get(step - (step % WAYPOINT_INTERVAL_STEPS));
     const world = waypoint !== undefined && waypoint.step > start.world.step ? waypoint : start.world;
     const usable =
-      near !== null && near.step <= step && near.step >= world.step && this.segmentOf(near.step) === segment;
+      near !== null && near.step <= step && near.step >= world.step && this.getSegment(near.step) === segment;
     const run = usable ? near : segment.engine.open(world, false);
-    if (this.waypoints.size >= KEPT_WAYPOINTS) this.waypoints.clear();
+    if (this.waypoints.size >= MAX_CACHED_WAYPOINTS) this.waypoints.clear();
     while (run.step < step) {
       run.advance();
-      if (run.step % WAYPOINT_EVERY === 0 && step - run.step < CHECKPOINT_EVERY)
+      if (run.step % WAYPOINT_INTERVAL_STEPS === 0 && step - run.step < CHECKPOINT_INTERVAL_STEPS)
         this.waypoints.set(run.step, run.world());
     }
     return run;
   }
 
   /** The segment in which a step was taken: a step that starts a segment still belongs to the one before. */
-  private segmentOf(step: number): Segment {
+  private getSegment(step: number): Segment {
     let found = at(this.segments, 0);
     for (const segment of this.segments) if (segment.fromStep < step) found = segment;
     return found;
   }
 
-  private startFor(step: number): { segment: Segment; start: Checkpoint } {
-    const segment = this.segmentOf(step);
-    const checkpoint = at(this.checkpoints, Math.floor(step / CHECKPOINT_EVERY));
+  private findReplayStart(step: number): { segment: Segment; start: Checkpoint } {
+    const segment = this.getSegment(step);
+    const checkpoint = at(this.checkpoints, Math.floor(step / CHECKPOINT_INTERVAL_STEPS));
     // A checkpoint of an earlier segment counts its actions in that segment's plan; only the segment's own world fits.
     const fits = checkpoint.world.step > segment.fromStep || segment === this.segments[0];
     return { segment, start: fits ? checkpoint : segment };
@@ -281,17 +281,17 @@ export class Timeline {
 
   /** The events of a step, explained: each with its causes as (step, i). Step 0 is the start. */
   eventsOf(step: number): readonly TraceEvent[] {
-    const known = this.explained.get(step);
-    if (known !== undefined) return known;
-    const raw = this.rawEventsOf(step);
-    const events = resolveCauses(raw, (cause) => (cause === step ? raw : this.rawEventsOf(cause)));
-    if (this.explained.size >= KEPT_EXPLANATIONS) this.explained.clear();
+    const cached = this.explained.get(step);
+    if (cached !== undefined) return cached;
+    const raw = this.replayEvents(step);
+    const events = resolveCauses(raw, (cause) => (cause === step ? raw : this.replayEvents(cause)));
+    if (this.explained.size >= MAX_CACHED_EXPLANATIONS) this.explained.clear();
     this.explained.set(step, events);
     return events;
   }
 
-  private rawEventsOf(step: number): readonly TraceEvent[] {
-    const segment = this.segmentOf(step);
+  private replayEvents(step: number): readonly TraceEvent[] {
+    const segment = this.getSegment(step);
     if (step === 0) return [...segment.engine.open(null, true).events];
     const run =
       step - 1 === segment.fromStep && segment !== this.segments[0]
@@ -316,8 +316,8 @@ export class Timeline {
     let mustExplain = false;
     let segment: Segment | null = null;
     for (let step = Math.max(1, from); step <= Math.min(to, this.steps); step++) {
-      if (run === null || this.segmentOf(step) !== segment) {
-        segment = this.segmentOf(step);
+      if (run === null || this.getSegment(step) !== segment) {
+        segment = this.getSegment(step);
         const isFirstOfSegment = step - 1 === segment.fromStep && segment !== this.segments[0];
         run = isFirstOfSegment ? segment.engine.open(segment.world, false) : this.runAt(step - 1, null);
         // With actions that wait for events it explains every step by itself.
@@ -334,7 +334,7 @@ export class Timeline {
    * other steps are not resolved.
    */
   visitEvents(from: number, to: number, visit: (step: number, events: readonly TraceEvent[]) => void): void {
-    if (from === 0) visit(0, this.rawEventsOf(0));
+    if (from === 0) visit(0, this.replayEvents(0));
     const visitEvents = (run: ClusterRun): undefined => {
       visit(run.step, run.events);
     };
@@ -342,19 +342,19 @@ export class Timeline {
   }
 
   /** The nearest step after or before `step` of one of these kinds; null when none has been played. */
-  nearest(step: number, kinds: readonly MarkName[], direction: 1 | -1): number | null {
+  nearest(step: number, kinds: readonly StepMarkName[], direction: 1 | -1): number | null {
     let marks = 0;
-    for (const kind of kinds) marks |= Mark[kind];
+    for (const kind of kinds) marks |= StepMark[kind];
     return this.index.nearest(step, marks, direction);
   }
 
   /** The actions that were taken up to and including a step; one that is repeated from its first time on. */
   actionsUntil(step: number): ClusterPlacedAction[] {
-    return listTakenActionsUnexpanded(this.segmentOf(step).engine.plan, this.worldAt(step).actionsDone);
+    return listTakenActionsUnexpanded(this.getSegment(step).engine.plan, this.worldAt(step).actionsDone);
   }
 
   private takenUntil(step: number): ClusterPlacedAction[] {
-    return listTakenActions(this.segmentOf(step).engine.plan, this.worldAt(step).actionsDone);
+    return listTakenActions(this.getSegment(step).engine.plan, this.worldAt(step).actionsDone);
   }
 
   /**
@@ -365,27 +365,27 @@ export class Timeline {
     const isPast = ({ place }: ClusterPlacedAction): boolean =>
       'when' in place || ('atUs' in place ? place.atUs <= this.index.atUs(step) : place.afterStep <= step);
     const off = this.spec.actions.filter((placed) => placed.off === true && isPast(placed));
-    return this.follow(step, [...this.actionsUntil(step), ...off, ...actions]);
+    return this.branchWithActionList(step, [...this.actionsUntil(step), ...off, ...actions]);
   }
 
   /** The run that shares this one up to `step`, and after it has only these actions: what was repeated ends there, too. */
   branchWithOnly(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
-    return this.follow(step, [...this.takenUntil(step), ...actions]);
+    return this.branchWithActionList(step, [...this.takenUntil(step), ...actions]);
   }
 
   /** The run that shares this one up to `step` and follows this list, which holds all that was taken up to there. */
-  follow(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
+  branchWithActionList(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
     const taken = this.takenUntil(step);
-    const engine = createEngine({ ...this.segmentOf(step).engine.spec, actions });
+    const engine = createEngine({ ...this.getSegment(step).engine.spec, actions });
     const world: World = { ...this.worldAt(step), actionsDone: computePlanProgress(engine.plan, taken) };
-    const kept = this.segments.filter((segment) => segment.fromStep < step || segment === this.segments[0]);
+    const sharedSegments = this.segments.filter((segment) => segment.fromStep < step || segment === this.segments[0]);
     const monitor = this.monitorAt(step);
-    return new Timeline([...kept, { fromStep: step, engine, world, mark: monitor.mark() }], monitor, this);
+    return new Timeline([...sharedSegments, { fromStep: step, engine, world, mark: monitor.mark() }], monitor, this);
   }
 
   /** A monitor that knows what was to be known right after `step`: forked at the checkpoint before, and walked on. */
   private monitorAt(step: number): InvariantMonitor {
-    const { segment, start } = this.startFor(step);
+    const { segment, start } = this.findReplayStart(step);
     const monitor = this.monitor.fork(start.mark);
     const run = segment.engine.open(start.world, false);
     while (run.step < step && run.advance()) monitor.observe(run);

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
-import { clocksOf } from './causality.ts';
+import { getLogicalClocks } from './causality.ts';
 import type { Timeline } from './timeline.ts';
 
 /** One clock at one event: what it showed before, what came with the message that arrived, and what it shows now. */
@@ -12,40 +12,40 @@ interface ClockTick {
 }
 
 /** How a term came to be what it is: as it was, the larger one of a message, one more for an election, or by hand. */
-type TermBy = 'stays' | 'takesOver' | 'stands' | 'byHand';
+type TermChangeCause = 'stays' | 'takesOver' | 'stands' | 'byHand';
 
 /** An event of a run, by Lamport's clock and by Raft's term. */
-export interface ClockRow {
+export interface LamportAndTermRow {
   readonly step: number;
   readonly address: Address;
   readonly events: readonly TraceEvent[];
   readonly lamport: ClockTick;
   /** Null at a client: it is in no term. */
-  readonly term: (ClockTick & { readonly by: TermBy }) | null;
+  readonly term: (ClockTick & { readonly by: TermChangeCause }) | null;
 }
 
 /** The events of a run in the steps `from` to `to`, in their order; what happens to the network as a whole is nobody's. */
-export function clockRows(timeline: Timeline, from: number, to: number): readonly ClockRow[] {
+export function listLamportAndTermRows(timeline: Timeline, from: number, to: number): readonly LamportAndTermRow[] {
   const first = Math.max(1, from);
   if (to < first) return [];
   const terms = new Map<Address, number>();
   for (const { address, state } of timeline.worldAt(first - 1).hosts) {
     if (state.kind === 'server') terms.set(address, state.raft.currentTerm);
   }
-  const rows: ClockRow[] = [];
+  const rows: LamportAndTermRow[] = [];
   timeline.visitEvents(first, to, (step, events) => {
-    const row = rowOf(timeline, step, events, terms);
+    const row = buildRow(timeline, step, events, terms);
     if (row !== null) rows.push(row);
   });
   return rows;
 }
 
-function rowOf(
+function buildRow(
   timeline: Timeline,
   step: number,
   events: readonly TraceEvent[],
   terms: Map<Address, number>,
-): ClockRow | null {
+): LamportAndTermRow | null {
   const address = timeline.index.server(step);
   const lamport = lamportAt(timeline, step);
   if (address === null || lamport === null) return null;
@@ -55,15 +55,15 @@ function rowOf(
 }
 
 function lamportAt(timeline: Timeline, step: number): ClockTick | null {
-  const clocks = clocksOf(timeline);
-  const stamp = clocks.stampOf(step);
+  const clocks = getLogicalClocks(timeline);
+  const stamp = clocks.getTimestamp(step);
   if (stamp === null) return null;
   const { index } = timeline;
   let before = step - 1;
   while (before > 0 && index.server(before) !== stamp.address) before--;
-  const own = before > 0 ? (clocks.stampOf(before)?.lamport ?? 0) : 0;
-  const told = index.toldBy(step);
-  return { own, heard: told === null ? null : (clocks.stampOf(told)?.lamport ?? 0), now: stamp.lamport };
+  const own = before > 0 ? (clocks.getTimestamp(before)?.lamport ?? 0) : 0;
+  const sendStep = index.sendStep(step);
+  return { own, heard: sendStep === null ? null : (clocks.getTimestamp(sendStep)?.lamport ?? 0), now: stamp.lamport };
 }
 
 function termAt(
@@ -71,8 +71,8 @@ function termAt(
   step: number,
   events: readonly TraceEvent[],
   { address, own }: { readonly address: Address; readonly own: number },
-): ClockTick & { readonly by: TermBy } {
-  const heard = termHeard(events);
+): ClockTick & { readonly by: TermChangeCause } {
+  const heard = getReceivedTerm(events);
   // The last one counts: a server that is told to stand takes a term over first.
   const changed = events.map(({ fact }) => fact).findLast((fact) => fact.type === 'TermChanged');
   if (changed?.type === 'TermChanged') {
@@ -88,7 +88,7 @@ function termAt(
 }
 
 /** The term that came with a message of Raft. */
-function termHeard(events: readonly TraceEvent[]): number | null {
+function getReceivedTerm(events: readonly TraceEvent[]): number | null {
   for (const { fact } of events) {
     if (fact.type === 'MessageReceived' && 'term' in fact.envelope.message) {
       const { message } = fact.envelope;

@@ -6,7 +6,7 @@ import type { VoteValues } from '../../raft/rules/basic.ts';
 import type { Timeline } from './timeline.ts';
 
 /** A request that a server decided about in a run, and what that server made of it. */
-export interface VoteStep {
+export interface VoteDecisionStep {
   readonly step: number;
   readonly voter: ServerId;
   /** What the server had when the request came, in its own term. */
@@ -16,17 +16,17 @@ export interface VoteStep {
 }
 
 /** So far back one is looked for; a longer way would be felt. */
-const WAY = 400;
+const MAX_LOOKBACK_STEPS = 400;
 
 /** The last RequestVote that a server decided about at or before a step; null when none came lately. */
-export function lastVoteStep(timeline: Timeline, step: number): VoteStep | null {
+export function findLastVoteDecision(timeline: Timeline, step: number): VoteDecisionStep | null {
   const found: (Decided & { readonly step: number })[] = [];
-  timeline.visitEvents(Math.max(0, step - WAY), step, (at, events) => {
-    const decided = decidedIn(events);
+  timeline.visitEvents(Math.max(0, step - MAX_LOOKBACK_STEPS), step, (at, events) => {
+    const decided = findVoteDecision(events);
     if (decided !== null) found.push({ ...decided, step: at });
   });
   const last = found.at(-1);
-  return last === undefined ? null : voteStepOf(timeline, last);
+  return last === undefined ? null : toVoteDecisionStep(timeline, last);
 }
 
 interface Decided {
@@ -35,7 +35,7 @@ interface Decided {
   readonly granted: boolean;
 }
 
-function decidedIn(events: readonly TraceEvent[]): Decided | null {
+function findVoteDecision(events: readonly TraceEvent[]): Decided | null {
   for (const { server, fact } of events) {
     if (fact.type !== 'MessageReceived' || server === null) continue;
     const { message } = fact.envelope;
@@ -49,10 +49,10 @@ function decidedIn(events: readonly TraceEvent[]): Decided | null {
   return null;
 }
 
-function voteStepOf(
+function toVoteDecisionStep(
   timeline: Timeline,
   { step, voter, request, granted }: Decided & { readonly step: number },
-): VoteStep | null {
+): VoteDecisionStep | null {
   const host = timeline.worldAt(step - 1).hosts.find(({ address }) => address === voter);
   if (host?.state.kind !== 'server') return null;
   return { step, voter, granted, asked: voteValues(host.state.raft, request) };

@@ -9,147 +9,186 @@ import type { RuleName } from '../../raft/rules/catalog.ts';
 import { leaderIsSilent, type PreVoteValues, requestIsNotOlder, voteWouldBeFree } from '../../raft/rules/extensions.ts';
 import { type Decision, decide } from '../../raft/rules.ts';
 import { type Candidate, type PreCandidate, peersOf } from '../../raft/server.ts';
+import { type ClusterView, dryRunRaftStep, findDecisionByRule, getServerAsIfRunning } from './cluster-view.ts';
 import {
-  type Condition,
+  bidirectionalLinkConditions,
   type ConditionClaim,
-  chooseNearest,
-  condition,
-  effortOf,
-  linkedBothWays,
-  messageUnderWay,
-  type Next,
-  running,
-  writeUnderWay,
+  type ConditionRemedy,
+  chooseCheapestSufficientSet,
+  createCondition,
+  estimateEffortToSatisfy,
+  findInFlightMessageRemedy,
+  findPendingWriteRemedy,
+  serverRunningCondition,
+  type WhyNotCondition,
 } from './condition.ts';
-import { asRunning, decisionIn, type Sight, tryStep } from './sight.ts';
 
 type Asker = PreCandidate | Candidate;
 type VoteRequest = RequestVoteRequest | PreVoteRequest;
 type VoteKind = Extract<ConditionClaim, { key: 'ballot' }>['of'];
 
 /** What has to happen before a voter votes for `asker`. The asker need not be a candidate yet. */
-export function ballotOf(sight: Sight, asker: Asker, voter: ServerId, request: Message | null): Condition {
+export function buildVoteCondition(
+  view: ClusterView,
+  asker: Asker,
+  voter: ServerId,
+  request: Message | null,
+): WhyNotCondition {
   const of: VoteKind = asker.role === 'candidate' ? 'votes' : 'preVotes';
   const given = asker.role === 'candidate' ? asker.votesGranted : asker.preVotesGranted;
-  const said = asker.role === 'candidate' ? asker.votesRefused : asker.preVotesRefused;
-  const refused = said.includes(voter);
-  const isUnderWay = isAsking(sight, asker);
+  const refusedBy = asker.role === 'candidate' ? asker.votesRefused : asker.preVotesRefused;
+  const refused = refusedBy.includes(voter);
+  const isUnderWay = isRequestingVotes(view, asker);
   const about = { key: 'ballot', of, voter, candidate: asker.id, isUnderWay, refused } as const;
   if (given.includes(voter) || refused) {
-    return condition({ ...about, would: false }, ruleOf(of), given.includes(voter));
+    return createCondition({ ...about, would: false }, getVoteRuleName(of), given.includes(voter));
   }
-  const conditions = isVoteRequest(request) ? wantsOf(sight, asker, voter, request) : [];
+  const conditions = isVoteRequest(request) ? listVoterObjections(view, asker, voter, request) : [];
   const parts = [
-    running(sight, voter),
-    ...linkedBothWays(sight, asker.id, voter),
+    serverRunningCondition(view, voter),
+    ...bidirectionalLinkConditions(view, asker.id, voter),
     ...conditions,
-    voteArrived(sight, asker, voter, of),
+    voteArrivedCondition(view, asker, voter, of),
   ];
   const would = parts.every(({ claim, holds }) => holds || claim.key === 'voteArrived');
-  return condition({ ...about, would }, ruleOf(of), false, { parts });
+  return createCondition({ ...about, would }, getVoteRuleName(of), false, { parts });
 }
 
 function isVoteRequest(message: Message | null): message is VoteRequest {
   return message?.type === 'RequestVoteRequest' || message?.type === 'PreVoteRequest';
 }
 
-function ruleOf(of: VoteKind): RuleName {
+function getVoteRuleName(of: VoteKind): RuleName {
   return of === 'votes' ? 'voteRule' : 'preVoteRule';
 }
 
 /** Everything that keeps the voter from agreeing now, by its own decisions. It would only name the first of them. */
-function wantsOf(sight: Sight, asker: Asker, voter: ServerId, request: VoteRequest): Condition[] {
-  const server = asRunning(sight, voter);
+function listVoterObjections(
+  view: ClusterView,
+  asker: Asker,
+  voter: ServerId,
+  request: VoteRequest,
+): WhyNotCondition[] {
+  const server = getServerAsIfRunning(view, voter);
   if (server === null) return [];
   const from = asker.id;
-  const { notes } = tryStep(sight, server, { type: 'MessageReceived', from, message: request });
-  const preVote = decisionIn(notes, 'preVoteRule');
-  if (preVote !== null) return preVoteParts(sight, asker, voter, preVote);
-  const stale = decisionIn(notes, 'staleRequestRule');
-  const parts = stale === null ? [] : [termNotOlder(sight, from, voter, request.term, server.currentTerm, stale)];
+  const { notes } = dryRunRaftStep(view, server, { type: 'MessageReceived', from, message: request });
+  const preVote = findDecisionByRule(notes, 'preVoteRule');
+  if (preVote !== null) return buildPreVoteRuleConditions(view, asker, voter, preVote);
+  const stale = findDecisionByRule(notes, 'staleRequestRule');
+  const parts =
+    stale === null ? [] : [termNotOlderCondition(view, from, voter, request.term, server.currentTerm, stale)];
   // A candidate that hears of a newer term starts another election, in the term after that.
   const message = stale === null ? request : { ...request, term: server.currentTerm + 1 };
-  const again = tryStep(sight, server, { type: 'MessageReceived', from, message });
-  const ignored = decisionIn(again.notes, 'stickinessRule');
-  if (ignored !== null) parts.push(noContact(sight, voter, from, ignored));
-  const heard = tryStep(sight, server, { type: 'MessageReceived', from, message }, { stickiness: false });
-  const vote = decisionIn(heard.notes, 'voteRule');
-  return vote === null ? parts : [...parts, ...voteParts(sight, from, voter, vote)];
+  const again = dryRunRaftStep(view, server, { type: 'MessageReceived', from, message });
+  const ignored = findDecisionByRule(again.notes, 'stickinessRule');
+  if (ignored !== null) parts.push(noLeaderContactCondition(view, voter, from, ignored));
+  const heard = dryRunRaftStep(view, server, { type: 'MessageReceived', from, message }, { stickiness: false });
+  const vote = findDecisionByRule(heard.notes, 'voteRule');
+  return vote === null ? parts : [...parts, ...buildVoteRuleConditions(view, from, voter, vote)];
 }
 
 /** The vote and the logs, each by itself. A broken rule can grant the vote whatever they are. */
-function voteParts(sight: Sight, candidate: ServerId, voter: ServerId, decision: Decision): Condition[] {
+function buildVoteRuleConditions(
+  view: ClusterView,
+  candidate: ServerId,
+  voter: ServerId,
+  decision: Decision,
+): WhyNotCondition[] {
   const values = decision.values as unknown as VoteValues;
   const { outcome } = decision;
   return [
-    voteFree(sight, candidate, voter, values, outcome || voteIsFree(values), decision),
-    upToDate(candidate, voter, values, outcome || logIsUpToDate(values), decision),
+    voteFreeCondition(view, candidate, voter, values, outcome || voteIsFree(values), decision),
+    logUpToDateCondition(candidate, voter, values, outcome || logIsUpToDate(values), decision),
   ];
 }
 
 /** The same for a pre-vote. Its term and the vote are listed only if they prevent it. */
-function preVoteParts(sight: Sight, asker: Asker, voter: ServerId, decision: Decision): Condition[] {
+function buildPreVoteRuleConditions(
+  view: ClusterView,
+  asker: Asker,
+  voter: ServerId,
+  decision: Decision,
+): WhyNotCondition[] {
   const values = decision.values as unknown as PreVoteValues;
   const { outcome } = decision;
   const { id: candidate } = asker;
-  const contact = noContact(sight, voter, candidate, decision, outcome || leaderIsSilent(values));
-  const log = upToDate(candidate, voter, values, outcome || logIsUpToDate(values), decision);
+  const contact = noLeaderContactCondition(view, voter, candidate, decision, outcome || leaderIsSilent(values));
+  const log = logUpToDateCondition(candidate, voter, values, outcome || logIsUpToDate(values), decision);
   if (outcome) return [contact, log];
   if (!requestIsNotOlder(values)) {
     const { requestTerm, currentTerm } = values;
-    return [termNotOlder(sight, candidate, voter, requestTerm, currentTerm, decision), contact, log];
+    return [termNotOlderCondition(view, candidate, voter, requestTerm, currentTerm, decision), contact, log];
   }
-  if (!voteWouldBeFree(values)) return [voteFree(sight, candidate, voter, values, false, decision), contact, log];
+  if (!voteWouldBeFree(values))
+    return [voteFreeCondition(view, candidate, voter, values, false, decision), contact, log];
   return [contact, log];
 }
 
 /** The voter has not heard from a leader for an election timeout. Waiting is enough for that. */
-function noContact(sight: Sight, voter: ServerId, candidate: ServerId, decision: Decision, holds = false): Condition {
+function noLeaderContactCondition(
+  view: ClusterView,
+  voter: ServerId,
+  candidate: ServerId,
+  decision: Decision,
+  holds = false,
+): WhyNotCondition {
   const { sinceContactUs, electionTimeoutUs } = decision.values as unknown as PreVoteValues;
   const leftUs = electionTimeoutUs - (sinceContactUs ?? electionTimeoutUs);
-  const clock = sight.host(voter)?.clock ?? null;
-  const untilUs = localToVirtualTime(clock, sight.localUs(voter) + leftUs);
+  const clock = view.host(voter)?.clock ?? null;
+  const untilUs = localToVirtualTime(clock, view.localUs(voter) + leftUs);
   const claim = { key: 'noContact', voter, candidate, sinceContactUs, electionTimeoutUs } as const;
-  const next: Next[] = holds ? [] : [{ kind: 'wait', server: voter, untilUs }];
-  return condition(claim, decision.rule, holds, { decision, next });
+  const next: ConditionRemedy[] = holds ? [] : [{ kind: 'wait', server: voter, untilUs }];
+  return createCondition(claim, decision.rule, holds, { decision, next });
 }
 
 /** The request is of an older term. Its sender hears of the newer term and has to ask again. */
-function termNotOlder(
-  sight: Sight,
+function termNotOlderCondition(
+  view: ClusterView,
   asker: ServerId,
   server: ServerId,
   askedTerm: number,
   currentTerm: number,
   decision: Decision | null,
-): Condition {
+): WhyNotCondition {
   const claim = { key: 'termNotOlder', asksFor: 'vote', asker, askedTerm, server, currentTerm } as const;
-  const next = messageUnderWay(sight, server, asker, (message) => 'term' in message && message.term > askedTerm);
-  return condition(claim, decision?.rule ?? 'staleRequestRule', false, { decision, next });
+  const next = findInFlightMessageRemedy(
+    view,
+    server,
+    asker,
+    (message) => 'term' in message && message.term > askedTerm,
+  );
+  return createCondition(claim, decision?.rule ?? 'staleRequestRule', false, { decision, next });
 }
 
 /** The voter has not voted for another server in this term. */
-function voteFree(
-  sight: Sight,
+function voteFreeCondition(
+  view: ClusterView,
   candidate: ServerId,
   voter: ServerId,
   { votedFor, currentTerm }: VoteValues,
   holds: boolean,
   decision: Decision,
-): Condition {
+): WhyNotCondition {
   const claim = { key: 'voteFree', voter, candidate, votedFor, term: currentTerm } as const;
-  const again: Next = { kind: 'act', actions: [{ do: 'fireTimer', server: candidate, timer: ELECTION_TIMER }] };
-  return condition(claim, 'oneVotePerTerm', holds, { decision, next: holds || !sight.runs(candidate) ? [] : [again] });
+  const again: ConditionRemedy = {
+    kind: 'act',
+    actions: [{ do: 'fireTimer', server: candidate, timer: ELECTION_TIMER }],
+  };
+  return createCondition(claim, 'oneVotePerTerm', holds, {
+    decision,
+    next: holds || !view.isRunning(candidate) ? [] : [again],
+  });
 }
 
 /** The candidate's log is at least as up to date as the voter's. */
-function upToDate(
+function logUpToDateCondition(
   candidate: ServerId,
   voter: ServerId,
   values: VoteValues,
   holds: boolean,
   decision: Decision,
-): Condition {
+): WhyNotCondition {
   const claim = {
     key: 'upToDate',
     voter,
@@ -159,17 +198,17 @@ function upToDate(
     lastTerm: values.lastLogTerm,
     lastIndex: values.lastLogIndex,
   } as const;
-  return condition(claim, decision.rule === 'preVoteRule' ? 'preVoteLogCheck' : 'voteRule', holds, { decision });
+  return createCondition(claim, decision.rule === 'preVoteRule' ? 'preVoteLogCheck' : 'voteRule', holds, { decision });
 }
 
 /** Whether the server is asking for votes at this moment. Otherwise its election is only tried out. */
-function isAsking(sight: Sight, { id, role, currentTerm }: Asker): boolean {
-  const server = sight.server(id);
-  return sight.host(id)?.up === true && server?.role === role && server.currentTerm === currentTerm;
+function isRequestingVotes(view: ClusterView, { id, role, currentTerm }: Asker): boolean {
+  const server = view.server(id);
+  return view.host(id)?.up === true && server?.role === role && server.currentTerm === currentTerm;
 }
 
 /** The request has reached the voter, and the response has come back. */
-function voteArrived(sight: Sight, asker: Asker, voter: ServerId, of: VoteKind): Condition {
+function voteArrivedCondition(view: ClusterView, asker: Asker, voter: ServerId, of: VoteKind): WhyNotCondition {
   const { id, currentTerm } = asker;
   const request = of === 'votes' ? 'RequestVoteRequest' : 'PreVoteRequest';
   const response = of === 'votes' ? 'RequestVoteResponse' : 'PreVoteResponse';
@@ -177,10 +216,13 @@ function voteArrived(sight: Sight, asker: Asker, voter: ServerId, of: VoteKind):
     message.type === response && 'voteGranted' in message && message.voteGranted && message.term >= currentTerm;
   const asks = (message: WireMessage): boolean =>
     message.type === request && 'term' in message && message.term >= currentTerm;
-  const again: Next = { kind: 'act', actions: [{ do: 'fireTimer', server: id, timer: HEARTBEAT_TIMER }] };
-  const underWay = [...messageUnderWay(sight, voter, id, answers), ...messageUnderWay(sight, id, voter, asks)];
-  const next = !isAsking(sight, asker) ? [] : underWay.length > 0 ? underWay.slice(0, 1) : [again];
-  return condition(
+  const again: ConditionRemedy = { kind: 'act', actions: [{ do: 'fireTimer', server: id, timer: HEARTBEAT_TIMER }] };
+  const underWay = [
+    ...findInFlightMessageRemedy(view, voter, id, answers),
+    ...findInFlightMessageRemedy(view, id, voter, asks),
+  ];
+  const next = !isRequestingVotes(view, asker) ? [] : underWay.length > 0 ? underWay.slice(0, 1) : [again];
+  return createCondition(
     { key: 'voteArrived', voter, candidate: id, of },
     of === 'votes' ? 'repeatVoteRequests' : 'repeatPreVoteRequests',
     false,
@@ -189,9 +231,9 @@ function voteArrived(sight: Sight, asker: Asker, voter: ServerId, of: VoteKind):
 }
 
 /** What has to happen before a candidate or pre-candidate has a majority. */
-export interface MajorityNeeds {
-  readonly majority: Condition;
-  readonly ballots: readonly Condition[];
+export interface VoteMajorityAnalysis {
+  readonly majority: WhyNotCondition;
+  readonly ballots: readonly WhyNotCondition[];
   /** The voters that would be enough. Null if no majority can be reached. */
   readonly chosen: readonly ServerId[] | null;
   /** The request that each voter gets. */
@@ -199,42 +241,44 @@ export interface MajorityNeeds {
 }
 
 /** Whether these votes would be enough, or these pre-votes. */
-function count({ role, configuration }: Asker, votes: readonly ServerId[]): Decision {
+function decideMajority({ role, configuration }: Asker, votes: readonly ServerId[]): Decision {
   return role === 'candidate'
     ? decide('electionRule', countVotes(configuration, votes))
     : decide('preVoteMajorityRule', countPreVotes(configuration, votes));
 }
 
-export function pollOf(sight: Sight, asker: Asker): MajorityNeeds {
+export function analyzeVoteMajority(view: ClusterView, asker: Asker): VoteMajorityAnalysis {
   const { id, configuration } = asker;
   const granted = asker.role === 'candidate' ? asker.votesGranted : asker.preVotesGranted;
-  const requests = new Map(tryStep(sight, asker, { type: 'HeartbeatTimerFired' }).sends.map((s) => [s.to, s.message]));
-  const ballots = peersOf(asker).map((voter) => ballotOf(sight, asker, voter, requests.get(voter) ?? null));
+  const requests = new Map(
+    dryRunRaftStep(view, asker, { type: 'HeartbeatTimerFired' }).sends.map((s) => [s.to, s.message]),
+  );
+  const ballots = peersOf(asker).map((voter) => buildVoteCondition(view, asker, voter, requests.get(voter) ?? null));
   const own = granted.includes(id) ? granted : [...granted, id];
   const open = peersOf(asker)
-    .map((voter, place) => ({ id: voter, ballot: ballots[place] }))
+    .map((voter, index) => ({ id: voter, ballot: ballots[index] }))
     .filter(({ id: voter, ballot }) => !granted.includes(voter) && ballot?.parts.length !== 0)
-    .map(({ id: voter, ballot }) => ({ id: voter, effort: effortOf(ballot?.parts ?? []) }));
-  const chosen = chooseNearest(open, (more) => count(asker, [...own, ...more]).outcome);
-  const decision = count(asker, granted);
+    .map(({ id: voter, ballot }) => ({ id: voter, effort: estimateEffortToSatisfy(ballot?.parts ?? []) }));
+  const chosen = chooseCheapestSufficientSet(open, (more) => decideMajority(asker, [...own, ...more]).outcome);
+  const decision = decideMajority(asker, granted);
   const claim = {
     key: 'majority',
     of: asker.role === 'candidate' ? 'votes' : 'preVotes',
     server: id,
-    isUnderWay: isAsking(sight, asker),
+    isUnderWay: isRequestingVotes(view, asker),
     given: granted,
     voters: configuration.voters,
     old: configuration.old,
     chosen,
   } as const;
-  const majority = condition(claim, decision.rule, false, { decision, parts: ballots });
+  const majority = createCondition(claim, decision.rule, false, { decision, parts: ballots });
   return { majority, ballots, chosen, requests };
 }
 
 /** The candidate's own vote is on its disk. */
-export function ownVote(sight: Sight, candidate: Candidate): Condition[] {
+export function ownVotePersistedConditions(view: ClusterView, candidate: Candidate): WhyNotCondition[] {
   if (!isVoter(candidate.configuration, candidate.id)) return [];
   const holds = candidate.votesGranted.includes(candidate.id);
-  const next = holds ? [] : writeUnderWay(sight, candidate.id);
-  return [condition({ key: 'ownVote', server: candidate.id }, 'durableOwnVote', holds, { next })];
+  const next = holds ? [] : findPendingWriteRemedy(view, candidate.id);
+  return [createCondition({ key: 'ownVote', server: candidate.id }, 'durableOwnVote', holds, { next })];
 }

@@ -16,150 +16,203 @@ import type { WaitingRead } from '../../raft/extensions/state.ts';
 import { decide } from '../../raft/rules.ts';
 import type { Leader } from '../../raft/server.ts';
 import {
-  type Condition,
-  chooseNearest,
-  condition,
-  effortOf,
-  linked,
-  linkedBothWays,
-  messageUnderWay,
-  missingOf,
-  type Next,
-  running,
+  type ClusterView,
+  dryRunRaftStep,
+  findDecisionByRule,
+  findFinishedOperation,
+  isLeader,
+} from './cluster-view.ts';
+import {
+  bidirectionalLinkConditions,
+  type ConditionRemedy,
+  chooseCheapestSufficientSet,
+  createCondition,
+  estimateEffortToSatisfy,
+  filterUnmetConditions,
+  findInFlightMessageRemedy,
+  linkOpenCondition,
+  serverRunningCondition,
+  type WhyNotCondition,
 } from './condition.ts';
-import { type Leadership, leadershipIn } from './leadership.ts';
-import { commitmentBy, exchange, followsTerm, isSentTo, told } from './replication.ts';
-import { decisionIn, finishedIn, isLeader, type Sight, tryStep } from './sight.ts';
+import { findCurrentOrNextLeader, type LeaderWithConditions } from './leadership.ts';
+import {
+  commitKnownCondition,
+  followerRespondsCondition,
+  followerTermNotNewerCondition,
+  leaderCommitConditions,
+  replicationTargetCondition,
+} from './replication.ts';
 
 /** Why a client has no answer to a request that it made. */
-export function answerConditions(sight: Sight, client: Address, request: number): Condition[] {
-  const member = sight.client(client);
+export function clientResponseConditions(view: ClusterView, client: Address, request: number): WhyNotCondition[] {
+  const member = view.client(client);
   const pending = member?.pending.get(request);
   if (member === null) return [];
-  if (pending === undefined) return overOrQueued(member, client, request);
-  const waiting = waits(client, request, null);
-  const sent = answerUnderWay(client, request, sight);
+  if (pending === undefined) return finishedOrQueuedConditions(member, client, request);
+  const waiting = waitingCondition(client, request, null);
+  const sent = responseInFlightConditions(client, request, view);
   if (sent !== null) return [waiting, ...sent];
-  const ask = buildClientRequest(member, pending);
-  if (pending.read !== undefined) return [waiting, ...readConditions(sight, pending, pending.read, client, ask)];
-  return [waiting, ...(trackedConditions(sight, client, request) ?? commandConditions(sight, client, pending, ask))];
+  const clientRequest = buildClientRequest(member, pending);
+  if (pending.read !== undefined)
+    return [waiting, ...readConditions(view, pending, pending.read, client, clientRequest)];
+  return [
+    waiting,
+    ...(trackedConditions(view, client, request) ?? commandConditions(view, client, pending, clientRequest)),
+  ];
 }
 
-function waits(client: Address, request: number, outcome: 'ok' | 'failed' | 'unknown' | null): Condition {
-  return condition({ key: 'waiting', client, request, outcome }, 'clientRetry', outcome === null);
+function waitingCondition(
+  client: Address,
+  request: number,
+  outcome: 'ok' | 'failed' | 'unknown' | null,
+): WhyNotCondition {
+  return createCondition({ key: 'waiting', client, request, outcome }, 'clientRetry', outcome === null);
 }
 
 /** The request is over, or the client waits for a session before it sends it. */
-function overOrQueued(member: ClientMember, client: Address, request: number): Condition[] {
-  const finished = finishedIn(member, request);
-  if (finished !== null) return [waits(client, request, finished.outcome)];
-  return [waits(client, request, null), condition({ key: 'hasSession', client }, 'sessionRule', false)];
+function finishedOrQueuedConditions(member: ClientMember, client: Address, request: number): WhyNotCondition[] {
+  const finished = findFinishedOperation(member, request);
+  if (finished !== null) return [waitingCondition(client, request, finished.outcome)];
+  return [
+    waitingCondition(client, request, null),
+    createCondition({ key: 'hasSession', client }, 'sessionRule', false),
+  ];
 }
 
 /** The answer is on its way and only has to arrive. */
-function answerUnderWay(client: Address, request: number, sight: Sight): Condition[] | null {
-  for (const server of sight.serverIds) {
-    if (sight.onTheWay(server, client, isAnswer(request)).length === 0) continue;
-    return [linked(sight, server, client), replied(sight, client, request, server)];
+function responseInFlightConditions(client: Address, request: number, view: ClusterView): WhyNotCondition[] | null {
+  for (const server of view.serverIds) {
+    if (view.findMessagesInFlight(server, client, isResponseTo(request)).length === 0) continue;
+    return [linkOpenCondition(view, server, client), repliedCondition(view, client, request, server)];
   }
   return null;
 }
 
 /** A leader has the command in its log and will answer the client. */
-function trackedConditions(sight: Sight, client: Address, request: number): Condition[] | null {
-  for (const id of sight.serverIds) {
-    const state = sight.host(id)?.state;
+function trackedConditions(view: ClusterView, client: Address, request: number): WhyNotCondition[] | null {
+  for (const id of view.serverIds) {
+    const state = view.host(id)?.state;
     if (state?.kind !== 'server' || !isLeader(state.raft)) continue;
     const tracked = state.requests.find(({ tag }) => tag.client === client && tag.request === request);
     if (tracked === undefined) continue;
-    const leadership = ownLeadership(sight, state.raft);
-    const commits = commitmentBy(sight, leadership, tracked.index, tracked.term);
-    return [...leadership.conditions, ...commits, linked(sight, id, client), replied(sight, client, request, id)];
+    const leadership = leadershipOfReceiver(view, state.raft);
+    const commits = leaderCommitConditions(view, leadership, tracked.index, tracked.term);
+    return [
+      ...leadership.conditions,
+      ...commits,
+      linkOpenCondition(view, id, client),
+      repliedCondition(view, client, request, id),
+    ];
   }
   return null;
 }
 
 /** Only the leader that received the request can answer it. */
-function ownLeadership(sight: Sight, leader: Leader): Leadership {
-  const leadership = leadershipIn(sight);
+function leadershipOfReceiver(view: ClusterView, leader: Leader): LeaderWithConditions {
+  const leadership = findCurrentOrNextLeader(view);
   if (leadership.leader?.id === leader.id && leadership.isActual) return leadership;
   const claim = { key: 'leads', server: leader.id, deposed: leader.id } as const;
   const parts = leadership.conditions;
-  return { conditions: [condition(claim, 'noFalseFailure', false, { parts })], leader, isActual: true };
+  return { conditions: [createCondition(claim, 'noFalseFailure', false, { parts })], leader, isActual: true };
 }
 
-function commandConditions(sight: Sight, client: Address, pending: PendingOperation, ask: ClientRequest): Condition[] {
+function commandConditions(
+  view: ClusterView,
+  client: Address,
+  pending: PendingOperation,
+  clientRequest: ClientRequest,
+): WhyNotCondition[] {
   const { request } = pending;
-  const leadership = leadershipIn(sight);
+  const leadership = findCurrentOrNextLeader(view);
   const { leader } = leadership;
   if (leader === null) return [...leadership.conditions];
-  const reaches = reachesLeader(sight, leadership, leader, client, attemptOf(sight, client, pending));
+  const reaches = reachesLeaderConditions(view, leadership, leader, client, getRequestAttempt(view, client, pending));
   const { transfer } = leader;
   const values = { transferTo: transfer?.to ?? null };
   const decision = decide('transferPauseRule', values);
   const claim = { key: 'takesCommands', server: leader.id, transferTo: values.transferTo } as const;
   const end = { do: 'tell', address: leader.id, order: { type: 'TransferLeadership', to: leader.id } } as const;
-  const next: Next[] = transfer === null ? [] : [{ kind: 'act', actions: [end] }];
-  const takes = condition(claim, 'transferPauseRule', !decision.outcome, { decision, next });
-  const back = [linked(sight, leader.id, client), replied(sight, client, request, leader.id)];
-  return [...leadership.conditions, ...reaches, takes, ...proposal(sight, leadership, leader, client, ask), ...back];
+  const next: ConditionRemedy[] = transfer === null ? [] : [{ kind: 'act', actions: [end] }];
+  const takes = createCondition(claim, 'transferPauseRule', !decision.outcome, { decision, next });
+  const back = [linkOpenCondition(view, leader.id, client), repliedCondition(view, client, request, leader.id)];
+  return [
+    ...leadership.conditions,
+    ...reaches,
+    takes,
+    ...proposalConditions(view, leadership, leader, client, clientRequest),
+    ...back,
+  ];
 }
 
 /** What has to happen after the leader has appended the command, until it is committed. */
-function proposal(
-  sight: Sight,
-  leadership: Leadership,
+function proposalConditions(
+  view: ClusterView,
+  leadership: LeaderWithConditions,
   leader: Leader,
   client: Address,
-  ask: ClientRequest,
-): Condition[] {
-  const command = requestToCommand(ask, client, sight.localUs(leader.id), sight.config(leader.id));
+  clientRequest: ClientRequest,
+): WhyNotCondition[] {
+  const command = requestToCommand(clientRequest, client, view.localUs(leader.id), view.config(leader.id));
   const free = { ...leader, transfer: null };
-  const tag = { client, request: ask.request };
-  const { server, tracked } = tryStep(sight, free, { type: 'CommandReceived', command, tag });
+  const tag = { client, request: clientRequest.request };
+  const { server, tracked } = dryRunRaftStep(view, free, { type: 'CommandReceived', command, tag });
   if (!isLeader(server) || tracked === null) return [];
-  const commits = commitmentBy(sight, { ...leadership, leader: server }, tracked.index, tracked.term);
+  const commits = leaderCommitConditions(view, { ...leadership, leader: server }, tracked.index, tracked.term);
   // The entry is not there yet. That it will be in the leader's log, and of its term, goes without saying.
   return commits.filter(({ claim }) => claim.key === 'stored');
 }
 
-function isAnswer(request: number): (message: WireMessage) => boolean {
+function isResponseTo(request: number): (message: WireMessage) => boolean {
   return (message) => message.type === 'ClientResponse' && message.request === request && message.status === 'ok';
 }
 
 /** The client has received the answer. */
-function replied(sight: Sight, client: Address, request: number, server: ServerId): Condition {
-  const next = messageUnderWay(sight, server, client, isAnswer(request));
-  return condition({ key: 'replied', client, request, server }, 'newCommand', false, { next });
+function repliedCondition(view: ClusterView, client: Address, request: number, server: ServerId): WhyNotCondition {
+  const next = findInFlightMessageRemedy(view, server, client, isResponseTo(request));
+  return createCondition({ key: 'replied', client, request, server }, 'newCommand', false, { next });
 }
 
 /** The request reaches the leader, perhaps after another server has named the leader to the client. */
-function reachesLeader(
-  sight: Sight,
-  leadership: Leadership,
+function reachesLeaderConditions(
+  view: ClusterView,
+  leadership: LeaderWithConditions,
   leader: Leader,
   client: Address,
   attempt: RequestAttempt,
-): Condition[] {
+): WhyNotCondition[] {
   const { server } = attempt;
-  const first = [...(server === leader.id && leadership.isActual ? [] : [running(sight, server)])];
-  const there = [linked(sight, client, server), asked(client, attempt)];
+  const first = [...(server === leader.id && leadership.isActual ? [] : [serverRunningCondition(view, server)])];
+  const there = [linkOpenCondition(view, client, server), askedCondition(client, attempt)];
   if (server === leader.id) return [...first, ...there];
-  const back = [linked(sight, server, client), running(sight, leader.id), linked(sight, client, leader.id)];
-  return [...first, knowsLeader(sight, leadership, leader, server), ...there, ...back];
+  const back = [
+    linkOpenCondition(view, server, client),
+    serverRunningCondition(view, leader.id),
+    linkOpenCondition(view, client, leader.id),
+  ];
+  return [...first, knowsLeaderCondition(view, leadership, leader, server), ...there, ...back];
 }
 
 /** The server that was asked knows the leader. */
-function knowsLeader(sight: Sight, { isActual }: Leadership, leader: Leader, server: ServerId): Condition {
-  const known = sight.server(server)?.leaderId ?? null;
+function knowsLeaderCondition(
+  view: ClusterView,
+  { isActual }: LeaderWithConditions,
+  leader: Leader,
+  server: ServerId,
+): WhyNotCondition {
+  const known = view.server(server)?.leaderId ?? null;
   // Nobody knows a leader that is not elected yet.
   const holds = isActual && known === leader.id;
-  const beat = { do: 'fireTimer', server: leader.id, timer: HEARTBEAT_TIMER } as const;
-  const next: Next[] = holds || !isActual || !sight.runs(leader.id) ? [] : [{ kind: 'act', actions: [beat] }];
+  const heartbeat = { do: 'fireTimer', server: leader.id, timer: HEARTBEAT_TIMER } as const;
+  const next: ConditionRemedy[] =
+    holds || !isActual || !view.isRunning(leader.id) ? [] : [{ kind: 'act', actions: [heartbeat] }];
   const claim = { key: 'knowsLeader', server, leader: leader.id, known } as const;
   // A server learns who leads from a request of the leader, which has to reach it and must not be of an older term.
-  const hears = [isSentTo(leader, server), linked(sight, leader.id, server), followsTerm(sight, leader, server)];
-  return condition(claim, 'leaderOnlyRule', holds, { next, parts: holds ? [] : missingOf(hears) });
+  const hears = [
+    replicationTargetCondition(leader, server),
+    linkOpenCondition(view, leader.id, server),
+    followerTermNotNewerCondition(view, leader, server),
+  ];
+  return createCondition(claim, 'leaderOnlyRule', holds, { next, parts: holds ? [] : filterUnmetConditions(hears) });
 }
 
 /** How a client asks, now or with its next try. */
@@ -167,18 +220,18 @@ interface RequestAttempt {
   readonly request: number;
   readonly server: ServerId;
   readonly state: 'underWay' | 'again' | 'never';
-  readonly next: readonly Next[];
+  readonly next: readonly ConditionRemedy[];
 }
 
 /** Where the request is on its way to. If it was lost: which server the client asks next, and when. */
-function attemptOf(sight: Sight, client: Address, pending: PendingOperation): RequestAttempt {
+function getRequestAttempt(view: ClusterView, client: Address, pending: PendingOperation): RequestAttempt {
   const { request } = pending;
-  const isMeant = (message: WireMessage): boolean => message.type === 'ClientRequest' && message.request === request;
-  const underWay = messageUnderWay(sight, client, pending.server, isMeant);
+  const matches = (message: WireMessage): boolean => message.type === 'ClientRequest' && message.request === request;
+  const underWay = findInFlightMessageRemedy(view, client, pending.server, matches);
   if (underWay.length > 0) return { request, server: pending.server, state: 'underWay', next: underWay };
-  const sentOn = redirectTo(sight, client, pending);
+  const sentOn = findRedirect(view, client, pending);
   if (sentOn !== null) return sentOn;
-  const asking = { client: { address: client }, nowUs: pending.deadlineUs, spec: sight.spec };
+  const asking = { client: { address: client }, nowUs: pending.deadlineUs, spec: view.spec };
   const { call } = retryAfterDeadline(asking, pending);
   if (call === null) return { request, server: pending.server, state: 'never', next: [] };
   const next = { kind: 'timer', server: client, timer: 0, dueAtUs: pending.deadlineUs } as const;
@@ -186,136 +239,161 @@ function attemptOf(sight: Sight, client: Address, pending: PendingOperation): Re
 }
 
 /** The server that was asked has named the leader, and its response is on its way to the client. */
-function redirectTo(sight: Sight, client: Address, { request, server }: PendingOperation): RequestAttempt | null {
-  const isMeant = (message: WireMessage): boolean =>
+function findRedirect(
+  view: ClusterView,
+  client: Address,
+  { request, server }: PendingOperation,
+): RequestAttempt | null {
+  const matches = (message: WireMessage): boolean =>
     message.type === 'ClientResponse' && message.request === request && message.status === 'redirect';
-  const message = sight.onTheWay(server, client, isMeant)[0]?.message;
+  const message = view.findMessagesInFlight(server, client, matches)[0]?.message;
   if (message?.type !== 'ClientResponse' || message.status !== 'redirect') return null;
-  const next = messageUnderWay(sight, server, client, isMeant);
+  const next = findInFlightMessageRemedy(view, server, client, matches);
   return { request, server: message.leaderHint, state: 'underWay', next };
 }
 
-function asked(client: Address, { request, server, state, next }: RequestAttempt): Condition {
+function askedCondition(client: Address, { request, server, state, next }: RequestAttempt): WhyNotCondition {
   const claim = { key: 'asked', client, request, server, state } as const;
-  return condition(claim, state === 'underWay' ? 'leaderOnlyRule' : 'clientRetry', false, { next });
+  return createCondition(claim, state === 'underWay' ? 'leaderOnlyRule' : 'clientRetry', false, { next });
 }
 
 /** What has to happen before a client gets the answer to a read that is no entry of the log. */
 function readConditions(
-  sight: Sight,
+  view: ClusterView,
   pending: PendingOperation,
   mode: DirectRead,
   client: Address,
   { minIndex = 0 }: ClientRequest,
-): Condition[] {
+): WhyNotCondition[] {
   const { request } = pending;
-  const waiting = readAt(sight, pending.server, client, request);
-  const attempt = attemptOf(sight, client, pending);
+  const waiting = findWaitingRead(view, pending.server, client, request);
+  const attempt = getRequestAttempt(view, client, pending);
   const server = waiting === null ? attempt.server : pending.server;
-  const question = waiting === null ? [linked(sight, client, server), asked(client, attempt)] : [];
-  const back = [seen(sight, server, minIndex), linked(sight, server, client), replied(sight, client, request, server)];
-  if (mode === 'local' || waiting?.confirmed === true) return [running(sight, server), ...question, ...back];
-  const leadership = leadershipIn(sight);
+  const question = waiting === null ? [linkOpenCondition(view, client, server), askedCondition(client, attempt)] : [];
+  const back = [
+    appliedCondition(view, server, minIndex),
+    linkOpenCondition(view, server, client),
+    repliedCondition(view, client, request, server),
+  ];
+  if (mode === 'local' || waiting?.confirmed === true)
+    return [serverRunningCondition(view, server), ...question, ...back];
+  const leadership = findCurrentOrNextLeader(view);
   const { leader } = leadership;
   if (leader === null) return [...leadership.conditions];
-  const vouch = vouched(sight, leadership, leader, mode);
+  const confirmation = leadershipConfirmedConditions(view, leadership, leader, mode);
   if (leader.id === server) {
-    const ready = leadership.isActual ? [] : [running(sight, server)];
-    return [...leadership.conditions, ...ready, ...question, ...vouch, ...back];
+    const ready = leadership.isActual ? [] : [serverRunningCondition(view, server)];
+    return [...leadership.conditions, ...ready, ...question, ...confirmation, ...back];
   }
-  const known = waiting === null ? [knowsLeader(sight, leadership, leader, server)] : [];
+  const known = waiting === null ? [knowsLeaderCondition(view, leadership, leader, server)] : [];
   return [
     ...leadership.conditions,
-    running(sight, server),
+    serverRunningCondition(view, server),
     ...known,
-    ...linkedBothWays(sight, server, leader.id),
+    ...bidirectionalLinkConditions(view, server, leader.id),
     ...question,
-    ...throughLeader(sight, leader, server, { client, request }, waiting !== null, vouch),
-    told(sight, leadership, leader, server, leader.commitIndex),
+    ...forwardedReadConditions(view, leader, server, { client, request }, waiting !== null, confirmation),
+    commitKnownCondition(view, leadership, leader, server, leader.commitIndex),
     ...back,
   ];
 }
 
 type Tag = WaitingRead['tag'];
 
-function readAt(sight: Sight, server: ServerId, client: Address, request: number): WaitingRead | null {
-  const reads = sight.server(server)?.reads.toArray() ?? [];
+function findWaitingRead(view: ClusterView, server: ServerId, client: Address, request: number): WaitingRead | null {
+  const reads = view.server(server)?.reads.toArray() ?? [];
   return reads.find(({ tag }) => tag.client === client && tag.request === request) ?? null;
 }
 
 /** The server asks its leader, which answers when it has confirmed that it still leads. */
-function throughLeader(
-  sight: Sight,
+function forwardedReadConditions(
+  view: ClusterView,
   leader: Leader,
   server: ServerId,
   { client, request }: Tag,
   isThere: boolean,
-  vouch: readonly Condition[],
-): Condition[] {
+  confirmation: readonly WhyNotCondition[],
+): WhyNotCondition[] {
   const isAbout = (type: WireMessage['type']) => (message: WireMessage) =>
     message.type === type && 'read' in message && typeof message.read === 'object' && message.read.request === request;
-  const given = messageUnderWay(sight, leader.id, server, isAbout('ReadIndexResponse'));
-  const indexGiven = condition({ key: 'indexGiven', server, leader: leader.id }, 'followerReadRule', false, {
+  const given = findInFlightMessageRemedy(view, leader.id, server, isAbout('ReadIndexResponse'));
+  const indexGiven = createCondition({ key: 'indexGiven', server, leader: leader.id }, 'followerReadRule', false, {
     next: given,
   });
   if (given.length > 0) return [indexGiven];
-  const next = messageUnderWay(sight, server, leader.id, isAbout('ReadIndexRequest'));
-  const isWithLeader = readAt(sight, leader.id, client, request) !== null;
+  const next = findInFlightMessageRemedy(view, server, leader.id, isAbout('ReadIndexRequest'));
+  const isWithLeader = findWaitingRead(view, leader.id, client, request) !== null;
   const isGone = isThere && !isWithLeader && next.length === 0;
   const claim = { key: 'forwarded', server, leader: leader.id, isGone } as const;
-  return [condition(claim, 'followerReadRule', isWithLeader, { next }), ...vouch, indexGiven];
+  return [createCondition(claim, 'followerReadRule', isWithLeader, { next }), ...confirmation, indexGiven];
 }
 
 /** The server has applied everything that the client has seen. */
-function seen(sight: Sight, server: ServerId, minIndex: number): Condition {
-  const lastApplied = sight.server(server)?.lastApplied ?? 0;
+function appliedCondition(view: ClusterView, server: ServerId, minIndex: number): WhyNotCondition {
+  const lastApplied = view.server(server)?.lastApplied ?? 0;
   const values = { lastApplied, minIndex };
   const decision = decide('monotonicReadRule', values);
-  const parts = decision.outcome ? [] : catchingUp(sight, server, minIndex);
-  return condition({ key: 'applied', server, index: minIndex, lastApplied }, 'monotonicReadRule', decision.outcome, {
-    decision,
-    parts,
-  });
+  const parts = decision.outcome ? [] : catchUpConditions(view, server, minIndex);
+  return createCondition(
+    { key: 'applied', server, index: minIndex, lastApplied },
+    'monotonicReadRule',
+    decision.outcome,
+    {
+      decision,
+      parts,
+    },
+  );
 }
 
-function catchingUp(sight: Sight, server: ServerId, index: number): Condition[] {
-  const leadership = leadershipIn(sight);
+function catchUpConditions(view: ClusterView, server: ServerId, index: number): WhyNotCondition[] {
+  const leadership = findCurrentOrNextLeader(view);
   const { leader, conditions } = leadership;
-  return leader === null ? [...conditions] : [...conditions, told(sight, leadership, leader, server, index)];
+  return leader === null
+    ? [...conditions]
+    : [...conditions, commitKnownCondition(view, leadership, leader, server, index)];
 }
 
 /** The leader has confirmed that it still leads, by its lease or with a majority. */
-function vouched(sight: Sight, leadership: Leadership, leader: Leader, mode: DirectRead): Condition[] {
+function leadershipConfirmedConditions(
+  view: ClusterView,
+  leadership: LeaderWithConditions,
+  leader: Leader,
+  mode: DirectRead,
+): WhyNotCondition[] {
   const term = leader.currentTerm;
   const committedTerm = leader.log.termAt(leader.commitIndex) ?? 0;
   const holds = hasCommittedInTerm(leader);
-  const first = firstOfTerm(leader);
-  const parts = holds ? [] : commitmentBy(sight, leadership, first, leader.log.termAt(first) ?? 0);
+  const first = findFirstIndexOfTerm(leader);
+  const parts = holds ? [] : leaderCommitConditions(view, leadership, first, leader.log.termAt(first) ?? 0);
   const claim = { key: 'termCommitted', server: leader.id, term, committedTerm } as const;
-  const committed = condition(claim, 'readIndexRule', holds, { parts });
-  if (mode === 'lease' && hasLease(sight, leader)) return [committed];
-  return [committed, confirmed(sight, leadership, leader)];
+  const committed = createCondition(claim, 'readIndexRule', holds, { parts });
+  if (mode === 'lease' && hasLease(view, leader)) return [committed];
+  return [committed, quorumConfirmedCondition(view, leadership, leader)];
 }
 
-function firstOfTerm({ log, currentTerm }: Leader): number {
+function findFirstIndexOfTerm({ log, currentTerm }: Leader): number {
   return log.lastTerm === currentTerm ? log.firstIndexOfTermAt(log.lastIndex) : log.lastIndex;
 }
 
-function hasLease(sight: Sight, leader: Leader): boolean {
+function hasLease(view: ClusterView, leader: Leader): boolean {
   const command = { kind: 'client', operation: { kind: 'get', key: '' } } as const;
   const tag = { client: 0, request: 0 };
-  const { notes } = tryStep(sight, leader, { type: 'ReadReceived', mode: 'lease', command, tag, minIndex: 0 });
-  return decisionIn(notes, 'leaseRule')?.outcome === true;
+  const { notes } = dryRunRaftStep(view, leader, { type: 'ReadReceived', mode: 'lease', command, tag, minIndex: 0 });
+  return findDecisionByRule(notes, 'leaseRule')?.outcome === true;
 }
 
 /** A majority has answered a round of AppendEntries that began after the read. */
-function confirmed(sight: Sight, leadership: Leadership, leader: Leader): Condition {
+function quorumConfirmedCondition(
+  view: ClusterView,
+  leadership: LeaderWithConditions,
+  leader: Leader,
+): WhyNotCondition {
   const others = votersOf(leader.configuration).filter((id) => id !== leader.id);
-  const parts = others.map((id) => exchange(sight, leadership, leader, id));
-  const open = others.map((id, place) => ({ id, effort: effortOf(parts[place]?.parts ?? []) }));
-  const chosen = chooseNearest(open, (more) => isQuorum(leader.configuration, [leader.id, ...more]));
+  const parts = others.map((id) => followerRespondsCondition(view, leadership, leader, id));
+  const open = others.map((id, position) => ({ id, effort: estimateEffortToSatisfy(parts[position]?.parts ?? []) }));
+  const chosen = chooseCheapestSufficientSet(open, (more) => isQuorum(leader.configuration, [leader.id, ...more]));
   const holds = chosen?.length === 0;
-  return condition({ key: 'confirmed', server: leader.id, chosen }, 'readIndexRule', holds, {
+  return createCondition({ key: 'confirmed', server: leader.id, chosen }, 'readIndexRule', holds, {
     parts: holds ? [] : parts,
   });
 }

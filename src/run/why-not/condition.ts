@@ -5,7 +5,7 @@ import type { ServerId } from '../../raft/configuration.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { Decision } from '../../raft/rules.ts';
 import type { Role } from '../../raft/server.ts';
-import type { Sight } from './sight.ts';
+import type { ClusterView } from './cluster-view.ts';
 
 /** What a condition is about: the key of its sentence, and the values in it. They do not depend on whether it holds. */
 export type ConditionClaim = TaggedUnion<'key', ConditionClaims>;
@@ -105,10 +105,10 @@ interface ConditionClaims {
   replied: { client: Address; request: number; server: ServerId };
 }
 
-export type ClaimKey = ConditionClaim['key'];
+export type ConditionClaimKey = ConditionClaim['key'];
 
 /** What would make a condition true: an action of the user, or something that happens by itself. */
-export type Next =
+export type ConditionRemedy =
   | { readonly kind: 'act'; readonly actions: readonly ClusterAction[] }
   /** A message arrives. One that is held, or that the network will lose, does not arrive by itself. */
   | {
@@ -126,7 +126,7 @@ export type Next =
   | { readonly kind: 'command'; readonly server: ServerId };
 
 /** Something that has to be true before what was asked about can happen. */
-export interface Condition {
+export interface WhyNotCondition {
   readonly claim: ConditionClaim;
   /** The rule that requires it. Null if it is about the network or about a crashed server. */
   readonly rule: RuleName | null;
@@ -134,48 +134,48 @@ export interface Condition {
   readonly decision: Decision | null;
   readonly holds: boolean;
   /** Empty if the condition holds, or if nothing can be done about it. */
-  readonly next: readonly Next[];
+  readonly next: readonly ConditionRemedy[];
   /** The conditions that this one consists of. A majority has one for each voter. */
-  readonly parts: readonly Condition[];
+  readonly parts: readonly WhyNotCondition[];
 }
 
-export function condition(
+export function createCondition(
   claim: ConditionClaim,
   rule: RuleName | null,
   holds: boolean,
-  more: Partial<Pick<Condition, 'decision' | 'next' | 'parts'>> = {},
-): Condition {
+  more: Partial<Pick<WhyNotCondition, 'decision' | 'next' | 'parts'>> = {},
+): WhyNotCondition {
   return { claim, rule, holds, decision: null, next: [], parts: [], ...more };
 }
 
 /** Two conditions of different moments are the same if these values are equal. */
-const IDENTITY: readonly string[] = [
+const IDENTIFYING_FIELDS: readonly string[] = [
   ...['of', 'server', 'leader', 'voter', 'candidate', 'from', 'to', 'asker', 'index', 'client', 'request'],
   // After a restart of the timer it is another condition.
   'dueAtUs',
 ];
 
 /** The name by which a condition is recognized at another moment of the run. */
-export function idOf({ claim }: Condition): string {
+export function getConditionId({ claim }: WhyNotCondition): string {
   const values = claim as unknown as Readonly<Record<string, unknown>>;
   return [
     claim.key,
-    ...IDENTITY.filter((name) => name in values).map((name) => `${name}=${String(values[name])}`),
+    ...IDENTIFYING_FIELDS.filter((name) => name in values).map((name) => `${name}=${String(values[name])}`),
   ].join(' ');
 }
 
 /** The conditions that do not hold. */
-export function missingOf(conditions: readonly Condition[]): Condition[] {
+export function filterUnmetConditions(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
   return conditions.filter(({ holds }) => !holds);
 }
 
 /** The server runs: it is neither crashed nor frozen. */
-export function running(sight: Sight, server: ServerId): Condition {
-  const host = sight.host(server);
+export function serverRunningCondition(view: ClusterView, server: ServerId): WhyNotCondition {
+  const host = view.host(server);
   const state = host === null || !host.up ? 'down' : host.paused ? 'paused' : 'up';
   const action = { do: state === 'paused' ? 'resume' : 'restart', server } as const;
-  const next: Next[] = state === 'up' ? [] : [{ kind: 'act', actions: [action] }];
-  return condition(
+  const next: ConditionRemedy[] = state === 'up' ? [] : [{ kind: 'act', actions: [action] }];
+  return createCondition(
     { key: 'running', server, state },
     state === 'paused' ? 'frozenServer' : 'crashAndRestart',
     state === 'up',
@@ -184,47 +184,47 @@ export function running(sight: Sight, server: ServerId): Condition {
 }
 
 /** The connection in this direction is not cut. */
-export function linked(sight: Sight, from: Address, to: Address): Condition {
-  const isCut = sight.isCut(from, to);
-  const next: Next[] = isCut ? [{ kind: 'act', actions: [{ do: 'heal', from, to }] }] : [];
-  return condition({ key: 'linked', from, to }, null, !isCut, { next });
+export function linkOpenCondition(view: ClusterView, from: Address, to: Address): WhyNotCondition {
+  const isCut = view.isCut(from, to);
+  const next: ConditionRemedy[] = isCut ? [{ kind: 'act', actions: [{ do: 'heal', from, to }] }] : [];
+  return createCondition({ key: 'linked', from, to }, null, !isCut, { next });
 }
 
 /** Both directions are open. A server needs no connection to itself. */
-export function linkedBothWays(sight: Sight, a: Address, b: Address): Condition[] {
-  return a === b ? [] : [linked(sight, a, b), linked(sight, b, a)];
+export function bidirectionalLinkConditions(view: ClusterView, a: Address, b: Address): WhyNotCondition[] {
+  return a === b ? [] : [linkOpenCondition(view, a, b), linkOpenCondition(view, b, a)];
 }
 
 /** The arrival of a message that is on its way, if there is one of the kind that is meant. */
-export function messageUnderWay(
-  sight: Sight,
+export function findInFlightMessageRemedy(
+  view: ClusterView,
   from: Address,
   to: Address,
-  isMeant: (message: WireMessage) => boolean,
-): Next[] {
-  const found = sight.onTheWay(from, to, isMeant);
-  const sound = found.find(({ doomed, held }) => !doomed && !held) ?? found[0];
-  return sound === undefined ? [] : [messageNext(sight, sound)];
+  matches: (message: WireMessage) => boolean,
+): ConditionRemedy[] {
+  const found = view.findMessagesInFlight(from, to, matches);
+  const deliverable = found.find(({ doomed, held }) => !doomed && !held) ?? found[0];
+  return deliverable === undefined ? [] : [toMessageRemedy(view, deliverable)];
 }
 
-function messageNext(sight: Sight, envelope: ClusterEnvelope): Next {
+function toMessageRemedy(view: ClusterView, envelope: ClusterEnvelope): ConditionRemedy {
   const { from, to, ordinal, copy, held, doomed, arriveAtUs } = envelope;
-  const arrives = held ? sight.world.nowUs + arriveAtUs : arriveAtUs;
+  const arrives = held ? view.world.nowUs + arriveAtUs : arriveAtUs;
   return { kind: 'message', ref: { from, to, ordinal, copy }, arriveAtUs: arrives, held, doomed };
 }
 
 /** The end of a server's last write. After it everything in memory is on the disk. */
-export function writeUnderWay(sight: Sight, server: ServerId): Next[] {
-  const writes = sight.host(server)?.writes ?? [];
+export function findPendingWriteRemedy(view: ClusterView, server: ServerId): ConditionRemedy[] {
+  const writes = view.host(server)?.writes ?? [];
   const last = writes[writes.length - 1];
   return last === undefined ? [] : [{ kind: 'write', server, dueAtUs: last.dueAtUs }];
 }
 
 /** The effort for something that no action can bring about at present. */
-export const NEVER = 1000;
+export const IMPOSSIBLE_EFFORT = 1000;
 
 /** How much it takes to make a condition true. What happens by itself in a moment counts least. */
-const EFFORTS: Partial<Record<ClaimKey, number>> = {
+const EFFORT_BY_CLAIM: Partial<Record<ConditionClaimKey, number>> = {
   voteArrived: 0,
   arrived: 0,
   ownVote: 0,
@@ -234,27 +234,27 @@ const EFFORTS: Partial<Record<ClaimKey, number>> = {
   timerOut: 1,
   noContact: 3,
   termNotOlder: 5,
-  voteFree: NEVER,
-  upToDate: NEVER,
-  mayStand: NEVER,
-  isSentTo: NEVER,
+  voteFree: IMPOSSIBLE_EFFORT,
+  upToDate: IMPOSSIBLE_EFFORT,
+  mayStand: IMPOSSIBLE_EFFORT,
+  isSentTo: IMPOSSIBLE_EFFORT,
 };
 
 /** How much it takes to make all of these true. A condition with parts takes as much as its parts. */
-export function effortOf(conditions: readonly Condition[]): number {
+export function estimateEffortToSatisfy(conditions: readonly WhyNotCondition[]): number {
   let effort = 0;
-  for (const { claim, parts } of missingOf(conditions)) {
-    effort += EFFORTS[claim.key] ?? (parts.length === 0 ? NEVER : effortOf(parts));
+  for (const { claim, parts } of filterUnmetConditions(conditions)) {
+    effort += EFFORT_BY_CLAIM[claim.key] ?? (parts.length === 0 ? IMPOSSIBLE_EFFORT : estimateEffortToSatisfy(parts));
   }
   return effort;
 }
 
 /** The fewest parts that are enough, those with the least effort first. Null if all that can be reached are too few. */
-export function chooseNearest<P>(
+export function chooseCheapestSufficientSet<P>(
   parts: readonly { readonly id: P; readonly effort: number }[],
   isEnough: (chosen: readonly P[]) => boolean,
 ): readonly P[] | null {
-  const nearest = parts.filter(({ effort }) => effort < NEVER).sort((a, b) => a.effort - b.effort);
+  const nearest = parts.filter(({ effort }) => effort < IMPOSSIBLE_EFFORT).sort((a, b) => a.effort - b.effort);
   const chosen: P[] = [];
   for (const { id } of nearest) {
     if (isEnough(chosen)) break;

@@ -4,121 +4,148 @@ import { nonVoterElectionValues } from '../../raft/extensions/latest-configurati
 import type { Message } from '../../raft/messages.ts';
 import { type Decision, decide } from '../../raft/rules.ts';
 import { type Candidate, type Leader, peersOf, type Server } from '../../raft/server.ts';
-import { type MajorityNeeds, ownVote, pollOf } from './ballot.ts';
-import { type Condition, condition, effortOf, NEVER, type Next, running } from './condition.ts';
-import { asRunning, isLeader, type Sight, tryStep, written } from './sight.ts';
+import { analyzeVoteMajority, ownVotePersistedConditions, type VoteMajorityAnalysis } from './ballot.ts';
+import {
+  type ClusterView,
+  dryRunRaftStep,
+  getServerAsIfRunning,
+  isLeader,
+  withWritesCompleted,
+} from './cluster-view.ts';
+import {
+  type ConditionRemedy,
+  createCondition,
+  estimateEffortToSatisfy,
+  IMPOSSIBLE_EFFORT,
+  serverRunningCondition,
+  type WhyNotCondition,
+} from './condition.ts';
 
 /** What has to happen before a server leads. */
-export interface Prospect {
+export interface ElectionProspect {
   readonly id: ServerId;
   /** Conditions for starting an election. */
-  readonly starting: readonly Condition[];
+  readonly starting: readonly WhyNotCondition[];
   /** Conditions for winning, once it is a candidate. */
-  readonly winning: readonly Condition[];
+  readonly winning: readonly WhyNotCondition[];
   /** The server as the leader that it would be. Null if it cannot win at present. */
   readonly leader: Leader | null;
   readonly effort: number;
 }
 
 /** Whether the server may start an election when its timer runs out, and by which rule. */
-export function decisionToStart(server: Server): Decision {
+export function decideMayStartElection(server: Server): Decision {
   const values = { isLeader: server.role === 'leader', isVoter: isVoter(server.configuration, server.id) };
   if (values.isLeader || values.isVoter) return decide('electionTimeoutRule', values);
   return decide('removedServerElectionRule', nonVoterElectionValues(server));
 }
 
 /** The election is tried out with the engine's own steps, from the server's present state. */
-export function prospectOf(sight: Sight, id: ServerId): Prospect | null {
-  const server = asRunning(sight, id);
-  return server === null ? null : (electionGoingOn(sight, server) ?? electionFromStart(sight, server));
+export function evaluateElectionProspect(view: ClusterView, id: ServerId): ElectionProspect | null {
+  const server = getServerAsIfRunning(view, id);
+  return server === null ? null : (evaluateOngoingElection(view, server) ?? evaluateNewElection(view, server));
 }
 
 /** The same, but with a new election after the next timeout. */
-export function prospectAnew(sight: Sight, id: ServerId): Prospect | null {
-  const server = asRunning(sight, id);
-  return server === null ? null : electionFromStart(sight, server);
+export function evaluateNextElectionProspect(view: ClusterView, id: ServerId): ElectionProspect | null {
+  const server = getServerAsIfRunning(view, id);
+  return server === null ? null : evaluateNewElection(view, server);
 }
 
-function startOf(sight: Sight, server: Server): Condition[] {
+function startConditions(view: ClusterView, server: Server): WhyNotCondition[] {
   const { id, role } = server;
-  const decision = decisionToStart(server);
-  const may = condition({ key: 'mayStand', server: id, role }, decision.rule, decision.outcome, { decision });
-  return [running(sight, id), may];
+  const decision = decideMayStartElection(server);
+  const may = createCondition({ key: 'mayStand', server: id, role }, decision.rule, decision.outcome, { decision });
+  return [serverRunningCondition(view, id), may];
 }
 
 /** The election that the server has started. Null if it can no longer win it. */
-function electionGoingOn(sight: Sight, server: Server): Prospect | null {
-  const base = startOf(sight, server);
+function evaluateOngoingElection(view: ClusterView, server: Server): ElectionProspect | null {
+  const base = startConditions(view, server);
   if (server.role === 'pre-candidate') {
-    const pre = pollOf(sight, server);
+    const pre = analyzeVoteMajority(view, server);
     if (pre.chosen === null) return null;
-    const starting = [...base, timerOut(sight, server, true), pre.majority];
-    return candidacy(sight, server, starting, asCandidate(sight, server));
+    const starting = [...base, timerExpiredCondition(view, server, true), pre.majority];
+    return evaluateCandidacy(view, server, starting, simulateBecomingCandidate(view, server));
   }
   if (server.role !== 'candidate') return null;
-  const starting = [...base, timerOut(sight, server, true)];
-  const going = candidacy(sight, server, starting, server);
+  const starting = [...base, timerExpiredCondition(view, server, true)];
+  const going = evaluateCandidacy(view, server, starting, server);
   return going.leader === null ? null : going;
 }
 
 /** The next election, which starts when the timer runs out. */
-function electionFromStart(sight: Sight, server: Server): Prospect {
-  const base = startOf(sight, server);
+function evaluateNewElection(view: ClusterView, server: Server): ElectionProspect {
+  const base = startConditions(view, server);
   const { id } = server;
-  if (base.some(({ claim, holds }) => claim.key === 'mayStand' && !holds)) return prospect(id, base, [], null);
-  const fired = tryStep(sight, server, { type: 'ElectionTimerFired' }).server;
-  const pre = fired.role === 'pre-candidate' ? [pollOf(sight, fired).majority] : [];
-  const starting = [...base, timerOut(sight, server, false), ...pre];
-  return candidacy(sight, server, starting, asCandidate(sight, server));
+  if (base.some(({ claim, holds }) => claim.key === 'mayStand' && !holds)) return createProspect(id, base, [], null);
+  const fired = dryRunRaftStep(view, server, { type: 'ElectionTimerFired' }).server;
+  const pre = fired.role === 'pre-candidate' ? [analyzeVoteMajority(view, fired).majority] : [];
+  const starting = [...base, timerExpiredCondition(view, server, false), ...pre];
+  return evaluateCandidacy(view, server, starting, simulateBecomingCandidate(view, server));
 }
 
 /** The server after it has started an election, without asking for pre-votes first. */
-export function asCandidate(sight: Sight, server: Server): Server {
-  return tryStep(sight, server, { type: 'ElectionTimerFired' }, { preVote: false }).server;
+export function simulateBecomingCandidate(view: ClusterView, server: Server): Server {
+  return dryRunRaftStep(view, server, { type: 'ElectionTimerFired' }, { preVote: false }).server;
 }
 
-function candidacy(sight: Sight, server: Server, starting: readonly Condition[], contender: Server): Prospect {
+function evaluateCandidacy(
+  view: ClusterView,
+  server: Server,
+  starting: readonly WhyNotCondition[],
+  contender: Server,
+): ElectionProspect {
   const { id } = server;
-  const withOwnVote = written(sight, contender);
-  if (isLeader(withOwnVote)) return prospect(id, starting, [], withOwnVote);
-  if (withOwnVote.role !== 'candidate' || contender.role !== 'candidate') return prospect(id, starting, [], null);
-  const poll = pollOf(sight, withOwnVote);
-  const own = server.role === 'candidate' && server.currentTerm === contender.currentTerm ? ownVote(sight, server) : [];
-  return prospect(id, starting, [...own, poll.majority], electedIn(sight, withOwnVote, poll));
+  const withOwnVote = withWritesCompleted(view, contender);
+  if (isLeader(withOwnVote)) return createProspect(id, starting, [], withOwnVote);
+  if (withOwnVote.role !== 'candidate' || contender.role !== 'candidate') return createProspect(id, starting, [], null);
+  const poll = analyzeVoteMajority(view, withOwnVote);
+  const own =
+    server.role === 'candidate' && server.currentTerm === contender.currentTerm
+      ? ownVotePersistedConditions(view, server)
+      : [];
+  return createProspect(id, starting, [...own, poll.majority], simulateWinningElection(view, withOwnVote, poll));
 }
 
 /** A candidate that hears of a newer term has to win in a term after that. */
-function electedIn(sight: Sight, candidate: Candidate, poll: MajorityNeeds): Leader | null {
+function simulateWinningElection(view: ClusterView, candidate: Candidate, poll: VoteMajorityAnalysis): Leader | null {
   if (poll.chosen === null) return null;
-  const newest = Math.max(0, ...poll.chosen.map((id) => sight.server(id)?.currentTerm ?? 0));
-  if (newest <= candidate.currentTerm) return elected(sight, candidate, poll.chosen);
+  const newest = Math.max(0, ...poll.chosen.map((id) => view.server(id)?.currentTerm ?? 0));
+  if (newest <= candidate.currentTerm) return applyGrantedVotes(view, candidate, poll.chosen);
   const message = { type: 'RequestVoteResponse', term: newest, voteGranted: false } as const;
   const from = poll.chosen[0] ?? candidate.id;
-  const taught = tryStep(sight, candidate, { type: 'MessageReceived', from, message }).server;
-  const contender = written(sight, asCandidate(sight, taught));
-  return contender.role === 'candidate' ? elected(sight, contender, poll.chosen) : null;
+  const updated = dryRunRaftStep(view, candidate, { type: 'MessageReceived', from, message }).server;
+  const contender = withWritesCompleted(view, simulateBecomingCandidate(view, updated));
+  return contender.role === 'candidate' ? applyGrantedVotes(view, contender, poll.chosen) : null;
 }
 
-function prospect(
+function createProspect(
   id: ServerId,
-  starting: readonly Condition[],
-  winning: readonly Condition[],
+  starting: readonly WhyNotCondition[],
+  winning: readonly WhyNotCondition[],
   leader: Leader | null,
-): Prospect {
-  return { id, starting, winning, leader, effort: leader === null ? NEVER : distanceOf([...starting, ...winning]) };
+): ElectionProspect {
+  return {
+    id,
+    starting,
+    winning,
+    leader,
+    effort: leader === null ? IMPOSSIBLE_EFFORT : estimateEffort([...starting, ...winning]),
+  };
 }
 
 /** How much it takes to make all of these true. Of a majority only the chosen voters count. */
-function distanceOf(conditions: readonly Condition[]): number {
+function estimateEffort(conditions: readonly WhyNotCondition[]): number {
   let distance = 0;
   for (const one of conditions) {
     if (one.holds) continue;
     const { claim } = one;
-    if (claim.key !== 'majority') distance += effortOf([one]);
-    else if (claim.chosen === null) distance += NEVER;
+    if (claim.key !== 'majority') distance += estimateEffortToSatisfy([one]);
+    else if (claim.chosen === null) distance += IMPOSSIBLE_EFFORT;
     else {
       for (const { claim: ballot, parts } of one.parts) {
-        if (ballot.key === 'ballot' && claim.chosen.includes(ballot.voter)) distance += effortOf(parts);
+        if (ballot.key === 'ballot' && claim.chosen.includes(ballot.voter)) distance += estimateEffortToSatisfy(parts);
       }
     }
   }
@@ -126,57 +153,60 @@ function distanceOf(conditions: readonly Condition[]): number {
 }
 
 /** The candidate after the chosen voters have voted for it, with everything on its disk. */
-function elected(sight: Sight, candidate: Candidate, chosen: readonly ServerId[]): Leader | null {
+function applyGrantedVotes(view: ClusterView, candidate: Candidate, chosen: readonly ServerId[]): Leader | null {
   let server: Server = candidate;
   for (const voter of chosen) {
     const message = { type: 'RequestVoteResponse', term: candidate.currentTerm, voteGranted: true } as const;
-    server = tryStep(sight, server, { type: 'MessageReceived', from: voter, message }).server;
+    server = dryRunRaftStep(view, server, { type: 'MessageReceived', from: voter, message }).server;
   }
-  const leader = written(sight, server);
+  const leader = withWritesCompleted(view, server);
   return isLeader(leader) ? leader : null;
 }
 
 /** The election timer has run out. For a candidate that has not won it has to run out again. */
-function timerOut(sight: Sight, server: Server, isCandidate: boolean): Condition {
+function timerExpiredCondition(view: ClusterView, server: Server, isCandidate: boolean): WhyNotCondition {
   const { id, role } = server;
-  const dueAtUs = sight.electionDueUs(id);
+  const dueAtUs = view.electionDueUs(id);
   const again = role !== 'follower' && !isCandidate;
-  const next: Next[] = [];
-  if (!isCandidate && sight.runs(id)) {
+  const next: ConditionRemedy[] = [];
+  if (!isCandidate && view.isRunning(id)) {
     next.push({ kind: 'act', actions: [{ do: 'fireTimer', server: id, timer: ELECTION_TIMER }] });
     if (dueAtUs !== null) next.push({ kind: 'timer', server: id, timer: ELECTION_TIMER, dueAtUs });
   }
   const rule = again ? (role === 'pre-candidate' ? 'repeatPreVoteRequests' : 'splitVote') : 'electionTimeoutRule';
-  return condition({ key: 'timerOut', server: id, dueAtUs, again }, rule, isCandidate, { next });
+  return createCondition({ key: 'timerOut', server: id, dueAtUs, again }, rule, isCandidate, { next });
 }
 
 /** The servers that could lead next, those with the least effort first. `fits` selects them by their logs. */
-export function prospectsOf(sight: Sight, fits: (server: Server) => boolean = () => true): readonly Prospect[] {
-  return sight.serverIds
+export function rankElectionProspects(
+  view: ClusterView,
+  fits: (server: Server) => boolean = () => true,
+): readonly ElectionProspect[] {
+  return view.serverIds
     .filter((id) => {
-      const server = sight.server(id);
+      const server = view.server(id);
       return server !== null && server.role !== 'leader' && fits(server);
     })
-    .map((id) => prospectOf(sight, id))
+    .map((id) => evaluateElectionProspect(view, id))
     .filter((found) => found !== null)
     .sort((a, b) => a.effort - b.effort);
 }
 
 /** A candidate that loses tries again in the next term. After so many elections it has heard of every newer term. */
-const ROUNDS = 12;
+const MAX_ELECTION_ROUNDS = 12;
 
 /**
  * Whether a server could win an election from this moment on, if all servers ran (crashed ones restart from their
  * disks), every message arrived, and it tried again after each defeat. In the end only its log decides.
  */
-export function couldWin(sight: Sight, id: ServerId): boolean {
-  const server = asRunning(sight, id);
+export function couldWinElection(view: ClusterView, id: ServerId): boolean {
+  const server = getServerAsIfRunning(view, id);
   if (server === null) return false;
-  const newest = Math.max(...sight.serverIds.map((other) => sight.server(other)?.currentTerm ?? 0));
+  const newest = Math.max(...view.serverIds.map((other) => view.server(other)?.currentTerm ?? 0));
   if (server.role === 'leader' && server.currentTerm === newest) return true;
-  let contender: Server = server.role === 'leader' ? deposed(sight, server, newest) : server;
-  for (let round = 0; round < ROUNDS; round++) {
-    contender = contest(sight, written(sight, asCandidate(sight, contender)));
+  let contender: Server = server.role === 'leader' ? simulateStepDown(view, server, newest) : server;
+  for (let round = 0; round < MAX_ELECTION_ROUNDS; round++) {
+    contender = simulateVoteRound(view, withWritesCompleted(view, simulateBecomingCandidate(view, contender)));
     if (contender.role === 'leader') return true;
     // In a term that no server has voted in yet, only the logs decide.
     if (contender.currentTerm > newest) return false;
@@ -185,32 +215,32 @@ export function couldWin(sight: Sight, id: ServerId): boolean {
 }
 
 /** The leader of an older term after it has heard of the newest one. It has to be elected again. */
-function deposed(sight: Sight, leader: Server, newest: number): Server {
+function simulateStepDown(view: ClusterView, leader: Server, newest: number): Server {
   const from = peersOf(leader)[0] ?? leader.id;
   const message = { type: 'RequestVoteResponse', term: newest, voteGranted: false } as const;
-  return tryStep(sight, leader, { type: 'MessageReceived', from, message }).server;
+  return dryRunRaftStep(view, leader, { type: 'MessageReceived', from, message }).server;
 }
 
 /** The candidate after it has asked every voter. It is a follower if one of them knew a newer term. */
-function contest(sight: Sight, candidate: Server): Server {
+function simulateVoteRound(view: ClusterView, candidate: Server): Server {
   if (candidate.role !== 'candidate') return candidate;
   let asker: Server = candidate;
-  const requests = tryStep(sight, candidate, { type: 'HeartbeatTimerFired' }).sends;
+  const requests = dryRunRaftStep(view, candidate, { type: 'HeartbeatTimerFired' }).sends;
   for (const voter of peersOf(candidate)) {
     const request = requests.find(({ to }) => to === voter)?.message;
-    const answer = request === undefined ? null : answerOf(sight, voter, candidate.id, request);
+    const answer = request === undefined ? null : simulateVoteResponse(view, voter, candidate.id, request);
     if (answer === null || asker.role === 'leader') continue;
-    asker = tryStep(sight, asker, { type: 'MessageReceived', from: voter, message: answer }).server;
+    asker = dryRunRaftStep(view, asker, { type: 'MessageReceived', from: voter, message: answer }).server;
     if (asker.role === 'follower') return asker;
   }
   return asker;
 }
 
 /** What the voter would answer. Null if it would not answer. */
-function answerOf(sight: Sight, voter: ServerId, from: ServerId, message: Message): Message | null {
-  const server = asRunning(sight, voter);
+function simulateVoteResponse(view: ClusterView, voter: ServerId, from: ServerId, message: Message): Message | null {
+  const server = getServerAsIfRunning(view, voter);
   if (server === null) return null;
-  const { sends } = tryStep(sight, server, { type: 'MessageReceived', from, message });
+  const { sends } = dryRunRaftStep(view, server, { type: 'MessageReceived', from, message });
   return sends.find((send) => send.to === from && send.message.type === 'RequestVoteResponse')?.message ?? null;
 }
 
@@ -218,13 +248,13 @@ function answerOf(sight: Sight, voter: ServerId, from: ServerId, message: Messag
  * The last index up to which no election could change this log: every server that could win has the same entries up to
  * there. If no server could win, this is the whole log.
  */
-export function safeIndex(sight: Sight, id: ServerId): number {
-  const log = sight.server(id)?.log;
+export function computeSafeLogIndex(view: ClusterView, id: ServerId): number {
+  const log = view.server(id)?.log;
   if (log === undefined) return 0;
   let safe = log.lastIndex;
-  for (const other of sight.serverIds) {
-    const theirs = sight.server(other)?.log;
-    if (other === id || theirs === undefined || !couldWin(sight, other)) continue;
+  for (const other of view.serverIds) {
+    const theirs = view.server(other)?.log;
+    if (other === id || theirs === undefined || !couldWinElection(view, other)) continue;
     let shared = Math.min(safe, theirs.lastIndex);
     while (shared > 0 && theirs.termAt(shared) !== log.termAt(shared)) shared--;
     safe = Math.min(safe, shared);

@@ -3,30 +3,30 @@ import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { type ClusterAction, type ClusterSpec, ELECTION_TIMER, type World } from '../../engine/cluster/types.ts';
 import { CLIENT_ADDRESS_BASE } from '../../engine/simulation/types.ts';
 import { votersOf } from '../../raft/configuration.ts';
-import { isGoal } from './future.ts';
-import type { Trouble } from './troubles.ts';
+import { isEntryOrClientQuestion } from './future.ts';
+import type { InstabilityCause } from './instability-causes.ts';
 import type { WhyNotQuestion } from './why-not.ts';
 
 /** What somebody could do. `size`: how many things that is. */
-export interface Repair {
+export interface SuggestedRepair {
   readonly size: number;
   readonly actions: readonly ClusterAction[];
 }
 
 /** Everything that could be mended, each by itself, and the switch that helps a cluster with a leader that nobody answers. */
-export function repairsIn(
+export function listCandidateRepairs(
   spec: ClusterSpec,
   world: World,
   question: WhyNotQuestion,
-  causes: readonly Trouble[],
-): Repair[] {
+  causes: readonly InstabilityCause[],
+): SuggestedRepair[] {
   return [
     ...hostRepairs(world),
     ...connectionRepairs(world),
     ...lossRepairs(world),
     ...causes.flatMap(disturberRepairs),
     ...switchRepairs(spec, world),
-    ...(isGoal(question) ? leaderRepairs(spec, world) : []),
+    ...(isEntryOrClientQuestion(question) ? leaderRepairs(spec, world) : []),
   ].map((actions) => ({ size: 1, actions }));
 }
 
@@ -73,7 +73,7 @@ function lossRepairs({ hosts, links }: World): Actions[] {
 }
 
 /** With PreVote a server that cannot win stays in its term. One that was removed can also be switched off. */
-function disturberRepairs(cause: Trouble): Actions[] {
+function disturberRepairs(cause: InstabilityCause): Actions[] {
   if (cause.key !== 'removed' && cause.key !== 'deaf' && cause.key !== 'hopeless') return [];
   const { server } = cause;
   const preVote: Actions = [{ do: 'setSwitches', server, switches: { preVote: true } }];
@@ -106,7 +106,9 @@ function leaderRepairs({ raft }: ClusterSpec, world: World): Actions[] {
 }
 
 /** Single repairs first, then two together. */
-export function* trialsOf(repairs: readonly Repair[]): Generator<Repair, void> {
+export function* enumerateSingleAndPairedRepairs(
+  repairs: readonly SuggestedRepair[],
+): Generator<SuggestedRepair, void> {
   yield* repairs;
   for (const [index, one] of repairs.entries()) {
     for (const other of repairs.slice(index + 1)) yield { size: 2, actions: [...one.actions, ...other.actions] };

@@ -3,13 +3,19 @@ import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
-import { ballotOf } from './ballot.ts';
-import { answerConditions } from './client-answer.ts';
-import { type Condition, running } from './condition.ts';
-import { asCandidate, prospectAnew, prospectOf } from './election.ts';
-import { leadershipIn } from './leadership.ts';
-import { applyConditions, commitConditions, hasEntry, isCommitted, storeConditions } from './replication.ts';
-import { Sight, tryStep } from './sight.ts';
+import { buildVoteCondition } from './ballot.ts';
+import { clientResponseConditions } from './client-answer.ts';
+import { ClusterView, dryRunRaftStep } from './cluster-view.ts';
+import { serverRunningCondition, type WhyNotCondition } from './condition.ts';
+import { evaluateElectionProspect, evaluateNextElectionProspect, simulateBecomingCandidate } from './election.ts';
+import { findCurrentOrNextLeader } from './leadership.ts';
+import {
+  entryApplyConditions,
+  entryCommitConditions,
+  entryStoreConditions,
+  isEntryCommittedOnAnyServer,
+  serverHasEntry,
+} from './replication.ts';
 
 /** Something that has not happened, and that a user can ask about. */
 export type WhyNotQuestion =
@@ -33,12 +39,14 @@ export type WhyNotQuestion =
  * What somebody means who asks about an index: the leader's entry there, or else the one of the newest term. Where that is
  * committed and the leader does not know it, the leader is what the question is about. Null if nobody has an entry there.
  */
-export function entryQuestion(world: World, index: number): WhyNotQuestion | null {
+export function createQuestionForLogIndex(world: World, index: number): WhyNotQuestion | null {
   const servers = world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
   const leader = findCurrentLeader(world)?.raft ?? null;
   const term = leader?.log.termAt(index) ?? Math.max(0, ...servers.map(({ log }) => log.termAt(index) ?? 0));
   if (term === 0) return null;
-  const isCommittedSomewhere = servers.some((server) => server.commitIndex >= index && hasEntry(server, index, term));
+  const isCommittedSomewhere = servers.some(
+    (server) => server.commitIndex >= index && serverHasEntry(server, index, term),
+  );
   if (isCommittedSomewhere && leader !== null && leader.commitIndex < index) {
     return { kind: 'apply', server: leader.id, index, term };
   }
@@ -46,43 +54,43 @@ export function entryQuestion(world: World, index: number): WhyNotQuestion | nul
 }
 
 /** Why something has not happened: the conditions for it, in the order in which they come true. */
-export interface WhyNot {
+export interface WhyNotAnswer {
   readonly question: WhyNotQuestion;
   /** Whether it has happened after all. */
   readonly happened: boolean;
-  readonly conditions: readonly Condition[];
+  readonly conditions: readonly WhyNotCondition[];
 }
 
 /** Answers a question about one moment of a run. `SinceWhen` finds since when each condition has been as it is. */
-export function whyNot(spec: ClusterSpec, world: World, question: WhyNotQuestion): WhyNot {
-  const sight = new Sight(spec, world);
-  const happened = hasHappened(sight, question);
-  return { question, happened, conditions: happened ? [] : conditionsOf(sight, question) };
+export function answerWhyNotQuestion(spec: ClusterSpec, world: World, question: WhyNotQuestion): WhyNotAnswer {
+  const view = new ClusterView(spec, world);
+  const happened = hasHappened(view, question);
+  return { question, happened, conditions: happened ? [] : buildConditions(view, question) };
 }
 
 /** Whether it has happened. */
-function hasHappened(sight: Sight, question: WhyNotQuestion): boolean {
+function hasHappened(view: ClusterView, question: WhyNotQuestion): boolean {
   switch (question.kind) {
     case 'commit':
-      return isCommitted(sight, question.index, question.term);
+      return isEntryCommittedOnAnyServer(view, question.index, question.term);
     case 'lead':
-      return sight.server(question.server)?.role === 'leader';
+      return view.server(question.server)?.role === 'leader';
     case 'anyLeader':
-      return findCurrentLeader(sight.world) !== null;
+      return findCurrentLeader(view.world) !== null;
     case 'stand':
-      return sight.server(question.server)?.role === 'candidate';
+      return view.server(question.server)?.role === 'candidate';
     case 'vote':
-      return hasVoted(sight, question.voter, question.candidate);
+      return hasVoted(view, question.voter, question.candidate);
     case 'store': {
-      const server = sight.server(question.server);
-      return server !== null && hasEntry(server, question.index, question.term);
+      const server = view.server(question.server);
+      return server !== null && serverHasEntry(server, question.index, question.term);
     }
     case 'apply': {
-      const server = sight.server(question.server);
+      const server = view.server(question.server);
       return server !== null && server.lastApplied >= question.index;
     }
     case 'answer': {
-      const [waiting] = answerConditions(sight, question.client, question.request);
+      const [waiting] = clientResponseConditions(view, question.client, question.request);
       return waiting?.claim.key === 'waiting' && waiting.claim.outcome === 'ok';
     }
     default:
@@ -90,51 +98,54 @@ function hasHappened(sight: Sight, question: WhyNotQuestion): boolean {
   }
 }
 
-function hasVoted(sight: Sight, voter: ServerId, candidate: ServerId): boolean {
-  const [its, theirs] = [sight.server(voter), sight.server(candidate)];
+function hasVoted(view: ClusterView, voter: ServerId, candidate: ServerId): boolean {
+  const [its, theirs] = [view.server(voter), view.server(candidate)];
   return its !== null && theirs !== null && its.votedFor === candidate && its.currentTerm === theirs.currentTerm;
 }
 
-function conditionsOf(sight: Sight, question: WhyNotQuestion): readonly Condition[] {
+function buildConditions(view: ClusterView, question: WhyNotQuestion): readonly WhyNotCondition[] {
   switch (question.kind) {
     case 'commit':
-      return commitConditions(sight, question.index, question.term);
+      return entryCommitConditions(view, question.index, question.term);
     case 'lead': {
-      const prospect = prospectOf(sight, question.server);
+      const prospect = evaluateElectionProspect(view, question.server);
       return prospect === null ? [] : [...prospect.starting, ...prospect.winning];
     }
     case 'anyLeader':
-      return leadershipIn(sight).conditions.flatMap(({ parts }) => parts);
+      return findCurrentOrNextLeader(view).conditions.flatMap(({ parts }) => parts);
     case 'stand':
-      return prospectOf(sight, question.server)?.starting ?? [];
+      return evaluateElectionProspect(view, question.server)?.starting ?? [];
     case 'vote':
-      return voteConditions(sight, question.voter, question.candidate);
+      return voteConditions(view, question.voter, question.candidate);
     case 'store':
-      return storeConditions(sight, question.server, question.index, question.term);
+      return entryStoreConditions(view, question.server, question.index, question.term);
     case 'apply':
-      return applyConditions(sight, question.server, question.index, question.term);
+      return entryApplyConditions(view, question.server, question.index, question.term);
     case 'answer':
-      return answerConditions(sight, question.client, question.request);
+      return clientResponseConditions(view, question.client, question.request);
     default:
       return assertNever(question);
   }
 }
 
 /** Why a voter has not voted for a server. That server has to be a candidate first. */
-function voteConditions(sight: Sight, voter: ServerId, candidate: ServerId): readonly Condition[] {
-  const server = sight.server(candidate);
+function voteConditions(view: ClusterView, voter: ServerId, candidate: ServerId): readonly WhyNotCondition[] {
+  const server = view.server(candidate);
   if (server === null) return [];
   const isCandidate = server.role === 'candidate' && !server.votesRefused.includes(voter);
-  const prospect = server.role === 'candidate' ? prospectAnew(sight, candidate) : prospectOf(sight, candidate);
-  const before = isCandidate ? [running(sight, candidate)] : (prospect?.starting ?? []);
-  const asker = isCandidate ? server : asCandidate(sight, server);
+  const prospect =
+    server.role === 'candidate'
+      ? evaluateNextElectionProspect(view, candidate)
+      : evaluateElectionProspect(view, candidate);
+  const before = isCandidate ? [serverRunningCondition(view, candidate)] : (prospect?.starting ?? []);
+  const asker = isCandidate ? server : simulateBecomingCandidate(view, server);
   if (asker.role !== 'candidate') return before;
-  const request = tryStep(sight, asker, { type: 'HeartbeatTimerFired' }).sends.find(({ to }) => to === voter);
-  const { parts } = ballotOf(sight, asker, voter, request?.message ?? null);
+  const request = dryRunRaftStep(view, asker, { type: 'HeartbeatTimerFired' }).sends.find(({ to }) => to === voter);
+  const { parts } = buildVoteCondition(view, asker, voter, request?.message ?? null);
   // The vote counts as given before its response arrives. Only a candidate of an older term needs a response first: it
   // has to hear of the newer term and start another election.
   const isOlder = parts.some(({ claim, holds }) => claim.key === 'termNotOlder' && !holds);
   if (!isOlder) return [...before, ...parts.filter(({ claim }) => !(claim.key === 'linked' && claim.from === voter))];
-  const again = (prospectAnew(sight, candidate)?.starting ?? []).filter(({ holds }) => !holds);
+  const again = (evaluateNextElectionProspect(view, candidate)?.starting ?? []).filter(({ holds }) => !holds);
   return [...before, ...parts.slice(0, -1), ...again, ...parts.slice(-1)];
 }

@@ -1,5 +1,5 @@
 import type { DirectRead } from '../../raft/command.ts';
-import type { PlainValue } from '../../run/query/values.ts';
+import type { QueryScalar } from '../../run/query/values.ts';
 import { eventWords } from './event-words.ts';
 
 /** Everything about the thing that is selected, or about the current event. */
@@ -251,7 +251,7 @@ export const watches = {
   condition: 'Watch',
   example: 'S3.commitIndex',
   noEvents: 'A watch can only ask about the state, not about an event.',
-  value: (value: PlainValue) => (value === null ? 'none' : String(value)),
+  value: (value: QueryScalar) => (value === null ? 'none' : String(value)),
   /** Read aloud in place of the plot. */
   history: (source: string, changes: number, last: string) =>
     changes === 0

@@ -4,7 +4,7 @@ import type { Fact } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { type ComparisonName, type ExplainedComparison, explainComparisons } from '../../raft/rules/explain.ts';
 import { type Decision, evaluate, type RuleId, type RuleValue, type rules } from '../../raft/rules.ts';
-import type { Doubts } from '../../run/why-not/departures.ts';
+import type { RaftGuaranteeCaveats } from '../../run/why-not/deviations.ts';
 import { fill, fillAny, type NamesIn } from '../text.ts';
 import type { Texts } from '../texts.ts';
 import type { ComparedRow, Ruling } from '../types.ts';
@@ -164,7 +164,7 @@ function whyVote({ outcome, decisive, values, self }: Made<'voteRule'>): WhyOf<'
 }
 
 /** What a decision compared, and why that led to its outcome. Null for a fact that no rule decided. */
-export function rulingOf(fact: Fact, scene: Scene, doubts: Doubts | null): Ruling | null {
+export function rulingOf(fact: Fact, scene: Scene, doubts: RaftGuaranteeCaveats | null): Ruling | null {
   const decision = 'decision' in fact ? fact.decision : undefined;
   if (decision === undefined) return null;
   const { decisions } = scene.texts;
@@ -190,7 +190,7 @@ function whyText(
   decision: Decision,
   compared: readonly ExplainedComparison[],
   scene: Scene,
-  doubts: Doubts | null,
+  doubts: RaftGuaranteeCaveats | null,
 ): string {
   const { rule, values } = decision;
   const { texts, name, who, self } = scene;

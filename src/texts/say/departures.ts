@@ -1,7 +1,7 @@
 import type { Fact } from '../../engine/cluster/types.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
 import { type Decision, evaluate, type RuleId } from '../../raft/rules.ts';
-import type { Doubts } from '../../run/why-not/departures.ts';
+import type { RaftGuaranteeCaveats } from '../../run/why-not/deviations.ts';
 import { fill } from '../text.ts';
 import type { Texts } from '../texts.ts';
 import { listText } from './scene.ts';
@@ -81,7 +81,7 @@ const CONCLUDES: { readonly [W in Why]?: InvariantName } = {
 };
 
 /** In place of that conclusion: which broken rule takes it away. Empty if none is known to. */
-export function doubtText(why: Why, { fallen, broken }: Doubts, texts: Texts): string {
+export function doubtText(why: Why, { fallen, broken }: RaftGuaranteeCaveats, texts: Texts): string {
   const invariant = CONCLUDES[why];
   if (invariant === undefined) return '';
   const { endangered, endangeredSomehow } = texts.decisions.departures;

@@ -1,5 +1,5 @@
 import type { Fact, FactType, TraceEvent } from '../../engine/cluster/types.ts';
-import type { Doubts } from '../../run/why-not/departures.ts';
+import type { RaftGuaranteeCaveats } from '../../run/why-not/deviations.ts';
 import { fillAny } from '../text.ts';
 import type { Texts } from '../texts.ts';
 import type { EventText, NameOf } from '../types.ts';
@@ -34,7 +34,7 @@ export function describe(
   event: Pick<TraceEvent, 'server' | 'fact'>,
   name: NameOf,
   texts: Texts,
-  doubts: Doubts | null,
+  doubts: RaftGuaranteeCaveats | null,
 ): EventText {
   const { server, fact } = event;
   const scene: Scene = { self: server, who: server === null ? '' : name(server), name, texts };
@@ -45,7 +45,7 @@ export function describe(
 function toldText(
   fact: Exclude<Fact, { type: 'Did' }>,
   scene: Scene,
-  doubts: Doubts | null,
+  doubts: RaftGuaranteeCaveats | null,
 ): readonly [string, string] {
   const { eventTitles, eventSentences, fullStop, betweenSentences } = scene.texts;
   const teller: Teller<FactType> | undefined = tellers[fact.type];

@@ -1,12 +1,12 @@
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import { majorityOf, type ServerId } from '../../raft/configuration.ts';
-import { type Commitment, covers } from '../../run/timeline/commitments.ts';
-import { type Condition, missingOf } from '../../run/why-not/condition.ts';
-import type { ServerPair } from '../../run/why-not/course.ts';
-import type { Outlook, Waiting } from '../../run/why-not/outlook.ts';
-import type { LeadershipNow, StandstillCause, Stopped } from '../../run/why-not/standstill.ts';
-import type { Trouble } from '../../run/why-not/troubles.ts';
-import type { WhyNot } from '../../run/why-not/why-not.ts';
+import { type CommitPoint, isCoveredByCommitPoint } from '../../run/timeline/commitments.ts';
+import { filterUnmetConditions, type WhyNotCondition } from '../../run/why-not/condition.ts';
+import type { PredictedOutcome, WhyNotForecast } from '../../run/why-not/forecast.ts';
+import type { InstabilityCause } from '../../run/why-not/instability-causes.ts';
+import type { ServerPair } from '../../run/why-not/run-observation.ts';
+import type { LeadershipStatus, StallCause, VoterUnavailableReason } from '../../run/why-not/stall.ts';
+import type { WhyNotAnswer } from '../../run/why-not/why-not.ts';
 import { fill, fillAny } from '../text.ts';
 import { actionText } from './actions.ts';
 import { listText, namesText, type Scene } from './scene.ts';
@@ -15,14 +15,14 @@ import { ms, rangeText, written } from './written.ts';
 
 type Speaker = Pick<Scene, 'name' | 'texts'>;
 
-const STOPPED: readonly Stopped[] = ['crashed', 'frozen', 'neverStarted', 'hanging', 'emptied'];
+const STOPPED: readonly VoterUnavailableReason[] = ['crashed', 'frozen', 'neverStarted', 'hanging', 'emptied'];
 
 /** What was found out about a question, and who leads at the moment that it is about. */
-export interface Finding extends WhyNot {
-  readonly outlook: Pick<Outlook, 'waiting' | 'causes' | 'lasting' | 'isPrevented'>;
+export interface Finding extends WhyNotAnswer {
+  readonly outlook: Pick<WhyNotForecast, 'waiting' | 'causes' | 'lasting' | 'isPrevented'>;
   readonly leader: ServerId | null;
   /** What is committed at that moment, whether a server knows it or not. */
-  readonly committed: Commitment | null;
+  readonly committed: CommitPoint | null;
 }
 
 /** The whole answer: what has not happened, why, and what comes of it. A leader that no majority follows is not enough. */
@@ -59,11 +59,11 @@ function headOf(finding: Finding, scene: Speaker): string[] {
 }
 
 function isUnknownCommit({ question, committed }: Finding): boolean {
-  return question.kind === 'commit' && covers(committed, question.index, question.term);
+  return question.kind === 'commit' && isCoveredByCommitPoint(committed, question.index, question.term);
 }
 
 /** The server that leads and is followed, and what that means for one that does not lead. */
-function leaderTexts(waiting: Waiting, { question, conditions }: Finding, scene: Speaker): string[] {
+function leaderTexts(waiting: PredictedOutcome, { question, conditions }: Finding, scene: Speaker): string[] {
   const { futures } = scene.texts.whyNotTexts;
   const leader = scene.name(waiting.server ?? 0);
   const isHeld = question.kind === 'lead' && waiting.isHeard === true && conditions.slice(0, 2).every((c) => c.holds);
@@ -73,13 +73,13 @@ function leaderTexts(waiting: Waiting, { question, conditions }: Finding, scene:
   ];
 }
 
-function endText({ server, untilUs }: Waiting, { name, texts }: Speaker): string {
+function endText({ server, untilUs }: PredictedOutcome, { name, texts }: Speaker): string {
   if (untilUs === undefined) return '';
   return fill(texts.whyNotTexts.futures.leadsUntil, { server: name(server ?? 0), time: ms(untilUs) });
 }
 
 /** What comes by itself, and when. */
-function futureTexts(waiting: Waiting, finding: Finding, scene: Speaker): string[] {
+function futureTexts(waiting: PredictedOutcome, finding: Finding, scene: Speaker): string[] {
   const { question } = finding;
   const { futures } = scene.texts.whyNotTexts;
   const given = waiting.isPlanned ? futures.planned : futures.unplanned;
@@ -101,17 +101,22 @@ function futureTexts(waiting: Waiting, finding: Finding, scene: Speaker): string
 }
 
 /** The first thing that is missing, and what it comes down to. */
-function lastingText(lasting: readonly Condition[], scene: Speaker): string {
+function lastingText(lasting: readonly WhyNotCondition[], scene: Speaker): string {
   const [first] = lasting;
   if (first === undefined) return '';
   let last = first;
-  for (let inner = missingOf(last.parts)[0]; inner !== undefined; inner = missingOf(inner.parts)[0]) last = inner;
+  for (
+    let inner = filterUnmetConditions(last.parts)[0];
+    inner !== undefined;
+    inner = filterUnmetConditions(inner.parts)[0]
+  )
+    last = inner;
   const said = [first, ...(last === first ? [] : [last])];
   return said.map(({ claim, holds }) => claimText(claim, holds, scene)).join(scene.texts.betweenSentences);
 }
 
 /** Who leads, and whether that is of any use. */
-export function leadershipText({ leaders, candidates, cause }: LeadershipNow, scene: Speaker): string {
+export function leadershipText({ leaders, candidates, cause }: LeadershipStatus, scene: Speaker): string {
   const { whyNotTexts: words, narration, betweenSentences } = scene.texts;
   const said = leaders.map(({ server, term, answers, state }) =>
     fill(words.leaders[state], { server: scene.name(server), term, answers: namesText(answers, scene) }),
@@ -123,7 +128,7 @@ export function leadershipText({ leaders, candidates, cause }: LeadershipNow, sc
   return said.join(betweenSentences);
 }
 
-function causeText(cause: Trouble, scene: Speaker): string {
+function causeText(cause: InstabilityCause, scene: Speaker): string {
   const { causes } = scene.texts.whyNotTexts;
   const names = (ids: readonly ServerId[]): string => namesText(ids, scene);
   switch (cause.key) {
@@ -169,7 +174,7 @@ const PPM_PER_PERCENT = 10_000;
 const NAMED_CONNECTIONS = 6;
 
 /** What shows only as the run goes on. */
-function troubleText(cause: Exclude<Trouble, StandstillCause | { key: 'fastClocks' }>, scene: Speaker): string {
+function troubleText(cause: Exclude<InstabilityCause, StallCause | { key: 'fastClocks' }>, scene: Speaker): string {
   const { name, texts } = scene;
   const { causes } = texts.whyNotTexts;
   switch (cause.key) {

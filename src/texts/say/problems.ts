@@ -1,7 +1,7 @@
-import type { ClaimState } from '../../run/query/scan.ts';
+import type { ClaimVerdict } from '../../run/query/scan.ts';
 import type { QueryProblem } from '../../run/query/syntax.ts';
 import type { SceneProblem } from '../../run/questions/check.ts';
-import type { Slip } from '../../run/scenario/written-link.ts';
+import type { LinkParamWarning } from '../../run/scenario/handwritten-link.ts';
 import { fill, fillAny } from '../text.ts';
 import type { Texts } from '../texts.ts';
 import { actionName, reasonName } from './words.ts';
@@ -19,7 +19,7 @@ export function sceneProblemText(problem: SceneProblem, texts: Texts): string {
 }
 
 /** What can be said of a property after what has been played. */
-export function verdictText(verdict: ClaimState, { verdicts }: Texts): string {
+export function verdictText(verdict: ClaimVerdict, { verdicts }: Texts): string {
   if (verdict.type === 'holds' || verdict.type === 'notSeen') return verdicts[verdict.type];
   if (verdict.type === 'awaited' && verdict.step === 0) return verdicts.notSeen;
   return fill(verdicts[verdict.type], verdict);
@@ -62,7 +62,7 @@ const TOLD_SLIPS = 3;
 const TOLD_LETTERS = 60;
 
 /** What was not understood in a link that somebody wrote by hand. Empty if all of it was. */
-export function slipsText(slips: readonly Slip[], { links, betweenSentences }: Texts): string {
+export function slipsText(slips: readonly LinkParamWarning[], { links, betweenSentences }: Texts): string {
   const sentences = slips.slice(0, TOLD_SLIPS).flatMap((slip) => {
     const { kind, written, meant = null } = slip;
     const values = { known: 'known' in slip ? slip.known.join(', ') : '', reason: 'reason' in slip ? slip.reason : '' };

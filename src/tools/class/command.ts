@@ -7,7 +7,7 @@ import { listen } from '../../package/cli/http.ts';
 import { Exit, type Io } from '../../package/cli/io.ts';
 import { linkOf, openInBrowser, USUAL_PORT } from '../../package/cli/page.ts';
 import { fileIn, Misuse, readPort, type Verb } from '../../package/cli/verb.ts';
-import { sceneLink } from '../../run/scenario/scene-link.ts';
+import { formatSceneLink } from '../../run/scenario/scene-link.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { Classes } from './command/classes.ts';
 import { ownListener, publicListener } from './command/server.ts';
@@ -126,7 +126,7 @@ async function serveClasses(args: ClassArguments, scenario: Scenario | null, io:
     return refuse(`RAFTLIGHT_PASSWORD: expected at least ${SHORTEST_PASSWORD} characters, found ${password.length}`);
   }
   const view = { panels: ['class'] };
-  const first = sceneLink({ scene: 'first-election', variant: null, position: null, view });
+  const first = formatSceneLink({ scene: 'first-election', variant: null, position: null, view });
   const hash = scenario === null ? first : await linkOf(scenario, view);
   const classes = new Classes(Date.now, args.home);
   // A laptop changes its network between the office and the lecture room, so they are looked up each time.

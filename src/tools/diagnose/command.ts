@@ -3,7 +3,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { Exit, type Io } from '../../package/cli/io.ts';
 import { linesOf, reasonOf } from '../../package/cli/source.ts';
 import { Misuse, type Verb } from '../../package/cli/verb.ts';
-import { readJsonFile } from '../../run/scenario/json-text.ts';
+import { parseLenientJsonFile } from '../../run/scenario/json-text.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { fill } from '../../texts/text.ts';
 import { checkIfTrace } from './command-traces.ts';
@@ -85,7 +85,7 @@ function readFormat(path: string, io: Io): Result<LogFormat, string> {
   } catch (error) {
     return fail(`${path}: ${reasonOf(error)}\nexpected the path of a file that describes the lines of your logs`);
   }
-  const read = readJsonFile(bytes, (json) => readFormatJson(json, texts));
+  const read = parseLenientJsonFile(bytes, (json) => readFormatJson(json, texts));
   return read.ok ? read : fail(linesOf(path, read.error));
 }
 

@@ -14,7 +14,7 @@ import { openPlaylist, openRef } from '../../page/state/playlist.ts';
 import { fileNameOf } from '../../page/state/share.ts';
 import { useSay, useText } from '../../page/state/text.ts';
 import type { Slots } from '../../page/state/tool.ts';
-import { NAMED_LISTS } from '../../run/scenario/playlist.ts';
+import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { AddButton, Playlists } from './playlists.tsx';
 
 /** Scenes, and what people believe, under a heading. */
@@ -35,8 +35,8 @@ export default function LearnPlace({ part }: Slots['learn']) {
   const subjects = useSubjects();
   const subject = useFound(sought) ?? subjects.get(part);
   const answered = useSyncExternalStore(answers.subscribe, answers.get);
-  const done = NAMED_LISTS.path.map(({ id }) => id in answered);
-  const aboutPath = words.about(planOf(NAMED_LISTS.path).at(-1)?.to ?? 0, done.filter(Boolean).length);
+  const done = NAMED_PLAYLISTS.path.map(({ id }) => id in answered);
+  const aboutPath = words.about(planOf(NAMED_PLAYLISTS.path).at(-1)?.to ?? 0, done.filter(Boolean).length);
   const about = <span role="status">{subject === undefined ? aboutPath : subject.about}</span>;
   return (
     <>
@@ -107,12 +107,12 @@ function Path({ done }: { readonly done: readonly boolean[] }) {
   const titleOf = useSceneTitle();
   return (
     <ol className="place-grid learn-path">
-      {NAMED_LISTS.path.map((ref, place) => (
+      {NAMED_PLAYLISTS.path.map((ref, place) => (
         <li key={ref.id}>
           <Button
             className="place-card"
             aria-current={place === done.indexOf(false)}
-            onClick={() => void openPlaylist(appStore, NAMED_LISTS.path, place)}
+            onClick={() => void openPlaylist(appStore, NAMED_PLAYLISTS.path, place)}
           >
             <PlacePicture scene={ref.id} />
             <b>{done[place] ? '✓' : place + 1}</b> {titleOf(ref)}

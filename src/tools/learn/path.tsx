@@ -8,10 +8,10 @@ import { isEmbedded } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
 import type { Tool } from '../../page/state/tool.ts';
 import type { AppState } from '../../page/state/types.ts';
-import { NAMED_LISTS } from '../../run/scenario/playlist.ts';
+import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { messagesOf } from '../../texts/index.ts';
 
-const { path: PATH } = NAMED_LISTS;
+const { path: PATH } = NAMED_PLAYLISTS;
 
 /** Which scene of the path is on show, from 0. A variant and a what-if are not part of the story. */
 function placeInPath(state: AppState): number | null {

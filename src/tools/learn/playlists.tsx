@@ -10,12 +10,12 @@ import { present } from '../../page/state/presenting.ts';
 import { useText } from '../../page/state/text.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import {
-  MAX_PLAYLIST,
-  NAMED_LISTS,
+  formatPlaylist,
+  formatSceneRef,
+  MAX_PLAYLIST_LENGTH,
+  NAMED_PLAYLISTS,
   type Playlist,
-  playlistText,
   type SceneRef,
-  sceneRefText,
 } from '../../run/scenario/playlist.ts';
 
 function useOwnPlaylist(): Playlist {
@@ -27,8 +27,8 @@ export function Playlists() {
   const { playlists: words } = useText();
   return (
     <section className="place-box place-grid learn-lists" aria-label={words.heading}>
-      <List name={words.shortLecture} list={NAMED_LISTS['lecture-45']} isOwn={false} />
-      <List name={words.lecture} list={NAMED_LISTS.lecture} isOwn={false} />
+      <List name={words.shortLecture} list={NAMED_PLAYLISTS['lecture-45']} isOwn={false} />
+      <List name={words.lecture} list={NAMED_PLAYLISTS.lecture} isOwn={false} />
       <List name={words.own} list={useOwnPlaylist()} isOwn />
     </section>
   );
@@ -38,7 +38,7 @@ function List({ name, list, isOwn }: { readonly name: string; readonly list: Pla
   const { playlists: words } = useText();
   const titleOf = useSceneTitle();
   const plan = planOf(list);
-  const isOpen = useApp(({ view }) => view.list === playlistText(list));
+  const isOpen = useApp(({ view }) => view.list === formatPlaylist(list));
   const open = (place = 0) => openPlaylist(appStore, list, place);
   const deeds = [
     { label: words.openList(name), text: words.open, run: open },
@@ -64,7 +64,7 @@ function List({ name, list, isOwn }: { readonly name: string; readonly list: Pla
           <summary>{words.about(list.length, plan.at(-1)?.to ?? 0)}</summary>
           <ol className="place-steps">
             {plan.map(({ ref, from }, place) => (
-              <li key={sceneRefText(ref)}>
+              <li key={formatSceneRef(ref)}>
                 <Button className="place-link" onClick={() => void open(place)}>
                   {titleOf(ref)}
                 </Button>{' '}
@@ -112,12 +112,12 @@ export function AddButton({ scene, title }: { readonly scene: SceneRef; readonly
   const { playlists: words, common } = useText();
   const own = useOwnPlaylist();
   const isIn = indexIn(own, scene) >= 0;
-  const isFull = own.length >= MAX_PLAYLIST;
+  const isFull = own.length >= MAX_PLAYLIST_LENGTH;
   return (
     <Button
       className="place-link"
       aria-label={isIn ? words.isIn + common.signs.colon + title : words.addThis(title)}
-      title={isFull ? words.full(MAX_PLAYLIST) : undefined}
+      title={isFull ? words.full(MAX_PLAYLIST_LENGTH) : undefined}
       disabled={isIn || isFull}
       onClick={() => ownPlaylist.change((list) => (indexIn(list, scene) < 0 ? [...list, scene] : list))}
     >

@@ -3,18 +3,24 @@ import { Button } from '../../page/shared/button.tsx';
 import { useTimeline } from '../../page/state/hooks.ts';
 import { useText } from '../../page/state/text.ts';
 import { ChoiceField } from '../../page/windows/fields.tsx';
-import { readPart } from '../../run/questions/question.ts';
-import { type BeatJson, type ClaimJson, isClaim, type OptionJson, textOfChoice } from '../../run/scenario/types.ts';
+import { parseQuestionQuery } from '../../run/questions/question.ts';
+import {
+  type AnswerChoiceJson,
+  type ClaimChoiceJson,
+  getChoiceText,
+  isClaimChoice,
+  type StopJson,
+} from '../../run/scenario/types.ts';
 
-type Tap = NonNullable<BeatJson['tap']>;
-type Answers = Pick<BeatJson, 'choices' | 'answer' | 'tap'>;
+type Tap = NonNullable<StopJson['tap']>;
+type Answers = Pick<StopJson, 'choices' | 'answer' | 'tap'>;
 type Reply = NonNullable<Tap['replies']>[number];
 
 /** Of each way to answer in the picture, a first condition that can be read. */
 const TAPS = { servers: { servers: 'couldWin' }, index: { index: 'safeIndex(S1)' } } as const;
 
 /** How a question is answered: by one of some choices, or in the picture. */
-export function AnswerFields(props: { readonly beat: BeatJson; readonly onChange: (beat: BeatJson) => void }) {
+export function AnswerFields(props: { readonly beat: StopJson; readonly onChange: (beat: StopJson) => void }) {
   const { author } = useText();
   const { choices = [], answer, tap, ...rest } = props.beat;
   const way = tap === undefined ? 'choices' : 'index' in tap ? 'index' : 'servers';
@@ -49,8 +55,8 @@ export function AnswerFields(props: { readonly beat: BeatJson; readonly onChange
 }
 
 function Choices(props: {
-  readonly choices: readonly OptionJson[];
-  readonly onChange: (choices: readonly OptionJson[]) => void;
+  readonly choices: readonly AnswerChoiceJson[];
+  readonly onChange: (choices: readonly AnswerChoiceJson[]) => void;
 }) {
   const { author, stage } = useText();
   const { choices, onChange } = props;
@@ -78,21 +84,21 @@ function Choices(props: {
 }
 
 /** A choice of an older file becomes a claim as soon as one of them is written anew. */
-function asClaim(choice: OptionJson): ClaimJson {
-  return isClaim(choice) ? choice : { says: choice, holds: 'false' };
+function asClaim(choice: AnswerChoiceJson): ClaimChoiceJson {
+  return isClaimChoice(choice) ? choice : { says: choice, holds: 'false' };
 }
 
 interface ChoiceProps {
   readonly letter: string;
-  readonly choice: OptionJson;
-  readonly onChange: (choice: ClaimJson) => void;
+  readonly choice: AnswerChoiceJson;
+  readonly onChange: (choice: ClaimChoiceJson) => void;
   readonly onRemove: () => void;
 }
 
 function Choice({ letter, choice, onChange, onRemove }: ChoiceProps) {
   const { author } = useText();
   const { reply, ...claim } = asClaim(choice);
-  const says = textOfChoice(choice);
+  const says = getChoiceText(choice);
   return (
     <div className="author-choice">
       <label>
@@ -104,7 +110,7 @@ function Choice({ letter, choice, onChange, onRemove }: ChoiceProps) {
       </label>
       <Condition
         label={author.holds(letter)}
-        value={isClaim(choice) ? choice.holds : ''}
+        value={isClaimChoice(choice) ? choice.holds : ''}
         example={author.holdsExample}
         kind="flag"
         onChange={(holds) => onChange({ ...asClaim(choice), holds })}
@@ -216,7 +222,7 @@ function Condition({ label, value, example, kind, isOfEach, onChange }: Conditio
   const { queryProblem } = useText();
   const { servers } = useTimeline().spec;
   const [written, setWritten] = useState(value);
-  const read = (text: string) => readPart(text, servers, kind, isOfEach);
+  const read = (text: string) => parseQuestionQuery(text, servers, kind, isOfEach);
   const parsed = written === '' ? null : read(written);
   return (
     <>

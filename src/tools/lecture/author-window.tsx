@@ -12,17 +12,17 @@ import { useText } from '../../page/state/text.ts';
 import { CheckField } from '../../page/windows/fields.tsx';
 import { saveScenario } from '../../page/windows/save-file.ts';
 import { Problems, Window } from '../../page/windows/window.tsx';
-import { type SceneProblem, sceneProblems } from '../../run/questions/check.ts';
-import { placeFromJson } from '../../run/scenario/action-json.ts';
+import { type SceneProblem, validateScene } from '../../run/questions/check.ts';
+import { triggerFromJson } from '../../run/scenario/action-json.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
-import { problemText } from '../../run/scenario/problem.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
-import type { BeatJson, PlaceJson, Scenario } from '../../run/scenario/types.ts';
-import { BeatFinder } from '../../run/timeline/beats.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import type { Scenario, StopJson, TriggerJson } from '../../run/scenario/types.ts';
+import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { AnswerFields } from './answer-fields.tsx';
 
-const NO_BEATS: readonly BeatJson[] = [];
+const NO_BEATS: readonly StopJson[] = [];
 
 /** A scene is written by playing it: stops are added where the cursor stands, and the whole is checked by playing it. */
 export default function AuthorWindow() {
@@ -34,14 +34,14 @@ export default function AuthorWindow() {
   const [told, setTold] = useState('');
   const [open, setOpen] = useState<number | null>(null);
   const { broken = [], secret = false } = useApp((state) => state.scenario);
-  const change = (next: readonly BeatJson[], more?: Pick<Scenario, 'title' | 'secret'>): boolean => {
+  const change = (next: readonly StopJson[], more?: Pick<Scenario, 'title' | 'secret'>): boolean => {
     const wrong = setBeats(appStore, next, more);
     setProblems(wrong);
     setTold('');
     return wrong.length === 0;
   };
   const add = (): void => {
-    const fresh: BeatJson = { ...placeHere(appStore), text: { en: '…' } };
+    const fresh: StopJson = { ...placeHere(appStore), text: { en: '…' } };
     if (!change([...beats, fresh])) return;
     const now = appStore.getState().scenario.beats ?? NO_BEATS;
     setOpen(now.findIndex((beat) => !beats.some((known) => JSON.stringify(known) === JSON.stringify(beat))));
@@ -109,8 +109,8 @@ export default function AuthorWindow() {
 }
 
 interface Props {
-  readonly beat: BeatJson;
-  readonly onChange: (beat: BeatJson) => void;
+  readonly beat: StopJson;
+  readonly onChange: (beat: StopJson) => void;
 }
 
 /** What a stop says and asks. Every change is taken at once; what cannot be read is told at its place. */
@@ -147,9 +147,9 @@ function BeatFields({ beat, onChange }: Props) {
 }
 
 /** A beat with a member, or without it where there is nothing to say. */
-function changed<K extends keyof BeatJson>(beat: BeatJson, key: K, value: BeatJson[K] | undefined): BeatJson {
+function changed<K extends keyof StopJson>(beat: StopJson, key: K, value: StopJson[K] | undefined): StopJson {
   const { [key]: _, ...rest } = beat;
-  return (value === undefined ? rest : { ...rest, [key]: value }) as BeatJson;
+  return (value === undefined ? rest : { ...rest, [key]: value }) as StopJson;
 }
 
 function Line(props: { readonly label: string; readonly value: string; readonly onChange: (value: string) => void }) {
@@ -203,7 +203,7 @@ function Answers({ beat, onChange }: Props) {
 }
 
 /** Where the cursor stands, as a place of a beat: after a step, or at a time between two. */
-function placeHere(app: App): PlaceJson {
+function placeHere(app: App): TriggerJson {
   const { step, atUs } = app.playhead.position();
   const { index } = currentTimeline(app.getState());
   return atUs > index.atUs(step) ? { at: atUs / 1000 } : { afterStep: step };
@@ -215,20 +215,20 @@ function placeHere(app: App): PlaceJson {
  */
 function setBeats(
   app: App,
-  beats: readonly BeatJson[],
+  beats: readonly StopJson[],
   more: Pick<Scenario, 'title' | 'secret'> = {},
 ): readonly string[] {
   const { scenario } = app.getState();
   const sorted = inOrder(currentTimeline(app.getState()), beats);
   const parsed = parseScenario({ ...scenario, beats: sorted, ...more });
-  if (!parsed.ok) return parsed.error.map(problemText);
+  if (!parsed.ok) return parsed.error.map(formatScenarioProblem);
   app.setState({ scenario: parsed.value, source: { kind: 'custom' }, guesses: {}, told: null });
   return [];
 }
 
 /** In the order of the run, as far as it was played; then those that are still to come. */
-function inOrder(timeline: Timeline, beats: readonly BeatJson[]): readonly BeatJson[] {
-  const reached = new BeatFinder(timeline, beats.map(placeFromJson)).all().map(({ beat }) => beat);
+function inOrder(timeline: Timeline, beats: readonly StopJson[]): readonly StopJson[] {
+  const reached = new StopFinder(timeline, beats.map(triggerFromJson)).all().map(({ beat }) => beat);
   const later = beats.map((_, beat) => beat).filter((beat) => !reached.includes(beat));
   return [...reached, ...later].map((beat) => beats[beat]).filter((beat) => beat !== undefined);
 }
@@ -237,11 +237,11 @@ function inOrder(timeline: Timeline, beats: readonly BeatJson[]): readonly BeatJ
 function checkScene(app: App): readonly SceneProblem[] {
   const state = app.getState();
   const scenario: Scenario = scenarioOf(state.scenario, currentTimeline(state));
-  return sceneProblems(Timeline.of(toSpec(scenario)), scenario);
+  return validateScene(Timeline.of(scenarioToSpec(scenario)), scenario);
 }
 
 /** A place in words. */
-function usePlaceText(): (place: PlaceJson) => string {
+function usePlaceText(): (place: TriggerJson) => string {
   const { author } = useText();
   return ({ at, afterStep, when }) => {
     if (at !== undefined) return author.at(at);

@@ -16,8 +16,8 @@ import { neighbourOf, openRef, presentedIn } from '../../page/state/playlist.ts'
 import { backToScene, goToBeat, lastStop, leaveRoom, turn } from '../../page/state/presenting.ts';
 import { rightAnswer } from '../../page/state/quiz.ts';
 import { useSay, useText } from '../../page/state/text.ts';
-import { sceneRefText } from '../../run/scenario/playlist.ts';
-import type { BeatJson } from '../../run/scenario/types.ts';
+import { formatSceneRef } from '../../run/scenario/playlist.ts';
+import type { StopJson } from '../../run/scenario/types.ts';
 import { fill } from '../../texts/text.ts';
 
 /** What only the speaker sees: the room's picture, small, notes, the expected answer, what comes next, and the clock. */
@@ -188,7 +188,7 @@ function SpeakerPlaylist() {
         <summary>{words.placeSaid(here.place + 1, here.list.length)}</summary>
         <ol>
           {plan.map(({ ref, from }, place) => (
-            <li key={sceneRefText(ref)}>
+            <li key={formatSceneRef(ref)}>
               <Button
                 aria-current={place === here.place ? 'true' : undefined}
                 onClick={() => void openRef(appStore, ref)}
@@ -227,7 +227,7 @@ function SpeakerNotes() {
 }
 
 /** What a room is likely to ask about the first two servers that a stop names, each ready for one click. */
-function WhatIfs({ beat }: { readonly beat: BeatJson }) {
+function WhatIfs({ beat }: { readonly beat: StopJson }) {
   const { text, name } = useWords();
   const { world } = useMoment();
   const said = `${beat.question?.en ?? ''} ${beat.text.en}`.split(/\W+/);
@@ -266,7 +266,7 @@ function useAfterwards(): string {
 }
 
 /** What the run will say. */
-function Expected({ beat, json }: { readonly beat: number; readonly json: BeatJson }) {
+function Expected({ beat, json }: { readonly beat: number; readonly json: StopJson }) {
   const { stage, quiz } = useText();
   const say = useSay();
   const words = useWords();

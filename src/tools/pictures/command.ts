@@ -5,7 +5,7 @@ import { DEFAULT_UNTIL_US, fileIn, Misuse, readTime, type Verb } from '../../pac
 import type { Theme } from '../../picture/figure/mark.ts';
 import { FIGURES, type FigureName, FORMATS, type FormatName, startOf } from '../../picture/figure/picture.ts';
 import { subjectOf } from '../../picture/figure/subject.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { type Language, languageOf, languages, loadMessages, messagesOf } from '../../texts/index.ts';
@@ -53,7 +53,7 @@ async function pictureCommand(scenario: Scenario, args: PictureArguments, io: Io
   const { atUs, theme, language, format, out } = args;
   const isLesson = scenario.lesson !== undefined;
   const view = args.view ?? (isLesson ? 'cluster' : 'logs');
-  const timeline = Timeline.of(toSpec(scenario));
+  const timeline = Timeline.of(scenarioToSpec(scenario));
   extendWithProgress(timeline, { atUs }, io);
   if (timeline.isFull) {
     io.err(`--at: the run has become too large at ${formatMs(timeline.endUs)} ms; expected an earlier time\n`);

@@ -13,10 +13,10 @@ import { fileNameOf } from '../../page/state/share.ts';
 import { namesOf, useText } from '../../page/state/text.ts';
 import { saveFile } from '../../page/windows/save-file.ts';
 import { FrameNote, Window } from '../../page/windows/window.tsx';
-import { toCsv, toGift } from '../../run/questions/quiz-files.ts';
-import { type Playlist, playlistText, type SceneRef, sceneRefText } from '../../run/scenario/playlist.ts';
-import { openScene } from '../../run/scenario/scene.ts';
-import { type LinkView, sceneLink } from '../../run/scenario/scene-link.ts';
+import { quizToCsv, quizToGift } from '../../run/questions/quiz-files.ts';
+import { formatPlaylist, formatSceneRef, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
+import { loadSceneScenario } from '../../run/scenario/scene.ts';
+import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { Messages } from '../../texts/index.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
 import { type Printed, PrintedPaper } from './handout.tsx';
@@ -47,14 +47,14 @@ export default function CourseWindow({ request: { name, list } }: { readonly req
   });
   const { url } = pageAddress();
   const [first] = list;
-  const hash = first === undefined ? '' : hashOf(first, list.length > 1 ? { list: playlistText(list) } : {});
+  const hash = first === undefined ? '' : hashOf(first, list.length > 1 ? { list: formatPlaylist(list) } : {});
   const file = fileNameOf(name) || 'raftlight';
   const frames = framesOf(scenes, text);
   const asking = scenes.filter((scene) => itemsOf(scene).length > 0);
-  const gift = (): string => asking.map((scene) => toGift(scene.title, itemsOf(scene), quiz)).join('\n');
+  const gift = (): string => asking.map((scene) => quizToGift(scene.title, itemsOf(scene), quiz)).join('\n');
   const ways = [
     [quiz.saveGift, () => saveFile(`${file}.gift.txt`, gift())],
-    [quiz.saveCsv, () => saveFile(`${file}.csv`, toCsv(quiz.columns, scenes.flatMap(itemsOf)), 'text/csv')],
+    [quiz.saveCsv, () => saveFile(`${file}.csv`, quizToCsv(quiz.columns, scenes.flatMap(itemsOf)), 'text/csv')],
     [handout.print.handout, () => setPaper({ kind: 'handout', title: name, hash, scenes })],
     [handout.print.key, () => setPaper({ kind: 'key', title: name, hash, scenes })],
   ] as const;
@@ -100,7 +100,7 @@ function Plan({ scenes, isCounted }: { readonly scenes: readonly Planned[]; read
       </thead>
       <tbody>
         {scenes.map((scene) => (
-          <tr key={sceneRefText(scene.ref)}>
+          <tr key={formatSceneRef(scene.ref)}>
             <td>{scene.minutes}</td>
             <td>{scene.title}</td>
             <td>{isCounted && itemsOf(scene).length}</td>
@@ -166,8 +166,8 @@ async function playAll(list: Playlist, words: Words): Promise<readonly (readonly
   const pause = quietPauses();
   const all: (readonly PrintedStop[])[] = [];
   for (const ref of list) {
-    const scene = await openScene(ref.id, ref.variant);
-    if (!scene.ok) throw new Error(`the library has no scene ${sceneRefText(ref)}`);
+    const scene = await loadSceneScenario(ref.id, ref.variant);
+    if (!scene.ok) throw new Error(`the library has no scene ${formatSceneRef(ref)}`);
     const state = appStore.getState();
     if (scene.value.lesson !== undefined) await loadLessonTexts(state.language);
     const alone = { ...inPlaceOf(state, scene.value), source: { kind: 'scene', ...ref } as const };
@@ -178,9 +178,14 @@ async function playAll(list: Playlist, words: Words): Promise<readonly (readonly
 }
 
 /** The links of a course open in the language in which it was made, unless that is English. */
-function hashOf({ id, variant }: SceneRef, view: LinkView): string {
+function hashOf({ id, variant }: SceneRef, view: LinkViewOptions): string {
   const { language } = appStore.getState();
-  return sceneLink({ scene: id, variant, position: null, view: { ...view, ...(language !== 'en' && { language }) } });
+  return formatSceneLink({
+    scene: id,
+    variant,
+    position: null,
+    view: { ...view, ...(language !== 'en' && { language }) },
+  });
 }
 
 /** A frame shows one scene, so a list has a heading and a frame for each. */

@@ -10,7 +10,7 @@ import { useText, useTitle } from '../../page/state/text.ts';
 import { ChoiceField } from '../../page/windows/fields.tsx';
 import { fitsCode, QrCode } from '../../page/windows/qr-code.tsx';
 import type { FigureName } from '../../picture/figure/picture.ts';
-import { sceneLink } from '../../run/scenario/scene-link.ts';
+import { formatSceneLink } from '../../run/scenario/scene-link.ts';
 import { figureNames } from './picture-settings.tsx';
 import { type PrintedQuestion, type PrintedScene, type PrintedStop, partsOf, printedStops } from './printed-stops.ts';
 
@@ -36,7 +36,8 @@ export function HandoutPart({ onPrint }: { readonly onPrint: (paper: Printed) =>
   const print = async (kind: (typeof kinds)[number]): Promise<void> => {
     const state = appStore.getState();
     const { source } = state;
-    const hash = source.kind === 'scene' ? sceneLink({ ...source, scene: source.id, position: null, view: {} }) : null;
+    const hash =
+      source.kind === 'scene' ? formatSceneLink({ ...source, scene: source.id, position: null, view: {} }) : null;
     onPrint({
       kind,
       title,

@@ -11,8 +11,8 @@ import { FIGURES, type FigureName, startOf } from '../../picture/figure/picture.
 import { type Subject, subjectOf } from '../../picture/figure/subject.ts';
 import { svgOf } from '../../picture/figure/svg.ts';
 import type { QuizItem } from '../../run/questions/answer.ts';
-import type { BeatJson } from '../../run/scenario/types.ts';
-import { passagesBetween } from '../../run/timeline/passages.ts';
+import type { StopJson } from '../../run/scenario/types.ts';
+import { listMessageTransits } from '../../run/timeline/message-transits.ts';
 
 /** A stop of a scene as it is printed. */
 export interface PrintedStop {
@@ -40,7 +40,7 @@ export async function printedStops(
   const stops = stopsOf(scene);
   const timeline = currentTimeline(scene);
   const items = await quizItems(state, words);
-  const viewsAt = (json: BeatJson, subject: Subject): readonly FigureName[] => {
+  const viewsAt = (json: StopJson, subject: Subject): readonly FigureName[] => {
     if (!isStrip && json.question === undefined) return [];
     return view === null ? viewsOf(json, subject) : [view];
   };
@@ -68,7 +68,7 @@ export async function printedStops(
 const NARROW = 540;
 
 /** What the stop points to. Else it is the cluster, and its logs as soon as there is something in them. */
-function viewsOf({ focus }: BeatJson, subject: Subject): readonly FigureName[] {
+function viewsOf({ focus }: StopJson, subject: Subject): readonly FigureName[] {
   if (focus?.view === 'spacetime') return ['diagram'];
   if (focus?.view === 'cluster' || focus?.view === 'logs') return [focus.view];
   if (subject.name.isLesson === true) return [viewOfLesson(subject)];
@@ -84,7 +84,7 @@ function viewsOf({ focus }: BeatJson, subject: Subject): readonly FigureName[] {
 function viewOfLesson(subject: Subject): FigureName {
   const { timeline, step, stamps } = subject;
   if (stamps !== 'none') return 'diagram';
-  const hasArrived = passagesBetween(timeline, 0, step).some(({ fate }) => fate === 'arrived' || fate === 'lost');
+  const hasArrived = listMessageTransits(timeline, 0, step).some(({ fate }) => fate === 'arrived' || fate === 'lost');
   const knowEachOther = timeline
     .worldAt(step)
     .hosts.some(({ address, state }) => state.kind === 'process' && knownTo(state.values, address).length > 0);

@@ -6,11 +6,11 @@ import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.t
 import { Exit, type Io, save, showRunProgress, tell } from '../../package/cli/io.ts';
 import { fileIn, Misuse, readTime, type Verb } from '../../package/cli/verb.ts';
 import { parseClaim } from '../../run/query/compile.ts';
-import { type Goal, goalOf, judgeOf } from '../../run/query/goal.ts';
+import { claimToSearchGoal, createGoalChecker, type SearchGoal } from '../../run/query/goal.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
-import { toSpec } from '../../run/scenario/spec.ts';
-import { labelOfAddress, type Scenario } from '../../run/scenario/types.ts';
-import { beatsUntil } from '../../run/timeline/beats.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
+import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { en } from '../../texts/en/index.ts';
 import { queryProblemText } from '../../texts/say/problems.ts';
@@ -41,7 +41,7 @@ const DEFAULT_SECONDS = '30';
 interface SearchArguments {
   /** The rule to break on purpose. */
   readonly breaking: BrokenRuleName | null;
-  readonly goal: Goal;
+  readonly goal: SearchGoal;
   readonly seconds: number;
   readonly seed: number;
   /** Null: from the start. */
@@ -112,7 +112,7 @@ function readBroken(name: string): BrokenRuleName {
   throw new Misuse(`--break: there is no rule "${name}" to break; ${meant(name, BROKEN_RULE_NAMES)}`);
 }
 
-function readGoal(name: string | undefined, property: string | undefined): Goal {
+function readGoal(name: string | undefined, property: string | undefined): SearchGoal {
   if (name === undefined) return property === undefined ? { kind: 'anyRule' } : readProperty(property);
   if (property !== undefined) throw new Misuse('expected --rule or --property, found both');
   const names = Object.keys(INVARIANTS) as InvariantName[];
@@ -121,10 +121,10 @@ function readGoal(name: string | undefined, property: string | undefined): Goal 
   throw new Misuse(`--rule: there is no safety rule "${name}"; ${meant(name, names)}`);
 }
 
-function readProperty(source: string): Goal {
+function readProperty(source: string): SearchGoal {
   const parsed = parseClaim(source);
   if ('problem' in parsed) throw new Misuse(`--property: ${queryProblemText(parsed.problem, en)}`);
-  const goal = goalOf(parsed.query);
+  const goal = claimToSearchGoal(parsed.query);
   if (goal === null) throw new Misuse('--property: no run that ends can break "eventually"; use always or sometimes');
   return goal;
 }
@@ -168,9 +168,11 @@ function taskOf(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArgum
   const mayChoose = atUs === null && (aim.kind === 'anyRule' || (aim.kind === 'rule' && !isHarmless(breaking)));
   if (breaking !== null && mayChoose) return { ...taskWithout(breaking, aim), seed };
   const scenario = breaking === null ? file : { ...file, broken: [...new Set([...(file.broken ?? []), breaking])] };
-  const run = openClusterRun(toSpec(scenario));
+  const run = openClusterRun(scenarioToSpec(scenario));
   while (atUs !== null && run.advance(atUs)) showRunProgress(io, run.step, run.nowUs, atUs);
-  return judgeOf(aim).isReachedAt(run.world()) ? null : { aim, scenario, step: run.step, breaking: null, seed };
+  return createGoalChecker(aim).isReachedAt(run.world())
+    ? null
+    : { aim, scenario, step: run.step, breaking: null, seed };
 }
 
 /**
@@ -214,7 +216,7 @@ function eventsIn(reports: Reports): number {
   return Object.values(reports).reduce((sum, { events }) => sum + events, 0);
 }
 
-function noneText({ breaking }: SearchTask, goal: Goal, reports: Reports): string[] {
+function noneText({ breaking }: SearchTask, goal: SearchGoal, reports: Reports): string[] {
   const all = reports.exhaustive?.all ?? null;
   return [
     ...(breaking !== null && isHarmless(breaking)
@@ -232,14 +234,14 @@ interface PrintedRun extends FoundScenario {
   readonly settings: readonly string[];
 }
 
-function printed({ scenario: base, breaking }: SearchTask, found: FoundScenario, goal: Goal): PrintedRun {
+function printed({ scenario: base, breaking }: SearchTask, found: FoundScenario, goal: SearchGoal): PrintedRun {
   const { scenario, step, length } = found;
-  const timeline = Timeline.of(toSpec(scenario));
+  const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: step });
-  const name = (address: number): string => labelOfAddress(scenario, address);
+  const name = (address: number): string => getHostLabel(scenario, address);
   const steps = toldSteps(timeline, step, length);
   const stops = foundStops({ ...found, goal, steps, name }, { en });
-  const beats = [...beatsUntil(timeline, base.beats ?? [], step - length), ...stops];
+  const beats = [...listStopsReachedBy(timeline, base.beats ?? [], step - length), ...stops];
   const settings = breaking === null ? [] : differences(scenario, base);
   return {
     ...found,
@@ -256,7 +258,7 @@ function printed({ scenario: base, breaking }: SearchTask, found: FoundScenario,
 function differences(found: Scenario, ordinary: Scenario): readonly string[] {
   const settingsOf = (scenario: Scenario): { readonly [name: string]: unknown } => {
     const { servers, configuration, network, raft } = scenario;
-    return { servers, configuration, ...network, ...raft, ...toSpec(scenario).raft };
+    return { servers, configuration, ...network, ...raft, ...scenarioToSpec(scenario).raft };
   };
   const usual = settingsOf(ordinary);
   return Object.entries(settingsOf(found))

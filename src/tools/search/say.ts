@@ -1,5 +1,5 @@
 import type { InvariantName } from '../../engine/safety/invariants.ts';
-import type { Goal } from '../../run/query/goal.ts';
+import type { SearchGoal } from '../../run/query/goal.ts';
 import { listText } from '../../texts/say/scene.ts';
 import { fill } from '../../texts/text.ts';
 import type { Texts } from '../../texts/texts.ts';
@@ -21,7 +21,13 @@ export interface Ending {
 export type Words = Pick<Texts, 'findRun' | 'invariants' | 'results' | 'and' | 'betweenNames' | 'betweenSentences'>;
 
 /** What the event does for which a run was found: the last one of that run or, with `isNext`, the next one of the run on show. */
-export function decisiveText(goal: Goal, { broken, harm }: Ending, name: NameOf, texts: Words, isNext = false): string {
+export function decisiveText(
+  goal: SearchGoal,
+  { broken, harm }: Ending,
+  name: NameOf,
+  texts: Words,
+  isNext = false,
+): string {
   const { findRun, invariants } = texts;
   const words = isNext ? findRun.next : findRun.last;
   if ('source' in goal) return goal.source === TWO_LEADERS ? words.twoLeaders : words[goal.kind](goal.source);
@@ -40,7 +46,7 @@ export function lostValues(harm: Extract<Harm, { readonly kind: 'lostValue' }>, 
 
 /** The name of the branch with the run that was found. */
 export function branchText(
-  goal: Goal | { readonly kind: WhatStays },
+  goal: SearchGoal | { readonly kind: WhatStays },
   broken: readonly InvariantName[],
   { findRun, invariants }: Pick<Texts, 'findRun' | 'invariants'>,
 ): string {

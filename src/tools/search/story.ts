@@ -2,7 +2,7 @@ import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
 import { type Configuration, membersOf, type ServerId, votersOf } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
-import type { Goal } from '../../run/query/goal.ts';
+import type { SearchGoal } from '../../run/query/goal.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { principalOf } from '../../texts/principal.ts';
 import { listText } from '../../texts/say/scene.ts';
@@ -113,7 +113,7 @@ function moreAbout({ remarks, falls }: ToldStep, name: NameOf, speaker: Speaker)
 
 /** A run that a search has found, from the start of the search to the step that decides. */
 export interface FoundSteps extends Ending {
-  readonly goal: Goal;
+  readonly goal: SearchGoal;
   readonly steps: readonly ToldStep[];
   readonly name: NameOf;
 }

@@ -2,21 +2,21 @@ import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
-import type { PlacedActionJson, Scenario } from '../../../src/run/scenario/types.ts';
-import { overruledUntil } from '../../../src/run/timeline/edit.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
+import { listOverruledSteps } from '../../../src/run/timeline/edit.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
 
 /** S1 asks for votes at 10 ms and leads at 30. Its entry arrives at 60, and the answers to that at 70. */
 const BASE: Scenario = { raftlight: 1, servers: 5, network: { latencyMs: 10 }, timers: { frozen: true } };
-const PLAN: readonly PlacedActionJson[] = [
+const PLAN: readonly ScheduledActionJson[] = [
   { at: 10, do: 'fireTimer', server: 'S1', timer: 'election' },
   { at: 40, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' },
 ];
 
-function played(...actions: readonly PlacedActionJson[]): Timeline {
-  const timeline = Timeline.of(toSpec({ ...BASE, actions: [...PLAN, ...actions] }));
+function played(...actions: readonly ScheduledActionJson[]): Timeline {
+  const timeline = Timeline.of(scenarioToSpec({ ...BASE, actions: [...PLAN, ...actions] }));
   timeline.extendTo({ atUs: 200_000 });
   return timeline;
 }
@@ -33,12 +33,12 @@ describe('the action decide', () => {
   it('changes nothing if it says what Raft says', () => {
     const [raft, told] = [played(), played(decide(20, 'S1>S2#1', true))];
     expect(stateHash(told.worldAt(told.steps))).toBe(stateHash(raft.worldAt(raft.steps)));
-    expect([told.steps, overruledUntil(told, told.steps)]).toEqual([raft.steps, []]);
+    expect([told.steps, listOverruledSteps(told, told.steps)]).toEqual([raft.steps, []]);
   });
 
   it('makes one server refuse one vote, and says that this is not Raft', () => {
     const timeline = played(decide(20, 'S1>S2#1', false));
-    const [step = 0] = overruledUntil(timeline, timeline.steps);
+    const [step = 0] = listOverruledSteps(timeline, timeline.steps);
     expect([2, 3].map((id) => serverAt(timeline, timeline.steps, id).votedFor)).toEqual([null, 1]);
     const vote = timeline.eventsOf(step).find(({ fact }) => fact.type === 'VoteDecided');
     expect(vote && en.describe(vote, formatAddress).ruling?.broken).toMatch(/^Not Raft/);
@@ -57,7 +57,7 @@ describe('the action decide', () => {
 
   it('makes a leader commit what only two of five servers store', () => {
     const timeline = played(decide(70, 'S2>S1#3', true));
-    const [step = 0] = overruledUntil(timeline, timeline.steps);
+    const [step = 0] = listOverruledSteps(timeline, timeline.steps);
     expect(serverAt(timeline, step, 1)).toMatchObject({
       commitIndex: 1,
       lastApplied: 1,
@@ -67,7 +67,7 @@ describe('the action decide', () => {
 
   it('makes a leader wait although it has a majority, until the next answer', () => {
     const timeline = played(decide(70, 'S2>S1#3', false), decide(70, 'S3>S1#3', false));
-    const [step = 0, ...more] = overruledUntil(timeline, timeline.steps);
+    const [step = 0, ...more] = listOverruledSteps(timeline, timeline.steps);
     expect([step, step + 1].map((after) => serverAt(timeline, after, 1).commitIndex)).toEqual([0, 1]);
     expect(more).toEqual([]);
   });

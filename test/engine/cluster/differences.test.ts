@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { diffWorlds, type WorldDifference } from '../../../src/engine/cluster/differences.ts';
-import { partingOf } from '../../../src/run/timeline/edit.ts';
+import { findDivergenceStep } from '../../../src/run/timeline/edit.ts';
 import { played } from '../../played.ts';
 
 const scenario = { raftlight: 1, seed: 1, servers: 3, clients: 1, raft: { noOpOnElection: true } };
@@ -53,9 +53,9 @@ describe('where two runs part', () => {
     const timeline = cluster();
     const branch = timeline.branch(100, [{ place: { afterStep: 100 }, action: { do: 'crash', server: 3 } }]);
     branch.extendTo({ steps: 150 });
-    expect(partingOf(timeline, branch)).toBe(101);
-    expect(partingOf(branch, timeline)).toBe(101);
-    expect(partingOf(timeline, timeline)).toBeNull();
+    expect(findDivergenceStep(timeline, branch)).toBe(101);
+    expect(findDivergenceStep(branch, timeline)).toBe(101);
+    expect(findDivergenceStep(timeline, timeline)).toBeNull();
   });
 
   test('tells two actions at the same time and on the same server apart', () => {
@@ -64,11 +64,11 @@ describe('where two runs part', () => {
       branch.extendTo({ steps: 101 });
       return branch;
     });
-    expect(crashed && paused && partingOf(crashed, paused)).toBe(101);
-    expect(crashed && again && partingOf(crashed, again)).toBeNull();
+    expect(crashed && paused && findDivergenceStep(crashed, paused)).toBe(101);
+    expect(crashed && again && findDivergenceStep(crashed, again)).toBeNull();
   });
 
   test('is after the end of the shorter one, if that is all', () => {
-    expect(partingOf(cluster(), played(scenario, { steps: 50 }))).toBe(51);
+    expect(findDivergenceStep(cluster(), played(scenario, { steps: 50 }))).toBe(51);
   });
 });

@@ -9,11 +9,11 @@ import { runActionNow } from '../../../src/engine/simulation/actions.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { NO_OP } from '../../../src/raft/command.ts';
 import type { Server } from '../../../src/raft/server.ts';
-import { placedActionFromJson, placedActionToJson } from '../../../src/run/scenario/action-json.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { problemText } from '../../../src/run/scenario/problem.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { many } from '../../whole.ts';
 
@@ -39,7 +39,7 @@ const edit = (server: number, what: ServerEdit): ClusterAction => ({
 
 /** A run in which somebody leads and has three entries on every server. */
 function leading(scenario: Scenario = base): { run: ClusterRun; leader: number; other: number } {
-  const run = openClusterRun(toSpec(scenario), null, true);
+  const run = openClusterRun(scenarioToSpec(scenario), null, true);
   while (run.nowUs < 600_000) run.advance();
   for (const value of [1, 2]) {
     runActionNow(run, {
@@ -58,7 +58,7 @@ describe('a value set by hand', () => {
   test('a wrong nextIndex does no harm: the next heartbeat repairs it', () => {
     const { run, leader, other } = leading();
     const { lastIndex } = raftOf(run, leader).log;
-    const monitor = createInvariantMonitor(toSpec(base), run.world());
+    const monitor = createInvariantMonitor(scenarioToSpec(base), run.world());
     runActionNow(run, edit(leader, { field: 'nextIndex', of: other, value: 1 }));
     expect(run.events.map(({ fact }) => fact.type)).toEqual(['OrderGiven', 'EditedByHand']);
     expect(nextIndexOf(run, leader, other)).toBe(1);
@@ -73,7 +73,7 @@ describe('a value set by hand', () => {
 
   test('a second vote in a term breaks a promise, and the monitor says so', () => {
     const { run, other, leader } = leading();
-    const monitor = createInvariantMonitor(toSpec(base), run.world());
+    const monitor = createInvariantMonitor(scenarioToSpec(base), run.world());
     runActionNow(run, edit(other, { field: 'votedFor', value: other }));
     expect(raftOf(run, leader).currentTerm).toBe(raftOf(run, other).currentTerm);
     expect(monitor.observe(run).map(({ invariant }) => invariant)).toContain('termsAndVotes');
@@ -185,13 +185,13 @@ test('whatever is edited, whenever: the run goes on, the monitor watches, and it
       fc.array(fc.tuple(server, anyEdit, fc.nat(40)), { minLength: 20, maxLength: 40 }),
       (ground, edits) => {
         const { run } = leading(ground);
-        const monitor = createInvariantMonitor(toSpec(ground), run.world());
+        const monitor = createInvariantMonitor(scenarioToSpec(ground), run.world());
         const first = stateHash(run.world());
         expect(first).toMatch(/^[0-9a-f]{16}$/);
         for (const [who, what, steps] of edits) {
           const action = edit(who, what);
-          const json = placedActionToJson({ place: { afterStep: 1 }, action });
-          expect(placedActionFromJson(json)).toEqual([{ place: { afterStep: 1 }, action }]);
+          const json = scheduledActionToJson({ place: { afterStep: 1 }, action });
+          expect(scheduledActionsFromJson(json)).toEqual([{ place: { afterStep: 1 }, action }]);
           expect(parseScenario(formatScenario({ ...ground, actions: [json] })).ok).toBe(true);
           if (validateEdit(member(run, who), what) === null) made++;
           runActionNow(run, action);
@@ -215,13 +215,13 @@ test('whatever is edited, whenever: the run goes on, the monitor watches, and it
 describe('an edit in a scenario', () => {
   const problemsOf = (action: object): string => {
     const parsed = parseScenario({ ...base, actions: [{ at: 1, do: 'edit', ...action }] });
-    return parsed.ok ? '' : parsed.error.map(problemText).join(' ');
+    return parsed.ok ? '' : parsed.error.map(formatScenarioProblem).join(' ');
   };
 
   test('several values are set one after the other', () => {
     expect(problemsOf({ server: 'S1', nextIndex: { S2: 1, S3: 2 }, votedFor: null, contents: { x: null } })).toBe('');
     const json = { at: 1, do: 'edit', server: 'S1', nextIndex: { S2: 1 }, currentTerm: 4 } as const;
-    expect(placedActionFromJson(json).map(({ action }) => 'order' in action && action.order)).toEqual([
+    expect(scheduledActionsFromJson(json).map(({ action }) => 'order' in action && action.order)).toEqual([
       { type: 'Edit', edit: { field: 'currentTerm', value: 4 } },
       { type: 'Edit', edit: { field: 'nextIndex', of: 2, value: 1 } },
     ]);

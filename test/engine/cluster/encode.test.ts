@@ -3,7 +3,7 @@ import { canonicalJson } from '../../../src/base/canonical.ts';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { encodeWorld, stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { scenarioOf } from '../../played.ts';
 import { internalHash } from './internal-hash.ts';
 
@@ -26,7 +26,7 @@ function busySpec(): ClusterSpec {
       { when: { type: 'Crashed' }, do: 'healAll' },
     ],
   });
-  return toSpec(scenario);
+  return scenarioToSpec(scenario);
 }
 
 function worldAfter(spec: ClusterSpec, steps: number): World {

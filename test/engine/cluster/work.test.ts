@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterEnvelope } from '../../../src/engine/cluster/types.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { RaftJson, Scenario } from '../../../src/run/scenario/types.ts';
 
 /** S1 leads S2 and S3, which both miss a part of its log. */
@@ -15,7 +15,7 @@ function cluster(raft: RaftJson, actions: Scenario['actions']): Scenario {
 }
 
 function sentBy(scenario: Scenario, untilMs: number): readonly ClusterEnvelope[] {
-  const run = openClusterRun(toSpec(scenario));
+  const run = openClusterRun(scenarioToSpec(scenario));
   const sent = [...run.record.sent];
   while (run.advance(untilMs * 1000)) sent.push(...run.record.sent);
   return sent;

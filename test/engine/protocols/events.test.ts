@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { lessonAnswer } from '../../../src/run/questions/answer.ts';
-import { clocksOf } from '../../../src/run/timeline/causality.ts';
+import { evaluateLessonQuery } from '../../../src/run/questions/answer.ts';
+import { getLogicalClocks } from '../../../src/run/timeline/causality.ts';
 import { lesson } from './support.ts';
 
 const EVENTS = ['a', 'b', 'c', 'd', 'e', 'f'];
@@ -21,7 +21,7 @@ describe('six events on three processes', () => {
 
   it('stand to each other as messages and processes say', async () => {
     const run = await lesson('happens-before', null, 200);
-    const clocks = clocksOf(run.timeline);
+    const clocks = getLogicalClocks(run.timeline);
     const before = EVENTS.map((one) =>
       EVENTS.filter((other) => clocks.compare(run.stepOf(one), run.stepOf(other)) === 'before').join(''),
     );
@@ -32,13 +32,13 @@ describe('six events on three processes', () => {
   it('are compared by what a question asks of them', async () => {
     const { timeline } = await lesson('happens-before', null, 200);
     const asked = (what: 'order' | 'lamport' | 'vector', about: string) =>
-      lessonAnswer(timeline, timeline.steps, what, about);
+      evaluateLessonQuery(timeline, timeline.steps, what, about);
     expect([asked('order', 'e c'), asked('order', 'a f'), asked('order', 'f a')]).toEqual([
       'concurrent',
       'before',
       'after',
     ]);
     expect([asked('lamport', 'f'), asked('vector', 'c'), asked('vector', 'z')]).toEqual([5, '(2,1,0)', null]);
-    expect(lessonAnswer(timeline, 2, 'lamport', 'f')).toBeNull();
+    expect(evaluateLessonQuery(timeline, 2, 'lamport', 'f')).toBeNull();
   });
 });

@@ -8,7 +8,7 @@ import { measureFileSharingCosts } from '../../../src/engine/safety/file-costs.t
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runActionNow } from '../../../src/engine/simulation/actions.ts';
 import type { Address } from '../../../src/engine/simulation/types.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { sceneOf } from '../../scenes/support.ts';
 import { specOf } from '../safety/spec.ts';
 
@@ -121,7 +121,7 @@ describe('who has the file', () => {
   it('counts what the systems cost in their own runs', async () => {
     const costs = await Promise.all(
       [null, 'flooding', 'super-peers', 'tracker'].map(async (variant) =>
-        measureFileSharingCosts(toSpec(await sceneOf('who-has-the-file', variant))),
+        measureFileSharingCosts(scenarioToSpec(await sceneOf('who-has-the-file', variant))),
       ),
     );
     expect(costs.map(({ messages }) => messages)).toEqual([2, 17, 7, 2]);

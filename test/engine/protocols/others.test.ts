@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readClockAt } from '../../../src/engine/simulation/clock.ts';
-import { clocksOf } from '../../../src/run/timeline/causality.ts';
+import { getLogicalClocks } from '../../../src/run/timeline/causality.ts';
 import { lesson, type PlayedLesson } from './support.ts';
 
 /** How far the clocks of p1 and p2 are apart at a time. */
@@ -26,7 +26,7 @@ describe('clocks', () => {
     const run = await lesson('clocks-drift', null, 2000);
     const read = run.events().flatMap(({ fact }) => (fact.type === 'Did' && fact.deed === 'readsClock' ? [fact] : []));
     expect(read.map(({ event, values }) => `${event} ${String(values['us'])}`)).toEqual(['x 1898800', 'y 1876050']);
-    expect(clocksOf(run.timeline).compare(run.stepOf('x'), run.stepOf('y'))).toBe('before');
+    expect(getLogicalClocks(run.timeline).compare(run.stepOf('x'), run.stepOf('y'))).toBe('before');
   });
 
   it('go by their average, and by a liar among them', async () => {

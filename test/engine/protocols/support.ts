@@ -1,9 +1,9 @@
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { TraceEvent } from '../../../src/engine/cluster/types.ts';
 import type { ProcessMember, ProcessNote } from '../../../src/engine/protocols/process.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { clocksOf, vectorText } from '../../../src/run/timeline/causality.ts';
+import { formatVectorClock, getLogicalClocks } from '../../../src/run/timeline/causality.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { sceneOf } from '../../scenes/support.ts';
 
@@ -14,7 +14,7 @@ export class PlayedLesson {
 
   constructor(scenario: Scenario, untilMs: number) {
     this.scenario = scenario;
-    this.timeline = Timeline.of(toSpec(scenario));
+    this.timeline = Timeline.of(scenarioToSpec(scenario));
     this.timeline.extendTo({ atUs: untilMs * 1000 });
   }
 
@@ -50,12 +50,12 @@ export class PlayedLesson {
   }
 
   lamport(event: string): number {
-    return clocksOf(this.timeline).stampOf(this.stepOf(event))?.lamport ?? 0;
+    return getLogicalClocks(this.timeline).getTimestamp(this.stepOf(event))?.lamport ?? 0;
   }
 
   vector(event: string): string {
-    const stamp = clocksOf(this.timeline).stampOf(this.stepOf(event));
-    return stamp === null ? '' : vectorText(stamp, [1, 2, 3]);
+    const stamp = getLogicalClocks(this.timeline).getTimestamp(this.stepOf(event));
+    return stamp === null ? '' : formatVectorClock(stamp, [1, 2, 3]);
   }
 
   /** What everybody remembers under a name after everything that happens at `ms`, in the order of the processes. */

@@ -7,13 +7,13 @@ import {
   type ElectionTrialResult,
   electionTimeLimitUs,
 } from '../../../src/engine/safety/elections.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { sceneOf } from '../../scenes/support.ts';
 
 let spec: ClusterSpec;
 
 beforeAll(async () => {
-  spec = toSpec(await sceneOf('election-timeout'));
+  spec = scenarioToSpec(await sceneOf('election-timeout'));
 });
 
 /** Series that more than one test looks at. */

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { TraceEvent } from '../../../src/engine/cluster/types.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 
 describe('causes of a majority', () => {
   const run = openClusterRun(
-    toSpec({ raftlight: 1, servers: 5, clients: 0, raft: { noOpOnElection: true } }),
+    scenarioToSpec({ raftlight: 1, servers: 5, clients: 0, raft: { noOpOnElection: true } }),
     null,
     true,
   );
@@ -36,7 +36,7 @@ describe('causes of a majority', () => {
 
 describe('causes at the start of a run', () => {
   it('every server starts for itself, and its timer is set because it started', () => {
-    const { events } = openClusterRun(toSpec({ raftlight: 1, servers: 3, clients: 0 }), null, true);
+    const { events } = openClusterRun(scenarioToSpec({ raftlight: 1, servers: 3, clients: 0 }), null, true);
     const starts = events.filter((event) => event.fact.type === 'Started');
     expect(starts.map((event) => event.causes)).toEqual([[], [], []]);
     for (const event of events.filter((other) => other.fact.type === 'TimerSet')) {

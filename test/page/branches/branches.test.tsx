@@ -54,7 +54,7 @@ describe('what was done', () => {
     expect(app().branches).toHaveLength(1);
     await runAs('{ "at": 310, "do": "pause", "server": "S3" }');
     expect(servers()).toEqual([true, false]);
-    expect(timeline().deeds.map(({ action }) => action.do)).toEqual(['pause', 'crash']);
+    expect(timeline().appliedActions.map(({ action }) => action.do)).toEqual(['pause', 'crash']);
   });
 });
 

@@ -18,7 +18,7 @@ beforeEach(() => {
 
 const panel = () => screen.findByRole('region', { name: en.choices.region });
 
-const deeds = () => timeline().deeds.map(({ action }) => action);
+const deeds = () => timeline().appliedActions.map(({ action }) => action);
 
 async function scheduling(): Promise<HTMLElement> {
   act(startScheduling);

@@ -5,7 +5,7 @@ import Inspector from '../../../src/page/details/inspector.tsx';
 import { selectCurrentEvent } from '../../../src/page/menus/commands.ts';
 import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
 import { LogsView } from '../../../src/picture/logs/logs-view.tsx';
-import { conesOf } from '../../../src/run/timeline/cones.ts';
+import { computeCausalCones } from '../../../src/run/timeline/cones.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { everythingMeasures } from '../measured.ts';
 import { app, openRun, seekStep, select, timeline } from '../page.tsx';
@@ -27,7 +27,7 @@ it('the selected event lights who could have led to it and who knows of it, in t
     </>,
   );
   act(() => selectCurrentEvent(app()));
-  const cones = conesOf(timeline().index, 2, 6);
+  const cones = computeCausalCones(timeline().index, 2, 6);
   seekStep(Math.max(...(cones?.future.values() ?? [])));
   const lit = (selector: string, side: string): number[] =>
     [...container.querySelectorAll(`${selector}.${side}`)]

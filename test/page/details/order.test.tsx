@@ -2,7 +2,7 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import Inspector from '../../../src/page/details/inspector.tsx';
-import { clocksOf } from '../../../src/run/timeline/causality.ts';
+import { getLogicalClocks } from '../../../src/run/timeline/causality.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, deeds, openRun, seekStep, select, timeline } from '../page.tsx';
 
@@ -21,14 +21,14 @@ function show(step: number): void {
 
 /** The first step from 2 on that stands so to step 40. */
 function findStep(verdict: string): number {
-  const clocks = clocksOf(timeline());
+  const clocks = getLogicalClocks(timeline());
   for (let step = 2; step < 40; step++) if (clocks.compare(step, 40) === verdict) return step;
   throw new Error(`no step is ${verdict}`);
 }
 
 it('shows the clocks of an event', () => {
   show(40);
-  const stamp = clocksOf(timeline()).stampOf(40);
+  const stamp = getLogicalClocks(timeline()).getTimestamp(40);
   expect(region()).toHaveTextContent(`Lamport ${stamp?.lamport}`);
   for (const [host, known] of stamp?.vector ?? []) {
     if (host > 100) continue;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { EventList, type Line, toldBy, withOpen } from '../../../src/page/events/event-list.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { Mark } from '../../../src/run/timeline/step-index.ts';
+import { StepMark } from '../../../src/run/timeline/step-index.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { principalOf } from '../../../src/texts/principal.ts';
 import { cpuMs } from '../../cpu-ms.ts';
@@ -11,7 +11,7 @@ const actions = [400, 900, 1300].map((at) => ({ at, do: 'submit', client: 'C1', 
 const SCENARIO = { raftlight: 1, seed: 10, servers: 5, clients: 1, actions };
 
 const timeline = played(SCENARIO, { steps: 600 });
-const beats = (step: number): boolean => (timeline.index.marks(step) & Mark.heartbeat) !== 0;
+const beats = (step: number): boolean => (timeline.index.marks(step) & StepMark.heartbeat) !== 0;
 
 function linesOf(list: EventList): Line[] {
   return Array.from({ length: list.count }, (_, place) => list.at(place));
@@ -43,7 +43,7 @@ it('lists the steps of a host or a kind, with heartbeats of that host in one lin
   roles.growTo(600);
   for (const { from, to } of linesOf(roles)) {
     expect(from).toBe(to);
-    expect(timeline.index.marks(from) & Mark.roleChanged).not.toBe(0);
+    expect(timeline.index.marks(from) & StepMark.roleChanged).not.toBe(0);
   }
 });
 

@@ -6,8 +6,8 @@ import { currentBeat } from '../../../src/page/state/beats.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { presentNext } from '../../../src/page/state/presenting.ts';
 import { guess, questionAt, showWithoutGuess } from '../../../src/page/state/quiz.ts';
-import type { BeatJson } from '../../../src/run/scenario/types.ts';
-import { textOfChoice } from '../../../src/run/scenario/types.ts';
+import type { StopJson } from '../../../src/run/scenario/types.ts';
+import { getChoiceText } from '../../../src/run/scenario/types.ts';
 import { everythingMeasures } from '../measured.ts';
 import { app, openSceneAt, toNextStop, watch } from '../page.tsx';
 
@@ -32,7 +32,7 @@ function listen(): { readonly heard: string[]; readonly stop: () => void } {
 /** Lets effects, and those who listen, have their turn. */
 const settle = () => act(async () => {});
 
-async function load(id: string, mode: 'stage' | 'embed' | undefined): Promise<readonly BeatJson[]> {
+async function load(id: string, mode: 'stage' | 'embed' | undefined): Promise<readonly StopJson[]> {
   const { beats = [] } = await openSceneAt(id);
   act(() => appStore.setState({ view: mode === undefined ? {} : { mode } }));
   return beats;
@@ -53,7 +53,7 @@ describe.each(MODES)('on %s', (_, mode, View) => {
     const { heard, stop } = listen();
     render(<View />);
     await settle();
-    const passed = new Set<BeatJson>();
+    const passed = new Set<StopJson>();
     for (let nth = 0; nth <= beats.length; nth++) {
       const beat = currentBeat(app());
       const last = heard.at(-1) ?? '';
@@ -61,7 +61,7 @@ describe.each(MODES)('on %s', (_, mode, View) => {
         passed.add(beat);
         expect(last).toContain(beat.text.en);
         expect(last).toContain(beat.question?.en ?? '');
-        for (const choice of beat.choices ?? []) expect(last).toContain(textOfChoice(choice).en);
+        for (const choice of beat.choices ?? []) expect(last).toContain(getChoiceText(choice).en);
       }
       toNextStop();
       await settle();

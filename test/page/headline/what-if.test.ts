@@ -142,7 +142,7 @@ it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % man
         app().seekStep(later);
         for (const sentence of falseHere()) wrong.add(`stop ${stop.beat + 1}: ${sentence}`);
       }
-      const planned = timeline().deeds.filter((deed) => deed.step > step && deed.action.do !== 'tell');
+      const planned = timeline().appliedActions.filter((deed) => deed.step > step && deed.action.do !== 'tell');
       expect(planned, 'planned crashes and cuts').toEqual([]);
       backToScene(appStore);
       expect([app().scenario.beats, app().cursor]).toEqual([beats, cursor]);

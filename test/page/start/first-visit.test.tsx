@@ -49,7 +49,7 @@ it('goes on with the engine before a panel that has asked for it earlier is draw
   const { appStore, takeOver } = await firstVisit();
   const { loadEngine } = await import('../../../src/page/state/engine.ts');
   // The recorded start has no list of what was done.
-  const seen = loadEngine().then(() => appStore.getState().branches[0]?.timeline.deeds);
+  const seen = loadEngine().then(() => appStore.getState().branches[0]?.timeline.appliedActions);
   await act(takeOver);
   expect(await seen).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { questionAt } from '../../../src/page/state/quiz.ts';
 import { prepareSession, restoreSession, sessionOf } from '../../../src/page/state/session.ts';
 import { linkHash, openHash } from '../../../src/page/state/share.ts';
 import { type App, createApp } from '../../../src/page/state/store.ts';
-import { LECTURE_LIST } from '../../../src/run/scenario/playlist.ts';
+import { LECTURE_PLAYLIST } from '../../../src/run/scenario/playlist.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { sceneOf } from '../../scenes/support.ts';
 
@@ -46,7 +46,7 @@ async function stopsOf(id: string): Promise<string[]> {
 
 async function lecture(): Promise<string[]> {
   const stops: string[] = [];
-  for (const { id } of LECTURE_LIST) stops.push(...(await stopsOf(id)));
+  for (const { id } of LECTURE_PLAYLIST) stops.push(...(await stopsOf(id)));
   return stops;
 }
 
@@ -61,7 +61,7 @@ describe('the lecture of ninety minutes', () => {
   it('is given from its first stop to its last by one key, and no stop is left out', { timeout: 120_000 }, async () => {
     const wanted = await lecture();
     expect(wanted.length).toBeGreaterThan(80);
-    await openPlaylist(app, LECTURE_LIST);
+    await openPlaylist(app, LECTURE_PLAYLIST);
     const seen = [where()];
     const last = wanted[wanted.length - 1];
     for (let nth = 0; nth < MOST_PRESSES && seen[seen.length - 1] !== last; nth++) seen.push(await press(presentNext));
@@ -95,7 +95,7 @@ describe('the lecture of ninety minutes', () => {
   });
 
   it('comes back to the same stop from what a reload keeps, at every stop', { timeout: 120_000 }, async () => {
-    await openPlaylist(app, LECTURE_LIST.slice(17, 20), 0);
+    await openPlaylist(app, LECTURE_PLAYLIST.slice(17, 20), 0);
     const seen = new Set<string>();
     for (let nth = 0; nth < 120; nth++) {
       await press(presentNext);

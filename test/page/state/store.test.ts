@@ -10,7 +10,7 @@ import { type App, createApp, currentBranch, currentTimeline } from '../../../sr
 import type { AppState, Breakpoint } from '../../../src/page/state/types.ts';
 import { parseCondition } from '../../../src/run/query/compile.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { edited } from '../../../src/run/timeline/edit.ts';
+import { replaceActionInRun } from '../../../src/run/timeline/edit.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
 import { internalHash } from '../../engine/cluster/internal-hash.ts';
@@ -59,12 +59,12 @@ describe('branches', () => {
     const before = currentTimeline(state());
     const { atUs } = state().cursor;
     const [crash] = before.spec.actions;
-    const { timeline, sharedStep } = edited(before, crash as ClusterPlacedAction, []);
+    const { timeline, sharedStep } = replaceActionInRun(before, crash as ClusterPlacedAction, []);
     state().openBranch(timeline, sharedStep, 'without');
     expect(currentBranch(state())).toMatchObject({ name: 'without', forkStep: 60, parent: 1, timeline });
     expect(state().cursor.atUs).toBe(atUs);
     expect(timeline.endUs).toBeGreaterThan(before.endUs - 50_000);
-    expect(timeline.deeds).toEqual([]);
+    expect(timeline.appliedActions).toEqual([]);
     state().undo();
     expect(currentTimeline(state())).toBe(before);
     expect(state().branches).toHaveLength(1);

@@ -5,12 +5,12 @@ import { timerLeftUs } from '../../../src/picture/figure/hosts.ts';
 import { leaseLeftUs } from '../../../src/picture/figure/notes.ts';
 import { votesOf } from '../../../src/picture/figure/votes.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 
 /** The world right after the last step up to a time. */
 function worldAt(atUs: number, actions: Parameters<Timeline['branch']>[1] = []) {
-  const timeline = Timeline.of(toSpec(defaultScenario)).branch(0, actions);
+  const timeline = Timeline.of(scenarioToSpec(defaultScenario)).branch(0, actions);
   timeline.extendTo({ atUs });
   return timeline.worldAt(timeline.steps);
 }
@@ -48,7 +48,7 @@ it('tells votes that are counted from those on their way', () => {
 
 it('shows what is left of a lease, unless its leader may be replaced at its own word', () => {
   const raft = { ...defaultScenario.raft, reads: 'lease', stickiness: true, leadershipTransfer: true } as const;
-  const timeline = Timeline.of(toSpec({ ...defaultScenario, raft }));
+  const timeline = Timeline.of(scenarioToSpec({ ...defaultScenario, raft }));
   timeline.extendTo({ atUs: 300_000 });
   const world = timeline.worldAt(timeline.steps);
   const left = leaseLeftUs(world, 0, 300_000);

@@ -1,7 +1,7 @@
 import { startOf } from '../../../src/picture/figure/picture.ts';
 import { type Subject, subjectOf } from '../../../src/picture/figure/subject.ts';
-import { openScene } from '../../../src/run/scenario/scene.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { loadSceneScenario } from '../../../src/run/scenario/scene.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -43,7 +43,7 @@ export const MOMENTS = [
 
 /** The run of a scenario at a time; `furtherUs` more have been played, as on a page. */
 export function subjectAt(scenario: Scenario, atMs: number, furtherUs = 0): Subject {
-  const timeline = Timeline.of(toSpec(scenario));
+  const timeline = Timeline.of(scenarioToSpec(scenario));
   const atUs = atMs * 1000;
   timeline.extendTo({ atUs });
   const step = timeline.steps;
@@ -52,7 +52,7 @@ export function subjectAt(scenario: Scenario, atMs: number, furtherUs = 0): Subj
 }
 
 export async function sceneOf(id: string, variant: string | null = null): Promise<Scenario> {
-  const opened = await openScene(id, variant);
+  const opened = await loadSceneScenario(id, variant);
   if (!opened.ok) throw new Error(opened.error.map(({ message }) => message).join());
   if (opened.value.lesson !== undefined) await loadLessonTexts('en');
   return opened.value;

@@ -5,7 +5,7 @@ import { distance } from '../../../src/picture/layout/point.ts';
 import { OUTER_RADIUS } from '../../../src/picture/layout/ring.ts';
 import { cutsIn, groupUnder, surfacePath } from '../../../src/picture/layout/surface.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 
 const SERVERS = [1, 2, 3, 4, 5];
 const apart = (groups: readonly (readonly number[])[]) => (from: number, to: number) =>
@@ -58,7 +58,7 @@ it('moves servers only where their groups lie crosswise', () => {
 function parted(partition: string) {
   const groups = partition.split('|').map((group) => Array.from(group, Number));
   const servers = groups.flat().sort((a, b) => a - b);
-  const link = at(toSpec(defaultScenario).links, 0);
+  const link = at(scenarioToSpec(defaultScenario).links, 0);
   const links = servers.flatMap((from) => servers.map((to) => ({ ...link, cut: !apart(groups)(from, to) })));
   return sceneOf(servers, links, { width: 620, height: 460 });
 }

@@ -17,7 +17,7 @@ import {
   xOf,
 } from '../../../src/picture/layout/space-time.ts';
 import type { LaneChange } from '../../../src/run/timeline/changes.ts';
-import type { Passage } from '../../../src/run/timeline/passages.ts';
+import type { MessageTransit } from '../../../src/run/timeline/message-transits.ts';
 
 const frame = spaceTimeFrame({ width: 1046, height: 400 }, [101, 1, 2, 3], { fromUs: 100_000, spanUs: 500_000 });
 
@@ -66,7 +66,8 @@ describe('bands', () => {
 
 describe('the line of a message', () => {
   const envelope = { from: 1, to: 3, sentAtUs: 200_000 } as ClusterEnvelope;
-  const endOf = (fate: Passage['fate']) => slantOf(frame, { envelope, endStep: 9, endAtUs: 300_000, fate }).end.y;
+  const endOf = (fate: MessageTransit['fate']) =>
+    slantOf(frame, { envelope, endStep: 9, endAtUs: 300_000, fate }).end.y;
 
   it('ends at the receiver, or before it if the message was lost or is held', () => {
     expect([endOf('arrived'), endOf('underWay')]).toEqual([laneY(frame, 3), laneY(frame, 3)]);

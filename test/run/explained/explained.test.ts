@@ -2,8 +2,8 @@ import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
 import type { ClusterSpec, Fact, FactType } from '../../../src/engine/cluster/types.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
-import type { PlaceJson } from '../../../src/run/scenario/types.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import type { TriggerJson } from '../../../src/run/scenario/types.ts';
 import { GOLDEN } from '../../golden/links.ts';
 import { sceneOf } from '../../scenes/support.ts';
 import { many } from '../../whole.ts';
@@ -21,9 +21,9 @@ interface Found {
 
 async function sceneRun(id: string, variant: string | null): Promise<Found> {
   const scenario = await sceneOf(id, variant);
-  const places: readonly PlaceJson[] = [...(scenario.actions ?? []), ...(scenario.beats ?? [])];
+  const places: readonly TriggerJson[] = [...(scenario.actions ?? []), ...(scenario.beats ?? [])];
   const untilUs = (Math.max(0, ...places.map((place) => place.at ?? 0)) + AFTERWARDS_MS) * 1000;
-  return { spec: toSpec(scenario), limit: { untilUs } };
+  return { spec: scenarioToSpec(scenario), limit: { untilUs } };
 }
 
 /** All complaints, and how many decisions were evaluated again. */
@@ -53,7 +53,7 @@ describe('every change is explained, and every decision follows from its values'
   });
 
   it.each(GOLDEN)('in the golden run: $name', ({ scenario, step }) => {
-    const { complaints, steps } = check({ spec: toSpec(scenario), limit: { steps: step } });
+    const { complaints, steps } = check({ spec: scenarioToSpec(scenario), limit: { steps: step } });
     expect(complaints).toEqual([]);
     expect(steps).toBe(step);
   });

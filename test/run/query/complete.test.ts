@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { completionsAt } from '../../../src/run/query/complete.ts';
+import { getQueryCompletions } from '../../../src/run/query/complete.ts';
 
-const words = (source: string): readonly string[] => completionsAt(source, source.length, 3).words;
+const words = (source: string): readonly string[] => getQueryCompletions(source, source.length, 3).words;
 
 it('offers what a question can begin with', () => {
   expect(words('')).toEqual(expect.arrayContaining(['leader(', 'count(', 'time', 'event', 'S1', 'S3']));
@@ -27,12 +27,12 @@ it('offers the words that a value can be, the safety rules, and what a claim beg
   expect(words('S1.up == ')).toEqual(['true', 'false']);
   expect(words('broken(commit')).toEqual(['committedIsDurable', 'commitIndexOrder', 'commitOwnTerm', 'committedStays']);
   expect(words('broken(I1')).toContain('I12');
-  expect(completionsAt('', 0, 3, true).words).toEqual(['always ', 'sometimes ', 'eventually ']);
-  expect(completionsAt('always lea', 10, 3, true).words).toEqual(['leader(']);
+  expect(getQueryCompletions('', 0, 3, true).words).toEqual(['always ', 'sometimes ', 'eventually ']);
+  expect(getQueryCompletions('always lea', 10, 3, true).words).toEqual(['leader(']);
 });
 
 it('offers bare fields where a server is meant, and replaces only the word at the caret', () => {
   expect(words('count(ro')).toEqual(['role']);
   expect(words('any(currentTerm == max(cu')).toEqual(['currentTerm']);
-  expect(completionsAt('S1.comm >= 3', 7, 3)).toEqual({ from: 3, words: ['commitIndex'] });
+  expect(getQueryCompletions('S1.comm >= 3', 7, 3)).toEqual({ from: 3, words: ['commitIndex'] });
 });

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { stateHash, stateHashInSlices } from '../../../src/engine/cluster/encode.ts';
 import { parseCondition } from '../../../src/run/query/compile.ts';
-import { Glance } from '../../../src/run/query/glance.ts';
-import { hitsBetween } from '../../../src/run/query/scan.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { SamplingSearch } from '../../../src/run/query/sampling-search.ts';
+import { findHitsBetween } from '../../../src/run/query/scan.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 
 const timeline = Timeline.of(
-  toSpec({
+  scenarioToSpec({
     raftlight: 1,
     seed: 10,
     servers: 5,
@@ -23,9 +23,9 @@ timeline.extendTo({ atUs: 3_000_000 });
 it.each(['event.type == "Crashed"', 'S2.commitIndex > 700'])('a glance finds %s in a few looks', (written) => {
   const parsed = parseCondition(written, 5);
   if ('problem' in parsed) throw new Error(written);
-  const glance = new Glance(timeline, parsed.query);
-  for (let looks = 0; looks < 64; looks++) glance.goOn();
-  const all = hitsBetween(timeline, parsed.query, 0, timeline.steps);
+  const glance = new SamplingSearch(timeline, parsed.query);
+  for (let looks = 0; looks < 64; looks++) glance.advance();
+  const all = findHitsBetween(timeline, parsed.query, 0, timeline.steps);
   expect(all[0]?.step).toBeGreaterThan(2000);
   expect(glance.hits).toEqual(all);
 });

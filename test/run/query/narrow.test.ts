@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { parseCondition } from '../../../src/run/query/compile.ts';
-import { canHold } from '../../../src/run/query/narrow.ts';
-import { hitsBetween } from '../../../src/run/query/scan.ts';
+import { stepMayMatch } from '../../../src/run/query/narrow.ts';
+import { findHitsBetween } from '../../../src/run/query/scan.ts';
 import { played } from '../../played.ts';
 
 function read(source: string) {
@@ -32,14 +32,14 @@ describe('steps that are passed over', () => {
         1,
         timeline.steps,
         ({ step, nowUs, hosts, events }): undefined => {
-          if (!canHold(query.narrowed, timeline.index, step)) passed++;
+          if (!stepMayMatch(query.narrowed, timeline.index, step)) passed++;
           for (const event of events) {
             if (query.read({ nowUs, step, hosts, event, broken: [] }) === true) hits.push(`${step}.${event.i}`);
           }
         },
         () => true,
       );
-      expect(hitsBetween(timeline, query, 1, timeline.steps).map(({ step, i }) => `${step}.${i}`)).toEqual(hits);
+      expect(findHitsBetween(timeline, query, 1, timeline.steps).map(({ step, i }) => `${step}.${i}`)).toEqual(hits);
     }
     expect(passed).toBeGreaterThan(100);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseCondition, parseQuery } from '../../../src/run/query/compile.ts';
-import { hitsBetween } from '../../../src/run/query/scan.ts';
+import { findHitsBetween } from '../../../src/run/query/scan.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { played } from '../../played.ts';
@@ -122,7 +122,7 @@ describe('looking through a run', () => {
   function hits(timeline: Timeline, source: string, from = 0, to = timeline.steps, most = Infinity) {
     const parsed = parseCondition(source, 3);
     if ('problem' in parsed) throw new Error(source);
-    return hitsBetween(timeline, parsed.query, from, to, most);
+    return findHitsBetween(timeline, parsed.query, from, to, most);
   }
 
   it('finds where a state begins to hold, and only there', () => {

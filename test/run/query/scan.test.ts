@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parseClaim, parseQuery, type Query } from '../../../src/run/query/compile.ts';
-import { type ClaimState, claimScanOf, type Reading, watchOf } from '../../../src/run/query/scan.ts';
+import { type ClaimVerdict, getClaimScan, getWatchScan, type WatchReading } from '../../../src/run/query/scan.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { played } from '../../played.ts';
 
@@ -25,9 +25,9 @@ const leaders = (step: number): number =>
 const isUp = (step: number): boolean => timeline.worldAt(step).hosts[0]?.up === true;
 const types = (step: number): string[] => timeline.eventsOf(step).map(({ fact }) => fact.type);
 
-function verdictOf(source: string): ClaimState {
-  const scan = claimScanOf(timeline, claim(source));
-  scan.goTo(timeline.steps);
+function verdictOf(source: string): ClaimVerdict {
+  const scan = getClaimScan(timeline, claim(source));
+  scan.scanTo(timeline.steps);
   return scan.verdict;
 }
 
@@ -56,11 +56,11 @@ it('of events, always asks all of a step and the others any', () => {
 });
 
 it('knows of every step whether its condition holds, however it was looked at', () => {
-  const inOneGo = claimScanOf(run(), claim('always S1.up'));
-  inOneGo.goTo(timeline.steps);
+  const inOneGo = getClaimScan(run(), claim('always S1.up'));
+  inOneGo.scanTo(timeline.steps);
   const other = run();
-  const inSlices = claimScanOf(other, claim('always S1.up'));
-  while (!inSlices.goTo(other.steps, 7));
+  const inSlices = getClaimScan(other, claim('always S1.up'));
+  while (!inSlices.scanTo(other.steps, 7));
   expect(inSlices.truths).toEqual(inOneGo.truths);
   const holds = (step: number): boolean => inOneGo.truths.findLast((truth) => truth.step <= step)?.holds === true;
   expect(stepsWhere(holds)).toEqual(stepsWhere(isUp));
@@ -80,25 +80,25 @@ function query(source: string): Query {
 
 it('a watch has a reading for every step at which the answer changed, also of steps that came later', () => {
   const timeline = played(defaultScenario, { steps: 60 });
-  const terms = watchOf(timeline, query('max(currentTerm)'));
-  expect(watchOf(timeline, query('max(currentTerm)'))).toBe(terms);
-  terms.goTo(40);
+  const terms = getWatchScan(timeline, query('max(currentTerm)'));
+  expect(getWatchScan(timeline, query('max(currentTerm)'))).toBe(terms);
+  terms.scanTo(40);
   timeline.extendTo({ steps: 300 });
   for (const source of ['max(currentTerm)', 'S1.role', 'leader(S1)', 'count(role == "leader")']) {
     const asked = query(source);
-    const expected: Reading[] = [];
+    const expected: WatchReading[] = [];
     for (let step = 0; step <= timeline.steps; step++) {
       const { nowUs, hosts } = timeline.worldAt(step);
       const value = asked.read({ step, nowUs, hosts, event: null, broken: [] });
       if (expected.at(-1)?.value !== value) expected.push({ step, atUs: nowUs, value });
     }
-    const watch = watchOf(timeline, asked);
+    const watch = getWatchScan(timeline, asked);
     if (watch !== terms) {
-      expect(watch.goTo(20, 15), source).toBe(false);
-      expect(watch.goTo(20, 15), source).toBe(true);
+      expect(watch.scanTo(20, 15), source).toBe(false);
+      expect(watch.scanTo(20, 15), source).toBe(true);
       expect(watch.readings, source).toEqual(expected.filter(({ step }) => step <= 20));
     }
-    expect(watch.goTo(timeline.steps), source).toBe(true);
+    expect(watch.scanTo(timeline.steps), source).toBe(true);
     expect(watch.readings, source).toEqual(expected);
     expect(expected.length, source).toBeGreaterThan(1);
   }

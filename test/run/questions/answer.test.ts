@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { answerOf, isRight } from '../../../src/run/questions/answer.ts';
-import { questionOf, questionProblems } from '../../../src/run/questions/question.ts';
+import { evaluateQuestion, isGuessCorrect } from '../../../src/run/questions/answer.ts';
+import { listQuestionParseErrors, parseQuestionOfStop } from '../../../src/run/questions/question.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { problemText } from '../../../src/run/scenario/problem.ts';
-import type { BeatJson, Scenario } from '../../../src/run/scenario/types.ts';
+import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
+import type { Scenario, StopJson } from '../../../src/run/scenario/types.ts';
 import { played, scenarioOf } from '../../played.ts';
 
 const at0 = { at: 0, text: { en: 'Look.' }, question: { en: 'Who?' } } as const;
@@ -22,11 +22,11 @@ const BEST_LEADER = {
   ),
 } as const;
 
-function answered(scenario: Scenario, beat: Omit<BeatJson, 'text'>, resolvedMs = 0) {
+function answered(scenario: Scenario, beat: Omit<StopJson, 'text'>, resolvedMs = 0) {
   const timeline = played(scenario, { atUs: resolvedMs * 1000 });
-  const question = questionOf({ text: { en: '' }, ...beat }, 5);
+  const question = parseQuestionOfStop({ text: { en: '' }, ...beat }, 5);
   if (question === null) throw new Error('it asks something');
-  return answerOf(timeline, question, 0, timeline.steps);
+  return evaluateQuestion(timeline, question, 0, timeline.steps);
 }
 
 describe('who could win', () => {
@@ -35,8 +35,8 @@ describe('who could win', () => {
   it('is found by an election on trial: those whose log is at least as up to date as a majority’s', () => {
     const answer = answered(scenario, { ...at0, tap: { servers: 'couldWin' } });
     expect(answer).toEqual({ kind: 'servers', servers: [1, 3, 4] });
-    expect(answer !== null && isRight(answer, [4, 1, 3])).toBe(true);
-    expect(answer !== null && isRight(answer, [1, 3])).toBe(false);
+    expect(answer !== null && isGuessCorrect(answer, [4, 1, 3])).toBe(true);
+    expect(answer !== null && isGuessCorrect(answer, [1, 3])).toBe(false);
   });
 
   it('takes whoever is down as back from its disk: it may come back any time', () => {
@@ -93,8 +93,8 @@ describe('which index', () => {
   it('is safe: what nobody who could win lacks', () => {
     const answer = answered(QUIZ_2, { ...at0, tap: { index: 'safeIndex(S1)' } });
     expect(answer).toEqual({ kind: 'index', index: 2 });
-    expect(answer !== null && isRight(answer, 2)).toBe(true);
-    expect(answer !== null && isRight(answer, 5)).toBe(false);
+    expect(answer !== null && isGuessCorrect(answer, 2)).toBe(true);
+    expect(answer !== null && isGuessCorrect(answer, 5)).toBe(false);
   });
 });
 
@@ -149,7 +149,7 @@ describe('a question that cannot be read', () => {
       { ...at0, tap: { servers: 'S1.currentTerm' } },
     ];
     const scenario = scenarioOf({ raftlight: 1, servers: 3, beats });
-    expect(questionProblems(scenario, 3)).toMatchObject([
+    expect(listQuestionParseErrors(scenario, 3)).toMatchObject([
       { beat: 0, member: 'choices[0].holds', problem: { type: 'notComparable' } },
       { beat: 1, member: 'tap.servers', problem: { type: 'wrongKind', wanted: 'flag' } },
     ]);
@@ -158,7 +158,7 @@ describe('a question that cannot be read', () => {
   it('is refused with words where its form is wrong', () => {
     const problemsOf = (beat: object): string[] => {
       const parsed = parseScenario({ raftlight: 1, servers: 3, beats: [beat] });
-      return parsed.ok ? [] : parsed.error.map(problemText);
+      return parsed.ok ? [] : parsed.error.map(formatScenarioProblem);
     };
     const claim = { says: { en: 'a' }, holds: 'leader(S1)' };
     expect(problemsOf({ ...at0, choices: [claim, { en: 'b' }] })[0]).toMatch('either every choice has "says"');
@@ -177,13 +177,13 @@ describe('what a claim may ask beyond a moment', () => {
   it('counts since the question, or since the start', () => {
     const timeline = played(scenario, { atUs: 200_000 });
     const led = '(event.type == "RoleChanged" && event.to == "leader") == 1';
-    const question = questionOf({ ...claims(`times${led}`, `timesInAll${led}`) }, 3);
+    const question = parseQuestionOfStop({ ...claims(`times${led}`, `timesInAll${led}`) }, 3);
     if (question === null) throw new Error('it asks something');
     const candidacy = timeline.nearest(0, ['roleChanged'], 1) ?? 0;
     const elected = timeline.nearest(candidacy, ['roleChanged'], 1) ?? 0;
     expect(timeline.eventsOf(elected).map(({ fact }) => fact.type)).toContain('RoleChanged');
-    expect(answerOf(timeline, question, 0, timeline.steps)).toMatchObject({ kind: 'choice', right: null });
-    expect(answerOf(timeline, question, elected, timeline.steps)).toMatchObject({ kind: 'choice', right: 1 });
+    expect(evaluateQuestion(timeline, question, 0, timeline.steps)).toMatchObject({ kind: 'choice', right: null });
+    expect(evaluateQuestion(timeline, question, elected, timeline.steps)).toMatchObject({ kind: 'choice', right: 1 });
   });
 
   it('reads what an AppendEntries is checked by, where a log begins, and how long a lease runs', () => {

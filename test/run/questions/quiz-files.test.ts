@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { QuizItem } from '../../../src/run/questions/answer.ts';
-import { toCsv, toGift } from '../../../src/run/questions/quiz-files.ts';
+import { quizToCsv, quizToGift } from '../../../src/run/questions/quiz-files.ts';
 import { importGift, markFor } from './moodle.ts';
 
 const WORDS = { moment: 'This moment', typeIndex: 'Type a number.' };
@@ -17,14 +17,14 @@ const ITEM: QuizItem = {
 };
 
 function imported(item: Partial<QuizItem>) {
-  const [question] = importGift(toGift('The trap', [{ ...ITEM, ...item }], WORDS)).questions;
+  const [question] = importGift(quizToGift('The trap', [{ ...ITEM, ...item }], WORDS)).questions;
   if (question === undefined) throw new Error('one question was written');
   return question;
 }
 
 describe('questions for Moodle', () => {
   it('are in a category of their scene, each with its name', () => {
-    const { category, questions } = importGift(toGift('A/B: the trap', [ITEM, ITEM], WORDS));
+    const { category, questions } = importGift(quizToGift('A/B: the trap', [ITEM, ITEM], WORDS));
     expect(category).toBe('Raftlight/A//B: the trap');
     expect(questions.map(({ name }) => name)).toEqual(['A/B: the trap 1', 'A/B: the trap 2']);
   });
@@ -122,7 +122,7 @@ function cellsOf(csv: string): readonly (readonly string[])[] {
 }
 
 function table(...items: readonly Partial<QuizItem>[]): readonly (readonly string[])[] {
-  const csv = toCsv(
+  const csv = quizToCsv(
     HEAD,
     items.map((item) => ({ ...ASKS_INDEX, ...item })),
   );
@@ -141,7 +141,7 @@ describe('questions for a spreadsheet', () => {
   });
 
   it('stand between semicolons where the comma is the decimal sign', () => {
-    expect(toCsv(HEAD, [{ ...ASKS_INDEX, text: 'S1 leads; S2 follows' }], ';')).toContain(
+    expect(quizToCsv(HEAD, [{ ...ASKS_INDEX, text: 'S1 leads; S2 follows' }], ';')).toContain(
       '"S1 leads; S2 follows";Which index?;index 7;;',
     );
   });

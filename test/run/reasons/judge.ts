@@ -12,9 +12,9 @@ import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { reasonOf } from '../../../src/page/details/reason.ts';
 import type { Decision } from '../../../src/raft/rules.ts';
 import type { Switches } from '../../../src/raft/switches.ts';
-import { traceLine } from '../../../src/run/scenario/trace-json.ts';
+import { traceEventToJson } from '../../../src/run/scenario/trace-json.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { doubtsAt } from '../../../src/run/why-not/departures.ts';
+import { getGuaranteeCaveatsAt } from '../../../src/run/why-not/deviations.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { played } from '../../played.ts';
 import { judge } from '../explained/judges.ts';
@@ -119,7 +119,7 @@ function decidedIn(run: ClusterRun, { fact }: TraceEvent, { rule, values, outcom
 /** The first step in which the run goes another way than without its broken rules. */
 function partingOf({ spec, steps }: Timeline): number | null {
   const [broken, raft] = [openClusterRun(spec, null, true), openClusterRun({ ...spec, broken: [] }, null, true)];
-  const told = ({ events }: ClusterRun): string => JSON.stringify(events.map(traceLine));
+  const told = ({ events }: ClusterRun): string => JSON.stringify(events.map(traceEventToJson));
   while (broken.step < steps && broken.advance()) {
     if (!raft.advance() || told(broken) !== told(raft)) return broken.step;
   }
@@ -143,7 +143,7 @@ export function judgeReasons(timeline: Timeline): Judged {
       const decided = decision === undefined ? null : decidedIn(run, event, decision);
       if (decided === null) continue;
       decisions++;
-      const why = en.describe(event, formatAddress, doubtsAt(timeline, event)).ruling?.why ?? '';
+      const why = en.describe(event, formatAddress, getGuaranteeCaveatsAt(timeline, event)).ruling?.why ?? '';
       const [told = '', doubt] = why.split(' The safety rule ');
       if (doubt?.includes('need not hold') === true && !labels.some((label) => doubt.includes(label)))
         note(doubt, run.step);

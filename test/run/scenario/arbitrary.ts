@@ -3,7 +3,7 @@ import type { FieldKind } from '../../../src/base/variants.ts';
 import { SWITCHES, type Switch } from '../../../src/raft/switches.ts';
 import { FACT_FIELDS } from '../../../src/run/scenario/facts.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import type { PlacedActionJson, Scenario } from '../../../src/run/scenario/types.ts';
+import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
 
 /** Scenarios of every shape, for properties. Their servers are S1 to S3 and their clients C1 and C2. */
 
@@ -137,7 +137,7 @@ const action = fc.oneof(
 
 export const anyPlacedAction = fc
   .tuple(place, action)
-  .map(([where, what]) => ({ ...where, ...what }) as PlacedActionJson);
+  .map(([where, what]) => ({ ...where, ...what }) as ScheduledActionJson);
 
 const state = fc.record(
   {

@@ -8,12 +8,12 @@ import type { ClusterAction } from '../../../src/engine/cluster/types.ts';
 import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { compression } from '../../../src/page/state/compression.ts';
-import { placedActionToJson } from '../../../src/run/scenario/action-json.ts';
+import { scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
-import { fromBase64url, type RunLink, readLink, runLink, toBase64url } from '../../../src/run/scenario/link.ts';
+import { encodeRunLink, fromBase64url, parseLink, type RunLink, toBase64url } from '../../../src/run/scenario/link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
-import type { PlacedActionJson, Scenario } from '../../../src/run/scenario/types.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 
 const CHOICES = 200;
@@ -35,7 +35,7 @@ const grounds: readonly Scenario[] = [
 
 /** A run in which somebody takes over at some step and chooses every other one; some choices are commands of a client. */
 function scheduled(ground: Scenario, picks: readonly number[]): { scenario: Scenario; hash: string; steps: number } {
-  let timeline = Timeline.of(toSpec(ground));
+  let timeline = Timeline.of(scenarioToSpec(ground));
   timeline.extendTo({ steps: (picks[0] ?? 0) % 90 });
   for (const [place, pick] of picks.entries()) {
     const { steps } = timeline;
@@ -46,7 +46,7 @@ function scheduled(ground: Scenario, picks: readonly number[]): { scenario: Scen
     timeline.extendTo({ steps: steps + 1 });
   }
   const { steps } = timeline;
-  const actions = timeline.spec.actions.map(placedActionToJson);
+  const actions = timeline.spec.actions.map(scheduledActionToJson);
   return { scenario: { ...ground, actions }, hash: stateHash(timeline.worldAt(steps)), steps };
 }
 
@@ -59,7 +59,7 @@ function commandOf(value: number): ClusterAction {
 }
 
 function endOf(scenario: Scenario, steps: number): string {
-  const run = openClusterRun(toSpec(scenario), null, true);
+  const run = openClusterRun(scenarioToSpec(scenario), null, true);
   while (run.step < steps) run.advance();
   return stateHash(run.world());
 }
@@ -79,14 +79,17 @@ describe('a run whose steps are chosen by hand', () => {
         const again = parseScenario(formatScenario(run.scenario));
         expect(again.ok && endOf(again.value, run.steps)).toBe(run.hash);
 
-        const link = await runLink(momentOf(run), compression);
+        const link = await encodeRunLink(momentOf(run), compression);
         expect(link).toMatch(/^#\/run\/v2\./);
-        const opened = await readLink(link, compression);
+        const opened = await parseLink(link, compression);
         expect(opened).toEqual({ ok: true, value: { kind: 'run', engine: 1, ...momentOf(run) } });
 
         // A command is written out, so the runs compared have the same ones.
         const others = (run.scenario.actions ?? []).filter((action) => !action.do.startsWith('take'));
-        const bare = await runLink({ ...momentOf(run), scenario: { ...run.scenario, actions: others } }, compression);
+        const bare = await encodeRunLink(
+          { ...momentOf(run), scenario: { ...run.scenario, actions: others } },
+          compression,
+        );
         const choices = (run.scenario.actions ?? []).length - others.length;
         expect(choices).toBeGreaterThanOrEqual(CHOICES - 3);
         most = Math.max(most, (link.length - bare.length) / choices);
@@ -101,7 +104,7 @@ describe('a run whose steps are chosen by hand', () => {
     fc.assert(
       fc.property(anyPicks, (picks) => {
         const { scenario, steps } = scheduled({ raftlight: 1, servers: 3 }, picks);
-        const run = openClusterRun(toSpec(scenario), null, true);
+        const run = openClusterRun(scenarioToSpec(scenario), null, true);
         let beforeUs = 0;
         while (run.step < steps) {
           run.advance();
@@ -132,7 +135,7 @@ describe('a link whose choices do not fit', () => {
   );
 
   async function sentenceOf(change: Parameters<typeof changed>[1]): Promise<string> {
-    const outcome = await readLink(changed(await runLink(momentOf(run), compression), change), compression);
+    const outcome = await parseLink(changed(await encodeRunLink(momentOf(run), compression), change), compression);
     return outcome.ok ? 'opened' : outcome.error.message;
   }
 
@@ -157,15 +160,18 @@ describe('a link whose choices do not fit', () => {
   });
 
   test('opens, and says that it differs, when the state after them is another', async () => {
-    const link = changed(await runLink(momentOf(run), compression), ({ choices }) => (choices.after = '00000000'));
-    expect(await readLink(link, compression)).toMatchObject({ ok: true, value: { choicesDiffer: true } });
+    const link = changed(
+      await encodeRunLink(momentOf(run), compression),
+      ({ choices }) => (choices.after = '00000000'),
+    );
+    expect(await parseLink(link, compression)).toMatchObject({ ok: true, value: { choicesDiffer: true } });
   });
 
   test('is written out when something that was chosen was not there', async () => {
-    const wrong: PlacedActionJson = { afterStep: run.steps, do: 'takeWrite', server: 'S1', write: 99 };
+    const wrong: ScheduledActionJson = { afterStep: run.steps, do: 'takeWrite', server: 'S1', write: 99 };
     const scenario = { ...run.scenario, actions: [...(run.scenario.actions ?? []), wrong] };
-    const link = await runLink({ ...momentOf(run), scenario }, compression);
+    const link = await encodeRunLink({ ...momentOf(run), scenario }, compression);
     expect(link).toMatch(/^#\/run\/v1\./);
-    expect(await readLink(link, compression)).toMatchObject({ ok: true, value: { scenario } });
+    expect(await parseLink(link, compression)).toMatchObject({ ok: true, value: { scenario } });
   });
 });

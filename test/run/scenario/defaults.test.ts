@@ -3,14 +3,14 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../src/raft/switches.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { PRESETS, presetOf } from '../../../src/run/scenario/presets.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { findMatchingPreset, PRESETS } from '../../../src/run/scenario/presets.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { sceneOf } from '../../scenes/support.ts';
 
 /** Who leads in which term when, up to a time. */
 function elections(scenario: Scenario, untilUs: number): string[] {
-  const run = openClusterRun(toSpec(scenario), null, true);
+  const run = openClusterRun(scenarioToSpec(scenario), null, true);
   const found: string[] = [];
   while (run.advance(untilUs)) {
     for (const { server, atUs, fact } of run.events) {
@@ -24,7 +24,7 @@ function elections(scenario: Scenario, untilUs: number): string[] {
 describe('the scenario of a first visit', () => {
   it('is a valid scenario, with the switches of paper basics', () => {
     expect(parseScenario(defaultScenario)).toEqual({ ok: true, value: defaultScenario });
-    expect(presetOf(defaultScenario.raft)?.title).toBe('paper basics');
+    expect(findMatchingPreset(defaultScenario.raft)?.title).toBe('paper basics');
   });
 
   it('elects S1 early and keeps it', () => {
@@ -34,9 +34,9 @@ describe('the scenario of a first visit', () => {
 
 describe('presets', () => {
   it('are told apart by their switches alone', () => {
-    for (const preset of PRESETS) expect(presetOf({ ...preset.raft, heartbeatMs: 20 })).toBe(preset);
-    expect(presetOf(undefined)?.id).toBe('paper-basics');
-    expect(presetOf({ noOpOnElection: true })).toBeNull();
+    for (const preset of PRESETS) expect(findMatchingPreset({ ...preset.raft, heartbeatMs: 20 })).toBe(preset);
+    expect(findMatchingPreset(undefined)?.id).toBe('paper-basics');
+    expect(findMatchingPreset({ noOpOnElection: true })).toBeNull();
   });
 
   it('leave nothing off in "everything on" that is only on or off', () => {
@@ -52,7 +52,7 @@ describe('presets', () => {
     const submit = { do: 'submit', client: 'C1', command: 'set x 3', server: 'S1' } as const;
     const scenario: Scenario = { ...defaultScenario, raft, actions: [{ at: 300, ...submit }] };
     expect(elections(scenario, 2_000_000)).toHaveLength(1);
-    const run = openClusterRun(toSpec(scenario));
+    const run = openClusterRun(scenarioToSpec(scenario));
     while (run.advance(2_000_000));
     const members = run.hosts.flatMap(({ state }) =>
       state.kind === 'server' ? [state.machine.contents.get('x')] : [],

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BROKEN_RULE_NAMES } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { placedActionFromJson, placedActionToJson } from '../../../src/run/scenario/action-json.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
 import { canonicalScenario, formatScenario } from '../../../src/run/scenario/format.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { PUBLISHED } from '../../../src/run/scenario/published.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { PUBLISHED_BROKEN_RULE_ORDER } from '../../../src/run/scenario/published.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { anyPlacedAction, anyScenario } from './arbitrary.ts';
 
@@ -69,7 +69,7 @@ describe('formatScenario', () => {
   it('never changes the run', () => {
     fc.assert(
       fc.property(anyScenario, (scenario) => {
-        expect(toSpec(canonicalScenario(scenario))).toEqual(toSpec(scenario));
+        expect(scenarioToSpec(canonicalScenario(scenario))).toEqual(scenarioToSpec(scenario));
       }),
       { seed: 2, numRuns: 300 },
     );
@@ -80,8 +80,8 @@ describe('actions', () => {
   it('come back from the engine as they went in', () => {
     fc.assert(
       fc.property(anyPlacedAction, (action) => {
-        const engine = placedActionFromJson(action);
-        expect(engine.flatMap((placed) => placedActionFromJson(placedActionToJson(placed)))).toEqual(engine);
+        const engine = scheduledActionsFromJson(action);
+        expect(engine.flatMap((placed) => scheduledActionsFromJson(scheduledActionToJson(placed)))).toEqual(engine);
       }),
       { seed: 3, numRuns: 500 },
     );
@@ -89,5 +89,5 @@ describe('actions', () => {
 });
 
 it('has a place in the canonical text for every broken rule, so that a later one moves none', () => {
-  expect([...BROKEN_RULE_NAMES].sort()).toEqual([...PUBLISHED].sort());
+  expect([...BROKEN_RULE_NAMES].sort()).toEqual([...PUBLISHED_BROKEN_RULE_ORDER].sort());
 });

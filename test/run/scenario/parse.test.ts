@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { problemText } from '../../../src/run/scenario/problem.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { scenarioOf } from '../../played.ts';
 
 /** The problems of a scenario, as they are printed. */
 function problemsOf(members: Record<string, unknown>): string[] {
   const outcome = parseScenario({ raftlight: 1, servers: 5, ...members });
-  return outcome.ok ? [] : outcome.error.map(problemText);
+  return outcome.ok ? [] : outcome.error.map(formatScenarioProblem);
 }
 
 describe('parseScenario', () => {
@@ -34,7 +34,7 @@ describe('parseScenario', () => {
     ['{"raftlight":1,"servers":3,"constructor":{}}', 'constructor: this field is not known here'],
   ])('says what is wrong with %s', (text, expected) => {
     const outcome = parseScenario(text);
-    expect(outcome.ok ? '' : outcome.error.map(problemText)[0]).toContain(expected);
+    expect(outcome.ok ? '' : outcome.error.map(formatScenarioProblem)[0]).toContain(expected);
   });
 
   it.each([
@@ -175,7 +175,7 @@ describe('parseScenario', () => {
 
 describe('toSpec', () => {
   it('turns an absent switch off and fills in the documented numbers', () => {
-    const spec = toSpec(scenarioOf({ raftlight: 1, servers: 2 }));
+    const spec = scenarioToSpec(scenarioOf({ raftlight: 1, servers: 2 }));
     expect(spec).toMatchObject({
       seed: 1,
       clients: 1,
@@ -201,7 +201,7 @@ describe('toSpec', () => {
 
   it('describes one direction of a link at a time, clients too', () => {
     const network = { lossPercent: 1, links: [{ from: 'S1', to: 'C1', latencyMs: 20, cut: true }] };
-    const { links } = toSpec(scenarioOf({ raftlight: 1, servers: 2, network }));
+    const { links } = scenarioToSpec(scenarioOf({ raftlight: 1, servers: 2, network }));
     expect(links[2]).toMatchObject({ lowUs: 20_000, highUs: 20_000, lossPpm: 10_000, cut: true });
     expect(links[6]).toMatchObject({ lowUs: 10_000, highUs: 15_000, lossPpm: 10_000, cut: false });
   });
@@ -216,7 +216,7 @@ describe('toSpec', () => {
       nextIndex: { S2: 2 },
     };
     const scenario = scenarioOf({ raftlight: 1, servers: [{ id: 'S1', state }, { id: 'S2' }, { id: 'S3' }] });
-    expect(toSpec(scenario).initial[0]).toEqual({
+    expect(scenarioToSpec(scenario).initial[0]).toEqual({
       currentTerm: 3,
       votedFor: 1,
       log: [

@@ -2,9 +2,15 @@ import { LIBRARY } from 'virtual:library';
 import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
 import { compression } from '../../../src/page/state/compression.ts';
-import { readLink } from '../../../src/run/scenario/link.ts';
-import { LECTURE_LIST, MAX_PLAYLIST, placeIn, playlistText, readPlaylist } from '../../../src/run/scenario/playlist.ts';
-import { sceneLink } from '../../../src/run/scenario/scene-link.ts';
+import { parseLink } from '../../../src/run/scenario/link.ts';
+import {
+  formatPlaylist,
+  indexInPlaylist,
+  LECTURE_PLAYLIST,
+  MAX_PLAYLIST_LENGTH,
+  parsePlaylist,
+} from '../../../src/run/scenario/playlist.ts';
+import { formatSceneLink } from '../../../src/run/scenario/scene-link.ts';
 
 describe('the lecture', () => {
   it('takes ninety minutes, less for each scene than alone with it', () => {
@@ -14,15 +20,15 @@ describe('the lecture', () => {
   });
 
   it('has a name in links that no scene has', () => {
-    expect(playlistText(LECTURE_LIST)).toBe('lecture');
-    expect(readPlaylist('lecture')).toEqual({ ok: true, value: LECTURE_LIST });
+    expect(formatPlaylist(LECTURE_PLAYLIST)).toBe('lecture');
+    expect(parsePlaylist('lecture')).toEqual({ ok: true, value: LECTURE_PLAYLIST });
     expect(SCENES.some(({ id, aliases }) => id === 'lecture' || aliases?.includes('lecture'))).toBe(false);
   });
 });
 
 describe('a playlist', () => {
   it('is read as it is written, names of figures included', () => {
-    const read = readPlaylist('same-log,old-term-trap/off');
+    const read = parsePlaylist('same-log,old-term-trap/off');
     expect(read).toEqual({
       ok: true,
       value: [
@@ -30,9 +36,9 @@ describe('a playlist', () => {
         { id: 'old-term-trap', variant: 'off' },
       ],
     });
-    expect(read.ok && playlistText(read.value)).toBe('same-log,old-term-trap/off');
+    expect(read.ok && formatPlaylist(read.value)).toBe('same-log,old-term-trap/off');
     const [named] = SCENES.filter(({ aliases }) => aliases !== undefined);
-    expect(readPlaylist(named?.aliases?.[0] ?? '')).toEqual({ ok: true, value: [{ id: named?.id, variant: null }] });
+    expect(parsePlaylist(named?.aliases?.[0] ?? '')).toEqual({ ok: true, value: [{ id: named?.id, variant: null }] });
   });
 
   it.each([
@@ -43,13 +49,13 @@ describe('a playlist', () => {
     ['same-log/off/more', /“same-log\/off\/more”/],
     ['same-log,same-log', /twice/],
     [
-      Array(MAX_PLAYLIST + 1)
+      Array(MAX_PLAYLIST_LENGTH + 1)
         .fill('x')
         .join(),
       /longer than 80/,
     ],
   ])('“%s” is answered with a sentence', (text, sentence) => {
-    const read = readPlaylist(text);
+    const read = parsePlaylist(text);
     expect(read.ok ? '' : read.error).toMatch(sentence);
   });
 
@@ -58,26 +64,26 @@ describe('a playlist', () => {
       { id: 'same-log', variant: null },
       { id: 'old-term-trap', variant: 'off' },
     ];
-    expect(placeIn(list, { id: 'old-term-trap', variant: 'off' })).toBe(1);
-    expect(placeIn(list, { id: 'same-log', variant: 'x' })).toBe(0);
-    expect(placeIn(list, { id: 'old-term-trap', variant: null })).toBe(-1);
+    expect(indexInPlaylist(list, { id: 'old-term-trap', variant: 'off' })).toBe(1);
+    expect(indexInPlaylist(list, { id: 'same-log', variant: 'x' })).toBe(0);
+    expect(indexInPlaylist(list, { id: 'old-term-trap', variant: null })).toBe(-1);
   });
 });
 
 describe('in a link', () => {
   it('goes along with a scene', async () => {
     const view = { list: 'same-log,old-term-trap/off', mode: 'stage' };
-    const hash = sceneLink({ scene: 'same-log', variant: null, position: null, view });
+    const hash = formatSceneLink({ scene: 'same-log', variant: null, position: null, view });
     expect(hash).toBe('#/scene/same-log?m=stage&list=same-log,old-term-trap/off');
-    expect(await readLink(hash, compression)).toMatchObject({ ok: true, value: { scene: 'same-log', view } });
-    expect(await readLink(hash.replace(',', '%2C').replace('trap/', 'trap%2f'), compression)).toMatchObject({
+    expect(await parseLink(hash, compression)).toMatchObject({ ok: true, value: { scene: 'same-log', view } });
+    expect(await parseLink(hash.replace(',', '%2C').replace('trap/', 'trap%2f'), compression)).toMatchObject({
       ok: true,
       value: { view },
     });
   });
 
   it('a scene that the library does not have is named, and nothing is opened', async () => {
-    const read = await readLink('#/scene/same-log?list=same-log,gone', compression);
+    const read = await parseLink('#/scene/same-log?list=same-log,gone', compression);
     expect(read.ok ? null : read.error.kind).toBe('scenario');
     expect(read.ok ? '' : read.error.message).toContain('“gone”');
   });

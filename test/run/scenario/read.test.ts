@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioJsonSchema } from '../../../src/run/scenario/json-schema.ts';
-import { readScenario, readScenarioFile } from '../../../src/run/scenario/parse.ts';
-import { problemText } from '../../../src/run/scenario/problem.ts';
+import { parseScenarioFile, parseScenarioText } from '../../../src/run/scenario/parse.ts';
+import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
 
 const CLEAN = `{
   "raftlight": 1,
@@ -22,13 +22,15 @@ const utf16 = (text: string, isTurned: boolean): Uint8Array => {
 };
 
 function warningsIn(text: string): string[] {
-  const read = readScenario(text);
-  return read.ok ? read.value.warnings.map(problemText) : ['not read', ...read.error.map(problemText)];
+  const read = parseScenarioText(text);
+  return read.ok
+    ? read.value.warnings.map(formatScenarioProblem)
+    : ['not read', ...read.error.map(formatScenarioProblem)];
 }
 
 function problemsIn(text: string): string[] {
-  const read = readScenario(text);
-  return read.ok ? [] : read.error.map(problemText);
+  const read = parseScenarioText(text);
+  return read.ok ? [] : read.error.map(formatScenarioProblem);
 }
 
 describe('a file as people save it', () => {
@@ -42,22 +44,22 @@ describe('a file as people save it', () => {
     ['with a comma after the last member', bytes(CLEAN.replace(' }\n', ' },\n').replace(']\n', '],\n'))],
     ['with the name of what describes its format', bytes(CLEAN.replace('{', '{ "$schema": "./scenario.schema.json",'))],
   ])('%s is read like a clean one', (_, file) => {
-    expect(readScenarioFile(file)).toEqual({ ok: true, value: { scenario, warnings: [] } });
+    expect(parseScenarioFile(file)).toEqual({ ok: true, value: { scenario, warnings: [] } });
   });
 
   it('in an encoding that it does not name is read, and says so', () => {
     const text = '{ "raftlight": 1, "servers": 3,\n "title": "Caf\xe9" }';
-    const read = readScenarioFile(Uint8Array.from(text, (character) => character.charCodeAt(0)));
+    const read = parseScenarioFile(Uint8Array.from(text, (character) => character.charCodeAt(0)));
     expect(read).toMatchObject({ ok: true, value: { scenario: { title: 'Café' } } });
     const [warning] = read.ok ? read.value.warnings : [];
-    expect(warning && problemText(warning)).toContain(
+    expect(warning && formatScenarioProblem(warning)).toContain(
       'line 2, column 15: this file is not in UTF-8 and was read as Win',
     );
   });
 
   it('with other capital letters is read, and says what was meant', () => {
     const text = '{ "Raftlight": 1, "servers": 3, "actions": [{ "at": 1, "DO": "Crash", "server": "s1" }] }';
-    expect(readScenario(text)).toMatchObject({
+    expect(parseScenarioText(text)).toMatchObject({
       ok: true,
       value: { scenario: { actions: [{ at: 1, do: 'crash', server: 'S1' }] } },
     });

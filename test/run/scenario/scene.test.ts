@@ -1,7 +1,7 @@
 import type { SceneEntry } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
-import { problemText } from '../../../src/run/scenario/problem.ts';
-import { openScene } from '../../../src/run/scenario/scene.ts';
+import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
+import { loadSceneScenario } from '../../../src/run/scenario/scene.ts';
 
 const scenes: readonly SceneEntry[] = [
   {
@@ -16,8 +16,11 @@ const scenes: readonly SceneEntry[] = [
 
 describe('openScene', () => {
   it('opens a scene and its variants', async () => {
-    expect(await openScene('one', null, scenes)).toEqual({ ok: true, value: { raftlight: 1, seed: 4, servers: 3 } });
-    expect(await openScene('one', 'off', scenes)).toEqual({
+    expect(await loadSceneScenario('one', null, scenes)).toEqual({
+      ok: true,
+      value: { raftlight: 1, seed: 4, servers: 3 },
+    });
+    expect(await loadSceneScenario('one', 'off', scenes)).toEqual({
       ok: true,
       value: { raftlight: 1, servers: 3, broken: ['voteTwice'] },
     });
@@ -27,7 +30,7 @@ describe('openScene', () => {
     ['two', null, 'there is no scene "two"; there are one'],
     ['one', 'on', 'the scene "one" has no variant "on"; it has off'],
   ])('says what there is instead of %s/%s', async (id, variant, expected) => {
-    const outcome = await openScene(id, variant, scenes);
-    expect(outcome.ok ? [] : outcome.error.map(problemText)).toEqual([expected]);
+    const outcome = await loadSceneScenario(id, variant, scenes);
+    expect(outcome.ok ? [] : outcome.error.map(formatScenarioProblem)).toEqual([expected]);
   });
 });

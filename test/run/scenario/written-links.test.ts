@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { actsText, readAct } from '../../../src/run/scenario/written-acts.ts';
-import { readWrittenLink, type WrittenLink } from '../../../src/run/scenario/written-link.ts';
+import { formatActionsShorthand, parseActionShorthand } from '../../../src/run/scenario/action-shorthand.ts';
+import { type HandwrittenLink, parseHandwrittenLink } from '../../../src/run/scenario/handwritten-link.ts';
 import { en } from '../../../src/texts/en/index.ts';
 
-function read(hash: string): WrittenLink {
-  const link = readWrittenLink(hash);
+function read(hash: string): HandwrittenLink {
+  const link = parseHandwrittenLink(hash);
   if (link?.ok !== true) throw new Error(`${hash} is not read as written by hand`);
   return link.value;
 }
@@ -72,7 +72,7 @@ describe('a link that was written by hand', () => {
 
   it('is none if the page has made it', () => {
     const made = ['#/scene/split-vote', '#/scene/split-vote?s=3&l=zh-Hans&m=embed', '#/run/v1.abc.01234567', '#/'];
-    expect(made.map(readWrittenLink)).toEqual(made.map(() => null));
+    expect(made.map(parseHandwrittenLink)).toEqual(made.map(() => null));
   });
 
   it('is understood whole in every example of the manual', () => {
@@ -102,7 +102,7 @@ describe('a link that was written by hand', () => {
     const part = fc.tuple(name, fc.array(word, { maxLength: 7 })).map(([one, words]) => `${one}=${words.join('')}`);
     const kind = fc.constantFrom('run', 'search', 'task/x', 'scene/split-vote');
     const answers = fc.property(kind, fc.array(part, { maxLength: 4 }), (start, parts) => {
-      const link = readWrittenLink(`#/${start}?${parts.join('&')}`);
+      const link = parseHandwrittenLink(`#/${start}?${parts.join('&')}`);
       if (link?.ok === true) expect(en.slipsText(link.value.slips)).not.toMatch(/undefined|NaN/);
     });
     fc.assert(answers, { seed: 1, numRuns: 300 });
@@ -115,14 +115,14 @@ it('writes every act as it is read', () => {
     'cut-off-S1-S2@1ms,partition-S1/S2/S3-S4-S5@2ms,cut-S1-S2@3ms,cut-S3-to-S4@3ms,restore-S1-S2@4ms,restore-all@5ms',
     'set-x-5@1ms,get-x-at-S2-by-C2@2ms,add-y-1-at-any@3ms,drop-S1-C1-2@e7,hold-S1-S2-5.1@9ms',
   ].join(',');
-  const actions = acts.split(',').map((act) => readAct(act, 5));
+  const actions = acts.split(',').map((act) => parseActionShorthand(act, 5));
   expect(
-    actsText(
+    formatActionsShorthand(
       actions.flatMap((one) => (one.ok ? one.value : [])),
       5,
     ),
   ).toBe(acts);
-  expect(actsText([{ at: 1, do: 'submit', client: 'C1', command: 'set x -5' }], 5)).toBeNull();
+  expect(formatActionsShorthand([{ at: 1, do: 'submit', client: 'C1', command: 'set x -5' }], 5)).toBeNull();
 });
 
 describe('a hand-written link that went through chat or mail', () => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
-import { BeatFinder } from '../../../src/run/timeline/beats.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { StopFinder } from '../../../src/run/timeline/stop-finder.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { played } from '../../played.ts';
 
-const spec = toSpec({
+const spec = scenarioToSpec({
   raftlight: 1,
   servers: 3,
   clients: 0,
@@ -21,7 +21,7 @@ const PLACES = [
 describe('beats', () => {
   it('are found as far as the run was played, in its order', () => {
     const timeline = Timeline.of(spec);
-    const finder = new BeatFinder(timeline, PLACES);
+    const finder = new StopFinder(timeline, PLACES);
     expect(finder.all()).toEqual([]);
     timeline.extendTo({ atUs: 300_000 });
     expect(finder.all().map(({ beat, atUs }) => [beat, atUs])).toEqual([
@@ -35,14 +35,14 @@ describe('beats', () => {
 
   it('at a time stop before the steps of that time', () => {
     const timeline = played(spec, { atUs: 300_000 });
-    const stop = new BeatFinder(timeline, PLACES).all().find(({ beat }) => beat === 0);
+    const stop = new StopFinder(timeline, PLACES).all().find(({ beat }) => beat === 0);
     expect(timeline.index.atUs(stop?.step ?? -1)).toBe(150_000);
     expect(timeline.index.atUs((stop?.step ?? -1) + 1)).toBe(165_000);
   });
 
   it('are walked forward and back', () => {
     const timeline = played(spec, { atUs: 300_000 });
-    const finder = new BeatFinder(timeline, PLACES);
+    const finder = new StopFinder(timeline, PLACES);
     const first = finder.nearest({ step: 0, atUs: 0 }, 1);
     const second = first === null ? null : finder.nearest(first, 1);
     expect([first?.beat, second?.beat]).toEqual([2, 0]);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { randomBits } from '../../../src/base/random.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { LogicalClocks, shortestChain } from '../../../src/run/timeline/causality.ts';
+import { findShortestCausalChain, LogicalClocks } from '../../../src/run/timeline/causality.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { played } from '../../played.ts';
 import { many } from '../../whole.ts';
@@ -54,7 +54,7 @@ describe('happens-before', () => {
         expect(verdict, `seed ${seed}, steps ${a} and ${b}`).toBe(graph);
         seen[graph]++;
         pairs++;
-        const [lamportA, lamportB] = [clocks.stampOf(a)?.lamport ?? 0, clocks.stampOf(b)?.lamport ?? 0];
+        const [lamportA, lamportB] = [clocks.getTimestamp(a)?.lamport ?? 0, clocks.getTimestamp(b)?.lamport ?? 0];
         if (graph === 'before') expect(lamportA).toBeLessThan(lamportB);
       }
     }
@@ -70,12 +70,12 @@ describe('happens-before', () => {
         const a = 1 + (randomBits(seed, 8, 3, 0, nth) % timeline.steps);
         const b = 1 + (randomBits(seed, 8, 4, 0, nth) % timeline.steps);
         const verdict = clocks.compare(a, b);
-        const chain = shortestChain(index, a, b);
+        const chain = findShortestCausalChain(index, a, b);
         expect(chain !== null, `seed ${seed}, ${a} to ${b}`).toBe(verdict === 'before' || verdict === 'same');
         let at = a;
         for (const { from, to, by } of chain ?? []) {
           expect(from).toBe(at);
-          if (by === 'message') expect(index.toldBy(to)).toBe(from);
+          if (by === 'message') expect(index.sendStep(to)).toBe(from);
           else expect(index.server(to)).toBe(index.server(from));
           at = to;
         }
@@ -90,16 +90,16 @@ describe('happens-before', () => {
     const clocks = new LogicalClocks(index, 9);
     // A request of a candidate reaches both others, which have not heard of each other yet.
     const [one = 0, two = 0] = Array.from({ length: 40 }, (_, step) => step).filter(
-      (step) => index.toldBy(step) !== null,
+      (step) => index.sendStep(step) !== null,
     );
-    const sent = index.toldBy(one) ?? 0;
-    expect(index.toldBy(two)).toBe(sent);
+    const sent = index.sendStep(one) ?? 0;
+    expect(index.sendStep(two)).toBe(sent);
     expect(clocks.compare(sent, one)).toBe('before');
     expect(clocks.compare(two, sent)).toBe('after');
     expect(clocks.compare(one, two)).toBe('concurrent');
-    expect(shortestChain(index, sent, two)).toEqual([{ from: sent, to: two, by: 'message' }]);
+    expect(findShortestCausalChain(index, sent, two)).toEqual([{ from: sent, to: two, by: 'message' }]);
     const [candidate, other] = [index.server(sent) ?? 0, index.server(two) ?? 0];
-    expect(clocks.stampOf(one)?.vector.get(candidate)).toBe(clocks.stampOf(sent)?.vector.get(candidate));
-    expect(clocks.stampOf(one)?.vector.get(other)).toBe(0);
+    expect(clocks.getTimestamp(one)?.vector.get(candidate)).toBe(clocks.getTimestamp(sent)?.vector.get(candidate));
+    expect(clocks.getTimestamp(one)?.vector.get(other)).toBe(0);
   });
 });

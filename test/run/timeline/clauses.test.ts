@@ -7,7 +7,7 @@ import {
   listClauseBoxes,
 } from '../../../src/engine/cluster/clauses.ts';
 import { rules } from '../../../src/raft/rules.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { ClauseTally } from '../../../src/run/timeline/clause-tally.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { summary } from '../../../src/texts/en/summary.ts';
@@ -23,11 +23,11 @@ const NOBODY = (): boolean => false;
 
 describe('the clauses on one page', () => {
   it('stand in one box each, and every rule that decides has a clause', () => {
-    const all = listClauseBoxes(toSpec({ raftlight: 1, servers: 3 }).raft, () => true).flatMap(
+    const all = listClauseBoxes(scenarioToSpec({ raftlight: 1, servers: 3 }).raft, () => true).flatMap(
       ({ clauses }) => clauses,
     );
     expect([...all].sort()).toEqual([...CLAUSE_IDS].sort());
-    const boxes = listClauseBoxes(toSpec({ raftlight: 1, servers: 3 }).raft, () => true);
+    const boxes = listClauseBoxes(scenarioToSpec({ raftlight: 1, servers: 3 }).raft, () => true);
     // An election without an own vote is a case of the election timeout.
     expect(Object.keys(rules).filter((rule) => findClauseForRule(rule, boxes) === null)).toEqual([
       'removedServerElectionRule',
@@ -41,20 +41,23 @@ describe('the clauses on one page', () => {
 
   it('a mechanism has a box only where it is on, or has been at work by hand', () => {
     const boxes = (raft: object, wasAtWork: (id: ClauseId) => boolean = NOBODY): string[] =>
-      listClauseBoxes(toSpec({ raftlight: 1, servers: 3, raft }).raft, wasAtWork).map(({ id }) => id);
+      listClauseBoxes(scenarioToSpec({ raftlight: 1, servers: 3, raft }).raft, wasAtWork).map(({ id }) => id);
     const basic = ['state', 'vote', 'append', 'all', 'followers', 'candidates', 'leaders'];
     expect(boxes({})).toEqual(basic);
     expect(boxes({ preVote: true })).toEqual([...basic, 'trouble']);
     expect(boxes({ sessions: 'sessions', reads: 'lease' })).toEqual([...basic, 'clients', 'reads']);
     expect(boxes({}, (id) => id === 'snapshotTake')).toEqual([...basic, 'snapshots']);
-    expect(findClauseForRule('commitRule', listClauseBoxes(toSpec({ raftlight: 1, servers: 3 }).raft, NOBODY))).toBe(
-      'leaderCommit',
-    );
     expect(
-      findClauseForRule('matchIndexRule', listClauseBoxes(toSpec({ raftlight: 1, servers: 3 }).raft, NOBODY)),
+      findClauseForRule('commitRule', listClauseBoxes(scenarioToSpec({ raftlight: 1, servers: 3 }).raft, NOBODY)),
+    ).toBe('leaderCommit');
+    expect(
+      findClauseForRule('matchIndexRule', listClauseBoxes(scenarioToSpec({ raftlight: 1, servers: 3 }).raft, NOBODY)),
     ).toBe('leaderSuccess');
     expect(
-      findClauseForRule('retainedEntriesRule', listClauseBoxes(toSpec({ raftlight: 1, servers: 3 }).raft, NOBODY)),
+      findClauseForRule(
+        'retainedEntriesRule',
+        listClauseBoxes(scenarioToSpec({ raftlight: 1, servers: 3 }).raft, NOBODY),
+      ),
     ).toBeNull();
   });
 
@@ -74,13 +77,13 @@ describe('the count of a run', () => {
       [1, 'CommitDecided'],
       [5, 'CommitDecided'],
     ]);
-    expect(tally.before('leaderCommit', places[0]?.step ?? 0)).toBe(0);
-    expect(tally.before('leaderCommit', (places[0]?.step ?? 0) + 1)).toBe(1);
+    expect(tally.countBefore('leaderCommit', places[0]?.step ?? 0)).toBe(0);
+    expect(tally.countBefore('leaderCommit', (places[0]?.step ?? 0) + 1)).toBe(1);
     expect(tally.count('leaderElse')).toBe(0);
   });
 
   it('is the same in slices as at once, and grows with the run', async () => {
-    const timeline = Timeline.of(toSpec(await sceneOf('old-term-trap')));
+    const timeline = Timeline.of(scenarioToSpec(await sceneOf('old-term-trap')));
     timeline.extendTo({ steps: 100 });
     const slices = new ClauseTally(timeline);
     const counts = (tally: ClauseTally): number[] => CLAUSE_IDS.map((id) => tally.count(id));

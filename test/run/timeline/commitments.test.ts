@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { sim } from '../../package/cli/desk.ts';
 import { played } from '../../played.ts';
@@ -8,7 +8,7 @@ import { sceneOf } from '../../scenes/support.ts';
 import { many } from '../../whole.ts';
 
 const inFact = (timeline: Timeline, step = timeline.steps) =>
-  timeline.commitments.inFact(timeline.spec, timeline.worldAt(step));
+  timeline.commitments.getActualCommitPoint(timeline.spec, timeline.worldAt(step));
 
 /** The entry is on all disks at 220 ms, and S1 would have heard so at 230 ms. */
 const leaderCrashes = {
@@ -38,7 +38,7 @@ it('but not where a broken rule could still lose it', () => {
 });
 
 it('copies that a later leader makes do not count: the entry of the old-term trap is never committed', async () => {
-  const timeline = played(toSpec(await sceneOf('old-term-trap', null)), { steps: 200 });
+  const timeline = played(scenarioToSpec(await sceneOf('old-term-trap', null)), { steps: 200 });
   const terms = Array.from({ length: timeline.steps }, (_, step) => inFact(timeline, step)).map((found) =>
     found !== null && found.index >= 2 ? found.log.termAt(2) : null,
   );
@@ -54,7 +54,7 @@ it('in random runs, every later leader has what was called committed before a se
     timeline.visitRuns(1, faultySteps, (run): undefined => {
       const { before, after } = run.record;
       if (before?.disk === after?.disk || after?.state.kind !== 'server') return;
-      const found = timeline.commitments.inFact(spec, run.world());
+      const found = timeline.commitments.getActualCommitPoint(spec, run.world());
       if (found !== null && found !== timeline.commitments.at(run.step)) {
         promised.set(found.index, found.log.termAt(found.index) ?? 0);
       }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { clocksOf } from '../../../src/run/timeline/causality.ts';
-import { conesOf, sideOf } from '../../../src/run/timeline/cones.ts';
+import { getLogicalClocks } from '../../../src/run/timeline/causality.ts';
+import { computeCausalCones, getCausalSide } from '../../../src/run/timeline/cones.ts';
 import { played } from '../../played.ts';
 
 /** With losses, a crash and a partition, so that not everybody hears of everything. */
@@ -24,10 +24,10 @@ const TROUBLED = {
 it('says of every step what the clocks say, whichever event it is asked of', () => {
   const timeline = played(TROUBLED, { atUs: 1_500_000 });
   const { index, steps } = timeline;
-  const clocks = clocksOf(timeline);
+  const clocks = getLogicalClocks(timeline);
   let [before, after, apart] = [0, 0, 0];
   for (let step = 1; step <= steps; step += 7) {
-    const cones = conesOf(index, step, 6);
+    const cones = computeCausalCones(index, step, 6);
     if (cones === null) {
       expect(index.server(step)).toBeNull();
       continue;
@@ -35,7 +35,7 @@ it('says of every step what the clocks say, whichever event it is asked of', () 
     for (let other = 1; other <= steps; other++) {
       const verdict = clocks.compare(other, step);
       const expected = verdict === 'before' ? 'past' : verdict === 'after' ? 'future' : null;
-      expect(sideOf(cones, index, other), `${other} and ${step}`).toBe(expected);
+      expect(getCausalSide(cones, index, other), `${other} and ${step}`).toBe(expected);
       if (verdict === 'before') before++;
       if (verdict === 'after') after++;
       if (verdict === 'concurrent') apart++;

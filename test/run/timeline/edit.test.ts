@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { placedActionFromJson, placedActionToJson } from '../../../src/run/scenario/action-json.ts';
-import { edited, plannedIn } from '../../../src/run/timeline/edit.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
+import { listActionsInRunOrder, replaceActionInRun } from '../../../src/run/timeline/edit.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { specOf as cluster } from '../../engine/safety/spec.ts';
 import { played } from '../../played.ts';
@@ -21,7 +21,7 @@ function expectStraight(timeline: Timeline): void {
   }
   expect(stateHash(timeline.worldAt(timeline.steps))).toBe(stateHash(straight.worldAt(straight.steps)));
   expect(timeline.violations).toEqual(straight.violations);
-  expect(timeline.deeds).toEqual(straight.deeds);
+  expect(timeline.appliedActions).toEqual(straight.appliedActions);
 }
 
 function otherwise(placed: ClusterPlacedAction, nth: number): readonly ClusterPlacedAction[] {
@@ -32,11 +32,11 @@ function otherwise(placed: ClusterPlacedAction, nth: number): readonly ClusterPl
 describe('a run with one of its actions done otherwise', () => {
   it.each(SPECS.slice(0, many(2, 4)))('is the run of the edited list, however little is played again', (spec) => {
     const timeline = played(spec, { steps: STEPS });
-    const taken = plannedIn(timeline).filter(({ step }) => step !== null);
+    const taken = listActionsInRunOrder(timeline).filter(({ step }) => step !== null);
     expect(taken.length).toBeGreaterThan(5);
     const tried = taken.filter((_, nth) => nth % Math.ceil(taken.length / many(6, 15)) === 0);
     tried.forEach(({ placed, step }, nth) => {
-      const { timeline: next, sharedStep } = edited(timeline, placed, otherwise(placed, nth));
+      const { timeline: next, sharedStep } = replaceActionInRun(timeline, placed, otherwise(placed, nth));
       expect(sharedStep).toBeLessThan(step ?? 0);
       next.extendTo({ steps: STEPS });
       expectStraight(next);
@@ -45,17 +45,17 @@ describe('a run with one of its actions done otherwise', () => {
 
   it('edits an edited run, and an action turned off can be turned on again', () => {
     const timeline = played(SPECS[1] as ClusterSpec, { steps: 700 });
-    const [, second] = plannedIn(timeline);
+    const [, second] = listActionsInRunOrder(timeline);
     const target = second?.placed as ClusterPlacedAction;
-    const without = edited(timeline, target, [{ ...target, off: true }]).timeline;
+    const without = replaceActionInRun(timeline, target, [{ ...target, off: true }]).timeline;
     without.extendTo({ steps: 700 });
     const off = without.spec.actions.find((placed) => placed.off === true) as ClusterPlacedAction;
-    expect(plannedIn(without).find(({ placed }) => placed === off)?.step).toBeNull();
+    expect(listActionsInRunOrder(without).find(({ placed }) => placed === off)?.step).toBeNull();
     const { off: _, ...on } = off;
-    const again = edited(without, off, [on]).timeline;
+    const again = replaceActionInRun(without, off, [on]).timeline;
     again.extendTo({ steps: 700 });
     expectStraight(again);
-    expect(again.deeds.map(({ action }) => action.do)).toContain(target.action.do);
+    expect(again.appliedActions.map(({ action }) => action.do)).toContain(target.action.do);
   });
 
   it('keeps at their time what was done by step number later on', () => {
@@ -63,27 +63,29 @@ describe('a run with one of its actions done otherwise', () => {
       { do: 'crash', server: 'S1', at: 20 },
       { do: 'restart', server: 'S1', afterStep: 12 },
     ] as const;
-    const timeline = played(cluster({ actions: actions.flatMap((json) => placedActionFromJson(json)) }), { steps: 40 });
+    const timeline = played(cluster({ actions: actions.flatMap((json) => scheduledActionsFromJson(json)) }), {
+      steps: 40,
+    });
     const [crash, restart] = timeline.spec.actions as readonly [ClusterPlacedAction, ClusterPlacedAction];
-    const next = edited(timeline, crash, [{ ...crash, place: { atUs: 15_000 } }]).timeline;
-    expect(placedActionToJson(next.spec.actions[1] as ClusterPlacedAction).at).toBe(
+    const next = replaceActionInRun(timeline, crash, [{ ...crash, place: { atUs: 15_000 } }]).timeline;
+    expect(scheduledActionToJson(next.spec.actions[1] as ClusterPlacedAction).at).toBe(
       (timeline.index.atUs(12) + 1) / 1000,
     );
     next.extendTo({ steps: 40 });
-    expect(next.deeds.map(({ action }) => action.do)).toEqual(['crash', 'restart']);
-    expect(next.deeds.map(({ action }) => action)).toContain(restart.action);
+    expect(next.appliedActions.map(({ action }) => action.do)).toEqual(['crash', 'restart']);
+    expect(next.appliedActions.map(({ action }) => action)).toContain(restart.action);
   });
 });
 
 describe('an action that is off', () => {
   it('stands in the scenario, is not done, and survives a branch', () => {
-    const off = placedActionFromJson({ do: 'crash', server: 'S1', at: 20, off: true })[0] as ClusterPlacedAction;
-    expect(placedActionToJson(off)).toEqual({ do: 'crash', server: 'S1', at: 20, off: true });
+    const off = scheduledActionsFromJson({ do: 'crash', server: 'S1', at: 20, off: true })[0] as ClusterPlacedAction;
+    expect(scheduledActionToJson(off)).toEqual({ do: 'crash', server: 'S1', at: 20, off: true });
     const timeline = played(cluster({ actions: [off] }), { steps: 60 });
-    expect(timeline.deeds).toEqual([]);
+    expect(timeline.appliedActions).toEqual([]);
     const branch = timeline.branch(50, [{ place: { afterStep: 50 }, action: { do: 'crash', server: 2 } }]);
     expect(branch.spec.actions).toContain(off);
     branch.extendTo({ steps: 60 });
-    expect(branch.deeds.map(({ action }) => action)).toEqual([{ do: 'crash', server: 2 }]);
+    expect(branch.appliedActions.map(({ action }) => action)).toEqual([{ do: 'crash', server: 2 }]);
   });
 });

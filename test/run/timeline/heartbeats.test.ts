@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ServerMember } from '../../../src/engine/cluster/types.ts';
-import { Mark } from '../../../src/run/timeline/step-index.ts';
+import { StepMark } from '../../../src/run/timeline/step-index.ts';
 import { played } from '../../played.ts';
 
 const actions = [0, 1, 2, 3, 4, 5, 6, 7].map((nth) => {
@@ -8,7 +8,7 @@ const actions = [0, 1, 2, 3, 4, 5, 6, 7].map((nth) => {
 });
 const timeline = played({ raftlight: 1, seed: 10, servers: 5, clients: 1, actions }, { atUs: 3_000_000 });
 const beats = Array.from({ length: timeline.steps + 1 }, (_, step) => step).filter(
-  (step) => (timeline.index.marks(step) & Mark.heartbeat) !== 0,
+  (step) => (timeline.index.marks(step) & StepMark.heartbeat) !== 0,
 );
 
 it('marks heartbeats and their answers, most of a run that rests', () => {

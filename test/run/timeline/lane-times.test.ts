@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { laneTimesOf } from '../../../src/run/timeline/lane-times.ts';
+import { getHostEventTimes } from '../../../src/run/timeline/lane-times.ts';
 import { played } from '../../played.ts';
 
 it('counts what happened to a host in each part of a stretch, also of steps that came later', () => {
   const timeline = played(defaultScenario, { steps: 100 });
-  laneTimesOf(timeline);
+  getHostEventTimes(timeline);
   timeline.extendTo({ steps: 700 });
   const { index } = timeline;
   const [fromUs, spanUs, parts] = [150_000, 700_000, 7];
@@ -16,6 +16,6 @@ it('counts what happened to a host in each part of a stretch, also of steps that
       if (index.server(step) === host && part >= 0 && part < parts) expected[part] = (expected[part] ?? 0) + 1;
     }
     expect(expected.some((count) => count > 0)).toBe(true);
-    expect(laneTimesOf(timeline).countsOf(host, fromUs, spanUs, parts)).toEqual(expected);
+    expect(getHostEventTimes(timeline).countPerBucket(host, fromUs, spanUs, parts)).toEqual(expected);
   }
 });

@@ -2,9 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
-import { cutPairs, laneOf } from '../../../src/run/timeline/changes.ts';
-import { type Passage, passagesBetween, passagesUpTo } from '../../../src/run/timeline/passages.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { getLaneState, listCutPairs } from '../../../src/run/timeline/changes.ts';
+import {
+  listMessageTransits,
+  listMessageTransitsIncrementally,
+  type MessageTransit,
+} from '../../../src/run/timeline/message-transits.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { played } from '../../played.ts';
 import { many } from '../../whole.ts';
@@ -24,16 +28,16 @@ function longSpecs(count: number): ClusterSpec[] {
 
 const run = (spec: ClusterSpec) => played(spec, { steps: STEPS });
 
-const nameOf = ({ envelope }: Pick<Passage, 'envelope'>): string =>
+const nameOf = ({ envelope }: Pick<MessageTransit, 'envelope'>): string =>
   `${envelope.from}>${envelope.to}#${envelope.ordinal}.${envelope.copy}`;
 
-const told = (passage: Passage): string => {
+const told = (passage: MessageTransit): string => {
   const { endStep, endAtUs, fate, envelope } = passage;
   return [nameOf(passage), envelope.sentAtUs, envelope.message.type, endStep, endAtUs, fate].join(' ');
 };
 
 it('leaves out what a server had not sent when it crashed', () => {
-  const spec = toSpec({
+  const spec = scenarioToSpec({
     raftlight: 1,
     servers: 3,
     raft: { entryWorkMs: 50 },
@@ -43,7 +47,7 @@ it('leaves out what a server had not sent when it crashed', () => {
     ],
   });
   const timeline = played(spec, { steps: 60 });
-  const entries = passagesBetween(timeline, 0, 60).filter(
+  const entries = listMessageTransits(timeline, 0, 60).filter(
     ({ envelope: { message } }) => message.type === 'AppendEntriesRequest' && message.entries.count > 0,
   );
   expect(entries).toEqual([]);
@@ -61,7 +65,7 @@ describe('the passages of a stretch', () => {
         if (fact.type === 'MessageLost') ends.set(nameOf(fact), `lost ${step}`);
       }
     });
-    const passages = passagesBetween(timeline, from, to);
+    const passages = listMessageTransits(timeline, from, to);
     const found = new Map(
       passages.map((passage) => [
         nameOf(passage),
@@ -85,7 +89,9 @@ describe('the passages of a stretch that moves', () => {
           from = Math.min(STEPS, Math.max(0, from + by.from));
           to = Math.min(STEPS, Math.max(from, to + by.to));
           timeline.extendTo({ steps: to });
-          expect(passagesUpTo(timeline, from, to).map(told)).toEqual(passagesBetween(timeline, from, to).map(told));
+          expect(listMessageTransitsIncrementally(timeline, from, to).map(told)).toEqual(
+            listMessageTransits(timeline, from, to).map(told),
+          );
         }
       }),
       { numRuns: many(5, 10) },
@@ -94,7 +100,7 @@ describe('the passages of a stretch that moves', () => {
 
   it('keeps those that have ended as they are, and does not walk the steps behind them again', () => {
     const timeline = run(SPECS[0] as ClusterSpec);
-    const before = passagesUpTo(timeline, 100, 500).filter(({ endStep }) => endStep !== null);
+    const before = listMessageTransitsIncrementally(timeline, 100, 500).filter(({ endStep }) => endStep !== null);
     const visited: number[] = [];
     const visitRuns = timeline.visitRuns.bind(timeline);
     timeline.visitRuns = (from, to, visit) =>
@@ -102,7 +108,7 @@ describe('the passages of a stretch that moves', () => {
         visited.push(run.step);
         return visit(run);
       });
-    const after = new Set(passagesUpTo(timeline, 100, 520));
+    const after = new Set(listMessageTransitsIncrementally(timeline, 100, 520));
     expect(before.every((passage) => after.has(passage))).toBe(true);
     expect(visited).toEqual(Array.from({ length: 20 }, (_, nth) => 501 + nth));
   });
@@ -115,13 +121,13 @@ describe('lanes and cuts', () => {
     for (let step = 0; step <= STEPS; step += 13) {
       const world = timeline.worldAt(step);
       for (const host of world.hosts) {
-        const lane = laneOf(host, 0, 0);
+        const lane = getLaneState(host, 0, 0);
         if (lane === null) continue;
         const last = timeline.laneChanges.findLast((change) => change.address === host.address && change.step <= step);
         expect({ ...last, step: 0, atUs: 0 }).toEqual(lane);
       }
       const cut = timeline.cutChanges.findLast((change) => change.step <= step)?.cut;
-      expect(cut).toEqual(cutPairs(world.links, world.hosts.length, servers));
+      expect(cut).toEqual(listCutPairs(world.links, world.hosts.length, servers));
     }
   });
 });

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { createEngine, openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec, TraceEvent, World } from '../../../src/engine/cluster/types.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { Mark } from '../../../src/run/timeline/step-index.ts';
-import { CHECKPOINT_EVERY, Timeline } from '../../../src/run/timeline/timeline.ts';
+import { StepMark } from '../../../src/run/timeline/step-index.ts';
+import { CHECKPOINT_INTERVAL_STEPS, Timeline } from '../../../src/run/timeline/timeline.ts';
 import { internalHash } from '../../engine/cluster/internal-hash.ts';
 import { played } from '../../played.ts';
 import { many } from '../../whole.ts';
@@ -29,7 +29,7 @@ const run = (spec: ClusterSpec, steps = STEPS) => played(spec, { steps });
 
 describe('a run with more under way than anybody could look at', () => {
   const scenario: Scenario = { raftlight: 1, servers: 9, raft: { heartbeatMs: 0.001 }, network: { latencyMs: 5000 } };
-  const crowded = Timeline.of(toSpec(scenario));
+  const crowded = Timeline.of(scenarioToSpec(scenario));
   crowded.extendTo({ steps: 50_000 });
 
   it('goes no further, and every step of it can be seen', () => {
@@ -37,7 +37,7 @@ describe('a run with more under way than anybody could look at', () => {
     const { queue } = crowded.worldAt(crowded.steps);
     expect(queue.length).toBeGreaterThan(10_000);
     expect(queue.length).toBeLessThan(12_000);
-    const expected = straight(toSpec(scenario), crowded.steps);
+    const expected = straight(scenarioToSpec(scenario), crowded.steps);
     for (const step of [0, 175, 176, 177, 600, crowded.steps]) expectSame(crowded.worldAt(step), expected[step]);
   });
 
@@ -64,7 +64,7 @@ describe('seeking', () => {
       step = (step * 31 + nth * 17 + 7) % expected.length;
       expectSame(timeline.worldAt(step), expected[step]);
     }
-    for (let near = 0; near < expected.length; near += CHECKPOINT_EVERY) {
+    for (let near = 0; near < expected.length; near += CHECKPOINT_INTERVAL_STEPS) {
       for (const around of [near - 1, near, near + 1].filter((other) => other >= 0 && other < expected.length)) {
         expectSame(timeline.worldAt(around), expected[around]);
       }
@@ -129,7 +129,7 @@ describe('the index', () => {
       found.push(at);
     }
     // A crash ends a role, too, without a decision of its own.
-    const crashes = found.filter((step) => (timeline.index.marks(step) & Mark.upOrDown) !== 0);
+    const crashes = found.filter((step) => (timeline.index.marks(step) & StepMark.upOrDown) !== 0);
     expect(found.filter((step) => !crashes.includes(step))).toEqual(steps.filter((step) => !crashes.includes(step)));
     expect(timeline.nearest(timeline.steps + 1, ['roleChanged'], -1)).toBe(found[found.length - 1]);
   });
@@ -232,7 +232,7 @@ describe('violations', () => {
     // A second vote in a term is noticed at once, before it can lead to two leaders.
     expect(first?.invariant).toBe('termsAndVotes');
     const step = first?.step ?? 0;
-    expect(broken.index.marks(step) & Mark.violation).toBe(Mark.violation);
+    expect(broken.index.marks(step) & StepMark.violation).toBe(StepMark.violation);
     expect(broken.branch(step - 1, []).violations).toEqual([]);
     const same = broken.branch(step, []);
     expect(same.violations).toEqual(broken.violations.filter((violation) => violation.step <= step));
@@ -251,7 +251,7 @@ describe('violations', () => {
 
 describe('what is committed in fact', () => {
   it('stays so when every server has forgotten it in a crash', () => {
-    const spec = toSpec({
+    const spec = scenarioToSpec({
       raftlight: 1,
       seed: 10,
       servers: 3,

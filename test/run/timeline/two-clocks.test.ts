@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { clocksOf } from '../../../src/run/timeline/causality.ts';
-import { type ClockRow, clockRows } from '../../../src/run/timeline/two-clocks.ts';
+import { getLogicalClocks } from '../../../src/run/timeline/causality.ts';
+import { type LamportAndTermRow, listLamportAndTermRows } from '../../../src/run/timeline/two-clocks.ts';
 import { played } from '../../played.ts';
 import { sceneOf } from '../../scenes/support.ts';
 
 const run = async (id: string, steps: number) => played(await sceneOf(id), { steps });
 
-const written = ({ step, address, lamport, term }: ClockRow): string =>
+const written = ({ step, address, lamport, term }: LamportAndTermRow): string =>
   `#${step} ${address}: ${lamport.own}|${lamport.heard ?? '-'}>${lamport.now} ${term?.own}|${term?.heard ?? '-'}>${term?.now} ${term?.by}`;
 
 describe('two clocks', () => {
   it('tell the lecture’s story: max and one for Lamport; for a term the larger one, and one to stand', async () => {
-    const rows = clockRows(await run('term-is-a-clock', 8), 0, 7);
+    const rows = listLamportAndTermRows(await run('term-is-a-clock', 8), 0, 7);
     expect(rows.map(written)).toEqual([
       '#1 1: 0|->1 3|->3 stays',
       '#2 2: 0|1>2 3|3>3 stays',
@@ -27,11 +27,11 @@ describe('two clocks', () => {
     'are right at every event of %s, also when the list begins later',
     async (id) => {
       const timeline = await run(id, 400);
-      const rows = clockRows(timeline, 0, timeline.steps);
+      const rows = listLamportAndTermRows(timeline, 0, timeline.steps);
       expect(rows.length).toBeGreaterThan(30);
       for (const { step, address, lamport, term } of rows) {
         expect(lamport.now, `#${step}`).toBe(Math.max(lamport.own, lamport.heard ?? 0) + 1);
-        expect(lamport.now).toBe(clocksOf(timeline).stampOf(step)?.lamport);
+        expect(lamport.now).toBe(getLogicalClocks(timeline).getTimestamp(step)?.lamport);
         const host = timeline.worldAt(step).hosts.find((other) => other.address === address);
         if (host?.state.kind !== 'server') expect(term).toBeNull();
         else expect(term?.now, `#${step}`).toBe(host.state.raft.currentTerm);
@@ -39,7 +39,7 @@ describe('two clocks', () => {
       }
       const later = Math.floor(timeline.steps / 2);
       const second = rows.filter(({ step }) => step >= later);
-      expect(clockRows(timeline, later, timeline.steps).map(written)).toEqual(second.map(written));
+      expect(listLamportAndTermRows(timeline, later, timeline.steps).map(written)).toEqual(second.map(written));
     },
   );
 });

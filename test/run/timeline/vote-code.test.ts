@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { traceRaftVoteCode, traceSlideVoteCode } from '../../../src/engine/cluster/vote-code.ts';
 import type { VoteValues } from '../../../src/raft/rules/basic.ts';
-import { lastVoteStep, type VoteStep } from '../../../src/run/timeline/vote-step.ts';
+import { findLastVoteDecision, type VoteDecisionStep } from '../../../src/run/timeline/vote-step.ts';
 import { played } from '../../played.ts';
 import { sceneOf } from '../../scenes/support.ts';
 
@@ -17,13 +17,13 @@ const ASKED: VoteValues = {
 };
 
 /** Every request of a run that a server decided about. */
-async function decided(id: string, variant: string | null, ms: number): Promise<readonly VoteStep[]> {
+async function decided(id: string, variant: string | null, ms: number): Promise<readonly VoteDecisionStep[]> {
   const timeline = played(await sceneOf(id, variant), { atUs: ms * 1000 });
-  const all: VoteStep[] = [];
-  let last = lastVoteStep(timeline, timeline.steps);
+  const all: VoteDecisionStep[] = [];
+  let last = findLastVoteDecision(timeline, timeline.steps);
   while (last !== null) {
     all.push(last);
-    last = lastVoteStep(timeline, last.step - 1);
+    last = findLastVoteDecision(timeline, last.step - 1);
   }
   return all;
 }

@@ -2,8 +2,8 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { type Condition, idOf } from '../../../src/run/why-not/condition.ts';
-import { type WhyNotQuestion, whyNot } from '../../../src/run/why-not/why-not.ts';
+import { getConditionId, type WhyNotCondition } from '../../../src/run/why-not/condition.ts';
+import { answerWhyNotQuestion, type WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 import { CarryOut, canBeLeftOut, isInReach, leavesOf } from './carry-out.ts';
 import { Lab } from './lab.ts';
 import { hasHappened, questionsAbout } from './questions.ts';
@@ -39,7 +39,7 @@ export function tryOne(seed: number): Trial | null {
   if (all.length === 0) return null;
   const kind = dice.pick([...new Set(all.map((question) => question.kind))]);
   const question = dice.pick(all.filter((one) => one.kind === kind));
-  const { conditions } = whyNot(spec, world, question);
+  const { conditions } = answerWhyNotQuestion(spec, world, question);
   const leaves = leavesOf(conditions);
   const left = leaves.filter(canBeLeftOut);
   const without = left.length === 0 ? null : dice.pick(left);
@@ -50,8 +50,10 @@ export function tryOne(seed: number): Trial | null {
     inReach: leaves.length > 0 && isInReach(conditions),
     happened: happens(spec, world, question, conditions, null),
     without:
-      without === null ? null : { id: idOf(without), happened: happens(spec, world, question, conditions, without) },
-    missing: leaves.map(idOf),
+      without === null
+        ? null
+        : { id: getConditionId(without), happened: happens(spec, world, question, conditions, without) },
+    missing: leaves.map(getConditionId),
   };
 }
 
@@ -59,8 +61,8 @@ function happens(
   spec: ClusterSpec,
   world: World,
   question: WhyNotQuestion,
-  conditions: readonly Condition[],
-  without: Condition | null,
+  conditions: readonly WhyNotCondition[],
+  without: WhyNotCondition | null,
 ): boolean {
   const lab = new Lab(spec, world);
   new CarryOut(lab, without).all(conditions);

@@ -1,4 +1,9 @@
-import { type Condition, type ConditionClaim, idOf, missingOf } from '../../../src/run/why-not/condition.ts';
+import {
+  type ConditionClaim,
+  filterUnmetConditions,
+  getConditionId,
+  type WhyNotCondition,
+} from '../../../src/run/why-not/condition.ts';
 import type { Lab } from './lab.ts';
 
 type Of<K extends ConditionClaim['key']> = Extract<ConditionClaim, { readonly key: K }>;
@@ -18,19 +23,21 @@ const OUT_OF_REACH: readonly ConditionClaim['key'][] = [
 const BY_ITSELF: readonly ConditionClaim['key'][] = ['ownVote', 'written'];
 
 /** The conditions that stand for nothing but themselves, of those that an answer says are missing. */
-export function leavesOf(conditions: readonly Condition[]): Condition[] {
-  return missingOf(conditions).flatMap((one) => (one.parts.length === 0 ? [one] : leavesOf(partsNeeded(one))));
+export function leavesOf(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
+  return filterUnmetConditions(conditions).flatMap((one) =>
+    one.parts.length === 0 ? [one] : leavesOf(partsNeeded(one)),
+  );
 }
 
 /** Of a majority those voters that the answer says would do. */
-function partsNeeded({ claim, parts }: Condition): readonly Condition[] {
+function partsNeeded({ claim, parts }: WhyNotCondition): readonly WhyNotCondition[] {
   if (!('chosen' in claim)) return claim.key === 'leads' ? parts.filter((part) => !isLost(part)) : parts;
   const { chosen } = claim;
   return parts.filter(({ claim: part }) => chosen?.includes(whose(part)) === true);
 }
 
 /** What a leader has lost comes back with the next one. */
-function isLost({ claim: { key } }: Condition): boolean {
+function isLost({ claim: { key } }: WhyNotCondition): boolean {
   return key === 'undisputed' || key === 'quorumContact';
 }
 
@@ -39,8 +46,8 @@ function whose(claim: ConditionClaim): number {
 }
 
 /** Whether all that is missing can be brought about, as far as the answer says. */
-export function isInReach(conditions: readonly Condition[]): boolean {
-  return missingOf(conditions).every((one) => {
+export function isInReach(conditions: readonly WhyNotCondition[]): boolean {
+  return filterUnmetConditions(conditions).every((one) => {
     const { claim } = one;
     if ('chosen' in claim && claim.chosen === null) return false;
     if (claim.key === 'leads' && claim.server === null) return false;
@@ -52,35 +59,35 @@ export function isInReach(conditions: readonly Condition[]): boolean {
   });
 }
 
-export function canBeLeftOut({ claim }: Condition): boolean {
+export function canBeLeftOut({ claim }: WhyNotCondition): boolean {
   return !BY_ITSELF.includes(claim.key) && !OUT_OF_REACH.includes(claim.key);
 }
 
 /** Makes true what an answer says is missing, in its order, and nothing else; `without` is left as it is. */
 export class CarryOut {
   private readonly lab: Lab;
-  private readonly without: Condition | null;
+  private readonly without: WhyNotCondition | null;
 
-  constructor(lab: Lab, without: Condition | null) {
+  constructor(lab: Lab, without: WhyNotCondition | null) {
     this.lab = lab;
     this.without = without;
   }
 
-  all(conditions: readonly Condition[]): void {
-    for (const one of missingOf(conditions)) if (!this.isLeftOut(one)) this.one(one);
+  all(conditions: readonly WhyNotCondition[]): void {
+    for (const one of filterUnmetConditions(conditions)) if (!this.isLeftOut(one)) this.one(one);
   }
 
   /** Time that passes for one passes for all; what is said to one about an entry says all that came before. */
-  private isLeftOut(one: Condition): boolean {
+  private isLeftOut(one: WhyNotCondition): boolean {
     const { without } = this;
     if (without === null) return false;
     const [claim, other] = [one.claim, without.claim];
     if (claim.key === 'noContact') return other.key === 'noContact';
-    if (claim.key !== 'arrived' || other.key !== 'arrived') return idOf(one) === idOf(without);
+    if (claim.key !== 'arrived' || other.key !== 'arrived') return getConditionId(one) === getConditionId(without);
     return claim.server === other.server && claim.leader === other.leader;
   }
 
-  private one(one: Condition): void {
+  private one(one: WhyNotCondition): void {
     const { lab } = this;
     const { claim } = one;
     switch (claim.key) {
@@ -135,7 +142,7 @@ export class CarryOut {
   }
 
   /** For as long as it says, and as long as it takes after a restart in the meantime. */
-  private wait({ next }: Condition, { voter, electionTimeoutUs }: Of<'noContact'>): void {
+  private wait({ next }: WhyNotCondition, { voter, electionTimeoutUs }: Of<'noContact'>): void {
     for (const step of next) if (step.kind === 'wait') this.lab.waitUntil(step.untilUs);
     this.lab.waitForSilence(voter, electionTimeoutUs);
   }
@@ -146,9 +153,9 @@ export class CarryOut {
   }
 
   /** Whoever asks in an older term learns the newer one from the refusal, and stands again before it asks anybody else. */
-  private poll(one: Condition, { server }: Of<'majority'>): void {
+  private poll(one: WhyNotCondition, { server }: Of<'majority'>): void {
     const needed = partsNeeded(one);
-    const rest = (ballot: Condition): readonly Condition[] => ballot.parts;
+    const rest = (ballot: WhyNotCondition): readonly WhyNotCondition[] => ballot.parts;
     const older = needed.flatMap(rest).filter(({ claim, holds }) => claim.key === 'termNotOlder' && !holds);
     for (const ballot of needed) {
       this.all(rest(ballot).filter(({ claim }) => claim.key !== 'termNotOlder' && claim.key !== 'voteArrived'));
@@ -162,7 +169,7 @@ export class CarryOut {
     this.lab.askForVote(asker, server);
   }
 
-  private acknowledge(one: Condition, { leader, server, index }: Of<'acknowledged'>): void {
+  private acknowledge(one: WhyNotCondition, { leader, server, index }: Of<'acknowledged'>): void {
     const { lab } = this;
     this.all(one.parts.filter(({ claim }) => claim.key !== 'arrived'));
     const arrives = one.parts.find(({ claim }) => claim.key === 'arrived');
@@ -173,7 +180,7 @@ export class CarryOut {
     });
   }
 
-  private tell(one: Condition, { leader, server, index }: Of<'told'>): void {
+  private tell(one: WhyNotCondition, { leader, server, index }: Of<'told'>): void {
     this.all(one.parts.filter(({ claim }) => claim.key !== 'arrived'));
     const arrives = one.parts.find(({ claim }) => claim.key === 'arrived');
     if (arrives !== undefined && this.isLeftOut(arrives)) return;
@@ -184,7 +191,7 @@ export class CarryOut {
     this.lab.replicate(leader, server, () => this.lab.server(server).leaderId === leader);
   }
 
-  private exchange(one: Condition, { leader, server }: Of<'answers'>): void {
+  private exchange(one: WhyNotCondition, { leader, server }: Of<'answers'>): void {
     this.all(one.parts.filter(({ claim }) => claim.key !== 'arrived'));
     const arrives = one.parts.find(({ claim }) => claim.key === 'arrived');
     if (arrives !== undefined && this.isLeftOut(arrives)) return;

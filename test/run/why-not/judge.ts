@@ -4,9 +4,9 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { ClusterAction, ClusterRun, World } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { Outlook } from '../../../src/run/why-not/outlook.ts';
-import { helpOf } from '../../../src/run/why-not/shown.ts';
-import { type WhyNotQuestion, whyNot } from '../../../src/run/why-not/why-not.ts';
+import { getRepairsHeadingKey } from '../../../src/run/why-not/display.ts';
+import { WhyNotForecast } from '../../../src/run/why-not/forecast.ts';
+import { answerWhyNotQuestion, type WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 import { texts } from '../../../src/texts/en/texts.ts';
 import { speechOf } from '../../../src/texts/speech.ts';
 import { afterActing, commitsAfter, endOf, type Moment, observe, serversIn, timeouts } from './observed.ts';
@@ -36,11 +36,14 @@ export function questionsFor(timeline: Timeline, seed: number): WhyNotQuestion[]
 
 export function judge(timeline: Timeline, question: WhyNotQuestion): Verdict {
   const { spec, world } = endOf(timeline);
-  const outlook = new Outlook(spec, world, question);
-  while (!outlook.isComplete) outlook.look();
+  const outlook = new WhyNotForecast(spec, world, question);
+  while (!outlook.isComplete) outlook.advance();
   const leader = findCurrentLeader(world)?.raft.id ?? null;
-  const committed = timeline.commitments.inFact(spec, world);
-  const answer = speech.answerText({ ...whyNot(spec, world, question), outlook, leader, committed }, formatAddress);
+  const committed = timeline.commitments.getActualCommitPoint(spec, world);
+  const answer = speech.answerText(
+    { ...answerWhyNotQuestion(spec, world, question), outlook, leader, committed },
+    formatAddress,
+  );
   const evidence = new Evidence(timeline, answer, (forUs) => whenItHappens({ spec, world }, question, forUs));
   const helps = (actions: readonly ClusterAction[]) => repairHelps(afterActing(timeline, actions), question, outlook);
   const bad = outlook.repairs.filter(({ actions }) => !helps(actions));
@@ -53,8 +56,13 @@ export function judge(timeline: Timeline, question: WhyNotQuestion): Verdict {
 }
 
 /** What the lines below the answer claim, and what the answer should have said. */
-function omissions(timeline: Timeline, question: WhyNotQuestion, outlook: Outlook, evidence: Evidence): string[] {
-  const help = helpOf(outlook);
+function omissions(
+  timeline: Timeline,
+  question: WhyNotQuestion,
+  outlook: WhyNotForecast,
+  evidence: Evidence,
+): string[] {
+  const help = getRepairsHeadingKey(outlook);
   const isHopeless = help === 'repairs' || help === 'noRepair';
   const isAboutLeader = question.kind === 'anyLeader';
   const comes = isAboutLeader ? evidence.commits.length > 0 : evidence.happensAt(evidence.forUs) !== null;
@@ -72,7 +80,7 @@ function omissions(timeline: Timeline, question: WhyNotQuestion, outlook: Outloo
   return singleRepairs(world).some(isEnough) ? ['a single repair is enough'] : [];
 }
 
-function repairHelps(moment: Moment, question: WhyNotQuestion, { aim }: Outlook): boolean {
+function repairHelps(moment: Moment, question: WhyNotQuestion, { aim }: WhyNotForecast): boolean {
   const forUs = timeouts(moment, 20);
   if (question.kind !== 'anyLeader') return whenItHappens(moment, question, forUs) !== null;
   const stays = () =>

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { placeFromJson } from '../../../src/run/scenario/action-json.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
-import { BeatFinder } from '../../../src/run/timeline/beats.ts';
+import { triggerFromJson } from '../../../src/run/scenario/action-json.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { StopFinder } from '../../../src/run/timeline/stop-finder.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { type Condition, idOf } from '../../../src/run/why-not/condition.ts';
-import { SinceWhen } from '../../../src/run/why-not/since.ts';
-import { whyNot } from '../../../src/run/why-not/why-not.ts';
+import { getConditionId, type WhyNotCondition } from '../../../src/run/why-not/condition.ts';
+import { ConditionLastChangeFinder } from '../../../src/run/why-not/condition-history.ts';
+import { answerWhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 import { ALL_SCENES } from '../../scenes/keys.ts';
 import { sceneOf } from '../../scenes/support.ts';
 import { isWhole, many } from '../../whole.ts';
@@ -13,7 +13,7 @@ import { stateOf } from './brute-force.ts';
 import { LASTING, plainTruth } from './plain-truth.ts';
 import { questionsAbout } from './questions.ts';
 
-function all(conditions: readonly Condition[]): Condition[] {
+function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
   return conditions.flatMap((one) => [one, ...all(one.parts)]);
 }
 
@@ -26,20 +26,20 @@ function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wro
   // Every kind of question, but not about every entry.
   const questions = questionsAbout(world).filter((_, place, { length }) => length < 40 || place % 7 === 0);
   for (const question of questions) {
-    const answer = whyNot(timeline.spec, world, question);
-    const since = new SinceWhen(timeline, step, answer);
-    while (withSince && !since.isComplete) since.look();
+    const answer = answerWhyNotQuestion(timeline.spec, world, question);
+    const since = new ConditionLastChangeFinder(timeline, step, answer);
+    while (withSince && !since.isComplete) since.advance();
     for (const condition of all(answer.conditions)) {
       const { claim, holds } = condition;
       const truth = plainTruth(claim, world);
       if (truth === null) continue;
       compared++;
-      const line = `${JSON.stringify(question)}: ${idOf(condition)}`;
+      const line = `${JSON.stringify(question)}: ${getConditionId(condition)}`;
       if (truth !== holds) wrong.push(line);
       if (!withSince || !LASTING.includes(claim.key)) continue;
       let first = step;
       while (first > 0 && plainTruth(claim, worlds[first - 1] ?? world) === truth) first--;
-      if (since.found.get(idOf(condition)) !== first) wrong.push(`${line} since ${first}`);
+      if (since.found.get(getConditionId(condition)) !== first) wrong.push(`${line} since ${first}`);
     }
   }
   return { wrong, compared };
@@ -52,9 +52,9 @@ it('every line of every answer is as the state says, at the stops of scenes', as
     const scenario = await sceneOf(id, variant);
     // With a broken rule, what counts as up to date is another matter.
     if (scenario.lesson !== undefined || scenario.broken !== undefined) continue;
-    const timeline = Timeline.of(toSpec(scenario));
+    const timeline = Timeline.of(scenarioToSpec(scenario));
     timeline.extendTo({ atUs: 10_000_000, steps: 3000 });
-    for (const { step } of new BeatFinder(timeline, (scenario.beats ?? []).map(placeFromJson)).all()) {
+    for (const { step } of new StopFinder(timeline, (scenario.beats ?? []).map(triggerFromJson)).all()) {
       const found = wrongLines(timeline, step, false);
       compared += found.compared;
       expect(found.wrong, `${name}, event ${step}`).toEqual([]);

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { Outlook } from '../../../src/run/why-not/outlook.ts';
+import { WhyNotForecast } from '../../../src/run/why-not/forecast.ts';
 import { played } from '../../played.ts';
 import { many } from '../../whole.ts';
 import { judge, questionsFor } from './judge.ts';
 import { outageOf } from './outages.ts';
 
-function outlookAt(ms: number, members: object): Outlook {
+function outlookAt(ms: number, members: object): WhyNotForecast {
   const timeline = played({ raftlight: 1, ...members }, { atUs: ms * 1000 });
-  const outlook = new Outlook(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
-  while (!outlook.isComplete) outlook.look();
+  const outlook = new WhyNotForecast(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
+  while (!outlook.isComplete) outlook.advance();
   return outlook;
 }
 
@@ -24,9 +24,9 @@ describe('who leads if everybody waits', () => {
 
   test('is found out a few hundred steps at a time', () => {
     const timeline = played({ raftlight: 1, servers: 5, actions: crash('S1', 'S2', 'S3') }, { atUs: 1_000_000 });
-    const outlook = new Outlook(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
+    const outlook = new WhyNotForecast(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
     let looks = 0;
-    for (; !outlook.isKnown; looks++) outlook.look();
+    for (; !outlook.isKnown; looks++) outlook.advance();
     expect(looks).toBeGreaterThan(10);
     expect([outlook.causes.length, outlook.repairs.length, outlook.isComplete]).toEqual([1, 0, false]);
   });

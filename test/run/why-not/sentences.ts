@@ -276,7 +276,7 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [
     /was removed from the cluster/,
     (is, { id, us }) => {
-      const orders = is.timeline.deeds.filter(({ action }) =>
+      const orders = is.timeline.appliedActions.filter(({ action }) =>
         JSON.stringify(action).includes(`"removeServer","server":${id}`),
       );
       const isThen = us === 0 || orders.some(({ step }) => is.timeline.index.atUs(step) === us);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../src/engine/cluster/types.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { silencedBy } from '../../../src/run/why-not/silenced.ts';
+import { findCauseOfTimeout } from '../../../src/run/why-not/silence-cause.ts';
 import { played } from '../../played.ts';
 
 function run(actions: readonly object[], members: object = {}): Timeline {
@@ -31,7 +31,7 @@ test.each(FAULTS)('an election timer runs out because of %s', (_, fault, type) =
     { at: 500, ...fault },
     { at: 600, do: 'submit', client: 'C1', command: 'set x 1' },
   ]);
-  const silencer = silencedBy(eventAfter(timeline, 501, electionTimeout), timeline);
+  const silencer = findCauseOfTimeout(eventAfter(timeline, 501, electionTimeout), timeline);
   expect([silencer?.fact.type, silencer?.atUs]).toEqual([type, 500_000]);
 });
 
@@ -40,7 +40,7 @@ test('a slow disk holds the heartbeats back', () => {
     { at: 500, do: 'setDisk', server: 'S1', writeMs: 900 },
     { at: 510, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' },
   ]);
-  const silencer = silencedBy(eventAfter(timeline, 520, electionTimeout), timeline);
+  const silencer = findCauseOfTimeout(eventAfter(timeline, 520, electionTimeout), timeline);
   expect([silencer?.fact.type, silencer?.server]).toEqual(['WriteStarted', 1]);
 });
 
@@ -53,11 +53,11 @@ test('a leader steps down because of the cut that left it without a majority', (
     { raft: { checkQuorum: true } },
   );
   const stepsDown = ({ fact }: TraceEvent) => fact.type === 'RoleChanged' && fact.edge === 'stepsDown';
-  const silencer = silencedBy(eventAfter(timeline, 701, stepsDown), timeline);
+  const silencer = findCauseOfTimeout(eventAfter(timeline, 701, stepsDown), timeline);
   expect([silencer?.fact.type, silencer?.atUs]).toEqual(['LinkCut', 700_000]);
 });
 
 test('the first timeout of a run has no such cause', () => {
   const timeline = run([]);
-  expect(silencedBy(eventAfter(timeline, 1, electionTimeout), timeline)).toBeNull();
+  expect(findCauseOfTimeout(eventAfter(timeline, 1, electionTimeout), timeline)).toBeNull();
 });

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { type Condition, idOf } from '../../../src/run/why-not/condition.ts';
-import { SinceWhen } from '../../../src/run/why-not/since.ts';
-import { whyNot } from '../../../src/run/why-not/why-not.ts';
+import { getConditionId, type WhyNotCondition } from '../../../src/run/why-not/condition.ts';
+import { ConditionLastChangeFinder } from '../../../src/run/why-not/condition-history.ts';
+import { answerWhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 
-function all(conditions: readonly Condition[]): Condition[] {
+function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
   return conditions.flatMap((one) => [one, ...all(one.parts)]);
 }
 
 it('says that a cut link has been cut since the step in which it was', () => {
-  const spec = toSpec(defaultScenario);
+  const spec = scenarioToSpec(defaultScenario);
   const timeline = Timeline.of(spec);
   timeline.extendTo({ atUs: 300_000 });
   const { steps } = timeline;
@@ -22,10 +22,10 @@ it('says that a cut link has been cut since the step in which it was', () => {
   const leader =
     cut.worldAt(cut.steps).hosts.findIndex(({ state }) => state.kind === 'server' && state.raft.role === 'leader') + 1;
   const other = leader === 1 ? 2 : 1;
-  const answer = whyNot(cut.spec, cut.worldAt(cut.steps), { kind: 'lead', server: other });
-  const since = new SinceWhen(cut, cut.steps, answer);
-  while (!since.isComplete) since.look();
+  const answer = answerWhyNotQuestion(cut.spec, cut.worldAt(cut.steps), { kind: 'lead', server: other });
+  const since = new ConditionLastChangeFinder(cut, cut.steps, answer);
+  while (!since.isComplete) since.advance();
   const links = all(answer.conditions).filter(({ claim }) => claim.key === 'linked');
   expect(links.length).toBeGreaterThan(0);
-  for (const link of links) expect(since.found.get(idOf(link))).toBe(steps + 1);
+  for (const link of links) expect(since.found.get(getConditionId(link))).toBe(steps + 1);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { standstillAt } from '../../../src/run/why-not/standstill.ts';
+import { detectStallAt } from '../../../src/run/why-not/stall.ts';
 import { played } from '../../played.ts';
 
 function atMs(ms: number, members: object) {
@@ -7,7 +7,7 @@ function atMs(ms: number, members: object) {
     { raftlight: 1, servers: 3, timers: { scriptMs: { S1: [150] } }, ...members },
     { atUs: ms * 1000 },
   );
-  return standstillAt(timeline, timeline.steps);
+  return detectStallAt(timeline, timeline.steps);
 }
 
 const crash = ['S1', 'S2'].map((server) => ({ at: 1000, do: 'crash', server }));

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { type Browser, firefox, type Page } from '@playwright/test';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
@@ -358,7 +358,7 @@ if (IS_WHOLE) {
           return broken === undefined ? atUs >= END_US : step >= broken.step;
         });
         const [hash, { step }] = [await hashOf(room), await positionOf(room)];
-        const expected = mistake === null ? Timeline.of(toSpec(scene)) : planned.timeline;
+        const expected = mistake === null ? Timeline.of(scenarioToSpec(scene)) : planned.timeline;
         expected.extendTo({ steps: step });
         expect(hash).toBe(stateHash(expected.worldAt(step)));
         expect((await scenarioOf(room)).actions?.filter((action) => action.do === 'decide')).toHaveLength(wrong.length);

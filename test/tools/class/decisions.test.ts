@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { compression } from '../../../src/page/state/compression.ts';
-import { placedActionToJson } from '../../../src/run/scenario/action-json.ts';
-import { readLink, runLink } from '../../../src/run/scenario/link.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
+import { encodeRunLink, parseLink } from '../../../src/run/scenario/link.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { answerOfGroup, culpritsOf, nextRound, withAnswers } from '../../../src/tools/class/model/decisions.ts';
@@ -14,7 +14,7 @@ import { classScene, MISTAKES, playedBy, told, viewOf } from './support.ts';
 const scene = await classScene();
 
 async function hashByLink(scenario: Scenario, timeline: Timeline, step: number): Promise<string> {
-  const whole = { ...scenario, actions: timeline.spec.actions.map(placedActionToJson) };
+  const whole = { ...scenario, actions: timeline.spec.actions.map(scheduledActionToJson) };
   const link = {
     scenario: whole,
     position: { step, offsetUs: 0 },
@@ -22,9 +22,9 @@ async function hashByLink(scenario: Scenario, timeline: Timeline, step: number):
     branch: null,
     view: {},
   };
-  const read = await readLink(await runLink(link, compression), compression);
+  const read = await parseLink(await encodeRunLink(link, compression), compression);
   if (!read.ok || read.value.kind !== 'run') throw new Error(`the link cannot be read: ${JSON.stringify(read)}`);
-  const again = Timeline.of(toSpec(read.value.scenario));
+  const again = Timeline.of(scenarioToSpec(read.value.scenario));
   again.extendTo({ steps: step });
   return stateHash(again.worldAt(step));
 }
@@ -42,7 +42,7 @@ describe('the class as the cluster', () => {
       'vote 2+3+4+5-, vote 1-2-3-4-, entries 2+3+4+5+, commit 1-, commit 1+, entries 2+, commit 1-, entries 3+5+, commit 1+, ' +
         'vote 2-3-5-, vote 3+4+5+, entries 3+4-5+, entries 4+, commit 2-, commit 2+',
     );
-    expect(timeline.spec.actions).toEqual(toSpec(scene).actions);
+    expect(timeline.spec.actions).toEqual(scenarioToSpec(scene).actions);
   });
 
   it('does what the majority of a group says, and what Raft does after a tie or without answers', () => {
@@ -81,7 +81,7 @@ describe('the class as the cluster', () => {
         round,
         round.map(({ raft }) => raft),
       ).spec.actions,
-    ).toEqual(toSpec(scene).actions);
+    ).toEqual(scenarioToSpec(scene).actions);
   });
 
   const seeds = Array.from({ length: Number(process.env['CLASS_SEEDS'] ?? 6) }, (_, nth) => nth + 1);

@@ -1,6 +1,6 @@
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
-import { openScene } from '../../../src/run/scenario/scene.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { loadSceneScenario } from '../../../src/run/scenario/scene.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { type Choice, nextRound, withAnswers } from '../../../src/tools/class/model/decisions.ts';
@@ -18,7 +18,7 @@ export function screenOf(poll: string, views = [viewOf('letters', ['Yes', 'No', 
 }
 
 export async function classScene(): Promise<Scenario> {
-  const scene = await openScene('class-is-the-cluster', null);
+  const scene = await loadSceneScenario('class-is-the-cluster', null);
   if (!scene.ok) throw new Error('the scene for the class cannot be opened');
   return scene.value;
 }
@@ -30,7 +30,7 @@ type Answer = (round: readonly Choice[]) => Promise<readonly boolean[]> | readon
 
 /** Plays a run round by round, as the page does. */
 export async function playedBy(scenario: Scenario, answer: Answer) {
-  let timeline = Timeline.of(toSpec(scenario));
+  let timeline = Timeline.of(scenarioToSpec(scenario));
   const rounds: (readonly Choice[])[] = [];
   for (let step = 0; ; ) {
     const round = nextRound(timeline, step);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { traceLine } from '../../../src/run/scenario/trace-json.ts';
+import { traceEventToJson } from '../../../src/run/scenario/trace-json.ts';
 import { checkSafety } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
 import type { Breach } from '../../../src/tools/diagnose/model/safety/violations.ts';
 import { breaking } from '../../engine/safety/spec.ts';
@@ -14,7 +14,7 @@ function traceOf(seed: number, ...broken: BrokenRuleName[]): string[] {
   const { spec, faultySteps } = runSwarm(seed, (plain) => breaking(plain, ...broken));
   const run = openClusterRun(spec, null, true);
   const lines: string[] = [];
-  do lines.push(...run.events.map((event) => JSON.stringify(traceLine(event))));
+  do lines.push(...run.events.map((event) => JSON.stringify(traceEventToJson(event))));
   while (run.step < faultySteps && run.advance());
   return lines;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { type Advice, adviceIn, timeoutExperiment } from '../../../src/tools/experiment/model/advice.ts';
 import { untilLeader } from '../../../src/tools/experiment/model/elections.ts';
@@ -43,7 +43,7 @@ it('shows a run as it was measured', () => {
   const combination = only(base);
   const [measured] = play(combination, 'newLeader', 7, 1);
   const { scenario, atUs } = oneRun(combination, 'newLeader', 7);
-  const spec = toSpec(scenario);
+  const spec = scenarioToSpec(scenario);
   const run = openClusterRun(spec);
   const first = untilLeader(run, 0, spec);
   while (run.advance(atUs));

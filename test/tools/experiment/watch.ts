@@ -3,7 +3,7 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { findCurrentLeader } from '../../../src/engine/cluster/leader.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { runActionStep } from '../../../src/engine/simulation/actions.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import type { Timeout } from '../../../src/tools/experiment/model/advice.ts';
 
@@ -21,7 +21,7 @@ const SECOND_US = 1_000_000;
 /** The cluster with the timeouts that were recommended for it. */
 export function advised(scenario: Scenario, { timeoutMs, longestMs, heartbeatMs }: Timeout): ClusterSpec {
   const raft = { ...scenario.raft, electionTimeoutMs: [timeoutMs, longestMs] as const, heartbeatMs };
-  return toSpec({ ...scenario, raft });
+  return scenarioToSpec({ ...scenario, raft });
 }
 
 /** Plays a cluster for so long. Its leader crashes at a random time of each stretch, and comes back after ten seconds. */

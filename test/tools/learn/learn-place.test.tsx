@@ -9,7 +9,7 @@ import { appStore } from '../../../src/page/state/hooks.ts';
 import { openedPlace } from '../../../src/page/state/place.ts';
 import { leavePlaylist, openPlaylist, openRef, sceneAfter } from '../../../src/page/state/playlist.ts';
 import { goToBeat } from '../../../src/page/state/presenting.ts';
-import { NAMED_LISTS } from '../../../src/run/scenario/playlist.ts';
+import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { AfterPath, pathHeadline } from '../../../src/tools/learn/path.tsx';
 import { app, openWindow, showPlace } from '../../page/page.tsx';
@@ -43,17 +43,17 @@ it('leads through ten scenes of Raft, each to the next', async () => {
     expect(app().scenario.lesson).toBeUndefined();
     seen.push(app().source);
   }
-  expect(seen).toMatchObject(NAMED_LISTS.path);
+  expect(seen).toMatchObject(NAMED_PLAYLISTS.path);
   expect(seen).toHaveLength(10);
   leavePlaylist(appStore);
 });
 
 it('says on the path what is at stake, hands over at the last stop, and ends at Practise', async () => {
-  expect(Object.keys(en.path)).toEqual(NAMED_LISTS.path.map(({ id }) => id));
+  expect(Object.keys(en.path)).toEqual(NAMED_PLAYLISTS.path.map(({ id }) => id));
   render(<AfterPath />);
   for (const [place, { before, stake, handOver }] of Object.values(en.path).entries()) {
     expect(screen.queryByRole('button')).toBeNull();
-    await act(() => openPlaylist(appStore, NAMED_LISTS.path, place));
+    await act(() => openPlaylist(appStore, NAMED_PLAYLISTS.path, place));
     expect(currentBeat(app())).toBeNull();
     expect(pathHeadline(app())).toMatchObject({ above: before, main: stake });
     const [first, last] = [0, (app().scenario.beats?.length ?? 0) - 1];
@@ -81,7 +81,9 @@ it('marks where a person has got to', async () => {
 });
 
 it('has lectures that take as long as they say', () => {
-  expect([NAMED_LISTS['lecture-45'], NAMED_LISTS.lecture].map((list) => planOf(list).at(-1)?.to)).toEqual([45, 90]);
+  expect([NAMED_PLAYLISTS['lecture-45'], NAMED_PLAYLISTS.lecture].map((list) => planOf(list).at(-1)?.to)).toEqual([
+    45, 90,
+  ]);
 });
 
 it('has every scene under exactly one subject', async () => {

@@ -4,7 +4,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { leavePlaylist, openPlaylist, ownPlaylist } from '../../../src/page/state/playlist.ts';
 import { linkHash } from '../../../src/page/state/share.ts';
-import { NAMED_LISTS } from '../../../src/run/scenario/playlist.ts';
+import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import PlaylistWay from '../../../src/tools/learn/playlists.tsx';
 import { app, openRun, showPlace } from '../../page/page.tsx';
 
@@ -60,8 +60,8 @@ it('leads from scene to scene in the bar at the head of the page', async () => {
 });
 
 it('stays in the link of each of its scenes, until somebody changes the cluster', async () => {
-  for (const [place, { id }] of NAMED_LISTS.lecture.entries()) {
-    await openPlaylist(appStore, NAMED_LISTS.lecture, place);
+  for (const [place, { id }] of NAMED_PLAYLISTS.lecture.entries()) {
+    await openPlaylist(appStore, NAMED_PLAYLISTS.lecture, place);
     expect(await linkHash(appStore)).toBe(`#/scene/${id}?list=lecture`);
   }
   app().changeScenario((scenario) => ({ ...scenario, seed: 99 }));

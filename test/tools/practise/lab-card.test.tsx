@@ -3,8 +3,8 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import NotRaft from '../../../src/page/shell/not-raft.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
-import { type Scenario, toldBroken } from '../../../src/run/scenario/types.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { getVisibleBrokenRules, type Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { failingScenario, LAB_RULES, labScenario } from '../../../src/tools/practise/model/lab.ts';
@@ -39,7 +39,7 @@ function allEvents(): string {
 }
 
 it('does not say which rule is broken until a safety rule falls, and then says it of all events', async () => {
-  expect(toldBroken(app().scenario)).toEqual([]);
+  expect(getVisibleBrokenRules(app().scenario)).toEqual([]);
   timeline().extendTo({ atUs: 60_000 });
   const [fallen] = timeline().violations;
   act(() => app().seekStep((fallen?.step ?? 0) - 1));
@@ -65,14 +65,14 @@ it('takes a guess, and says when it is wrong', async () => {
 it('tells it to whoever gives up, and plays the run in which it fails', async () => {
   await userEvent.click(screen.getByRole('button', { name: lab.giveUp }));
   expect(await screen.findByRole('heading', { name: lab.ends.gaveUp })).toBeInTheDocument();
-  expect(toldBroken(app().scenario)).toEqual(['voteTwice']);
+  expect(getVisibleBrokenRules(app().scenario)).toEqual(['voteTwice']);
   watch();
   expect(timeline().violations[0]?.step).toBe(app().cursor.step);
   expect(allEvents()).toContain('voteTwice');
 });
 
 function violationsIn(scenario: Scenario): number {
-  const run = Timeline.of(toSpec(scenario));
+  const run = Timeline.of(scenarioToSpec(scenario));
   run.extendTo({ atUs: 400_000 });
   return run.violations.length;
 }

@@ -7,7 +7,7 @@ import { presentNext } from '../../../src/page/state/presenting.ts';
 import { guess, questionAt, rightAnswer } from '../../../src/page/state/quiz.ts';
 import { linkHash, openHash } from '../../../src/page/state/share.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
-import { isClaim } from '../../../src/run/scenario/types.ts';
+import { isClaimChoice } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { AskMe } from '../../../src/tools/practise/view/ask-me.tsx';
 import { app, watch } from '../../page/page.tsx';
@@ -27,7 +27,7 @@ it('asks at once, says what is wrong about a wrong answer, and goes on with anot
   render(<LivePicture />);
   expect(questionAt(app())).toEqual({ beat: 0, stage: 'asked' });
   const [beat] = app().scenario.beats ?? [];
-  const wrong = (beat?.choices ?? []).filter(isClaim).find(({ reply }) => reply !== undefined);
+  const wrong = (beat?.choices ?? []).filter(isClaimChoice).find(({ reply }) => reply !== undefined);
   await userEvent.click(screen.getByRole('button', { name: wrong?.says.en ?? '' }));
   watch();
   const card = within(document.body);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { compression } from '../../../src/page/state/compression.ts';
-import { linkTooLong, runLink } from '../../../src/run/scenario/link.ts';
+import { encodeRunLink, isLinkTooLong } from '../../../src/run/scenario/link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -50,7 +50,7 @@ describe.each(EACH)('a random question of %s, level %i', (kind, level) => {
         expect(answer).toEqual({ kind: 'choice', right, holding: 1 });
       } else if (question.kind === 'safeIndex') expect(answer).toEqual({ kind: 'index', index: question.answer });
       else expect(answer).toEqual({ kind: 'servers', servers: question.answer });
-      const timeline = Timeline.of(toSpec(scene));
+      const timeline = Timeline.of(scenarioToSpec(scene));
       timeline.extendTo({ steps: 300 });
       expect(timeline.violations).toEqual([]);
     }
@@ -71,11 +71,11 @@ describe.each(EACH)('a random question of %s, level %i', (kind, level) => {
     const [{ choices = [], tap } = {}] = scene.beats ?? [];
     expect(tap?.replies ?? choices.filter((choice) => 'reply' in choice)).not.toHaveLength(0);
     const position = { step: 0, offsetUs: 1000 };
-    const link = await runLink(
+    const link = await encodeRunLink(
       { scenario: scene, position, fingerprint: '0123456789abcdef', branch: null, view: {} },
       compression,
     );
-    expect(linkTooLong(`https://raft.example.org/raftlight/${link}`)).toBe(false);
+    expect(isLinkTooLong(`https://raft.example.org/raftlight/${link}`)).toBe(false);
   });
 });
 
@@ -87,7 +87,7 @@ describe('the keys, found in another way', () => {
         const server = `S${place + 1}`;
         const fire = (at: number) => ({ at, do: 'fireTimer', server, timer: 'election' }) as const;
         const run = { raftlight: 1, servers, timers: { frozen: true }, actions: [fire(10), fire(100)] } as const;
-        const timeline = Timeline.of(toSpec(run));
+        const timeline = Timeline.of(scenarioToSpec(run));
         timeline.extendTo({ atUs: 200_000 });
         const { state } = timeline.worldAt(timeline.steps).hosts[place] ?? {};
         return state?.kind === 'server' && state.raft.role === 'leader' ? [place + 1] : [];

@@ -3,10 +3,10 @@ import { formatMessageRef } from '../../../src/engine/cluster/names.ts';
 import type { World } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import { placedActionFromJson } from '../../../src/run/scenario/action-json.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scheduledActionsFromJson } from '../../../src/run/scenario/action-json.ts';
+import { parseActionShorthand } from '../../../src/run/scenario/action-shorthand.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { readAct } from '../../../src/run/scenario/written-acts.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 
 /** Random runs of a few acts, for whoever looks for a short way to something. */
@@ -40,16 +40,16 @@ function drawAct(dice: RandomStream, world: World, servers: number, value: numbe
 export function randomRun(start: Scenario, count: number, seed: number): { timeline: Timeline; acts: string } {
   const dice = new RandomStream(seed);
   const acts: string[] = [];
-  let timeline = Timeline.of(toSpec(start));
+  let timeline = Timeline.of(scenarioToSpec(start));
   let atMs = 1;
   while (acts.length < count) {
     atMs += dice.between(0, dice.pick([0, 40, 100, 500]));
     timeline.extendTo({ atUs: atMs * US_PER_MS - 1 });
     const { steps, spec } = timeline;
     const act = `${drawAct(dice, timeline.worldAt(steps), spec.servers, acts.length + 1)}@${atMs}ms`;
-    const read = readAct(act, spec.servers);
+    const read = parseActionShorthand(act, spec.servers);
     if (!read.ok) throw new Error(`${act} cannot be read`);
-    timeline = timeline.follow(steps, [...spec.actions, ...placedActionFromJson(read.value)]);
+    timeline = timeline.branchWithActionList(steps, [...spec.actions, ...scheduledActionsFromJson(read.value)]);
     acts.push(act);
   }
   timeline.extendTo({ atUs: (atMs + WAIT_MS) * US_PER_MS });

@@ -4,8 +4,8 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { linkHash, openHash } from '../../../src/page/state/share.ts';
+import type { LinkParamWarning } from '../../../src/run/scenario/handwritten-link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import type { Slip } from '../../../src/run/scenario/written-link.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { judgeActs, scenarioWith } from '../../../src/tools/practise/model/judge.ts';
 import { startOf, TASK_LEVELS, TASKS, type Task, taskNamed } from '../../../src/tools/practise/model/tasks.ts';
@@ -23,7 +23,7 @@ function task(name: string): Task {
 
 describe('the files of the tasks', () => {
   it.each(TASKS)('$name: its solution solves it, and waiting does not', (one) => {
-    const slips: Slip[] = [];
+    const slips: LinkParamWarning[] = [];
     expect(parseScenario(startOf(one))).toMatchObject({ ok: true });
     const { actions = [] } = scenarioWith(one, one.solution, slips);
     expect(slips).toEqual([]);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
-import { scenarioOfRun, toSpec } from '../../../src/run/scenario/spec.ts';
+import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
@@ -20,10 +20,10 @@ function harmIn(scenario: Scenario, mostEvents: number): FoundRun {
 }
 
 test('figure 8: a client reads a committed value, the entry is overwritten, and the value is gone', () => {
-  const cluster: Scenario = { ...emptyCluster(3), broken: ['commitOldTerm'] };
+  const cluster: Scenario = { ...emptyClusterScenario(3), broken: ['commitOldTerm'] };
   const { spec, step, harm } = harmIn(cluster, 32);
   if (harm?.kind !== 'lostValue') throw new Error('expected a lost value');
-  const saved = toSpec(scenarioOfRun(cluster, spec));
+  const saved = scenarioToSpec(mergeSpecIntoScenario(cluster, spec));
   const timeline = Timeline.of(saved);
   timeline.extendTo({ steps: step });
   expect(timeline.violations[0]?.invariant).toBe('commitOwnTerm');
@@ -43,7 +43,7 @@ test('figure 8: a client reads a committed value, the entry is overwritten, and 
 
 test('the bug of 2015: changes of two leaders break a safety rule, although no rule is broken on purpose', () => {
   const cluster = {
-    ...emptyCluster(5),
+    ...emptyClusterScenario(5),
     configuration: ['S1', 'S2', 'S3', 'S4'],
     raft: { membership: 'single' },
   } as const;

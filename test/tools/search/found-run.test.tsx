@@ -3,9 +3,9 @@ import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { currentBeat } from '../../../src/page/state/beats.ts';
 import { fileOf } from '../../../src/page/state/share.ts';
 import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
-import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
+import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -41,7 +41,7 @@ it('opens a run that was found from a run that was found, just as the search has
   await showRunTo(app, 3);
   app.getState().stepForward();
   const { scenario, step } = await showRunTo(app, 5);
-  const played = Timeline.of(toSpec(scenario));
+  const played = Timeline.of(scenarioToSpec(scenario));
   played.extendTo({ steps: step });
   expect(stateHash(currentTimeline(app.getState()).worldAt(step))).toBe(stateHash(played.worldAt(step)));
 });
@@ -94,7 +94,7 @@ it('leaves out stops at later events where somebody goes on in another way', asy
 
 it('names the settings without which a run would do no harm, and no others', () => {
   const { switches } = en.dialogs.settings;
-  const cluster = emptyCluster(4);
+  const cluster = emptyClusterScenario(4);
   expect(specialSettings(cluster, en)).toEqual([]);
   const special = {
     ...cluster,

@@ -1,8 +1,8 @@
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterRun } from '../../../src/engine/cluster/types.ts';
-import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
-import { scenarioOfRun, toSpec } from '../../../src/run/scenario/spec.ts';
+import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { METHODS } from '../../../src/tools/search/model/methods.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
@@ -10,9 +10,9 @@ import type { Search } from '../../../src/tools/search/model/search.ts';
 
 /** The random search of the page for what goes wrong in this cluster, or in a new one without this rule. */
 export function searchForHarm(where: BrokenRuleName | Scenario, seed: number): Search {
-  const [breaking, scenario] = typeof where === 'string' ? [where, emptyCluster(3)] : [null, where];
+  const [breaking, scenario] = typeof where === 'string' ? [where, emptyClusterScenario(3)] : [null, where];
   const wanted = (_: ClusterRun, { length }: readonly unknown[]): boolean => length > 0;
-  return METHODS.random({ spec: toSpec(scenario), step: 0, breaking, seed, wanted, goesOn: true });
+  return METHODS.random({ spec: scenarioToSpec(scenario), step: 0, breaking, seed, wanted, goesOn: true });
 }
 
 /** How many election timeouts a cluster is watched after a command. */
@@ -23,11 +23,11 @@ const WATCHED = 40;
  * at each of many times and with many commands, and with the same faults in Raft. Returns what speaks against it.
  */
 export function doubtsAbout({ spec, step, harm, later = 0 }: FoundRun, times: number): readonly string[] {
-  const saved = scenarioOfRun(emptyCluster(3), {
+  const saved = mergeSpecIntoScenario(emptyClusterScenario(3), {
     ...spec,
     actions: spec.actions.slice(0, spec.actions.length - later),
   });
-  const end = openClusterRun(toSpec(saved));
+  const end = openClusterRun(scenarioToSpec(saved));
   while (end.step < step && end.advance());
   const timeoutMs = spec.electionTimeout.highUs / 1000;
   const msAfter = (timeouts: number): number => Math.ceil(end.nowUs / 1000 + timeouts * timeoutMs);
@@ -35,7 +35,7 @@ export function doubtsAbout({ spec, step, harm, later = 0 }: FoundRun, times: nu
     const commands = moments.map(
       (at) => ({ at: msAfter(at), do: 'submit', client: 'C1', command: 'set probe 1', server: 'leader' }) as const,
     );
-    const run = openClusterRun(toSpec({ ...scenario, actions: [...(scenario.actions ?? []), ...commands] }));
+    const run = openClusterRun(scenarioToSpec({ ...scenario, actions: [...(scenario.actions ?? []), ...commands] }));
     while (run.advance(1000 * msAfter(Math.max(...moments) + WATCHED)));
     return run;
   };

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
+import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { searchInSlices } from '../../../src/tools/search/state/search-in-slices.ts';
 import type { SearchTask } from '../../../src/tools/search/state/task.ts';
 
 it('finds the loss of figure 3.7 soon where the same broken rule has done other harm', async () => {
-  const scenario = emptyCluster(3);
+  const scenario = emptyClusterScenario(3);
   const breaking = 'commitOldTerm';
   const task: SearchTask = {
     aim: { kind: 'rule', rule: 'leaderCompleteness' },

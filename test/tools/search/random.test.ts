@@ -4,9 +4,9 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import type { Violation } from '../../../src/engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import { judgeOf } from '../../../src/run/query/goal.ts';
-import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { createGoalChecker } from '../../../src/run/query/goal.ts';
+import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
 import { randomSearch, searchWithout } from '../../../src/tools/search/model/random.ts';
 import { startsWith } from '../../../src/tools/search/model/starts.ts';
@@ -49,7 +49,7 @@ test('a fault that begins each run and does not matter is left out of the one th
 });
 
 test('finds soon a run in which an old leader answers by its lease', () => {
-  const search = searchWithout('keepLeaseOnTransfer', toSpec(emptyCluster(3)), 6);
+  const search = searchWithout('keepLeaseOnTransfer', scenarioToSpec(emptyClusterScenario(3)), 6);
   while (search.progress.foundRun === null && search.progress.events < 100_000) search.advance(1000);
   expect(search.progress.foundRun).not.toBeNull();
 });
@@ -58,8 +58,8 @@ test.each([
   [3, 6],
   [5, 10],
 ])('two of %i servers lead after %i events, and not after more', (servers, needed) => {
-  const { isReached } = judgeOf({ kind: 'always', source: 'always count(role == "leader") <= 1' });
-  const search = randomSearch({ spec: toSpec({ raftlight: 1, servers }), step: 0 }, isReached, 1);
+  const { isReached } = createGoalChecker({ kind: 'always', source: 'always count(role == "leader") <= 1' });
+  const search = randomSearch({ spec: scenarioToSpec({ raftlight: 1, servers }), step: 0 }, isReached, 1);
   while (!search.progress.isComplete) search.advance(10_000);
   // Each of the two elections takes a timeout, and a request and an answer for each vote but the own one.
   expect(search.progress.foundRun?.moves).toHaveLength(needed);

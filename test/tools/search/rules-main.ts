@@ -4,8 +4,8 @@ import {
   getBrokenRule,
   preservesLiveness,
 } from '../../../src/engine/broken-rules/broken-rules.ts';
-import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
 import { randomSearch } from '../../../src/tools/search/model/random.ts';
 import { startsWith } from '../../../src/tools/search/model/starts.ts';
@@ -23,7 +23,7 @@ import { doubtsAbout, searchForHarm } from './harm.ts';
 
 const [first = '60', ...rest] = process.argv.slice(2);
 /** Where the search on the page begins, too. */
-const ordinary = toSpec(emptyCluster(3));
+const ordinary = scenarioToSpec(emptyClusterScenario(3));
 
 /** Seconds of computing, which do not depend on what else the machine does. */
 function clock(): () => number {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { toSpec } from '../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -20,7 +20,7 @@ const name = (address: number): string => `S${address}`;
 /** The first events of a cluster in which S1 becomes the leader, and S2 starts an election later. */
 function firstSteps(length: number, more: Partial<Scenario>) {
   const timers = { scriptMs: { S1: [150], S2: [400], S3: [500] } };
-  const timeline = Timeline.of(toSpec({ raftlight: 1, servers: 3, timers, ...more }));
+  const timeline = Timeline.of(scenarioToSpec({ raftlight: 1, servers: 3, timers, ...more }));
   timeline.extendTo({ steps: length });
   return toldSteps(timeline, length, length);
 }

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
+import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { searchInSlices } from '../../../src/tools/search/state/search-in-slices.ts';
 
 it('ends when somebody who hears of its progress stops it', () => {
@@ -7,7 +7,7 @@ it('ends when somebody who hears of its progress stops it', () => {
   onTestFinished(() => void vi.useRealTimers());
   const task = {
     aim: { kind: 'anyRule' },
-    scenario: emptyCluster(3),
+    scenario: emptyClusterScenario(3),
     breaking: 'voteTwice',
     step: 0,
     seed: 1,

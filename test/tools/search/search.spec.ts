@@ -1,4 +1,4 @@
-import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
+import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { complaintsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
@@ -12,7 +12,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 test('figure 8 is found beside the page, and opens right before a committed entry is overwritten', async ({ page }) => {
   test.slow();
-  await openMoment(page, await momentAt({ ...emptyCluster(3), broken: ['commitOldTerm'] }, 0));
+  await openMoment(page, await momentAt({ ...emptyClusterScenario(3), broken: ['commitOldTerm'] }, 0));
   await take(page, words.titles.anyRule);
   const show = page.getByRole('button', { name: words.show });
   await expect(show).toBeFocused();

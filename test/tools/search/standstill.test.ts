@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { BROKEN_RULE_NAMES, getBrokenRule, preservesLiveness } from '../../../src/engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { emptyCluster } from '../../../src/run/scenario/defaults.ts';
-import { scenarioOfRun, toSpec } from '../../../src/run/scenario/spec.ts';
-import type { PlacedActionJson, Scenario } from '../../../src/run/scenario/types.ts';
+import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { lastingHarm, THOROUGH } from '../../../src/tools/search/model/lasting-harm.ts';
 import { decisiveText } from '../../../src/tools/search/say.ts';
@@ -11,7 +11,7 @@ import { many } from '../../whole.ts';
 import { doubtsAbout, searchForHarm } from './harm.ts';
 
 /** Each event right after the one before it: `S1` starts an election, `S1!` sends heartbeats, `S1>S2#1` arrives. */
-function events(...written: readonly (string | object)[]): PlacedActionJson[] {
+function events(...written: readonly (string | object)[]): ScheduledActionJson[] {
   const actionsOf = (one: string | object): readonly object[] =>
     typeof one === 'object'
       ? [one]
@@ -19,11 +19,11 @@ function events(...written: readonly (string | object)[]): PlacedActionJson[] {
           if (word.includes('>')) return { do: 'takeMessage', message: word };
           return { do: 'takeTimer', host: word.slice(0, 2), timer: word.endsWith('!') ? 'heartbeat' : 'election' };
         });
-  return written.flatMap(actionsOf).map((action, afterStep) => ({ afterStep, ...action }) as PlacedActionJson);
+  return written.flatMap(actionsOf).map((action, afterStep) => ({ afterStep, ...action }) as ScheduledActionJson);
 }
 
 function harmAtEnd(scenario: Scenario) {
-  const spec = toSpec(scenario);
+  const spec = scenarioToSpec(scenario);
   const run = openClusterRun(spec);
   while (run.step < spec.actions.length && run.advance());
   return lastingHarm(spec, run.world(), THOROUGH);
@@ -31,7 +31,7 @@ function harmAtEnd(scenario: Scenario) {
 
 test('a server in a newer term that nobody listens to is left out, and the others do not stand still', () => {
   const harm = harmAtEnd({
-    ...emptyCluster(5),
+    ...emptyClusterScenario(5),
     raft: { stickiness: true },
     broken: ['dropStaleAppends'],
     actions: events('S1 S1>S4#1 S1>S5#1 S1>S3#1 S5>S1#1 S4>S1#1 S3'),
@@ -44,7 +44,7 @@ test('a server in a newer term that nobody listens to is left out, and the other
 test('leaders that are deposed again and again are no standstill if a command at the right time commits', () => {
   const servers = ['S1', 'S2', 'S3', 'S4'];
   const harm = harmAtEnd({
-    ...emptyCluster(4),
+    ...emptyClusterScenario(4),
     raft: { electionTimeoutMs: [150, 160] },
     network: { latencyMs: 51 },
     broken: ['refusalKeepsTimer'],
@@ -61,7 +61,7 @@ test('leaders that are deposed again and again are no standstill if a command at
 });
 
 test('a cluster that would not get on with the rules kept is not blamed on the broken rule', () => {
-  const split = { ...emptyCluster(3), broken: ['candidateWaits'], actions: events('S1 S2 S3') } as const;
+  const split = { ...emptyClusterScenario(3), broken: ['candidateWaits'], actions: events('S1 S2 S3') } as const;
   expect(harmAtEnd(split)).toEqual({ kind: 'standstill' });
   expect(harmAtEnd({ ...split, network: { latencyMs: 400 } })).toBeNull();
 });
@@ -72,7 +72,7 @@ test('the standstill that is found lasts whenever commands come, and Raft does b
   const { foundRun } = search.progress;
   expect(foundRun.harm?.kind).toBe('standstill');
   expect(foundRun.later, 'commands that show it').toBeGreaterThan(0);
-  expect(toSpec(scenarioOfRun(emptyCluster(3), foundRun.spec))).toEqual(foundRun.spec);
+  expect(scenarioToSpec(mergeSpecIntoScenario(emptyClusterScenario(3), foundRun.spec))).toEqual(foundRun.spec);
   expect(doubtsAbout(foundRun, 3)).toEqual([]);
 });
 

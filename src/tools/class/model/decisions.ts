@@ -10,7 +10,7 @@ import { commitValues, storedBy } from '../../../raft/basic/leader.ts';
 import type { AppendEntriesRequest, RequestVoteRequest } from '../../../raft/messages.ts';
 import { evaluate, rules } from '../../../raft/rules.ts';
 import type { Server } from '../../../raft/server.ts';
-import { overruledUntil } from '../../../run/timeline/edit.ts';
+import { listOverruledSteps } from '../../../run/timeline/edit.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
 
 /** The class plays the servers: which decisions it gets, what its answers do to the run, and which of them did harm. */
@@ -144,7 +144,7 @@ export function withAnswers(timeline: Timeline, round: readonly Choice[], answer
   const from = placeOfRound(round)?.step ?? 0;
   const taken = timeline.actionsUntil(from);
   const kept = timeline.spec.actions.filter((placed) => placed.action.do !== 'decide' || taken.includes(placed));
-  let run = kept.length === timeline.spec.actions.length ? timeline : timeline.follow(from, kept);
+  let run = kept.length === timeline.spec.actions.length ? timeline : timeline.branchWithActionList(from, kept);
   round.forEach(({ message, raft }, nth) => {
     const answer = answers[nth] ?? raft;
     if (answer === raft) return;
@@ -153,7 +153,10 @@ export function withAnswers(timeline: Timeline, round: readonly Choice[], answer
     if (choice === null) return;
     const { step, atUs } = choice;
     const place = atUs > run.index.atUs(step - 1) ? { atUs } : { afterStep: step - 1 };
-    run = run.follow(step - 1, [...run.spec.actions, { place, action: { do: 'decide', message, answer } }]);
+    run = run.branchWithActionList(step - 1, [
+      ...run.spec.actions,
+      { place, action: { do: 'decide', message, answer } },
+    ]);
   });
   return run;
 }
@@ -163,7 +166,7 @@ export function withAnswers(timeline: Timeline, round: readonly Choice[], answer
  * rule breaks all the same. Those that are left are enough to break it, and none of them can be spared.
  */
 export function culpritsOf(timeline: Timeline, violation: Violation): readonly Choice[] {
-  let culprits = overruledUntil(timeline, violation.step).flatMap(
+  let culprits = listOverruledSteps(timeline, violation.step).flatMap(
     (step) => nextChoice(timeline, step - 1, (one) => one.step === step) ?? [],
   );
   const others = timeline.spec.actions.filter(({ action }) => action.do !== 'decide');

@@ -1,4 +1,4 @@
-import type { Guess } from '../../../run/questions/answer.ts';
+import type { QuestionGuess } from '../../../run/questions/answer.ts';
 import type { Counts, View } from './wire.ts';
 
 /** The answers to one round of a question. Phones give whole answers; cards and hands are counted option by option. */
@@ -32,7 +32,7 @@ export function barsOf({ kind, options }: Asking, { heard, typed }: Tally): numb
 }
 
 /** A guess as a phone would send it. Servers are numbered from 1, in the order of their options. */
-export function answerOfGuess(guess: Guess): number {
+export function answerOfGuess(guess: QuestionGuess): number {
   return typeof guess === 'number' ? guess : guess.reduce((sum, server) => sum | (1 << (server - 1)), 0);
 }
 

@@ -8,8 +8,8 @@ import { scenarioOf } from '../../../page/state/session.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import { sayIn } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import { linkTooLong, runLink } from '../../../run/scenario/link.ts';
-import type { Scenario, TextJson } from '../../../run/scenario/types.ts';
+import { encodeRunLink, isLinkTooLong } from '../../../run/scenario/link.ts';
+import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
 import { type Language, messagesOf } from '../../../texts/index.ts';
 import { totalOf } from '../model/poll.ts';
 import type { Counts, LecturerAsks, LecturerHears, Screen } from '../model/wire.ts';
@@ -42,10 +42,10 @@ async function homeLink(state: AppState): Promise<string | null> {
   const position = { step: cursor.step, offsetUs: cursor.atUs - whole.index.atUs(cursor.step) };
   const fingerprint = stateHash(whole.worldAt(cursor.step));
   const link = { scenario, position, fingerprint, branch: null, view: {} };
-  const hash = await runLink(link, compression);
-  if (linkTooLong(hash)) return null;
+  const hash = await encodeRunLink(link, compression);
+  if (isLinkTooLong(hash)) return null;
   if (state.language === 'en') return hash;
-  return runLink({ ...link, scenario: withTranslations(scenario, state.language) }, compression);
+  return encodeRunLink({ ...link, scenario: withTranslations(scenario, state.language) }, compression);
 }
 
 /** Embeds the translations of a scenario's texts, because the class server withholds those of the library from phones. */
@@ -54,7 +54,7 @@ function withTranslations(scenario: Scenario, language: Language): Scenario {
   const { title, about, beats } = scenario;
   const embed = (_: string, value: unknown): unknown =>
     typeof value === 'object' && value !== null && 'en' in value
-      ? { ...value, [language]: translate(value as TextJson) }
+      ? { ...value, [language]: translate(value as TranslatedTextJson) }
       : value;
   return {
     ...scenario,

@@ -8,7 +8,7 @@ import { currentTimeline } from '../../../page/state/store.ts';
 import { namesOf, sayIn } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import type { Server } from '../../../raft/server.ts';
-import { type BeatJson, textOfChoice } from '../../../run/scenario/types.ts';
+import { getChoiceText, type StopJson } from '../../../run/scenario/types.ts';
 import { messagesOf } from '../../../texts/index.ts';
 import { type Advice, adviceFor, answerOfGuess, hasAnswers, percentRight, type Tally } from '../model/poll.ts';
 import { LIMITS, type Logs, type View } from '../model/wire.ts';
@@ -59,7 +59,7 @@ function viewOf(state: AppState, { beat, json }: ShownQuestion): View {
   const servers = serversIn(currentTimeline(state).worldAt(stopOf(beatsOf(state), beat)?.step ?? 0));
   const view = { title: '', above: say(json.text), question: say(json.question ?? ''), logs: logsOf(state, servers) };
   if (json.tap === undefined) {
-    return { ...view, kind: 'letters', options: (json.choices ?? []).map((choice) => say(textOfChoice(choice))) };
+    return { ...view, kind: 'letters', options: (json.choices ?? []).map((choice) => say(getChoiceText(choice))) };
   }
   if ('servers' in json.tap) {
     return { ...view, kind: 'many', options: servers.map(({ raft }) => namesOf(state.scenario)(raft.id)) };
@@ -71,7 +71,7 @@ function viewOf(state: AppState, { beat, json }: ShownQuestion): View {
 }
 
 /** The page asks at every event while the run plays to the answer. */
-const known = new WeakMap<BeatJson, { readonly language: string; readonly question: string; readonly view: View }>();
+const known = new WeakMap<StopJson, { readonly language: string; readonly question: string; readonly view: View }>();
 
 export function pollOf(state: AppState, { salt, progress, typed, heard }: Shared): Poll | null {
   const shown = shownQuestion(state);

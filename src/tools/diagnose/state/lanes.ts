@@ -1,4 +1,4 @@
-import { type CutChange, type LaneChange, pairName } from '../../../run/timeline/changes.ts';
+import { type CutChange, getServerPairKey, type LaneChange } from '../../../run/timeline/changes.ts';
 import type { LogReport } from '../model/conclusions/report.ts';
 import { Times, type Trouble } from '../model/conclusions/troubles.ts';
 import { logsOf } from '../model/evidence/events.ts';
@@ -150,7 +150,7 @@ function cutsOf({ servers, troubles }: LogReport, startUs: number): CutChange[] 
       const pairs = times.at(us).flatMap(({ server, peers }) =>
         (peers.length > 0 ? peers : servers.map(({ key }) => key)).flatMap((peer) => {
           const [one = 0, other = 0] = [addresses.get(server), addresses.get(peer)];
-          return one === other ? [] : [pairName(Math.min(one, other), Math.max(one, other))];
+          return one === other ? [] : [getServerPairKey(Math.min(one, other), Math.max(one, other))];
         }),
       );
       return { step, atUs: us - startUs, cut: new Set(pairs) };

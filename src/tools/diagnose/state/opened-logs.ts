@@ -3,8 +3,8 @@ import { createStore } from 'zustand/vanilla';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { startWork } from '../../../page/shared/work.ts';
 import { appStore } from '../../../page/state/hooks.ts';
-import { readJsonFile } from '../../../run/scenario/json-text.ts';
-import { problemText } from '../../../run/scenario/problem.ts';
+import { parseLenientJsonFile } from '../../../run/scenario/json-text.ts';
+import { formatScenarioProblem } from '../../../run/scenario/problem.ts';
 import { loadMessages, messagesOf } from '../../../texts/index.ts';
 import type { LogFormat } from '../model/formats/described-format.ts';
 import { readFormatJson } from '../say/described-format.ts';
@@ -133,8 +133,8 @@ async function sortedOut(files: readonly File[]): Promise<Result<Sorted, string>
     const { language } = appStore.getState();
     await loadMessages(language);
     const texts = messagesOf(language);
-    const read = readJsonFile(bytes, (json) => readFormatJson(json, texts));
-    if (!read.ok) return fail(`${file.name}: ${read.error.map(problemText).join(' ')}`);
+    const read = parseLenientJsonFile(bytes, (json) => readFormatJson(json, texts));
+    if (!read.ok) return fail(`${file.name}: ${read.error.map(formatScenarioProblem).join(' ')}`);
     format = read.value;
   }
   return ok({ logs, format });

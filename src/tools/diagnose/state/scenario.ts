@@ -1,6 +1,6 @@
 import { majorityOf } from '../../../raft/configuration.ts';
-import type { PlacedActionJson, Scenario, ServerJson } from '../../../run/scenario/types.ts';
-import { pairName } from '../../../run/timeline/changes.ts';
+import type { Scenario, ScheduledActionJson, ServerJson } from '../../../run/scenario/types.ts';
+import { getServerPairKey } from '../../../run/timeline/changes.ts';
 import type { Incident } from './incident.ts';
 import { type ClusterLanes, cutAt, type LogEnd, membersAt, standingsAt } from './lanes.ts';
 
@@ -52,10 +52,10 @@ export function scenarioAt({ report, lanes }: Incident, atUs: number, title: str
     ...(voters.length < servers.length && { configuration: voters.map(({ id }) => id) }),
     clients: 1,
     raft: { noOpOnElection: true, ...lanes.options },
-    actions: servers.flatMap(({ id, address, standing }): PlacedActionJson[] => [
+    actions: servers.flatMap(({ id, address, standing }): ScheduledActionJson[] => [
       ...servers
-        .filter((other) => other.address > address && cut.has(pairName(address, other.address)))
-        .map((other): PlacedActionJson => ({ at: 0, do: 'cut', from: id, to: other.id, both: true })),
+        .filter((other) => other.address > address && cut.has(getServerPairKey(address, other.address)))
+        .map((other): ScheduledActionJson => ({ at: 0, do: 'cut', from: id, to: other.id, both: true })),
       ...(standing?.state === 'paused' ? [{ at: 0, do: 'pause', server: id } as const] : []),
     ]),
   };

@@ -1,7 +1,7 @@
 import { utcTicks } from 'd3';
 import type { Point, Size } from '../../../picture/layout/point.ts';
 import { type SpaceTimeFrame, type TimeWindow, xOf } from '../../../picture/layout/space-time.ts';
-import { pairName } from '../../../run/timeline/changes.ts';
+import { getServerPairKey } from '../../../run/timeline/changes.ts';
 import type { TimeSpan } from '../state/lanes.ts';
 
 /** Logs go on for hours or days, and what matters in them takes a second. These say what a diagram shows of them. */
@@ -115,7 +115,7 @@ export function sidesOf<T extends { readonly address: number }>(
   leader: T | undefined,
 ) {
   const lostBy = ({ address: one }: T): T[] =>
-    members.filter(({ address }) => cut.has(pairName(Math.min(one, address), Math.max(one, address))));
+    members.filter(({ address }) => cut.has(getServerPairKey(Math.min(one, address), Math.max(one, address))));
   const [lost = []] = members.map(lostBy).sort((a, b) => b.length - a.length);
   const isCut = 2 * lost.length >= members.length;
   const below = isCut ? lost : members.filter((member) => member !== (leader ?? members[0]));

@@ -28,7 +28,7 @@ export function headlineOf(state: AppState) {
   const [cluster, place, text] = [traceOf(state)?.cluster, placeOf(state), messagesOf(state.language)];
   if (cluster === undefined) return null;
   const { ownRaft: words } = text;
-  if (currentTimeline(state).deeds.length === 1) return { above: words.takesOver };
+  if (currentTimeline(state).appliedActions.length === 1) return { above: words.takesOver };
   const isFlawed = cluster.mistakes.some((one) => one.place.nth === place?.nth);
   if (isFlawed || state.cursor.step === 0)
     return { above: '', main: cluster.isJudged ? verdictOf(cluster, text) : words.flawed };

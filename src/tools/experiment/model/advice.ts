@@ -1,6 +1,6 @@
 import { at } from '../../../base/assert.ts';
 import { usToMs } from '../../../base/time.ts';
-import { toSpec } from '../../../run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import type { Experiment } from './experiment.ts';
 import type { Summary } from './results.ts';
@@ -35,7 +35,7 @@ export function timeoutExperiment(scenario: Scenario): Experiment {
 
 /** How long it can take until a server has asked another one: its own vote goes to the disk, then the message is on its way. */
 function slowestStepMs(scenario: Scenario): number {
-  const { links, servers, clients, writeLatency } = toSpec(scenario);
+  const { links, servers, clients, writeLatency } = scenarioToSpec(scenario);
   const hosts = servers + clients;
   const latencies = links.filter((_, place) => {
     const [from, to] = [Math.floor(place / hosts), place % hosts];
@@ -126,6 +126,6 @@ function firstThatWorks(curve: readonly Summary[]): number {
 /** The timeouts and heartbeats of a scenario whose shortest election timeout is this one. */
 function timesFor(scenario: Scenario, timeoutMs: number): Pick<Timeout, 'timeoutMs' | 'longestMs' | 'heartbeatMs'> {
   const changed = withSetting({ scenario, load: STANDARD_LOAD }, 'timeoutMs', timeoutMs);
-  const { electionTimeout, heartbeatUs } = toSpec(changed.ok ? changed.value.scenario : scenario);
+  const { electionTimeout, heartbeatUs } = scenarioToSpec(changed.ok ? changed.value.scenario : scenario);
   return { timeoutMs, longestMs: usToMs(electionTimeout.highUs), heartbeatMs: usToMs(heartbeatUs) };
 }

@@ -4,8 +4,8 @@ import { usToMs } from '../../../base/time.ts';
 import { formatAddress } from '../../../engine/cluster/names.ts';
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
 import { parseScenario } from '../../../run/scenario/parse.ts';
-import { problemText } from '../../../run/scenario/problem.ts';
-import { toSpec } from '../../../run/scenario/spec.ts';
+import { formatScenarioProblem } from '../../../run/scenario/problem.ts';
+import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { crashLeader, openNth, seedOf } from './elections.ts';
 import { MEASURES, type MeasureName, type Prepared } from './measures.ts';
@@ -92,8 +92,8 @@ function prepare(
   // Commands need somebody who sends them.
   const { clients = 1 } = changed.scenario;
   const parsed = parseScenario({ ...changed.scenario, clients: Math.max(1, clients) });
-  if (!parsed.ok) return fail({ kind: 'scenario', message: parsed.error.map(problemText).join('; ') });
-  return ok({ scenario: parsed.value, spec: toSpec(parsed.value), load: changed.load });
+  if (!parsed.ok) return fail({ kind: 'scenario', message: parsed.error.map(formatScenarioProblem).join('; ') });
+  return ok({ scenario: parsed.value, spec: scenarioToSpec(parsed.value), load: changed.load });
 }
 
 /** A cluster without a majority never finds a leader, and every run would take as long as it may. */

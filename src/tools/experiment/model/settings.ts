@@ -2,15 +2,15 @@ import { findClosestName } from '../../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { formatAddress } from '../../../engine/cluster/names.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../raft/switches.ts';
-import { STANDARD } from '../../../run/scenario/published.ts';
+import { SCENARIO_DEFAULTS } from '../../../run/scenario/published.ts';
 import {
-  isSlowWrite,
+  hasSlowWrites,
   type LinkJson,
   type RangeJson,
   type Scenario,
   type ServerJson,
   serverCount,
-  type WriteJson,
+  type WriteLatencyJson,
 } from '../../../run/scenario/types.ts';
 
 /** A value as a scenario file has it: a number, a range, a flag or a name. */
@@ -62,7 +62,8 @@ type Change = (setup: Setup, value: number) => Setup;
 const OWN_SETTINGS = {
   /** The shortest election timeout. The longest one and the heartbeats change in proportion. */
   timeoutMs: inScenario((scenario, value) => {
-    const { electionTimeoutMs = STANDARD.electionTimeoutMs, heartbeatMs = STANDARD.heartbeatMs } = scenario.raft ?? {};
+    const { electionTimeoutMs = SCENARIO_DEFAULTS.electionTimeoutMs, heartbeatMs = SCENARIO_DEFAULTS.heartbeatMs } =
+      scenario.raft ?? {};
     const [low, high] = endsOf(electionTimeoutMs);
     const raft = {
       ...scenario.raft,
@@ -74,8 +75,8 @@ const OWN_SETTINGS = {
   /** Messages and disk writes take so many times as long. */
   slowdown: inScenario((scenario, factor) => {
     const { network = {}, disks = {} } = scenario;
-    const { latencyMs = STANDARD.latencyMs, links = [] } = network;
-    const { writeMs = STANDARD.writeMs, servers = {} } = disks;
+    const { latencyMs = SCENARIO_DEFAULTS.latencyMs, links = [] } = network;
+    const { writeMs = SCENARIO_DEFAULTS.writeMs, servers = {} } = disks;
     const slower = links.map((link) =>
       link.latencyMs === undefined ? link : { ...link, latencyMs: times(link.latencyMs, factor) },
     );
@@ -89,7 +90,7 @@ const OWN_SETTINGS = {
   /** Each message takes up to so much longer than the shortest latency. */
   jitterMs: inScenario((scenario, value) => {
     const { network = {} } = scenario;
-    const { latencyMs = STANDARD.latencyMs, links = [] } = network;
+    const { latencyMs = SCENARIO_DEFAULTS.latencyMs, links = [] } = network;
     const varying = (range: RangeJson): RangeJson => [endsOf(range)[0], exact(endsOf(range)[0] + value)];
     const others = links.map((link) =>
       link.latencyMs === undefined ? link : { ...link, latencyMs: varying(link.latencyMs) },
@@ -210,8 +211,8 @@ function times(range: RangeJson, factor: number): RangeJson {
   return [exact(low * factor), exact(high * factor)];
 }
 
-function timesWrite(write: WriteJson, factor: number): WriteJson {
-  if (!isSlowWrite(write)) return times(write, factor);
+function timesWrite(write: WriteLatencyJson, factor: number): WriteLatencyJson {
+  if (!hasSlowWrites(write)) return times(write, factor);
   return { ...write, range: times(write.range, factor), slowMs: times(write.slowMs, factor) };
 }
 

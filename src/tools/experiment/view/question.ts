@@ -3,8 +3,8 @@ import { openClusterRun } from '../../../engine/cluster/cluster.ts';
 import { stateHash } from '../../../engine/cluster/encode.ts';
 import { compression } from '../../../page/state/compression.ts';
 import { SWITCH_NAMES, SWITCHES, type Switch } from '../../../raft/switches.ts';
-import { runLink } from '../../../run/scenario/link.ts';
-import { toSpec } from '../../../run/scenario/spec.ts';
+import { encodeRunLink } from '../../../run/scenario/link.ts';
+import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { timeoutExperiment } from '../model/advice.ts';
 import type { Experiment } from '../model/experiment.ts';
@@ -39,8 +39,8 @@ export async function experimentHash(written: WrittenQuestion, scenario: Scenari
   const cluster = omit(scenario, 'actions', 'beats');
   const view = { experiment: JSON.stringify(written) };
   const position = { step: 0, offsetUs: 0 };
-  const fingerprint = stateHash(openClusterRun(toSpec(cluster)).world());
-  return runLink({ scenario: cluster, position, fingerprint, branch: null, view }, compression);
+  const fingerprint = stateHash(openClusterRun(scenarioToSpec(cluster)).world());
+  return encodeRunLink({ scenario: cluster, position, fingerprint, branch: null, view }, compression);
 }
 
 /** The question that a link asks. What it does not say, or says in another way than this page, is as at first. */

@@ -1,9 +1,9 @@
 import { US_PER_SECOND } from '../../../base/time.ts';
 import { type ClusterAction, type ClusterPlacedAction, isClientOrder } from '../../../engine/cluster/types.ts';
 import { parseCondition, type Query } from '../../../run/query/compile.ts';
-import { toSpec } from '../../../run/scenario/spec.ts';
+import { addShorthandActions, type LinkParamWarning } from '../../../run/scenario/handwritten-link.ts';
+import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { type Slip, withActs } from '../../../run/scenario/written-link.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { type ActKind, startOf, type Task } from './tasks.ts';
 
@@ -131,18 +131,18 @@ export function verdictOf(task: Task, timeline: Timeline, step: number): Verdict
 }
 
 /** The start of a task with acts that are written as in a link. */
-export function scenarioWith(task: Task, acts: string, slips: Slip[] = []): Scenario {
-  return withActs(startOf(task), acts, slips);
+export function scenarioWith(task: Task, acts: string, slips: LinkParamWarning[] = []): Scenario {
+  return addShorthandActions(startOf(task), acts, slips);
 }
 
 /** How many acts the shortest known solution has. */
 export function fewestActs(task: Task): number {
-  return actsOf(toSpec(scenarioWith(task, task.solution)).actions).length;
+  return actsOf(scenarioToSpec(scenarioWith(task, task.solution)).actions).length;
 }
 
 /** Plays written acts for so long, and judges the run. */
 export function judgeActs(task: Task, acts: string, seconds = 5): Verdict {
-  const timeline = Timeline.of(toSpec(scenarioWith(task, acts)));
+  const timeline = Timeline.of(scenarioToSpec(scenarioWith(task, acts)));
   timeline.extendTo({ atUs: seconds * US_PER_SECOND });
   return verdictOf(task, timeline, timeline.steps);
 }

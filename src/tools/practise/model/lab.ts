@@ -1,6 +1,6 @@
 import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
+import { addShorthandActions } from '../../../run/scenario/handwritten-link.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { withActs } from '../../../run/scenario/written-link.ts';
 import { startOf } from './tasks.ts';
 
 /**
@@ -49,7 +49,7 @@ export function labScenario(title: string, rule: LabRule): Scenario {
 
 /** The same cluster with the acts after which a safety rule falls. */
 export function failingScenario(title: string, rule: LabRule): Scenario {
-  return withActs(labScenario(title, rule), FAILS_AFTER[rule], []);
+  return addShorthandActions(labScenario(title, rule), FAILS_AFTER[rule], []);
 }
 
 /** The rule of the lab that a scenario breaks, if it breaks just one. */

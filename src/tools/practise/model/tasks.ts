@@ -1,7 +1,7 @@
 import { findClosestName } from '../../../base/closest-name.ts';
-import { emptyCluster } from '../../../run/scenario/defaults.ts';
-import type { Scenario, TextJson } from '../../../run/scenario/types.ts';
-import { wordAmong } from '../../../run/scenario/written-link.ts';
+import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
+import { findWordIgnoringCase } from '../../../run/scenario/handwritten-link.ts';
+import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
 
 export const TASK_LEVELS = ['easy', 'medium', 'hard'] as const;
 
@@ -11,7 +11,7 @@ export type ActKind = 'crash' | 'freeze' | 'timeOut' | 'cut' | 'message' | 'comm
 /** A file in the folder `tasks` (docs/tasks.md). The tests check each of them, so the page does not. */
 interface TaskFile {
   readonly level: (typeof TASK_LEVELS)[number];
-  readonly title: TextJson;
+  readonly title: TranslatedTextJson;
   /** Members of a scenario, in place of those of the usual start. S1 leads also where `servers` is a number. */
   readonly start?: Partial<Scenario>;
   /** Conditions that have to come true one after the other. */
@@ -19,11 +19,11 @@ interface TaskFile {
   /** How many acts a person may use. */
   readonly acts: number;
   readonly without?: readonly ActKind[];
-  readonly hint: TextJson;
+  readonly hint: TranslatedTextJson;
   /** The shortest known solution, written as in a link. */
   readonly solution: string;
   /** Why the goal is possible. It has to be true of every solution. */
-  readonly because: TextJson;
+  readonly because: TranslatedTextJson;
 }
 
 export interface Task extends TaskFile {
@@ -43,7 +43,7 @@ const NAMES = TASKS.map(({ name }) => name);
 
 /** A task by its name or its number. */
 export function taskNamed(written: string): Task | undefined {
-  const meant = wordAmong(written, NAMES);
+  const meant = findWordIgnoringCase(written, NAMES);
   return TASKS.find(({ name, number }) => name === meant || number === Number(written));
 }
 
@@ -62,7 +62,7 @@ function ledByS1(count: number): Scenario['servers'] {
 export function startOf({ start = {} }: Pick<Task, 'start'>): Scenario {
   const { servers = 5 } = start;
   return {
-    ...emptyCluster(5),
+    ...emptyClusterScenario(5),
     clients: 2,
     network: { latencyMs: 15 },
     view: { speed: 0.05 },

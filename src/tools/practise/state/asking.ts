@@ -7,7 +7,7 @@ import { closePlace } from '../../../page/state/place.ts';
 import { goToBeat } from '../../../page/state/presenting.ts';
 import type { App } from '../../../page/state/store.ts';
 import type { Source } from '../../../page/state/types.ts';
-import { openScene } from '../../../run/scenario/scene.ts';
+import { loadSceneScenario } from '../../../run/scenario/scene.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { languages, loadMessages, messagesOf } from '../../../texts/index.ts';
 import { drawQuestion } from '../model/random/draw.ts';
@@ -50,7 +50,7 @@ function openIn({ id, questions }: ListedScene): number | undefined {
 /** Opens a scene at its first question that is still open. */
 export async function askScene(app: App, scene: ListedScene): Promise<void> {
   const beat = openIn(scene) ?? scene.questions[0] ?? 0;
-  const found = await naming('scene', openScene(scene.id));
+  const found = await naming('scene', loadSceneScenario(scene.id));
   if (!found.ok) return;
   asked.add(`${scene.id} ${beat}`);
   const source = { kind: 'scene', id: scene.id, variant: null, isPractised: true } as const;

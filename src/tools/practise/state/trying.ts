@@ -6,13 +6,13 @@ import { goToMoment, plainHash } from '../../../page/state/share.ts';
 import { type App, currentTimeline } from '../../../page/state/store.ts';
 import type { Tool } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import { placedActionToJson } from '../../../run/scenario/action-json.ts';
+import { scheduledActionToJson } from '../../../run/scenario/action-json.ts';
+import { formatActionsShorthand } from '../../../run/scenario/action-shorthand.ts';
+import type { LinkParamWarning, LinkToolRequest } from '../../../run/scenario/handwritten-link.ts';
 import { parseScenario } from '../../../run/scenario/parse.ts';
-import type { LinkView } from '../../../run/scenario/scene-link.ts';
-import { toSpec } from '../../../run/scenario/spec.ts';
-import type { Scenario, TextJson } from '../../../run/scenario/types.ts';
-import { actsText } from '../../../run/scenario/written-acts.ts';
-import type { Slip, ToolRequest } from '../../../run/scenario/written-link.ts';
+import type { LinkViewOptions } from '../../../run/scenario/scene-link.ts';
+import { scenarioToSpec } from '../../../run/scenario/spec.ts';
+import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
 import { type Language, messagesOf } from '../../../texts/index.ts';
 import { actsOf, inOrder, scenarioWith, type Verdict, verdictOf } from '../model/judge.ts';
 import { nearestTask, startOf, TASKS, type Task, taskNamed } from '../model/tasks.ts';
@@ -46,7 +46,7 @@ export function tryOf(state: AppState): Try | null {
   const key = [timeline, cursor.step];
   if (last?.key.every((part, place) => part === key[place]) === true) return last.now;
   const verdict = verdictOf(task, timeline, cursor.step);
-  const planned = scenario.actions === undefined ? [] : toSpec(scenario).actions;
+  const planned = scenario.actions === undefined ? [] : scenarioToSpec(scenario).actions;
   const written = new Set(planned.map((placed) => JSON.stringify(placed)));
   const isGiven = verdict.acts.flat().every((placed) => written.has(JSON.stringify(placed)));
   last = { key, now: { ...verdict, task, given: isGiven ? actsOf(planned).length : 0 } };
@@ -72,7 +72,11 @@ export function openTask(app: App, task: Task, start: Scenario = startOf(task)):
 }
 
 /** The answer says what was not understood. */
-export async function openTaskLink(app: App, view: LinkView, request: ToolRequest | null): Promise<string | null> {
+export async function openTaskLink(
+  app: App,
+  view: LinkViewOptions,
+  request: LinkToolRequest | null,
+): Promise<string | null> {
   const { scenario, language } = app.getState();
   const { tasks, slipsText } = messagesOf(language);
   const name = request?.kind === 'task' ? request.name : (view.task ?? '');
@@ -90,7 +94,7 @@ export async function openTaskLink(app: App, view: LinkView, request: ToolReques
     if (cursor.step > 0) await goToMoment(app, { event: cursor.step });
     return null;
   }
-  const slips: Slip[] = [];
+  const slips: LinkParamWarning[] = [];
   openTask(app, task, scenarioWith(task, request.acts, slips));
   if (request.moment !== null) await goToMoment(app, request.moment);
   return slipsText(slips);
@@ -100,12 +104,12 @@ export async function openTaskLink(app: App, view: LinkView, request: ToolReques
 export function hashInWords(state: AppState, name: string, until?: number): string | null {
   const timeline = currentTimeline(state);
   const actions = until === undefined ? timeline.spec.actions : timeline.actionsUntil(until);
-  const acts = actsText(inOrder(timeline, actions).map(placedActionToJson), timeline.spec.servers);
+  const acts = formatActionsShorthand(inOrder(timeline, actions).map(scheduledActionToJson), timeline.spec.servers);
   return acts === null ? null : `#/task/${name}${acts === '' ? '' : `?do=${acts}`}`;
 }
 
 /** The link to the moment on show, for the address bar and for sharing. */
-export async function hashOfTry(app: App, name: string, view: LinkView): Promise<string> {
+export async function hashOfTry(app: App, name: string, view: LinkViewOptions): Promise<string> {
   const state = app.getState();
   const hash = hashInWords(state, name);
   if (hash === null) return plainHash(app, { ...view, task: name });
@@ -117,8 +121,8 @@ export async function hashOfTry(app: App, name: string, view: LinkView): Promise
   return more.length === 0 ? hash : `${hash}${hash.includes('?') ? '&' : '?'}${more.join('&')}`;
 }
 
-function inLanguage(text: TextJson, language: Language): string {
-  return (text as Partial<TextJson>)[language] ?? text.en;
+function inLanguage(text: TranslatedTextJson, language: Language): string {
+  return (text as Partial<TranslatedTextJson>)[language] ?? text.en;
 }
 
 /** The goal is the headline, and what the page would say otherwise stands below it. */

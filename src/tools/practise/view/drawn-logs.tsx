@@ -10,7 +10,7 @@ import { ChoiceField, TextField } from '../../../page/windows/fields.tsx';
 import { Problems } from '../../../page/windows/window.tsx';
 import { termStyle } from '../../../picture/figure/term-pattern.ts';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
-import { scenarioOfRun, toSpec } from '../../../run/scenario/spec.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Messages } from '../../../texts/index.ts';
 import { fill } from '../../../texts/text.ts';
 import type { NameOf } from '../../../texts/types.ts';
@@ -182,11 +182,11 @@ function DrawnCells(props: {
 function show(drawn: DrawnMoment, terms: Parameters<typeof playPlan>[1]): void {
   const { title: _, ...ordinary } = defaultScenario;
   const scenario = { ...ordinary, servers: drawn.logs.length };
-  const spec = playPlan(toSpec(scenario), terms, drawn);
+  const spec = playPlan(scenarioToSpec(scenario), terms, drawn);
   closePlace();
   const { changeScenario, seekStep } = appStore.getState();
   const steps = spec.actions.length;
-  changeScenario(() => scenarioOfRun(scenario, spec));
+  changeScenario(() => mergeSpecIntoScenario(scenario, spec));
   currentTimeline(appStore.getState()).extendTo({ steps });
   seekStep(steps);
 }

@@ -13,7 +13,7 @@ import { useText } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { ChoiceField } from '../../../page/windows/fields.tsx';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { editedSince } from '../../../run/timeline/edit.ts';
+import { findFirstManualEditStep } from '../../../run/timeline/edit.ts';
 import { messagesOf } from '../../../texts/index.ts';
 import {
   failingScenario,
@@ -147,7 +147,9 @@ function giveUp(app: App): void {
 function hasFallen(state: AppState): boolean {
   const { step } = state.cursor;
   const timeline = currentTimeline(state);
-  return timeline.violations.some((violation) => violation.step <= step) && editedSince(timeline, step) === null;
+  return (
+    timeline.violations.some((violation) => violation.step <= step) && findFirstManualEditStep(timeline, step) === null
+  );
 }
 
 /** From here on the page says which rule is broken, also of what has happened before. */

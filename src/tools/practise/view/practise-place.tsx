@@ -13,7 +13,7 @@ import type { Slots } from '../../../page/state/tool.ts';
 import { clusterFigure } from '../../../picture/figure/cluster.ts';
 import { subjectOf } from '../../../picture/figure/subject.ts';
 import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
-import { toSpec } from '../../../run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { LAB_RULES } from '../model/lab.ts';
 import { startOf, TASK_LEVELS, TASKS, type Task } from '../model/tasks.ts';
@@ -75,7 +75,7 @@ function NextTask({ task }: { readonly task: Task }) {
   const say = useSay();
   const { marks, width, height } = useMemo(() => {
     const start = { ...startOf(task), clients: 0 };
-    return clusterFigure(subjectOf(start, Timeline.of(toSpec(start)), { step: 0, atUs: 0 }, 0, text), PICTURE);
+    return clusterFigure(subjectOf(start, Timeline.of(scenarioToSpec(start)), { step: 0, atUs: 0 }, 0, text), PICTURE);
   }, [task, text]);
   return (
     <section className="task-next">

@@ -14,7 +14,7 @@ import { quizItems } from '../../../page/windows/quiz-items.ts';
 import { cellSeparator, saveFile } from '../../../page/windows/save-file.ts';
 import { FrameNote } from '../../../page/windows/window.tsx';
 import type { QuizItem } from '../../../run/questions/answer.ts';
-import { toCsv, toGift } from '../../../run/questions/quiz-files.ts';
+import { quizToCsv, quizToGift } from '../../../run/questions/quiz-files.ts';
 
 export interface Listed extends QuizItem {
   readonly beat: number;
@@ -76,12 +76,12 @@ export function Ways({ title, items }: { readonly title: string; readonly items:
         <Button className="button" onClick={() => print('key')}>
           {quiz.printKey}
         </Button>
-        <Button className="button" onClick={() => saveFile(`${base}.gift.txt`, toGift(title, items, quiz))}>
+        <Button className="button" onClick={() => saveFile(`${base}.gift.txt`, quizToGift(title, items, quiz))}>
           {quiz.saveGift}
         </Button>
         <Button
           className="button"
-          onClick={() => saveFile(`${base}.csv`, toCsv(quiz.columns, items, cellSeparator()), 'text/csv')}
+          onClick={() => saveFile(`${base}.csv`, quizToCsv(quiz.columns, items, cellSeparator()), 'text/csv')}
         >
           {quiz.saveCsv}
         </Button>

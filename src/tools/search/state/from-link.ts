@@ -1,14 +1,14 @@
 import { INVARIANTS, type InvariantName } from '../../../engine/safety/invariants.ts';
 import { appStore } from '../../../page/state/hooks.ts';
 import { parseClaim } from '../../../run/query/compile.ts';
-import { type Goal, goalOf } from '../../../run/query/goal.ts';
+import { claimToSearchGoal, type SearchGoal } from '../../../run/query/goal.ts';
+import { findWordIgnoringCase } from '../../../run/scenario/handwritten-link.ts';
 import { serverCount } from '../../../run/scenario/types.ts';
-import { wordAmong } from '../../../run/scenario/written-link.ts';
 import { messagesOf } from '../../../texts/index.ts';
 import { TWO_LEADERS } from '../say.ts';
 import { openSearch } from './searching.ts';
 
-const BY_NAME: { readonly [name: string]: Goal } = {
+const BY_NAME: { readonly [name: string]: SearchGoal } = {
   '': { kind: 'anyRule' },
   any: { kind: 'anyRule' },
   'two-leaders': { kind: 'sometimes', source: TWO_LEADERS },
@@ -16,13 +16,13 @@ const BY_NAME: { readonly [name: string]: Goal } = {
 };
 
 /** What `find=` asks for: one of the names above, a safety rule that is to fall, or a condition that is to come true. */
-function goalIn(find: string, servers: number): Goal | null {
-  const name = wordAmong(find, Object.keys(BY_NAME));
+function goalIn(find: string, servers: number): SearchGoal | null {
+  const name = findWordIgnoringCase(find, Object.keys(BY_NAME));
   if (name !== undefined) return BY_NAME[name] ?? null;
-  const rule = wordAmong(find, Object.keys(INVARIANTS) as InvariantName[]);
+  const rule = findWordIgnoringCase(find, Object.keys(INVARIANTS) as InvariantName[]);
   if (rule !== undefined) return { kind: 'rule', rule };
   const parsed = parseClaim(/^(always|sometimes)\b/.test(find) ? find : `sometimes ${find}`, servers);
-  return 'query' in parsed ? goalOf(parsed.query) : null;
+  return 'query' in parsed ? claimToSearchGoal(parsed.query) : null;
 }
 
 /**

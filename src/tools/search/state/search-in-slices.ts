@@ -1,6 +1,6 @@
 import type { Running } from '../../../page/shared/work.ts';
-import { judgeOf } from '../../../run/query/goal.ts';
-import { scenarioOfRun, toSpec } from '../../../run/scenario/spec.ts';
+import { createGoalChecker } from '../../../run/query/goal.ts';
+import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { METHODS } from '../model/methods.ts';
 import type { FoundRun } from '../model/moves.ts';
 import { onlyNeeded } from '../model/needed.ts';
@@ -51,12 +51,12 @@ export function searchInSlices(
 }
 
 function searchFor(way: Way, { aim, scenario, step, breaking, known, seed }: SearchTask): Search {
-  const spec = toSpec(scenario);
+  const spec = scenarioToSpec(scenario);
   if (way === 'needed' || isShortening(aim)) return onlyNeeded({ spec, step }, isShortening(aim) ? aim.kind : 'event');
-  const { isReached: wanted, explains } = judgeOf(aim);
+  const { isReached: wanted, explains } = createGoalChecker(aim);
   const sought = { spec, step, explains, wanted, breaking, seed, goesOn: aim.kind === 'anyRule' };
   if (way === 'otherRandom' && known !== undefined)
-    return METHODS.otherRandom({ ...sought, spec: toSpec(known), step: 0, breaking: null });
+    return METHODS.otherRandom({ ...sought, spec: scenarioToSpec(known), step: 0, breaking: null });
   return METHODS[way](sought);
 }
 
@@ -70,7 +70,7 @@ function foundScenario(
   { scenario }: SearchTask,
 ): FoundScenario {
   return {
-    scenario: scenarioOfRun(scenario, spec),
+    scenario: mergeSpecIntoScenario(scenario, spec),
     step,
     length: moves.length,
     broken: broken.map(({ invariant }) => invariant),

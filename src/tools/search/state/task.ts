@@ -1,6 +1,6 @@
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
-import type { Goal } from '../../../run/query/goal.ts';
+import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import type { MethodName } from '../model/methods.ts';
 import type { Harm } from '../model/moves.ts';
@@ -8,7 +8,7 @@ import type { WhatStays } from '../model/needed.ts';
 import type { Progress } from '../model/search.ts';
 
 /** A run that goes wrong, or the run on show up to this moment without all that its last event or its state does not need. */
-export type Aim = Goal | { readonly kind: WhatStays };
+export type Aim = SearchGoal | { readonly kind: WhatStays };
 
 export function isShortening(aim: Aim): aim is { readonly kind: WhatStays } {
   return aim.kind === 'event' || aim.kind === 'state';

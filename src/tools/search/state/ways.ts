@@ -1,7 +1,7 @@
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
 import type { Running } from '../../../page/shared/work.ts';
-import { judgeOf } from '../../../run/query/goal.ts';
-import { emptyCluster } from '../../../run/scenario/defaults.ts';
+import { createGoalChecker } from '../../../run/query/goal.ts';
+import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
 import { isHarmless } from '../model/methods.ts';
 import { betterOf } from '../model/moves.ts';
 import { isSettled } from '../model/search.ts';
@@ -16,7 +16,7 @@ const SMALL = 3;
 
 /** A search in a new cluster that breaks this rule. */
 export function taskWithout(breaking: BrokenRuleName, aim: Aim): SearchTask {
-  return { aim, breaking, seed: FIRST_SEED, scenario: emptyCluster(SMALL), step: 0 };
+  return { aim, breaking, seed: FIRST_SEED, scenario: emptyClusterScenario(SMALL), step: 0 };
 }
 
 /** How far each way to search is. */
@@ -30,7 +30,7 @@ function waysTo({ aim, scenario, breaking }: SearchTask): readonly Way[] {
   if (isShortening(aim)) return ['needed'];
   // Whoever tries all runs stops each at the first broken safety rule, and another one may be meant.
   const isRaft = breaking === null && (scenario.broken ?? []).length === 0;
-  const triesAll = !isHarmless(breaking) && judgeOf(aim).isAmongServers && (isRaft || aim.kind === 'anyRule');
+  const triesAll = !isHarmless(breaking) && createGoalChecker(aim).isAmongServers && (isRaft || aim.kind === 'anyRule');
   return ['random', triesAll ? 'exhaustive' : 'otherRandom'];
 }
 

@@ -4,10 +4,10 @@ import { appStore } from '../../../page/state/hooks.ts';
 import { SETTINGS, settingsOf } from '../../../page/state/settings-form.ts';
 import { type App, currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
-import { emptyCluster } from '../../../run/scenario/defaults.ts';
-import { toSpec } from '../../../run/scenario/spec.ts';
-import { labelOfAddress, type Scenario, serverCount } from '../../../run/scenario/types.ts';
-import { beatsUntil } from '../../../run/timeline/beats.ts';
+import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
+import { scenarioToSpec } from '../../../run/scenario/spec.ts';
+import { getHostLabel, type Scenario, serverCount } from '../../../run/scenario/types.ts';
+import { listStopsReachedBy } from '../../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { en } from '../../../texts/en/index.ts';
 import { type Messages, messagesOf } from '../../../texts/index.ts';
@@ -28,7 +28,7 @@ export function ToldRun({ task, found }: { readonly task: SearchTask; readonly f
       <ol className="place-steps">
         {steps.map((told) => (
           <li key={told.step} value={told.step}>
-            {stepText(told, (address) => labelOfAddress(found.scenario, address), text)}
+            {stepText(told, (address) => getHostLabel(found.scenario, address), text)}
           </li>
         ))}
       </ol>
@@ -54,7 +54,7 @@ export function specialSettings(scenario: Scenario, { dialogs, findRun }: Messag
   const words = dialogs.settings;
   const labels: Readonly<Record<string, unknown>> = { ...words, ...words.switches };
   const own = formOf(SETTINGS, settingsOf(scenario));
-  const ordinary = formOf(SETTINGS, settingsOf(emptyCluster(serverCount(scenario))));
+  const ordinary = formOf(SETTINGS, settingsOf(emptyClusterScenario(serverCount(scenario))));
   const settings = Object.entries<Field>(SETTINGS satisfies Fields).flatMap(([name, field]) => {
     const value = own[name as keyof typeof own];
     if (String(value) === String(ordinary[name as keyof typeof own])) return [];
@@ -79,7 +79,7 @@ function unitOf(field: Field, words: Messages['dialogs']['settings']): string {
 
 /** A run that was found, as far as it was played: one of its own if it has other settings, else a branch of the one on show. */
 function timelineOfFound(app: App, task: SearchTask, found: FoundScenario): Timeline {
-  const spec = toSpec(found.scenario);
+  const spec = scenarioToSpec(found.scenario);
   // A search brings about each event of the run by an action, and these are the last ones.
   const chosen = spec.actions.slice(-(found.length + found.later));
   const timeline =
@@ -106,13 +106,13 @@ export function openFound(app: App, task: SearchTask, found: FoundScenario, name
   const texts = messagesOf(language);
   const speakers = { [language]: texts, en };
   const { scenario, broken, harm } = found;
-  const nameOf = (address: number): string => labelOfAddress(scenario, address);
+  const nameOf = (address: number): string => getHostLabel(scenario, address);
   const stops = foundStops(
     { goal: aim, broken, harm, steps: toldSteps(run, found.step, found.length), name: nameOf },
     speakers,
   );
   if (breaking === null) {
-    const own = beatsUntil(currentTimeline(app.getState()), task.scenario.beats ?? [], task.step);
+    const own = listStopsReachedBy(currentTimeline(app.getState()), task.scenario.beats ?? [], task.step);
     openBranch(run, task.step, name, [...own, ...stops]);
   } else {
     changeScenario(() => ({ ...scenario, title: texts.brokenRules[breaking], beats: stops }));

@@ -8,7 +8,7 @@ import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import type { Slots } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import type { Goal } from '../../../run/query/goal.ts';
+import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
 import type { Messages } from '../../../texts/index.ts';
 import { fill } from '../../../texts/text.ts';
@@ -37,7 +37,7 @@ function useDeciding(timeline: Timeline): Deciding | null {
 }
 
 /** Plays random futures from each event before this one. What came of an earlier question is forgotten. */
-function beginDeciding(state: AppState, goal: Goal, step: number): void {
+function beginDeciding(state: AppState, goal: SearchGoal, step: number): void {
   stopDeciding();
   const timeline = currentTimeline(state);
   const asked: Deciding = { timeline, step, chances: [], isOver: false };
@@ -119,7 +119,7 @@ export function FindRunButton({ goal, breaking, what, isShort = false }: Slots['
 }
 
 /** A rule that is broken on purpose is broken already, and a property that says “sometimes” is to be shown. */
-function wordsFor({ kind }: Goal, words: Messages['findRun']) {
+function wordsFor({ kind }: SearchGoal, words: Messages['findRun']) {
   if (kind === 'anyRule') return { label: words.buttonHarm, named: words.buttonHarmFor };
   if (kind === 'sometimes') return { label: words.buttonShow, named: words.buttonShowFor };
   return { label: words.button, named: words.buttonFor };

@@ -11,8 +11,8 @@ import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import type { Slots } from '../../../page/state/tool.ts';
 import { ChoiceField } from '../../../page/windows/fields.tsx';
-import { judgeOf } from '../../../run/query/goal.ts';
-import { labelOfAddress } from '../../../run/scenario/types.ts';
+import { createGoalChecker } from '../../../run/query/goal.ts';
+import { getHostLabel } from '../../../run/scenario/types.ts';
 import type { Messages } from '../../../texts/index.ts';
 import { isHarmless } from '../model/methods.ts';
 import { branchText, decisiveText, TWO_LEADERS, triedAllText } from '../say.ts';
@@ -103,7 +103,7 @@ function Search({ aim, breaking }: Wanted) {
   const [task] = useState(() => taskFor(appStore.getState(), aim, breaking ?? null));
   const [isReached] = useState(() => {
     const world = currentTimeline(appStore.getState()).worldAt(task.step);
-    return breaking === undefined && !isShortening(aim) && judgeOf(aim).isReachedAt(world);
+    return breaking === undefined && !isShortening(aim) && createGoalChecker(aim).isReachedAt(world);
   });
   const why = breaking !== undefined && preservesLiveness(breaking) ? words.whyRecovers[breaking] : null;
   const isNeeded = !isReached && why === null;
@@ -202,7 +202,7 @@ function Found(props: { readonly task: SearchTask; readonly found: FoundScenario
   const text = useText();
   const { findRun: words } = text;
   const button = useRef<HTMLButtonElement>(null);
-  const name = (address: number): string => labelOfAddress(found.scenario, address);
+  const name = (address: number): string => getHostLabel(found.scenario, address);
   useEffect(() => button.current?.focus(), []);
   return (
     <div className="search-found">

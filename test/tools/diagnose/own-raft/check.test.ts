@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
-import { toSpec } from '../../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
 import { checkTraces } from '../../../../src/tools/diagnose/model/own-raft/read-trace.ts';
 import { plainTrace } from './samples.ts';
 import { randomTrace, trial } from './trials.ts';
@@ -95,7 +95,7 @@ describe('what only keeps a cluster from getting on is listed as harmless', () =
   it('timeouts that are not random', async () => {
     const alone = (broken: readonly BrokenRuleName[]) => {
       const actions = (['S2', 'S3'] as const).map((server) => ({ at: 0, do: 'crash', server }) as const);
-      return written({ ...toSpec({ raftlight: 1, servers: 3, actions }), broken }, 300);
+      return written({ ...scenarioToSpec({ raftlight: 1, servers: 3, actions }), broken }, 300);
     };
     expect(await kindsIn(alone(['sameTimeoutAgain']))).toEqual(['waitsEqually']);
     expect(await kindsIn(alone([]))).toEqual([]);

@@ -1,10 +1,10 @@
 import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
-import { toSpec } from '../../../../src/run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
 import { type Written, written } from './written.ts';
 
 /** S1 leads, commits, crashes and comes back. Each line has the whole log, so that a test can take lines away. */
 export function plainTrace(broken: readonly BrokenRuleName[] = [], servers = 3): Written[] {
-  const spec = toSpec({
+  const spec = scenarioToSpec({
     raftlight: 1,
     servers,
     disks: { writeMs: 0 },

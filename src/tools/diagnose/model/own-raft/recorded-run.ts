@@ -1,7 +1,7 @@
 import { type ClusterAction, type ClusterSpec, ELECTION_TIMER } from '../../../../engine/cluster/types.ts';
 import { NO_CONFIGURATION } from '../../../../raft/configuration.ts';
 import { createDurableState, restoreFromDisk } from '../../../../raft/server.ts';
-import { toSpec } from '../../../../run/scenario/spec.ts';
+import { scenarioToSpec } from '../../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../../run/scenario/types.ts';
 import type { ClusterResult } from './findings.ts';
 import { checkTraces, type TraceSource } from './read-trace.ts';
@@ -32,7 +32,7 @@ export async function recordedRun(
   });
   const marked = [nth, ...cluster.dangers.map(({ place }) => place.nth)];
   const played = await eventsOf(frames, first, marked, sources[0]?.pause);
-  const timing = toSpec(scenario);
+  const timing = scenarioToSpec(scenario);
   const spec = {
     ...timing,
     configuration: first.find(({ up }) => up)?.server.baseConfiguration.voters ?? timing.configuration,

@@ -1,8 +1,8 @@
 import { openClusterRun } from '../../../../engine/cluster/cluster.ts';
 import { formatAddress } from '../../../../engine/cluster/names.ts';
-import { placedActionToJson } from '../../../../run/scenario/action-json.ts';
-import { toSpec } from '../../../../run/scenario/spec.ts';
-import type { BeatJson, Scenario, ServerJson, TextJson } from '../../../../run/scenario/types.ts';
+import { scheduledActionToJson } from '../../../../run/scenario/action-json.ts';
+import { scenarioToSpec } from '../../../../run/scenario/spec.ts';
+import type { Scenario, ServerJson, StopJson, TranslatedTextJson } from '../../../../run/scenario/types.ts';
 import { playPlan } from '../possible/play-plan.ts';
 import type { Contradiction, LogTerms } from '../possible/tree.ts';
 import type { ElectionOutcome } from './election.ts';
@@ -94,15 +94,15 @@ const WATCHED_S = 6;
 
 /** The question as a scene, whose answer is read off its run. */
 export function scenarioOf(question: RandomQuestion, title: string, texts: TextsByLanguage): Scenario {
-  const say = (textOf: (texts: RandomTexts) => string): TextJson =>
-    Object.fromEntries(Object.entries(texts).map(([language, text]) => [language, textOf(text)])) as TextJson;
+  const say = (textOf: (texts: RandomTexts) => string): TranslatedTextJson =>
+    Object.fromEntries(Object.entries(texts).map(([language, text]) => [language, textOf(text)])) as TranslatedTextJson;
   const beat = {
     at: ASKED_MS,
     text: say(({ text }) => text),
     question: say(({ question }) => question),
     because: say(({ because }) => because),
   };
-  const reply = (nth: number): TextJson => say(({ replies }) => replies[nth] ?? '');
+  const reply = (nth: number): TranslatedTextJson => say(({ replies }) => replies[nth] ?? '');
   const common = { raftlight: 1, title, network: { latencyMs: 15 } } as const;
   if ('choices' in question) {
     const { afterStep, ...run } = historyOf(question.moment);
@@ -126,8 +126,8 @@ export function scenarioOf(question: RandomQuestion, title: string, texts: Texts
 
 function tapOf(
   question: Extract<RandomQuestion, { readonly beliefs: unknown }>,
-  reply: (nth: number) => TextJson,
-): NonNullable<BeatJson['tap']> {
+  reply: (nth: number) => TranslatedTextJson,
+): NonNullable<StopJson['tap']> {
   if (question.kind === 'winners') {
     const replies = question.beliefs.map(({ answer }, nth) => ({ to: answer.map(formatAddress), says: reply(nth) }));
     return { servers: 'couldWin', replies };
@@ -148,14 +148,14 @@ function historyOf(
 ): Pick<Scenario, 'servers' | 'raft' | 'actions' | 'view'> & { afterStep: number } {
   const { logs, terms } = moment;
   const start: Scenario = { raftlight: 1, servers: logs.length, network: { latencyMs: 15 } };
-  const { raft, actions, ...spec } = playPlan(toSpec(start), terms, { logs });
+  const { raft, actions, ...spec } = playPlan(scenarioToSpec(start), terms, { logs });
   const run = openClusterRun({ ...spec, raft, actions });
   while (run.step < actions.length) run.advance();
   const speed = Math.min(1, Math.ceil(run.nowUs / WATCHED_S / 10_000) / 100);
   return {
     servers: logs.length,
     raft: { maxEntriesPerAppend: raft.maxEntriesPerAppend },
-    actions: actions.map(placedActionToJson),
+    actions: actions.map(scheduledActionToJson),
     view: { speed },
     afterStep: run.step,
   };

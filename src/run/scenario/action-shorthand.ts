@@ -1,36 +1,36 @@
 import { findClosestName } from '../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { PlacedActionJson } from './types.ts';
+import type { ScheduledActionJson } from './types.ts';
 
 /**
  * Actions as people write them in a link: `crash-S1@300ms,cut-off-S2@1s` (docs/links.md). Only words and times are read
  * here. Whether a cluster has the servers that they name is checked as in every scenario.
  */
 
-const MS_IN = new Map(Object.entries({ ms: 1, s: 1000, sec: 1000, min: 60_000 }));
-const LONGEST_MS = 3_600_000;
+const MS_PER_UNIT = new Map(Object.entries({ ms: 1, s: 1000, sec: 1000, min: 60_000 }));
+const MAX_TIME_MS = 3_600_000;
 /** An act without a time comes so long after the one before, so that an election fits in between. */
-const PAUSE_MS = 500;
+const DEFAULT_GAP_MS = 500;
 
 /** `300ms`, `1.5s` or `2min`, in milliseconds. A bare number could mean any of them, so only 0 may stand alone. */
-export function readTime(written: string): number | null {
+export function parseDurationMs(written: string): number | null {
   const [, digits, unit = ''] = /^(\d+(?:[.,]\d+)?|\.\d+)\s*([a-z]*)$/.exec(written.trim().toLowerCase()) ?? [];
   const number = Number(digits?.replace(',', '.'));
   if (number === 0 && unit === '') return 0;
-  const ms = Math.round(number * (MS_IN.get(unit) ?? Number.NaN) * 1000) / 1000;
-  return ms <= LONGEST_MS ? ms : null;
+  const ms = Math.round(number * (MS_PER_UNIT.get(unit) ?? Number.NaN) * 1000) / 1000;
+  return ms <= MAX_TIME_MS ? ms : null;
 }
 
 type Members = { readonly [member: string]: unknown };
-type Read = (parts: readonly string[], servers: readonly string[]) => Members;
+type FormParser = (parts: readonly string[], servers: readonly string[]) => Members;
 
 const SERVER = '(s\\d|leader)';
 const SERVERS = '((?:s\\d|leader)(?: (?:s\\d|leader))*)';
-const named = (word = ''): string => (word.toLowerCase() === 'leader' ? 'leader' : word.toUpperCase());
-const allNamed = (words = ''): string[] => words.trim().split(' ').map(named);
+const normalizeName = (word = ''): string => (word.toLowerCase() === 'leader' ? 'leader' : word.toUpperCase());
+const normalizeNames = (words = ''): string[] => words.trim().split(' ').map(normalizeName);
 
 /** The word for what can be done to one server, and its action. */
-const TO_A_SERVER: { readonly [word: string]: Members } = {
+const SERVER_ACTIONS: { readonly [word: string]: Members } = {
   crash: { do: 'crash' },
   restart: { do: 'restart' },
   freeze: { do: 'pause' },
@@ -39,81 +39,88 @@ const TO_A_SERVER: { readonly [word: string]: Members } = {
   'time-out': { do: 'fireTimer', timer: 'election' },
   heartbeat: { do: 'fireTimer', timer: 'heartbeat' },
 };
-const TO_A_MESSAGE = ['drop', 'hold', 'release', 'deliver', 'duplicate'];
+const MESSAGE_ACTIONS = ['drop', 'hold', 'release', 'deliver', 'duplicate'];
 const COMMANDS = ['set', 'get', 'add', 'delete', 'cas'];
-const FIRST_WORDS = [...Object.keys(TO_A_SERVER), 'cut', 'restore', 'partition', ...TO_A_MESSAGE, ...COMMANDS];
+const FIRST_WORDS = [...Object.keys(SERVER_ACTIONS), 'cut', 'restore', 'partition', ...MESSAGE_ACTIONS, ...COMMANDS];
 
 /** Each form of an act, with one space between its words. */
-const FORMS: readonly (readonly [string, Read])[] = [
-  ...Object.entries(TO_A_SERVER).map(([word, action]): [string, Read] => [
+const FORMS: readonly (readonly [string, FormParser])[] = [
+  ...Object.entries(SERVER_ACTIONS).map(([word, action]): [string, FormParser] => [
     `${word.replace('-', ' ?')} ${SERVER}`,
-    ([server]) => ({ ...action, server: named(server) }),
+    ([server]) => ({ ...action, server: normalizeName(server) }),
   ]),
   [
     `cut ?off ${SERVERS}`,
     ([some], servers) => {
-      const group = allNamed(some);
+      const group = normalizeNames(some);
       return { do: 'partition', groups: [group, servers.filter((server) => !group.includes(server))] };
     },
   ],
-  ['partition ([^/]+(?:/[^/]+)+)', ([groups = '']) => ({ do: 'partition', groups: groups.split('/').map(allNamed) })],
+  [
+    'partition ([^/]+(?:/[^/]+)+)',
+    ([groups = '']) => ({ do: 'partition', groups: groups.split('/').map(normalizeNames) }),
+  ],
   ['(?:restore|heal) ?all', () => ({ do: 'healAll' })],
   [
     `(cut|restore|heal) ${SERVER}( to)? ${SERVER}`,
     ([word = '', from, oneWay, to]) => ({
       do: word.toLowerCase() === 'cut' ? 'cut' : 'heal',
-      from: named(from),
-      to: named(to),
+      from: normalizeName(from),
+      to: normalizeName(to),
       ...(oneWay === undefined && { both: true }),
     }),
   ],
   [
-    `(${TO_A_MESSAGE.join('|')}) ([sc]\\d) ([sc]\\d) (\\d+(?:\\.\\d+)?)`,
+    `(${MESSAGE_ACTIONS.join('|')}) ([sc]\\d) ([sc]\\d) (\\d+(?:\\.\\d+)?)`,
     ([word = '', from, to, number = '']) => ({
       do: word.toLowerCase(),
-      message: `${named(from)}>${named(to)}#${number}`,
+      message: `${normalizeName(from)}>${normalizeName(to)}#${number}`,
     }),
   ],
   [
     `(${COMMANDS.join('|')}) (.+?)(?: at (s\\d|leader|any))?(?: by (c\\d))?`,
     ([word = '', rest = '', server, client = 'C1']) => ({
       do: 'submit',
-      client: named(client),
+      client: normalizeName(client),
       command: `${word.toLowerCase()} ${rest}`,
-      ...(server?.toLowerCase() !== 'any' && { server: named(server ?? 'leader') }),
+      ...(server?.toLowerCase() !== 'any' && { server: normalizeName(server ?? 'leader') }),
     }),
   ],
 ];
 
 /** Why an act cannot be read: its time, or its words, of which the first may be nearly one that is known. */
-export type ActSlip = { readonly kind: 'time' } | { readonly kind: 'act'; readonly meant: string | null };
+export type ActionShorthandError = { readonly kind: 'time' } | { readonly kind: 'act'; readonly meant: string | null };
 
 /** Reads one act in a cluster of so many servers. `afterMs` is the time of the act before it. */
-export function readAct(written: string, servers: number, afterMs = 0): Result<PlacedActionJson, ActSlip> {
+export function parseActionShorthand(
+  written: string,
+  servers: number,
+  afterMs = 0,
+): Result<ScheduledActionJson, ActionShorthandError> {
   const [what = '', when, ...more] = written.split('@');
   const event = /^\s*e(?:vent)?-?(\d{1,9})\s*$/i.exec(when ?? '')?.[1];
-  const at = when === undefined ? afterMs + PAUSE_MS : readTime(when);
+  const at = when === undefined ? afterMs + DEFAULT_GAP_MS : parseDurationMs(when);
   if (more.length > 0 || (event === undefined && at === null)) return fail({ kind: 'time' });
-  const place: object = event === undefined ? { at } : { afterStep: Number(event) };
+  const trigger: object = event === undefined ? { at } : { afterStep: Number(event) };
   const words = what.replace(/[-\s_+:=]+/g, ' ').trim();
-  const names = Array.from({ length: servers }, (_, place) => `S${place + 1}`);
+  const names = Array.from({ length: servers }, (_, index) => `S${index + 1}`);
   for (const [form, read] of FORMS) {
     const parts = new RegExp(`^${form}$`, 'i').exec(words)?.slice(1);
-    if (parts !== undefined) return ok({ ...place, ...read(parts, names) } as PlacedActionJson);
+    if (parts !== undefined) return ok({ ...trigger, ...read(parts, names) } as ScheduledActionJson);
   }
   const [first = ''] = words.toLowerCase().split(' ');
   return fail({ kind: 'act', meant: FIRST_WORDS.includes(first) ? null : findClosestName(first, FIRST_WORDS) });
 }
 
 /** What `readAct` turns into these actions again, with commas between; null if one of them has no words. */
-export function actsText(actions: readonly PlacedActionJson[], servers: number): string | null {
+export function formatActionsShorthand(actions: readonly ScheduledActionJson[], servers: number): string | null {
   const texts: string[] = [];
   for (const action of actions) {
-    const text = `${wordsOf(action)}@${action.at === undefined ? `e${action.afterStep ?? ''}` : `${action.at}ms`}`;
-    const read = readAct(text, servers);
+    const text = `${formatActionWords(action)}@${action.at === undefined ? `e${action.afterStep ?? ''}` : `${action.at}ms`}`;
+    const read = parseActionShorthand(text, servers);
     const shorter = text.replace(/^partition-([^/]+)\/[^/@]+@/, 'cut-off-$1@');
     if (!read.ok || !isSame(read.value, action)) return null;
-    const short = readAct(shorter, servers);
+    const short = parseActionShorthand(shorter, servers);
     texts.push(short.ok && isSame(short.value, action) ? shorter : text);
   }
   // The page cuts and restores a connection in one direction after the other.
@@ -126,7 +133,7 @@ function isSame(one: object, other: object): boolean {
   return sorted(one) === sorted(other);
 }
 
-function wordsOf(action: PlacedActionJson): string {
+function formatActionWords(action: ScheduledActionJson): string {
   switch (action.do) {
     case 'partition':
       return `partition-${action.groups.map((group) => group.join('-')).join('/')}`;
@@ -142,9 +149,9 @@ function wordsOf(action: PlacedActionJson): string {
     default: {
       if ('message' in action) return `${action.do}-${action.message.replace(/[>#]/g, '-')}`;
       const members: Members = action;
-      const isIt = ([, { do: what, timer }]: [string, Members]): boolean =>
+      const matches = ([, { do: what, timer }]: [string, Members]): boolean =>
         what === action.do && timer === members['timer'];
-      return `${Object.entries(TO_A_SERVER).find(isIt)?.[0] ?? ''}-${String(members['server'])}`;
+      return `${Object.entries(SERVER_ACTIONS).find(matches)?.[0] ?? ''}-${String(members['server'])}`;
     }
   }
 }

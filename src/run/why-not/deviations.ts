@@ -4,12 +4,12 @@ import { advanceWorld, createEngine, getServerRaftConfig } from '../../engine/cl
 import { encodeWorldLazily } from '../../engine/cluster/encode.ts';
 import { type ClusterSpec, isEditOrder, type TraceEvent, type World } from '../../engine/cluster/types.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
-import { traceLine } from '../scenario/trace-json.ts';
-import { overruledUntil } from '../timeline/edit.ts';
-import type { TakenAction, Timeline } from '../timeline/timeline.ts';
+import { traceEventToJson } from '../scenario/trace-json.ts';
+import { listOverruledSteps } from '../timeline/edit.ts';
+import type { AppliedAction, Timeline } from '../timeline/timeline.ts';
 
 /** Why what Raft concludes from a decision need not be true in a run. */
-export interface Doubts {
+export interface RaftGuaranteeCaveats {
   /** The safety rules that are broken by now. */
   readonly fallen: readonly InvariantName[];
   /** The broken rules that may be named, each with the safety rules that it can bring down. */
@@ -17,26 +17,32 @@ export interface Doubts {
 }
 
 /** Null as long as the run is Raft, with all that Raft relies on. */
-export function doubtsAt(timeline: Timeline, { step, fact }: Pick<TraceEvent, 'step' | 'fact'>): Doubts | null {
-  const { spec, violations, meddling } = timeline;
+export function getGuaranteeCaveatsAt(
+  timeline: Timeline,
+  { step, fact }: Pick<TraceEvent, 'step' | 'fact'>,
+): RaftGuaranteeCaveats | null {
+  const { spec, violations, tamperingActions } = timeline;
   const fallen = violations.filter((violation) => violation.step <= step).map(({ invariant }) => invariant);
   const isByLease = fact.type === 'LeaseChecked' || (fact.type === 'ReadServed' && fact.mode === 'lease');
   const isRaft =
     spec.broken.length + fallen.length === 0 &&
-    !meddling.some((deed) => deed.step <= step && departs(deed, timeline)) &&
-    overruledUntil(timeline, step).length === 0 &&
+    !tamperingActions.some((taken) => taken.step <= step && violatesRaftAssumptions(taken, timeline)) &&
+    listOverruledSteps(timeline, step).length === 0 &&
     !(isByLease && isLeaseUnsafe(spec, timeline.worldAt(step)));
   if (isRaft) return null;
-  return { fallen, broken: namedIn(spec).map((name) => ({ name, falls: getBrokenRule(name).falls ?? [] })) };
+  return {
+    fallen,
+    broken: listRevealedBrokenRules(spec).map((name) => ({ name, falls: getBrokenRule(name).falls ?? [] })),
+  };
 }
 
 /** Where people are to find out which rule is broken, it is not given away. */
-function namedIn({ broken, secret }: ClusterSpec): readonly BrokenRuleName[] {
+function listRevealedBrokenRules({ broken, secret }: ClusterSpec): readonly BrokenRuleName[] {
   return secret === true ? [] : broken;
 }
 
 /** Raft is not made for values that are set by hand, nor for a disk that is emptied behind its back. */
-function departs({ action }: TakenAction, { spec }: Timeline): boolean {
+function violatesRaftAssumptions({ action }: AppliedAction, { spec }: Timeline): boolean {
   if (action.do === 'wipe') return !spec.raft.catchUpBeforeVote;
   return action.do === 'tell' && isEditOrder(action.order);
 }
@@ -53,34 +59,37 @@ function isLeaseUnsafe(spec: ClusterSpec, { hosts }: World): boolean {
  * The broken rules without which this step would have gone another way. Many of them change what a server hears or says, so
  * that no decision shows them. The step is played again without each of them, from the same state.
  */
-export function brokenIn(timeline: Timeline, step: number): readonly BrokenRuleName[] {
+export function findBrokenRulesAffectingStep(timeline: Timeline, step: number): readonly BrokenRuleName[] {
   const { spec } = timeline;
-  const named = namedIn(spec);
+  const named = listRevealedBrokenRules(spec);
   if (step === 0 || named.length === 0 || spec.recorded !== undefined) return [];
-  const [own, world] = timeline.outsetOf(step);
-  const played = (broken: readonly BrokenRuleName[]) =>
+  const [own, world] = timeline.getStateBeforeStep(step);
+  const replayWith = (broken: readonly BrokenRuleName[]) =>
     advanceWorld(createEngine({ ...own.spec, broken }, own.plan), world);
-  const real = played(named);
-  const told = (taken: typeof real, beside: typeof real): LazyJson =>
-    taken && [JSON.stringify(taken.events.map(traceLine)), encodeWorldLazily(taken.world, beside?.world)];
+  const real = replayWith(named);
+  const toComparable = (taken: typeof real, beside: typeof real): LazyJson =>
+    taken && [JSON.stringify(taken.events.map(traceEventToJson)), encodeWorldLazily(taken.world, beside?.world)];
   return named.filter((name) => {
-    const without = played(named.filter((other) => other !== name));
-    return !isAlike(told(without, real), told(real, without));
+    const without = replayWith(named.filter((other) => other !== name));
+    return !isEqualAtTail(toComparable(without, real), toComparable(real, without));
   });
 }
 
 /** So many items at the end of a log are compared. The events of a step tell what it did to the others. */
-const END = 20;
+const COMPARED_TAIL_LENGTH = 20;
 
 /** A step changes a log only at its end, and to compare all of a long one takes a quarter of a second. */
-function isAlike(one: LazyJson | undefined, other: LazyJson | undefined): boolean {
+function isEqualAtTail(one: LazyJson | undefined, other: LazyJson | undefined): boolean {
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return one === other;
   if (one instanceof LazyList && other instanceof LazyList) {
-    const places = Array.from({ length: Math.min(END, one.length) }, (_, nth) => one.length - 1 - nth);
-    return one.length === other.length && places.every((place) => isAlike(one.at(place), other.at(place)));
+    const indexes = Array.from(
+      { length: Math.min(COMPARED_TAIL_LENGTH, one.length) },
+      (_, nth) => one.length - 1 - nth,
+    );
+    return one.length === other.length && indexes.every((index) => isEqualAtTail(one.at(index), other.at(index)));
   }
   const [own, facing] = [one, other] as [LazyRecord, LazyRecord];
-  for (const key in own) if (!isAlike(own[key], facing[key])) return false;
+  for (const key in own) if (!isEqualAtTail(own[key], facing[key])) return false;
   for (const key in facing) if (own[key] === undefined && facing[key] !== undefined) return false;
   return true;
 }

@@ -1,12 +1,12 @@
 import type { ClusterAction, TraceEvent } from '../../engine/cluster/types.ts';
 import { matchesPredicate } from '../../engine/simulation/plan.ts';
 import type { ActionTrigger } from '../../engine/simulation/types.ts';
-import { placeFromJson } from '../scenario/action-json.ts';
-import type { BeatJson } from '../scenario/types.ts';
+import { triggerFromJson } from '../scenario/action-json.ts';
+import type { StopJson } from '../scenario/types.ts';
 import type { Timeline } from './timeline.ts';
 
 /** Where a beat stops a run: right after a step, or at a time between two. */
-export interface Stop {
+export interface SceneStop {
   readonly beat: number;
   readonly step: number;
   readonly atUs: number;
@@ -15,11 +15,11 @@ export interface Stop {
 }
 
 /** Further than this nobody looks for events that beats wait for: a scene is a story, not a day. */
-const SEARCHED_STEPS = 20_000;
+const MAX_SEARCHED_STEPS = 20_000;
 
 /** The beats that a run reaches up to this step. The others tell of one way to go on, and not of another. */
-export function beatsUntil(timeline: Timeline, beats: readonly BeatJson[], step: number): readonly BeatJson[] {
-  const reached = new BeatFinder(timeline, beats.map(placeFromJson)).all().filter((stop) => stop.step <= step);
+export function listStopsReachedBy(timeline: Timeline, beats: readonly StopJson[], step: number): readonly StopJson[] {
+  const reached = new StopFinder(timeline, beats.map(triggerFromJson)).all().filter((stop) => stop.step <= step);
   return beats.filter((_, beat) => reached.some((stop) => stop.beat === beat));
 }
 
@@ -28,22 +28,22 @@ function comesBefore(a: { step: number; atUs: number }, b: { step: number; atUs:
 }
 
 /** What is done to a cluster and stands in its picture at once. */
-const SHOWN: readonly ClusterAction['do'][] = [
+const IMMEDIATELY_VISIBLE_ACTIONS: readonly ClusterAction['do'][] = [
   ...(['crash', 'restart', 'wipe', 'pause', 'resume'] as const),
   ...(['cut', 'heal', 'partition', 'healAll'] as const),
 ];
 
 /** Finds the places of beats in a run as far as it was played, in the order of the run. */
-export class BeatFinder {
+export class StopFinder {
   private readonly timeline: Timeline;
   private readonly places: readonly ActionTrigger[];
   private readonly matches: number[];
   /** Of each place whether it is a stop, which comes after the crashes, cuts and candidates of its time. */
   private readonly isStop: (beat: number) => boolean;
   /** Stops that may come later in their time, as not all of it was played. */
-  private readonly open = new Set<number>();
-  private readonly stops = new Map<number, Stop>();
-  private searched = -1;
+  private readonly unsettled = new Set<number>();
+  private readonly stops = new Map<number, SceneStop>();
+  private lastSearchedStep = -1;
 
   constructor(timeline: Timeline, places: readonly ActionTrigger[], isStop: (beat: number) => boolean = () => false) {
     this.isStop = isStop;
@@ -53,10 +53,10 @@ export class BeatFinder {
   }
 
   /** The first stop after a position, or the last one before it; null when there is none in what was played. */
-  nearest(from: { step: number; atUs: number }, direction: 1 | -1): Stop | null {
+  nearest(from: { step: number; atUs: number }, direction: 1 | -1): SceneStop | null {
     const sorted = this.all();
     // An open stop would come twice: before the crashes and cuts of its time, and after them.
-    const isSettled = ({ beat }: Stop): boolean => !this.open.has(beat) || this.timeline.isFull;
+    const isSettled = ({ beat }: SceneStop): boolean => !this.unsettled.has(beat) || this.timeline.isFull;
     if (direction === 1) return sorted.find((stop) => isSettled(stop) && comesBefore(from, stop)) ?? null;
     return sorted.filter((stop) => comesBefore(stop, from)).pop() ?? null;
   }
@@ -70,7 +70,7 @@ export class BeatFinder {
   }
 
   /** All stops in what was played. */
-  all(): readonly Stop[] {
+  all(): readonly SceneStop[] {
     this.search();
     return [...this.stops.values()].sort((a, b) => a.step - b.step || a.atUs - b.atUs || a.beat - b.beat);
   }
@@ -78,14 +78,14 @@ export class BeatFinder {
   private search(): void {
     const { timeline } = this;
     this.places.forEach((place, beat) => {
-      if (!this.stops.has(beat) || this.open.has(beat)) this.locate(place, beat);
+      if (!this.stops.has(beat) || this.unsettled.has(beat)) this.locate(place, beat);
     });
-    const last = Math.min(timeline.steps, SEARCHED_STEPS);
+    const last = Math.min(timeline.steps, MAX_SEARCHED_STEPS);
     const waits = this.places.some((place, beat) => 'when' in place && !this.stops.has(beat));
-    if (waits && last > this.searched) {
-      timeline.visitEvents(this.searched + 1, last, (step, events) => this.searchStep(step, events));
+    if (waits && last > this.lastSearchedStep) {
+      timeline.visitEvents(this.lastSearchedStep + 1, last, (step, events) => this.searchStep(step, events));
     }
-    this.searched = Math.max(this.searched, last);
+    this.lastSearchedStep = Math.max(this.lastSearchedStep, last);
   }
 
   /**
@@ -104,14 +104,14 @@ export class BeatFinder {
     let step = fromStep;
     const isShown = (next: number): boolean => {
       if (next > timeline.steps || index.atUs(next) !== atUs) return false;
-      const deed = timeline.deeds.find((one) => one.step === next);
+      const applied = timeline.appliedActions.find((one) => one.step === next);
       const lane = timeline.laneChanges.find((one) => one.step === next);
       const isElection = lane?.role === 'candidate' || lane?.role === 'pre-candidate';
-      return isElection || (deed !== undefined && SHOWN.includes(deed.action.do));
+      return isElection || (applied !== undefined && IMMEDIATELY_VISIBLE_ACTIONS.includes(applied.action.do));
     };
     while (this.isStop(beat) && isShown(step + 1)) step++;
-    if (timeline.endUs > atUs || timeline.nextAtUs > atUs) this.open.delete(beat);
-    else this.open.add(beat);
+    if (timeline.endUs > atUs || timeline.nextAtUs > atUs) this.unsettled.delete(beat);
+    else this.unsettled.add(beat);
     this.stops.set(beat, { beat, step, atUs, ...(fromStep < step && { fromStep }) });
   }
 

@@ -2,13 +2,13 @@ import { type ClusterAction, ELECTION_TIMER, type TraceEvent, type World } from 
 import type { Address } from '../../engine/simulation/types.ts';
 import { peersOf } from '../../raft/server.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { Sight } from './sight.ts';
+import { ClusterView } from './cluster-view.ts';
 
 /**
  * An election timer runs out because a server heard nothing, and a leader steps down because no majority answered it. No
  * event brings that about, so its cause is looked for: what kept the messages from coming. Null if nothing did.
  */
-export function silencedBy(event: TraceEvent, timeline: Timeline): TraceEvent | null {
+export function findCauseOfTimeout(event: TraceEvent, timeline: Timeline): TraceEvent | null {
   const { fact, step, server, causes } = event;
   const state = server === null || step === 0 ? undefined : timeline.worldAt(step - 1).hosts[server - 1]?.state;
   if (state?.kind !== 'server' || server === null) return null;
@@ -16,16 +16,16 @@ export function silencedBy(event: TraceEvent, timeline: Timeline): TraceEvent | 
   if (fact.type === 'TimerFired' && fact.timer === ELECTION_TIMER && !fact.byHand) {
     const { leaderId } = raft;
     if (leaderId === null || leaderId === server) return null;
-    return new Silence(timeline, leaderId, server, causes[0]?.step ?? 0, step).cause();
+    return new Silence(timeline, leaderId, server, causes[0]?.step ?? 0, step).findCause();
   }
   if (fact.type !== 'RoleChanged' || fact.edge !== 'stepsDown') return null;
   const sinceStep = timeline.index.stepAt(event.atUs - timeline.spec.electionTimeout.lowUs);
-  const faults = peersOf(raft).map((peer) => new Silence(timeline, peer, server, sinceStep, step).cause());
+  const faults = peersOf(raft).map((peer) => new Silence(timeline, peer, server, sinceStep, step).findCause());
   return faults.reduce((last, fault) => ((fault?.step ?? -1) > (last?.step ?? -1) ? fault : last), null);
 }
 
 /** What can keep messages from coming. */
-const FAULTS: readonly ClusterAction['do'][] = ['crash', 'wipe', 'pause', 'cut', 'partition'];
+const SILENCING_FAULTS: readonly ClusterAction['do'][] = ['crash', 'wipe', 'pause', 'cut', 'partition'];
 
 /** One server heard nothing from another after `sinceStep`, right up to `step`. */
 class Silence {
@@ -43,22 +43,24 @@ class Silence {
     this.step = step;
   }
 
-  cause(): TraceEvent | null {
+  findCause(): TraceEvent | null {
     const { timeline, step } = this;
-    if (!this.isCutOff(timeline.worldAt(step - 1))) return this.slowWrite() ?? this.lostMessage();
-    const isFault = ({ step: done, action }: Timeline['deeds'][number]): boolean =>
-      done < step && FAULTS.includes(action.do) && this.isCutOff(timeline.worldAt(done));
-    const deed = timeline.deeds.findLast((one) => isFault(one) && !this.isCutOff(timeline.worldAt(one.step - 1)));
-    return deed === undefined ? null : (timeline.eventsOf(deed.step)[0] ?? null);
+    if (!this.isCutOff(timeline.worldAt(step - 1))) return this.findSlowWrite() ?? this.findLostMessage();
+    const isFault = ({ step: done, action }: Timeline['appliedActions'][number]): boolean =>
+      done < step && SILENCING_FAULTS.includes(action.do) && this.isCutOff(timeline.worldAt(done));
+    const fault = timeline.appliedActions.findLast(
+      (one) => isFault(one) && !this.isCutOff(timeline.worldAt(one.step - 1)),
+    );
+    return fault === undefined ? null : (timeline.eventsOf(fault.step)[0] ?? null);
   }
 
   private isCutOff(world: World): boolean {
-    const sight = new Sight(this.timeline.spec, world);
-    return !sight.runs(this.from) || sight.isCut(this.from, this.to);
+    const view = new ClusterView(this.timeline.spec, world);
+    return !view.isRunning(this.from) || view.isCut(this.from, this.to);
   }
 
   /** A write that had begun before the silence, and holds messages back. */
-  private slowWrite(): TraceEvent | null {
+  private findSlowWrite(): TraceEvent | null {
     const { timeline, step, sinceStep } = this;
     const write = timeline.worldAt(step - 1).hosts[this.from - 1]?.writes[0];
     const latestUs = timeline.index.atUs(sinceStep) + timeline.spec.heartbeatUs;
@@ -67,10 +69,10 @@ class Silence {
     return events.find(({ fact }) => fact.type === 'WriteStarted' && fact.ordinal === write.ordinal) ?? null;
   }
 
-  private lostMessage(): TraceEvent | null {
+  private findLostMessage(): TraceEvent | null {
     const { timeline, from, to, sinceStep, step } = this;
     let lost: TraceEvent | null = null;
-    timeline.visitEvents(Math.max(1, sinceStep, step - LOOK_BACK), step - 1, (_, events) => {
+    timeline.visitEvents(Math.max(1, sinceStep, step - MAX_LOOKBACK_STEPS), step - 1, (_, events) => {
       for (const event of events) {
         const { fact } = event;
         if (fact.type === 'MessageLost' && fact.envelope.from === from && fact.envelope.to === to) lost ??= event;
@@ -81,4 +83,4 @@ class Silence {
 }
 
 /** How far back a lost heartbeat is looked for, in steps. */
-const LOOK_BACK = 400;
+const MAX_LOOKBACK_STEPS = 400;

@@ -3,17 +3,17 @@ import type { ClusterAction, ClusterEnvelope, ClusterHost, ClusterRun, World } f
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import { type Configuration, isQuorum, membersOf, type ServerId } from '../../raft/configuration.ts';
 import type { Leader } from '../../raft/server.ts';
-import { MOST_STEPS, type Outset, type Playing, STEPS_IN_SLICE } from './future.ts';
+import { MAX_TRIAL_STEPS, type SlicedComputation, TRIAL_STEPS_PER_SLICE, type TrialStartState } from './future.ts';
 
 /** For so many election timeouts a run is watched to tell whether it has a leader that works. */
 const WATCHED_TIMEOUTS = 20;
 /** A connection comes and goes if it is cut or restored so often in that time. */
-const FLAPS = 3;
+const MIN_FLAPS = 3;
 /** So many answers of a majority are no longer luck. A healthy leader gets more than fifty in that time. */
-const ROUNDS = 8;
+const MIN_QUORUM_ROUNDS = 8;
 
 /** The time in which one server leads one term. */
-export interface Tenure {
+export interface ObservedLeaderTenure {
   readonly server: ServerId;
   readonly term: number;
   /** Null if it led already when the watching began. */
@@ -40,49 +40,49 @@ interface Disturber {
 /** Two servers, the smaller first. */
 export type ServerPair = readonly [ServerId, ServerId];
 
-export interface Flapping {
+export interface FlappingLink {
   readonly pair: ServerPair;
   /** When the connection was cut or restored. */
   readonly timesUs: number[];
 }
 
 /** From the worst to the best. A run `settles` after several leaders, and is `calm` with one change of leader at most. */
-export const Health = { standsStill: 0, works: 1, settles: 2, calm: 3 } as const;
-export type Health = (typeof Health)[keyof typeof Health];
+export const ClusterHealth = { standsStill: 0, works: 1, settles: 2, calm: 3 } as const;
+export type ClusterHealth = (typeof ClusterHealth)[keyof typeof ClusterHealth];
 
-const STOPPING: readonly ClusterAction['do'][] = ['crash', 'pause', 'wipe'];
+const STOPPING_ACTIONS: readonly ClusterAction['do'][] = ['crash', 'pause', 'wipe'];
 
 /** A run that is played on and watched: who leads when, whether a majority answers, and what gets in the way. */
-export class Course {
-  readonly outset: Outset;
-  readonly tenures: Tenure[] = [];
+export class RunObservation {
+  readonly start: TrialStartState;
+  readonly tenures: ObservedLeaderTenure[] = [];
   /** When the first action of the scenario came. */
   firstActionUs = Infinity;
   /** How often the scenario has crashed or frozen a server. */
   stops = 0;
   private readonly run: ClusterRun;
-  private readonly leading = new Map<ServerId, Tenure>();
+  private readonly leading = new Map<ServerId, ObservedLeaderTenure>();
   /** By term: the server that was in it first. */
-  private readonly starters = new Map<number, ServerId>();
-  private readonly changes = new Map<string, Flapping>();
+  private readonly termStarters = new Map<number, ServerId>();
+  private readonly linkChanges = new Map<string, FlappingLink>();
   private links: World['links'];
   private middleUs = 0;
 
-  private constructor(outset: Outset) {
-    const { spec, world } = outset;
-    this.outset = outset;
+  private constructor(start: TrialStartState) {
+    const { spec, world } = start;
+    this.start = start;
     this.run = openClusterRun(spec, world);
     this.links = world.links;
-    for (const host of world.hosts) this.seeHost(host, null);
+    for (const host of world.hosts) this.onHostChanged(host, null);
   }
 
-  static *of(outset: Outset): Playing<Course> {
-    const { spec, world } = outset;
-    const course = new Course(outset);
+  static *observe(start: TrialStartState): SlicedComputation<RunObservation> {
+    const { spec, world } = start;
+    const observation = new RunObservation(start);
     const untilUs = world.nowUs + WATCHED_TIMEOUTS * spec.electionTimeout.highUs;
-    const endUs = (yield* course.play(untilUs, () => false)) ? untilUs : course.run.nowUs;
-    course.middleUs = (world.nowUs + endUs) / 2;
-    return course;
+    const endUs = (yield* observation.advanceUntil(untilUs, () => false)) ? untilUs : observation.run.nowUs;
+    observation.middleUs = (world.nowUs + endUs) / 2;
+    return observation;
   }
 
   /** Where the watching has ended. */
@@ -90,19 +90,22 @@ export class Course {
     return this.run.world();
   }
 
-  get flapping(): readonly Flapping[] {
-    return [...this.changes.values()].filter(({ timesUs }) => timesUs.length >= FLAPS);
+  get flapping(): readonly FlappingLink[] {
+    return [...this.linkChanges.values()].filter(({ timesUs }) => timesUs.length >= MIN_FLAPS);
   }
 
   /** The first leader that a majority answers. */
-  get first(): Tenure | null {
+  get firstFollowedLeader(): ObservedLeaderTenure | null {
     const followed = this.tenures.filter(({ rounds }) => rounds.length > 0);
     return followed.sort((a, b) => (a.rounds[0] ?? 0) - (b.rounds[0] ?? 0))[0] ?? null;
   }
 
   /** Commands can be committed again and again, perhaps by one leader after the other. */
-  get works(): boolean {
-    return this.tenures.flatMap(({ rounds }) => rounds.filter((atUs) => atUs > this.middleUs)).length >= ROUNDS / 2;
+  get makesProgress(): boolean {
+    return (
+      this.tenures.flatMap(({ rounds }) => rounds.filter((atUs) => atUs > this.middleUs)).length >=
+      MIN_QUORUM_ROUNDS / 2
+    );
   }
 
   /** One leader stays for the second half of the time, and its majority needs no connection that comes and goes. */
@@ -111,88 +114,97 @@ export class Course {
     return [...this.leading.values()].some(({ server, rounds, configuration, lastAnswerUs }) => {
       const flaps = (id: ServerId) => id !== server && flapping.some(({ pair }) => isPairOf(pair, server, id));
       const steady = [...lastAnswerUs].filter(([id, atUs]) => atUs > middleUs && !flaps(id)).map(([id]) => id);
-      return (rounds[0] ?? Infinity) <= middleUs && rounds.length >= ROUNDS && isQuorum(configuration, steady);
+      return (
+        (rounds[0] ?? Infinity) <= middleUs && rounds.length >= MIN_QUORUM_ROUNDS && isQuorum(configuration, steady)
+      );
     });
   }
 
   /** How well it goes, so that two runs can be compared. */
-  get health(): Health {
-    if (!this.isSettled) return this.works ? Health.works : Health.standsStill;
+  get health(): ClusterHealth {
+    if (!this.isSettled) return this.makesProgress ? ClusterHealth.works : ClusterHealth.standsStill;
     const deposed = this.tenures.filter(({ end }) => end?.isByAction === false);
-    return deposed.length > 1 ? Health.settles : Health.calm;
+    return deposed.length > 1 ? ClusterHealth.settles : ClusterHealth.calm;
   }
 
   /** How many terms this server has begun. */
-  electionsOf(server: ServerId): number {
-    return [...this.starters.values()].filter((starter) => starter === server).length;
+  countElectionsStartedBy(server: ServerId): number {
+    return [...this.termStarters.values()].filter((starter) => starter === server).length;
   }
 
   /** Plays on until a majority has answered some leader, at most until this time. */
-  *awaitLeader(untilUs: number): Playing<void> {
+  *awaitLeader(untilUs: number): SlicedComputation<void> {
     const isFound = () => [...this.leading.values()].some(({ rounds }) => rounds.length > 0);
-    if (this.first === null) yield* this.play(untilUs, isFound);
+    if (this.firstFollowedLeader === null) yield* this.advanceUntil(untilUs, isFound);
   }
 
   /** False if it took too many steps. */
-  private *play(untilUs: number, isEnough: () => boolean): Playing<boolean> {
+  private *advanceUntil(untilUs: number, isEnough: () => boolean): SlicedComputation<boolean> {
     const { run } = this;
-    for (let steps = 0; steps < MOST_STEPS; steps++) {
-      if (steps % STEPS_IN_SLICE === 0) yield;
+    for (let steps = 0; steps < MAX_TRIAL_STEPS; steps++) {
+      if (steps % TRIAL_STEPS_PER_SLICE === 0) yield;
       if (isEnough() || !run.advance(untilUs)) return true;
       const { action, after, kind, envelope } = run.record;
-      if (action !== null) this.seeAction(action);
-      if (after !== null) this.seeHost(after, run.nowUs);
-      if (kind === StepKind.delivery && envelope !== null && after?.paused === false) this.seeMessage(envelope);
+      if (action !== null) this.onAction(action);
+      if (after !== null) this.onHostChanged(after, run.nowUs);
+      if (kind === StepKind.delivery && envelope !== null && after?.paused === false) this.onMessageDelivered(envelope);
       const tenure = after === null || after.paused ? undefined : this.leading.get(after.address);
       if (tenure !== undefined) this.countAnswer(tenure, tenure.server);
     }
     return false;
   }
 
-  private seeAction(action: ClusterAction): void {
+  private onAction(action: ClusterAction): void {
     const { run, links: before } = this;
     this.firstActionUs = Math.min(this.firstActionUs, run.nowUs);
-    if (STOPPING.includes(action.do)) this.stops++;
+    if (STOPPING_ACTIONS.includes(action.do)) this.stops++;
     this.links = run.links;
     if (run.links === before || run.links.length !== before.length) return;
-    const differs = (place: number): boolean => before[place]?.cut !== run.links[place]?.cut;
+    const differs = (index: number): boolean => before[index]?.cut !== run.links[index]?.cut;
     for (let one = 1; one <= run.serverCount; one++) {
       for (let other = one + 1; other <= run.serverCount; other++) {
         if (!differs(run.linkIndex(one, other)) && !differs(run.linkIndex(other, one))) continue;
-        const change = this.changes.get(`${one} ${other}`) ?? { pair: [one, other], timesUs: [] };
-        this.changes.set(`${one} ${other}`, change);
+        const change = this.linkChanges.get(`${one} ${other}`) ?? { pair: [one, other], timesUs: [] };
+        this.linkChanges.set(`${one} ${other}`, change);
         // The two directions are cut by two actions at the same time.
         if (change.timesUs.at(-1) !== run.nowUs) change.timesUs.push(run.nowUs);
       }
     }
   }
 
-  private seeHost({ state, up }: ClusterHost, atUs: number | null): void {
+  private onHostChanged({ state, up }: ClusterHost, atUs: number | null): void {
     if (state.kind !== 'server') return;
     const { raft } = state;
     const { id, currentTerm } = raft;
-    if (raft.role === 'candidate' && !this.starters.has(currentTerm)) this.starters.set(currentTerm, id);
+    if (raft.role === 'candidate' && !this.termStarters.has(currentTerm)) this.termStarters.set(currentTerm, id);
     const leads = up && raft.role === 'leader';
     const tenure = this.leading.get(id);
     if (tenure !== undefined && leads && tenure.term === currentTerm) {
       tenure.configuration = raft.configuration;
       return;
     }
-    if (tenure !== undefined) this.end(tenure, currentTerm);
-    if (leads) this.begin(raft, atUs);
+    if (tenure !== undefined) this.endTenure(tenure, currentTerm);
+    if (leads) this.beginTenure(raft, atUs);
   }
 
-  private begin({ id: server, currentTerm: term, configuration, log }: Leader, electedAtUs: number | null): void {
+  private beginTenure({ id: server, currentTerm: term, configuration, log }: Leader, electedAtUs: number | null): void {
     const nothingYet = { rounds: [], end: null, asked: new Set<ServerId>(), lastAnswerUs: new Map() };
-    const tenure: Tenure = { server, term, electedAtUs, lastIndex: log.lastIndex, configuration, ...nothingYet };
+    const tenure: ObservedLeaderTenure = {
+      server,
+      term,
+      electedAtUs,
+      lastIndex: log.lastIndex,
+      configuration,
+      ...nothingYet,
+    };
     this.tenures.push(tenure);
     this.leading.set(server, tenure);
   }
 
-  private end(tenure: Tenure, newTerm: number): void {
+  private endTenure(tenure: ObservedLeaderTenure, newTerm: number): void {
     const { run } = this;
     const { server: leader, term, configuration } = tenure;
-    const server = newTerm > term ? this.starters.get(newTerm) : undefined;
+    const server = newTerm > term ? this.termStarters.get(newTerm) : undefined;
     const isRemoved = server !== undefined && !membersOf(configuration).includes(server);
     const isDeaf = server !== undefined && (isRemoved || run.links[run.linkIndex(leader, server)]?.cut === true);
     const disturber = isDeaf ? { server, leader, isRemoved } : null;
@@ -200,10 +212,10 @@ export class Course {
     this.leading.delete(leader);
   }
 
-  private seeMessage({ from, to, message, sentStep }: ClusterEnvelope): void {
+  private onMessageDelivered({ from, to, message, sentStep }: ClusterEnvelope): void {
     if (message.type === 'AppendEntriesRequest') {
       const tenure = this.leading.get(from);
-      if (tenure?.term === message.term && sentStep > this.outset.world.step) tenure.asked.add(to);
+      if (tenure?.term === message.term && sentStep > this.start.world.step) tenure.asked.add(to);
     } else if (message.type === 'AppendEntriesResponse' && message.success) {
       const tenure = this.leading.get(to);
       if (tenure?.term !== message.term || !tenure.asked.has(from)) return;
@@ -212,10 +224,10 @@ export class Course {
   }
 
   /** A disk that hangs lets its server answer heartbeats, but never store a command. */
-  private countAnswer({ server, rounds, lastAnswerUs, configuration }: Tenure, from: ServerId): void {
+  private countAnswer({ server, rounds, lastAnswerUs, configuration }: ObservedLeaderTenure, from: ServerId): void {
     const { run } = this;
     const hangs = (id: ServerId): boolean => run.host(id).diskSpeed === 'hangs';
-    if (hangs(from) || (hangs(server) && !this.outset.spec.raft.parallelLeaderWrite)) return;
+    if (hangs(from) || (hangs(server) && !this.start.spec.raft.parallelLeaderWrite)) return;
     lastAnswerUs.set(from, run.nowUs);
     const sinceUs = rounds.at(-1) ?? -1;
     const answered: ServerId[] = [];

@@ -6,54 +6,54 @@ import { countVotersAmong, isQuorum, majorityOf, type ServerId, votersOf } from 
 import { logIsUpToDate } from '../../raft/rules/basic.ts';
 import type { Server } from '../../raft/server.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { decisionToStart } from './election.ts';
-import { Sight } from './sight.ts';
+import { ClusterView } from './cluster-view.ts';
+import { decideMayStartElection } from './election.ts';
 import type { WhyNotQuestion } from './why-not.ts';
 
 /** After so many election timeouts without a leader, or without an answer, a cluster stands still. */
-const SEVERAL_TIMEOUTS = 5;
+const STALL_TIMEOUTS = 5;
 
 /** Something that has not come about for several election timeouts, though a cluster is there for it. */
-export interface Standstill {
+export interface ClusterStall {
   readonly question: Extract<WhyNotQuestion, { readonly kind: 'anyLeader' | 'answer' }>;
   readonly sinceUs: number;
   /** Null if no lasting cause is to be seen, so that it may come by itself. */
-  readonly cause: StandstillCause | null;
+  readonly cause: StallCause | null;
 }
 
-const ALL_PPM = 1_000_000;
+const TOTAL_LOSS_PPM = 1_000_000;
 
 /** These keep a leader from working, too. */
-const LEADER_FAILS: readonly StandstillCause['key'][] = ['tooFewRun', 'split', 'heldBack', 'leaderHangs'];
+const CAUSES_AFFECTING_LEADERS: readonly StallCause['key'][] = ['tooFewRun', 'split', 'heldBack', 'leaderHangs'];
 
 /** What lasts, as far as it matters with or without a leader. */
-function lastingIn(spec: ClusterSpec, world: World, hasLeader: boolean): StandstillCause | null {
-  const cause = causeIn(spec, world);
-  return cause !== null && (!hasLeader || LEADER_FAILS.includes(cause.key)) ? cause : null;
+function findRelevantCause(spec: ClusterSpec, world: World, hasLeader: boolean): StallCause | null {
+  const cause = findStallCause(spec, world);
+  return cause !== null && (!hasLeader || CAUSES_AFFECTING_LEADERS.includes(cause.key)) ? cause : null;
 }
 
 /** What stands still at a moment: nobody leads, or a client waits. Null if nothing does. */
-export function standstillAt(timeline: Timeline, step: number): Standstill | null {
+export function detectStallAt(timeline: Timeline, step: number): ClusterStall | null {
   const { spec } = timeline;
   if (spec.lesson !== undefined || spec.freezeTimers || spec.holdMessages) return null;
   const world = timeline.worldAt(step);
-  const lateUs = world.nowUs - SEVERAL_TIMEOUTS * spec.electionTimeout.highUs;
+  const lateUs = world.nowUs - STALL_TIMEOUTS * spec.electionTimeout.highUs;
   const hasLeader = findCurrentLeader(world) !== null;
-  const since = hasLeader ? waitingSince(world) : leaderlessSince(timeline, step);
+  const since = hasLeader ? findOldestPendingRequest(world) : findLeaderlessSince(timeline, step);
   if (since === null || since.atUs > lateUs) return null;
   const { question, atUs } = since;
-  return { question, sinceUs: atUs, cause: lastingIn(spec, world, hasLeader) };
+  return { question, sinceUs: atUs, cause: findRelevantCause(spec, world, hasLeader) };
 }
 
 /** Who leads at a moment, and what keeps that from being of use however long everybody waits. */
-export interface LeadershipNow {
+export interface LeadershipStatus {
   /** Every server with the role of leader, the newest term first. */
-  readonly leaders: readonly LeaderNow[];
+  readonly leaders: readonly LeaderStatus[];
   readonly candidates: readonly ServerId[];
-  readonly cause: StandstillCause | null;
+  readonly cause: StallCause | null;
 }
 
-interface LeaderNow {
+interface LeaderStatus {
   readonly server: ServerId;
   readonly term: number;
   /** The other servers that run, get its messages, and whose answers reach it. */
@@ -62,41 +62,46 @@ interface LeaderNow {
   readonly state: 'followed' | 'replaced' | 'minority' | 'alone' | 'frozen' | 'hanging';
 }
 
-export function leadershipIn(spec: ClusterSpec, world: World): LeadershipNow {
-  const sight = new Sight(spec, world);
-  const works = (id: ServerId) => sight.runs(id) && sight.host(id)?.diskSpeed !== 'hangs';
-  const answersOf = (server: ServerId) => sight.serverIds.filter((id) => works(id) && connects(sight, server, id));
+export function getLeadershipStatus(spec: ClusterSpec, world: World): LeadershipStatus {
+  const view = new ClusterView(spec, world);
+  const works = (id: ServerId) => view.isRunning(id) && view.host(id)?.diskSpeed !== 'hangs';
+  const listResponders = (server: ServerId) => view.serverIds.filter((id) => works(id) && connects(view, server, id));
   const servers = world.hosts.flatMap(({ state, up }) => (up && state.kind === 'server' ? [state.raft] : []));
   const leading = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm);
-  const standingOf = ({ id, configuration, currentTerm }: Server, answers: readonly ServerId[]): LeaderNow['state'] => {
-    if (!works(id)) return sight.runs(id) ? 'hanging' : 'frozen';
+  const classifyLeader = (
+    { id, configuration, currentTerm }: Server,
+    answers: readonly ServerId[],
+  ): LeaderStatus['state'] => {
+    if (!works(id)) return view.isRunning(id) ? 'hanging' : 'frozen';
     if (!isQuorum(configuration, [id, ...answers])) return answers.length === 0 ? 'alone' : 'minority';
-    const willing = answers.filter((other) => (sight.server(other)?.currentTerm ?? 0) <= currentTerm);
+    const willing = answers.filter((other) => (view.server(other)?.currentTerm ?? 0) <= currentTerm);
     return isQuorum(configuration, [id, ...willing]) ? 'followed' : 'replaced';
   };
   const leaders = leading.map((leader) => {
-    const answers = answersOf(leader.id);
-    return { server: leader.id, term: leader.currentTerm, answers, state: standingOf(leader, answers) };
+    const answers = listResponders(leader.id);
+    return { server: leader.id, term: leader.currentTerm, answers, state: classifyLeader(leader, answers) };
   });
-  const cause = leaders.some(({ state }) => state === 'followed') ? null : lastingIn(spec, world, leaders.length > 0);
+  const cause = leaders.some(({ state }) => state === 'followed')
+    ? null
+    : findRelevantCause(spec, world, leaders.length > 0);
   // A cause leaves out servers that cannot win anyway. A headline has no room to say so, and rather says nothing.
   const central = servers.filter(
-    ({ id, configuration }) => works(id) && isQuorum(configuration, [id, ...answersOf(id)]),
+    ({ id, configuration }) => works(id) && isQuorum(configuration, [id, ...listResponders(id)]),
   );
   const claimed =
     cause?.key === 'outdated' ? cause.able : cause?.key === 'tooFewRun' || cause?.key === 'split' ? [] : null;
   const isRefuted = claimed !== null && claimed.join() !== central.map(({ id }) => id).join();
   return {
     leaders,
-    candidates: servers.filter(({ id, role }) => role === 'candidate' && sight.runs(id)).map(({ id }) => id),
+    candidates: servers.filter(({ id, role }) => role === 'candidate' && view.isRunning(id)).map(({ id }) => id),
     cause: isRefuted ? null : cause,
   };
 }
 
-type WaitingSince = { readonly question: Standstill['question']; readonly atUs: number };
+type WaitingSince = { readonly question: ClusterStall['question']; readonly atUs: number };
 
 /** The request that a client has waited for longest. */
-function waitingSince({ hosts }: World): WaitingSince | null {
+function findOldestPendingRequest({ hosts }: World): WaitingSince | null {
   let longest: WaitingSince | null = null;
   for (const { address: client, state } of hosts) {
     if (state.kind !== 'client') continue;
@@ -108,12 +113,12 @@ function waitingSince({ hosts }: World): WaitingSince | null {
 }
 
 /** When the last leader stopped to be one. The start of the run, if there was none. */
-function leaderlessSince({ laneChanges }: Timeline, step: number): WaitingSince {
+function findLeaderlessSince({ laneChanges }: Timeline, step: number): WaitingSince {
   const ends = new Map<Address, number>();
   const sought = new Set(laneChanges.map(({ address }) => address));
   let lastUs = 0;
-  for (let place = laneChanges.length - 1; place >= 0 && sought.size > 0; place--) {
-    const change = laneChanges[place];
+  for (let index = laneChanges.length - 1; index >= 0 && sought.size > 0; index--) {
+    const change = laneChanges[index];
     if (change === undefined || change.step > step || !sought.has(change.address)) continue;
     if (change.role === 'leader' && change.state !== 'down') {
       lastUs = Math.max(lastUs, ends.get(change.address) ?? 0);
@@ -124,13 +129,13 @@ function leaderlessSince({ laneChanges }: Timeline, step: number): WaitingSince 
 }
 
 /** Why no server comes to lead, however long everybody waits. */
-export type StandstillCause = TaggedUnion<'key', Causes>;
+export type StallCause = TaggedUnion<'key', StallCauses>;
 
-interface Causes {
+interface StallCauses {
   /** Most voters have crashed, are frozen, or have a disk that hangs. */
-  tooFewRun: VotersAtHand & { readonly [state in Stopped]: readonly ServerId[] };
+  tooFewRun: AvailableVoters & { readonly [state in VoterUnavailableReason]: readonly ServerId[] };
   /** No server exchanges messages with a majority. By server: whom it reaches and hears. */
-  split: VotersAtHand & { readonly reach: readonly ServerReach[] };
+  split: AvailableVoters & { readonly reach: readonly ServerReach[] };
   /** Some reach a majority, but too many of those have a newer log. */
   outdated: { readonly able: readonly ServerId[]; readonly newer: readonly ServerId[] };
   /** A leader without a majority keeps others from starting an election, or from voting. */
@@ -142,9 +147,9 @@ interface Causes {
 }
 
 /** Why a server cannot vote. */
-export type Stopped = 'neverStarted' | 'crashed' | 'frozen' | 'hanging' | 'emptied';
+export type VoterUnavailableReason = 'neverStarted' | 'crashed' | 'frozen' | 'hanging' | 'emptied';
 
-interface VotersAtHand {
+interface AvailableVoters {
   readonly running: readonly ServerId[];
   readonly voters: readonly ServerId[];
 }
@@ -160,25 +165,25 @@ interface ServerReach {
  * What keeps every server from leading as long as nothing is repaired. Null if one could. Each server counts the majority of
  * its own configuration, which a removed one does not share with the others.
  */
-export function causeIn(spec: ClusterSpec, world: World): StandstillCause | null {
-  const sight = new Sight(spec, world);
-  const running = sight.serverIds.filter((id) => sight.runs(id));
-  const able = running.filter((id) => stateOf(sight, id) === null);
-  const contenders = able.flatMap((id) => sight.server(id) ?? []).filter((one) => mayLead(one));
-  const othersOf = ({ id: server }: Server) => able.filter((id) => connects(sight, server, id));
-  const isCarried = (server: Server, by: readonly ServerId[]) => isQuorum(server.configuration, [server.id, ...by]);
-  const refusing = (server: Server) => othersOf(server).filter((id) => !isAtLeastAsNew(sight, server.id, id));
-  const willing = (server: Server) => othersOf(server).filter((id) => isAtLeastAsNew(sight, server.id, id));
-  const central = contenders.filter((server) => isCarried(server, othersOf(server)));
-  const winners = central.filter((server) => isCarried(server, willing(server))).map(({ id }) => id);
+export function findStallCause(spec: ClusterSpec, world: World): StallCause | null {
+  const view = new ClusterView(spec, world);
+  const running = view.serverIds.filter((id) => view.isRunning(id));
+  const able = running.filter((id) => getUnavailableReason(view, id) === null);
+  const contenders = able.flatMap((id) => view.server(id) ?? []).filter((one) => mayLead(one));
+  const listReachable = ({ id: server }: Server) => able.filter((id) => connects(view, server, id));
+  const hasQuorumWith = (server: Server, by: readonly ServerId[]) => isQuorum(server.configuration, [server.id, ...by]);
+  const refusing = (server: Server) => listReachable(server).filter((id) => !isAtLeastAsNew(view, server.id, id));
+  const willing = (server: Server) => listReachable(server).filter((id) => isAtLeastAsNew(view, server.id, id));
+  const central = contenders.filter((server) => hasQuorumWith(server, listReachable(server)));
+  const winners = central.filter((server) => hasQuorumWith(server, willing(server))).map(({ id }) => id);
   if (winners.length > 0) {
-    const areStopped = winners.every((id) => sight.electionDueUs(id) === null && sight.server(id)?.role !== 'leader');
-    return heldBack(sight, able) ?? (areStopped ? { key: 'timersStopped', servers: winners } : null);
+    const areStopped = winners.every((id) => view.electionDueUs(id) === null && view.server(id)?.role !== 'leader');
+    return findBlockingLeader(view, able) ?? (areStopped ? { key: 'timersStopped', servers: winners } : null);
   }
-  const { configuration } = newestOf(running.length === 0 ? sight.serverIds : running, sight);
+  const { configuration } = findMostUpToDate(running.length === 0 ? view.serverIds : running, view);
   const halves = [configuration.voters, configuration.old ?? configuration.voters];
   const short = halves.find((half) => countVotersAmong(half, able) < majorityOf(half.length));
-  if (short !== undefined) return tooFewOf(sight, short);
+  if (short !== undefined) return createTooFewRunningCause(view, short);
   if (central.length > 0) {
     const newer = [...new Set(central.flatMap(refusing))].sort((a, b) => a - b);
     return { key: 'outdated', able: central.map(({ id }) => id), newer };
@@ -187,27 +192,28 @@ export function causeIn(spec: ClusterSpec, world: World): StandstillCause | null
   const among = able.filter((id) => voters.includes(id));
   const reach = among.map((server) => ({
     server,
-    others: able.filter((id) => connects(sight, server, id)),
-    unheard: able.filter((id) => id !== server && reaches(sight, server, id) && !reaches(sight, id, server)),
+    others: able.filter((id) => connects(view, server, id)),
+    unheard: able.filter((id) => id !== server && reaches(view, server, id) && !reaches(view, id, server)),
   }));
-  return heldBack(sight, able) ?? { key: 'split', running: among, voters, reach };
+  return findBlockingLeader(view, able) ?? { key: 'split', running: among, voters, reach };
 }
 
 function mayLead(server: Server): boolean {
-  return server.role === 'leader' || decisionToStart(server).outcome;
+  return server.role === 'leader' || decideMayStartElection(server).outcome;
 }
 
 /** Why a server cannot vote. Null if it can. */
-function stateOf(sight: Sight, id: ServerId): Stopped | null {
-  const host = sight.host(id);
+function getUnavailableReason(view: ClusterView, id: ServerId): VoterUnavailableReason | null {
+  const host = view.host(id);
   if (host?.up !== true) return (host?.life ?? 0) > 0 ? 'crashed' : 'neverStarted';
   if (host.paused) return 'frozen';
   if (host.diskSpeed === 'hangs') return 'hanging';
-  return sight.server(id)?.mayVote === 'onceCaughtUp' ? 'emptied' : null;
+  return view.server(id)?.mayVote === 'onceCaughtUp' ? 'emptied' : null;
 }
 
-function tooFewOf(sight: Sight, voters: readonly ServerId[]): StandstillCause {
-  const those = (state: Stopped | null) => voters.filter((id) => stateOf(sight, id) === state);
+function createTooFewRunningCause(view: ClusterView, voters: readonly ServerId[]): StallCause {
+  const those = (state: VoterUnavailableReason | null) =>
+    voters.filter((id) => getUnavailableReason(view, id) === state);
   return {
     key: 'tooFewRun',
     running: those(null),
@@ -220,8 +226,8 @@ function tooFewOf(sight: Sight, voters: readonly ServerId[]): StandstillCause {
   };
 }
 
-function newestOf(ids: readonly ServerId[], sight: Sight): Server {
-  const servers = ids.flatMap((id) => sight.server(id) ?? []);
+function findMostUpToDate(ids: readonly ServerId[], view: ClusterView): Server {
+  const servers = ids.flatMap((id) => view.server(id) ?? []);
   return servers.reduce((best, other) => (isNewer(best, other) ? other : best));
 }
 
@@ -230,18 +236,18 @@ function isNewer({ log }: Server, { log: other }: Server): boolean {
 }
 
 /** A connection that loses every message is as good as cut. */
-function reaches(sight: Sight, from: ServerId, to: ServerId): boolean {
-  const { cut, lossPpm } = sight.link(from, to);
-  return !cut && lossPpm < ALL_PPM;
+function reaches(view: ClusterView, from: ServerId, to: ServerId): boolean {
+  const { cut, lossPpm } = view.link(from, to);
+  return !cut && lossPpm < TOTAL_LOSS_PPM;
 }
 
 /** Messages get there and back. */
-function connects(sight: Sight, one: ServerId, other: ServerId): boolean {
-  return one !== other && reaches(sight, one, other) && reaches(sight, other, one);
+function connects(view: ClusterView, one: ServerId, other: ServerId): boolean {
+  return one !== other && reaches(view, one, other) && reaches(view, other, one);
 }
 
-function isAtLeastAsNew(sight: Sight, candidate: ServerId, voter: ServerId): boolean {
-  const [theirs, own] = [sight.server(candidate)?.log, sight.server(voter)?.log];
+function isAtLeastAsNew(view: ClusterView, candidate: ServerId, voter: ServerId): boolean {
+  const [theirs, own] = [view.server(candidate)?.log, view.server(voter)?.log];
   if (theirs === undefined || own === undefined) return false;
   return logIsUpToDate({
     candidateLastLogTerm: theirs.lastTerm,
@@ -252,13 +258,13 @@ function isAtLeastAsNew(sight: Sight, candidate: ServerId, voter: ServerId): boo
 }
 
 /** A leader that no majority answers, and whom its heartbeats reach. */
-function heldBack(sight: Sight, able: readonly ServerId[]): StandstillCause | null {
-  for (const leader of sight.serverIds.filter((id) => sight.runs(id))) {
-    const server = sight.server(leader);
+function findBlockingLeader(view: ClusterView, able: readonly ServerId[]): StallCause | null {
+  for (const leader of view.serverIds.filter((id) => view.isRunning(id))) {
+    const server = view.server(leader);
     if (server?.role !== 'leader') continue;
-    const hears = able.filter((id) => id !== leader && reaches(sight, leader, id));
-    const answers = hears.filter((id) => reaches(sight, id, leader));
-    if (hears.length > 0 && stateOf(sight, leader) === 'hanging') return { key: 'leaderHangs', leader };
+    const hears = able.filter((id) => id !== leader && reaches(view, leader, id));
+    const answers = hears.filter((id) => reaches(view, id, leader));
+    if (hears.length > 0 && getUnavailableReason(view, leader) === 'hanging') return { key: 'leaderHangs', leader };
     if (hears.length > 0 && !isQuorum(server.configuration, [leader, ...answers])) {
       return { key: 'heldBack', leader, hears, answers };
     }

@@ -1,28 +1,28 @@
 import { weakMemoize } from '../../base/memoize.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import type { Query } from './compile.ts';
-import { type Hit, hitsBetween, scopeAt } from './scan.ts';
+import { findHitsBetween, getQueryScopeAt, type QueryHit } from './scan.ts';
 
 /** Of each sort of step, so many are looked at first. */
-const OF_EACH_SORT = 8;
+const SAMPLES_PER_CATEGORY = 8;
 /** At so many places a condition about the state is tried. */
-const PLACES = 64;
+const PROBE_COUNT = 64;
 
 /** For each sort of step, which its kind and its marks tell: how many there are, and the first ones. */
-const sortsOf = weakMemoize((_: Timeline) => ({
+const getStepCategories = weakMemoize((_: Timeline) => ({
   seen: 0,
   sorts: new Map<number, { count: number; readonly steps: number[] }>(),
 }));
 
 /** The first steps of each sort, the rarest sort first: people mostly look for what seldom happens. */
 function rareSteps(timeline: Timeline): number[] {
-  const [known, { index }] = [sortsOf(timeline), timeline];
+  const [known, { index }] = [getStepCategories(timeline), timeline];
   while (known.seen < index.steps) {
     const step = ++known.seen;
     const key = index.marks(step) * 16 + index.kind(step);
     const sort = known.sorts.get(key) ?? { count: 0, steps: [] };
     if (sort.count++ === 0) known.sorts.set(key, sort);
-    if (sort.steps.length < OF_EACH_SORT) sort.steps.push(step);
+    if (sort.steps.length < SAMPLES_PER_CATEGORY) sort.steps.push(step);
   }
   return [...known.sorts.values()].sort((a, b) => a.count - b.count).flatMap(({ steps }) => steps);
 }
@@ -31,20 +31,20 @@ function rareSteps(timeline: Timeline): number[] {
  * Finds some hits anywhere in a long run, long before a scan gets there: a million steps take seconds to be played again, and
  * minutes to be put into words. All that it finds are hits, but it misses most.
  */
-export class Glance {
+export class SamplingSearch {
   /** By step. */
-  readonly hits: Hit[] = [];
-  private readonly hitsAt: (step: number) => readonly Hit[];
+  readonly hits: QueryHit[] = [];
+  private readonly hitsAt: (step: number) => readonly QueryHit[];
   private readonly steps: Iterator<number | null>;
   isComplete = false;
 
   /** `hitsAt` is for what a query does not tell. */
-  constructor(timeline: Timeline, query: Query, hitsAt?: Glance['hitsAt']) {
-    this.hitsAt = hitsAt ?? ((step) => hitsBetween(timeline, query, step, step));
+  constructor(timeline: Timeline, query: Query, hitsAt?: SamplingSearch['hitsAt']) {
+    this.hitsAt = hitsAt ?? ((step) => findHitsBetween(timeline, query, step, step));
     this.steps = likelySteps(timeline, query);
   }
 
-  goOn(): void {
+  advance(): void {
     const next = this.steps.next();
     if (next.done === true) this.isComplete = true;
     else if (next.value !== null && this.hits.every(({ step }) => step !== next.value)) {
@@ -56,9 +56,9 @@ export class Glance {
 
 /** Null is a pause. Between a place where a condition does not hold and one where it does, it must have become true. */
 function* likelySteps(timeline: Timeline, query: Query): Generator<number | null> {
-  const holdsAt = (step: number): boolean => query.read(scopeAt(timeline, step)) === true;
-  for (let place = 1, low = 0; !query.usesEvents && place <= PLACES && !holdsAt(low); place++) {
-    let high = Math.floor((timeline.steps * place) / PLACES);
+  const holdsAt = (step: number): boolean => query.read(getQueryScopeAt(timeline, step)) === true;
+  for (let probe = 1, low = 0; !query.usesEvents && probe <= PROBE_COUNT && !holdsAt(low); probe++) {
+    let high = Math.floor((timeline.steps * probe) / PROBE_COUNT);
     if (!holdsAt(high)) low = high;
     while (high - low > 1) {
       const middle = (low + high) >> 1;

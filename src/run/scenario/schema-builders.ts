@@ -13,23 +13,23 @@ import type { MsRange } from './published.ts';
 /** What JSON Schema says of a value, for editors (json-schema.ts). */
 export type JsonSchema = { readonly [keyword: string]: unknown };
 
-export function piece<T>(accepts: (value: unknown) => boolean, expected: string, json: JsonSchema) {
+export function customSchema<T>(accepts: (value: unknown) => boolean, expected: string, json: JsonSchema) {
   const words = Array.isArray(json['enum']) ? json['enum'].map(String) : [];
   const schema = v.custom<T>(
     accepts,
-    ({ input }) => `expected ${expected}, found ${shown(input)}${suggestion(input, words)}`,
+    ({ input }) => `expected ${expected}, found ${formatValueForError(input)}${formatDidYouMean(input, words)}`,
   );
   return Object.assign(schema, { json });
 }
 
 /** The word that was probably meant, as the end of a sentence. */
-export function suggestion(found: unknown, words: readonly string[]): string {
-  const near = typeof found === 'string' && found.length < 50 ? findClosestName(found, words) : null;
-  return near === null ? '' : `; did you mean ${JSON.stringify(near)}?`;
+export function formatDidYouMean(found: unknown, words: readonly string[]): string {
+  const closest = typeof found === 'string' && found.length < 50 ? findClosestName(found, words) : null;
+  return closest === null ? '' : `; did you mean ${JSON.stringify(closest)}?`;
 }
 
 /** Which of two pieces it is, by the value. */
-export function either<A extends v.GenericSchema, B extends v.GenericSchema>(
+export function eitherSchema<A extends v.GenericSchema, B extends v.GenericSchema>(
   isFirst: (input: unknown) => boolean,
   first: A,
   second: B,
@@ -40,10 +40,10 @@ export function either<A extends v.GenericSchema, B extends v.GenericSchema>(
   );
 }
 
-export function whole(low: number, high: number) {
+export function integerSchema(low: number, high: number) {
   const accepts = (value: unknown): boolean => Number.isSafeInteger(value) && isBetween(value, low, high);
   const json = { type: 'integer', minimum: low, maximum: high };
-  return piece<number>(accepts, `a whole number from ${low} to ${high}`, json);
+  return customSchema<number>(accepts, `a whole number from ${low} to ${high}`, json);
 }
 
 function isBetween(value: unknown, low: number, high: number): boolean {
@@ -56,31 +56,31 @@ function isMs(value: unknown, low: number): value is number {
   return isBetween(value, low, MAX_MS) && msToUs(value as number) !== null;
 }
 
-export function ms(low = 0) {
+export function millisecondsSchema(low = 0) {
   const expected = `milliseconds from ${low} to ${MAX_MS} with at most three decimals`;
-  return piece<number>((value) => isMs(value, low), expected, msSchema(low));
+  return customSchema<number>((value) => isMs(value, low), expected, msJsonSchema(low));
 }
 
-function msSchema(low: number): JsonSchema {
+function msJsonSchema(low: number): JsonSchema {
   return { type: 'number', minimum: low, maximum: MAX_MS };
 }
 
 /** One number of milliseconds, or two in order. A range from a number to the same one is written as that number. */
-export function msRange(low = 0) {
+export function msRangeSchema(low = 0) {
   const accepts = (value: unknown): boolean => {
     if (!Array.isArray(value)) return isMs(value, low);
     const [first, last] = value as unknown[];
     return value.length === 2 && isMs(first, low) && isMs(last, low) && first <= last;
   };
   const expected = `milliseconds, or a range [low, high] of them with low <= high, from ${low} to ${MAX_MS} with at most three decimals`;
-  const pair = { type: 'array', items: msSchema(low), minItems: 2, maxItems: 2 };
-  return writtenAs(piece<MsRange>(accepts, expected, { anyOf: [msSchema(low), pair] }), (range) =>
+  const pair = { type: 'array', items: msJsonSchema(low), minItems: 2, maxItems: 2 };
+  return withCanonicalForm(customSchema<MsRange>(accepts, expected, { anyOf: [msJsonSchema(low), pair] }), (range) =>
     typeof range !== 'number' && range[0] === range[1] ? range[0] : range,
   );
 }
 
 /** Four decimals of a percentage are parts per million. */
-export const percent = piece<number>(
+export const percentSchema = customSchema<number>(
   (value) => {
     const parts = (value as number) * 10_000;
     return isBetween(value, 0, 100) && Math.abs(Math.round(parts) - parts) < 1e-6;
@@ -89,11 +89,13 @@ export const percent = piece<number>(
   { type: 'number', minimum: 0, maximum: 100 },
 );
 
-export const flag = piece<boolean>((value) => typeof value === 'boolean', 'true or false', { type: 'boolean' });
+export const booleanSchema = customSchema<boolean>((value) => typeof value === 'boolean', 'true or false', {
+  type: 'boolean',
+});
 
-export function text(max: number) {
+export function textSchema(max: number) {
   const accepts = (value: unknown): boolean => typeof value === 'string' && value.length <= max && !hasControl(value);
-  return piece<string>(accepts, `a text of at most ${max} characters, none of them invisible`, {
+  return customSchema<string>(accepts, `a text of at most ${max} characters, none of them invisible`, {
     type: 'string',
     maxLength: max,
   });
@@ -108,32 +110,35 @@ function hasControl(value: string): boolean {
 }
 
 /** A text of this form. */
-export function textLike(form: RegExp, expected: string) {
+export function patternSchema(form: RegExp, expected: string) {
   const json = { type: 'string', pattern: form.source };
-  return piece<string>((value) => typeof value === 'string' && form.test(value), expected, json);
+  return customSchema<string>((value) => typeof value === 'string' && form.test(value), expected, json);
 }
 
 /** A piece that names servers or clients. Whether the scenario has them is checked when all of it has been read. */
-function naming(form: RegExp, expected: string) {
-  return Object.assign(textLike(form, expected), { names: true as const });
+function hostReferenceSchema(form: RegExp, expected: string) {
+  return Object.assign(patternSchema(form, expected), { names: true as const });
 }
 
 /** Where a server is described, not named. */
-export const serverId = textLike(/^S[1-9]$/, 'a server such as "S1"');
-export const server = naming(/^S[1-9]$/, 'a server such as "S1"');
+export const serverIdSchema = patternSchema(/^S[1-9]$/, 'a server such as "S1"');
+export const serverRefSchema = hostReferenceSchema(/^S[1-9]$/, 'a server such as "S1"');
 /** In an action: a server, or whichever leads when the action is taken. */
-export const target = naming(/^(S[1-9]|leader)$/, 'a server such as "S1", or "leader"');
-export const targetHost = naming(/^([SC][1-9]|leader)$/, 'a server such as "S1", a client such as "C1", or "leader"');
-export const client = naming(/^C[1-9]$/, 'a client such as "C1"');
-export const host = naming(/^[SC][1-9]$/, 'a server such as "S1" or a client such as "C1"');
-export const messageName = naming(
+export const serverOrLeaderSchema = hostReferenceSchema(/^(S[1-9]|leader)$/, 'a server such as "S1", or "leader"');
+export const hostOrLeaderSchema = hostReferenceSchema(
+  /^([SC][1-9]|leader)$/,
+  'a server such as "S1", a client such as "C1", or "leader"',
+);
+export const clientRefSchema = hostReferenceSchema(/^C[1-9]$/, 'a client such as "C1"');
+export const hostRefSchema = hostReferenceSchema(/^[SC][1-9]$/, 'a server such as "S1" or a client such as "C1"');
+export const messageNameSchema = hostReferenceSchema(
   MESSAGE_NAME_PATTERN,
   'a message such as "S1>S2#5" (the fifth from S1 to S2) or "S1>S2#5.1" (its first duplicate)',
 );
 
-export function oneOf<T extends string | number>(...values: readonly T[]) {
+export function enumSchema<T extends string | number>(...values: readonly T[]) {
   const expected = expectedOneOf(values.map((value) => JSON.stringify(value)));
-  return piece<T>((value) => values.includes(value as T), expected, { enum: values });
+  return customSchema<T>((value) => values.includes(value as T), expected, { enum: values });
 }
 
 function expectedOneOf(values: readonly string[]): string {
@@ -145,23 +150,23 @@ function isObject(value: unknown): boolean {
 }
 
 /** A member that may be absent. The canonical text leaves it out where it says the same as an absent one. */
-export function maybe<S extends v.GenericSchema>(schema: S, absent?: unknown) {
+export function optionalSchema<S extends v.GenericSchema>(schema: S, absent?: unknown) {
   return Object.assign(v.exactOptional(schema), { absent });
 }
 
 /** A piece that can say the same in several ways, with the one in which the canonical text has it. */
-export function writtenAs<S extends v.GenericSchema>(schema: S, written: (value: v.InferOutput<S>) => unknown) {
+export function withCanonicalForm<S extends v.GenericSchema>(schema: S, written: (value: v.InferOutput<S>) => unknown) {
   return Object.assign(schema, { written });
 }
 
 /** An object with these members and no others; `known` is what an error calls them. */
-export function object<E extends v.ObjectEntries>(entries: E) {
+export function objectSchema<E extends v.ObjectEntries>(entries: E) {
   const known = Object.keys(entries).join(', ');
   const schema = v.pipe(
-    plainObject,
+    plainObjectSchema,
     v.strictObject(entries, (issue) => {
       if (issue.expected === 'never') {
-        return `this field is not known here; known are ${known}${suggestion(issue.input, Object.keys(entries))}`;
+        return `this field is not known here; known are ${known}${formatDidYouMean(issue.input, Object.keys(entries))}`;
       }
       return 'this field is missing';
     }),
@@ -170,32 +175,32 @@ export function object<E extends v.ObjectEntries>(entries: E) {
 }
 
 /** A list that is not looked into when it is too long. */
-export function list<S extends v.GenericSchema>(max: number, item: S, min = 0) {
+export function listSchema<S extends v.GenericSchema>(max: number, item: S, min = 0) {
   const accepts = (value: unknown): boolean => Array.isArray(value) && value.length >= min && value.length <= max;
   const expected = min === 0 ? `a list of at most ${max}` : `a list of ${min} to ${max}`;
   const json = { type: 'array', minItems: min, maxItems: max };
-  return Object.assign(v.pipe(piece<unknown[]>(accepts, expected, json), v.array(item)), { each: item });
+  return Object.assign(v.pipe(customSchema<unknown[]>(accepts, expected, json), v.array(item)), { each: item });
 }
 
 /** An object from names to values. */
-export function byName<K extends string, S extends v.GenericSchema>(key: v.GenericSchema<K, K>, value: S) {
-  return Object.assign(v.pipe(plainObject, v.record(key, value)), { key, each: value });
+export function recordSchema<K extends string, S extends v.GenericSchema>(key: v.GenericSchema<K, K>, value: S) {
+  return Object.assign(v.pipe(plainObjectSchema, v.record(key, value)), { key, each: value });
 }
 
 /** The same where the order of the names means nothing: they are written in order, without those of an absent value. */
-export function byNameInOrder<K extends string, S extends v.GenericSchema>(
+export function sortedRecordSchema<K extends string, S extends v.GenericSchema>(
   key: v.GenericSchema<K, K>,
   value: S,
   absent?: unknown,
 ) {
-  return writtenAs(byName(key, value), (record) => {
+  return withCanonicalForm(recordSchema(key, value), (record) => {
     const pairs = Object.entries(record).filter(([, entry]) => JSON.stringify(entry) !== JSON.stringify(absent));
     return Object.fromEntries(pairs.sort(([a], [b]) => (a < b ? -1 : 1)));
   });
 }
 
 /** The shapes of a family, by the name that their member `key` has. `common` members come before it. */
-export function family<
+export function taggedUnionSchema<
   K extends string,
   C extends v.ObjectEntries,
   F extends { readonly [name: string]: v.ObjectEntries },
@@ -204,12 +209,15 @@ export function family<
     [N in keyof F & string]: v.GenericSchema<unknown, ObjectMembers<C> & { [P in K]: N } & ObjectMembers<F[N]>>;
   };
   const objects = Object.fromEntries(
-    Object.entries(shapes).map(([name, members]) => [name, object({ ...common, [key]: oneOf(name), ...members })]),
+    Object.entries(shapes).map(([name, members]) => [
+      name,
+      objectSchema({ ...common, [key]: enumSchema(name), ...members }),
+    ]),
   ) as unknown as Shapes;
   const names = Object.keys(objects);
-  const unnamed = v.looseObject({ [key]: oneOf(...names) }, `the field "${key}" is missing: ${names.join(', ')}`);
+  const unnamed = v.looseObject({ [key]: enumSchema(...names) }, `the field "${key}" is missing: ${names.join(', ')}`);
   const schema = v.lazy((input): Shapes[keyof Shapes] => {
-    if (!isObject(input)) return plainObject as never;
+    if (!isObject(input)) return plainObjectSchema as never;
     const name = (input as { readonly [member: string]: unknown })[key];
     if (typeof name === 'string' && Object.hasOwn(objects, name)) return objects[name] as Shapes[keyof Shapes];
     return unnamed as never;
@@ -218,15 +226,17 @@ export function family<
 }
 type ObjectMembers<E extends v.ObjectEntries> = v.InferOutput<v.StrictObjectSchema<E, undefined>>;
 
-export const plainObject = piece<{ readonly [key: string]: unknown }>(isObject, 'an object', { type: 'object' });
-export const scalar = piece<string | number | boolean | null>(
+export const plainObjectSchema = customSchema<{ readonly [key: string]: unknown }>(isObject, 'an object', {
+  type: 'object',
+});
+export const scalarSchema = customSchema<string | number | boolean | null>(
   (value) => value === null || ['string', 'number', 'boolean'].includes(typeof value),
   'a plain value',
   { type: ['string', 'number', 'boolean', 'null'] },
 );
 
 /** A value as it is shown in an error: short, whatever it is. */
-export function shown(value: unknown): string {
+export function formatValueForError(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (Array.isArray(value)) return `a list of ${value.length}`;
   if (value !== null && typeof value === 'object') return 'an object';
@@ -236,27 +246,35 @@ export function shown(value: unknown): string {
 
 /** The pieces of a schema that speak of the state machine: what it is told, and what it holds. */
 
-const MAX_COMMAND = 120;
+const MAX_COMMAND_LENGTH = 120;
 
-function commandPiece(parse: (text: string) => { readonly ok: boolean }) {
+function commandTextSchema(parse: (text: string) => { readonly ok: boolean }) {
   const accepts = (value: unknown): boolean =>
-    typeof value === 'string' && value.length <= MAX_COMMAND && parse(value).ok;
-  const schema = v.custom<string>(accepts, ({ input }) => wrongCommand(input));
-  return Object.assign(schema, { json: { type: 'string', maxLength: MAX_COMMAND, examples: ['set x 3', 'get x'] } });
+    typeof value === 'string' && value.length <= MAX_COMMAND_LENGTH && parse(value).ok;
+  const schema = v.custom<string>(accepts, ({ input }) => describeInvalidCommand(input));
+  return Object.assign(schema, {
+    json: { type: 'string', maxLength: MAX_COMMAND_LENGTH, examples: ['set x 3', 'get x'] },
+  });
 }
 
-export const operation = commandPiece(parseOperation);
-export const command = commandPiece(parseCommand);
+export const operationSchema = commandTextSchema(parseOperation);
+export const logCommandSchema = commandTextSchema(parseCommand);
 
-function wrongCommand(input: unknown): string {
-  if (typeof input === 'string' && input.length > MAX_COMMAND) {
-    return `a command has at most ${MAX_COMMAND} characters, found ${input.length}`;
+function describeInvalidCommand(input: unknown): string {
+  if (typeof input === 'string' && input.length > MAX_COMMAND_LENGTH) {
+    return `a command has at most ${MAX_COMMAND_LENGTH} characters, found ${input.length}`;
   }
   const usage = parseOperation(typeof input === 'string' ? input : '');
-  return usage.ok ? `expected a command, found ${shown(input)}` : usage.error;
+  return usage.ok ? `expected a command, found ${formatValueForError(input)}` : usage.error;
 }
 
-export const key = piece<string>((input) => typeof input === 'string' && isValidKey(input), 'a key such as "x"', {
-  type: 'string',
+export const storeKeySchema = customSchema<string>(
+  (input) => typeof input === 'string' && isValidKey(input),
+  'a key such as "x"',
+  {
+    type: 'string',
+  },
+);
+export const storeValueSchema = customSchema<number | string>(isValidValue, 'a whole number or a word', {
+  type: ['integer', 'string'],
 });
-export const value = piece<number | string>(isValidValue, 'a whole number or a word', { type: ['integer', 'string'] });

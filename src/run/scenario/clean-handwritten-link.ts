@@ -1,11 +1,11 @@
-import { decoded } from './arrived-link.ts';
+import { decodeMangledLink } from './mangled-link.ts';
 
 /**
  * Undoes what chat and mail programs do to a hand-written link. Unlike a generated link it has no checksum to choose between
  * readings, so each step applies only where the text cannot be part of a link.
  */
 export function cleanWrittenLink(hash: string): string {
-  const unescaped = decodeQuotedPrintable(decoded(removeTrackingValues(hash))).replace(MARKDOWN_ESCAPE, '$1');
+  const unescaped = decodeQuotedPrintable(decodeMangledLink(removeTrackingValues(hash))).replace(MARKDOWN_ESCAPE, '$1');
   return trimPunctuation(cutFollowingText(unescaped));
 }
 
@@ -43,7 +43,7 @@ function decodeQuotedPrintable(link: string): string {
   const percentEncoded = link
     .replace(/=\r?\n/g, '')
     .replace(/(?:=[89A-F][0-9A-F]){2,}|=3D|=20(?!\w)|=/g, (code) => (code === '=' ? '' : code.replaceAll('=', '%')));
-  return decoded(percentEncoded);
+  return decodeMangledLink(percentEncoded);
 }
 
 /** A second fragment, a text fragment, or the label of Slack's `<url|label>`. `||` is an operator of conditions. */

@@ -1,14 +1,20 @@
 import { majorityOf } from '../../raft/configuration.ts';
 
-import type { Path, Problems } from './problem.ts';
-import { baseOf, type EntryJson, type MessageJson, type Scenario, type ServerStateJson } from './types.ts';
+import type { JsonPath, ProblemCollector } from './problem.ts';
+import {
+  type EntryJson,
+  getSnapshotLastIndex,
+  type MessageJson,
+  type Scenario,
+  type ServerStateJson,
+} from './types.ts';
 
-function termOf(entry: EntryJson): number {
+function entryTerm(entry: EntryJson): number {
   return typeof entry === 'number' ? entry : entry.term;
 }
 
 /** Explicit states: a server can only stand where Raft, or one of its broken variants, can get it. */
-export function checkServers(scenario: Scenario, voters: readonly string[], problems: Problems): void {
+export function checkInitialServers(scenario: Scenario, voters: readonly string[], problems: ProblemCollector): void {
   if (typeof scenario.servers === 'number') return;
   scenario.servers.forEach(({ id, state }, index) => {
     const path = ['servers', index];
@@ -26,9 +32,9 @@ export function checkServers(scenario: Scenario, voters: readonly string[], prob
 function checkState(
   id: string,
   state: ServerStateJson,
-  path: Path,
+  path: JsonPath,
   voters: readonly string[],
-  problems: Problems,
+  problems: ProblemCollector,
 ): void {
   const log = state.log ?? [];
   const currentTerm = state.currentTerm ?? 0;
@@ -55,14 +61,20 @@ function checkState(
   checkRole(id, state, path, voters, problems);
 }
 
-function lastIndexOf(state: ServerStateJson): number {
-  return baseOf(state) + (state.log?.length ?? 0);
+function lastLogIndex(state: ServerStateJson): number {
+  return getSnapshotLastIndex(state) + (state.log?.length ?? 0);
 }
 
-function checkTerms(log: readonly EntryJson[], limit: number, path: Path, problems: Problems, before = 0): void {
+function checkTerms(
+  log: readonly EntryJson[],
+  limit: number,
+  path: JsonPath,
+  problems: ProblemCollector,
+  before = 0,
+): void {
   let previous = before;
   for (const [index, entry] of log.entries()) {
-    const term = termOf(entry);
+    const term = entryTerm(entry);
     if (term < previous) {
       problems.add([...path, index], `the terms of a log never decrease: ${term} after ${previous}`);
       return;
@@ -78,9 +90,9 @@ function checkTerms(log: readonly EntryJson[], limit: number, path: Path, proble
 function checkRole(
   id: string,
   state: ServerStateJson,
-  path: Path,
+  path: JsonPath,
   voters: readonly string[],
-  problems: Problems,
+  problems: ProblemCollector,
 ): void {
   const role = state.role ?? 'follower';
   if (role === 'follower') {
@@ -106,9 +118,9 @@ function checkVotes(
   id: string,
   role: 'pre-candidate' | 'candidate' | 'leader',
   votes: readonly string[] | undefined,
-  path: Path,
+  path: JsonPath,
   voters: readonly string[],
-  problems: Problems,
+  problems: ProblemCollector,
 ): void {
   votes?.forEach((name, index) => {
     if (votes.indexOf(name) < index) problems.add([...path, index], `${name} voted once, not twice`);
@@ -121,17 +133,18 @@ function checkVotes(
   }
 }
 
-function checkProgress(id: string, state: ServerStateJson, path: Path, problems: Problems): void {
-  const lastIndex = lastIndexOf(state);
+function checkProgress(id: string, state: ServerStateJson, path: JsonPath, problems: ProblemCollector): void {
+  const lastIndex = lastLogIndex(state);
   for (const member of ['nextIndex', 'matchIndex'] as const) {
     const byServer = state[member];
     if (byServer === undefined) continue;
     if (state.role !== 'leader') problems.add([...path, member], `only a leader has ${member}`);
     for (const [name, index] of Object.entries(byServer)) {
-      const place = [...path, member, name];
-      if (name === id) problems.add(place, `a leader has no ${member} for itself`);
+      const fieldPath = [...path, member, name];
+      if (name === id) problems.add(fieldPath, `a leader has no ${member} for itself`);
       const [low, high] = member === 'nextIndex' ? [1, lastIndex + 1] : [0, lastIndex];
-      if (index < low || index > high) problems.add(place, `expected an index from ${low} to ${high}, found ${index}`);
+      if (index < low || index > high)
+        problems.add(fieldPath, `expected an index from ${low} to ${high}, found ${index}`);
     }
   }
   for (const [name, match] of Object.entries(state.matchIndex ?? {})) {
@@ -142,7 +155,7 @@ function checkProgress(id: string, state: ServerStateJson, path: Path, problems:
 }
 
 /** A message under way is between two servers, and its parts fit its term. */
-export function checkMessage(message: MessageJson, path: Path, problems: Problems): void {
+export function checkInitialMessage(message: MessageJson, path: JsonPath, problems: ProblemCollector): void {
   if (message.from === message.to) problems.add([...path, 'to'], 'a server sends no messages to itself');
   if (message.type === 'RequestVoteRequest' || message.type === 'PreVoteRequest') {
     const last = message.lastLogTerm ?? 0;
@@ -155,10 +168,10 @@ export function checkMessage(message: MessageJson, path: Path, problems: Problem
   const { term, prevLogTerm = 0, entries = [] } = message;
   if (prevLogTerm > term) problems.add([...path, 'prevLogTerm'], `it is not above the term ${term}`);
   const [first] = entries;
-  if (first !== undefined && termOf(first) < prevLogTerm) {
+  if (first !== undefined && entryTerm(first) < prevLogTerm) {
     problems.add(
       [...path, 'entries', 0],
-      `the terms of a log never decrease: ${termOf(first)} after prevLogTerm ${prevLogTerm}`,
+      `the terms of a log never decrease: ${entryTerm(first)} after prevLogTerm ${prevLogTerm}`,
     );
   }
   checkTerms(entries, term, [...path, 'entries'], problems);

@@ -25,13 +25,13 @@ import type { Leader, Server } from '../../raft/server.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
 
 /** The moment of a run that a question is about: the settings and the state of everything. */
-export class Sight {
+export class ClusterView {
   readonly spec: ClusterSpec;
   readonly world: World;
   readonly serverIds: readonly ServerId[];
   readonly behaviour: ServerBehaviour;
   private readonly configs = new Map<ServerId, RaftConfig>();
-  private flying: readonly ClusterEnvelope[] | null = null;
+  private inFlight: readonly ClusterEnvelope[] | null = null;
 
   constructor(spec: ClusterSpec, world: World) {
     this.spec = spec;
@@ -40,13 +40,13 @@ export class Sight {
     this.serverIds = world.hosts.filter(({ state }) => state.kind === 'server').map(({ address }) => address);
   }
 
-  private placeOf(address: Address): number {
+  private getHostIndex(address: Address): number {
     return address <= CLIENT_ADDRESS_BASE ? address - 1 : this.serverIds.length + address - CLIENT_ADDRESS_BASE - 1;
   }
 
   /** Null if nobody has this address. */
   host(address: Address): ClusterHost | null {
-    return this.world.hosts[this.placeOf(address)] ?? null;
+    return this.world.hosts[this.getHostIndex(address)] ?? null;
   }
 
   server(id: ServerId): Server | null {
@@ -60,14 +60,14 @@ export class Sight {
   }
 
   /** Whether the server or client runs: it is neither crashed nor frozen. */
-  runs(id: Address): boolean {
+  isRunning(id: Address): boolean {
     const host = this.host(id);
     return host?.up === true && !host.paused;
   }
 
   link(from: Address, to: Address): NetworkLink {
     const { links, hosts } = this.world;
-    return at(links, this.placeOf(from) * hosts.length + this.placeOf(to));
+    return at(links, this.getHostIndex(from) * hosts.length + this.getHostIndex(to));
   }
 
   isCut(from: Address, to: Address): boolean {
@@ -90,21 +90,27 @@ export class Sight {
 
   /** When a server's election timer runs out. Null if it is not running. */
   electionDueUs(id: ServerId): number | null {
-    const due = this.world.timerDueUs[this.placeOf(id) * TIMER_NAMES.length + ELECTION_TIMER] ?? Infinity;
+    const due = this.world.timerDueUs[this.getHostIndex(id) * TIMER_NAMES.length + ELECTION_TIMER] ?? Infinity;
     return due === Infinity ? null : due;
   }
 
   /** The messages on their way from one to the other for which `isMeant` is true, in the order of sending. */
-  onTheWay(from: Address, to: Address, isMeant: (message: WireMessage) => boolean): readonly ClusterEnvelope[] {
-    this.flying ??= messagesInFlight(this.world);
-    return this.flying.filter((envelope) => envelope.from === from && envelope.to === to && isMeant(envelope.message));
+  findMessagesInFlight(
+    from: Address,
+    to: Address,
+    matches: (message: WireMessage) => boolean,
+  ): readonly ClusterEnvelope[] {
+    this.inFlight ??= messagesInFlight(this.world);
+    return this.inFlight.filter(
+      (envelope) => envelope.from === from && envelope.to === to && matches(envelope.message),
+    );
   }
 }
 
 /** How a request of this client ended; null while it has not. The latest stand last. */
-export function finishedIn({ finished }: ClientMember, request: number): FinishedOperation | null {
-  for (let place = finished.length - 1; place >= 0; place--) {
-    const operation = finished.get(place);
+export function findFinishedOperation({ finished }: ClientMember, request: number): FinishedOperation | null {
+  for (let index = finished.length - 1; index >= 0; index--) {
+    const operation = finished.get(index);
     if (operation?.request === request) return operation;
   }
   return null;
@@ -113,7 +119,7 @@ export function finishedIn({ finished }: ClientMember, request: number): Finishe
 type InputOf<I> = I extends Input ? Omit<I, 'localUs'> : never;
 
 /** What a server would do: its new state, its notes and the messages that it would send. */
-export interface Trial {
+export interface DryRunResult {
   readonly server: Server;
   readonly notes: readonly Note[];
   /** The entry of the command that a client waits for: a new one, or the one of an earlier copy. */
@@ -122,17 +128,17 @@ export interface Trial {
 }
 
 /** Tries out one step of the engine; the run does not change. `otherwise` replaces some of the server's settings. */
-export function tryStep(
-  sight: Sight,
+export function dryRunRaftStep(
+  view: ClusterView,
   server: Server,
   input: InputOf<Input>,
-  otherwise: Partial<RaftConfig> = {},
-): Trial {
-  const fact = { ...input, localUs: sight.localUs(server.id) } as Input;
-  const outcome = sight.behaviour.step(server, fact, { ...sight.config(server.id), ...otherwise });
+  configOverrides: Partial<RaftConfig> = {},
+): DryRunResult {
+  const fact = { ...input, localUs: view.localUs(server.id) } as Input;
+  const outcome = view.behaviour.step(server, fact, { ...view.config(server.id), ...configOverrides });
   const notes: Note[] = [];
   const sends: { to: ServerId; message: Message }[] = [];
-  let tracked: Trial['tracked'] = null;
+  let tracked: DryRunResult['tracked'] = null;
   for (const effect of outcome.effects) {
     if (effect.type === 'Note') notes.push(effect.note);
     else if (effect.type === 'Send') sends.push({ to: effect.to, message: effect.message });
@@ -142,22 +148,23 @@ export function tryStep(
 }
 
 /** The server after everything in its memory has been written to its disk. */
-export function written(sight: Sight, server: Server): Server {
+export function withWritesCompleted(view: ClusterView, server: Server): Server {
   const { currentTerm: term, votedFor, log, snapshot } = server;
   const { lastIndex, lastTerm } = log;
   const snapshotIndex = snapshot?.lastIndex ?? 0;
-  return tryStep(sight, server, { type: 'WriteCompleted', term, votedFor, lastIndex, lastTerm, snapshotIndex }).server;
+  return dryRunRaftStep(view, server, { type: 'WriteCompleted', term, votedFor, lastIndex, lastTerm, snapshotIndex })
+    .server;
 }
 
 /** The server as it is while it runs. A crashed one restarts from its disk, which counts as hearing from a leader. */
-export function asRunning(sight: Sight, id: ServerId): Server | null {
-  const raft = sight.server(id);
-  if (raft === null || sight.host(id)?.up === true) return raft;
-  return rememberStart(raft, sight.localUs(id), sight.config(id));
+export function getServerAsIfRunning(view: ClusterView, id: ServerId): Server | null {
+  const raft = view.server(id);
+  if (raft === null || view.host(id)?.up === true) return raft;
+  return rememberStart(raft, view.localUs(id), view.config(id));
 }
 
 /** The first decision by this rule among the notes. Null if there is none. */
-export function decisionIn(notes: readonly Note[], rule: Decision['rule']): Decision | null {
+export function findDecisionByRule(notes: readonly Note[], rule: Decision['rule']): Decision | null {
   for (const note of notes) if ('decision' in note && note.decision.rule === rule) return note.decision;
   return null;
 }

@@ -1,0 +1,294 @@
+import { findClosestName } from '../../base/closest-name.ts';
+import { ok, type Result } from '../../base/result.ts';
+import { BROKEN_RULE_NAMES } from '../../engine/broken-rules/broken-rules.ts';
+import { SWITCH_NAMES, SWITCHES, type SwitchName } from '../../raft/switches.ts';
+import { parseActionShorthand, parseDurationMs } from './action-shorthand.ts';
+import { cleanWrittenLink, isTrackingParameter } from './clean-handwritten-link.ts';
+import { emptyClusterScenario } from './defaults.ts';
+import { decodeMangledLink, extractLinkPath, type LinkProblem } from './mangled-link.ts';
+import { parseScenario } from './parse.ts';
+import { PRESETS } from './presets.ts';
+import { type LinkViewOptions, parseSceneLink, type SceneLink } from './scene-link.ts';
+import { type Scenario, type ScheduledActionJson, serverCount } from './types.ts';
+
+/**
+ * Links that people write by hand: `#/run?servers=5&seed=7&break=commitOldTerm&at=2s` (docs/links.md). Order and letter
+ * case do not matter. A part that is not understood is left out and reported, and the rest opens: nothing is guessed.
+ */
+
+/** What a value has to look like. The page has a sentence for each. */
+type Expected = 'number' | 'time' | 'range' | 'onOrOff' | 'rule' | 'act' | 'stop' | 'find';
+
+/** A part of a link that was left out, and why. `meant` is a word that is nearly the same. */
+export type LinkParamWarning = { readonly written: string; readonly meant?: string | null } & (
+  | { readonly kind: 'name' | 'oneOf'; readonly known: readonly string[] }
+  | { readonly kind: 'twice' | Expected }
+  /** It can be read, but no scenario can have it. The reason is in English. */
+  | { readonly kind: 'refused'; readonly reason: string }
+);
+
+/** Where a run is to stand: at a time, after an event, or at a stop of a scene, counted from 1. */
+export type LinkMoment = { readonly atMs: number } | { readonly event: number } | { readonly stop: number };
+
+/** What a link asks of a tool, which alone knows its tasks, or what it can search for. */
+export type LinkToolRequest =
+  | { readonly kind: 'task'; readonly name: string; readonly acts: string; readonly moment: LinkMoment | null }
+  /** `hasCluster`: the link says more about the cluster than which rule it breaks. */
+  | { readonly kind: 'search'; readonly find: string; readonly hasCluster: boolean };
+
+export interface HandwrittenLink {
+  readonly kind: 'written';
+  /** Null for a task. */
+  readonly opens: Scenario | SceneLink | null;
+  readonly moment: LinkMoment | null;
+  readonly view: LinkViewOptions;
+  readonly request: LinkToolRequest | null;
+  readonly slips: readonly LinkParamWarning[];
+}
+
+const VIEW_PARAMS = ['language', 'mode', 'theme'];
+const MOMENT_PARAMS = ['at', 'event'];
+const CLUSTER_PARAMS = [
+  'servers',
+  'clients',
+  'seed',
+  'break',
+  'do',
+  'preset',
+  'timeout',
+  'heartbeat',
+  'latency',
+  'loss',
+];
+/** What stands in the links of scenes that the page makes. */
+const GENERATED_PARAMS = ['s', 'u', 'h', 'p', 'list'];
+const PARAM_ALIASES = new Map(Object.entries({ l: 'language', lang: 'language', m: 'mode', t: 'theme' }));
+/** The names that each kind of link takes. A switch of Raft goes by its own name. */
+const PARAMS_BY_KIND = {
+  run: [...CLUSTER_PARAMS, ...MOMENT_PARAMS, ...VIEW_PARAMS],
+  search: ['find', ...CLUSTER_PARAMS, ...MOMENT_PARAMS, ...VIEW_PARAMS],
+  scene: ['name', 'variant', 'stop', ...MOMENT_PARAMS, ...VIEW_PARAMS],
+  task: ['name', 'do', ...MOMENT_PARAMS, ...VIEW_PARAMS],
+};
+type Kind = keyof typeof PARAMS_BY_KIND;
+const LIST_PARAMS = ['break', 'do'];
+/** Longer links are not written by hand. */
+const MAX_HANDWRITTEN_LENGTH = 10_000;
+
+/** `commit-old-term` and `COMMITOLDTERM` both mean `commitOldTerm`. */
+const normalizeWord = (word: string): string => word.toLowerCase().replace(/[-_\s+]/g, '');
+
+/** The one of these words that was written, in whatever letter case and with or without hyphens. */
+export function findWordIgnoringCase<W extends string>(written: string, words: readonly W[]): W | undefined {
+  return words.find((word) => normalizeWord(word) === normalizeWord(written));
+}
+
+/** The parts of a link by their names, and all that is wrong with them. */
+class LinkParams {
+  readonly slips: LinkParamWarning[] = [];
+  private readonly values = new Map<string, string>();
+
+  constructor(kind: Kind, query: string) {
+    const known = PARAMS_BY_KIND[kind];
+    const names = [...known, ...(kind === 'scene' ? GENERATED_PARAMS : kind === 'task' ? [] : SWITCH_NAMES)];
+    // Two ampersands belong to a condition, unless another name follows.
+    for (const written of query.split(/&+(?=\s*[\w-]+\s*=(?!=))|(?<!&)&(?!&)|[;?]/).map((part) => part.trim())) {
+      const [, given = '', value = ''] = /^([^=:]*)[=:]?(.*)$/s.exec(written) ?? [];
+      const name = findWordIgnoringCase(PARAM_ALIASES.get(normalizeWord(given)) ?? given, names);
+      if (written === '' || isTrackingParameter(given)) continue;
+      const before = this.values.get(name ?? '');
+      if (name === undefined) this.slips.push({ kind: 'name', written, known, meant: findClosestParam(given, names) });
+      else if (before === undefined) this.values.set(name, value.trim());
+      else if (LIST_PARAMS.includes(name)) this.values.set(name, `${before},${value}`);
+      else this.slips.push({ kind: 'twice', written });
+    }
+  }
+
+  get names(): readonly string[] {
+    return [...this.values.keys()];
+  }
+
+  text(name: string): string | undefined {
+    return this.values.get(name);
+  }
+
+  /** The value of a name; undefined if it is absent, or a slip. */
+  read<T>(name: string, kind: Expected, read: (text: string) => T | null): T | undefined {
+    const text = this.text(name);
+    const value = text === undefined ? undefined : read(text);
+    if (value === null) this.slips.push({ kind, written: `${name}=${text ?? ''}` });
+    return value ?? undefined;
+  }
+
+  oneOf<W extends string>(name: string, known: readonly W[]): W | undefined {
+    const text = this.text(name);
+    const word = findWordIgnoringCase(text ?? '', known);
+    if (text !== undefined && word === undefined) this.slips.push({ kind: 'oneOf', written: `${name}=${text}`, known });
+    return word;
+  }
+}
+
+/** Names of one letter are near to everything. */
+function findClosestParam(given: string, names: readonly string[]): string | null {
+  const long = names.filter((name) => name.length > 1);
+  return (
+    findClosestName(given, long) ??
+    findClosestName(`${given}s`, long) ??
+    long.find((name) => normalizeWord(given).startsWith(name.slice(0, 3))) ??
+    null
+  );
+}
+
+const LINK_PATTERN = /^#\/?(run|search|scene|task)s?(?:\/([^?&=]*))?(?:[?&/](.*))?$/is;
+
+/** Null for every link that was not written by hand, also for that of a scene as the page makes it. */
+export function parseHandwrittenLink(hash: string): Result<HandwrittenLink, LinkProblem> | null {
+  if (hash.length > MAX_HANDWRITTEN_LENGTH) return null;
+  const alone = cleanWrittenLink(hash);
+  const [, word = '', path = '', query = ''] = LINK_PATTERN.exec(alone) ?? [];
+  const kind = findWordIgnoringCase(word, ['run', 'search', 'scene', 'task'] as const);
+  // What stands behind `#/run/` is a packed run, or what is left of one.
+  if (kind === undefined || (kind === 'run' && !/^#\/?runs?\/?[?&]/i.test(alone))) return null;
+  const params = new LinkParams(kind, query);
+  return kind === 'scene' ? parseSceneUnlessGenerated(hash, path, query, params) : ok(buildLink(kind, path, params));
+}
+
+/** The reader of made links undoes more of what happens to a link on its way, so it gets all that it can read whole. */
+function parseSceneUnlessGenerated(hash: string, path: string, query: string, params: LinkParams) {
+  const generated = parseSceneLink(extractLinkPath('scene', decodeMangledLink(hash)) ?? '');
+  if (generated.ok && hasOnlyGeneratedParams(query)) return null;
+  const link = buildSceneLink(getName(path, params), params);
+  return link.ok || (!generated.ok && link.error.kind === 'noScene') ? link : null;
+}
+
+function getName(path: string, params: LinkParams): string {
+  const name = (params.text('name') ?? path).replace(/\/$/, '').trim();
+  return name.toLowerCase().replace(/[\s_+]+/g, '-');
+}
+
+function buildLink(kind: Exclude<Kind, 'scene'>, path: string, params: LinkParams): HandwrittenLink {
+  const moment = parseMoment(params);
+  const link = { kind: 'written', moment, view: parseView(params), slips: params.slips } as const;
+  if (kind === 'task')
+    return {
+      ...link,
+      opens: null,
+      request: { kind, name: getName(path, params), acts: params.text('do') ?? '', moment },
+    };
+  const hasCluster = params.names.some((one) => !['find', 'break', ...VIEW_PARAMS].includes(one));
+  const request = kind === 'search' ? { kind, find: params.text('find') ?? path, hasCluster } : null;
+  return { ...link, opens: buildScenario(params), request };
+}
+
+/** A mail can break a line in the middle of a name. */
+function hasOnlyGeneratedParams(query: string): boolean {
+  const names = [...query.matchAll(/(?:^|[&?])([A-Za-z_]+)=(?![\r\n])/g)].map(([, name = '']) => name);
+  return names.every((name) => [...GENERATED_PARAMS, 'l', 'm', 't'].includes(name) || isTrackingParameter(name));
+}
+
+function buildSceneLink(name: string, params: LinkParams): Result<HandwrittenLink, LinkProblem> {
+  const variant = params.text('variant')?.toLowerCase();
+  const generated = GENERATED_PARAMS.flatMap((one) =>
+    params.text(one) === undefined ? [] : `${one}=${params.text(one) ?? ''}`,
+  );
+  const link = parseSceneLink(
+    `${name}${variant === undefined ? '' : `/${variant}`}?${generated.join('&').toLowerCase()}`,
+  );
+  if (!link.ok) return link;
+  const view = { ...link.value.view, ...parseView(params) };
+  const moment = parseMoment(params);
+  return ok({ kind: 'written', opens: { ...link.value, view }, moment, view, request: null, slips: params.slips });
+}
+
+const parseWholeNumber = (text: string): number | null => (/^\d{1,10}$/.test(text) ? Number(text) : null);
+
+function parseMoment(params: LinkParams): LinkMoment | null {
+  const atMs = params.read('at', 'time', parseDurationMs);
+  const event = params.read('event', 'number', parseWholeNumber);
+  const stop = params.read('stop', 'number', parseWholeNumber);
+  const [first = null, ...more] = [
+    ...(atMs === undefined ? [] : [{ name: 'at', moment: { atMs } }]),
+    ...(event === undefined ? [] : [{ name: 'event', moment: { event } }]),
+    ...(stop === undefined ? [] : [{ name: 'stop', moment: { stop } }]),
+  ];
+  for (const { name } of more) params.slips.push({ kind: 'twice', written: `${name}=${params.text(name) ?? ''}` });
+  return first?.moment ?? null;
+}
+
+function parseView(params: LinkParams): LinkViewOptions {
+  const language = params.text('language')?.slice(0, 35);
+  const mode = params.oneOf('mode', ['stage', 'embed', 'speaker']);
+  const theme = params.oneOf('theme', ['light', 'dark']);
+  return { ...(language !== undefined && { language }), ...(mode && { mode }), ...(theme && { theme }) };
+}
+
+/** `10-15ms`, `10ms-15ms`, or one time. */
+function parseRange(text: string): number | [number, number] | null {
+  const [first = '', second, ...more] = text.split(/\.\.|[-–]/);
+  if (second === undefined) return parseDurationMs(first);
+  const low = parseDurationMs(first) ?? parseDurationMs(first + (/[a-z]+$/i.exec(second)?.[0] ?? ''));
+  const high = parseDurationMs(second);
+  return low === null || high === null || more.length > 0 ? null : [low, high];
+}
+
+function parseSwitch(name: SwitchName, params: LinkParams): unknown {
+  const described = SWITCHES[name];
+  if (described.kind === 'choice') return params.oneOf(name, described.options);
+  if (described.kind !== 'flag') return params.read(name, 'number', parseWholeNumber);
+  const isOn = (text: string) =>
+    /^(on|true|yes|1|)$/i.test(text) ? true : /^(off|false|no|0)$/i.test(text) ? false : null;
+  return params.read(name, 'onOrOff', isOn);
+}
+
+/** The cluster of the first visit, with one part of the link after the other. */
+function buildScenario(params: LinkParams): Scenario {
+  let scenario = emptyClusterScenario(5);
+  const change = (name: string, value: unknown, members: (value: unknown) => object): void => {
+    if (value === undefined) return;
+    scenario = applyIfValid(scenario, members(value), `${name}=${params.text(name) ?? ''}`, params.slips);
+  };
+  const inRaft = (member: string) => (value: unknown) => ({ raft: { ...scenario.raft, [member]: value } });
+  const inNetwork = (member: string) => (value: unknown) => ({ network: { ...scenario.network, [member]: value } });
+  for (const name of ['servers', 'clients', 'seed'])
+    change(name, params.read(name, 'number', parseWholeNumber), (value) => ({ [name]: value }));
+  const preset = params.oneOf(
+    'preset',
+    PRESETS.map(({ id }) => id),
+  );
+  change('preset', preset, () => ({ raft: { ...scenario.raft, ...PRESETS.find(({ id }) => id === preset)?.raft } }));
+  for (const name of SWITCH_NAMES) change(name, parseSwitch(name, params), inRaft(name));
+  change('timeout', params.read('timeout', 'range', parseRange), inRaft('electionTimeoutMs'));
+  change('heartbeat', params.read('heartbeat', 'time', parseDurationMs), inRaft('heartbeatMs'));
+  change('latency', params.read('latency', 'range', parseRange), inNetwork('latencyMs'));
+  const percent = (text: string) => (/^\d+(\.\d+)?%?$/.test(text) ? Number.parseFloat(text) : null);
+  change('loss', params.read('loss', 'number', percent), inNetwork('lossPercent'));
+  for (const written of params.text('break')?.split(/\s*,\s*/) ?? []) {
+    const rule = findWordIgnoringCase(written, BROKEN_RULE_NAMES);
+    if (rule === undefined)
+      params.slips.push({
+        kind: 'rule',
+        written: `break=${written}`,
+        meant: findClosestName(normalizeWord(written), BROKEN_RULE_NAMES),
+      });
+    else change('break', rule, () => ({ broken: [...new Set([...(scenario.broken ?? []), rule])] }));
+  }
+  return addShorthandActions(scenario, params.text('do') ?? '', params.slips);
+}
+
+function applyIfValid(scenario: Scenario, members: object, written: string, slips: LinkParamWarning[]): Scenario {
+  const parsed = parseScenario({ ...scenario, ...members });
+  if (!parsed.ok) slips.push({ kind: 'refused', written, reason: parsed.error[0]?.message ?? '' });
+  return parsed.ok ? parsed.value : scenario;
+}
+
+/** The scenario with these acts, which commas separate. Those that cannot be read or done there are added to `slips`. */
+export function addShorthandActions(start: Scenario, acts: string, slips: LinkParamWarning[]): Scenario {
+  const actions: ScheduledActionJson[] = [];
+  // The comma of `1,5s` separates nothing.
+  for (const written of acts.split(/,(?!\d)/).filter((act) => act.trim() !== '')) {
+    const read = parseActionShorthand(written, serverCount(start), actions.findLast(({ at }) => at !== undefined)?.at);
+    if (!read.ok) slips.push({ ...read.error, written });
+    else if (applyIfValid(start, { actions: [read.value] }, written, slips) !== start) actions.push(read.value);
+  }
+  return actions.length === 0 ? start : applyIfValid(start, { actions }, acts, slips);
+}
