@@ -1,7 +1,7 @@
 import './styles/index.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { loadFirstMessages, loadMessages } from '../texts/index.ts';
+import { loadInitialMessages, loadMessages } from '../texts/index.ts';
 import { loadAhead } from './shared/later.ts';
 import { Part } from './shared/part.tsx';
 import { Shell } from './shell/shell.tsx';
@@ -64,7 +64,7 @@ function speakEnglish(): void {
 
 /** Not awaited by the module itself: the chunks of other languages import this one, and would wait for it. */
 async function begin(container: HTMLElement): Promise<void> {
-  await loadFirstMessages(appStore.getState().language).catch(speakEnglish);
+  await loadInitialMessages(appStore.getState().language).catch(speakEnglish);
   const isHome = ['', '#', '#/'].includes(location.hash) && history.state === null;
   if (isHome) startFresh(appStore);
   const rest = loadTheRest(isHome);

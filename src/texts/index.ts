@@ -7,7 +7,7 @@ export type { Messages } from './table.ts';
  * The languages beside English: a folder each, and a line here. The first table is what the first picture says; the
  * whole one is everything. English is there from the start, whoever reads another language waits for its first table.
  */
-const FOLDERS = {
+const LANGUAGE_LOADERS = {
   'zh-Hans': {
     first: () => import('./zh-Hans/first.ts'),
     whole: async () => (await import('./zh-Hans/index.ts')).zhHans,
@@ -16,31 +16,31 @@ const FOLDERS = {
 };
 
 /** A language of the page, by its tag (BCP 47). */
-export type Language = 'en' | keyof typeof FOLDERS;
+export type Language = 'en' | keyof typeof LANGUAGE_LOADERS;
 
 /** The table of each language as far as it has been loaded; a panel that comes later waits for `loadMessages`. */
 const tables: { en: Messages; [language: string]: Messages } = { en: first as unknown as Messages };
 
 /** The table of a language; English as long as it has not come. */
-export function messagesOf(language: Language): Messages {
+export function getMessages(language: Language): Messages {
   return tables[language] ?? tables.en;
 }
 
 /** The language of the page that a tag such as `zh-TW` asks for; null when there is none. */
-export function languageOf(tag: string): Language | null {
+export function matchLanguageTag(tag: string): Language | null {
   const [primary] = tag.toLowerCase().split('-');
-  return languages().find((language) => language.split('-')[0] === primary) ?? null;
+  return listLanguages().find((language) => language.split('-')[0] === primary) ?? null;
 }
 
 /** All languages, English first. */
-export function languages(): readonly Language[] {
-  return ['en', ...(Object.keys(FOLDERS) as (keyof typeof FOLDERS)[])];
+export function listLanguages(): readonly Language[] {
+  return ['en', ...(Object.keys(LANGUAGE_LOADERS) as (keyof typeof LANGUAGE_LOADERS)[])];
 }
 
 /** Brings the words of the first picture. */
-export async function loadFirstMessages(language: Language): Promise<void> {
+export async function loadInitialMessages(language: Language): Promise<void> {
   if (language !== 'en' && tables[language] === undefined) {
-    tables[language] = (await FOLDERS[language].first()) as unknown as Messages;
+    tables[language] = (await LANGUAGE_LOADERS[language].first()) as unknown as Messages;
   }
 }
 
@@ -50,7 +50,10 @@ export async function loadMessages(language: Language): Promise<void> {
     tables.en = (await import('./en/index.ts')).en;
     return;
   }
-  const [messages, { scenes }] = await Promise.all([FOLDERS[language].whole(), FOLDERS[language].scenes()]);
+  const [messages, { scenes }] = await Promise.all([
+    LANGUAGE_LOADERS[language].whole(),
+    LANGUAGE_LOADERS[language].scenes(),
+  ]);
   // The table is loaded for every lazy component, and the translations need merging only once.
   if (tables[language] !== messages) Object.assign(messages.sayings, scenes);
   tables[language] = messages;

@@ -1,8 +1,8 @@
-import { type Language, loadMessages, messagesOf } from './index.ts';
-import { loadLessonSpeech } from './say/lesson-speech.ts';
+import { getMessages, type Language, loadMessages } from './index.ts';
+import { loadLessonFormatters } from './say/lesson-formatters.ts';
 
 /** What small protocols and their scenes say, by language. */
-const TEXTS = {
+const LESSON_TEXT_LOADERS = {
   en: () => import('./en/lesson-texts.ts'),
   'zh-Hans': () => import('./zh-Hans/lesson-texts.ts'),
 } satisfies { readonly [L in Language]: unknown };
@@ -19,17 +19,17 @@ let isNeeded = false;
 export async function loadLessonTexts(language: Language): Promise<void> {
   isNeeded = true;
   const [own, { scenes }] = await Promise.all([
-    TEXTS[language](),
+    LESSON_TEXT_LOADERS[language](),
     SCENE_TRANSLATIONS[language](),
-    loadLessonSpeech(),
+    loadLessonFormatters(),
     loadMessages(language),
   ]);
-  const { lessonTexts, sayings } = messagesOf(language);
+  const { lessonTexts, sayings } = getMessages(language);
   Object.assign(lessonTexts, own.lessonTexts);
   Object.assign(sayings, scenes);
 }
 
 /** Brings every word that the page has needed so far, in the language that it is about to speak. */
-export async function loadLanguage(language: Language): Promise<void> {
+export async function loadTextsForLanguage(language: Language): Promise<void> {
   await (isNeeded ? loadLessonTexts(language) : loadMessages(language));
 }

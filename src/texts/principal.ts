@@ -1,7 +1,7 @@
 import type { FactType, TraceEvent } from '../engine/cluster/types.ts';
 
 /** What a step is told by, the most telling first; what is not named here comes last, in the order of the trace. */
-const TELLING: readonly FactType[] = [
+const EVENT_PRIORITY: readonly FactType[] = [
   'Did',
   'EditedByHand',
   'EditRefused',
@@ -64,16 +64,16 @@ const TELLING: readonly FactType[] = [
   'TermChanged',
 ];
 
-function weightOf({ fact }: TraceEvent): number {
+function getRank({ fact }: TraceEvent): number {
   // Leading is more than the vote that brought it; a commit by counting more than a match.
   if (fact.type === 'RoleChanged' && fact.to === 'leader') return -1;
-  const place = TELLING.indexOf(fact.type);
-  return place < 0 ? TELLING.length : place;
+  const index = EVENT_PRIORITY.indexOf(fact.type);
+  return index < 0 ? EVENT_PRIORITY.length : index;
 }
 
 /** The event that a step is told by; null for a step without events. */
-export function principalOf(events: readonly TraceEvent[]): TraceEvent | null {
+export function pickPrincipalEvent(events: readonly TraceEvent[]): TraceEvent | null {
   let best: TraceEvent | null = null;
-  for (const event of events) if (best === null || weightOf(event) < weightOf(best)) best = event;
+  for (const event of events) if (best === null || getRank(event) < getRank(best)) best = event;
   return best;
 }

@@ -3,14 +3,14 @@ import type { ComparisonRole } from '../raft/rules/explain.ts';
 import type { RuleId } from '../raft/rules.ts';
 
 /** What the page calls a server, client or process. */
-export interface NameOf {
+export interface HostNamer {
   (address: Address): string;
   /** The servers run a small protocol: they have no roles, disks or timers of Raft. */
   readonly isLesson?: boolean;
 }
 
 /** One line of the table of what a rule compared: the comparison, its two values, and whether it is true. */
-export interface ComparedRow {
+export interface RuleComparisonRow {
   readonly name: string;
   readonly theirs: string | number;
   readonly own: string | number;
@@ -19,13 +19,13 @@ export interface ComparedRow {
 }
 
 /** How a rule decided, in words. */
-export interface Ruling {
+export interface DecisionExplanation {
   readonly rule: RuleId;
   readonly why: string;
   /** What the two columns of values are. */
   readonly theirs: string;
   readonly own: string;
-  readonly rows: readonly ComparedRow[];
+  readonly rows: readonly RuleComparisonRow[];
   /** Which rule was broken on purpose, when the decision is not what the rule says. */
   readonly broken: string | null;
 }
@@ -36,5 +36,5 @@ export interface EventText {
   readonly title: string;
   /** One or two sentences that can stand alone. */
   readonly sentence: string;
-  readonly ruling: Ruling | null;
+  readonly ruling: DecisionExplanation | null;
 }

@@ -1,7 +1,7 @@
 import type { RaftVoteCodeLine, SlideVoteCodeLine } from '../engine/cluster/vote-code.ts';
 
 /** The code is the same in every language: field names and the words of programs stay. Two blanks are one step in. */
-export const slideCode: { readonly [L in SlideVoteCodeLine]: string } = {
+export const slideVoteCode: { readonly [L in SlideVoteCodeLine]: string } = {
   on: 'on RequestVote(candidate, term)',
   newer: '  if currentTerm < term',
   term: '    currentTerm = term',
@@ -13,7 +13,7 @@ export const slideCode: { readonly [L in SlideVoteCodeLine]: string } = {
   refuse: '    answer(currentTerm, false)',
 };
 
-export const raftCode: { readonly [L in RaftVoteCodeLine]: string } = {
+export const raftVoteCode: { readonly [L in RaftVoteCodeLine]: string } = {
   on: 'on RequestVote(candidate, term, last)',
   newer: '  if currentTerm < term',
   term: '    currentTerm = term',

@@ -13,7 +13,7 @@ import { laneMarks } from '../../src/picture/figure/lanes.ts';
 import { spaceTimeFrame } from '../../src/picture/layout/space-time.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { messagesOf } from '../../src/texts/index.ts';
+import { getMessages } from '../../src/texts/index.ts';
 import { app, raftOf, seekStep, timeline } from './page.tsx';
 
 const LOAD = { at: 500, every: 1, until: 9000, do: 'submit', client: 'C1', command: 'set k 1' } as const;
@@ -71,7 +71,7 @@ it('gives each of the thousands of events in which a server catches up the cause
 it('searches the words of such a step in several goes, and finds each event once', () => {
   const applied = catchUp().filter(isApplied);
   const step = applied[0]?.step ?? 0;
-  const { search } = searchOf(`#${step} applied`, timeline(), messagesOf('en'), namesOf(app().scenario));
+  const { search } = searchOf(`#${step} applied`, timeline(), getMessages('en'), namesOf(app().scenario));
   if (search === null) throw new Error('nothing is searched');
   while (!search.scan.scanTo(step - 1, 64));
   expect([search.scan.scanTo(step), search.scan.step, search.found()]).toEqual([false, step - 1, []]);

@@ -5,7 +5,7 @@ import { evaluate, type RuleId, rules } from '../../src/raft/rules.ts';
 import { FACT_FIELDS } from '../../src/run/scenario/facts.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { loadLessonTexts } from '../../src/texts/lessons.ts';
-import { HOSTS } from '../../src/texts/say/written.ts';
+import { HOST_FIELD_NAMES } from '../../src/texts/say/template-values.ts';
 import type { EventText } from '../../src/texts/types.ts';
 import { EVERY_STEP } from '../every-step.ts';
 import { ALL_SCENES } from '../scenes/keys.ts';
@@ -70,7 +70,7 @@ it('knows by their names the fields of events that hold a server or client', () 
   const hosts = Object.values(FACT_FIELDS).flatMap((fields) =>
     Object.entries(fields).flatMap(([field, kind]) => (kind === 'address' ? [field] : [])),
   );
-  expect(hosts.filter((field) => !HOSTS.has(field))).toEqual([]);
+  expect(hosts.filter((field) => !HOST_FIELD_NAMES.has(field))).toEqual([]);
 });
 
 describe('the vote rule', () => {

@@ -8,17 +8,17 @@ import type { ClusterAction } from '../../src/engine/cluster/types.ts';
 import { PRESETS } from '../../src/run/scenario/presets.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { texts } from '../../src/texts/en/texts.ts';
-import { languageOf, languages } from '../../src/texts/index.ts';
+import { createTextFormatters } from '../../src/texts/formatters.ts';
+import { listLanguages, matchLanguageTag } from '../../src/texts/index.ts';
 import { loadLessonTexts } from '../../src/texts/lessons.ts';
 import { LANGUAGE_NAMES } from '../../src/texts/names.ts';
-import { speechOf } from '../../src/texts/speech.ts';
 import { zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { titles } from '../../src/texts/zh-Hans/titles.ts';
 import { EVERY_STEP } from '../every-step.ts';
 
 type Table = Readonly<Record<string, unknown>>;
 
-await Promise.all(languages().map(loadLessonTexts));
+await Promise.all(listLanguages().map(loadLessonTexts));
 const scenes = { ...ofRaft, ...ofLessons };
 
 /** Fields of Raft, units, signs, the same in every language; so are examples of what is written. */
@@ -33,7 +33,7 @@ const WRITTEN =
 /** Names of values, of messages and of fields of Raft; units, and servers that a test puts in. */
 const NOT_ENGLISH = /\{[^}]*\}|\b\w*[a-z][A-Z]\w*\b|\bms\b|undefined|S[12]/g;
 /** These choose among the sentences of `texts`; they are tested with runs. */
-const SPEECH = new Set([...Object.keys(speechOf(texts)), 'sayings']);
+const SPEECH = new Set([...Object.keys(createTextFormatters(texts)), 'sayings']);
 
 /** Every text of a table by its path; of a function, what it says of some values. */
 function textsOf(table: Table, path = ''): ReadonlyMap<string, string> {
@@ -196,14 +196,14 @@ describe('the scenes in Chinese', async () => {
 
 describe('the languages of the page', () => {
   it('are found by the tags that browsers send', () => {
-    expect(['zh', 'zh-CN', 'zh-SG', 'zh-Hans-CN', 'zh-TW', 'zh-Hant-HK'].map(languageOf)).toEqual(
+    expect(['zh', 'zh-CN', 'zh-SG', 'zh-Hans-CN', 'zh-TW', 'zh-Hant-HK'].map(matchLanguageTag)).toEqual(
       Array.from({ length: 6 }, () => 'zh-Hans'),
     );
-    expect(['en', 'en-GB', 'EN-us'].map(languageOf)).toEqual(['en', 'en', 'en']);
-    expect(['de', 'zhx', '', 'e'].map(languageOf)).toEqual([null, null, null, null]);
+    expect(['en', 'en-GB', 'EN-us'].map(matchLanguageTag)).toEqual(['en', 'en', 'en']);
+    expect(['de', 'zhx', '', 'e'].map(matchLanguageTag)).toEqual([null, null, null, null]);
   });
 
   it('each have a name of their own', () => {
-    expect(Object.keys(LANGUAGE_NAMES).sort()).toEqual([...languages()].sort());
+    expect(Object.keys(LANGUAGE_NAMES).sort()).toEqual([...listLanguages()].sort());
   });
 });

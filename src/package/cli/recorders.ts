@@ -2,8 +2,8 @@ import { formatAddress } from '../../engine/cluster/names.ts';
 import type { ClusterHost, ClusterRun, TraceEvent } from '../../engine/cluster/types.ts';
 import { traceEventToJson } from '../../run/scenario/trace-json.ts';
 import { texts } from '../../texts/en/texts.ts';
-import { principalOf } from '../../texts/principal.ts';
-import { speechOf } from '../../texts/speech.ts';
+import { createTextFormatters } from '../../texts/formatters.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { Io, Sink } from './io.ts';
 
 /** Writes down each step of a run. */
@@ -57,7 +57,7 @@ const HEADER =
 /** How many events of each host have happened before, by its name. */
 type VectorClock = Readonly<Record<string, number>>;
 
-const speech = speechOf(texts);
+const speech = createTextFormatters(texts);
 
 /**
  * Writes a run as a log for ShiViz. What a server or client does in one step is one event. Its vector clock follows from the
@@ -88,7 +88,7 @@ class ShivizWriter {
     const { hosts } = run.world();
     for (const [server, events] of byServer) {
       const host = hosts.find(({ address }) => address === server);
-      const principal = principalOf(events);
+      const principal = pickPrincipalEvent(events);
       if (host === undefined || principal === null) continue;
       const sentence = speech.describe(principal, formatAddress).sentence.replace(/\s+/g, ' ');
       const clock = JSON.stringify(this.clockAfter(formatAddress(server), events));

@@ -16,8 +16,8 @@ import { isActionRefusal } from '../../run/timeline/changes.ts';
 import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { texts } from '../../texts/en/texts.ts';
-import { findingOf } from '../../texts/say/violations.ts';
-import { speechOf } from '../../texts/speech.ts';
+import { createTextFormatters } from '../../texts/formatters.ts';
+import { describeViolationDetails } from '../../texts/say/violations.ts';
 import { Exit, extendWithProgress, type Io, showRunProgress, tell } from './io.ts';
 import { openRecorders } from './recorders.ts';
 import { stateText } from './state.ts';
@@ -169,11 +169,11 @@ function staleText([first, ...others]: readonly Violation[]): string[] {
   if (first?.allowedBy === undefined) return [];
   const more = others.length === 0 ? '' : ` Later answers that were stale, too: ${others.length}.`;
   return [
-    `One answer was stale. ${findingOf(first, formatAddress, texts)} ${texts.allowances[first.allowedBy]}${more}`,
+    `One answer was stale. ${describeViolationDetails(first, formatAddress, texts)} ${texts.allowances[first.allowedBy]}${more}`,
   ];
 }
 
-const speech = speechOf(texts);
+const speech = createTextFormatters(texts);
 
 /** Finds the actions of a run that could not be done. `next` is to be called before each step, `see` after it. */
 class UndoneActions {

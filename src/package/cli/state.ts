@@ -10,7 +10,7 @@ import { formatAddressOrNull, machineContentsToJson, roleStateToJson } from '../
 import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
 import { lessonTexts } from '../../texts/en/lesson-texts.ts';
 import { texts } from '../../texts/en/texts.ts';
-import { fieldsOf } from '../../texts/say/lessons.ts';
+import { formatProcessFields } from '../../texts/say/lessons.ts';
 
 /** The fields of a message as they are printed: `term 1, prevLogIndex 0`. */
 function messageFields(envelope: ClusterEnvelope): string {
@@ -53,7 +53,7 @@ function headLine(scenario: Scenario, { address, up, paused }: ClusterHost, role
 function processLines(scenario: Scenario, host: ClusterHost): string[] {
   if (host.state.kind !== 'process') return [];
   const { leads, values } = host.state;
-  const fields = fieldsOf(values, { name: formatAddress, texts: { ...texts, lessonTexts } });
+  const fields = formatProcessFields(values, { name: formatAddress, texts: { ...texts, lessonTexts } });
   return [
     headLine(scenario, host, leads ? 'coordinator' : 'up'),
     ...fields.map(([label, value]) => `  ${label}: ${value === '' ? '-' : value}`),

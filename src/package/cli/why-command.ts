@@ -19,11 +19,11 @@ import { WhyNotForecast } from '../../run/why-not/forecast.ts';
 import { answerWhyNotQuestion, createQuestionForLogIndex, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import { whyNot as words } from '../../texts/en/questions.ts';
 import { texts } from '../../texts/en/texts.ts';
-import { speechOf } from '../../texts/speech.ts';
+import { createTextFormatters } from '../../texts/formatters.ts';
 import { Exit, type Io, showRunProgress } from './io.ts';
 import { DEFAULT_UNTIL_US, fileIn, readTime, type Verb } from './verb.ts';
 
-const speech = speechOf(texts);
+const speech = createTextFormatters(texts);
 
 interface WhyArguments {
   readonly atUs: number;

@@ -12,7 +12,7 @@ import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import type { ScheduledActionJson } from '../../run/scenario/types.ts';
 import { listActionsInRunOrder, type PlannedAction, replaceActionInRun } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { isRunLong, useOwnTask } from '../shared/paced.ts';
 import { useSize } from '../shared/use-size.ts';
 import { appStore, useApp } from '../state/hooks.ts';
@@ -207,7 +207,7 @@ function DeedList({ branch, onEdited }: Props) {
   );
 }
 
-function deedText({ place, action }: ClusterPlacedAction, text: Messages, name: NameOf): string {
+function deedText({ place, action }: ClusterPlacedAction, text: Messages, name: HostNamer): string {
   const deed = text.actionText(action, name);
   const repeat = 'atUs' in place ? place.repeat : undefined;
   return repeat === undefined ? deed : text.branches.repeated(deed, formatMs(repeat.everyUs), formatMs(repeat.untilUs));

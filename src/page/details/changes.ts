@@ -3,7 +3,7 @@ import { ELECTION_TIMER, type ServerMember, TIMER_NAMES, type World } from '../.
 import type { Address } from '../../engine/simulation/types.ts';
 import { followersOf, type Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 
 /** A value of a server that an event changed. */
 export interface ChangedValue {
@@ -19,7 +19,7 @@ export type ValueTable = ReadonlyMap<string, string>;
 export function diskValues(
   server: Pick<Server, 'currentTerm' | 'votedFor' | 'log'>,
   text: Messages,
-  name: NameOf,
+  name: HostNamer,
 ): ValueTable {
   const { log, votedFor, currentTerm } = server;
   return new Map([
@@ -38,7 +38,7 @@ export function snapshotValues({ snapshot }: Pick<Server, 'snapshot'>, text: Mes
 }
 
 /** What a crash takes away. */
-export function memoryValues(server: Server, text: Messages, name: NameOf): ValueTable {
+export function memoryValues(server: Server, text: Messages, name: HostNamer): ValueTable {
   return new Map([
     ['role', text.common.roles[server.role]],
     ['leaderId', server.leaderId === null ? text.common.none : name(server.leaderId)],
@@ -47,7 +47,7 @@ export function memoryValues(server: Server, text: Messages, name: NameOf): Valu
   ]);
 }
 
-function leaderValues(server: Server, text: Messages, name: NameOf): ValueTable {
+function leaderValues(server: Server, text: Messages, name: HostNamer): ValueTable {
   const values = new Map<string, string>();
   if (server.role !== 'leader') return values;
   values.set('transfer', server.transfer === null ? text.common.none : name(server.transfer.to));
@@ -72,7 +72,13 @@ function memberAt(world: World, server: Address): ServerMember | null {
 }
 
 /** What is different for a server between the worlds before and after an event, in the order of the paper. */
-export function changesOf(before: World, after: World, server: Address, text: Messages, name: NameOf): ChangedValue[] {
+export function changesOf(
+  before: World,
+  after: World,
+  server: Address,
+  text: Messages,
+  name: HostNamer,
+): ChangedValue[] {
   const was = memberAt(before, server)?.raft;
   const now = memberAt(after, server)?.raft;
   if (was === undefined || now === undefined) return [];

@@ -6,7 +6,7 @@ import type { ClusterHost, ServerMember } from '../../engine/cluster/types.ts';
 import { votersOf } from '../../raft/configuration.ts';
 import { followersOf, type Role, type Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { serversOf } from '../menus/who.ts';
 import { Button } from '../shared/button.tsx';
 import { appStore, useMoment } from '../state/hooks.ts';
@@ -299,7 +299,7 @@ function editOf(
   { field, of = 0 }: EditPlace,
   written: WrittenEdit,
   text: Messages,
-  name: NameOf,
+  name: HostNamer,
 ): { readonly edit: ServerEdit } | { readonly problem: string } {
   const read = readEdit(field, of, written, text);
   if (typeof read === 'string') return { problem: read };

@@ -8,8 +8,8 @@ import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
 import { findCauseOfTimeout } from '../../run/why-not/silence-cause.ts';
-import { principalOf } from '../../texts/principal.ts';
-import type { Ruling } from '../../texts/types.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
+import type { DecisionExplanation } from '../../texts/types.ts';
 import { headlineOf, useWords } from '../headline/said.ts';
 import { Button } from '../shared/button.tsx';
 import { type GrownStep, isRunLong, type PacedStep } from '../shared/paced.ts';
@@ -35,7 +35,7 @@ export function EventPanel({ timeline, step, steps, i }: GrownStep & { readonly 
     state.playing ? '' : Object.values(headlineOf(state, words, { timeline, step })).join(' '),
   );
   const events = timeline.eventsOf(step);
-  const event = (i === null ? principalOf(events) : events[i]) ?? null;
+  const event = (i === null ? pickPrincipalEvent(events) : events[i]) ?? null;
   const worlds = useMemo(
     () => ({ before: timeline.worldAt(Math.max(0, step - 1)), after: timeline.worldAt(step) }),
     [timeline, step],
@@ -115,7 +115,7 @@ function RuleLink({ rule }: { readonly rule: RuleName }) {
   );
 }
 
-function RulingTable({ ruling }: { readonly ruling: Ruling }) {
+function RulingTable({ ruling }: { readonly ruling: DecisionExplanation }) {
   return (
     <table className="value-table insp-compared">
       <thead>
@@ -269,7 +269,7 @@ function mostTelling(found: ReadonlyMap<number, TraceEvent[]>): TraceEvent[] {
   // The first cause is worth more than what lies in between.
   const shown = steps.length <= SHOWN ? steps : [...steps.slice(0, 1), ...steps.slice(1 - SHOWN)];
   return shown
-    .map((step) => principalOf((found.get(step) ?? []).sort((a, b) => a.i - b.i)))
+    .map((step) => pickPrincipalEvent((found.get(step) ?? []).sort((a, b) => a.i - b.i)))
     .filter((told) => told !== null);
 }
 

@@ -7,7 +7,7 @@ import { formatMessageName } from '../../engine/simulation/world.ts';
 import type { SnapshotPart } from '../../raft/extensions/state.ts';
 import { type EntryRange, entriesOf } from '../../raft/log.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { findMessage } from '../menus/commands.ts';
 import { linkAt } from '../menus/who.ts';
 import { useMoment } from '../state/hooks.ts';
@@ -88,7 +88,7 @@ interface FieldValues {
 
 const HOSTS: readonly string[] = ['candidateId', 'leaderId', 'leaderHint'];
 
-function fieldsOf(message: WireMessage, text: Messages, name: NameOf): readonly Field[] {
+function fieldsOf(message: WireMessage, text: Messages, name: HostNamer): readonly Field[] {
   if (message.type === 'Telling') return text.fieldsOf(message.values, name);
   const { none, yes, no } = text.common;
   const values: FieldValues = {
@@ -105,7 +105,7 @@ function fieldsOf(message: WireMessage, text: Messages, name: NameOf): readonly 
 }
 
 /** The fields that consist of several values. */
-function composed(message: WireMessage, text: Messages, name: NameOf): FieldValues {
+function composed(message: WireMessage, text: Messages, name: HostNamer): FieldValues {
   switch (message.type) {
     case 'RequestVoteRequest':
       return { byTransfer: message.byTransfer || undefined };

@@ -2,24 +2,24 @@ import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { findBrokenRulesAffectingStep, getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
 import type { Messages } from '../../texts/index.ts';
-import { fill } from '../../texts/text.ts';
-import type { NameOf, Ruling } from '../../texts/types.ts';
+import { fillTemplate } from '../../texts/text.ts';
+import type { DecisionExplanation, HostNamer } from '../../texts/types.ts';
 
 /** All that Details says about why an event happened. */
 export interface EventReason {
   readonly why: string;
   /** One sentence for each broken rule that had a part in the event. */
   readonly broken: readonly string[];
-  readonly ruling: Ruling | null;
+  readonly ruling: DecisionExplanation | null;
 }
 
 /** A decision names the rule that overruled it. Other broken rules show when the event is played again without them. */
-export function reasonOf(event: TraceEvent, timeline: Timeline, text: Messages, name: NameOf): EventReason {
+export function reasonOf(event: TraceEvent, timeline: Timeline, text: Messages, name: HostNamer): EventReason {
   const { sentence, ruling } = text.describe(event, name, getGuaranteeCaveatsAt(timeline, event));
   const decision = 'decision' in event.fact ? event.fact.decision : undefined;
   const others = findBrokenRulesAffectingStep(timeline, event.step)
     .filter((rule) => rule !== decision?.brokenBy)
-    .map((rule) => fill(text.decisions.departures.differs, { label: text.brokenRules[rule] }));
+    .map((rule) => fillTemplate(text.decisions.departures.differs, { label: text.brokenRules[rule] }));
   const own = ruling?.broken ?? null;
   return { why: ruling?.why ?? sentence, broken: own === null ? others : [own, ...others], ruling };
 }

@@ -7,7 +7,7 @@ import { pollOf } from '../../picture/figure/votes.ts';
 import { votersOf } from '../../raft/configuration.ts';
 import { type Durable, followersOf, peersOf, type Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { useMoment } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
 import { diskValues, memoryValues, snapshotValues, timerLeftUs, type ValueTable } from './changes.ts';
@@ -78,7 +78,7 @@ function clockRows(clock: HostClock, nowUs: number, { inspector, clockRate }: Me
   return [[inspector.clock, inspector.clockReads(clockRate(clock.ratePpm), formatMs(readClockAt(clock, nowUs)))]];
 }
 
-function withSnapshot(written: Durable, text: Messages, name: NameOf): ValueTable {
+function withSnapshot(written: Durable, text: Messages, name: HostNamer): ValueTable {
   return new Map([...diskValues(written, text, name), ...snapshotValues(written, text)]);
 }
 

@@ -12,7 +12,7 @@ import type { WaitingRead } from '../../raft/extensions/state.ts';
 import { mayBeReplacedByOrder } from '../../raft/extensions/transfer.ts';
 import { followersOf, type Leader, type Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { subscribeFrame } from '../state/frame.ts';
 import { useApp, useTimeline } from '../state/hooks.ts';
 import { useNames, useText } from '../state/text.ts';
@@ -114,12 +114,12 @@ function leaseText(leader: Leader, localUs: number, { inspector }: Messages): st
   return mayBeReplacedByOrder(leader) ? inspector.leaseVoid : inspector.leaseLeft(formatMs(leaseUntilUs - localUs));
 }
 
-function askedBy({ asker, tag }: WaitingRead, name: NameOf): string {
+function askedBy({ asker, tag }: WaitingRead, name: HostNamer): string {
   const of = `${formatAddress(tag.client)} #${tag.request}`;
   return asker.type === 'server' ? `${of} (${name(asker.id)})` : `${formatCommandLabel(asker.command)} (${of})`;
 }
 
-function waitsFor(read: WaitingRead, server: Server, { inspector }: Messages, name: NameOf): string {
+function waitsFor(read: WaitingRead, server: Server, { inspector }: Messages, name: HostNamer): string {
   const { readWaits } = inspector;
   const { readIndex, round, leader, confirmed, asker } = read;
   if (confirmed) return readWaits.apply(Math.max(readIndex ?? 0, asker.type === 'client' ? asker.minIndex : 0));

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { StepMark, type StepMarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { principalOf } from '../../texts/principal.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
 
 type StepFilter = 'all' | StepMarkName;
 
@@ -178,7 +178,7 @@ export function toldBy(timeline: Timeline, steps: readonly number[]): (TraceEven
     let last = first;
     while ((missing[last + 1] ?? Infinity) - (missing[last] ?? 0) <= GAP) last++;
     timeline.visitEvents(missing[first] ?? 0, missing[last] ?? 0, (step, events) => {
-      if (!known.has(step)) known.set(step, principalOf(events));
+      if (!known.has(step)) known.set(step, pickPrincipalEvent(events));
     });
     first = last + 1;
   }

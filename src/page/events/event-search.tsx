@@ -9,7 +9,7 @@ import type { QueryScope } from '../../run/query/scope.ts';
 import type { QueryProblem } from '../../run/query/syntax.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { startScheduling } from '../choices/scheduling.ts';
 import { copyState, JUMPS } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
@@ -219,7 +219,7 @@ export function searchOf(
   written: string,
   timeline: Timeline,
   text: Messages,
-  name: NameOf,
+  name: HostNamer,
 ): { readonly search: EventSearch | null; readonly problem: QueryProblem | null } {
   const words = written.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return { search: null, problem: null };
@@ -254,7 +254,7 @@ function stepAlone({ step }: FoundEvent): FoundEvent {
   return { step, i: -1 };
 }
 
-function textOf(event: TraceEvent, text: Messages, name: NameOf): string {
+function textOf(event: TraceEvent, text: Messages, name: HostNamer): string {
   const { title, sentence } = text.describe(event, name);
   return `#${event.step} ${event.fact.type} ${title} ${sentence}`.toLowerCase();
 }

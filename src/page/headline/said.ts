@@ -7,8 +7,8 @@ import { getChoiceText, isClaimChoice, type StopJson } from '../../run/scenario/
 import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
 import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
 import type { Messages } from '../../texts/index.ts';
-import { principalOf } from '../../texts/principal.ts';
-import type { NameOf } from '../../texts/types.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import type { PacedStep } from '../shared/paced.ts';
 import { currentBeat, hasQuestions } from '../state/beats.ts';
 import { planOf } from '../state/branching.ts';
@@ -23,7 +23,7 @@ import type { AppState, AppStore } from '../state/types.ts';
 export interface Words {
   readonly text: Messages;
   readonly say: ReturnType<typeof useSay>;
-  readonly name: NameOf;
+  readonly name: HostNamer;
 }
 
 export function useWords(): Words {
@@ -216,8 +216,8 @@ function waitingAt({ timeline, step }: PacedStep, { text, name }: Words): string
 export function sentenceOf(
   { timeline, step }: PacedStep,
   text: Messages,
-  name: NameOf,
-  event: TraceEvent | null = principalOf(timeline.eventsOf(step)),
+  name: HostNamer,
+  event: TraceEvent | null = pickPrincipalEvent(timeline.eventsOf(step)),
 ): string {
   if (step > 0)
     return event === null ? '' : text.describe(event, name, getGuaranteeCaveatsAt(timeline, event)).sentence;

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
-import { principalOf } from '../../texts/principal.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { Button } from '../shared/button.tsx';
 import { usePacedStep } from '../shared/paced.ts';
 import { useSceneTitle } from '../shared/playlist-plan.ts';
@@ -33,7 +33,7 @@ export function Ways() {
     // The first event of a step is only the arrival of a message. The reason stands with what the server decided.
     const events = timeline.eventsOf(at);
     const decided = events.find(({ fact }) => 'decision' in fact && fact.decision.brokenBy !== undefined);
-    appStore.getState().select({ kind: 'event', step: at, i: (decided ?? principalOf(events))?.i ?? 0 });
+    appStore.getState().select({ kind: 'event', step: at, i: (decided ?? pickPrincipalEvent(events))?.i ?? 0 });
     openPanel('details');
   };
   return (

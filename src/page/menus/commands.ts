@@ -9,10 +9,10 @@ import { parseCondition } from '../../run/query/compile.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
 import { StepMark } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { languages } from '../../texts/index.ts';
-import { loadLanguage } from '../../texts/lessons.ts';
+import { listLanguages } from '../../texts/index.ts';
+import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { LANGUAGE_NAMES } from '../../texts/names.ts';
-import { principalOf } from '../../texts/principal.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { startScheduling, stopScheduling } from '../choices/scheduling.ts';
 import { breakpointOf } from '../state/breakpoints.ts';
 import { type Command, type CommandContext, command, type MenuText, whyNotAgain } from '../state/command.ts';
@@ -334,11 +334,11 @@ function playlistCommands({ store, text }: CommandContext): readonly Command[] {
 
 /** The page in another language, which is named in that language. */
 function languageCommands({ store, text }: CommandContext): readonly Command[] {
-  return languages()
+  return listLanguages()
     .filter((language) => language !== store.language)
     .map((language) =>
       command(`language.${language}`, text.menus.language(LANGUAGE_NAMES[language]), () => {
-        void naming('language', loadLanguage(language)).then(() => {
+        void naming('language', loadTextsForLanguage(language)).then(() => {
           // The browser looks for the fonts of a language when it is named. That and the words are too much for one frame.
           document.documentElement.lang = language;
           requestAnimationFrame(() => setTimeout(() => store.setPreferences({ language })));
@@ -370,7 +370,7 @@ export async function copyState({ world, store, text }: CommandContext): Promise
 /** Selects the current event, so that what led to it and what it leads to are lit; once more, and nothing is selected. */
 export function selectCurrentEvent(store: AppStore): void {
   const { selection, cursor } = store;
-  const event = principalOf(currentTimeline(store).eventsOf(cursor.step));
+  const event = pickPrincipalEvent(currentTimeline(store).eventsOf(cursor.step));
   const isSelected = selection?.kind === 'event' && selection.step === cursor.step;
   store.pause();
   store.select(isSelected || event === null ? null : { kind: 'event', step: event.step, i: event.i });

@@ -16,7 +16,7 @@ import type { RuleName } from '../../raft/rules/catalog.ts';
 import { getVisibleBrokenRules } from '../../run/scenario/types.ts';
 import { ClauseTally } from '../../run/timeline/clause-tally.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { principalOf } from '../../texts/principal.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { EventLinks } from '../details/parts.tsx';
 import { Button } from '../shared/button.tsx';
 import { usePacedStep } from '../shared/paced.ts';
@@ -145,7 +145,7 @@ interface Lit {
 function litAt(timeline: Timeline, step: number): Lit {
   const events = timeline.eventsOf(step);
   const all = new Set(events.flatMap((event) => listActiveClauses(event, events)));
-  const told = principalOf(events);
+  const told = pickPrincipalEvent(events);
   const ofPrincipal = told === null ? [] : listActiveClauses(told, events);
   const state: readonly ClauseId[] = listClauseBoxes(timeline.spec.raft, () => false)[0]?.clauses ?? [];
   return { first: ofPrincipal.find((id) => !state.includes(id)) ?? null, all };

@@ -7,7 +7,7 @@ import { bet, betOn, isBetOpen, type Try, tryOn, tryOut } from '../../picture/cl
 import { countVotersAmong, majorityOf } from '../../raft/configuration.ts';
 import type { Leader, Server } from '../../raft/server.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { fill } from '../../texts/text.ts';
+import { fillTemplate } from '../../texts/text.ts';
 import { clientsOf, isCut, serversOf } from '../menus/who.ts';
 import { Button } from '../shared/button.tsx';
 import { later } from '../shared/later.ts';
@@ -60,8 +60,10 @@ export default function FirstSteps() {
       )}
       <div className="first-words">
         <p className="first-hint" role="status">
-          {isAsking ? shell.hint(names.leader) : fill(firstSteps[says], { ...numbers, ...names, voters: voted })}
-          {favourite !== null && <small> {fill(firstSteps.bet[outcome], { who: name(favourite) })}</small>}
+          {isAsking
+            ? shell.hint(names.leader)
+            : fillTemplate(firstSteps[says], { ...numbers, ...names, voters: voted })}
+          {favourite !== null && <small> {fillTemplate(firstSteps.bet[outcome], { who: name(favourite) })}</small>}
         </p>
         <div className="ways">
           {isAsking && <p>{shell.howToBet}</p>}
@@ -90,7 +92,7 @@ function NextSteps({ lesson: { says }, next }: { readonly lesson: Lesson; readon
     <>
       {next !== null && (
         <Button className="way primary" onClick={() => tryOut(next)}>
-          {fill(firstSteps.next[next.name], { who: name(next.who) })}
+          {fillTemplate(firstSteps.next[next.name], { who: name(next.who) })}
         </Button>
       )}
       {isDone && (

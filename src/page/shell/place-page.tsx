@@ -2,7 +2,7 @@ import '../windows/controls.css';
 import '../windows/dialogs.css';
 import './places.css';
 import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
-import { messagesOf } from '../../texts/index.ts';
+import { getMessages } from '../../texts/index.ts';
 import { later } from '../shared/later.ts';
 import { pageAddress } from '../shared/page-address.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
@@ -62,7 +62,7 @@ export function PlacePicture(props: ComponentProps<typeof SmallPicture>) {
 /** Copies a link into this page, and says so; where the browser forbids that, the notice shows the link. */
 export async function copyLink(hash: string): Promise<void> {
   const { language, setNotice } = appStore.getState();
-  const { playlists: words } = messagesOf(language);
+  const { playlists: words } = getMessages(language);
   const link = pageAddress().url + hash;
   try {
     await navigator.clipboard.writeText(link);

@@ -1,5 +1,5 @@
 import { isLinkTooLong } from '../../run/scenario/link.ts';
-import { loadMessages, type Messages, messagesOf } from '../../texts/index.ts';
+import { getMessages, loadMessages, type Messages } from '../../texts/index.ts';
 import { isRunLong } from '../shared/paced.ts';
 import { keyOf } from '../state/kept.ts';
 import { beforeReload, keepTrying, tryAgain } from '../state/missing.ts';
@@ -284,7 +284,7 @@ async function openFresh(app: App, hash: string, startFresh: () => void): Promis
   if (mayNeedNewerVersion(outcome) && !wasPresenting && (await reloadIfOutdated())) return new Promise(() => undefined);
   if (!['fine', 'differs', 'written'].includes(outcome.kind)) startFresh();
   if (outcome.kind !== 'home') await loadMessages(app.getState().language);
-  const words = messagesOf(app.getState().language);
+  const words = getMessages(app.getState().language);
   const said = [noticeOf(outcome, words)];
   const request = outcome.kind === 'written' ? outcome.request : null;
   for (const { openLink } of tools()) said.push((await openLink?.(app.getState().view, request)) ?? null);

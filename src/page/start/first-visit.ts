@@ -1,5 +1,5 @@
 import { defaultScenario } from '../../run/scenario/defaults.ts';
-import { messagesOf } from '../../texts/index.ts';
+import { getMessages } from '../../texts/index.ts';
 import { loadEngine, whenEngineComes } from '../state/engine.ts';
 import { FIRST_MOMENT_US } from '../state/first-moment.ts';
 import { keepTrying } from '../state/missing.ts';
@@ -64,7 +64,7 @@ export async function takeOver(app: App): Promise<void> {
       // Whoever sees no effect clicks again, and means the same crash.
       if (name === 'act' && lastAct === JSON.stringify(given)) return;
       lastAct = JSON.stringify(given);
-      actions.setNotice({ kind: 'info', text: messagesOf(app.getState().language).shell.kept });
+      actions.setNotice({ kind: 'info', text: getMessages(app.getState().language).shell.kept });
       void ready.then(() => (app.getState()[name] as (...all: unknown[]) => void)(...given));
     };
   };

@@ -6,7 +6,7 @@ import { parseScenario } from '../../run/scenario/parse.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import type { ScheduledActionJson } from '../../run/scenario/types.ts';
 import { isActionRefusal } from '../../run/timeline/changes.ts';
-import { loadMessages, messagesOf } from '../../texts/index.ts';
+import { getMessages, loadMessages } from '../../texts/index.ts';
 import { arrived, openFile } from '../state/share.ts';
 import { type App, currentTimeline, isEmbedded } from '../state/store.ts';
 import { namesOf } from '../state/text.ts';
@@ -105,5 +105,5 @@ async function refusalOf(app: App): Promise<string | null> {
   const refusal = currentTimeline(app.getState()).eventsOf(cursor.step).find(isActionRefusal);
   if (refusal === undefined) return null;
   await loadMessages(language);
-  return messagesOf(language).describe(refusal, namesOf(scenario)).sentence;
+  return getMessages(language).describe(refusal, namesOf(scenario)).sentence;
 }

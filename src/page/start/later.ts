@@ -1,5 +1,5 @@
-import { messagesOf } from '../../texts/index.ts';
-import { loadLanguage } from '../../texts/lessons.ts';
+import { getMessages } from '../../texts/index.ts';
+import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { keepTrying, NotLoaded, type Thing } from '../state/missing.ts';
 import { keptPreferences } from '../state/preferences.ts';
 import { openFile } from '../state/share.ts';
@@ -26,7 +26,7 @@ export function tellFailedDeeds(app: App): void {
     const thing = thingOf(event.reason, failed);
     if (thing === null) return;
     event.preventDefault();
-    const { things, tryLater } = messagesOf(app.getState().language).missing;
+    const { things, tryLater } = getMessages(app.getState().language).missing;
     app.getState().setNotice({ kind: 'problem', text: `${things[thing]} ${tryLater}` });
   });
 }
@@ -70,7 +70,7 @@ export function followOtherTabs(app: App): () => void {
     app.setState({ preferences });
     const { language } = preferences;
     if (language === null || language === before.language || languageOfLink) return;
-    void keepTrying('language', () => loadLanguage(language)).then(() => app.setState({ language }));
+    void keepTrying('language', () => loadTextsForLanguage(language)).then(() => app.setState({ language }));
   };
   addEventListener('storage', follow);
   return () => removeEventListener('storage', follow);

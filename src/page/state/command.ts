@@ -1,6 +1,6 @@
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import { type Messages, messagesOf } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import { getMessages, type Messages } from '../../texts/index.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { openPlace, type Place } from './place.ts';
 import { namesOf } from './text.ts';
 import type { AppStore } from './types.ts';
@@ -29,7 +29,7 @@ export interface CommandContext {
   readonly world: World;
   readonly store: AppStore;
   readonly text: Messages;
-  readonly name: NameOf;
+  readonly name: HostNamer;
   /** Why something is not possible now. */
   readonly why: Menus['why'];
   /** A command whose label stands among the texts of menus by the same name. */
@@ -37,7 +37,7 @@ export interface CommandContext {
 }
 
 export function contextOf(world: World, store: AppStore): CommandContext {
-  const text = messagesOf(store.language);
+  const text = getMessages(store.language);
   const item: CommandContext['item'] = (id, ...rest) => command(id, text.menus[id], ...rest);
   return { world, store, text, name: namesOf(store.scenario), why: text.menus.why, item };
 }

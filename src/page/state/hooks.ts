@@ -3,12 +3,12 @@ import { useShallow } from 'zustand/react/shallow';
 import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { messagesOf } from '../../texts/index.ts';
+import { getMessages } from '../../texts/index.ts';
 import { createApp, currentTimeline } from './store.ts';
 import type { AppState, AppStore } from './types.ts';
 
 /** The one app of the page. Views read it by hooks; the composition root in `app` drives it. */
-export const appStore = createApp(defaultScenario, (language) => messagesOf(language).shell);
+export const appStore = createApp(defaultScenario, (language) => getMessages(language).shell);
 
 export function useApp<T>(selector: (state: AppStore) => T): T {
   return useStore(appStore, selector);

@@ -1,4 +1,4 @@
-import { type Language, languageOf } from '../../texts/index.ts';
+import { type Language, matchLanguageTag } from '../../texts/index.ts';
 import { keptValue } from './kept.ts';
 import type { AppState, Preferences } from './types.ts';
 
@@ -21,7 +21,7 @@ function withDefaults(known: { readonly [K in keyof Preferences]?: unknown }): P
   return {
     ...DEFAULTS,
     ...((theme === 'light' || theme === 'dark' || theme === 'system') && { theme }),
-    ...(typeof language === 'string' && { language: languageOf(language) }),
+    ...(typeof language === 'string' && { language: matchLanguageTag(language) }),
     ...(typeof singleKeys === 'boolean' && { singleKeys }),
   };
 }
@@ -31,8 +31,8 @@ function withDefaults(known: { readonly [K in keyof Preferences]?: unknown }): P
  * first of the browser's languages that the page has.
  */
 export function languageAtStart({ language }: Preferences): Pick<AppState, 'language' | 'languageOfLink'> {
-  const asked = languageOf(/[?&]l=([\w-]+)/.exec(location.href)?.[1] ?? '');
+  const asked = matchLanguageTag(/[?&]l=([\w-]+)/.exec(location.href)?.[1] ?? '');
   if (asked !== null) return { language: asked, languageOfLink: true };
-  const known = (found: Language | null, tag: string): Language | null => found ?? languageOf(tag);
+  const known = (found: Language | null, tag: string): Language | null => found ?? matchLanguageTag(tag);
   return { language: navigator.languages.reduce(known, language) ?? 'en', languageOfLink: false };
 }

@@ -18,8 +18,8 @@ import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { finalServerCount, type Scenario } from '../../run/scenario/types.ts';
-import { languageOf, loadMessages, messagesOf } from '../../texts/index.ts';
-import { loadLanguage } from '../../texts/lessons.ts';
+import { getMessages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
+import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { planOf } from './branching.ts';
 import { compression } from './compression.ts';
 import { variantOfLink } from './former-run.ts';
@@ -113,8 +113,8 @@ export async function openHash(app: App, hash: string): Promise<Opening> {
 
 /** Speaks the language that was asked for, if the page has it, and has all words of what it speaks. */
 export async function speak(app: App, tag = ''): Promise<void> {
-  const asked = languageOf(tag);
-  await loadLanguage(asked ?? app.getState().language);
+  const asked = matchLanguageTag(tag);
+  await loadTextsForLanguage(asked ?? app.getState().language);
   if (asked !== null) app.getState().speakAsLink(asked);
 }
 
@@ -231,7 +231,7 @@ async function questionProblem(app: App, scenario: Scenario): Promise<string | n
     const [found] = listQuestionParseErrors({ ...scenario, beats: [beat] }, servers);
     if (found !== undefined) {
       await loadMessages(app.getState().language);
-      const { queryProblem } = messagesOf(app.getState().language);
+      const { queryProblem } = getMessages(app.getState().language);
       return `beats[${place}].${found.member}, “${found.source}”: ${queryProblem(found.problem)}`;
     }
     await pause(place);
@@ -245,7 +245,7 @@ const MAX_FILE_BYTES = 8_000_000;
 /** Opens a scenario file. The problem names the place in the file; what is odd in it is told beside the run. */
 export async function openFile(app: App, file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<Opening> {
   await loadMessages(app.getState().language);
-  const { links } = messagesOf(app.getState().language);
+  const { links } = getMessages(app.getState().language);
   if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
   const read = parseScenarioFile(new Uint8Array(await file.arrayBuffer()));
   if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };

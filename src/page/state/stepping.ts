@@ -3,7 +3,7 @@ import { parseCondition } from '../../run/query/compile.ts';
 import { findLogDivergence } from '../../run/query/values.ts';
 import { findFirstCausalReply } from '../../run/timeline/cones.ts';
 import type { StepIndex } from '../../run/timeline/step-index.ts';
-import { messagesOf } from '../../texts/index.ts';
+import { getMessages } from '../../texts/index.ts';
 import { breakpointOf, StopSearch } from './breakpoints.ts';
 import { openPanel } from './panels.ts';
 import { type App, currentTimeline, lookAhead } from './store.ts';
@@ -29,7 +29,7 @@ export function stepOut(app: App): void {
 
 function go(app: App, find: (seen: number) => number | null): void {
   const { seekStep, language } = app.getState();
-  const { noSuchEventAhead: text } = messagesOf(language).shell;
+  const { noSuchEventAhead: text } = getMessages(language).shell;
   lookAhead(app, find, (found) => {
     if (found !== null) seekStep(found);
     else app.setState({ playing: false, notice: { kind: 'info', text } });
@@ -50,7 +50,7 @@ const SLICE_MS = 15;
 export function runTo(app: App, direction: 1 | -1): void {
   const { step } = app.playhead.settle();
   const { breakpoints, language } = app.getState();
-  const words = messagesOf(language).dialogs.breakpoints;
+  const words = getMessages(language).dialogs.breakpoints;
   const say = (text: string): void => app.setState({ playing: false, notice: { kind: 'info', text } });
   if (!breakpoints.some(({ isOn }) => isOn)) return say(words.noneOn);
   const search = new StopSearch(currentTimeline(app.getState()), breakpoints, step, AHEAD);
@@ -66,7 +66,7 @@ export function runToDifferingLogs(app: App): void {
   const { scenario, language, seekStep, select, pause, setNotice } = app.getState();
   const timeline = currentTimeline(app.getState());
   const parsed = parseCondition('logsDiffer');
-  const words = messagesOf(language).logs;
+  const words = getMessages(language).logs;
   const arrive = (step: number | null): void => {
     const entry = step === null ? null : findLogDivergence(timeline.worldAt(step).hosts);
     if (step === null || entry === null) return setNotice({ kind: 'info', text: words.neverDiffer });

@@ -1,12 +1,12 @@
 import { weakMemoize } from '../../base/memoize.ts';
 import { getHostLabel, type Scenario, type TranslatedTextJson } from '../../run/scenario/types.ts';
-import { type Language, type Messages, messagesOf } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import { getMessages, type Language, type Messages } from '../../texts/index.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { useApp } from './hooks.ts';
 
 /** The text of the page in the person's language. */
 export function useText(): Messages {
-  return messagesOf(useApp((state) => state.language));
+  return getMessages(useApp((state) => state.language));
 }
 
 /**
@@ -23,7 +23,7 @@ export function useSay(): (text: TranslatedTextJson | string) => string {
 }
 
 export function sayIn(language: Language): (text: TranslatedTextJson | string) => string {
-  const { sayings } = messagesOf(language);
+  const { sayings } = getMessages(language);
   return (text) => {
     if (typeof text === 'string') return sayings[text] ?? text;
     const own: string | undefined = (text as Partial<TranslatedTextJson>)[language];
@@ -40,11 +40,11 @@ export function useTitle(): string {
 }
 
 /** What the page calls servers and clients of a scenario; the same function for the same scenario. */
-export const namesOf = weakMemoize((scenario: Scenario): NameOf => {
+export const namesOf = weakMemoize((scenario: Scenario): HostNamer => {
   const isLesson = scenario.lesson !== undefined;
   return Object.assign((address: number) => getHostLabel(scenario, address), { isLesson });
 });
 
-export function useNames(): NameOf {
+export function useNames(): HostNamer {
   return namesOf(useApp((state) => state.scenario));
 }

@@ -4,7 +4,7 @@ import type { ClusterHost, Fact, World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { peersOf, type Server } from '../../raft/server.ts';
 import type { WhyNotQuestion } from '../../run/why-not/why-not.ts';
-import { principalOf } from '../../texts/principal.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { type CommandContext, contextOf } from '../state/command.ts';
 import { appStore } from '../state/hooks.ts';
 import { focusAgain, type MenuTarget } from '../state/open-menu.ts';
@@ -56,7 +56,7 @@ export function askAboutSelection(store: AppStore): void {
 function targetsOf(store: AppStore): readonly MenuTarget[] {
   const { selection, cursor } = store;
   if (selection !== null) return [selection];
-  const event = principalOf(currentTimeline(store).eventsOf(cursor.step));
+  const event = pickPrincipalEvent(currentTimeline(store).eventsOf(cursor.step));
   const shown: MenuTarget[] = event === null ? [] : [{ kind: 'event', step: event.step, i: event.i }];
   const clients = currentTimeline(store)
     .worldAt(cursor.step)

@@ -22,7 +22,7 @@ import {
 import { WhyNotForecast } from '../../run/why-not/forecast.ts';
 import { answerWhyNotQuestion, type WhyNotAnswer, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { Section } from '../details/parts.tsx';
 import { findMessage } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
@@ -97,7 +97,7 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
 }
 
 /** The first thing that is missing. */
-function reasonOf(conditions: readonly WhyNotCondition[], text: Messages, name: NameOf): string {
+function reasonOf(conditions: readonly WhyNotCondition[], text: Messages, name: HostNamer): string {
   const first = filterUnmetConditions(conditions)[0];
   return first === undefined ? text.whyNot.nothingMissing : text.claimText(first.claim, false, name);
 }
@@ -326,7 +326,7 @@ function Act({ actions }: { readonly actions: readonly ClusterAction[] }) {
 function ownLabelOf(
   action: ClusterAction,
   { whyNot: { acts } }: Messages,
-  name: NameOf,
+  name: HostNamer,
   { hosts }: World,
 ): string | null {
   if (action.do === 'tell' && 'type' in action.order && action.order.type === 'TransferLeadership') {

@@ -4,7 +4,7 @@ import { msToUs } from '../../base/time.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { messagesOf } from '../../texts/index.ts';
+import { getMessages } from '../../texts/index.ts';
 import { commandsFor, thingOf } from '../menus/commands.ts';
 import { type Findable, find, findableScene } from '../shared/find.ts';
 import { soonIfLong, useOwnTask } from '../shared/paced.ts';
@@ -130,7 +130,7 @@ function toolItems(world: World, store: AppStore): PaletteItem[] {
 
 /** What else has a key or a switch, and stands in no menu. */
 function viewItems({ language, setSpeed }: AppStore): PaletteItem[] {
-  const { palette } = messagesOf(language);
+  const { palette } = getMessages(language);
   const { action } = palette.groups;
   return [
     item('compare', palette.compare, action, () => keepOrCompare(appStore), palette.also['compare']),
@@ -184,7 +184,7 @@ function uncommittedEntries(world: World): MenuTarget[] {
 }
 
 function sceneItems(store: AppStore): PaletteItem[] {
-  const { palette, sayings } = messagesOf(store.language);
+  const { palette, sayings } = getMessages(store.language);
   const say = (text: string): string => sayings[text] ?? text;
   return LIBRARY.flatMap((listed) => {
     const { id, title, variants } = listed;
@@ -211,7 +211,7 @@ function numberItems(query: string, store: AppStore): PaletteItem[] {
   const [, sign, written, unit = ''] = /^(?:go to )?(#|event )?(\d{1,9}(?:\.\d{1,3})?) *(\p{L}*)$/u.exec(plain) ?? [];
   const factor = UNITS_MS.find(([names]) => names.test(unit))?.[1];
   if (written === undefined || factor === undefined) return [];
-  const { palette } = messagesOf(store.language);
+  const { palette } = getMessages(store.language);
   const about = palette.groups.event;
   const ms = Number((Number(written) * factor).toFixed(3));
   const us = sign === undefined ? msToUs(ms) : null;

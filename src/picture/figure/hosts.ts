@@ -12,7 +12,7 @@ import { isVoter } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { type ClusterScene, placeOf } from '../layout/cluster-scene.ts';
 import { textWidth } from '../layout/letters.ts';
 import { boxAround, ORIGIN, type Point } from '../layout/point.ts';
@@ -24,7 +24,7 @@ import { patternOver, ROLE_LETTERS, type RoleLook } from './term-pattern.ts';
 export interface Setting {
   readonly scene: ClusterScene;
   readonly spec: Timeline['spec'];
-  readonly name: NameOf;
+  readonly name: HostNamer;
   readonly text: Messages;
 }
 

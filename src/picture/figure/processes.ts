@@ -2,7 +2,7 @@ import { formatMs } from '../../base/time.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { readClockAt } from '../../engine/simulation/clock.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import type { Figure, Mark } from './mark.ts';
 import { type Subject, widthOf } from './subject.ts';
 
@@ -81,7 +81,7 @@ interface ProcessFacts {
 }
 
 /** The processes that have something to say: a place of a ring where no node is has not. */
-function processesOf({ hosts }: World, { fieldsOf }: Messages, name: NameOf): ProcessFacts[] {
+function processesOf({ hosts }: World, { fieldsOf }: Messages, name: HostNamer): ProcessFacts[] {
   return hosts.flatMap((host) => {
     if (host.state.kind !== 'process') return [];
     const { values, leads } = host.state;

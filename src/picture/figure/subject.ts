@@ -2,7 +2,7 @@ import { isClient } from '../../engine/simulation/types.ts';
 import { getHostLabel, type LogicalClockKind, type Scenario } from '../../run/scenario/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { lettersOf } from '../layout/letters.ts';
 import type { Look, Mark, TextMark } from './mark.ts';
 import { notRaftReasons } from './not-raft.ts';
@@ -22,7 +22,7 @@ export interface Subject {
   readonly room?: number;
   /** A question is open: the logs leave out what tells which entries are committed. */
   readonly isAsking?: boolean;
-  readonly name: NameOf;
+  readonly name: HostNamer;
   /** What stands on the events of a diagram. */
   readonly stamps: LogicalClockKind;
   /** Why the run is not Raft; empty if it is. */

@@ -4,7 +4,7 @@ import { usePacedStep } from '../../page/shared/paced.ts';
 import { appStore } from '../../page/state/hooks.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import { type LamportAndTermRow, listLamportAndTermRows } from '../../run/timeline/two-clocks.ts';
-import { principalOf } from '../../texts/principal.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { termStyle } from '../figure/term-pattern.ts';
 import type { PictureProps } from './picture-panel.tsx';
 
@@ -49,7 +49,7 @@ function Row({ row, isCurrent }: { readonly row: LamportAndTermRow; readonly isC
   const text = useText();
   const name = useNames();
   const { twoClocks: words } = text;
-  const told = principalOf(row.events);
+  const told = pickPrincipalEvent(row.events);
   const title = told === null ? name(row.address) : text.describe(told, name).title;
   const { own, heard, now } = row.lamport;
   return (

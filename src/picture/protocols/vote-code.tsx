@@ -14,7 +14,7 @@ import type { VoteValues } from '../../raft/rules/basic.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import { findLastVoteDecision, type VoteDecisionStep } from '../../run/timeline/vote-step.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import type { PictureProps } from './picture-panel.tsx';
 
 /** The rule that a line of Raft follows. */
@@ -75,7 +75,7 @@ export default function VoteCode({ isAsking }: PictureProps) {
 
 type Words = Messages['voteCode'];
 
-function verdictOf({ asked, voter }: VoteDecisionStep, words: Words, name: NameOf): string {
+function verdictOf({ asked, voter }: VoteDecisionStep, words: Words, name: HostNamer): string {
   const [slide, raft] = [traceSlideVoteCode(asked).granted, traceRaftVoteCode(asked).granted];
   if (slide === raft) return slide ? words.bothGrant : words.bothRefuse;
   return slide ? words.slideAlone(name(voter)) : words.part(name(voter));
@@ -135,7 +135,7 @@ function noteOf<L extends SlideVoteCodeLine | RaftVoteCodeLine>(
   { holds, granted }: VoteCodeTrace<L>,
   asked: VoteValues,
   words: Words,
-  name: NameOf,
+  name: HostNamer,
 ): string {
   const verdict = holds[line] === true ? words.yes : words.no;
   const now = Math.max(asked.requestTerm, asked.currentTerm);

@@ -17,7 +17,7 @@ import { useNames, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
 import type { LogicalClockKind } from '../../run/scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
-import { principalOf } from '../../texts/principal.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { type DiagramPicture, diagramPicture, laneName, lanesLeft } from '../figure/diagram.ts';
 import { addressesIn } from '../figure/subject.ts';
 import {
@@ -149,7 +149,7 @@ function Tools({
   const text = useText().spacetime;
   const light = (): void => {
     const store = appStore.getState();
-    const event = isLit ? null : principalOf(currentTimeline(store).eventsOf(store.cursor.step));
+    const event = isLit ? null : pickPrincipalEvent(currentTimeline(store).eventsOf(store.cursor.step));
     store.pause();
     store.select(event && { kind: 'event', step: event.step, i: event.i });
   };

@@ -1,4 +1,4 @@
-import { count } from '../text.ts';
+import { formatCountWithNoun } from '../text.ts';
 
 /** The place in which the logs of a real cluster are opened. */
 export const logsWindow = {
@@ -33,15 +33,15 @@ export const logsWindow = {
   outage: (nth: number, outages: number) => `Outage ${nth} of ${outages}`,
   previous: 'Previous outage',
   next: 'Next outage',
-  moreOutages: (outages: number) => count(outages, 'more outage', 'more outages'),
-  otherEvents: (events: number) => `${count(events, 'other event', 'other events')}, by time`,
+  moreOutages: (outages: number) => formatCountWithNoun(outages, 'more outage', 'more outages'),
+  otherEvents: (events: number) => `${formatCountWithNoun(events, 'other event', 'other events')}, by time`,
   more: (left: number) => `${left} more`,
   noContact: 'no contact',
   play: 'Play on from here',
   playAbout: 'Starts a cluster of Raftlight that stands as these servers did at this moment.',
   playTitle: (time: string) => `A real cluster at ${time}`,
   playNote: (left: number) =>
-    `This cluster starts as the logs show the real one, with usual timeouts.${left === 0 ? '' : ` ${count(left, 'server is', 'servers are')} left out, as scenarios have at most 9.`}`,
+    `This cluster starts as the logs show the real one, with usual timeouts.${left === 0 ? '' : ` ${formatCountWithNoun(left, 'server is', 'servers are')} left out, as scenarios have at most 9.`}`,
   lanes: 'All servers over time',
   /** Read aloud in place of the drawing. */
   lanesAbout: 'The servers over time. The report tells the same in words.',
@@ -59,5 +59,7 @@ export const logsWindow = {
   cutOff: 'cut off',
   /** What several logs tell only together is a conclusion. */
   lines: (lines: number, logs: number) =>
-    logs > 1 ? `Concluded from ${lines} lines of ${logs} logs` : count(lines, 'line of the log', 'lines of the log'),
+    logs > 1
+      ? `Concluded from ${lines} lines of ${logs} logs`
+      : formatCountWithNoun(lines, 'line of the log', 'lines of the log'),
 };

@@ -1,5 +1,5 @@
 import type { LivenessPreservingRuleName } from '../../engine/broken-rules/broken-rules.ts';
-import { count } from '../text.ts';
+import { formatCountWithNoun } from '../text.ts';
 
 const number = (value: number): string => value.toLocaleString('en');
 
@@ -64,10 +64,10 @@ export const findRun = {
   resting: (events: number, seconds: number) => `Paused after ${number(events)} events in ${seconds} s`,
   pace: (perSecond: number) => `${number(perSecond)} events a second`,
   states: (states: number) => `${number(states)} different states`,
-  depth: (events: number) => `runs of up to ${count(events, 'event', 'events')}`,
+  depth: (events: number) => `runs of up to ${formatCountWithNoun(events, 'event', 'events')}`,
   memory: (megabytes: number) => `${number(megabytes)} MB of memory`,
 
-  found: (events: number, what: string) => `Found a run of ${count(events, 'event', 'events')}. ${what}`,
+  found: (events: number, what: string) => `Found a run of ${formatCountWithNoun(events, 'event', 'events')}. ${what}`,
   last: {
     twoLeaders: 'At its end, two servers both think that they lead.',
     standstill:

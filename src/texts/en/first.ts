@@ -1,8 +1,8 @@
 import type { WireMessage } from '../../engine/cluster/types.ts';
 import type { FlowState } from '../../raft/extensions/state.ts';
 import type { Role } from '../../raft/server.ts';
-import { thingOf as thingIn } from '../say/message.ts';
-import { count } from '../text.ts';
+import { describeWireMessage } from '../say/message.ts';
+import { formatCountWithNoun } from '../text.ts';
 import { words } from './words.ts';
 
 /** Words that are used everywhere. */
@@ -34,7 +34,7 @@ export const cluster = {
   paused: 'frozen',
   frozen: 'election timer frozen',
   writes: (writes: number, sends: number) =>
-    `${count(writes, 'write', 'writes')} under way${sends === 0 ? '' : `, ${count(sends, 'message waits', 'messages wait')} for the disk`}`,
+    `${formatCountWithNoun(writes, 'write', 'writes')} under way${sends === 0 ? '' : `, ${formatCountWithNoun(sends, 'message waits', 'messages wait')} for the disk`}`,
   handsOver: (target: string) => `hands over to ${target}`,
   keys: 'Arrow keys go to other servers, Tab to its messages. Enter selects it, and Shift F10 opens its menu.',
   client: (name: string, waits: string) => (waits === '' ? `Client ${name}` : `Client ${name}, ${waits}`),
@@ -155,7 +155,7 @@ export const missing = {
 /** What scenes say, by their English words: in English there is nothing to add. */
 export const sayings: Readonly<Record<string, string>> = {};
 
-export const thingOf = (message: WireMessage): string => thingIn(message, words);
+export const thingOf = (message: WireMessage): string => describeWireMessage(message, words);
 
 /** What a first visit learns by trying things: what each one showed, and what to try next. */
 export const firstSteps = {

@@ -1,5 +1,5 @@
-import { speechOf } from '../speech.ts';
+import { createTextFormatters } from '../formatters.ts';
 import { texts } from './texts.ts';
 
 /** The English table. Its type is what every other language has to fill. */
-export const en = { ...texts, ...speechOf(texts) };
+export const en = { ...texts, ...createTextFormatters(texts) };

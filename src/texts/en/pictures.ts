@@ -1,5 +1,5 @@
-import { count } from '../text.ts';
-import { raftCode, slideCode } from '../vote-code.ts';
+import { formatCountWithNoun } from '../text.ts';
+import { raftVoteCode, slideVoteCode } from '../vote-code.ts';
 
 /** Pictures in the place of the logs: many elections, a vote as code, two clocks. */
 export const pictures = {
@@ -69,8 +69,8 @@ export const twoClocks = {
 export const voteCode = {
   slide: 'The short rule',
   raft: 'Raft',
-  slideCode,
-  raftCode,
+  slideCode: slideVoteCode,
+  raftCode: raftVoteCode,
   follows: 'this run',
   request: (step: number, voter: string, candidate: string, term: number) =>
     `#${step}: ${candidate} asks ${voter} for its vote of term ${term}.`,
@@ -95,7 +95,7 @@ export const logs = {
   grid: 'Logs',
   /** The name of a row for whoever cannot see it. */
   row: (name: string, role: string, term: number, entries: number) =>
-    `${name}, ${role}, term ${term}: ${count(entries, 'entry', 'entries')}`,
+    `${name}, ${role}, term ${term}: ${formatCountWithNoun(entries, 'entry', 'entries')}`,
   entry: (index: number, term: number, command: string, state: string) =>
     `index ${index}, term ${term}, ${command}, ${state}`,
   states: { plain: 'stored', committed: 'committed', open: 'not committed', removed: 'removed in this event' },

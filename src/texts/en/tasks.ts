@@ -1,6 +1,6 @@
-import { count } from '../text.ts';
+import { formatCountWithNoun } from '../text.ts';
 
-const acts = (number: number): string => count(number, 'act', 'acts');
+const acts = (number: number): string => formatCountWithNoun(number, 'act', 'acts');
 
 /** Tasks that the engine checks. The title, the hint and the reason of each stand in its own file. */
 export const tasks = {

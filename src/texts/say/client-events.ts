@@ -1,34 +1,36 @@
 import { formatOperation } from '../../engine/cluster/command-text.ts';
-import { resultOf } from './message.ts';
-import { type SomeTellers, tell } from './scene.ts';
+import { chooseEventText, type EventDescriberMap } from './event-context.ts';
+import { formatCommandResult } from './message.ts';
 
 /** What clients ask, how reads are answered, and sessions. */
-export const clientEvents = {
+export const clientEventDescribers = {
   OperationStarted: ({ operation, to }, { name }) =>
-    tell('OperationStarted', { operation: formatOperation(operation), to: name(to) }),
-  OperationRests: ({ reason }, { texts }) => tell('OperationRests', { reason: texts.reasons[reason] }),
+    chooseEventText('OperationStarted', { operation: formatOperation(operation), to: name(to) }),
+  OperationRests: ({ reason }, { texts }) => chooseEventText('OperationRests', { reason: texts.reasons[reason] }),
   OperationFinished: ({ operation: finished }, { texts }) => {
     const operation = formatOperation(finished.operation);
     const { outcome, result, reason } = finished;
     if (outcome === 'ok' && result !== null) {
-      return tell('operationDone', { operation, result: resultOf(result, texts) });
+      return chooseEventText('operationDone', { operation, result: formatCommandResult(result, texts) });
     }
-    return tell(outcome === 'failed' ? 'operationFailed' : 'operationUnknown', {
+    return chooseEventText(outcome === 'failed' ? 'operationFailed' : 'operationUnknown', {
       operation,
       reason: texts.reasons[reason],
     });
   },
 
-  RoundAnswered: (fact) => tell(fact.confirmed ? 'roundConfirmed' : 'RoundAnswered', fact),
-  ReadServed: ({ mode, index }, { texts }) => tell('ReadServed', { mode: texts.readModes[mode], index }, mode),
+  RoundAnswered: (fact) => chooseEventText(fact.confirmed ? 'roundConfirmed' : 'RoundAnswered', fact),
+  ReadServed: ({ mode, index }, { texts }) =>
+    chooseEventText('ReadServed', { mode: texts.readModes[mode], index }, mode),
   ReadRefused: ({ leaderHint, reason }, { name }) => {
-    if (leaderHint !== null) return tell('ReadRefused', { leader: name(leaderHint) }, 'readSentOn');
-    return tell('ReadRefused', {}, reason === 'noLeader' ? 'readWithoutLeader' : 'readTooLate');
+    if (leaderHint !== null) return chooseEventText('ReadRefused', { leader: name(leaderHint) }, 'readSentOn');
+    return chooseEventText('ReadRefused', {}, reason === 'noLeader' ? 'readWithoutLeader' : 'readTooLate');
   },
-  LeaseChecked: ({ decision }) => tell(decision.outcome ? 'leaseHolds' : 'noLease', {}),
+  LeaseChecked: ({ decision }) => chooseEventText(decision.outcome ? 'leaseHolds' : 'noLease', {}),
 
-  CopyFound: ({ index, tag }, { name }) => tell('CopyFound', { index, request: tag.request, client: name(tag.client) }),
+  CopyFound: ({ index, tag }, { name }) =>
+    chooseEventText('CopyFound', { index, request: tag.request, client: name(tag.client) }),
   SessionAsked: ({ errand, to }, { name }) =>
-    tell(errand === 'register' ? 'sessionAsked' : 'keepAliveAsked', { to: name(to) }),
-  SessionMissed: ({ errand }) => tell(errand === 'register' ? 'sessionMissed' : 'keepAliveMissed', {}),
-} satisfies SomeTellers;
+    chooseEventText(errand === 'register' ? 'sessionAsked' : 'keepAliveAsked', { to: name(to) }),
+  SessionMissed: ({ errand }) => chooseEventText(errand === 'register' ? 'sessionMissed' : 'keepAliveMissed', {}),
+} satisfies EventDescriberMap;

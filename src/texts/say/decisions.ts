@@ -5,46 +5,54 @@ import type { Address } from '../../engine/simulation/types.ts';
 import { type ComparisonName, type ExplainedComparison, explainComparisons } from '../../raft/rules/explain.ts';
 import { type Decision, evaluate, type RuleId, type RuleValue, type rules } from '../../raft/rules.ts';
 import type { RaftGuaranteeCaveats } from '../../run/why-not/deviations.ts';
-import { fill, fillAny, type NamesIn } from '../text.ts';
-import type { Texts } from '../texts.ts';
-import type { ComparedRow, Ruling } from '../types.ts';
-import { deedText, doubtText, isOverruled, uncertainText, valuesText } from './departures.ts';
-import type { Scene } from './scene.ts';
-import { ms, written } from './written.ts';
+import { fillTemplate, fillTemplateUnchecked, type PlaceholderNames } from '../text.ts';
+import type { TextTemplates } from '../texts.ts';
+import type { DecisionExplanation, RuleComparisonRow } from '../types.ts';
+import {
+  describeEndangeredInvariant,
+  getCautiousExplanation,
+  getDeviationTemplate,
+  getOverruledValuesTemplate,
+  isDecisionOverruled,
+} from './deviations.ts';
+import type { EventTextContext } from './event-context.ts';
+import { formatDurationMs, toTemplateValues } from './template-values.ts';
 
-type ValuesOf<R extends RuleId> = Parameters<(typeof rules)[R]>[0];
-type Whys = Texts['decisions']['whys'];
+type RuleInputs<R extends RuleId> = Parameters<(typeof rules)[R]>[0];
+type Explanations = TextTemplates['decisions']['whys'];
 
 /** The explanations that need no other values than those which the rule compared. */
-type WhyOf<R extends RuleId> = {
-  [W in keyof Whys]: Exclude<NamesIn<Whys[W]>, 'who'> extends keyof ValuesOf<R> ? W : never;
-}[keyof Whys];
+type ExplanationKey<R extends RuleId> = {
+  [W in keyof Explanations]: Exclude<PlaceholderNames<Explanations[W]>, 'who'> extends keyof RuleInputs<R> ? W : never;
+}[keyof Explanations];
 
-interface Made<R extends RuleId> {
+interface EvaluatedRule<R extends RuleId> {
   readonly outcome: boolean;
   /** The comparison that decided. */
   readonly decisive: ComparisonName | undefined;
-  readonly values: ValuesOf<R>;
+  readonly values: RuleInputs<R>;
   readonly self: Address | null;
 }
 
 /** Why each rule decided as it did: one explanation, or a choice among some. */
-const WHY: { readonly [R in RuleId]: WhyOf<R> | ((made: Made<R>) => WhyOf<R>) } = {
+const EXPLANATION_BY_RULE: {
+  readonly [R in RuleId]: ExplanationKey<R> | ((evaluated: EvaluatedRule<R>) => ExplanationKey<R>);
+} = {
   newerTermRule: 'newerTerm',
   staleRequestRule: 'oldRequest',
   staleResponseRule: ({ decisive }) => (decisive === 'roleHasChanged' ? 'roleHasChanged' : 'oldResponse'),
   currentLeaderRule: 'termHasLeader',
 
   electionTimeoutRule: 'timerRanOut',
-  voteRule: whyVote,
+  voteRule: explainVote,
   electionRule: ({ outcome, values }) => {
     if (values.oldVoters !== undefined) return outcome ? 'bothHalvesAgree' : 'oneHalfIsMissing';
     return outcome ? 'electionWon' : 'electionOpen';
   },
-  preVoteRule: (made) => {
-    if (made.decisive === 'requestIsNotOlder') return 'preVoteOfOldTerm';
-    if (made.decisive === 'leaderIsSilent') return made.outcome ? 'wouldVote' : 'leaderWorks';
-    return whyVote(made);
+  preVoteRule: (evaluated) => {
+    if (evaluated.decisive === 'requestIsNotOlder') return 'preVoteOfOldTerm';
+    if (evaluated.decisive === 'leaderIsSilent') return evaluated.outcome ? 'wouldVote' : 'leaderWorks';
+    return explainVote(evaluated);
   },
   preVoteMajorityRule: ({ outcome, values }) => {
     if (values.oldVoters !== undefined) return outcome ? 'bothHalvesAgree' : 'oneHalfIsMissing';
@@ -149,7 +157,7 @@ const WHY: { readonly [R in RuleId]: WhyOf<R> | ((made: Made<R>) => WhyOf<R>) } 
 };
 
 /** A vote is decided by the terms, by an earlier vote, or by the logs. */
-function whyVote({ outcome, decisive, values, self }: Made<'voteRule'>): WhyOf<'voteRule'> {
+function explainVote({ outcome, decisive, values, self }: EvaluatedRule<'voteRule'>): ExplanationKey<'voteRule'> {
   if (decisive === 'requestIsOfCurrentTerm') return 'otherTerm';
   if (decisive === 'voteIsFree' || decisive === 'voteWouldBeFree') {
     return values.votedFor === self ? 'votedForItself' : 'votedForOther';
@@ -164,47 +172,60 @@ function whyVote({ outcome, decisive, values, self }: Made<'voteRule'>): WhyOf<'
 }
 
 /** What a decision compared, and why that led to its outcome. Null for a fact that no rule decided. */
-export function rulingOf(fact: Fact, scene: Scene, doubts: RaftGuaranteeCaveats | null): Ruling | null {
+export function explainDecision(
+  fact: Fact,
+  context: EventTextContext,
+  doubts: RaftGuaranteeCaveats | null,
+): DecisionExplanation | null {
   const decision = 'decision' in fact ? fact.decision : undefined;
   if (decision === undefined) return null;
-  const { decisions } = scene.texts;
+  const { decisions } = context.texts;
   const compared = explainComparisons(decision);
   const { rule, brokenBy } = decision;
   return {
     rule,
-    why: whyText(fact, decision, compared, scene, doubts),
+    why: formatExplanation(fact, decision, compared, context, doubts),
     theirs: decisions.needed,
-    own: fill(decisions.own, { who: scene.who }),
-    rows: compared.map((line) => rowOf(line, scene)),
-    broken: brokenBy === undefined ? null : fill(decisions.broken, { label: labelOf(brokenBy, scene.texts) }),
+    own: fillTemplate(decisions.own, { who: context.who }),
+    rows: compared.map((line) => toComparedRow(line, context)),
+    broken:
+      brokenBy === undefined
+        ? null
+        : fillTemplate(decisions.broken, { label: getBrokenRuleLabel(brokenBy, context.texts) }),
   };
 }
 
-function labelOf(broken: string, { brokenRules, decisions }: Texts): string {
+function getBrokenRuleLabel(broken: string, { brokenRules, decisions }: TextTemplates): string {
   if (broken === BROKEN_BY_FORCED_ANSWER) return decisions.toldLabel;
   return Object.hasOwn(brokenRules, broken) ? brokenRules[broken as BrokenRuleName] : broken;
 }
 
-function whyText(
+function formatExplanation(
   fact: Fact,
   decision: Decision,
   compared: readonly ExplainedComparison[],
-  scene: Scene,
+  context: EventTextContext,
   doubts: RaftGuaranteeCaveats | null,
 ): string {
   const { rule, values } = decision;
-  const { texts, name, who, self } = scene;
-  const choice = WHY[rule] as keyof Whys | ((made: Made<RuleId>) => keyof Whys);
+  const { texts, name, who, self } = context;
+  const choice = EXPLANATION_BY_RULE[rule] as
+    | keyof Explanations
+    | ((evaluated: EvaluatedRule<RuleId>) => keyof Explanations);
   const decisive = compared.find(({ weight }) => weight === 'decides')?.comparison;
   // What Raft makes of these values, whatever the server has made of them.
-  const made = { outcome: evaluate(rule, values), decisive, values, self } as unknown as Made<RuleId>;
-  const why = typeof choice === 'string' ? choice : choice(made);
-  const said = (...sentences: readonly string[]): string =>
-    fillAny(sentences.filter((one) => one !== '').join(texts.betweenSentences), { ...written(values, name), who });
-  if (isOverruled(decision)) return said(valuesText(why, decision, texts), deedText(fact, decision, texts));
+  const evaluated = { outcome: evaluate(rule, values), decisive, values, self } as unknown as EvaluatedRule<RuleId>;
+  const why = typeof choice === 'string' ? choice : choice(evaluated);
+  const compose = (...sentences: readonly string[]): string =>
+    fillTemplateUnchecked(sentences.filter((one) => one !== '').join(texts.betweenSentences), {
+      ...toTemplateValues(values, name),
+      who,
+    });
+  if (isDecisionOverruled(decision))
+    return compose(getOverruledValuesTemplate(why, decision, texts), getDeviationTemplate(fact, decision, texts));
   return doubts === null
-    ? said(texts.decisions.whys[why])
-    : said(uncertainText(why, texts), doubtText(why, doubts, texts));
+    ? compose(texts.decisions.whys[why])
+    : compose(getCautiousExplanation(why, texts), describeEndangeredInvariant(why, doubts, texts));
 }
 
 const COMPARES_SERVERS: ReadonlySet<ComparisonName> = new Set(['voteIsFree', 'voteWouldBeFree', 'transferPauseRule']);
@@ -219,22 +240,29 @@ const COMPARES_TIMES: ReadonlySet<ComparisonName> = new Set([
   'leaseIsRunning',
 ]);
 
-function rowOf({ comparison, theirs, own, holds, weight }: ExplainedComparison, scene: Scene): ComparedRow {
-  const { comparisons, yes, no, notCompared } = scene.texts.decisions;
+function toComparedRow(
+  { comparison, theirs, own, holds, weight }: ExplainedComparison,
+  context: EventTextContext,
+): RuleComparisonRow {
+  const { comparisons, yes, no, notCompared } = context.texts.decisions;
   const kind = COMPARES_SERVERS.has(comparison) ? 'server' : COMPARES_TIMES.has(comparison) ? 'time' : 'plain';
   return {
     name: comparisons[comparison],
-    theirs: valueText(theirs, kind, scene),
-    own: valueText(own, kind, scene),
+    theirs: valueText(theirs, kind, context),
+    own: valueText(own, kind, context),
     verdict: holds === null ? notCompared : holds ? yes : no,
     weight,
   };
 }
 
 /** A compared value; whether a condition is true is said beside it, and not a second time here. */
-function valueText(value: RuleValue, kind: 'server' | 'time' | 'plain', { name, texts }: Scene): string | number {
+function valueText(
+  value: RuleValue,
+  kind: 'server' | 'time' | 'plain',
+  { name, texts }: EventTextContext,
+): string | number {
   if (value === null) return texts.decisions.none;
   if (typeof value !== 'number') return typeof value === 'boolean' ? '' : value;
   if (kind === 'plain') return value;
-  return kind === 'server' ? name(value) : ms(value);
+  return kind === 'server' ? name(value) : formatDurationMs(value);
 }

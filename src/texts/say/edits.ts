@@ -1,19 +1,19 @@
 import { formatCommand } from '../../engine/cluster/command-text.ts';
 import type { EditProblem, ServerEdit } from '../../engine/cluster/edit.ts';
-import { fill } from '../text.ts';
-import { type Scene, type SomeTellers, tell } from './scene.ts';
+import { fillTemplate } from '../text.ts';
+import { chooseEventText, type EventDescriberMap, type EventTextContext } from './event-context.ts';
 
 /** What was set, and to what: `nextIndex[S2] = 3`. */
-export function editText(edit: ServerEdit, scene: Pick<Scene, 'name' | 'texts'>): string {
-  const { editTexts } = scene.texts;
-  if (edit.field === 'log' && edit.value === null) return fill(editTexts.logCut, edit);
-  if (edit.field === 'contents' && edit.value === null) return fill(editTexts.keyRemoved, edit);
-  return `${placeText(edit, scene)} = ${valueText(edit, scene)}`;
+export function describeManualEdit(edit: ServerEdit, context: Pick<EventTextContext, 'name' | 'texts'>): string {
+  const { editTexts } = context.texts;
+  if (edit.field === 'log' && edit.value === null) return fillTemplate(editTexts.logCut, edit);
+  if (edit.field === 'contents' && edit.value === null) return fillTemplate(editTexts.keyRemoved, edit);
+  return `${formatEditTarget(edit, context)} = ${formatEditValue(edit, context)}`;
 }
 
-function valueText(
+function formatEditValue(
   edit: ServerEdit,
-  { name, texts: { editTexts, betweenNames } }: Pick<Scene, 'name' | 'texts'>,
+  { name, texts: { editTexts, betweenNames } }: Pick<EventTextContext, 'name' | 'texts'>,
 ): string {
   switch (edit.field) {
     case 'votedFor':
@@ -23,13 +23,13 @@ function valueText(
       return edit.value.map(name).join(betweenNames) || editTexts.none;
     case 'log':
       if (edit.value === null) return editTexts.none;
-      return fill(editTexts.entry, { command: formatCommand(edit.value.command), term: edit.value.term });
+      return fillTemplate(editTexts.entry, { command: formatCommand(edit.value.command), term: edit.value.term });
     default:
       return String(edit.value);
   }
 }
 
-function placeText(edit: ServerEdit, { name, texts }: Pick<Scene, 'name' | 'texts'>): string {
+function formatEditTarget(edit: ServerEdit, { name, texts }: Pick<EventTextContext, 'name' | 'texts'>): string {
   switch (edit.field) {
     case 'nextIndex':
     case 'matchIndex':
@@ -37,26 +37,27 @@ function placeText(edit: ServerEdit, { name, texts }: Pick<Scene, 'name' | 'text
     case 'log':
       return `log[${edit.index}]`;
     case 'contents':
-      return fill(texts.editTexts.key, edit);
+      return fillTemplate(texts.editTexts.key, edit);
     default:
       return edit.field;
   }
 }
 
 /** Why a value cannot be that, and what it can be. */
-export function editProblemText(
+export function describeEditProblem(
   edit: ServerEdit,
   problem: EditProblem,
-  scene: Pick<Scene, 'who' | 'name' | 'texts'>,
+  context: Pick<EventTextContext, 'who' | 'name' | 'texts'>,
 ): string {
-  const { problems } = scene.texts.editTexts;
-  const values = { who: scene.who, place: placeText(edit, scene), low: 0, high: 0, ...problem };
+  const { problems } = context.texts.editTexts;
+  const values = { who: context.who, place: formatEditTarget(edit, context), low: 0, high: 0, ...problem };
   const nothingLeft = problem.reason === 'committed' && problem.low > problem.high;
   const isIndex = problem.reason === 'outside' && edit.field === 'log';
-  return fill(problems[nothingLeft ? 'allCommitted' : isIndex ? 'outsideLog' : problem.reason], values);
+  return fillTemplate(problems[nothingLeft ? 'allCommitted' : isIndex ? 'outsideLog' : problem.reason], values);
 }
 
-export const editEvents = {
-  EditedByHand: ({ edit }, scene) => tell('EditedByHand', { edit: editText(edit, scene) }),
-  EditRefused: ({ edit, problem }, scene) => tell('EditRefused', { problem: editProblemText(edit, problem, scene) }),
-} satisfies SomeTellers;
+export const editEventDescribers = {
+  EditedByHand: ({ edit }, context) => chooseEventText('EditedByHand', { edit: describeManualEdit(edit, context) }),
+  EditRefused: ({ edit, problem }, context) =>
+    chooseEventText('EditRefused', { problem: describeEditProblem(edit, problem, context) }),
+} satisfies EventDescriberMap;

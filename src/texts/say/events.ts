@@ -1,62 +1,81 @@
 import type { Fact, FactType, TraceEvent } from '../../engine/cluster/types.ts';
 import type { RaftGuaranteeCaveats } from '../../run/why-not/deviations.ts';
-import { fillAny } from '../text.ts';
-import type { Texts } from '../texts.ts';
-import type { EventText, NameOf } from '../types.ts';
-import { clientEvents } from './client-events.ts';
-import { rulingOf } from './decisions.ts';
-import { deedText, isOverruled } from './departures.ts';
-import { editEvents } from './edits.ts';
-import { lessonSpeech } from './lesson-speech.ts';
-import { raftEvents } from './raft-events.ts';
-import { type PlainFact, type Scene, type SomeTellers, type Teller, tell } from './scene.ts';
-import { simulationEvents } from './simulation-events.ts';
-import { written } from './written.ts';
+import { fillTemplateUnchecked } from '../text.ts';
+import type { TextTemplates } from '../texts.ts';
+import type { EventText, HostNamer } from '../types.ts';
+import { clientEventDescribers } from './client-events.ts';
+import { explainDecision } from './decisions.ts';
+import { getDeviationTemplate, isDecisionOverruled } from './deviations.ts';
+import { editEventDescribers } from './edits.ts';
+import {
+  chooseEventText,
+  type EventDescriber,
+  type EventDescriberMap,
+  type EventTextContext,
+  type SelfDescribingFactType,
+} from './event-context.ts';
+import { getLessonFormatters } from './lesson-formatters.ts';
+import { raftEventDescribers } from './raft-events.ts';
+import { simulationEventDescribers } from './simulation-events.ts';
+import { toTemplateValues } from './template-values.ts';
 
-type Told = Exclude<FactType, 'Did'>;
+type DescribedFactType = Exclude<FactType, 'Did'>;
 
 /** Every type of fact is told. A new one is a type error here, unless its texts need no other values than its own. */
-const tellers: { readonly [T in Exclude<Told, PlainFact>]: Teller<T> } & SomeTellers = {
-  ...simulationEvents,
-  ...raftEvents,
-  ...clientEvents,
-  ...editEvents,
+const describers: {
+  readonly [T in Exclude<DescribedFactType, SelfDescribingFactType>]: EventDescriber<T>;
+} & EventDescriberMap = {
+  ...simulationEventDescribers,
+  ...raftEventDescribers,
+  ...clientEventDescribers,
+  ...editEventDescribers,
 };
 
 /** These sentences take for true what a server believes of the others. In a run that is not Raft, the title says enough. */
-const TRUSTING: ReadonlySet<string> = new Set<keyof Texts['eventSentences']>([
+const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof TextTemplates['eventSentences']>([
   ...(['wins', 'committed', 'commitLearnt', 'logsMatch', 'MatchAdvanced', 'MatchKept', 'TargetCaughtUp'] as const),
   ...(['NextIndexLowered', 'roundConfirmed', 'ReadIndexGiven', 'readIndex', 'lease', 'StaleRequestRefused'] as const),
 ]);
 
 /** An event in words: what happened, and where a rule decided, why. `doubts`: the run is not Raft. */
-export function describe(
+export function describeEvent(
   event: Pick<TraceEvent, 'server' | 'fact'>,
-  name: NameOf,
-  texts: Texts,
+  name: HostNamer,
+  texts: TextTemplates,
   doubts: RaftGuaranteeCaveats | null,
 ): EventText {
   const { server, fact } = event;
-  const scene: Scene = { self: server, who: server === null ? '' : name(server), name, texts };
-  const [title, sentence] = fact.type === 'Did' ? lessonSpeech().deedText(fact, scene) : toldText(fact, scene, doubts);
-  return { title, sentence, ruling: rulingOf(fact, scene, doubts) };
+  const context: EventTextContext = { self: server, who: server === null ? '' : name(server), name, texts };
+  const [title, sentence] =
+    fact.type === 'Did'
+      ? getLessonFormatters().describeLessonEvent(fact, context)
+      : describeFact(fact, context, doubts);
+  return { title, sentence, ruling: explainDecision(fact, context, doubts) };
 }
 
-function toldText(
+function describeFact(
   fact: Exclude<Fact, { type: 'Did' }>,
-  scene: Scene,
+  context: EventTextContext,
   doubts: RaftGuaranteeCaveats | null,
 ): readonly [string, string] {
-  const { eventTitles, eventSentences, fullStop, betweenSentences } = scene.texts;
-  const teller: Teller<FactType> | undefined = tellers[fact.type];
-  const told = teller?.(fact, scene) ?? tell(fact.type as 'Paused', written(fact, scene.name));
-  const values = { ...told.values, who: scene.who };
-  const title = fillAny(eventTitles[told.title], values);
+  const { eventTitles, eventSentences, fullStop, betweenSentences } = context.texts;
+  const describer: EventDescriber<FactType> | undefined = describers[fact.type];
+  const choice =
+    describer?.(fact, context) ?? chooseEventText(fact.type as 'Paused', toTemplateValues(fact, context.name));
+  const values = { ...choice.values, who: context.who };
+  const title = fillTemplateUnchecked(eventTitles[choice.title], values);
   const sentences: Readonly<Record<string, string>> = eventSentences;
   const decision = 'decision' in fact ? fact.decision : undefined;
-  if (decision !== undefined && isOverruled(decision)) {
-    return [title, title + fullStop + betweenSentences + fillAny(deedText(fact, decision, scene.texts), values)];
+  if (decision !== undefined && isDecisionOverruled(decision)) {
+    return [
+      title,
+      title +
+        fullStop +
+        betweenSentences +
+        fillTemplateUnchecked(getDeviationTemplate(fact, decision, context.texts), values),
+    ];
   }
-  const sentence = doubts !== null && TRUSTING.has(told.sentence) ? undefined : sentences[told.sentence];
-  return [title, sentence === undefined ? `${title}${fullStop}` : fillAny(sentence, values)];
+  const sentence =
+    doubts !== null && SENTENCES_ASSUMING_RAFT.has(choice.sentence) ? undefined : sentences[choice.sentence];
+  return [title, sentence === undefined ? `${title}${fullStop}` : fillTemplateUnchecked(sentence, values)];
 }

@@ -1,179 +1,192 @@
 import type { ProcessValues as Remembered } from '../../engine/protocols/process.ts';
 import type { ProcessEventKind } from '../../engine/protocols/process-events.ts';
-import { fill, fillAny } from '../text.ts';
-import type { Texts } from '../texts.ts';
-import { type FactOf, listText, namesText, type Scene } from './scene.ts';
-import { ms } from './written.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
+import type { TextTemplates } from '../texts.ts';
+import { type EventTextContext, type FactOfType, formatHostList, formatListWithAnd } from './event-context.ts';
+import { formatDurationMs } from './template-values.ts';
 
 type Value = Remembered[string];
-type Speaker = Pick<Scene, 'name' | 'texts'>;
+type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 
 /** How each value of a small protocol is written; one that is not here is written as it is. */
-const WRITTEN: { readonly [field: string]: (value: Value, scene: Speaker) => string } = {
+const FIELD_FORMATTERS: { readonly [field: string]: (value: Value, context: FormatContext) => string } = {
   ...Object.fromEntries(
     [
       ...['coordinator', 'holder', 'from', 'by', 'who', 'skipped', 'winner', 'to'],
       ...['successor', 'predecessor', 'through', 'newcomer', 'closer', 'was', 'gone', 'node', 'hub', 'tracker'],
-    ].map((f) => [f, named]),
+    ].map((f) => [f, formatAddress]),
   ),
-  answers: (value, scene) => namesText(value as readonly number[], scene),
+  answers: (value, context) => formatHostList(value as readonly number[], context),
   ...Object.fromEntries(
     [
       ...['list', 'asked', 'queue', 'awaits', 'successors', 'way'],
       ...['neighbours', 'owners', 'serves', 'servedBy'],
-    ].map((field) => [field, allNamed]),
+    ].map((field) => [field, formatAddresses]),
   ),
   hasFile: (value) => (value === true ? '✓' : ''),
-  index: (value, scene) => joined(scene, value as readonly Value[][], ([owner = null]) => named(owner, scene)),
-  peers: (value, scene) =>
-    joined(scene, value as readonly [Value, readonly number[]][], ([peer, parts]) =>
-      parts.length === 0 ? named(peer, scene) : `${named(peer, scene)} (${parts.join(' ')})`,
+  index: (value, context) =>
+    formatList(context, value as readonly Value[][], ([owner = null]) => formatAddress(owner, context)),
+  peers: (value, context) =>
+    formatList(context, value as readonly [Value, readonly number[]][], ([peer, parts]) =>
+      parts.length === 0 ? formatAddress(peer, context) : `${formatAddress(peer, context)} (${parts.join(' ')})`,
     ),
-  keys: (value, scene) => joined(scene, value as readonly (readonly string[])[], (item) => item.join(' = ')),
-  fingers: (value, scene) =>
-    joined(scene, value as readonly [number, Value][], ([key, node]) =>
-      fill(scene.texts.lessonTexts.finger, { key, node: named(node, scene) || '–' }),
+  keys: (value, context) => formatList(context, value as readonly (readonly string[])[], (item) => item.join(' = ')),
+  fingers: (value, context) =>
+    formatList(context, value as readonly [number, Value][], ([key, node]) =>
+      fillTemplate(context.texts.lessonTexts.finger, { key, node: formatAddress(node, context) || '–' }),
     ),
-  election: state,
-  standing: state,
+  election: formatState,
+  standing: formatState,
   promised: (value) => (value === 0 ? '' : String(value)),
-  accepted: proposal,
-  us: (value) => ms(Number(value)),
-  offsetUs: shift,
-  byUs: shift,
-  ahead: (value, scene) =>
-    joined(scene, value as readonly [number, number][], ([who, us]) => `${scene.name(who)} ${ms(us)}`),
-  pending: (value, scene) =>
-    joined(scene, value as readonly [string, Value, number][], ([message, , to]) =>
-      fill(scene.texts.lessonTexts.unacknowledged, { message, to: scene.name(to) }),
+  accepted: formatProposal,
+  us: (value) => formatDurationMs(Number(value)),
+  offsetUs: formatOffset,
+  byUs: formatOffset,
+  ahead: (value, context) =>
+    formatList(
+      context,
+      value as readonly [number, number][],
+      ([who, us]) => `${context.name(who)} ${formatDurationMs(us)}`,
+    ),
+  pending: (value, context) =>
+    formatList(context, value as readonly [string, Value, number][], ([message, , to]) =>
+      fillTemplate(context.texts.lessonTexts.unacknowledged, { message, to: context.name(to) }),
     ),
 };
 
-function named(value: Value, { name }: Speaker): string {
+function formatAddress(value: Value, { name }: FormatContext): string {
   return typeof value === 'number' ? name(value) : '';
 }
 
-function allNamed(value: Value, scene: Speaker): string {
-  return joined(scene, value as readonly Value[], (one) => named(one, scene));
+function formatAddresses(value: Value, context: FormatContext): string {
+  return formatList(context, value as readonly Value[], (one) => formatAddress(one, context));
 }
 
-function proposal(value: Value, { texts }: Speaker): string {
+function formatProposal(value: Value, { texts }: FormatContext): string {
   const [number = 0, what = ''] = value as readonly (number | string)[];
-  return fill(texts.lessonTexts.proposal, { value: what, number });
+  return fillTemplate(texts.lessonTexts.proposal, { value: what, number });
 }
 
-function state(value: Value, { texts }: Speaker): string {
+function formatState(value: Value, { texts }: FormatContext): string {
   const states: Readonly<Record<string, string>> = texts.lessonTexts.states;
   return states[String(value)] ?? String(value);
 }
 
 /** `+5.000 ms`; nothing for a clock that was not moved. */
-function shift(value: Value): string {
+function formatOffset(value: Value): string {
   const us = Number(value);
-  return us === 0 ? '' : `${us > 0 ? '+' : '−'}${ms(Math.abs(us))}`;
+  return us === 0 ? '' : `${us > 0 ? '+' : '−'}${formatDurationMs(Math.abs(us))}`;
 }
 
-function joined<T>({ texts }: Speaker, items: readonly T[], written: (item: T) => string): string {
-  return items.map(written).join(texts.betweenNames);
+function formatList<T>({ texts }: FormatContext, items: readonly T[], format: (item: T) => string): string {
+  return items.map(format).join(texts.betweenNames);
 }
 
-function valueText(field: string, value: Value, scene: Speaker): string {
+function formatValue(field: string, value: Value, context: FormatContext): string {
   if (value === null || (Array.isArray(value) && value.length === 0)) return '';
-  const write = WRITTEN[field];
-  if (write !== undefined) return write(value, scene);
-  return Array.isArray(value) ? joined(scene, value, String) : String(value);
+  const formatter = FIELD_FORMATTERS[field];
+  if (formatter !== undefined) return formatter(value, context);
+  return Array.isArray(value) ? formatList(context, value, String) : String(value);
 }
 
 /** Title and sentence of what a process did. */
-export function deedText({ deed, event, values }: FactOf<'Did'>, scene: Scene): readonly [string, string] {
-  const { deedTitles, deedSentences } = scene.texts.lessonTexts;
+export function describeLessonEvent(
+  { deed, event, values }: FactOfType<'Did'>,
+  context: EventTextContext,
+): readonly [string, string] {
+  const { deedTitles, deedSentences } = context.texts.lessonTexts;
   // A plain number stays one: its noun depends on it.
-  const isPlain = (field: string, value: Value): value is number => typeof value === 'number' && !(field in WRITTEN);
-  const written = Object.fromEntries(
+  const isPlain = (field: string, value: Value): value is number =>
+    typeof value === 'number' && !(field in FIELD_FORMATTERS);
+  const formatted = Object.fromEntries(
     Object.entries(values).map(([field, value]) => [
       field,
-      isPlain(field, value) ? value : valueText(field, value, scene),
+      isPlain(field, value) ? value : formatValue(field, value, context),
     ]),
   );
-  const all = { ...written, who: scene.who, other: written['who'] ?? '', event };
-  const title = fillAny(deedTitles[deed], all);
+  const all = { ...formatted, who: context.who, other: formatted['who'] ?? '', event };
+  const title = fillTemplateUnchecked(deedTitles[deed], all);
   const sentences: Readonly<Partial<Record<ProcessEventKind, string>>> = deedSentences;
   const sentence = sentences[deed];
-  return [title, sentence === undefined ? `${title}${scene.texts.fullStop}` : fillAny(sentence, all)];
+  return [title, sentence === undefined ? `${title}${context.texts.fullStop}` : fillTemplateUnchecked(sentence, all)];
 }
 
 /** The most that a server of Paxos knows of the decision. */
-function decisionText({ promised, accepted, chosen }: Remembered, { lessonTexts }: Texts): string {
-  if (typeof chosen === 'string') return fill(lessonTexts.isChosen, { value: chosen });
-  if (Array.isArray(accepted)) return fill(lessonTexts.hasAccepted, { value: String(accepted[1]) });
-  return promised === 0 ? '' : fill(lessonTexts.hasPromised, { number: Number(promised) });
+function describePaxosState({ promised, accepted, chosen }: Remembered, { lessonTexts }: TextTemplates): string {
+  if (typeof chosen === 'string') return fillTemplate(lessonTexts.isChosen, { value: chosen });
+  if (Array.isArray(accepted)) return fillTemplate(lessonTexts.hasAccepted, { value: String(accepted[1]) });
+  return promised === 0 ? '' : fillTemplate(lessonTexts.hasPromised, { number: Number(promised) });
 }
 
-const STORED = ['keys', 'hasFile', 'parts'];
+const STORAGE_FIELDS = ['keys', 'hasFile', 'parts'];
 
 /** What a machine stores: values by key, a file or parts of it; or else where it knows the file to be. */
-function storedText({ keys, hasFile, parts, index }: Remembered, scene: Speaker): string {
-  if (keys !== undefined) return valueText('keys', keys, scene);
-  const { lessonTexts } = scene.texts;
+function describeStorage({ keys, hasFile, parts, index }: Remembered, context: FormatContext): string {
+  if (keys !== undefined) return formatValue('keys', keys, context);
+  const { lessonTexts } = context.texts;
   if (hasFile === true || (Array.isArray(parts) && parts.length === 4)) return lessonTexts.file;
-  const owners = valueText('index', index ?? null, scene);
-  return owners === '' ? valueText('parts', parts ?? null, scene) : fill(lessonTexts.fileAt, { owners });
+  const owners = formatValue('index', index ?? null, context);
+  return owners === '' ? formatValue('parts', parts ?? null, context) : fillTemplate(lessonTexts.fileAt, { owners });
 }
 
 /** What a process remembers, in a word or two. */
-export function headlineOf(values: Remembered, leads: boolean, scene: Speaker): string {
-  const { lessonTexts } = scene.texts;
+export function summarizeProcessState(values: Remembered, leads: boolean, context: FormatContext): string {
+  const { lessonTexts } = context.texts;
   const { coordinator, election, standing, queue, balance, x, events } = values;
-  if ('promised' in values) return decisionText(values, scene.texts);
-  if (STORED.some((field) => field in values)) return storedText(values, scene);
+  if ('promised' in values) return describePaxosState(values, context.texts);
+  if (STORAGE_FIELDS.some((field) => field in values)) return describeStorage(values, context);
   if (typeof balance === 'number') return String(balance);
   if (typeof x === 'number') return `x=${x}`;
   if (Array.isArray(events)) return String(events.at(-1) ?? '');
   if (leads) {
-    const waiting = queue === undefined ? '' : valueText('queue', queue, scene);
-    return waiting === '' ? lessonTexts.coordinates : fill(lessonTexts.queue, { queue: waiting });
+    const waiting = queue === undefined ? '' : formatValue('queue', queue, context);
+    return waiting === '' ? lessonTexts.coordinates : fillTemplate(lessonTexts.queue, { queue: waiting });
   }
-  if (typeof standing === 'string') return state(standing, scene);
-  if (election === 'asks' || election === 'waits') return state(election, scene);
+  if (typeof standing === 'string') return formatState(standing, context);
+  if (election === 'asks' || election === 'waits') return formatState(election, context);
   if (coordinator === undefined) return '';
   return coordinator === null
     ? lessonTexts.knowsNobody
-    : fill(lessonTexts.follows, { coordinator: named(coordinator, scene) });
+    : fillTemplate(lessonTexts.follows, { coordinator: formatAddress(coordinator, context) });
 }
 
 /** The fields that have a name, each with its text; the text is empty where a field holds nothing. */
-export function fieldsOf(values: Remembered, scene: Speaker): readonly (readonly [label: string, value: string])[] {
-  return Object.entries(scene.texts.lessonTexts.fields).flatMap(([field, label]) => {
+export function formatProcessFields(
+  values: Remembered,
+  context: FormatContext,
+): readonly (readonly [label: string, value: string])[] {
+  return Object.entries(context.texts.lessonTexts.fields).flatMap(([field, label]) => {
     const value = values[field];
-    return value === undefined ? [] : [[label, valueText(field, value, scene)] as const];
+    return value === undefined ? [] : [[label, formatValue(field, value, context)] as const];
   });
 }
 
 /** What a user can make a process do, as a menu names it. */
-export function actText(what: string, to: string | null, { lessonTexts }: Texts): string {
+export function getLessonActionLabel(what: string, to: string | null, { lessonTexts }: TextTemplates): string {
   const acts: Readonly<Record<string, string>> = lessonTexts.acts;
-  if (to !== null) return fill(what === 'pay' || what === 'join' ? lessonTexts[what] : lessonTexts.eventTo, { to });
+  if (to !== null)
+    return fillTemplate(what === 'pay' || what === 'join' ? lessonTexts[what] : lessonTexts.eventTo, { to });
   const [verb, key = '', value = ''] = what.split(' ');
-  if (verb === 'get' || verb === 'put') return fillAny(lessonTexts[verb], { key, value });
-  return acts[what] ?? fill(lessonTexts.execute, { command: what });
+  if (verb === 'get' || verb === 'put') return fillTemplateUnchecked(lessonTexts[verb], { key, value });
+  return acts[what] ?? fillTemplate(lessonTexts.execute, { command: what });
 }
 
 /** What Paxos has chosen: one value at most, unless it is broken. */
-export function chosenText(values: readonly string[], texts: Texts): string {
+export function describePaxosChosenValues(values: readonly string[], texts: TextTemplates): string {
   const { noneChosen, oneChosen, twoChosen } = texts.lessonTexts;
-  if (values.length < 2) return fill(values.length === 0 ? noneChosen : oneChosen, { value: values[0] ?? '' });
-  return fill(twoChosen, { values: listText(values, texts) });
+  if (values.length < 2) return fillTemplate(values.length === 0 ? noneChosen : oneChosen, { value: values[0] ?? '' });
+  return fillTemplate(twoChosen, { values: formatListWithAnd(values, texts) });
 }
 
 /** Whether money was lost or made: what processes have, what is on the way, and what was written down. */
-export function moneyText(
+export function describeMoneyTotals(
   balances: number,
   onTheWay: number,
   writtenDown: number | null,
-  { lessonTexts }: Texts,
+  { lessonTexts }: TextTemplates,
 ): string {
   const values = { balances, onTheWay, sum: balances + onTheWay };
   return writtenDown === null
-    ? fill(lessonTexts.money, values)
-    : fill(lessonTexts.moneyWithRecord, { ...values, writtenDown });
+    ? fillTemplate(lessonTexts.money, values)
+    : fillTemplate(lessonTexts.moneyWithRecord, { ...values, writtenDown });
 }

@@ -2,73 +2,83 @@ import type { ClaimVerdict } from '../../run/query/scan.ts';
 import type { QueryProblem } from '../../run/query/syntax.ts';
 import type { SceneProblem } from '../../run/questions/check.ts';
 import type { LinkParamWarning } from '../../run/scenario/handwritten-link.ts';
-import { fill, fillAny } from '../text.ts';
-import type { Texts } from '../texts.ts';
-import { actionName, reasonName } from './words.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
+import type { TextTemplates } from '../texts.ts';
+import { getActionLabelByName, translateIgnoredReason } from './phrases.ts';
 
 /** What a scene still lacks, in one sentence with its place. */
-export function sceneProblemText(problem: SceneProblem, texts: Texts): string {
+export function describeSceneProblem(problem: SceneProblem, texts: TextTemplates): string {
   const { sceneProblems } = texts;
   const stop = 'beat' in problem ? problem.beat + 1 : 0;
   if (problem.kind === 'vain') {
     const { step, action, reason } = problem;
-    return fill(sceneProblems.vain, { step, action: actionName(action, texts), reason: reasonName(reason, texts) });
+    return fillTemplate(sceneProblems.vain, {
+      step,
+      action: getActionLabelByName(action, texts),
+      reason: translateIgnoredReason(reason, texts),
+    });
   }
   const isWithoutAnswer = problem.kind === 'undecided' && problem.holding === 0;
-  return fillAny(sceneProblems[isWithoutAnswer ? 'noChoiceHolds' : problem.kind], { ...problem, stop });
+  return fillTemplateUnchecked(sceneProblems[isWithoutAnswer ? 'noChoiceHolds' : problem.kind], { ...problem, stop });
 }
 
 /** What can be said of a property after what has been played. */
-export function verdictText(verdict: ClaimVerdict, { verdicts }: Texts): string {
+export function describeClaimVerdict(verdict: ClaimVerdict, { verdicts }: TextTemplates): string {
   if (verdict.type === 'holds' || verdict.type === 'notSeen') return verdicts[verdict.type];
   if (verdict.type === 'awaited' && verdict.step === 0) return verdicts.notSeen;
-  return fill(verdicts[verdict.type], verdict);
+  return fillTemplate(verdicts[verdict.type], verdict);
 }
 
 /** What is wrong with a question, in one sentence; the place is marked in the question itself. */
-export function queryProblemText(found: QueryProblem, { queryTexts }: Texts): string {
+export function describeQueryError(found: QueryProblem, { queryTexts }: TextTemplates): string {
   const problem = problemText(found, queryTexts);
   const near = 'near' in found ? found.near : null;
-  return near === null ? problem : fill(queryTexts.similar, { problem, near });
+  return near === null ? problem : fillTemplate(queryTexts.similar, { problem, near });
 }
 
-function problemText(found: QueryProblem, texts: Texts['queryTexts']): string {
+function problemText(found: QueryProblem, texts: TextTemplates['queryTexts']): string {
   const { kinds } = texts;
   switch (found.type) {
     case 'expected':
       return expectedText(found, texts);
     case 'unknownField':
-      return fill(texts.unknownField, { name: found.name, kind: kinds[found.of] });
+      return fillTemplate(texts.unknownField, { name: found.name, kind: kinds[found.of] });
     case 'wrongKind':
-      return fill(texts.wrongKind, { wanted: kinds[found.wanted], found: kinds[found.found] });
+      return fillTemplate(texts.wrongKind, { wanted: kinds[found.wanted], found: kinds[found.found] });
     case 'notComparable':
-      return fill(texts.notComparable, { left: kinds[found.left], right: kinds[found.right] });
+      return fillTemplate(texts.notComparable, { left: kinds[found.left], right: kinds[found.right] });
     default:
-      return fillAny(texts[found.type], { ...found, near: '' });
+      return fillTemplateUnchecked(texts[found.type], { ...found, near: '' });
   }
 }
 
 function expectedText(
   { what, found }: Extract<QueryProblem, { type: 'expected' }>,
-  texts: Texts['queryTexts'],
+  texts: TextTemplates['queryTexts'],
 ): string {
   if (what === 'value') return texts.valueMissing;
   if (what === 'field') return texts.fieldMissing;
-  return what === 'end' ? fill(texts.endExpected, { found }) : fill(texts.bracketMissing, { what });
+  return what === 'end' ? fillTemplate(texts.endExpected, { found }) : fillTemplate(texts.bracketMissing, { what });
 }
 
 /** A notice has room for so many slips, and for so many letters of each. */
-const TOLD_SLIPS = 3;
-const TOLD_LETTERS = 60;
+const MAX_REPORTED_MISTAKES = 3;
+const MAX_QUOTED_LENGTH = 60;
 
 /** What was not understood in a link that somebody wrote by hand. Empty if all of it was. */
-export function slipsText(slips: readonly LinkParamWarning[], { links, betweenSentences }: Texts): string {
-  const sentences = slips.slice(0, TOLD_SLIPS).flatMap((slip) => {
+export function describeLinkMistakes(
+  slips: readonly LinkParamWarning[],
+  { links, betweenSentences }: TextTemplates,
+): string {
+  const sentences = slips.slice(0, MAX_REPORTED_MISTAKES).flatMap((slip) => {
     const { kind, written, meant = null } = slip;
     const values = { known: 'known' in slip ? slip.known.join(', ') : '', reason: 'reason' in slip ? slip.reason : '' };
-    const wayOut = meant === null ? fillAny(links.slips[kind], values) : fillAny(links.meant, { meant });
-    return [fillAny(links.leftOut, { written: written.slice(0, TOLD_LETTERS) }), wayOut];
+    const advice =
+      meant === null ? fillTemplateUnchecked(links.slips[kind], values) : fillTemplateUnchecked(links.meant, { meant });
+    return [fillTemplateUnchecked(links.leftOut, { written: written.slice(0, MAX_QUOTED_LENGTH) }), advice];
   });
-  const count = slips.length - TOLD_SLIPS;
-  return [...sentences, ...(count > 0 ? [fillAny(links.moreLeftOut, { count })] : [])].join(betweenSentences);
+  const count = slips.length - MAX_REPORTED_MISTAKES;
+  return [...sentences, ...(count > 0 ? [fillTemplateUnchecked(links.moreLeftOut, { count })] : [])].join(
+    betweenSentences,
+  );
 }

@@ -1,77 +1,90 @@
-import { indexesText, resultOf } from './message.ts';
-import { namesText, type SomeTellers, tell } from './scene.ts';
-import { commandText, configurationText, orderText } from './words.ts';
-import { ms, written } from './written.ts';
+import { chooseEventText, type EventDescriberMap, formatHostList } from './event-context.ts';
+import { formatCommandResult, formatIndexRange } from './message.ts';
+import { describeConfiguration, describeLogCommand, describeServerOrder } from './phrases.ts';
+import { formatDurationMs, toTemplateValues } from './template-values.ts';
 
 /** Elections and the log. */
-export const raftEvents = {
+export const raftEventDescribers = {
   RoleChanged: ({ from, to, term, edge }, { texts }) => {
-    if (to !== 'pre-candidate') return tell(edge, { term, role: texts.roleNames[from] });
-    return tell(edge === 'timesOut' ? 'asksForPreVotes' : 'asksForPreVotesAgain', { term });
+    if (to !== 'pre-candidate') return chooseEventText(edge, { term, role: texts.roleNames[from] });
+    return chooseEventText(edge === 'timesOut' ? 'asksForPreVotes' : 'asksForPreVotesAgain', { term });
   },
-  VoteDecided: (fact, { name }) => tell(fact.granted ? 'voteGranted' : 'voteRefused', written(fact, name)),
+  VoteDecided: (fact, { name }) =>
+    chooseEventText(fact.granted ? 'voteGranted' : 'voteRefused', toTemplateValues(fact, name)),
   VoteCounted: (fact, { self, name }) => {
     const counted = fact.voter === self ? 'ownVoteCounted' : 'voteCounted';
-    return tell(fact.granted ? counted : 'refusalCounted', written(fact, name));
+    return chooseEventText(fact.granted ? counted : 'refusalCounted', toTemplateValues(fact, name));
   },
-  PreVoteDecided: (fact, { name }) => tell(fact.granted ? 'preVoteGranted' : 'preVoteRefused', written(fact, name)),
+  PreVoteDecided: (fact, { name }) =>
+    chooseEventText(fact.granted ? 'preVoteGranted' : 'preVoteRefused', toTemplateValues(fact, name)),
   PreVoteCounted: (fact, { self, name }) => {
     const counted = fact.voter === self ? 'ownPreVoteCounted' : 'preVoteCounted';
-    return tell(fact.granted ? counted : 'preVoteRefusalCounted', written(fact, name));
+    return chooseEventText(fact.granted ? counted : 'preVoteRefusalCounted', toTemplateValues(fact, name));
   },
 
   ConsistencyChecked: ({ leader, matched, decision }, { name }) => {
     const values = { leader: name(leader), prevLogIndex: Number(decision.values['prevLogIndex']) };
-    if (!matched) return tell('logsDiffer', values);
-    return tell('logsMatch', values, values.prevLogIndex === 0 ? 'hearsFromLeader' : 'logsMatch');
+    if (!matched) return chooseEventText('logsDiffer', values);
+    return chooseEventText('logsMatch', values, values.prevLogIndex === 0 ? 'hearsFromLeader' : 'logsMatch');
   },
   LogTruncated: ({ fromIndex, removed: { length } }, { texts }) => {
-    const indexes = indexesText(fromIndex, fromIndex + length - 1, texts);
-    return tell('LogTruncated', { indexes, fromIndex, count: length });
+    const indexes = formatIndexRange(fromIndex, fromIndex + length - 1, texts);
+    return chooseEventText('LogTruncated', { indexes, fromIndex, count: length });
   },
   EntriesAppended: ({ firstIndex, count }, { texts }) =>
-    tell('EntriesAppended', { indexes: indexesText(firstIndex, firstIndex + count - 1, texts), count }),
+    chooseEventText('EntriesAppended', { indexes: formatIndexRange(firstIndex, firstIndex + count - 1, texts), count }),
   CommitDecided: ({ from, to, decision }, { texts }) => {
-    if (from === to) return tell('notCommitted', { index: Number(decision.values['index']) });
-    if (to < from) return tell('commitTakenBack', { from, to });
-    const values = { indexes: indexesText(from + 1, to, texts), count: to - from };
-    return tell(decision.rule === 'commitRule' ? 'committed' : 'commitLearnt', values);
+    if (from === to) return chooseEventText('notCommitted', { index: Number(decision.values['index']) });
+    if (to < from) return chooseEventText('commitTakenBack', { from, to });
+    const values = { indexes: formatIndexRange(from + 1, to, texts), count: to - from };
+    return chooseEventText(decision.rule === 'commitRule' ? 'committed' : 'commitLearnt', values);
   },
-  Applied: ({ index, command, result }, scene) => {
-    if (command.kind === 'noop') return tell('Applied', { index }, 'appliedNoop');
-    const values = { index, command: commandText(command, scene), result: resultOf(result, scene.texts) };
-    return tell('Applied', values, command.kind === 'configuration' ? 'appliedConfiguration' : 'Applied');
+  Applied: ({ index, command, result }, context) => {
+    if (command.kind === 'noop') return chooseEventText('Applied', { index }, 'appliedNoop');
+    const values = {
+      index,
+      command: describeLogCommand(command, context),
+      result: formatCommandResult(result, context.texts),
+    };
+    return chooseEventText('Applied', values, command.kind === 'configuration' ? 'appliedConfiguration' : 'Applied');
   },
 
   BatchSent: ({ follower, firstIndex, count }, { name, texts }) =>
-    tell('BatchSent', { follower: name(follower), indexes: indexesText(firstIndex, firstIndex + count - 1, texts) }),
+    chooseEventText('BatchSent', {
+      follower: name(follower),
+      indexes: formatIndexRange(firstIndex, firstIndex + count - 1, texts),
+    }),
   FlowChanged: ({ follower, to }, { name }) =>
-    tell(to === 'replicate' ? 'replicates' : 'probes', { follower: name(follower) }),
+    chooseEventText(to === 'replicate' ? 'replicates' : 'probes', { follower: name(follower) }),
   CommandRefused: ({ leaderHint, decision }, { name }) => {
-    if (decision.rule === 'transferPauseRule') return tell('CommandRefused', {}, 'refusedInTransfer');
+    if (decision.rule === 'transferPauseRule') return chooseEventText('CommandRefused', {}, 'refusedInTransfer');
     return leaderHint === null
-      ? tell('CommandRefused', {}, 'refusedWithoutLeader')
-      : tell('CommandRefused', { leader: name(leaderHint) }, 'refusedByFollower');
+      ? chooseEventText('CommandRefused', {}, 'refusedWithoutLeader')
+      : chooseEventText('CommandRefused', { leader: name(leaderHint) }, 'refusedByFollower');
   },
-  OrderRefused: ({ order }, scene) => tell('OrderRefused', { order: orderText(order, scene) }),
+  OrderRefused: ({ order }, context) => chooseEventText('OrderRefused', { order: describeServerOrder(order, context) }),
 
-  TransferAborted: ({ to, reason }, { name }) => tell('TransferAborted', { to: name(to) }, reason),
+  TransferAborted: ({ to, reason }, { name }) => chooseEventText('TransferAborted', { to: name(to) }, reason),
 
-  ConfigurationAdopted: ({ index, configuration }, scene) =>
-    tell('ConfigurationAdopted', { index, configuration: configurationText(configuration, scene) }),
-  ConfigurationRestored: ({ configuration }, scene) =>
-    tell('ConfigurationRestored', { configuration: configurationText(configuration, scene) }),
-  CatchUpStarted: ({ servers, endIndex }, scene) =>
-    tell('CatchUpStarted', { servers: namesText(servers, scene), endIndex }),
+  ConfigurationAdopted: ({ index, configuration }, context) =>
+    chooseEventText('ConfigurationAdopted', { index, configuration: describeConfiguration(configuration, context) }),
+  ConfigurationRestored: ({ configuration }, context) =>
+    chooseEventText('ConfigurationRestored', { configuration: describeConfiguration(configuration, context) }),
+  CatchUpStarted: ({ servers, endIndex }, context) =>
+    chooseEventText('CatchUpStarted', { servers: formatHostList(servers, context), endIndex }),
   CatchUpRoundEnded: ({ round, tookUs, decision }) =>
-    tell('CatchUpRoundEnded', { round, rounds: Number(decision.values['rounds']), duration: ms(tookUs) }),
+    chooseEventText('CatchUpRoundEnded', {
+      round,
+      rounds: Number(decision.values['rounds']),
+      duration: formatDurationMs(tookUs),
+    }),
   ChangeAnswered: ({ status, leaderHint }, { name }) =>
     status === 'NOT_LEADER' && leaderHint !== null
-      ? tell('ChangeAnswered', { status, leader: name(leaderHint) }, 'notLeaderButKnown')
-      : tell('ChangeAnswered', { status }, status),
+      ? chooseEventText('ChangeAnswered', { status, leader: name(leaderHint) }, 'notLeaderButKnown')
+      : chooseEventText('ChangeAnswered', { status }, status),
 
   SnapshotInstalled: ({ lastIndex, retained }) =>
     retained === 0
-      ? tell('SnapshotInstalled', { lastIndex })
-      : tell('SnapshotInstalled', { lastIndex, count: retained }, 'entriesKept'),
-} satisfies SomeTellers;
+      ? chooseEventText('SnapshotInstalled', { lastIndex })
+      : chooseEventText('SnapshotInstalled', { lastIndex, count: retained }, 'entriesKept'),
+} satisfies EventDescriberMap;

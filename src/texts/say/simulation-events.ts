@@ -1,83 +1,114 @@
 import { type ClusterEnvelope, type ClusterOrder, isClientOrder } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
-import type { Values } from '../text.ts';
-import { thingOf } from './message.ts';
-import { type Scene, type SomeTellers, sidesText, tell } from './scene.ts';
-import { actionName, clockRate, nounOf, orderText, reasonName, switchesText, timerText } from './words.ts';
-import { ms, rangeText, written } from './written.ts';
+import type { TemplateValues } from '../text.ts';
+import {
+  chooseEventText,
+  type EventDescriberMap,
+  type EventTextContext,
+  formatPartitionGroups,
+} from './event-context.ts';
+import { describeWireMessage } from './message.ts';
+import {
+  describeClockRate,
+  describeServerOrder,
+  formatSwitches,
+  getActionLabelByName,
+  getMessageNoun,
+  getTimerLabel,
+  translateIgnoredReason,
+} from './phrases.ts';
+import { formatDurationMs, formatDurationRange, toTemplateValues } from './template-values.ts';
 
 /** The message of an event, and between whom it goes. */
-function sent(
+function getMessageValues(
   { envelope }: { readonly envelope: ClusterEnvelope },
-  { name, texts }: Scene,
-): Values<'from' | 'to' | 'message'> {
+  { name, texts }: EventTextContext,
+): TemplateValues<'from' | 'to' | 'message'> {
   const { from, to, message } = envelope;
-  return { from: name(from), to: name(to), message: nounOf(message, texts) };
+  return { from: name(from), to: name(to), message: getMessageNoun(message, texts) };
 }
 
 const PPM_PER_PERCENT = 10_000;
 
 /** What happens to messages, hosts and the network, whatever the hosts run. */
-export const simulationEvents = {
-  MessageSent: (fact, scene) => {
-    const thing = thingOf(fact.envelope.message, scene.texts);
-    return tell('MessageSent', { ...sent(fact, scene), thing });
+export const simulationEventDescribers = {
+  MessageSent: (fact, context) => {
+    const thing = describeWireMessage(fact.envelope.message, context.texts);
+    return chooseEventText('MessageSent', { ...getMessageValues(fact, context), thing });
   },
-  MessageReceived: (fact, scene) => {
-    const values = { ...sent(fact, scene), thing: thingOf(fact.envelope.message, scene.texts) };
-    return tell('MessageReceived', values, fact.byHand ? 'deliveredByHand' : 'MessageReceived');
+  MessageReceived: (fact, context) => {
+    const values = {
+      ...getMessageValues(fact, context),
+      thing: describeWireMessage(fact.envelope.message, context.texts),
+    };
+    return chooseEventText('MessageReceived', values, fact.byHand ? 'deliveredByHand' : 'MessageReceived');
   },
-  MessageLost: (fact, scene) => tell('MessageLost', sent(fact, scene), fact.reason),
-  MessageWaits: (fact, scene) => tell('MessageWaits', sent(fact, scene)),
-  MessageHeld: (fact, scene) => tell('MessageHeld', sent(fact, scene)),
-  MessageReleased: (fact, scene) => tell('MessageReleased', sent(fact, scene)),
-  MessageDelayed: (fact, scene) => tell('MessageDelayed', { ...sent(fact, scene), duration: ms(fact.byUs) }),
-  MessageDuplicated: (fact, scene) => tell('MessageDuplicated', sent(fact, scene)),
+  MessageLost: (fact, context) => chooseEventText('MessageLost', getMessageValues(fact, context), fact.reason),
+  MessageWaits: (fact, context) => chooseEventText('MessageWaits', getMessageValues(fact, context)),
+  MessageHeld: (fact, context) => chooseEventText('MessageHeld', getMessageValues(fact, context)),
+  MessageReleased: (fact, context) => chooseEventText('MessageReleased', getMessageValues(fact, context)),
+  MessageDelayed: (fact, context) =>
+    chooseEventText('MessageDelayed', { ...getMessageValues(fact, context), duration: formatDurationMs(fact.byUs) }),
+  MessageDuplicated: (fact, context) => chooseEventText('MessageDuplicated', getMessageValues(fact, context)),
 
   Started: (_, { self, name }) => {
-    if (self !== null && isClient(self)) return tell('Started', {}, 'clientStarts');
-    return name.isLesson === true ? tell('Started', {}) : tell('Started', {}, 'startsAsFollower');
+    if (self !== null && isClient(self)) return chooseEventText('Started', {}, 'clientStarts');
+    return name.isLesson === true ? chooseEventText('Started', {}) : chooseEventText('Started', {}, 'startsAsFollower');
   },
-  TimerSet: ({ timer, delayUs }, scene) => tell('TimerSet', { timer: timerText(timer, scene), duration: ms(delayUs) }),
-  TimerFired: ({ timer, byHand }, scene) => {
-    const values = { timer: timerText(timer, scene) };
-    return byHand ? tell('TimerFired', values, 'timerFiredByHand') : tell('TimerFired', values);
+  TimerSet: ({ timer, delayUs }, context) =>
+    chooseEventText('TimerSet', { timer: getTimerLabel(timer, context), duration: formatDurationMs(delayUs) }),
+  TimerFired: ({ timer, byHand }, context) => {
+    const values = { timer: getTimerLabel(timer, context) };
+    return byHand ? chooseEventText('TimerFired', values, 'timerFiredByHand') : chooseEventText('TimerFired', values);
   },
-  TimerFrozen: ({ timer }, scene) => tell('TimerFrozen', { timer: timerText(timer, scene) }),
-  TimerUnfrozen: ({ timer }, scene) => tell('TimerUnfrozen', { timer: timerText(timer, scene) }),
-  ClockSet: ({ ratePpm }, { texts }) => tell('ClockSet', { rate: clockRate(ratePpm, texts) }),
+  TimerFrozen: ({ timer }, context) => chooseEventText('TimerFrozen', { timer: getTimerLabel(timer, context) }),
+  TimerUnfrozen: ({ timer }, context) => chooseEventText('TimerUnfrozen', { timer: getTimerLabel(timer, context) }),
+  ClockSet: ({ ratePpm }, { texts }) => chooseEventText('ClockSet', { rate: describeClockRate(ratePpm, texts) }),
   ClockJumped: ({ byUs }) => {
-    const values = { duration: ms(Math.abs(byUs)) };
-    return byUs > 0 ? tell('clockForward', values) : tell('clockBack', values);
+    const values = { duration: formatDurationMs(Math.abs(byUs)) };
+    return byUs > 0 ? chooseEventText('clockForward', values) : chooseEventText('clockBack', values);
   },
   DiskChanged: ({ speed }) => {
-    if (speed === 'hangs') return tell('diskHangs', {});
-    return speed === null ? tell('diskWorks', {}) : tell('diskChanged', { duration: rangeText(speed) });
+    if (speed === 'hangs') return chooseEventText('diskHangs', {});
+    return speed === null
+      ? chooseEventText('diskWorks', {})
+      : chooseEventText('diskChanged', { duration: formatDurationRange(speed) });
   },
-  SwitchesSet: ({ switches }, { texts }) => tell('SwitchesSet', { switches: switchesText(switches, texts) }),
+  SwitchesSet: ({ switches }, { texts }) =>
+    chooseEventText('SwitchesSet', { switches: formatSwitches(switches, texts) }),
   Crashed: ({ lostWrites }, { name }) => {
-    if (name.isLesson === true) return tell('Crashed', {}, 'processCrashed');
-    return lostWrites === 0 ? tell('Crashed', {}) : tell('Crashed', { count: lostWrites }, 'crashedWhileWriting');
+    if (name.isLesson === true) return chooseEventText('Crashed', {}, 'processCrashed');
+    return lostWrites === 0
+      ? chooseEventText('Crashed', {})
+      : chooseEventText('Crashed', { count: lostWrites }, 'crashedWhileWriting');
   },
-  Restarted: (_, { name }) => tell('Restarted', {}, name.isLesson === true ? 'processRestarted' : 'Restarted'),
+  Restarted: (_, { name }) =>
+    chooseEventText('Restarted', {}, name.isLesson === true ? 'processRestarted' : 'Restarted'),
 
-  Partitioned: ({ groups }, scene) => tell('Partitioned', { sides: sidesText(groups, scene) }),
+  Partitioned: ({ groups }, context) =>
+    chooseEventText('Partitioned', { sides: formatPartitionGroups(groups, context) }),
   LinkChanged: (fact, { name }) => {
     const { lowUs, highUs, lossPpm, duplicatePpm } = fact.link;
     const rates = { loss: lossPpm / PPM_PER_PERCENT, duplicates: duplicatePpm / PPM_PER_PERCENT };
-    const values = { ...written(fact, name), ...rates };
+    const values = { ...toTemplateValues(fact, name), ...rates };
     return lowUs === highUs
-      ? tell('LinkChanged', { ...values, duration: ms(lowUs) })
-      : tell('LinkChanged', { ...values, shortest: ms(lowUs), longest: ms(highUs) }, 'linkNowRanges');
+      ? chooseEventText('LinkChanged', { ...values, duration: formatDurationMs(lowUs) })
+      : chooseEventText(
+          'LinkChanged',
+          { ...values, shortest: formatDurationMs(lowUs), longest: formatDurationMs(highUs) },
+          'linkNowRanges',
+        );
   },
-  OrderGiven: (fact, scene) => {
+  OrderGiven: (fact, context) => {
     const order = fact.order as ClusterOrder;
-    if (isClientOrder(order)) return tell('commandGiven', {});
-    if (order.type === 'Edit') return tell('editOrdered', {});
-    return order.type === 'Act' ? tell('actGiven', order) : tell('OrderGiven', { order: orderText(order, scene) });
+    if (isClientOrder(order)) return chooseEventText('commandGiven', {});
+    if (order.type === 'Edit') return chooseEventText('editOrdered', {});
+    return order.type === 'Act'
+      ? chooseEventText('actGiven', order)
+      : chooseEventText('OrderGiven', { order: describeServerOrder(order, context) });
   },
   ActionIgnored: ({ action, reason }, { who, texts }) => {
-    const values = { action: actionName(action, texts), reason: reasonName(reason, texts) };
-    return tell('ActionIgnored', values, who === '' ? 'ActionIgnored' : 'ignoredOnServer');
+    const values = { action: getActionLabelByName(action, texts), reason: translateIgnoredReason(reason, texts) };
+    return chooseEventText('ActionIgnored', values, who === '' ? 'ActionIgnored' : 'ignoredOnServer');
   },
-} satisfies SomeTellers;
+} satisfies EventDescriberMap;

@@ -1,26 +1,31 @@
 import { BROKEN_RULES, type BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
-import { fill, fillAny, type Values } from '../text.ts';
-import type { Texts } from '../texts.ts';
-import type { NameOf } from '../types.ts';
-import { listText } from './scene.ts';
-import { written } from './written.ts';
+import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../text.ts';
+import type { TextTemplates } from '../texts.ts';
+import type { HostNamer } from '../types.ts';
+import { formatListWithAnd } from './event-context.ts';
+import { toTemplateValues } from './template-values.ts';
 
 /** One sentence that says what was found where a safety rule was broken. */
-export function findingOf(violation: Violation, name: NameOf, texts: Texts): string {
+export function describeViolationDetails(violation: Violation, name: HostNamer, texts: TextTemplates): string {
   const { servers, index = 0, term = 0, values } = violation;
   const [first = 0, second = first] = servers;
   const all = {
-    ...written(values, name),
-    ...answersIn(values, texts),
+    ...toTemplateValues(values, name),
+    ...formatClientAnswers(values, texts),
     ...{ index, term, first: name(first), second: name(second) },
   };
-  const found = fillAny(texts.findings[caseOf(violation)], all);
-  return 'askedStep' in values ? found + texts.betweenSentences + fillAny(texts.findings.sameTime, all) : found;
+  const found = fillTemplateUnchecked(texts.findings[getFindingKey(violation)], all);
+  return 'askedStep' in values
+    ? found + texts.betweenSentences + fillTemplateUnchecked(texts.findings.sameTime, all)
+    : found;
 }
 
 /** What clients were told: a key that does not exist has no value. */
-function answersIn({ failure, answer, otherAnswer }: Violation['values'], { results }: Texts): Values {
+function formatClientAnswers(
+  { failure, answer, otherAnswer }: Violation['values'],
+  { results }: TextTemplates,
+): TemplateValues {
   const { nothing } = results;
   const isFailure = typeof failure === 'string' && failure in results;
   return {
@@ -30,7 +35,11 @@ function answersIn({ failure, answer, otherAnswer }: Violation['values'], { resu
 }
 
 /** Which sentence: most safety rules can be broken in one way only. */
-function caseOf({ invariant, servers: [first, second = first], values }: Violation): keyof Texts['findings'] {
+function getFindingKey({
+  invariant,
+  servers: [first, second = first],
+  values,
+}: Violation): keyof TextTemplates['findings'] {
   switch (invariant) {
     case 'stateMachineSafety':
       return first === second ? 'appliedOther' : 'stateMachineSafety';
@@ -53,18 +62,21 @@ function caseOf({ invariant, servers: [first, second = first], values }: Violati
 }
 
 /** The rules that can be broken without breaking a safety rule. */
-type Harmless = {
+type SafeBrokenRule = {
   [N in BrokenRuleName]: (typeof BROKEN_RULES)[N] extends { readonly falls: unknown } ? never : N;
 }[BrokenRuleName];
 
 /** What it costs to break a rule: the safety rules that fall, or else what goes wrong. */
-export function costText(broken: BrokenRuleName, { invariants, brokenFalls, brokenCosts, ...texts }: Texts): string {
+export function describeBrokenRuleCost(
+  broken: BrokenRuleName,
+  { invariants, brokenFalls, brokenCosts, ...texts }: TextTemplates,
+): string {
   const rule = BROKEN_RULES[broken];
-  const costs: Readonly<Record<Harmless, string>> = brokenCosts;
-  if (!('falls' in rule)) return costs[broken as Harmless];
-  const names = listText(
+  const costs: Readonly<Record<SafeBrokenRule, string>> = brokenCosts;
+  if (!('falls' in rule)) return costs[broken as SafeBrokenRule];
+  const names = formatListWithAnd(
     rule.falls.map((invariant) => `“${invariants[invariant].title}”`),
     texts,
   );
-  return fill(brokenFalls, { names, count: rule.falls.length });
+  return fillTemplate(brokenFalls, { names, count: rule.falls.length });
 }

@@ -1,31 +1,39 @@
 import { majorityOf, type ServerId } from '../../raft/configuration.ts';
 import type { ConditionClaim } from '../../run/why-not/condition.ts';
 import type { WhyNotQuestion } from '../../run/why-not/why-not.ts';
-import { fillAny, type Values } from '../text.ts';
-import type { Texts } from '../texts.ts';
-import { namesText, type Scene } from './scene.ts';
-import { written } from './written.ts';
+import { fillTemplateUnchecked, type TemplateValues } from '../text.ts';
+import type { TextTemplates } from '../texts.ts';
+import { type EventTextContext, formatHostList } from './event-context.ts';
+import { toTemplateValues } from './template-values.ts';
 
-type Speaker = Pick<Scene, 'name' | 'texts'>;
-type Sentence = keyof Texts['whyNotTexts']['conditions'];
+type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
+type Sentence = keyof TextTemplates['whyNotTexts']['conditions'];
 
 /** What a question asks about, as a fact: it has not happened, or it has after all. */
-export function questionText(question: WhyNotQuestion, hasHappened: boolean, scene: Speaker): string {
-  const { happened, notHappened } = scene.texts.whyNotTexts;
-  return fillAny((hasHappened ? happened : notHappened)[question.kind], written(question, scene.name));
+export function describeWhyNotSubject(question: WhyNotQuestion, hasHappened: boolean, context: FormatContext): string {
+  const { happened, notHappened } = context.texts.whyNotTexts;
+  return fillTemplateUnchecked(
+    (hasHappened ? happened : notHappened)[question.kind],
+    toTemplateValues(question, context.name),
+  );
 }
 
 /** What a condition says, whether it holds or not. */
-export function claimText(claim: ConditionClaim, holds: boolean, scene: Speaker): string {
-  const { conditions, votes, vote } = scene.texts.whyNotTexts;
-  const values = { ...written(claim, scene.name), ...countsOf(claim) };
-  const words = 'of' in claim ? { votes: votes[claim.of], vote: vote[claim.of] } : {};
-  const newer = claim.key === 'undisputed' ? { newer: namesText(claim.newer, scene), count: claim.newer.length } : {};
-  return fillAny(conditions[holds ? whenItHolds(claim) : whenItDoesNot(claim)], { ...values, ...words, ...newer });
+export function describeConditionClaim(claim: ConditionClaim, holds: boolean, context: FormatContext): string {
+  const { conditions, votes, vote } = context.texts.whyNotTexts;
+  const values = { ...toTemplateValues(claim, context.name), ...getQuorumCounts(claim) };
+  const voteTerms = 'of' in claim ? { votes: votes[claim.of], vote: vote[claim.of] } : {};
+  const newer =
+    claim.key === 'undisputed' ? { newer: formatHostList(claim.newer, context), count: claim.newer.length } : {};
+  return fillTemplateUnchecked(conditions[holds ? getKeyWhenMet(claim) : getKeyWhenUnmet(claim)], {
+    ...values,
+    ...voteTerms,
+    ...newer,
+  });
 }
 
 /** How many there are of those that are needed, in each half of the configuration. */
-function countsOf(claim: ConditionClaim): Values {
+function getQuorumCounts(claim: ConditionClaim): TemplateValues {
   if (claim.key !== 'majority' && claim.key !== 'stored') return {};
   const { voters, old } = claim;
   const holders = claim.key === 'majority' ? claim.given : claim.holders;
@@ -39,11 +47,11 @@ type Key = ConditionClaim['key'];
 /** One sentence, or a choice among some. */
 type Choice<K extends Key> = Sentence | ((claim: Extract<ConditionClaim, { readonly key: K }>) => Sentence);
 
-function whenItHolds(claim: ConditionClaim): Sentence {
+function getKeyWhenMet(claim: ConditionClaim): Sentence {
   switch (claim.key) {
     case 'majority':
     case 'asked':
-      return whenItDoesNot(claim);
+      return getKeyWhenUnmet(claim);
     case 'voteFree':
       return claim.votedFor === claim.candidate ? 'voteRepeated' : 'voteFree';
     default:
@@ -51,13 +59,13 @@ function whenItHolds(claim: ConditionClaim): Sentence {
   }
 }
 
-function whenItDoesNot(claim: ConditionClaim): Sentence {
-  const choice = MISSING[claim.key] as Choice<Key>;
+function getKeyWhenUnmet(claim: ConditionClaim): Sentence {
+  const choice = UNMET_TEXT_KEYS[claim.key] as Choice<Key>;
   return typeof choice === 'string' ? choice : choice(claim);
 }
 
 /** What a condition says when it does not hold. */
-const MISSING: { readonly [K in Key]: Choice<K> } = {
+const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
   running: ({ state }) => (state === 'up' ? 'running' : state),
   linked: 'linkCut',
   leads: ({ server, deposed }) => {

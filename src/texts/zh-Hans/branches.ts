@@ -1,5 +1,5 @@
 import type { Messages } from '../table.ts';
-import { spaced } from '../text.ts';
+import { normalizeCjkSpacing } from '../text.ts';
 
 /** 用户做了什么：`使 S1 崩溃`。 */
 export const actionTexts = {
@@ -49,18 +49,18 @@ export const branches: Messages['branches'] = {
   title: '假设',
   about: '在过去做的操作会开出一个假设，原来的未来仍然保留。运行中的每个操作都可以改。',
   map: (count) => `${count} 个假设，按虚拟时间排列`,
-  name: (name) => spaced(`假设${name}的名字`),
+  name: (name) => normalizeCjkSpacing(`假设${name}的名字`),
   switchTo: '显示',
-  switchToName: (name) => spaced(`显示${name}`),
+  switchToName: (name) => normalizeCjkSpacing(`显示${name}`),
   current: '正在显示',
   root: (steps) => `从头开始，${steps} 个事件`,
-  fork: (parent, step, steps) => spaced(`在事件 ${step} 之后离开${parent}，${steps} 个事件`),
+  fork: (parent, step, steps) => normalizeCjkSpacing(`在事件 ${step} 之后离开${parent}，${steps} 个事件`),
   compare: '并排',
-  compareName: (name) => spaced(`与${name}并排`),
+  compareName: (name) => normalizeCjkSpacing(`与${name}并排`),
   remove: '删除',
-  removeName: (name) => spaced(`删除假设${name}`),
+  removeName: (name) => normalizeCjkSpacing(`删除假设${name}`),
 
-  deeds: (branch) => spaced(`${branch}中的操作`),
+  deeds: (branch) => normalizeCjkSpacing(`${branch}中的操作`),
   noDeeds: '还没有做过任何操作。',
   isOn: (deed) => `执行“${deed}”`,
   at: (time) => `${time} ms`,
@@ -80,7 +80,8 @@ export const branches: Messages['branches'] = {
   without: (deed) => `去掉：${deed}`,
   with: (deed) => `加上：${deed}`,
   changed: (deed) => `改为：${deed}`,
-  opened: (branch, step, old) => spaced(`新假设“${branch}”：到事件 ${step} 为止与${old}相同，之后重新推演。`),
+  opened: (branch, step, old) =>
+    normalizeCjkSpacing(`新假设“${branch}”：到事件 ${step} 为止与${old}相同，之后重新推演。`),
 
   side: {
     title: '并排',
@@ -92,7 +93,7 @@ export const branches: Messages['branches'] = {
     moment: (step, time) => `事件 ${step}，${time} ms`,
     ended: '没有继续推演',
     goThere: '显示这一刻',
-    goThereName: (name) => spaced(`显示${name}的这一刻`),
+    goThereName: (name) => normalizeCjkSpacing(`显示${name}的这一刻`),
     server: (name, role, term, differs) => `${name}，${role}，${term}${differs ? '，不同' : ''}`,
     ring: (servers, messages) => `${servers.join('；')}；${messages} 条消息在途`,
     log: (name, terms, differing) =>

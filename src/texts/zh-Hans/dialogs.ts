@@ -1,5 +1,5 @@
 import type { Messages } from '../table.ts';
-import { spaced } from '../text.ts';
+import { normalizeCjkSpacing } from '../text.ts';
 import { eventWords } from './event-words.ts';
 
 /** The windows over the page. */
@@ -31,7 +31,7 @@ export const dialogs: Messages['dialogs'] = {
   },
 
   delay: {
-    title: (message) => spaced(`延迟${message}`),
+    title: (message) => normalizeCjkSpacing(`延迟${message}`),
     by: '延长',
     apply: '延迟',
   },

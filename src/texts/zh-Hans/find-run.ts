@@ -1,5 +1,5 @@
 import type { Messages } from '../table.ts';
-import { spaced } from '../text.ts';
+import { normalizeCjkSpacing } from '../text.ts';
 
 const number = (value: number): string => value.toLocaleString('en');
 const quoted = (titles: readonly string[]): string => titles.map((title) => `“${title}”`).join('和');
@@ -58,7 +58,7 @@ export const findRun: Messages['findRun'] = {
   depth: (events) => `运行最长 ${events} 个事件`,
   memory: (megabytes) => `内存 ${number(megabytes)} MB`,
 
-  found: (events, what) => spaced(`找到一个有 ${events} 个事件的运行。${what}`),
+  found: (events, what) => normalizeCjkSpacing(`找到一个有 ${events} 个事件的运行。${what}`),
   last: {
     twoLeaders: '运行结束时，两台服务器都认为自己是领导者。',
     standstill: '最后一个事件之后集群停滞：所有服务器都在运行并能互相通信，客户端也在发送命令，但再也没有条目被提交。',
@@ -101,7 +101,7 @@ export const findRun: Messages['findRun'] = {
     event: '这个运行中没有可以去掉的事件。',
     state: '这个运行中没有可以去掉的事件。',
   },
-  costs: (cost) => spaced(`没有这条规则时，${cost}。`),
+  costs: (cost) => normalizeCjkSpacing(`没有这条规则时，${cost}。`),
   already: {
     always: '无需搜索：这个性质此刻已被违反。',
     sometimes: '无需搜索：此刻已是如此。',
@@ -144,9 +144,9 @@ export const findRun: Messages['findRun'] = {
   },
   showEvent: '显示这个事件',
   showLasting: { standstill: '显示停滞', leftOut: '显示之后的情况' },
-  branch: (what) => spaced(`违反${what}`),
+  branch: (what) => normalizeCjkSpacing(`违反${what}`),
   branchNeeded: '只有所需的事件',
-  branchShows: (what) => spaced(`发生 ${what}`),
+  branchShows: (what) => normalizeCjkSpacing(`发生 ${what}`),
 
   whenDecided: '何时已成定局？',
   decidedAbout: '从之前的每个事件开始播放随机的后续，看从何时起多数后续都会这样结束。',

@@ -1,4 +1,4 @@
-import { thingOf as thingIn, type Words } from '../say/message.ts';
+import { describeWireMessage, type MessageTexts } from '../say/message.ts';
 import type { Messages } from '../table.ts';
 import { words } from './words.ts';
 
@@ -143,7 +143,7 @@ export const missing: Messages['missing'] = {
 
 export { titles as sayings } from './titles.ts';
 
-export const thingOf: Messages['thingOf'] = (message) => thingIn(message, words as unknown as Words);
+export const thingOf: Messages['thingOf'] = (message) => describeWireMessage(message, words as unknown as MessageTexts);
 
 /** 第一次来访的人通过尝试学到的东西：每一步说明了什么，接下来试什么。 */
 export const firstSteps: Messages['firstSteps'] = {

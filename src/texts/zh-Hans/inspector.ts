@@ -1,5 +1,5 @@
 import type { Messages } from '../table.ts';
-import { spaced } from '../text.ts';
+import { normalizeCjkSpacing } from '../text.ts';
 import { eventWords } from './event-words.ts';
 
 /** Everything about the thing that is selected, or about the current event. */
@@ -24,7 +24,7 @@ export const inspector: Messages['inspector'] = {
   write: (ordinal) => `写入 ${ordinal}`,
   writeOf: (ordinal, term, lastIndex) =>
     `写入 ${ordinal}：任期 ${term}，日志${lastIndex === 0 ? '为空' : `到 ${lastIndex} 为止`}`,
-  waitsForDisk: (message, to) => spaced(`发往 ${to} 的${message}在等磁盘`),
+  waitsForDisk: (message, to) => normalizeCjkSpacing(`发往 ${to} 的${message}在等磁盘`),
   flows: '向各服务器发送的方式',
   durableAt: (ms) => `${ms} ms 时落盘`,
   ahead: '尚未落盘',

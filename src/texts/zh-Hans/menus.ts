@@ -1,12 +1,12 @@
 import type { Messages } from '../table.ts';
-import { spaced } from '../text.ts';
+import { normalizeCjkSpacing } from '../text.ts';
 
 /** What can be done to a thing, and why it cannot be done now. */
 export const menus: Messages['menus'] = {
-  title: (thing) => spaced(`对${thing}的操作`),
+  title: (thing) => normalizeCjkSpacing(`对${thing}的操作`),
   cluster: '集群',
   link: (a, b) => `链路 ${a}–${b}`,
-  message: (noun, from, to) => spaced(`${from} 到 ${to} 的${noun}`),
+  message: (noun, from, to) => normalizeCjkSpacing(`${from} 到 ${to} 的${noun}`),
   entry: (index, term) => `索引 ${index}、任期 ${term} 的条目`,
   event: (step) => `事件 ${step}`,
   notNow: (reason) => `现在不行：${reason}`,
@@ -125,7 +125,7 @@ export const menus: Messages['menus'] = {
   page: '菜单',
   speed: '速度（相对于真实时间）',
   messages: (count) => `${count} 条消息`,
-  back: (group) => spaced(`从${group}返回`),
+  back: (group) => normalizeCjkSpacing(`从${group}返回`),
   headings: { picture: '当前画面', create: '新建', app: '本应用' },
   groups: {
     tell: '让它做一件事',
@@ -217,7 +217,7 @@ export const choices: Messages['choices'] = {
   leave: '让时间继续',
   takeBack: '收回上一个',
   nothing: '不会自行发生任何事：没有消息在途，也没有定时器在运行。',
-  from: (noun, sender) => spaced(`${sender} 的${noun}`),
+  from: (noun, sender) => normalizeCjkSpacing(`${sender} 的${noun}`),
   election: '选举定时器',
   heartbeat: '心跳定时器',
   timeout: '超时定时器',

@@ -1,5 +1,5 @@
 import type { Messages } from '../table.ts';
-import { raftCode, slideCode } from '../vote-code.ts';
+import { raftVoteCode, slideVoteCode } from '../vote-code.ts';
 
 /** Pictures in the place of the logs: many elections, a vote as code, two clocks. */
 export const pictures: Messages['pictures'] = {
@@ -64,8 +64,8 @@ export const twoClocks: Messages['twoClocks'] = {
 export const voteCode: Messages['voteCode'] = {
   slide: '简短规则',
   raft: 'Raft',
-  slideCode,
-  raftCode,
+  slideCode: slideVoteCode,
+  raftCode: raftVoteCode,
   follows: '本次运行',
   request: (step, voter, candidate, term) => `#${step}：${candidate} 向 ${voter} 请求任期 ${term} 的票。`,
   noRequest: '请求到达之后，它所经过的行会标出来。',

@@ -1,5 +1,5 @@
 import type { Messages } from '../table.ts';
-import { spaced } from '../text.ts';
+import { normalizeCjkSpacing } from '../text.ts';
 
 const kinds = {
   number: '数字',
@@ -307,7 +307,7 @@ export const whyNot: Messages['whyNot'] = {
     heartbeat: (who) => `让 ${who} 立即发心跳`,
     askAgain: (who) => `让 ${who} 再请求一次`,
     keepLeading: (who) => `让 ${who} 继续领导`,
-    deliver: (message) => spaced(`立即投递${message}`),
+    deliver: (message) => normalizeCjkSpacing(`立即投递${message}`),
     command: '发送命令…',
   },
   questions: {

@@ -1,5 +1,5 @@
 import type { Messages } from '../table.ts';
-import { spaced } from '../text.ts';
+import { normalizeCjkSpacing } from '../text.ts';
 
 export const learn: Messages['learn'] = {
   title: '十个场景学会 Raft',
@@ -122,7 +122,7 @@ export const author: Messages['author'] = {
   addChoice: '加一个选项',
   removeChoice: (letter) => `删除选项 ${letter}`,
   revealHere: '在此揭晓，即时间光标处',
-  revealAt: (place) => spaced(`揭晓于${place}`),
+  revealAt: (place) => normalizeCjkSpacing(`揭晓于${place}`),
   lightSelected: '照亮选中的',
   lit: (what) => `照亮 ${what}`,
   at: (ms) => `${ms} ms`,

@@ -1,6 +1,6 @@
 import { Exit, type Io } from '../../package/cli/io.ts';
 import { texts } from '../../texts/en/texts.ts';
-import { fill } from '../../texts/text.ts';
+import { fillTemplate } from '../../texts/text.ts';
 import { byUrgency, type ClusterResult, type Counted, type Kind, tally } from './model/own-raft/findings.ts';
 import { checkTraces, TraceSource } from './model/own-raft/read-trace.ts';
 import { shortName } from './model/read/file-lines.ts';
@@ -19,11 +19,11 @@ export async function checkIfTrace({ files, json, markdown, neutral }: Wanted, i
   for (const source of sources) if (!(await source.begin())) others.push(source);
   const unread = new Map(files.map((path, nth) => [path, sources[nth]?.allParts()]));
   if (others.length === sources.length) return { ...io, parts: (path) => unread.get(path) ?? io.parts(path) };
-  for (const { name } of others) io.err(`${fill(words.noTrace, { file: name })}\n`);
+  for (const { name } of others) io.err(`${fillTemplate(words.noTrace, { file: name })}\n`);
   if (others.length > 0) return Exit.badInput;
   const found = await checkTraces(sources);
   const clusters = neutral ? found.map((one) => ({ ...one, names: one.names.map((_, nth) => `${nth + 1}`) })) : found;
-  for (const { name, error } of sources) if (error !== null) io.err(`${fill(words.cutOff, { file: name })}\n`);
+  for (const { name, error } of sources) if (error !== null) io.err(`${fillTemplate(words.cutOff, { file: name })}\n`);
   const lines = linesOf(clusters, !neutral).map((line) => (markdown ? '    ' : '') + line.replace(/\p{Cc}/gu, ' '));
   io.out(`${json ? JSON.stringify(asJson(clusters), null, 2) : lines.join('\n')}\n`);
   if (clusters.some(({ dangers }) => dangers.length > 0)) return Exit.unsafe;
@@ -39,17 +39,19 @@ function linesOf(clusters: readonly ClusterResult[], quotes: boolean): string[] 
   const others = clusters.filter((one) => clusters.length > 1 && (one !== main || first === undefined));
   const lines = others.map((cluster) => `${name(cluster)}: ${verdictOf(cluster, texts)}`);
   const sum = (what: 'outlived' | 'lines'): number => clusters.reduce((all, cluster) => all + cluster[what], 0);
-  if (sum('outlived') > 0) lines.push(fill(words.outlived, { count: sum('outlived') }));
+  if (sum('outlived') > 0) lines.push(fillTemplate(words.outlived, { count: sum('outlived') }));
   const harmless = new Map<Kind, Counted>();
   for (const one of clusters.flatMap((cluster) => cluster.harmless)) tally(harmless, one, one.count);
   if (harmless.size > 0) lines.push(`${words.harmlessTitle}:`);
   for (const one of harmless.values())
-    lines.push(`  ${fill(words.times, { ...one.place, count: one.count })}: ${differenceText(one, main, texts).did}`);
+    lines.push(
+      `  ${fillTemplate(words.times, { ...one.place, count: one.count })}: ${differenceText(one, main, texts).did}`,
+    );
   if (lines.length > 0) lines.push('');
   if (main.mistakes.length > 0) return [...lines, words.flawed, ...main.mistakes.map((one) => mistakeText(one, texts))];
-  if (first === undefined) return [...lines, fill(words.fine, { lines: sum('lines') })];
+  if (first === undefined) return [...lines, fillTemplate(words.fine, { lines: sum('lines') })];
   const { did, raft, rule, rows } = differenceText(first, main, texts);
-  lines.push(`${name(main)}: ${fill(words.first, { place: fill(words.line, first.place) })}`);
+  lines.push(`${name(main)}: ${fillTemplate(words.first, { place: fillTemplate(words.line, first.place) })}`);
   lines.push(`  ${did}`, `  ${raft}`, `  ${texts.ruleAndSource(rule)} (${rule}):`);
   for (const { label, value, inTrace } of rows)
     lines.push(`    ${label.padEnd(34)}${value}${inTrace === null ? '' : `  (${inTrace} ${words.fromZero})`}`);

@@ -5,7 +5,7 @@ import { linesOf, reasonOf } from '../../package/cli/source.ts';
 import { Misuse, type Verb } from '../../package/cli/verb.ts';
 import { parseLenientJsonFile } from '../../run/scenario/json-text.ts';
 import { texts } from '../../texts/en/texts.ts';
-import { fill } from '../../texts/text.ts';
+import { fillTemplate } from '../../texts/text.ts';
 import { checkIfTrace } from './command-traces.ts';
 import { investigate } from './model/conclusions/investigate.ts';
 import type { LogReport } from './model/conclusions/report.ts';
@@ -63,11 +63,11 @@ async function logsCommand(args: LogsArguments, given: Io): Promise<Exit> {
   }
   const unknown = read.value.files.filter(({ telling }) => telling === 0);
   for (const { name, lines } of unknown) {
-    io.err(`${fill(texts.clusterLogs.summary.unknownFile, { file: name, lines })}\n`);
+    io.err(`${fillTemplate(texts.clusterLogs.summary.unknownFile, { file: name, lines })}\n`);
   }
   if (unknown.length > 0) {
     const { describe, noneFits } = texts.logFormat;
-    io.err(`${args.format === null ? describe : fill(noneFits, { format: args.format })}\n`);
+    io.err(`${args.format === null ? describe : fillTemplate(noneFits, { format: args.format })}\n`);
   }
   if (unknown.length === read.value.files.length) return Exit.badInput;
   io.progress?.('Looking for what happened');

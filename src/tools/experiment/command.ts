@@ -5,7 +5,7 @@ import { fileIn, Misuse, type Verb } from '../../package/cli/verb.ts';
 import { svgOf } from '../../picture/figure/svg.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { en } from '../../texts/en/index.ts';
-import { fill } from '../../texts/text.ts';
+import { fillTemplate } from '../../texts/text.ts';
 import { type Advice, adviceIn, timeoutExperiment } from './model/advice.ts';
 import { type Combination, combinationsOf, type Experiment, MOST_RUNS, play } from './model/experiment.ts';
 import { FIGURE_NAMES, FIGURES, type FigureName, type PublishedFigure } from './model/figures.ts';
@@ -155,7 +155,7 @@ function playAll({ measure, runs }: Experiment, combinations: readonly Combinati
     const own = new Float64Array(runs);
     for (let first = 0; first < runs; first += CHUNK) {
       own.set(play(combination, measure, first, Math.min(CHUNK, runs - first)), first);
-      io.progress?.(fill(words.playing, { done: place * runs + first, all }));
+      io.progress?.(fillTemplate(words.playing, { done: place * runs + first, all }));
     }
     return own;
   });

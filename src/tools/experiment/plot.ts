@@ -2,7 +2,7 @@ import type { Figure, Ink, Look, Mark, TextMark } from '../../picture/figure/mar
 import { widthOf } from '../../picture/figure/subject.ts';
 import type { Point, Size } from '../../picture/layout/point.ts';
 import type { Messages } from '../../texts/index.ts';
-import { fill } from '../../texts/text.ts';
+import { fillTemplate } from '../../texts/text.ts';
 import { type Axis, axisFor, axisOfNames, axisOfValues } from './axes.ts';
 import type { Advice } from './model/advice.ts';
 import type { Experiment } from './model/experiment.ts';
@@ -320,7 +320,9 @@ function cliffsOf({ advice = null, chosenMs }: Measured, text: Messages): Partia
     zones: cliffs.map(({ slowdown: factor, tooShortMs, worksMs }) => ({
       between: [tooShortMs, worksMs],
       labels:
-        factor === 1 ? [words.tooShort] : [fill(words.tooShortIf, { factor }), fill(words.tooShortAt, { factor })],
+        factor === 1
+          ? [words.tooShort]
+          : [fillTemplate(words.tooShortIf, { factor }), fillTemplate(words.tooShortAt, { factor })],
     })),
   };
 }

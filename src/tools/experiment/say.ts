@@ -1,22 +1,25 @@
-import { fill, fillAny } from '../../texts/text.ts';
-import type { Texts } from '../../texts/texts.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
+import type { TextTemplates } from '../../texts/texts.ts';
 import { type Advice, SLOWER, SLOWEST, type Timeout } from './model/advice.ts';
 import type { Saved } from './model/results.ts';
 import { type ExperimentProblem, type SettingValue, valueText } from './model/settings.ts';
 
 /** Why an experiment cannot be played, and what to do about it. */
-export function experimentProblemText(problem: ExperimentProblem, { experiments: { problems } }: Texts): string {
+export function experimentProblemText(
+  problem: ExperimentProblem,
+  { experiments: { problems } }: TextTemplates,
+): string {
   if (problem.kind === 'scenario') return problem.message;
-  const text = fillAny(problems[problem.kind], problem as never);
+  const text = fillTemplateUnchecked(problems[problem.kind], problem as never);
   if (problem.kind !== 'unknownSetting' || problem.meant === null) return text;
-  return `${text} ${fill(problems.meant, { meant: problem.meant })}`;
+  return `${text} ${fillTemplate(problems.meant, { meant: problem.meant })}`;
 }
 
 /** Whoever is without a leader for longer in a year would not say that the cluster works. */
 const BEARABLE_SECONDS = 3600;
 
 /** Which timeouts to choose, and why. */
-export function adviceText({ recommended, cliffs }: Advice, texts: Texts): readonly string[] {
+export function adviceText({ recommended, cliffs }: Advice, texts: TextTemplates): readonly string[] {
   const { experiments: words } = texts;
   const { timeoutMs: low, longestMs: high, heartbeatMs, secondsIfSlowest } = recommended;
   // Nobody sets a thousandth of a millisecond.
@@ -24,22 +27,24 @@ export function adviceText({ recommended, cliffs }: Advice, texts: Texts): reado
   const cliff = cliffs.at(-1);
   const why =
     secondsIfSlowest > BEARABLE_SECONDS
-      ? [fill(words.noneWorks, { factor: SLOWEST })]
+      ? [fillTemplate(words.noneWorks, { factor: SLOWEST })]
       : [
-          fill(words.because, { factor: SLOWEST }),
-          ...(cliff === undefined ? [] : [fill(words.cliff, { low: cliff.tooShortMs, factor: cliff.slowdown })]),
+          fillTemplate(words.because, { factor: SLOWEST }),
+          ...(cliff === undefined
+            ? []
+            : [fillTemplate(words.cliff, { low: cliff.tooShortMs, factor: cliff.slowdown })]),
         ];
   return [
-    fill(words.recommended, { low, high, heartbeat }),
+    fillTemplate(words.recommended, { low, high, heartbeat }),
     why.join(texts.betweenSentences),
     costText(recommended, texts),
-    fill(words.pauses, { low }),
+    fillTemplate(words.pauses, { low }),
   ];
 }
 
 /** For how long nobody leads with this timeout. */
-export function costText(timeout: Timeout, texts: Texts): string {
-  return fill(texts.experiments.costs, {
+export function costText(timeout: Timeout, texts: TextTemplates): string {
+  return fillTemplate(texts.experiments.costs, {
     low: timeout.timeoutMs,
     high: timeout.longestMs,
     planned: durationText(timeout.seconds, texts),
@@ -53,14 +58,19 @@ export function costText(timeout: Timeout, texts: Texts): string {
 const SECONDS_IN = { days: 86_400, hours: 3600, minutes: 60 } as const;
 
 /** `25 s`, `6.2 days`. */
-export function durationText(seconds: number, { experiments: { durations } }: Texts): string {
+export function durationText(seconds: number, { experiments: { durations } }: TextTemplates): string {
   const unit = (['days', 'hours', 'minutes'] as const).find((name) => seconds >= 2 * SECONDS_IN[name]);
   const count = unit === undefined ? seconds : seconds / SECONDS_IN[unit];
-  return fill(durations[unit ?? 'seconds'], { count: count < 10 ? Number(count.toPrecision(2)) : Math.round(count) });
+  return fillTemplate(durations[unit ?? 'seconds'], {
+    count: count < 10 ? Number(count.toPrecision(2)) : Math.round(count),
+  });
 }
 
 /** The answer to the question what PreVote is good for. */
-export function savedText({ runs, without, with: withIt }: Saved, { experiments: words }: Texts): readonly string[] {
+export function savedText(
+  { runs, without, with: withIt }: Saved,
+  { experiments: words }: TextTemplates,
+): readonly string[] {
   const percent = Math.floor((100 * (without - withIt)) / Math.max(1, without));
   const counts = {
     runs: runs.toLocaleString('en'),
@@ -68,26 +78,26 @@ export function savedText({ runs, without, with: withIt }: Saved, { experiments:
     on: withIt.toLocaleString('en'),
   };
   return [
-    percent > 0 ? fill(words.preVoteSaves, { percent }) : words.preVoteSavesNone,
-    fill(words.preVoteCounts, counts),
+    percent > 0 ? fillTemplate(words.preVoteSaves, { percent }) : words.preVoteSavesNone,
+    fillTemplate(words.preVoteCounts, counts),
   ];
 }
 
 /** What people call a setting; a switch of Raft is called as in scenario files. */
-export function settingText(name: string, { experiments: { settings, connection } }: Texts): string {
+export function settingText(name: string, { experiments: { settings, connection } }: TextTemplates): string {
   const [from, to] = name.split('-');
-  if (from !== undefined && to !== undefined) return fill(connection, { from, to });
+  if (from !== undefined && to !== undefined) return fillTemplate(connection, { from, to });
   return Object.hasOwn(settings, name) ? settings[name as keyof typeof settings] : name;
 }
 
 /** A value beside its curve. */
-export function curveText(setting: string, value: SettingValue, texts: Texts): string {
+export function curveText(setting: string, value: SettingValue, texts: TextTemplates): string {
   const { planned, slower } = texts.experiments;
-  if (setting === 'slowdown') return value === 1 ? planned : fill(slower, { factor: valueText(value) });
+  if (setting === 'slowdown') return value === 1 ? planned : fillTemplate(slower, { factor: valueText(value) });
   return valueText(value).replace('..', '–');
 }
 
 /** What stands before the values of all curves. Nothing where the values say it themselves. */
-export function legendText(setting: string, texts: Texts): string | undefined {
+export function legendText(setting: string, texts: TextTemplates): string | undefined {
   return setting === 'slowdown' ? undefined : `${settingText(setting, texts)}:`;
 }

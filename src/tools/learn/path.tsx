@@ -9,7 +9,7 @@ import { useText } from '../../page/state/text.ts';
 import type { Tool } from '../../page/state/tool.ts';
 import type { AppState } from '../../page/state/types.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
-import { messagesOf } from '../../texts/index.ts';
+import { getMessages } from '../../texts/index.ts';
 
 const { path: PATH } = NAMED_PLAYLISTS;
 
@@ -24,7 +24,7 @@ function placeInPath(state: AppState): number | null {
 export function pathHeadline(state: AppState): ReturnType<NonNullable<Tool['headline']>> {
   const place = placeInPath(state);
   if (place === null || state.playing) return null;
-  const { path, learn } = messagesOf(state.language);
+  const { path, learn } = getMessages(state.language);
   const story = Object.entries(path).find(([id]) => id === PATH[place]?.id)?.[1];
   if (story === undefined) return null;
   if (state.cursor.step === 0 && state.cursor.atUs === 0) {

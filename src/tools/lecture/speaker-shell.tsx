@@ -18,7 +18,7 @@ import { rightAnswer } from '../../page/state/quiz.ts';
 import { useSay, useText } from '../../page/state/text.ts';
 import { formatSceneRef } from '../../run/scenario/playlist.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
-import { fill } from '../../texts/text.ts';
+import { fillTemplate } from '../../texts/text.ts';
 
 /** What only the speaker sees: the room's picture, small, notes, the expected answer, what comes next, and the clock. */
 export default function SpeakerShell() {
@@ -236,9 +236,11 @@ function WhatIfs({ beat }: { readonly beat: StopJson }) {
     const { crash, restart, cutOff } = text.firstSteps.next;
     const who = { who: name(server) };
     const groups = [[server], serversOf(world).filter((other) => other !== server)];
-    if (!up) return [[fill(restart, who), { do: 'restart', server }]];
-    const cuts = world.links.some(({ cut }) => cut) ? [] : [[fill(cutOff, who), { do: 'partition', groups }] as const];
-    return [[fill(crash, who), { do: 'crash', server }], ...cuts];
+    if (!up) return [[fillTemplate(restart, who), { do: 'restart', server }]];
+    const cuts = world.links.some(({ cut }) => cut)
+      ? []
+      : [[fillTemplate(cutOff, who), { do: 'partition', groups }] as const];
+    return [[fillTemplate(crash, who), { do: 'crash', server }], ...cuts];
   });
   if (offers.length === 0) return null;
   return (

@@ -8,7 +8,7 @@ import { subjectOf } from '../../picture/figure/subject.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
-import { type Language, languageOf, languages, loadMessages, messagesOf } from '../../texts/index.ts';
+import { getMessages, type Language, listLanguages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
 
 interface PictureArguments extends PictureLook {
@@ -61,7 +61,7 @@ async function pictureCommand(scenario: Scenario, args: PictureArguments, io: Io
   }
   await (isLesson ? loadLessonTexts(language) : loadMessages(language));
   const moment = { step: timeline.steps, atUs };
-  const subject = subjectOf(scenario, timeline, moment, args.fromUs ?? startOf(atUs), messagesOf(language));
+  const subject = subjectOf(scenario, timeline, moment, args.fromUs ?? startOf(atUs), getMessages(language));
   return save(FORMATS[format](subject, { view, theme }), out, io) ? Exit.ok : Exit.badInput;
 }
 
@@ -89,8 +89,8 @@ function readLook({ view, theme = 'light', language: tag = 'en', out = '-' }: Wr
     throw new Misuse(`--view: expected ${Object.keys(FIGURES).join(', ')}, found "${view}"`);
   }
   if (theme !== 'light' && theme !== 'dark') throw new Misuse(`--theme: expected light or dark, found "${theme}"`);
-  const language = languageOf(tag);
-  if (language === null) throw new Misuse(`--language: expected ${languages().join(' or ')}, found "${tag}"`);
+  const language = matchLanguageTag(tag);
+  if (language === null) throw new Misuse(`--language: expected ${listLanguages().join(' or ')}, found "${tag}"`);
   const format = out === '-' ? 'svg' : out.slice(out.lastIndexOf('.') + 1).toLowerCase();
   if (!isIn(FORMATS, format)) {
     throw new Misuse(

@@ -8,7 +8,7 @@ import type { Theme } from '../../picture/figure/mark.ts';
 import { FIGURES, type FigureName, FORMATS, startOf, USUAL_SPAN_US } from '../../picture/figure/picture.ts';
 import { type Subject, subjectOf } from '../../picture/figure/subject.ts';
 import { drawingOf, svgText } from '../../picture/marks/svg-file.ts';
-import { type Messages, messagesOf } from '../../texts/index.ts';
+import { getMessages, type Messages } from '../../texts/index.ts';
 import { roomSvg } from './room-picture.ts';
 
 const ROOM = Symbol('room');
@@ -116,6 +116,6 @@ export function subjectNow({ spanUs }: PictureSettings): Subject {
   const state = appStore.getState();
   const { scenario, language, cursor } = state;
   const fromUs = startOf(cursor.atUs, spanUs);
-  const subject = subjectOf(scenario, currentTimeline(state), cursor, fromUs, messagesOf(language));
+  const subject = subjectOf(scenario, currentTimeline(state), cursor, fromUs, getMessages(language));
   return { ...subject, stamps: stampsOf(scenario) };
 }

@@ -1,15 +1,19 @@
 import { formatAddress } from '../../engine/cluster/names.ts';
 import { majorityOf } from '../../raft/configuration.ts';
-import { namesText } from '../../texts/say/scene.ts';
-import { fill, fillAny } from '../../texts/text.ts';
-import type { Texts } from '../../texts/texts.ts';
-import type { NameOf } from '../../texts/types.ts';
+import { formatHostList } from '../../texts/say/event-context.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
+import type { TextTemplates } from '../../texts/texts.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import type { TermPlan, Unreachable } from './model/possible/possible.ts';
 import type { Contradiction } from './model/possible/tree.ts';
 import { type LogChoice, logText, type RandomQuestion, type RandomTexts } from './model/random/question.ts';
 
 /** Why logs that somebody has drawn cannot come about. */
-export function impossibleText(why: Contradiction | Unreachable, name: NameOf, { drawnLogs }: Texts): string {
+export function impossibleText(
+  why: Contradiction | Unreachable,
+  name: HostNamer,
+  { drawnLogs }: TextTemplates,
+): string {
   const text = drawnLogs.impossible[why.because];
   if (!('cells' in why)) return text.replace('{term}', 'term' in why ? String(why.term) : '');
   const [first, second] = why.cells;
@@ -19,21 +23,25 @@ export function impossibleText(why: Contradiction | Unreachable, name: NameOf, {
     server: name(second.server),
     index: second.index,
   };
-  return fill(text, { ...values, term: 'term' in why ? why.term : 0 });
+  return fillTemplate(text, { ...values, term: 'term' in why ? why.term : 0 });
 }
 
 /** What happens in one term of the run that leads there. */
-export function termText({ term, leader, voters, appends, followers }: TermPlan, name: NameOf, texts: Texts): string {
+export function termText(
+  { term, leader, voters, appends, followers }: TermPlan,
+  name: HostNamer,
+  texts: TextTemplates,
+): string {
   const { elected, appends: appended, sends } = texts.drawnLogs;
   return [
-    fill(elected, { leader: name(leader), term, voters: namesText(voters, { name, texts }) }),
-    ...(appends === 0 ? [] : [fill(appended, { count: appends })]),
-    ...followers.map(({ server, lastIndex }) => fill(sends, { server: name(server), index: lastIndex })),
+    fillTemplate(elected, { leader: name(leader), term, voters: formatHostList(voters, { name, texts }) }),
+    ...(appends === 0 ? [] : [fillTemplate(appended, { count: appends })]),
+    ...followers.map(({ server, lastIndex }) => fillTemplate(sends, { server: name(server), index: lastIndex })),
   ].join(' ');
 }
 
 /** What is said about a random question. */
-export function randomTexts(question: RandomQuestion, { randomQuestions: texts }: Texts): RandomTexts {
+export function randomTexts(question: RandomQuestion, { randomQuestions: texts }: TextTemplates): RandomTexts {
   const { logs, leader, term } = question.moment;
   const values = {
     majority: majorityOf(logs.length),
@@ -43,12 +51,12 @@ export function randomTexts(question: RandomQuestion, { randomQuestions: texts }
     leaderLog: logText(logs[leader - 1] ?? []),
     ...valuesOf(question),
   };
-  const say = (text: string): string => fillAny(text, values);
+  const say = (text: string): string => fillTemplateUnchecked(text, values);
   const own = texts[question.kind];
   const replies =
     'choices' in question
       ? question.choices.map(({ why }) =>
-          why === null ? '' : fillAny(texts.impossible[why.because], { ...values, ...placeOf(why) }),
+          why === null ? '' : fillTemplateUnchecked(texts.impossible[why.because], { ...values, ...placeOf(why) }),
         )
       : question.beliefs.map(({ name }) => say(texts.beliefs[name]));
   return {

@@ -13,7 +13,7 @@ import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
 import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { en } from '../../texts/en/index.ts';
-import { queryProblemText } from '../../texts/say/problems.ts';
+import { describeQueryError } from '../../texts/say/problems.ts';
 import { isHarmless } from './model/methods.ts';
 import { decisiveText, triedAllText } from './say.ts';
 import { searchInSlices } from './state/search-in-slices.ts';
@@ -123,7 +123,7 @@ function readGoal(name: string | undefined, property: string | undefined): Searc
 
 function readProperty(source: string): SearchGoal {
   const parsed = parseClaim(source);
-  if ('problem' in parsed) throw new Misuse(`--property: ${queryProblemText(parsed.problem, en)}`);
+  if ('problem' in parsed) throw new Misuse(`--property: ${describeQueryError(parsed.problem, en)}`);
   const goal = claimToSearchGoal(parsed.query);
   if (goal === null) throw new Misuse('--property: no run that ends can break "eventually"; use always or sometimes');
   return goal;

@@ -1,9 +1,9 @@
 import type { InvariantName } from '../../engine/safety/invariants.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
-import { listText } from '../../texts/say/scene.ts';
-import { fill } from '../../texts/text.ts';
-import type { Texts } from '../../texts/texts.ts';
-import type { NameOf } from '../../texts/types.ts';
+import { formatListWithAnd } from '../../texts/say/event-context.ts';
+import { fillTemplate } from '../../texts/text.ts';
+import type { TextTemplates } from '../../texts/texts.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { type decisionIn, shareOf } from './model/chances.ts';
 import type { Harm } from './model/moves.ts';
 import type { WhatStays } from './model/needed.ts';
@@ -18,13 +18,16 @@ export interface Ending {
   readonly harm?: Harm | undefined;
 }
 
-export type Words = Pick<Texts, 'findRun' | 'invariants' | 'results' | 'and' | 'betweenNames' | 'betweenSentences'>;
+export type Words = Pick<
+  TextTemplates,
+  'findRun' | 'invariants' | 'results' | 'and' | 'betweenNames' | 'betweenSentences'
+>;
 
 /** What the event does for which a run was found: the last one of that run or, with `isNext`, the next one of the run on show. */
 export function decisiveText(
   goal: SearchGoal,
   { broken, harm }: Ending,
-  name: NameOf,
+  name: HostNamer,
   texts: Words,
   isNext = false,
 ): string {
@@ -33,13 +36,16 @@ export function decisiveText(
   if ('source' in goal) return goal.source === TWO_LEADERS ? words.twoLeaders : words[goal.kind](goal.source);
   if (harm?.kind === 'standstill') return words.standstill;
   if (harm?.kind === 'leftOut') {
-    return fill(words.leftOut, { servers: listText(harm.servers.map(name), texts), count: harm.servers.length });
+    return fillTemplate(words.leftOut, {
+      servers: formatListWithAnd(harm.servers.map(name), texts),
+      count: harm.servers.length,
+    });
   }
   if (harm?.kind !== 'lostValue') return words.rules(broken.map((rule) => invariants[rule].title));
-  return fill(words.lostValue, lostValues(harm, name, texts));
+  return fillTemplate(words.lostValue, lostValues(harm, name, texts));
 }
 
-export function lostValues(harm: Extract<Harm, { readonly kind: 'lostValue' }>, name: NameOf, { results }: Words) {
+export function lostValues(harm: Extract<Harm, { readonly kind: 'lostValue' }>, name: HostNamer, { results }: Words) {
   const [value, instead] = [harm.value ?? results.nothing, harm.instead ?? results.nothing];
   return { client: name(harm.client), key: harm.key, value, instead };
 }
@@ -48,7 +54,7 @@ export function lostValues(harm: Extract<Harm, { readonly kind: 'lostValue' }>, 
 export function branchText(
   goal: SearchGoal | { readonly kind: WhatStays },
   broken: readonly InvariantName[],
-  { findRun, invariants }: Pick<Texts, 'findRun' | 'invariants'>,
+  { findRun, invariants }: Pick<TextTemplates, 'findRun' | 'invariants'>,
 ): string {
   if (goal.kind === 'event' || goal.kind === 'state') return findRun.branchNeeded;
   if ('source' in goal && goal.source === TWO_LEADERS) return findRun.aims.twoLeaders;
@@ -59,15 +65,15 @@ export function branchText(
 /** What was tried where every run was tried, and what was not. */
 export function triedAllText(
   { lateMessages, states, servers, ...most }: AllRuns,
-  { findRun, ...texts }: Pick<Texts, 'findRun' | 'and' | 'betweenNames'>,
+  { findRun, ...texts }: Pick<TextTemplates, 'findRun' | 'and' | 'betweenNames'>,
 ): string {
   const names = Object.keys(findRun.bounds) as (keyof typeof findRun.bounds)[];
   const allowed = names.filter((name) => most[name] > 0);
-  const bounds = listText(
-    allowed.map((name) => fill(findRun.bounds[name], { count: most[name] })),
+  const bounds = formatListWithAnd(
+    allowed.map((name) => fillTemplate(findRun.bounds[name], { count: most[name] })),
     texts,
   );
-  const tried = fill(findRun.triedAll, { servers, bounds, states: states.toLocaleString('en') });
+  const tried = fillTemplate(findRun.triedAll, { servers, bounds, states: states.toLocaleString('en') });
   return lateMessages ? tried : `${tried} ${findRun.lateLeftOut}`;
 }
 
@@ -75,8 +81,12 @@ export function triedAllText(
 export function decisionText(
   { before, after }: NonNullable<ReturnType<typeof decisionIn>>,
   rule: InvariantName,
-  { findRun, invariants }: Pick<Texts, 'findRun' | 'invariants'>,
+  { findRun, invariants }: Pick<TextTemplates, 'findRun' | 'invariants'>,
 ): string {
   const percent = (chance: Chance): number => Math.round(shareOf(chance) * 100);
-  return fill(findRun.decidedBy, { rule: invariants[rule].title, before: percent(before), after: percent(after) });
+  return fillTemplate(findRun.decidedBy, {
+    rule: invariants[rule].title,
+    before: percent(before),
+    after: percent(after),
+  });
 }

@@ -4,12 +4,12 @@ import { type Configuration, membersOf, type ServerId, votersOf } from '../../ra
 import type { Server } from '../../raft/server.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { principalOf } from '../../texts/principal.ts';
-import { listText } from '../../texts/say/scene.ts';
-import type { speechOf } from '../../texts/speech.ts';
-import { fill, fillAny } from '../../texts/text.ts';
-import type { Texts } from '../../texts/texts.ts';
-import type { NameOf } from '../../texts/types.ts';
+import type { createTextFormatters } from '../../texts/formatters.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
+import { formatListWithAnd } from '../../texts/say/event-context.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
+import type { TextTemplates } from '../../texts/texts.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { decisiveText, type Ending, lostValues, type Words } from './say.ts';
 
 /** A run that was found, told event by event. */
@@ -25,7 +25,7 @@ export interface ToldStep {
 }
 
 interface Remark {
-  readonly kind: keyof Texts['findRun']['remarks'];
+  readonly kind: keyof TextTemplates['findRun']['remarks'];
   readonly server: ServerId;
   readonly others: readonly ServerId[];
 }
@@ -39,7 +39,7 @@ export function toldSteps(timeline: Timeline, step: number, length: number): rea
     const [before, after] = [timeline.worldAt(one - 1), timeline.worldAt(one)];
     return {
       step: one,
-      event: principalOf(events),
+      event: pickPrincipalEvent(events),
       remarks: events.flatMap((event) => remarksOn(event, before, after)),
       falls: firsts.filter((first) => first.step === one && one < step).map(({ invariant }) => invariant),
     };
@@ -92,19 +92,19 @@ function whyUnheard({ id: server, configuration }: Server, { hosts, links, queue
 }
 
 /** A step as a line of a list: its title alone, or whole sentences if there is more to say. */
-export function stepText(told: ToldStep, name: NameOf, speaker: Speaker): string {
+export function stepText(told: ToldStep, name: HostNamer, speaker: Speaker): string {
   if (told.event === null) return '';
   const more = moreAbout(told, name, speaker);
   const { title } = speaker.describe(told.event, name);
   return more.length === 0 ? title : [`${title}${speaker.fullStop}`, ...more].join(speaker.betweenSentences);
 }
 
-function moreAbout({ remarks, falls }: ToldStep, name: NameOf, speaker: Speaker): readonly string[] {
+function moreAbout({ remarks, falls }: ToldStep, name: HostNamer, speaker: Speaker): readonly string[] {
   const { findRun: words, invariants } = speaker;
   const said = remarks.map(({ kind, server, others }) =>
-    fillAny(words.remarks[kind], {
+    fillTemplateUnchecked(words.remarks[kind], {
       who: name(server),
-      others: listText(others.map(name), speaker),
+      others: formatListWithAnd(others.map(name), speaker),
       count: others.length,
     }),
   );
@@ -115,10 +115,10 @@ function moreAbout({ remarks, falls }: ToldStep, name: NameOf, speaker: Speaker)
 export interface FoundSteps extends Ending {
   readonly goal: SearchGoal;
   readonly steps: readonly ToldStep[];
-  readonly name: NameOf;
+  readonly name: HostNamer;
 }
 
-type Speaker = Words & Pick<Texts, 'fullStop'> & Pick<ReturnType<typeof speechOf>, 'describe'>;
+type Speaker = Words & Pick<TextTemplates, 'fullStop'> & Pick<ReturnType<typeof createTextFormatters>, 'describe'>;
 
 /** The languages that the stops are written in. */
 export type Speakers = { readonly en: Speaker } & { readonly [language: string]: Speaker };
@@ -161,7 +161,10 @@ export function foundStops(found: FoundSteps, speakers: Speakers): readonly Told
     ]);
   });
   if (harm?.kind !== 'lostValue') return stops;
-  return [...stops, stopAt(harm.step, (speaker) => [fill(speaker.findRun.readAgain, lostValues(harm, name, speaker))])];
+  return [
+    ...stops,
+    stopAt(harm.step, (speaker) => [fillTemplate(speaker.findRun.readAgain, lostValues(harm, name, speaker))]),
+  ];
 }
 
 interface Telling extends ToldStep {

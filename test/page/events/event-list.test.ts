@@ -3,7 +3,7 @@ import { EventList, type Line, toldBy, withOpen } from '../../../src/page/events
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { StepMark } from '../../../src/run/timeline/step-index.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { principalOf } from '../../../src/texts/principal.ts';
+import { pickPrincipalEvent } from '../../../src/texts/principal.ts';
 import { cpuMs } from '../../cpu-ms.ts';
 import { played } from '../../played.ts';
 
@@ -98,7 +98,7 @@ it('tells every step as it is told by itself, wherever the list is entered', () 
     [150, 158, 159, 160, 161, 162, 190, 320],
     [301, 304],
   ]) {
-    const alone = steps.map((step) => principalOf(other.eventsOf(step))?.fact.type);
+    const alone = steps.map((step) => pickPrincipalEvent(other.eventsOf(step))?.fact.type);
     expect(facts(timeline, steps)).toEqual(alone);
   }
 });

@@ -11,7 +11,7 @@ import { isAtEnd, presentNext } from '../../../src/page/state/presenting.ts';
 import { restoreSession, sessionOf } from '../../../src/page/state/session.ts';
 import { clickThing } from '../../../src/picture/gestures/pointing.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { messagesOf } from '../../../src/texts/index.ts';
+import { getMessages } from '../../../src/texts/index.ts';
 import { many } from '../../whole.ts';
 import { app, deeds, openSceneAt, timeline, toNextStop, watch } from '../page.tsx';
 
@@ -144,7 +144,7 @@ it.each(SCENES.filter((_, nth) => nth % many(8, 1) === 0))(
   async ({ id }) => {
     const { beats = [] } = await openSceneAt(id);
     const words: Words = {
-      text: messagesOf('en'),
+      text: getMessages('en'),
       name: formatAddress,
       say: (text) => (typeof text === 'string' ? text : text.en),
     };

@@ -10,7 +10,7 @@ import { appStore } from '../../../src/page/state/hooks.ts';
 import { backToScene } from '../../../src/page/state/presenting.ts';
 import { stopsOf } from '../../../src/page/state/quiz.ts';
 import { goTo } from '../../../src/page/state/store.ts';
-import { messagesOf } from '../../../src/texts/index.ts';
+import { getMessages } from '../../../src/texts/index.ts';
 import { many } from '../../whole.ts';
 import { app, openSceneAt, raftOf, timeline, world } from '../page.tsx';
 
@@ -107,7 +107,7 @@ function falseSentences(text: string): string[] {
 /** What is false in the headline of the moment on show. It has no way to say a text of the scene. */
 function falseHere(): string[] {
   const words: Words = {
-    text: messagesOf('en'),
+    text: getMessages('en'),
     name: formatAddress,
     say: () => expect.unreachable('a planned text is said'),
   };

@@ -8,14 +8,14 @@ import { getRepairsHeadingKey } from '../../../src/run/why-not/display.ts';
 import { WhyNotForecast } from '../../../src/run/why-not/forecast.ts';
 import { answerWhyNotQuestion, type WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 import { texts } from '../../../src/texts/en/texts.ts';
-import { speechOf } from '../../../src/texts/speech.ts';
+import { createTextFormatters } from '../../../src/texts/formatters.ts';
 import { afterActing, commitsAfter, endOf, type Moment, observe, serversIn, timeouts } from './observed.ts';
 import { questionsAbout } from './questions.ts';
 import { Evidence, falseSentencesOf } from './sentences.ts';
 
 /** Judges an answer as a person reads it: each sentence and each repair is compared with what the run then does. */
 
-const speech = speechOf(texts);
+const speech = createTextFormatters(texts);
 
 export interface Verdict {
   readonly answer: string;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { texts as en } from '../../../src/texts/en/texts.ts';
-import type { Texts } from '../../../src/texts/texts.ts';
+import type { TextTemplates } from '../../../src/texts/texts.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import { reportText } from '../../../src/tools/diagnose/say/report.ts';
 import { many } from '../../whole.ts';
@@ -108,7 +108,7 @@ it('counts what the log tells, in both languages, and not what happened', () => 
       name,
       lines: lines.filter((line, nth) => !line.includes('slow fdatasync') || nth % 2 === 0),
     }));
-  const textIn = (texts: Texts): string =>
+  const textIn = (texts: TextTemplates): string =>
     reportText(reportOf(log), texts)
       .findings.map(({ text }) => text)
       .join('\n');

@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { messagesOf } from '../../../src/texts/index.ts';
+import { getMessages } from '../../../src/texts/index.ts';
 import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import { LogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
 import { lanesOf } from '../../../src/tools/diagnose/state/lanes.ts';
@@ -55,12 +55,12 @@ it('copies for a ticket the 500 events around the time in sight, and says that t
     .slice(0, 1)
     .flatMap((first) => Array.from({ length: 2000 }, (_, nth) => ({ ...first, fromUs: startUs + nth * 1_000_000 })));
   const copied = (fromUs: number) =>
-    ticketText({ report: { ...report, findings }, window: { fromUs, spanUs: 2_000_000 } }, messagesOf('en'));
+    ticketText({ report: { ...report, findings }, window: { fromUs, spanUs: 2_000_000 } }, getMessages('en'));
   const times = copied(999_000_000).findings.map(({ time }) => time);
   expect([times.length, times[0], times.at(-1)]).toEqual([500, '03:16:40.0', '03:24:59.0']);
   expect(copied(0).findings).toHaveLength(500);
   expect(copied(0).about).toContain('The logs hold 2000 events. This text lists the 500');
-  expect(ticketText({ report, window: { fromUs: 0, spanUs: 1 } }, messagesOf('en')).about).not.toContain(
+  expect(ticketText({ report, window: { fromUs: 0, spanUs: 1 } }, getMessages('en')).about).not.toContain(
     'This text lists',
   );
 });

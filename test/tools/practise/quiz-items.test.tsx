@@ -10,13 +10,13 @@ import { quizItems } from '../../../src/page/windows/quiz-items.ts';
 import { saveFile } from '../../../src/page/windows/save-file.ts';
 import type { QuizItem } from '../../../src/run/questions/answer.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { messagesOf } from '../../../src/texts/index.ts';
+import { getMessages } from '../../../src/texts/index.ts';
 import { SceneQuestions } from '../../../src/tools/practise/view/questions.tsx';
 import { app, deeds, openSceneAt, timeline, toNextStop } from '../../page/page.tsx';
 
 function items() {
   const words = {
-    text: messagesOf('en'),
+    text: getMessages('en'),
     say: (text: string | { en: string }) => (typeof text === 'string' ? text : text.en),
   };
   return quizItems(app(), { ...words, name: namesOf(app().scenario) });

@@ -6,7 +6,7 @@ import { comparePlaces } from '../../../page/state/quiz.ts';
 import { currentTimeline, isInRoom } from '../../../page/state/store.ts';
 import { toolsChanged } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import { messagesOf } from '../../../texts/index.ts';
+import { getMessages } from '../../../texts/index.ts';
 import { placeOfRound } from '../model/decisions.ts';
 import { exchange } from './phones.ts';
 import { pollOf, turnPoll } from './questions.ts';
@@ -47,7 +47,7 @@ function turn(direction: 1 | -1): boolean {
 function headline(state: AppState): ReturnType<typeof serversHeadline> {
   const poll = pollOf(state, shared.getState());
   if (poll === null) return serversHeadline(state, shared.getState());
-  const { secondRound, talk } = messagesOf(state.language).theClass;
+  const { secondRound, talk } = getMessages(state.language).theClass;
   return poll.isOpen && poll.round === 2 ? { tag: secondRound, below: talk } : null;
 }
 

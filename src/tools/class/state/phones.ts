@@ -10,7 +10,7 @@ import { sayIn } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { encodeRunLink, isLinkTooLong } from '../../../run/scenario/link.ts';
 import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
-import { type Language, messagesOf } from '../../../texts/index.ts';
+import { getMessages, type Language } from '../../../texts/index.ts';
 import { totalOf } from '../model/poll.ts';
 import type { Counts, LecturerAsks, LecturerHears, Screen } from '../model/wire.ts';
 import { pollOf, rightOf } from './questions.ts';
@@ -76,7 +76,7 @@ async function screenOf(state: AppState, now: Shared): Promise<Screen> {
   const idle = { poll: '', isOpen: false, language: state.language, right: null, home: null };
   const poll = pollOf(state, now);
   if (poll !== null) {
-    const words = messagesOf(state.language).theClass;
+    const words = getMessages(state.language).theClass;
     const views = [{ ...poll.view, title: poll.round === 2 ? words.secondRound : '' }];
     const asked = { ...idle, poll: poll.name, isOpen: poll.isOpen, views };
     if (poll.stage !== 'resolved') return asked;
@@ -84,7 +84,7 @@ async function screenOf(state: AppState, now: Shared): Promise<Screen> {
     return { ...asked, right: rightOf(state, poll), home: home.link };
   }
   if (!playsServers(state, now)) {
-    const question = messagesOf(state.language).theClass.look;
+    const question = getMessages(state.language).theClass.look;
     return {
       ...idle,
       home: home.link,

@@ -9,7 +9,7 @@ import { namesOf, sayIn } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import type { Server } from '../../../raft/server.ts';
 import { getChoiceText, type StopJson } from '../../../run/scenario/types.ts';
-import { messagesOf } from '../../../texts/index.ts';
+import { getMessages } from '../../../texts/index.ts';
 import { type Advice, adviceFor, answerOfGuess, hasAnswers, percentRight, type Tally } from '../model/poll.ts';
 import { LIMITS, type Logs, type View } from '../model/wire.ts';
 import { change, type Progress, type Shared } from './shared.ts';
@@ -38,7 +38,7 @@ export function serversIn({ hosts }: World): { readonly raft: Server; readonly u
 /** Roles, terms and entries. Nothing in it tells what is committed, or when a timer runs out. */
 export function logsOf(state: AppState, servers: ReturnType<typeof serversIn>): Logs | null {
   if (servers.length === 0) return null;
-  const { theClass, common } = messagesOf(state.language);
+  const { theClass, common } = getMessages(state.language);
   const firstIndex = Math.max(1, ...servers.map(({ raft }) => raft.log.lastIndex - MOST_CELLS + 1));
   const isShort = servers.every(({ raft }) => raft.log.lastIndex - firstIndex < MOST_WITH_COMMANDS);
   const rows = servers.map(({ raft: { id, role, currentTerm, log }, up }) => ({
@@ -64,7 +64,7 @@ function viewOf(state: AppState, { beat, json }: ShownQuestion): View {
   if ('servers' in json.tap) {
     return { ...view, kind: 'many', options: servers.map(({ raft }) => namesOf(state.scenario)(raft.id)) };
   }
-  const { noEntry } = messagesOf(state.language).theClass;
+  const { noEntry } = getMessages(state.language).theClass;
   const count = Math.max(0, ...servers.map(({ raft }) => raft.log.lastIndex)) + 1;
   const options = Array.from({ length: count > LIMITS.options ? 0 : count }, (_, index) => String(index || noEntry));
   return { ...view, kind: 'one', options };

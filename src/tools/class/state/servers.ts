@@ -15,7 +15,7 @@ import type { Tool } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { entriesOf } from '../../../raft/log.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
-import { messagesOf } from '../../../texts/index.ts';
+import { getMessages } from '../../../texts/index.ts';
 import {
   answerOfGroup,
   type Choice,
@@ -113,25 +113,25 @@ function show(state: AppState, timeline: Timeline): void {
     appStore.setState({ branches: state.branches.map((one) => (one === branch ? { ...one, timeline } : one)) });
     return;
   }
-  const fresh = { timeline, forkStep: cursor.step, name: messagesOf(state.language).theClass.servers, cursor };
+  const fresh = { timeline, forkStep: cursor.step, name: getMessages(state.language).theClass.servers, cursor };
   appStore.setState(withBranch(state, fresh, isSceneForClass(state) ? undefined : []));
 }
 
 /** What the group of each server sees: its own state, and what it has to decide. */
 export function groupViews(state: AppState, round: readonly Choice[]): View[] {
-  const words = messagesOf(state.language).theClass;
+  const words = getMessages(state.language).theClass;
   return serversIn(worldOf(state)).map(({ raft, up }): View => {
     const choice = round.find(({ message }) => message.to === raft.id);
     const title = words.youAre(namesOf(state.scenario)(raft.id));
     const own = { title, kind: 'one', logs: logsOf(state, [{ raft: choice?.server ?? raft, up }]) } as const;
     if (choice === undefined) return { ...own, above: '', question: up ? words.idle : words.crashed, options: [] };
-    const above = situationOf(state, choice).join(messagesOf(state.language).betweenSentences);
+    const above = situationOf(state, choice).join(getMessages(state.language).betweenSentences);
     return { ...own, above, question: words.ask[choice.kind], options: [words.yes, words.no] };
   });
 }
 
 function situationOf(state: AppState, choice: Choice): string[] {
-  const { theClass: words, common } = messagesOf(state.language);
+  const { theClass: words, common } = getMessages(state.language);
   const name = namesOf(state.scenario);
   const { id, log, votedFor, currentTerm, configuration } = choice.server;
   const sender = name(choice.message.from);
@@ -158,7 +158,7 @@ const culpritsFor = weakMemoize((violation: Violation) => culpritsOf(currentTime
 
 /** Which decisions broke a safety rule. Null if none did, and empty if only small groups made them. */
 export function blameOf(state: AppState, now: Shared, violation: Violation): string | null {
-  const { theClass, betweenSentences } = messagesOf(state.language);
+  const { theClass, betweenSentences } = getMessages(state.language);
   const name = namesOf(state.scenario);
   const culprits = culpritsFor(violation);
   const sentences = culprits
@@ -177,7 +177,7 @@ function numberIn(choice: Choice): number {
 }
 
 export function serversHeadline(state: AppState, now: Shared): ReturnType<NonNullable<Tool['headline']>> {
-  const { theClass: words, betweenSentences, common } = messagesOf(state.language);
+  const { theClass: words, betweenSentences, common } = getMessages(state.language);
   const name = namesOf(state.scenario);
   const plain = { kind: 'question', tag: '', below: '' } as const;
   const [first] = openRound(state, now);

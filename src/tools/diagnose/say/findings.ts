@@ -1,5 +1,5 @@
-import { fill } from '../../../texts/text.ts';
-import type { Texts } from '../../../texts/texts.ts';
+import { fillTemplate } from '../../../texts/text.ts';
+import type { TextTemplates } from '../../../texts/texts.ts';
 import type { LostElections } from '../model/conclusions/lost-elections.ts';
 import { BRIEF_US, isOutage, type LeaderChange, type LogFinding, type Winner } from '../model/conclusions/report.ts';
 import { hasEnded, type Trouble } from '../model/conclusions/troubles.ts';
@@ -15,7 +15,7 @@ export interface FindingText {
 
 /** What the sentences of a report need: the texts, and the names and times that the report uses. */
 export interface Speaker {
-  readonly texts: Texts;
+  readonly texts: TextTemplates;
   readonly name: (server: ServerKey) => string;
   readonly names: (servers: readonly ServerKey[]) => string;
   readonly clock: (us: number) => string;
@@ -26,7 +26,7 @@ export function findingText(finding: LogFinding, speaker: Speaker): string {
   const { found, members } = texts.clusterLogs;
   switch (finding.type) {
     case 'started':
-      return fill(found.started, { servers: names(finding.servers) });
+      return fillTemplate(found.started, { servers: names(finding.servers) });
     case 'firstLeader':
       return winnerText(finding.after, speaker);
     case 'neverLed':
@@ -34,29 +34,32 @@ export function findingText(finding: LogFinding, speaker: Speaker): string {
     case 'leaderChange':
       return changeText(finding, speaker);
     case 'complaint':
-      return fill(texts.clusterLogs.complaints[finding.what], { servers: names(finding.servers) });
+      return fillTemplate(texts.clusterLogs.complaints[finding.what], { servers: names(finding.servers) });
     case 'electionsLost':
       return electionsText(finding.lost, speaker);
     case 'memberChanged':
-      return fill(members[finding.change], { peer: name(finding.peer) });
+      return fillTemplate(members[finding.change], { peer: name(finding.peer) });
     case 'snapshotSent':
-      return fill(found.snapshotSent, { server: name(finding.server), peer: name(finding.peer) });
+      return fillTemplate(found.snapshotSent, { server: name(finding.server), peer: name(finding.peer) });
     case 'slow':
       return slowText(finding, speaker);
     case 'clockAhead': {
       const by = durationText(Math.abs(finding.byUs));
-      return fill(finding.byUs > 0 ? found.clockAhead : found.clockBehind, { server: name(finding.server), by });
+      return fillTemplate(finding.byUs > 0 ? found.clockAhead : found.clockBehind, {
+        server: name(finding.server),
+        by,
+      });
     }
     case 'clocksDiffer':
     case 'clockMeasured': {
       const by = durationText(finding.byUs);
-      return fill(found[finding.type], { server: name(finding.server), peer: name(finding.peer), by });
+      return fillTemplate(found[finding.type], { server: name(finding.server), peer: name(finding.peer), by });
     }
     case 'counted':
       return countedText(finding, texts);
     case 'startedAgain':
     case 'outsider':
-      return fill(found[finding.type], { server: name(finding.server) });
+      return fillTemplate(found[finding.type], { server: name(finding.server) });
     default:
       return troubleText(finding, speaker);
   }
@@ -64,14 +67,14 @@ export function findingText(finding: LogFinding, speaker: Speaker): string {
 
 type Of<Type extends LogFinding['type']> = Extract<LogFinding, { readonly type: Type }>;
 
-function countedText({ times, elections, won, starts, longestUs }: Of<'counted'>, texts: Texts): string {
+function countedText({ times, elections, won, starts, longestUs }: Of<'counted'>, texts: TextTemplates): string {
   const { counted } = texts.clusterLogs;
   const duration = durationText(times.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0));
   return [
-    fill(counted.times, { duration }),
-    won > 0 ? fill(counted.elections, { elections, won }) : fill(counted.noneWon, { elections }),
-    ...(starts > 0 ? [fill(counted.starts, { starts })] : []),
-    ...(longestUs > 0 ? [fill(counted.longest, { duration: durationText(longestUs) })] : []),
+    fillTemplate(counted.times, { duration }),
+    won > 0 ? fillTemplate(counted.elections, { elections, won }) : fillTemplate(counted.noneWon, { elections }),
+    ...(starts > 0 ? [fillTemplate(counted.starts, { starts })] : []),
+    ...(longestUs > 0 ? [fillTemplate(counted.longest, { duration: durationText(longestUs) })] : []),
   ].join(texts.betweenSentences);
 }
 
@@ -82,18 +85,20 @@ function troubleText(finding: TroubleFinding, { texts, name, names, clock }: Spe
   const servers = names(finding.servers);
   const { type, fromUs, toUs } = finding;
   const to = toUs === null ? '' : clock(toUs);
-  if (type === 'frozen') return fill(found.frozen, { servers, duration: durationText((toUs ?? fromUs) - fromUs), to });
+  if (type === 'frozen')
+    return fillTemplate(found.frozen, { servers, duration: durationText((toUs ?? fromUs) - fromUs), to });
   if (type === 'cutOff') return cutText(finding, to, { texts, name, names, clock });
   const [missing] = finding.peers;
   const head =
     type === 'neverSeen' && missing !== undefined
-      ? fill(found.neverReached, { servers, missing: name(missing), count: finding.servers.length })
-      : fill(reasonOf(finding, texts) === null ? found[type] : found.endedFor, {
+      ? fillTemplate(found.neverReached, { servers, missing: name(missing), count: finding.servers.length })
+      : fillTemplate(reasonOf(finding, texts) === null ? found[type] : found.endedFor, {
           servers,
           count: finding.servers.length,
           reason: reasonOf(finding, texts) ?? '',
         });
-  const back = toUs === null || finding.isEndUnknown === true ? [] : [fill(found.startedAgainAt, { servers, to })];
+  const back =
+    toUs === null || finding.isEndUnknown === true ? [] : [fillTemplate(found.startedAgainAt, { servers, to })];
   const refused = type === 'neverSeen' && finding.why === 'closed' ? [found.refused] : [];
   return [head, ...refused, ...failedStartsText(finding, servers, texts), ...back].join(texts.betweenSentences);
 }
@@ -106,24 +111,31 @@ function cutText(finding: TroubleFinding, to: string, { texts, names }: Speaker)
       : [found.lostContact, found.cutOffToTheEnd, found.cutOff];
   const head = finding.isEndUnknown === true ? lost : finding.toUs === null ? lasting : over;
   return [
-    fill(head, { servers: names(finding.servers), peers: names(finding.peers), to }),
+    fillTemplate(head, { servers: names(finding.servers), peers: names(finding.peers), to }),
     ...(finding.isOneWay === true ? [found.oneWay] : []),
     ...(finding.isForCertificate === true ? [found.certificate] : []),
   ].join(texts.betweenSentences);
 }
 
 /** Why a process ended, where a line says it. */
-function reasonOf({ why, exitCode }: { why?: Trouble['why'] | null; exitCode?: number }, texts: Texts): string | null {
+function reasonOf(
+  { why, exitCode }: { why?: Trouble['why'] | null; exitCode?: number },
+  texts: TextTemplates,
+): string | null {
   const { reasons } = texts.clusterLogs;
   if (why === 'diskFull' || why === 'closed') return null;
-  return why ? reasons[why] : exitCode === undefined ? null : fill(reasons.exit, { code: exitCode });
+  return why ? reasons[why] : exitCode === undefined ? null : fillTemplate(reasons.exit, { code: exitCode });
 }
 
-function failedStartsText({ failedStarts }: Pick<Trouble, 'failedStarts'>, servers: string, texts: Texts): string[] {
+function failedStartsText(
+  { failedStarts }: Pick<Trouble, 'failedStarts'>,
+  servers: string,
+  texts: TextTemplates,
+): string[] {
   if (failedStarts === undefined) return [];
   const { found, reasons } = texts.clusterLogs;
   return [
-    fill(found.failedStarts, {
+    fillTemplate(found.failedStarts, {
       servers,
       count: failedStarts.count,
       reason: reasonOf(failedStarts, texts) ?? reasons.error,
@@ -135,17 +147,17 @@ function failedStartsText({ failedStarts }: Pick<Trouble, 'failedStarts'>, serve
 const ABOUT_US = 500_000;
 
 /** `3.3 s`, `11 to 13 s`, `at least 2.5 s` */
-export function lengthText(change: LeaderChange, endUs: number, texts: Texts): string {
+export function lengthText(change: LeaderChange, endUs: number, texts: TextTemplates): string {
   const { fromUs, toUs, earliestUs, latestUs, before } = change;
   const { lengths } = texts.clusterLogs;
   const [leastUs, mostUs] = [(toUs ?? endUs) - fromUs, (latestUs ?? Infinity) - earliestUs];
   const least = durationText(leastUs);
   if (latestUs === null || (before === null && earliestUs === fromUs))
-    return leastUs < BRIEF_US ? lengths.unknown : fill(lengths.atLeast, { least });
+    return leastUs < BRIEF_US ? lengths.unknown : fillTemplate(lengths.atLeast, { least });
   const most = durationText(mostUs);
   if (mostUs - leastUs < ABOUT_US || most === least) return least;
-  if (leastUs < BRIEF_US) return fill(lengths.atMost, { most });
-  return fill(lengths.between, { least: /^\S+ s$/.test(most) ? least.replace(/ s$/, '') : least, most });
+  if (leastUs < BRIEF_US) return fillTemplate(lengths.atMost, { most });
+  return fillTemplate(lengths.between, { least: /^\S+ s$/.test(most) ? least.replace(/ s$/, '') : least, most });
 }
 
 function changeText(change: LeaderChange, speaker: Speaker): string {
@@ -155,7 +167,7 @@ function changeText(change: LeaderChange, speaker: Speaker): string {
   const head =
     toUs === null
       ? found.noLeaderToTheEnd
-      : fill(toUs === latestUs ? found.noLeader : found.noLeaderFor, {
+      : fillTemplate(toUs === latestUs ? found.noLeader : found.noLeaderFor, {
           duration: lengthText(change, toUs, texts),
           to: clock(toUs),
         });
@@ -172,7 +184,9 @@ export function sequelText(change: LeaderChange, speaker: Speaker): string[] {
   const { after, elections } = change;
   const obstacles = obstacleText(change, speaker);
   const tried = elections === null || obstacles.length > 0 ? [] : [electionsText(elections, speaker)];
-  const lost = tried.map((text) => (after === null ? text : fill(speaker.texts.clusterLogs.found.before, { text })));
+  const lost = tried.map((text) =>
+    after === null ? text : fillTemplate(speaker.texts.clusterLogs.found.before, { text }),
+  );
   return [...obstacles, ...(after === null ? [] : [winnerText(after, speaker)]), ...lost];
 }
 
@@ -190,15 +204,16 @@ export function obstacleText(
     .slice(0, 9)
     .flatMap((trouble) => {
       const [servers, reason] = [name(trouble.server), trouble.server === before ? null : reasonOf(trouble, texts)];
-      const paused = trouble.kind === 'frozen' && trouble.server !== before ? [fill(found.paused, { servers })] : [];
+      const paused =
+        trouble.kind === 'frozen' && trouble.server !== before ? [fillTemplate(found.paused, { servers })] : [];
       return [
-        ...(reason === null ? paused : [fill(found.endedFor, { servers, count: 1, reason })]),
+        ...(reason === null ? paused : [fillTemplate(found.endedFor, { servers, count: 1, reason })]),
         ...failedStartsText(trouble, servers, texts),
       ];
     });
   const areDown = absent.every((one) => !others.includes(one.server) || hasEnded(one));
   return [
-    ...(isMore ? [fill(areDown ? found.othersDown : found.othersAway, { servers: names(others) })] : []),
+    ...(isMore ? [fillTemplate(areDown ? found.othersDown : found.othersAway, { servers: names(others) })] : []),
     ...new Set(details),
   ];
 }
@@ -214,48 +229,54 @@ const SLOW_LEADER = {
 export function causeText({ cause, before, absent }: LeaderChange, { texts, name, names }: Speaker): string {
   const { causes } = texts.clusterLogs;
   if (cause.kind === 'challenged' && cause.peer !== null && (before ?? cause.peer) === cause.peer)
-    return fill(causes.cameBack, { peer: name(cause.peer) });
+    return fillTemplate(causes.cameBack, { peer: name(cause.peer) });
   if (before === null) return causes.nobodyKnown;
   const leader = name(before);
   switch (cause.kind) {
     case 'handOver':
-      if (cause.isOrdered === null) return fill(causes.handedOver, { leader });
-      return fill(cause.isOrdered ? causes.ordered : causes.stopping, { leader });
+      if (cause.isOrdered === null) return fillTemplate(causes.handedOver, { leader });
+      return fillTemplate(cause.isOrdered ? causes.ordered : causes.stopping, { leader });
     case 'cutOff':
-      return fill(cause.peers.length === 0 ? causes.quorumLost : causes.cutOff, { leader, peers: names(cause.peers) });
+      return fillTemplate(cause.peers.length === 0 ? causes.quorumLost : causes.cutOff, {
+        leader,
+        peers: names(cause.peers),
+      });
     case 'shutdown':
-      return fill(causes.shutdown, { peers: names(cause.peers), count: cause.peers.length });
+      return fillTemplate(causes.shutdown, { peers: names(cause.peers), count: cause.peers.length });
     case 'majorityGone': {
       const ended = { peers: names(cause.ended), count: cause.ended.length };
-      if (cause.ended.length === cause.peers.length) return fill(causes.majorityEnded, { leader, ...ended });
-      const gone = fill(causes.majorityGone, { leader, peers: names(cause.peers) });
-      return cause.ended.length === 0 ? gone : gone + texts.betweenSentences + fill(causes.someEnded, ended);
+      if (cause.ended.length === cause.peers.length) return fillTemplate(causes.majorityEnded, { leader, ...ended });
+      const gone = fillTemplate(causes.majorityGone, { leader, peers: names(cause.peers) });
+      return cause.ended.length === 0 ? gone : gone + texts.betweenSentences + fillTemplate(causes.someEnded, ended);
     }
     case 'ended':
       if (cause.peers.length === 0) break;
-      return fill(causes.endedTogether, { leader, peers: names(cause.peers) });
+      return fillTemplate(causes.endedTogether, { leader, peers: names(cause.peers) });
     case 'slow':
-      return fill(causes[SLOW_LEADER[cause.what]], { leader });
+      return fillTemplate(causes[SLOW_LEADER[cause.what]], { leader });
     case 'returned':
     case 'timeouts':
     case 'unheard':
-      return fill(causes[cause.kind], { leader, peer: name(cause.peer) });
+      return fillTemplate(causes[cause.kind], { leader, peer: name(cause.peer) });
     case 'challenged':
-      if (cause.peer === null) return fill(causes.challengedBySome, { leader });
-      return fill(causes.challenged, { leader, peer: name(cause.peer) });
+      if (cause.peer === null) return fillTemplate(causes.challengedBySome, { leader });
+      return fillTemplate(causes.challenged, { leader, peer: name(cause.peer) });
     default:
   }
   const reason = reasonOf(absent.find(({ server, kind }) => server === before && kind === cause.kind) ?? {}, texts);
-  return reason === null ? fill(causes[cause.kind], { leader }) : fill(causes.endedFor, { leader, reason });
+  return reason === null
+    ? fillTemplate(causes[cause.kind], { leader })
+    : fillTemplate(causes.endedFor, { leader, reason });
 }
 
 function winnerText({ leader: key, isElected, term, votes, voters }: Winner, { texts, name }: Speaker): string {
   const { found } = texts.clusterLogs;
   const leader = name(key);
-  if (!isElected) return term === null ? fill(found.led, { leader }) : fill(found.ledTerm, { leader, term });
-  if (term === null) return fill(found.elected, { leader });
-  if (votes === null || voters === null) return fill(found.electedInTerm, { leader, term });
-  return fill(found.electedWithVotes, { leader, term, votes, voters });
+  if (!isElected)
+    return term === null ? fillTemplate(found.led, { leader }) : fillTemplate(found.ledTerm, { leader, term });
+  if (term === null) return fillTemplate(found.elected, { leader });
+  if (votes === null || voters === null) return fillTemplate(found.electedInTerm, { leader, term });
+  return fillTemplate(found.electedWithVotes, { leader, term, votes, voters });
 }
 
 function electionsText({ server: key, count, terms, isPre, why }: LostElections, { texts, name }: Speaker): string {
@@ -264,23 +285,23 @@ function electionsText({ server: key, count, terms, isPre, why }: LostElections,
   const [term, last] = [terms[0], terms.at(-1)];
   const isNumbered = term !== undefined && last !== undefined && terms.length === count;
   const head = isPre
-    ? fill(elections.pre, { server, count })
+    ? fillTemplate(elections.pre, { server, count })
     : !isNumbered
-      ? fill(elections.some, { server, count })
+      ? fillTemplate(elections.some, { server, count })
       : count === 1
-        ? fill(elections.one, { server, term })
+        ? fillTemplate(elections.one, { server, term })
         : count === 2
-          ? fill(elections.two, { server, term, last })
-          : fill(elections.many, { server, count, term, last });
-  return why === null ? head : head + texts.betweenSentences + fill(losses[why], { server });
+          ? fillTemplate(elections.two, { server, term, last })
+          : fillTemplate(elections.many, { server, count, term, last });
+  return why === null ? head : head + texts.betweenSentences + fillTemplate(losses[why], { server });
 }
 
 function slowText({ what, server, count, worstUs }: Of<'slow'>, { texts, name }: Speaker): string {
   const { slow } = texts.clusterLogs;
-  const head = fill(slow[what], { server: name(server), count });
+  const head = fillTemplate(slow[what], { server: name(server), count });
   if (worstUs === null) return head;
   const worst = what === 'heartbeat' ? slow.latest : slow.worst;
-  return head + texts.betweenSentences + fill(worst, { worst: durationText(worstUs) });
+  return head + texts.betweenSentences + fillTemplate(worst, { worst: durationText(worstUs) });
 }
 
 /** `17 ms`, `1.4 s`, `2 min 5 s`, `5 h 30 min` */

@@ -1,5 +1,5 @@
-import { fill, fillAny } from '../../../texts/text.ts';
-import type { Texts } from '../../../texts/texts.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
+import type { TextTemplates } from '../../../texts/texts.ts';
 import { type ClusterResult, type Difference, isDanger, KINDS, type Mistake } from '../model/own-raft/findings.ts';
 
 const SERVERS = ['peer', 'votedFor', 'newVote', 'savedVote'];
@@ -10,11 +10,11 @@ export function serverName({ names }: ClusterResult, id: number): string {
   return (names[id - 1] ?? '?').replace(/^\d+$/, 'S$&');
 }
 
-export function clusterName({ name }: ClusterResult, nth: number, { ownRaft }: Texts): string {
-  return `${fill(ownRaft.cluster, { nth: nth + 1 })}${name === '' ? '' : ` (${name})`}`;
+export function clusterName({ name }: ClusterResult, nth: number, { ownRaft }: TextTemplates): string {
+  return `${fillTemplate(ownRaft.cluster, { nth: nth + 1 })}${name === '' ? '' : ` (${name})`}`;
 }
 
-export function differenceText({ kind, server, values }: Difference, cluster: ClusterResult, texts: Texts) {
+export function differenceText({ kind, server, values }: Difference, cluster: ClusterResult, texts: TextTemplates) {
   const { ownRaft: words, decisions } = texts;
   const [rule, ...names] = KINDS[kind];
   const said = Object.fromEntries(
@@ -23,7 +23,8 @@ export function differenceText({ kind, server, values }: Difference, cluster: Cl
       value && SERVERS.includes(name) ? serverName(cluster, value) : (value ?? decisions.none),
     ]),
   );
-  const sentence = (who: string, does: string): string => fill(words.sentence, { who, does: fillAny(does, said) });
+  const sentence = (who: string, does: string): string =>
+    fillTemplate(words.sentence, { who, does: fillTemplateUnchecked(does, said) });
   const did = isDanger(kind) ? sentence(serverName(cluster, server), words.dangers[kind].did) : words.harmless[kind];
   const rows = names.flatMap((name) => {
     const inTrace = cluster.shift > 0 && INDEXES.test(name) ? Number(values[name]) - cluster.shift : null;
@@ -32,18 +33,18 @@ export function differenceText({ kind, server, values }: Difference, cluster: Cl
   return { rule, did, raft: isDanger(kind) ? sentence('Raft', words.dangers[kind].raft) : null, rows };
 }
 
-export function mistakeText(mistake: Mistake, { ownRaft: words }: Texts): string {
+export function mistakeText(mistake: Mistake, { ownRaft: words }: TextTemplates): string {
   const values = {
     call: 'call' in mistake ? words.calls[mistake.call] : '',
     name: 'name' in mistake ? mistake.name : '',
   };
-  return `${fill(words.line, mistake.place)}: ${fillAny(words.mistakes[mistake.kind], values)}`;
+  return `${fillTemplate(words.line, mistake.place)}: ${fillTemplateUnchecked(words.mistakes[mistake.kind], values)}`;
 }
 
 /** What was found in a cluster, in one line. */
-export function verdictOf(cluster: ClusterResult, texts: Texts): string {
+export function verdictOf(cluster: ClusterResult, texts: TextTemplates): string {
   const [first] = cluster.dangers;
   if (first !== undefined)
-    return `${fill(texts.ownRaft.line, first.place)}: ${differenceText(first, cluster, texts).did}`;
-  return cluster.isJudged ? fill(texts.ownRaft.fine, cluster) : texts.ownRaft.unjudged;
+    return `${fillTemplate(texts.ownRaft.line, first.place)}: ${differenceText(first, cluster, texts).did}`;
+  return cluster.isJudged ? fillTemplate(texts.ownRaft.fine, cluster) : texts.ownRaft.unjudged;
 }

@@ -1,6 +1,6 @@
-import { listText } from '../../../texts/say/scene.ts';
-import { fill } from '../../../texts/text.ts';
-import type { Texts } from '../../../texts/texts.ts';
+import { formatListWithAnd } from '../../../texts/say/event-context.ts';
+import { fillTemplate } from '../../../texts/text.ts';
+import type { TextTemplates } from '../../../texts/texts.ts';
 import { isOrdered, type LogFinding, type LogReport, outages, worstOutages } from '../model/conclusions/report.ts';
 import type { LinePlace, ServerKey, SourceFile } from '../model/recording.ts';
 import {
@@ -33,7 +33,7 @@ const YEAR_US = 365 * DAY_US;
 /** A report in the words of a language: with all of its findings, or with those that are wanted. */
 export function reportText(
   report: LogReport,
-  texts: Texts,
+  texts: TextTemplates,
   wanted: readonly LogFinding[] = report.findings,
 ): ReportText {
   const speaker = speakerOf(report, texts);
@@ -47,7 +47,7 @@ export function reportText(
   return { title, summary: summaryText(report, speaker), about: aboutText(report, speaker), violations, findings };
 }
 
-export function speakerOf({ servers, fromUs, toUs }: LogReport, texts: Texts): Speaker {
+export function speakerOf({ servers, fromUs, toUs }: LogReport, texts: TextTemplates): Speaker {
   const labels = new Map(servers.map(({ key, label }) => [key, label]));
   const name = (server: ServerKey): string => labels.get(server) ?? server;
   const isLong = dayOf(fromUs ?? 0) !== dayOf(toUs ?? 0);
@@ -55,7 +55,7 @@ export function speakerOf({ servers, fromUs, toUs }: LogReport, texts: Texts): S
     texts,
     name,
     names: (some) =>
-      listText(
+      formatListWithAnd(
         servers.flatMap(({ key, label }) => (some.includes(key) ? [label] : [])),
         texts,
       ),
@@ -90,10 +90,10 @@ export function aboutText(report: LogReport, { texts, names }: Speaker): string 
   );
   const hasZones = files.every(({ telling, hasZone }) => telling === 0 || hasZone);
   const sentences = [
-    fill(summary.span, { servers: logs, from, to }),
+    fillTemplate(summary.span, { servers: logs, from, to }),
     isDated ? (hasZones ? summary.utc : summary.asWritten) : summary.undated,
     ...(areClocksKnown ? [] : [summary.unknownClocks]),
-    ...files.flatMap((file) => (file.isMixed ? [fill(summary.mixed, { file: file.name })] : [])),
+    ...files.flatMap((file) => (file.isMixed ? [fillTemplate(summary.mixed, { file: file.name })] : [])),
   ];
   return sentences.join(texts.betweenSentences);
 }
@@ -145,18 +145,18 @@ function leaderlessText(report: LogReport, speaker: Speaker): string[] {
   const cause = causeText(finding, speaker);
   const whole = [cause, ...(finding.latestUs === null ? sequelText : obstacleText)(finding, speaker)];
   if (times.length === 1)
-    return [fill(summary.leaderlessOnce, time), ...whole, ...(showsEveryGap ? [] : [summary.more])];
+    return [fillTemplate(summary.leaderlessOnce, time), ...whole, ...(showsEveryGap ? [] : [summary.more])];
   const total = times.reduce((sum, one) => sum + one.toUs - one.fromUs, 0);
   const again = times.filter(({ finding: other }) => causeText(other, speaker) === cause).length;
   const which = finding.toUs === null ? summary.lasting : isOrdered(main) ? summary.longest : summary.longestFailure;
   return [
-    fill(showsEveryGap ? summary.leaderless : summary.leaderlessAtLeast, {
+    fillTemplate(showsEveryGap ? summary.leaderless : summary.leaderlessAtLeast, {
       count: times.length,
       total: durationText(total),
     }),
-    fill(which, time),
+    fillTemplate(which, time),
     ...whole,
-    ...(again > 1 ? [fill(summary.sameCause, { count: again })] : []),
+    ...(again > 1 ? [fillTemplate(summary.sameCause, { count: again })] : []),
   ];
 }
 
@@ -168,10 +168,12 @@ function lastText({ lastLeader: last, shutdownFromUs, troubles }: LogReport, { t
     const stops = troubles.filter(
       ({ kind, toUs, fromUs }) => kind === 'stopped' && toUs === null && fromUs >= shutdownFromUs,
     );
-    return fill(summary.shutDown, { peers: names(stops.map(({ server }) => server)), count: stops.length });
+    return fillTemplate(summary.shutDown, { peers: names(stops.map(({ server }) => server)), count: stops.length });
   }
   const leader = name(last.leader);
-  return last.term === null ? fill(summary.leads, { leader }) : fill(summary.leadsInTerm, { leader, term: last.term });
+  return last.term === null
+    ? fillTemplate(summary.leads, { leader })
+    : fillTemplate(summary.leadsInTerm, { leader, term: last.term });
 }
 
 function dayOf(us: number): number {

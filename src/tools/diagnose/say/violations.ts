@@ -1,5 +1,5 @@
-import { fill, fillAny } from '../../../texts/text.ts';
-import type { Texts } from '../../../texts/texts.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
+import type { TextTemplates } from '../../../texts/texts.ts';
 import type { LogReport } from '../model/conclusions/report.ts';
 import type { Breach, SafetyReport, SentValue } from '../model/safety/violations.ts';
 import type { FindingText, Speaker } from './findings.ts';
@@ -16,7 +16,7 @@ export function violationTexts({ violations, mismatches }: SafetyReport, speaker
     evidence: violation.evidence,
   }));
   if (mismatches.length === 0) return told;
-  const text = fill(texts.clusterLogs.violations.gaps, { count: mismatches.length });
+  const text = fillTemplate(texts.clusterLogs.violations.gaps, { count: mismatches.length });
   return [
     ...told,
     { time: '', text, evidence: mismatches.slice(0, SHOWN_MISMATCHES).flatMap(({ evidence }) => evidence) },
@@ -24,9 +24,12 @@ export function violationTexts({ violations, mismatches }: SafetyReport, speaker
 }
 
 /** Logs say little about safety, so that nothing was found is told only for traces. */
-export function safetySummary({ safety, files }: LogReport, { clusterLogs: { summary } }: Texts): readonly string[] {
+export function safetySummary(
+  { safety, files }: LogReport,
+  { clusterLogs: { summary } }: TextTemplates,
+): readonly string[] {
   const count = safety.violations.length;
-  if (count > 0) return [fill(summary.illegal, { count })];
+  if (count > 0) return [fillTemplate(summary.illegal, { count })];
   const isTrace = files.some(({ format }) => format !== null && TRACES.includes(format));
   return isTrace ? [summary.legal] : [];
 }
@@ -38,27 +41,35 @@ function breachText(breach: Breach, { texts, name }: Speaker): string {
   switch (breach.type) {
     case 'twoLeaders': {
       const [server, peer] = breach.servers;
-      return fill(violations.twoLeaders, { server: name(server), peer: name(peer), term: breach.term });
+      return fillTemplate(violations.twoLeaders, { server: name(server), peer: name(peer), term: breach.term });
     }
     case 'twoVotes': {
       const [candidate, peer] = breach.candidates;
       const voter = { server: name(breach.server), term: breach.term };
-      return fill(violations.twoVotes, { ...voter, candidate: name(candidate), peer: name(peer) });
+      return fillTemplate(violations.twoVotes, { ...voter, candidate: name(candidate), peer: name(peer) });
     }
     case 'voteForgotten':
     case 'olderLogElected':
-      return fill(violations[breach.type], { ...breach, server: name(breach.server), peer: name(breach.peer) });
+      return fillTemplate(violations[breach.type], { ...breach, server: name(breach.server), peer: name(breach.peer) });
     case 'entriesDiffer':
-      return fill(violations.entriesDiffer, breach);
+      return fillTemplate(violations.entriesDiffer, breach);
     case 'twoCommitted':
-      return fill(violations.twoCommitted, { index: breach.index, term: breach.terms[0], other: breach.terms[1] });
+      return fillTemplate(violations.twoCommitted, {
+        index: breach.index,
+        term: breach.terms[0],
+        other: breach.terms[1],
+      });
     case 'commitBeyondLog':
-      return fill(violations.commitBeyondLog, { ...breach, server: name(breach.server), last: breach.lastIndex });
+      return fillTemplate(violations.commitBeyondLog, {
+        ...breach,
+        server: name(breach.server),
+        last: breach.lastIndex,
+      });
     case 'saidOther':
-      return fill(violations[SAID[breach.what]], { ...breach, server: name(breach.server) });
+      return fillTemplate(violations[SAID[breach.what]], { ...breach, server: name(breach.server) });
     // The other sentences call their numbers as the breach does.
     default:
-      return fillAny(violations[breach.type], { ...breach, server: name(breach.server) });
+      return fillTemplateUnchecked(violations[breach.type], { ...breach, server: name(breach.server) });
   }
 }
 

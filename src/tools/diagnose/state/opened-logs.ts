@@ -5,7 +5,7 @@ import { startWork } from '../../../page/shared/work.ts';
 import { appStore } from '../../../page/state/hooks.ts';
 import { parseLenientJsonFile } from '../../../run/scenario/json-text.ts';
 import { formatScenarioProblem } from '../../../run/scenario/problem.ts';
-import { loadMessages, messagesOf } from '../../../texts/index.ts';
+import { getMessages, loadMessages } from '../../../texts/index.ts';
 import type { LogFormat } from '../model/formats/described-format.ts';
 import { readFormatJson } from '../say/described-format.ts';
 import {
@@ -132,7 +132,7 @@ async function sortedOut(files: readonly File[]): Promise<Result<Sorted, string>
     }
     const { language } = appStore.getState();
     await loadMessages(language);
-    const texts = messagesOf(language);
+    const texts = getMessages(language);
     const read = parseLenientJsonFile(bytes, (json) => readFormatJson(json, texts));
     if (!read.ok) return fail(`${file.name}: ${read.error.map(formatScenarioProblem).join(' ')}`);
     format = read.value;

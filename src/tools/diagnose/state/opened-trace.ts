@@ -4,8 +4,8 @@ import { closePlace, openedPlace } from '../../../page/state/place.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
-import { loadMessages, messagesOf } from '../../../texts/index.ts';
-import { fill } from '../../../texts/text.ts';
+import { getMessages, loadMessages } from '../../../texts/index.ts';
+import { fillTemplate } from '../../../texts/text.ts';
 import { byUrgency, type ClusterResult } from '../model/own-raft/findings.ts';
 import { checkTraces, TraceSource } from '../model/own-raft/read-trace.ts';
 import { recordedRun, stepOfLine } from '../model/own-raft/recorded-run.ts';
@@ -69,9 +69,9 @@ export async function openIfTrace(files: readonly File[]): Promise<boolean> {
   const cluster = named ?? clusters.toSorted(byUrgency)[0];
   if (cluster !== undefined) await showLine({ files, clusters }, cluster, named && linked);
   const file = others[0] ?? cutOff;
-  const { ownRaft: words } = messagesOf(language);
+  const { ownRaft: words } = getMessages(language);
   if (file !== undefined)
-    setNotice({ kind: 'problem', text: fill(others.length > 0 ? words.noTrace : words.cutOff, { file }) });
+    setNotice({ kind: 'problem', text: fillTemplate(others.length > 0 ? words.noTrace : words.cutOff, { file }) });
   return true;
 }
 

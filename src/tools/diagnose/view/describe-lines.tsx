@@ -3,7 +3,7 @@ import { Button } from '../../../page/shared/button.tsx';
 import { useText } from '../../../page/state/text.ts';
 import { ChoiceField, TextField } from '../../../page/windows/fields.tsx';
 import { saveFile } from '../../../page/windows/save-file.ts';
-import { fill } from '../../../texts/text.ts';
+import { fillTemplate } from '../../../texts/text.ts';
 import {
   DEFAULT_UNIT,
   type DescribedLine,
@@ -148,7 +148,7 @@ function Fit({ draft, lines }: { readonly draft: WrittenLine; readonly lines: re
   const read = describedLine(draft);
   if (!read.ok) return <p role="status">{lineProblemText(read.error, text)}</p>;
   const count = lines.filter((line) => knownLine(line, { lines: [read.value] }) !== null).length;
-  return <p role="status">{fill(text.logFormat.form.fits, { count, lines: lines.length })}</p>;
+  return <p role="status">{fillTemplate(text.logFormat.form.fits, { count, lines: lines.length })}</p>;
 }
 
 function KnownLines(props: {

@@ -5,7 +5,7 @@ import { closePlace } from '../../../page/state/place.ts';
 import { useText } from '../../../page/state/text.ts';
 import { CheckField } from '../../../page/windows/fields.tsx';
 import { parseScenario } from '../../../run/scenario/parse.ts';
-import { fill } from '../../../texts/text.ts';
+import { fillTemplate } from '../../../texts/text.ts';
 import {
   type LeaderChange,
   type LogFinding,
@@ -192,7 +192,8 @@ function headOf(
   return {
     time: texts.logsWindow.oneOf(inTime.length, time, chosen.latestUs === null ? '' : speaker.clock(chosen.latestUs)),
     length:
-      fill(chosen.toUs === null ? found.noLeaderToTheEnd : found.noLeaderFor, { duration }) + texts.betweenSentences,
+      fillTemplate(chosen.toUs === null ? found.noLeaderToTheEnd : found.noLeaderFor, { duration }) +
+      texts.betweenSentences,
     text: [causeText(chosen, speaker), ...sequelText(chosen, speaker)].join(texts.betweenSentences),
     evidence,
   };

@@ -9,8 +9,8 @@ import { useNames, useText } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { entryMarks } from '../../../picture/figure/log-row.ts';
 import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
-import { messagesOf } from '../../../texts/index.ts';
-import { fill } from '../../../texts/text.ts';
+import { getMessages } from '../../../texts/index.ts';
+import { fillTemplate } from '../../../texts/text.ts';
 import { byUrgency, type Difference } from '../model/own-raft/findings.ts';
 import { actionFor, stepOfLine } from '../model/own-raft/recorded-run.ts';
 import { clusterName, differenceText, mistakeText, verdictOf } from '../say/own-raft.ts';
@@ -25,7 +25,7 @@ function placeOf(state: AppState) {
 }
 
 export function headlineOf(state: AppState) {
-  const [cluster, place, text] = [traceOf(state)?.cluster, placeOf(state), messagesOf(state.language)];
+  const [cluster, place, text] = [traceOf(state)?.cluster, placeOf(state), getMessages(state.language)];
   if (cluster === undefined) return null;
   const { ownRaft: words } = text;
   if (currentTimeline(state).appliedActions.length === 1) return { above: words.takesOver };
@@ -34,8 +34,10 @@ export function headlineOf(state: AppState) {
     return { above: '', main: cluster.isJudged ? verdictOf(cluster, text) : words.flawed };
   if (place === undefined) return null;
   const danger = cluster.dangers.find((one) => one.place.nth === place.nth);
-  if (danger === undefined) return { tag: fill(words.line, place) };
-  const above = fill(danger === cluster.dangers[0] ? words.first : words.later, { place: fill(words.line, place) });
+  if (danger === undefined) return { tag: fillTemplate(words.line, place) };
+  const above = fillTemplate(danger === cluster.dangers[0] ? words.first : words.later, {
+    place: fillTemplate(words.line, place),
+  });
   return { kind: 'broken' as const, above, main: differenceText(danger, cluster, text).did, below: '' };
 }
 
@@ -98,16 +100,16 @@ export function TraceCard() {
           {lists[title].map((one) => (
             <p key={one.kind}>
               <Button className="quiet" onClick={() => goTo(one)}>
-                {fill(words.times, { ...one.place, count: one.count })}
+                {fillTemplate(words.times, { ...one.place, count: one.count })}
               </Button>{' '}
               {differenceText(one, cluster, text).did}
             </p>
           ))}
         </div>
       ))}
-      {cluster.outlived > 0 && <small>{fill(words.outlived, { count: cluster.outlived })}</small>}
+      {cluster.outlived > 0 && <small>{fillTemplate(words.outlived, { count: cluster.outlived })}</small>}
       <small>{words.untold}</small>
-      {part !== null && <small>{fill(words.window, part)}</small>}
+      {part !== null && <small>{fillTemplate(words.window, part)}</small>}
     </section>
   );
 }
@@ -132,7 +134,7 @@ function Outcome({
   const vote = votedFor === null ? decisions.none : name(votedFor);
   return (
     <div>
-      <b>{title ?? fill(words.yours, { who: name(id) })}</b>
+      <b>{title ?? fillTemplate(words.yours, { who: name(id) })}</b>
       <Drawing viewBox={`0 0 ${CELLS * (CELL.width + 3)} 42`} aria-hidden="true">
         {indexes.map((index, nth) => {
           const [entry, state] = [log.entryAt(index), index > commitIndex ? 'open' : 'committed'] as const;
@@ -148,7 +150,7 @@ function Outcome({
           );
         })}
       </Drawing>
-      {fill(words.state, { role: roleNames[role], term, vote, commitIndex })}
+      {fillTemplate(words.state, { role: roleNames[role], term, vote, commitIndex })}
     </div>
   );
 }

@@ -8,7 +8,7 @@ import { Problems } from '../../../page/windows/window.tsx';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { type Scenario, serverCount } from '../../../run/scenario/types.ts';
 import type { Messages } from '../../../texts/index.ts';
-import { fill } from '../../../texts/text.ts';
+import { fillTemplate } from '../../../texts/text.ts';
 import { MOST_RUNS } from '../model/experiment.ts';
 import { FIGURE_NAMES } from '../model/figures.ts';
 import { MEASURE_NAMES } from '../model/measures.ts';
@@ -50,7 +50,7 @@ export default function ExperimentPlace() {
   }, [asked, own]);
   const problems = [
     ...(problem === null ? [] : [experimentProblemText(calledAsHere(problem, text), text)]),
-    ...(hasRuns ? [] : [fill(words.problems.badRuns, { most: MOST_RUNS })]),
+    ...(hasRuns ? [] : [fillTemplate(words.problems.badRuns, { most: MOST_RUNS })]),
   ];
   const questions = questionsIn(text);
   const current = questions.find(({ question }) => question === written.question);

@@ -11,7 +11,7 @@ import { svgOf } from '../../../picture/figure/svg.ts';
 import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
 import { pngFrom } from '../../../picture/marks/svg-file.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { fill } from '../../../texts/text.ts';
+import { fillTemplate } from '../../../texts/text.ts';
 import { type Advice, adviceIn } from '../model/advice.ts';
 import { type Combination, combinationsOf, type Experiment, oneRun } from '../model/experiment.ts';
 import { FIGURES } from '../model/figures.ts';
@@ -63,7 +63,7 @@ export function Results({ playing, written, own }: Props) {
     <section className="experiment-results" aria-label={words.measures[experiment.measure]}>
       {!isOver && (
         <div className="place-row">
-          <progress value={done} max={all} aria-label={fill(words.playing, { done, all })} />
+          <progress value={done} max={all} aria-label={fillTemplate(words.playing, { done, all })} />
           <Button className="button" onClick={endExperiment}>
             {words.stop}
           </Button>
@@ -74,7 +74,7 @@ export function Results({ playing, written, own }: Props) {
         <>
           <PlotView plot={experimentPlot(found, text)} onChoice={choose} />
           {advice !== null && <Costs advice={advice} chosenMs={chosenMs} onChoice={choose} />}
-          {missing > 0 && <p>{fill(words.missing, { missing, runs: done })}</p>}
+          {missing > 0 && <p>{fillTemplate(words.missing, { missing, runs: done })}</p>}
           <ResultsTable {...found} combinations={combinations} />
           <Ways found={found} playing={playing} combinations={combinations} written={written} own={own} />
         </>
@@ -120,7 +120,7 @@ function Costs({ advice: { tried, recommended }, chosenMs, onChoice }: CostsProp
         />
       </div>
       <p>{costText(shown, text)}</p>
-      <p>{fill(words.pauses, { low: shown.timeoutMs })}</p>
+      <p>{fillTemplate(words.pauses, { low: shown.timeoutMs })}</p>
     </>
   );
 }

@@ -9,7 +9,7 @@ import type { App } from '../../../page/state/store.ts';
 import type { Source } from '../../../page/state/types.ts';
 import { loadSceneScenario } from '../../../run/scenario/scene.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { languages, loadMessages, messagesOf } from '../../../texts/index.ts';
+import { getMessages, listLanguages, loadMessages } from '../../../texts/index.ts';
 import { drawQuestion } from '../model/random/draw.ts';
 import {
   type Level,
@@ -94,12 +94,12 @@ export function nextRandom({ order, inTurn }: RandomSource): RandomSource {
 
 /** The question as a scenario that speaks all languages of the page, as its link may be sent to anybody. */
 export async function randomScenario(order: RandomOrder): Promise<Scenario> {
-  await Promise.all(languages().map(loadMessages));
+  await Promise.all(listLanguages().map(loadMessages));
   const question = drawQuestion(order);
   const texts = Object.fromEntries(
-    languages().map((language) => [language, randomTexts(question, messagesOf(language))]),
+    listLanguages().map((language) => [language, randomTexts(question, getMessages(language))]),
   ) as TextsByLanguage;
-  return scenarioOf(question, messagesOf('en').randomQuestions[order.kind].title, texts);
+  return scenarioOf(question, getMessages('en').randomQuestions[order.kind].title, texts);
 }
 
 /** Which questions were answered right, as long as the page is open. */

@@ -13,7 +13,7 @@ import { parseScenario } from '../../../run/scenario/parse.ts';
 import type { LinkViewOptions } from '../../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
-import { type Language, messagesOf } from '../../../texts/index.ts';
+import { getMessages, type Language } from '../../../texts/index.ts';
 import { actsOf, inOrder, scenarioWith, type Verdict, verdictOf } from '../model/judge.ts';
 import { nearestTask, startOf, TASKS, type Task, taskNamed } from '../model/tasks.ts';
 
@@ -65,7 +65,7 @@ appStore.subscribe((state, before) => {
 
 /** Opens a task at its start. Acts that come with it are played at once. */
 export function openTask(app: App, task: Task, start: Scenario = startOf(task)): void {
-  const title = messagesOf(app.getState().language).tasks.number(task.number, TASKS.length);
+  const title = getMessages(app.getState().language).tasks.number(task.number, TASKS.length);
   app.getState().openScenario({ ...start, title }, { kind: 'task', name: task.name });
   closePlace();
   if (start.actions !== undefined) app.getState().play();
@@ -78,7 +78,7 @@ export async function openTaskLink(
   request: LinkToolRequest | null,
 ): Promise<string | null> {
   const { scenario, language } = app.getState();
-  const { tasks, slipsText } = messagesOf(language);
+  const { tasks, slipsText } = getMessages(language);
   const name = request?.kind === 'task' ? request.name : (view.task ?? '');
   const task = taskNamed(name);
   if (task === undefined) {
@@ -129,7 +129,7 @@ function inLanguage(text: TranslatedTextJson, language: Language): string {
 export const headlineOf: NonNullable<Tool['headline']> = (state, said) => {
   const now = tryOf(state);
   if (now === null) return null;
-  const { tasks, betweenSentences } = messagesOf(state.language);
+  const { tasks, betweenSentences } = getMessages(state.language);
   const { task, acts, given, reachedAt } = now;
   const title = inLanguage(task.title, state.language);
   if (now.state === 'solved') {

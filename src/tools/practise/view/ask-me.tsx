@@ -10,7 +10,7 @@ import type { AppState } from '../../../page/state/types.ts';
 import { ChoiceField } from '../../../page/windows/fields.tsx';
 import { quizItems } from '../../../page/windows/quiz-items.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { fill } from '../../../texts/text.ts';
+import { fillTemplate } from '../../../texts/text.ts';
 import { LEVELS, RANDOM_KINDS } from '../model/random/question.ts';
 import {
   askNext,
@@ -93,7 +93,7 @@ function logsIn({ servers }: Scenario, { text }: Words): string {
     const terms = (state?.log ?? []).map((entry) => (typeof entry === 'number' ? entry : entry.term));
     return `${id}${text.common.signs.colon}${terms.join(' ') || text.common.none}`;
   });
-  return fill(text.randomQuestions.logsAre, { logs: logs.join(text.common.signs.saying) });
+  return fillTemplate(text.randomQuestions.logsAre, { logs: logs.join(text.common.signs.saying) });
 }
 
 /** How many questions were answered right, and the way to the next one once this one is answered. */

@@ -12,8 +12,8 @@ import { termStyle } from '../../../picture/figure/term-pattern.ts';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Messages } from '../../../texts/index.ts';
-import { fill } from '../../../texts/text.ts';
-import type { NameOf } from '../../../texts/types.ts';
+import { fillTemplate } from '../../../texts/text.ts';
+import type { HostNamer } from '../../../texts/types.ts';
 import { playPlan } from '../model/possible/play-plan.ts';
 import { type DrawnMoment, isPossible, type PlanOrReason } from '../model/possible/possible.ts';
 import { impossibleText, termText } from '../say.ts';
@@ -72,7 +72,7 @@ export function DrawnLogs() {
       {logs.map((log, place) => (
         <TextField
           key={name(place + 1)}
-          label={fill(words.log, { server: name(place + 1) })}
+          label={fillTemplate(words.log, { server: name(place + 1) })}
           value={log}
           inputMode="numeric"
           className="long mono"
@@ -96,7 +96,7 @@ export function DrawnLogs() {
       <ChoiceField
         label={words.committed}
         value={String(committed.who)}
-        options={whoOptions(words.anything, (server) => fill(words.upTo, { server }))}
+        options={whoOptions(words.anything, (server) => fillTemplate(words.upTo, { server }))}
         onChange={(who) => change({ committed: { ...committed, who: Number(who) } })}
       />
       {committed.who !== 0 && (
@@ -134,7 +134,7 @@ function AnswerPart({ drawn, verdict }: Answer) {
   const { terms } = verdict;
   return (
     <>
-      <p>{fill(words.possible, { count: terms.length })}</p>
+      <p>{fillTemplate(words.possible, { count: terms.length })}</p>
       <ol className="place-steps">
         {terms.map((plan) => (
           <li key={plan.term}>{termText(plan, name, text)}</li>
@@ -231,7 +231,7 @@ function numbersIn(written: string): number[] {
 /** What was drawn, or a sentence for each field that does not take what was written in it. */
 function readDrawing(
   { logs, leader, committed }: Drawing,
-  name: NameOf,
+  name: HostNamer,
   { drawnLogs: words }: Messages,
 ): { readonly drawn: DrawnMoment } | { readonly problems: readonly string[] } {
   const terms = logs.map(numbersIn);
@@ -239,19 +239,19 @@ function readDrawing(
     const server = name(place + 1);
     const written = logs[place] ?? '';
     const isWrong = log.some((term) => term < 1 || term > MOST) || /[^\d\s,;.|/、，；]/.test(written.normalize('NFKC'));
-    if (isWrong) return [fill(words.noTerm, { server, written, most: MOST })];
-    return log.length > MOST ? [fill(words.tooLong, { server, most: MOST })] : [];
+    if (isWrong) return [fillTemplate(words.noTerm, { server, written, most: MOST })];
+    return log.length > MOST ? [fillTemplate(words.tooLong, { server, most: MOST })] : [];
   });
   const numberOf = (text: string, field: string): number => {
     const [number = 0] = numbersIn(text.length > 1 ? `${text} ` : text);
-    if (number < 1 || number > MOST) problems.push(fill(words.noNumber, { field, most: MOST }));
+    if (number < 1 || number > MOST) problems.push(fillTemplate(words.noNumber, { field, most: MOST }));
     return number;
   };
   const leads = leader.who === 0 ? undefined : { server: leader.who, term: numberOf(leader.term, words.term) };
   const isCommitted = committed.who !== 0;
   const index = isCommitted ? numberOf(committed.index, words.committed) : 0;
   if (isCommitted && index > (terms[committed.who - 1]?.length ?? 0))
-    problems.push(fill(words.noEntry, { server: name(committed.who), index }));
+    problems.push(fillTemplate(words.noEntry, { server: name(committed.who), index }));
   if (problems.length > 0) return { problems };
   return {
     drawn: { logs: terms, leader: leads, committed: isCommitted ? { server: committed.who, index } : undefined },

@@ -14,7 +14,7 @@ import type { AppState } from '../../../page/state/types.ts';
 import { ChoiceField } from '../../../page/windows/fields.tsx';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { findFirstManualEditStep } from '../../../run/timeline/edit.ts';
-import { messagesOf } from '../../../texts/index.ts';
+import { getMessages } from '../../../texts/index.ts';
 import {
   failingScenario,
   isFound,
@@ -127,13 +127,13 @@ export function openLab(app: App, after?: LabRule): void {
   const from = after === undefined ? 0 : LAB_RULES.indexOf(after) + 1;
   const inTurn = [...LAB_RULES.slice(from), ...LAB_RULES.slice(0, from)];
   const rule = inTurn.find((one) => !foundRules.get().includes(one)) ?? at(inTurn, 0);
-  const scenario = { ...labScenario(messagesOf('en').lab.title, rule), secret: true };
+  const scenario = { ...labScenario(getMessages('en').lab.title, rule), secret: true };
   app.getState().openScenario(scenario, { kind: 'lab', end: null });
 }
 
 /** Play stops by itself where the safety rule falls. */
 function showFailing(app: App, rule: LabRule, end: LabEnd): void {
-  app.getState().openScenario(failingScenario(messagesOf('en').lab.title, rule), { kind: 'lab', end });
+  app.getState().openScenario(failingScenario(getMessages('en').lab.title, rule), { kind: 'lab', end });
   app.getState().play();
 }
 

@@ -4,7 +4,7 @@ import { parseClaim } from '../../../run/query/compile.ts';
 import { claimToSearchGoal, type SearchGoal } from '../../../run/query/goal.ts';
 import { findWordIgnoringCase } from '../../../run/scenario/handwritten-link.ts';
 import { serverCount } from '../../../run/scenario/types.ts';
-import { messagesOf } from '../../../texts/index.ts';
+import { getMessages } from '../../../texts/index.ts';
 import { TWO_LEADERS } from '../say.ts';
 import { openSearch } from './searching.ts';
 
@@ -36,5 +36,5 @@ export function openSearchLink(find: string, hasCluster: boolean): string | null
   const [rule, ...more] = scenario.broken ?? [];
   const isAboutRule = rule !== undefined && more.length === 0 && !hasCluster && aim.kind === 'anyRule';
   openSearch({ aim, ...(isAboutRule && { breaking: rule }) });
-  return goal === null ? messagesOf(language).slipsText([{ kind: 'find', written: `find=${find}` }]) : null;
+  return goal === null ? getMessages(language).slipsText([{ kind: 'find', written: `find=${find}` }]) : null;
 }

@@ -10,7 +10,7 @@ import { getHostLabel, type Scenario, serverCount } from '../../../run/scenario/
 import { listStopsReachedBy } from '../../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { en } from '../../../texts/en/index.ts';
-import { type Messages, messagesOf } from '../../../texts/index.ts';
+import { getMessages, type Messages } from '../../../texts/index.ts';
 import { type FoundScenario, isShortening, type SearchTask } from '../state/task.ts';
 import { foundStops, stepText, toldSteps } from '../story.ts';
 import { announce } from './parts.tsx';
@@ -103,7 +103,7 @@ export function openFound(app: App, task: SearchTask, found: FoundScenario, name
     app.setState({ firstVisit: false });
     return seekStep(found.step);
   }
-  const texts = messagesOf(language);
+  const texts = getMessages(language);
   const speakers = { [language]: texts, en };
   const { scenario, broken, harm } = found;
   const nameOf = (address: number): string => getHostLabel(scenario, address);

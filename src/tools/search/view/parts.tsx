@@ -11,7 +11,7 @@ import type { AppState } from '../../../page/state/types.ts';
 import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
 import type { Messages } from '../../../texts/index.ts';
-import { fill } from '../../../texts/text.ts';
+import { fillTemplate } from '../../../texts/text.ts';
 import { decisionIn, shareOf } from '../model/chances.ts';
 import type { Harm } from '../model/moves.ts';
 import type { Chance } from '../model/search.ts';
@@ -72,7 +72,7 @@ export function DecisionButton({ timeline, rule, step }: Slots['violation']) {
         else state.seekStep(decision.after.step);
       }}
     >
-      {decision === null ? words.whenDecided : fill(words.decidedAt, { step: decision.after.step })}
+      {decision === null ? words.whenDecided : fillTemplate(words.decidedAt, { step: decision.after.step })}
     </Button>
   );
 }

@@ -5,12 +5,12 @@ import { NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { type HostSwitches, isClient } from '../../engine/simulation/types.ts';
 import type { Command, Order } from '../../raft/command.ts';
 import type { Configuration } from '../../raft/configuration.ts';
-import { fill } from '../text.ts';
-import type { Texts } from '../texts.ts';
-import { namesText, type Scene } from './scene.ts';
+import { fillTemplate } from '../text.ts';
+import type { TextTemplates } from '../texts.ts';
+import { type EventTextContext, formatHostList } from './event-context.ts';
 
 /** A message as a noun without an article: `heartbeat`, `RequestVote`, `vote`. */
-export function nounOf(message: WireMessage, { nouns }: Texts): string {
+export function getMessageNoun(message: WireMessage, { nouns }: TextTemplates): string {
   switch (message.type) {
     case 'RequestVoteResponse':
       return message.voteGranted ? nouns.vote : nouns.refusedVote;
@@ -30,46 +30,49 @@ export function nounOf(message: WireMessage, { nouns }: Texts): string {
 }
 
 /** `“set x 3”`, `the no-op`. */
-export function commandText(command: Command, scene: Scene): string {
-  const { commands } = scene.texts;
+export function describeLogCommand(command: Command, context: EventTextContext): string {
+  const { commands } = context.texts;
   if (command.kind === 'noop') return commands.noop;
-  if (command.kind !== 'configuration') return fill(commands.other, { command: formatCommand(command) });
-  return fill(commands.configuration, { configuration: configurationText(command.configuration, scene) });
+  if (command.kind !== 'configuration') return fillTemplate(commands.other, { command: formatCommand(command) });
+  return fillTemplate(commands.configuration, { configuration: describeConfiguration(command.configuration, context) });
 }
 
 /** Who votes by a configuration, and who else is in it. */
-export function configurationText({ voters, learners, old }: Configuration, scene: Scene): string {
-  const { configurations } = scene.texts;
-  const names = namesText(voters, scene);
+export function describeConfiguration({ voters, learners, old }: Configuration, context: EventTextContext): string {
+  const { configurations } = context.texts;
+  const names = formatHostList(voters, context);
   const configuration =
     old === null
-      ? fill(configurations.voters, { voters: names, count: voters.length })
-      : fill(configurations.joint, { old: namesText(old, scene), voters: names });
+      ? fillTemplate(configurations.voters, { voters: names, count: voters.length })
+      : fillTemplate(configurations.joint, { old: formatHostList(old, context), voters: names });
   if (learners.length === 0) return configuration;
-  const learning = { configuration, learners: namesText(learners, scene), count: learners.length };
-  return fill(configurations.learners, learning);
+  const learning = { configuration, learners: formatHostList(learners, context), count: learners.length };
+  return fillTemplate(configurations.learners, learning);
 }
 
 /** What an order tells a server to do: `hand its leadership to S3`. */
-export function orderText(order: Order | ProcessOrder, scene: Pick<Scene, 'name' | 'texts'>): string {
-  const { orders } = scene.texts;
+export function describeServerOrder(
+  order: Order | ProcessOrder,
+  context: Pick<EventTextContext, 'name' | 'texts'>,
+): string {
+  const { orders } = context.texts;
   switch (order.type) {
     case 'TakeSnapshot':
       return orders.TakeSnapshot;
     case 'Act':
-      return fill(orders.Act, order);
+      return fillTemplate(orders.Act, order);
     case 'TransferLeadership':
-      return fill(orders.TransferLeadership, { server: scene.name(order.to) });
+      return fillTemplate(orders.TransferLeadership, { server: context.name(order.to) });
     case 'ChangeConfiguration': {
       const { change } = order;
       return change.kind === 'setVoters'
-        ? fill(orders.setVoters, { servers: namesText(change.voters, scene) })
-        : fill(orders[change.kind], { server: scene.name(change.server) });
+        ? fillTemplate(orders.setVoters, { servers: formatHostList(change.voters, context) })
+        : fillTemplate(orders[change.kind], { server: context.name(change.server) });
     }
   }
 }
 
-export function timerText(timer: number, { self, name, texts: { timers } }: Omit<Scene, 'who'>): string {
+export function getTimerLabel(timer: number, { self, name, texts: { timers } }: Omit<EventTextContext, 'who'>): string {
   if (name.isLesson === true) return timers.any;
   if (self !== null && isClient(self)) return timers.client;
   return timer === ELECTION_TIMER ? timers.election : timers.heartbeat;
@@ -78,24 +81,24 @@ export function timerText(timer: number, { self, name, texts: { timers } }: Omit
 const PPM_PER_PERCENT = 10_000;
 
 /** How a clock runs: `runs true`, `runs 10 % fast`, `runs 2.5 % slow`. */
-export function clockRate(ratePpm: number, { clocks }: Texts): string {
+export function describeClockRate(ratePpm: number, { clocks }: TextTemplates): string {
   const percent = (ratePpm - NOMINAL_CLOCK_RATE_PPM) / PPM_PER_PERCENT;
   if (percent === 0) return clocks.true;
-  return fill(percent > 0 ? clocks.fast : clocks.slow, { percent: Math.abs(percent) });
+  return fillTemplate(percent > 0 ? clocks.fast : clocks.slow, { percent: Math.abs(percent) });
 }
 
 /** `checkQuorum on, preVote off`: switches by their names in a scenario. */
-export function switchesText(switches: HostSwitches, { betweenNames, onOrOff }: Texts): string {
+export function formatSwitches(switches: HostSwitches, { betweenNames, onOrOff }: TextTemplates): string {
   return Object.entries(switches)
     .map(([name, isOn]) => `${name} ${isOn ? onOrOff.on : onOrOff.off}`)
     .join(betweenNames);
 }
 
 /** What a user did, by its name in a scenario; and why it did nothing, by the English words of the engine. */
-export function actionName(action: string, { actions }: Texts): string {
+export function getActionLabelByName(action: string, { actions }: TextTemplates): string {
   return Object.hasOwn(actions, action) ? actions[action as keyof typeof actions] : action;
 }
 
-export function reasonName(reason: string, { vainReasons }: Texts): string {
+export function translateIgnoredReason(reason: string, { vainReasons }: TextTemplates): string {
   return vainReasons[reason] ?? reason;
 }

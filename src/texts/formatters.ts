@@ -1,0 +1,77 @@
+import type { BrokenRuleName } from '../engine/broken-rules/broken-rules.ts';
+import type { EditProblem, ServerEdit } from '../engine/cluster/edit.ts';
+import type { CommandResult } from '../engine/cluster/sessions.ts';
+import type { ClusterAction, FinishedOperation, TraceEvent, WireMessage } from '../engine/cluster/types.ts';
+import type { ProcessValues as Remembered } from '../engine/protocols/process.ts';
+import type { Violation } from '../engine/safety/invariants.ts';
+import type { Address } from '../engine/simulation/types.ts';
+import type { ClaimVerdict } from '../run/query/scan.ts';
+import type { QueryProblem } from '../run/query/syntax.ts';
+import type { SceneProblem } from '../run/questions/check.ts';
+import type { LinkParamWarning } from '../run/scenario/handwritten-link.ts';
+import type { ConditionClaim } from '../run/why-not/condition.ts';
+import type { RaftGuaranteeCaveats } from '../run/why-not/deviations.ts';
+import type { LeadershipStatus } from '../run/why-not/stall.ts';
+import type { WhyNotQuestion } from '../run/why-not/why-not.ts';
+import { describeUserAction } from './say/actions.ts';
+import { describeStepPreview } from './say/choices.ts';
+import { describeEditProblem } from './say/edits.ts';
+import { formatHostList } from './say/event-context.ts';
+import { describeEvent } from './say/events.ts';
+import { getLessonFormatters } from './say/lesson-formatters.ts';
+import { describeWireMessage, formatCommandResult } from './say/message.ts';
+import { describeLeadership, describeWhyNotAnswer, getRepairLabel, type WhyNotFinding } from './say/outlook.ts';
+import { describeClockRate, getMessageNoun } from './say/phrases.ts';
+import {
+  describeClaimVerdict,
+  describeLinkMistakes,
+  describeQueryError,
+  describeSceneProblem,
+} from './say/problems.ts';
+import { describeBrokenRuleCost, describeViolationDetails } from './say/violations.ts';
+import { describeConditionClaim, describeWhyNotSubject } from './say/why-not.ts';
+import type { TextTemplates } from './texts.ts';
+import type { EventText, HostNamer } from './types.ts';
+
+/** What a language can say about things of a run: the case is chosen once for all of them. */
+export function createTextFormatters(texts: TextTemplates) {
+  return {
+    describe: (
+      event: Pick<TraceEvent, 'server' | 'fact'>,
+      name: HostNamer,
+      doubts: RaftGuaranteeCaveats | null = null,
+    ): EventText => describeEvent(event, name, texts, doubts),
+    thingOf: (message: WireMessage) => describeWireMessage(message, texts),
+    nounOf: (message: WireMessage) => getMessageNoun(message, texts),
+    resultOf: (result: CommandResult) => formatCommandResult(result, texts),
+    reasonOf: (reason: FinishedOperation['reason']) => texts.reasons[reason],
+    clockRate: (ratePpm: number) => describeClockRate(ratePpm, texts),
+    actionText: (action: ClusterAction, name: HostNamer, wire?: WireMessage) =>
+      describeUserAction(action, name, texts, wire),
+    outcomeText: (events: readonly TraceEvent[], name: HostNamer) => describeStepPreview(events, name, texts),
+    findingOf: (violation: Violation, name: HostNamer) => describeViolationDetails(violation, name, texts),
+    questionText: (question: WhyNotQuestion, hasHappened: boolean, name: HostNamer) =>
+      describeWhyNotSubject(question, hasHappened, { name, texts }),
+    claimText: (claim: ConditionClaim, holds: boolean, name: HostNamer) =>
+      describeConditionClaim(claim, holds, { name, texts }),
+    answerText: (finding: WhyNotFinding, name: HostNamer) => describeWhyNotAnswer(finding, { name, texts }),
+    leadershipText: (leadership: LeadershipStatus, name: HostNamer) => describeLeadership(leadership, { name, texts }),
+    repairText: (actions: readonly ClusterAction[], name: HostNamer) => getRepairLabel(actions, { name, texts }),
+    verdictText: (verdict: ClaimVerdict) => describeClaimVerdict(verdict, texts),
+    queryProblem: (problem: QueryProblem) => describeQueryError(problem, texts),
+    sceneProblem: (problem: SceneProblem) => describeSceneProblem(problem, texts),
+    slipsText: (slips: readonly LinkParamWarning[]) => describeLinkMistakes(slips, texts),
+    namesText: (ids: readonly Address[], name: HostNamer) => formatHostList(ids, { name, texts }),
+    costOf: (broken: BrokenRuleName) => describeBrokenRuleCost(broken, texts),
+    editProblem: (edit: ServerEdit, problem: EditProblem, who: string, name: HostNamer) =>
+      describeEditProblem(edit, problem, { who, name, texts }),
+    actText: (what: string, to: string | null) => getLessonFormatters().getLessonActionLabel(what, to, texts),
+    headlineOf: (values: Remembered, leads: boolean, name: HostNamer) =>
+      getLessonFormatters().summarizeProcessState(values, leads, { name, texts }),
+    fieldsOf: (values: Remembered, name: HostNamer) =>
+      getLessonFormatters().formatProcessFields(values, { name, texts }),
+    chosenText: (values: readonly string[]) => getLessonFormatters().describePaxosChosenValues(values, texts),
+    moneyText: (balances: number, onTheWay: number, writtenDown: number | null) =>
+      getLessonFormatters().describeMoneyTotals(balances, onTheWay, writtenDown, texts),
+  };
+}
