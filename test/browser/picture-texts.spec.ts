@@ -1,4 +1,4 @@
-import { FORMATS } from '../../src/picture/figure/picture.ts';
+import { FIGURE_EXPORTERS } from '../../src/picture/figure/picture.ts';
 import { MOMENTS, sceneOf, subjectAt } from '../picture/figure/moments.ts';
 import { expect, test } from './fixture.ts';
 
@@ -7,7 +7,7 @@ test('with the fonts of this browser, no text of a picture leaves it or covers a
   for (const [id, atMs] of MOMENTS.filter((_, nth) => nth % 3 === 0)) {
     const subject = subjectAt(await sceneOf(id), atMs);
     for (const view of ['cluster', 'diagram', 'logs'] as const) {
-      pictures.push(FORMATS.svg(subject, { view, theme: 'light' }));
+      pictures.push(FIGURE_EXPORTERS.svg(subject, { view, theme: 'light' }));
     }
   }
   await page.setContent(pictures.join(''));

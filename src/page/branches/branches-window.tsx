@@ -3,9 +3,9 @@ import './branches.css';
 import { type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
 import { formatMs, usToMs } from '../../base/time.ts';
 import type { ClusterPlacedAction } from '../../engine/cluster/types.ts';
-import { roleProps } from '../../picture/gestures/pointing.ts';
-import { type BranchLine, type BranchMap, branchMapFor } from '../../picture/layout/branch-map.ts';
-import { Drawing } from '../../picture/marks/drawing.tsx';
+import { ariaRoleProps } from '../../picture/gestures/pointing.ts';
+import { type BranchMap, type BranchMapLine, layOutBranchMap } from '../../picture/layout/branch-map.ts';
+import { SvgCanvas } from '../../picture/marks/drawing.tsx';
 import { scheduledActionsFromJson, scheduledActionToJson } from '../../run/scenario/action-json.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
@@ -103,7 +103,7 @@ function BranchLines({ branches, shown }: { readonly branches: readonly Branch[]
   const words = useText().branches;
   const [box, size] = useSize<HTMLDivElement>();
   const rowHeight = size.width < NARROW ? TALL_ROW_HEIGHT : ROW_HEIGHT;
-  const map = branchMapFor(branches.map(spanOf), size.width, rowHeight);
+  const map = layOutBranchMap(branches.map(spanOf), size.width, rowHeight);
   const rows = map.lines.flatMap((line) =>
     branches.filter(({ id }) => id === line.id).map((branch) => ({ id: branch.id, line, branch })),
   );
@@ -117,11 +117,11 @@ function BranchLines({ branches, shown }: { readonly branches: readonly Branch[]
         ))}
       </ul>
       <div ref={box} style={{ height: map.height }}>
-        <Drawing width={size.width} height={map.height} {...roleProps('img', words.map(branches.length))}>
+        <SvgCanvas width={size.width} height={map.height} {...ariaRoleProps('img', words.map(branches.length))}>
           {rows.map(({ id, line, branch }) => (
             <Line key={id} map={map} line={line} branch={branch} isShown={id === shown} />
           ))}
-        </Drawing>
+        </SvgCanvas>
       </div>
     </div>
   );
@@ -134,7 +134,7 @@ function spanOf({ id, parent, forkStep, timeline }: Branch) {
 
 interface LineProps {
   readonly map: BranchMap;
-  readonly line: BranchLine;
+  readonly line: BranchMapLine;
   readonly branch: Branch;
   readonly isShown: boolean;
 }

@@ -6,13 +6,13 @@ import { formatAddress } from '../../engine/cluster/names.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { MovingParts } from '../../picture/cluster/moving-parts.ts';
-import { Ring, useScene } from '../../picture/cluster/ring.tsx';
-import { logsPicture, stillMarks } from '../../picture/figure/logs.ts';
-import { roleProps } from '../../picture/gestures/pointing.ts';
-import { grown } from '../../picture/layout/point.ts';
+import { ClusterAnimator } from '../../picture/cluster/cluster-animator.ts';
+import { ClusterRing, useClusterLayout } from '../../picture/cluster/ring.tsx';
+import { drawLogs, flattenLogsDrawing } from '../../picture/figure/logs.ts';
+import { ariaRoleProps } from '../../picture/gestures/pointing.ts';
+import { expandBox } from '../../picture/layout/point.ts';
 import { OUTER_RADIUS } from '../../picture/layout/ring.ts';
-import { Drawing, Marks } from '../../picture/marks/drawing.tsx';
+import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { entriesOf } from '../../raft/log.ts';
 import { findDivergenceStep } from '../../run/timeline/edit.ts';
 import { DifferenceTable } from '../details/parts.tsx';
@@ -181,8 +181,8 @@ function SideRing({ drawn, atUs, differing }: Pick<Props, 'atUs' | 'differing'> 
   const text = useText();
   const names = useNames();
   const [box, size] = useSize<HTMLDivElement>();
-  const scene = useScene(drawn, size);
-  const [parts] = useState(() => new MovingParts());
+  const scene = useClusterLayout(drawn, size);
+  const [parts] = useState(() => new ClusterAnimator());
   const isShown = size.width > 0;
   useEffect(() => {
     if (!isShown) return;
@@ -196,17 +196,17 @@ function SideRing({ drawn, atUs, differing }: Pick<Props, 'atUs' | 'differing'> 
     return [text.branches.side.server(names(address), role, text.cluster.term(state.raft.currentTerm), differs)];
   });
   return (
-    <div ref={box} className="side-ring" {...roleProps('img', text.branches.side.ring(told, messages.length))}>
+    <div ref={box} className="side-ring" {...ariaRoleProps('img', text.branches.side.ring(told, messages.length))}>
       {isShown && (
         <div inert>
-          <Drawing {...size}>
-            <Ring drawn={drawn} scene={scene} parts={parts} />
+          <SvgCanvas {...size}>
+            <ClusterRing drawn={drawn} scene={scene} parts={parts} />
             {[...scene.places]
               .filter(([address]) => differing.hosts.has(formatAddress(address)))
               .map(([address, { x, y }]) => (
                 <circle key={address} className="differs" cx={x} cy={y} r={OUTER_RADIUS * scene.ring.scale} />
               ))}
-          </Drawing>
+          </SvgCanvas>
         </div>
       )}
     </div>
@@ -228,7 +228,7 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
   const names = useNames();
   const [box, { width }] = useSize<HTMLDivElement>();
   const height = HEAD_AND_FOOT + drawn.world.hosts.filter(({ address }) => !isClient(address)).length * ROW_HEIGHT;
-  const picture = logsPicture({ ...drawn, twins: [twin], name: names, text, hasState: true }, { width, height });
+  const picture = drawLogs({ ...drawn, twins: [twin], name: names, text, hasState: true }, { width, height });
   const { rows } = picture;
   const told = rows.map(({ address, member: { raft } }) => {
     const first = Math.max(raft.log.baseIndex, raft.log.lastIndex - TOLD_ENTRIES) + 1;
@@ -247,19 +247,24 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
     ),
   );
   return (
-    <div ref={box} className="side-logs" style={{ height }} {...roleProps('img', told.join(text.common.signs.saying))}>
+    <div
+      ref={box}
+      className="side-logs"
+      style={{ height }}
+      {...ariaRoleProps('img', told.join(text.common.signs.saying))}
+    >
       {width > 0 && (
-        <Drawing width={width} height={height}>
-          <Marks marks={stillMarks(picture)} />
+        <SvgCanvas width={width} height={height}>
+          <SvgMarks marks={flattenLogsDrawing(picture)} />
           {marked.map((cell) => (
             <rect
               key={`${cell.x} ${cell.y}`}
               className={cell.term === 0 ? 'differs missing' : 'differs'}
-              {...grown(cell, 1.5)}
+              {...expandBox(cell, 1.5)}
               rx={6}
             />
           ))}
-        </Drawing>
+        </SvgCanvas>
       )}
     </div>
   );

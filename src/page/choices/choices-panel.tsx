@@ -4,10 +4,10 @@ import { ELECTION_TIMER, TIMER_NAMES, type World } from '../../engine/cluster/ty
 import { isSameMessage, listStepChoices } from '../../engine/simulation/choice.ts';
 import { type Address, isClient, type StepChoice } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { glyphMarks } from '../../picture/figure/message-glyph.ts';
-import { lookOf } from '../../picture/figure/message-look.ts';
-import { hoverProps } from '../../picture/gestures/pointing.ts';
-import { Marks } from '../../picture/marks/drawing.tsx';
+import { getMessageAppearance } from '../../picture/figure/message-appearance.ts';
+import { drawMessageGlyph } from '../../picture/figure/message-glyph.ts';
+import { hoverHighlightProps } from '../../picture/gestures/pointing.ts';
+import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import { previewActionEvents } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
 import { Button } from '../shared/button.tsx';
@@ -175,13 +175,13 @@ function ChoiceItem({ choice, place, world, preview, onTake }: Props) {
         onClick={onTake}
         onFocus={() => appStore.getState().setHover(thing)}
         onBlur={() => appStore.getState().setHover(null)}
-        {...hoverProps(thing)}
+        {...hoverHighlightProps(thing)}
       >
         <svg className="choice-mark" width="28" height="28" viewBox="-13 -15 30 30" aria-hidden="true">
           {envelope === undefined ? (
             <OwnMark choice={choice} />
           ) : (
-            <Marks marks={glyphMarks(lookOf(envelope.message))} />
+            <SvgMarks marks={drawMessageGlyph(getMessageAppearance(envelope.message))} />
           )}
         </svg>
         <span className="choice-what">{what}</span> <span className="insp-note">{whenOf(choice, world, words)}</span>{' '}

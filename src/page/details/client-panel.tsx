@@ -5,7 +5,7 @@ import { formatOperation } from '../../engine/cluster/command-text.ts';
 import type { ClientMember, FinishedOperation, PendingOperation, QueuedOperation } from '../../engine/cluster/types.ts';
 import { buildClientHistory, listClients } from '../../engine/safety/history.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
-import { type HistoryStrip, historyStrip } from '../../picture/layout/plot.ts';
+import { layOutOperationHistory, type OperationHistoryLayout } from '../../picture/layout/plot.ts';
 import { useApp, useMoment } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
 import { useNames, useText } from '../state/text.ts';
@@ -152,13 +152,13 @@ function lately(client: ClientMember): ClientMember {
 /** Drawn again only when a client has seen something new. */
 const History = memo(
   function History({ clients, nowUs }: HistoryProps) {
-    return <Strip strip={historyStrip(buildClientHistory(clients.map(lately)), nowUs, SHOWN_SPANS)} />;
+    return <Strip strip={layOutOperationHistory(buildClientHistory(clients.map(lately)), nowUs, SHOWN_SPANS)} />;
   },
   (was, is) =>
     was.clients.length === is.clients.length && is.clients.every((client, index) => client === was.clients[index]),
 );
 
-function Strip({ strip }: { readonly strip: HistoryStrip }) {
+function Strip({ strip }: { readonly strip: OperationHistoryLayout }) {
   const { inspector, resultOf } = useText();
   const name = useNames();
   const { clients, spans } = strip;

@@ -3,7 +3,7 @@ import { formatMs } from '../../base/time.ts';
 import { getCitedRule } from '../../engine/cluster/cited-rule.ts';
 import { HEARTBEAT_TIMER, type TraceEvent, type World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
-import { middleOf } from '../../picture/gestures/pointing.ts';
+import { getElementCentre } from '../../picture/gestures/pointing.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
@@ -55,7 +55,9 @@ export function EventPanel({ timeline, step, steps, i }: GrownStep & { readonly 
         <CompareButton step={step} />
         <Button
           aria-haspopup="menu"
-          onClick={({ currentTarget }) => openMenu({ kind: 'event', step, i: event.i }, middleOf(currentTarget))}
+          onClick={({ currentTarget }) =>
+            openMenu({ kind: 'event', step, i: event.i }, getElementCentre(currentTarget))
+          }
         >
           {text.inspector.more}
         </Button>

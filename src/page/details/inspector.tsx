@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import { assertNever } from '../../base/assert.ts';
 import { formatCommand } from '../../engine/cluster/command-text.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
-import { plotPath, plotX } from '../../picture/layout/plot.ts';
-import { ClaimState } from '../../picture/marks/claim-state.tsx';
+import { buildStepPlotPath, timeToPlotX } from '../../picture/layout/plot.ts';
+import { ClaimStatus } from '../../picture/marks/claim-state.tsx';
 import { isQuorum } from '../../raft/configuration.ts';
 import type { Query } from '../../run/query/compile.ts';
 import { getWatchScan, type WatchReading } from '../../run/query/scan.ts';
@@ -238,7 +238,7 @@ function Plot(props: {
   readonly onSeek: (atUs: number) => void;
 }) {
   const { readings, endUs, atUs, label, onSeek } = props;
-  const x = plotX(SIZE, endUs, atUs);
+  const x = timeToPlotX(SIZE, endUs, atUs);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the scrubber and the button beside it do the same by keys.
     <svg
@@ -252,7 +252,7 @@ function Plot(props: {
         onSeek(Math.round(((event.clientX - box.left) / Math.max(1, box.width)) * endUs));
       }}
     >
-      <path d={plotPath(readings, SIZE, endUs)} />
+      <path d={buildStepPlotPath(readings, SIZE, endUs)} />
       <line x1={x} x2={x} y1="0" y2={SIZE.height} />
     </svg>
   );
@@ -269,7 +269,7 @@ function Claims() {
         {claims.map((claim) => (
           <li key={claim.source}>
             <code>{claim.source}</code>
-            <ClaimState claim={claim} />
+            <ClaimStatus claim={claim} />
           </li>
         ))}
       </ul>

@@ -3,7 +3,7 @@ import { formatMs } from '../../base/time.ts';
 import { type ClusterHost, ELECTION_TIMER, HEARTBEAT_TIMER, type World } from '../../engine/cluster/types.ts';
 import type { ProcessMember } from '../../engine/protocols/process.ts';
 import { getClockRate, type HostClock, readClockAt } from '../../engine/simulation/clock.ts';
-import { pollOf } from '../../picture/figure/votes.ts';
+import { getVoteTally } from '../../picture/figure/votes.ts';
 import { votersOf } from '../../raft/configuration.ts';
 import { type Durable, followersOf, peersOf, type Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -106,7 +106,7 @@ function KnownOfOthers({ host, server }: { readonly host: ClusterHost; readonly 
   const editor = useEditor(host);
   const others = server.role === 'leader' ? followersOf(server) : peersOf(server);
   if (others.length === 0) return null;
-  const poll = pollOf(server);
+  const poll = getVoteTally(server);
   if (poll !== null) {
     const { granted, refused, isPre } = poll;
     const answer = (id: number): string =>

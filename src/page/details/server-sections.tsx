@@ -5,8 +5,8 @@ import { listSortedKeyValues, machineFromSnapshotData } from '../../engine/clust
 import { formatAddress } from '../../engine/cluster/names.ts';
 import { type SessionTable as Sessions, sortResponsesByLogIndex } from '../../engine/cluster/sessions.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
-import { flowTo } from '../../picture/figure/log-facts.ts';
-import { writtenShare } from '../../picture/figure/notes.ts';
+import { getWriteProgress } from '../../picture/figure/annotations.ts';
+import { getReplicationFlow } from '../../picture/figure/log-facts.ts';
 import { type Configuration, countVotersAmong, majorityOf } from '../../raft/configuration.ts';
 import type { WaitingRead } from '../../raft/extensions/state.ts';
 import { mayBeReplacedByOrder } from '../../raft/extensions/transfer.ts';
@@ -169,7 +169,7 @@ export function FlowPart({ server }: { readonly server: Server }) {
   const { raft } = useTimeline().spec;
   if (server.role !== 'leader') return null;
   const rows = followersOf(server).flatMap((id) => {
-    const flow = flowTo(server, id, raft);
+    const flow = getReplicationFlow(server, id, raft);
     return flow === null ? [] : [[name(id), common.flow(flow.state, flow.underWay, flow.window)] as const];
   });
   return <ValueSection title={inspector.flows} rows={rows} />;
@@ -244,7 +244,7 @@ function WriteFill({ write }: { readonly write: Write }) {
   useEffect(
     () =>
       subscribeFrame(({ displayUs }) => {
-        if (bar.current !== null) bar.current.value = writtenShare(write, displayUs);
+        if (bar.current !== null) bar.current.value = getWriteProgress(write, displayUs);
       }),
     [write],
   );

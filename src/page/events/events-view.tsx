@@ -3,7 +3,7 @@ import './events.css';
 import { memo, type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { formatMs } from '../../base/time.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
-import { openMenuHere } from '../../picture/gestures/pointing.ts';
+import { openMenuAtPointer } from '../../picture/gestures/pointing.ts';
 import { getCausalSide } from '../../run/timeline/cones.ts';
 import type { StepMarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
@@ -258,7 +258,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
           onMove(pressed.key === 'ArrowDown' ? 1 : -1);
         }}
         onClick={isFold ? () => onToggle(step) : go}
-        onContextMenu={(click) => openMenuHere(click, thing)}
+        onContextMenu={(click) => openMenuAtPointer(click, thing)}
       >
         <b className="event-step">#{step}</b> <i className="event-time">{formatMs(timeline.index.atUs(step))}</i>{' '}
         <span className={weightOf(timeline.index.marks(step))}>{sentence()}</span>

@@ -1,5 +1,5 @@
 import { type MouseEvent, useEffect, useState } from 'react';
-import { takeClicks } from '../../picture/gestures/pointing.ts';
+import { interceptSelectionClicks } from '../../picture/gestures/pointing.ts';
 import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
 import { getChoiceText } from '../../run/scenario/types.ts';
 import { Button } from '../shared/button.tsx';
@@ -104,7 +104,7 @@ function Taps({ beat, isIndex }: { readonly beat: number; readonly isIndex: bool
     return true;
   };
   useEffect(() =>
-    takeClicks((thing) =>
+    interceptSelectionClicks((thing) =>
       isIndex ? thing.kind === 'entry' && choose(thing.index) : thing.kind === 'server' && choose(thing.id),
     ),
   );

@@ -2,8 +2,8 @@ import './headline.css';
 import { useDeferredValue, useEffect } from 'react';
 import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
 import { isClient } from '../../engine/simulation/types.ts';
-import { lettersOf } from '../../picture/layout/letters.ts';
-import { Octagon } from '../../picture/marks/icons.tsx';
+import { countDisplayColumns } from '../../picture/layout/text-metrics.ts';
+import { ViolationIcon } from '../../picture/marks/icons.tsx';
 import { type FocusJson, getChoiceText } from '../../run/scenario/types.ts';
 import { usePacedStep, useSpokenStep } from '../shared/paced.ts';
 import { ToolParts } from '../shared/tool-parts.tsx';
@@ -21,7 +21,7 @@ const TWO_LINES = 118;
 /** The sentences of a text that fit into two large lines, at least the first; and the others. */
 function split(text: string): readonly [large: string, small: string] {
   const ends = [...text.matchAll(/[.?!](?= \p{Lu})|[。？！]|.$/gu)].map(({ index }) => index + 1);
-  const end = ends.filter((one) => lettersOf(text.slice(0, one)) <= TWO_LINES).pop() ?? ends[0];
+  const end = ends.filter((one) => countDisplayColumns(text.slice(0, one)) <= TWO_LINES).pop() ?? ends[0];
   return [text.slice(0, end), text.slice(end)];
 }
 
@@ -48,8 +48,8 @@ export function Headline() {
             {tag !== '' && <b>{tag}</b>} {above}
           </p>
         )}
-        <h2 className={lettersOf(large) > TWO_LINES ? 'headline-main long' : 'headline-main'}>
-          {kind === 'broken' && <Octagon size={24} />}
+        <h2 className={countDisplayColumns(large) > TWO_LINES ? 'headline-main long' : 'headline-main'}>
+          {kind === 'broken' && <ViolationIcon size={24} />}
           {large}
         </h2>
         {small + below !== '' && <p className="headline-below">{`${small} ${below}`}</p>}

@@ -1,7 +1,7 @@
 import './context-menu.css';
 import { Fragment, type KeyboardEvent, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { POINTABLE } from '../../picture/gestures/pointing.ts';
+import { SELECTABLE_ELEMENT_SELECTOR } from '../../picture/gestures/pointing.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../shared/button.tsx';
 import { contextOf } from '../state/command.ts';
@@ -151,7 +151,7 @@ function isPressedBy(key: string, item: Element): boolean {
 
 /** What stays free around a menu, in px. */
 const MARGIN = 8;
-const KEPT_FREE = `:is(${POINTABLE}):not([data-link]), svg text, h1, h2, p, button, .inspector, .scrubber`;
+const KEPT_FREE = `:is(${SELECTABLE_ELEMENT_SELECTOR}):not([data-link]), svg text, h1, h2, p, button, .inspector, .scrubber`;
 
 /** Gives the menu its place and the focus, and closes it when somebody turns to something else. */
 function usePlaced(request: MenuRequest, isSmall: boolean, path: readonly string[]): RefObject<HTMLDivElement | null> {

@@ -3,7 +3,14 @@ import { useStore } from 'zustand';
 import { findCurrentLeader, highestTerm } from '../../engine/cluster/leader.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { bet, betOn, isBetOpen, type Try, tryOn, tryOut } from '../../picture/cluster/try-on.ts';
+import {
+  getPredictedLeader,
+  getTutorialAction,
+  isLeaderBetOpen,
+  leaderBetStore,
+  runTutorialAction,
+  type TutorialAction,
+} from '../../picture/cluster/tutorial-actions.ts';
 import { countVotersAmong, majorityOf } from '../../raft/configuration.ts';
 import type { Leader, Server } from '../../raft/server.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
@@ -39,11 +46,11 @@ export default function FirstSteps() {
   const timeline = useTimeline();
   const step = useApp((state) => state.cursor.step);
   const language = useApp((state) => state.language);
-  const placed = useStore(bet);
+  const placed = useStore(leaderBetStore);
   const lesson = lessonAt(timeline, step);
   const { says, leader, other, first, voters = [], ...numbers } = lesson;
-  const isAsking = useApp((state) => isBetOpen(state, placed)) && leader !== undefined;
-  const favourite = useApp((state) => betOn(state, placed));
+  const isAsking = useApp((state) => isLeaderBetOpen(state, placed)) && leader !== undefined;
+  const favourite = useApp((state) => getPredictedLeader(state, placed));
   // The start is on show while a slow link opens, whose run would keep the faster pace.
   usePace(step === 0 ? AT_REST : (PACES[says] ?? AT_REST));
   const nameOf = (who: number | undefined): string => (who === undefined ? '' : name(who));
@@ -82,7 +89,7 @@ export default function FirstSteps() {
 }
 
 /** The next of the five steps, and after the last one the path of ten scenes. */
-function NextSteps({ lesson: { says }, next }: { readonly lesson: Lesson; readonly next: Try | null }) {
+function NextSteps({ lesson: { says }, next }: { readonly lesson: Lesson; readonly next: TutorialAction | null }) {
   const { firstSteps } = useText();
   const name = useNames();
   const hasTakenOver = says === 'elected' || says === 'electedLater';
@@ -91,7 +98,7 @@ function NextSteps({ lesson: { says }, next }: { readonly lesson: Lesson; readon
   return (
     <>
       {next !== null && (
-        <Button className="way primary" onClick={() => tryOut(next)}>
+        <Button className="way primary" onClick={() => runTutorialAction(next)}>
           {fillTemplate(firstSteps.next[next.name], { who: name(next.who) })}
         </Button>
       )}
@@ -122,10 +129,10 @@ async function openPath(): Promise<void> {
 }
 
 /** The crashed server comes back first, so that the cluster never runs out of servers. */
-function betAgain(restart: Try): void {
-  tryOut(restart);
+function betAgain(restart: TutorialAction): void {
+  runTutorialAction(restart);
   const state = appStore.getState();
-  bet.setState({ after: currentTimeline(state).actionsUntil(state.cursor.step).length, server: null });
+  leaderBetStore.setState({ after: currentTimeline(state).actionsUntil(state.cursor.step).length, server: null });
 }
 
 /** Leaves the first steps for the whole page: here, or where the election began that the last act brought about. */
@@ -288,22 +295,22 @@ function answeredIndex(world: World, client: Address): number | null {
 }
 
 /** The next of the five things that has not been tried in this run, or what brings a majority back. */
-function nextTry(timeline: Timeline, step: number, { says, leader }: Lesson): Try | null {
+function nextTry(timeline: Timeline, step: number, { says, leader }: Lesson): TutorialAction | null {
   const world = timeline.worldAt(step);
   const done = timeline.actionsUntil(step).map(({ action }) => action.do);
   const crashed = world.hosts.find((host) => !host.up);
-  const restart = crashed === undefined ? null : tryOn(world, crashed.address);
+  const restart = crashed === undefined ? null : getTutorialAction(world, crashed.address);
   const alone = serversOf(world).find(
     (server) => serverAt(world, server) !== null && groupOf(world, server).length === 1,
   );
-  const reconnect: Try | null =
+  const reconnect: TutorialAction | null =
     alone === undefined ? null : { name: 'reconnect', who: alone, action: { do: 'healAll' } };
   if (says === 'noMajority') return restart ?? reconnect;
   if (leader === undefined || ['restarted', 'sent', 'reconnected'].includes(says)) return null;
   const client = clientsOf(world)[0];
-  if (!done.includes('crash')) return tryOn(world, leader);
+  if (!done.includes('crash')) return getTutorialAction(world, leader);
   if (restart !== null) return restart;
-  if (!done.includes('tell') && client !== undefined) return tryOn(world, client);
+  if (!done.includes('tell') && client !== undefined) return getTutorialAction(world, client);
   if (reconnect !== null) return reconnect;
   if (done.includes('partition')) return null;
   const others = serversOf(world).filter((server) => server !== leader);

@@ -1,4 +1,4 @@
-import { notRaftReasons } from '../../picture/figure/not-raft.ts';
+import { listNotRaftReasons } from '../../picture/figure/not-raft.ts';
 import { useApp } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
 import { useText } from '../state/text.ts';
@@ -8,7 +8,7 @@ export default function NotRaft() {
   const text = useText();
   const { signs } = text.common;
   const reasons = useApp((state) =>
-    notRaftReasons(state.scenario, currentTimeline(state), state.cursor.step, text).join(signs.name),
+    listNotRaftReasons(state.scenario, currentTimeline(state), state.cursor.step, text).join(signs.name),
   );
   if (reasons === '') return null;
   return (

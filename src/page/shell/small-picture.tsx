@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
 import { US_PER_SECOND } from '../../base/time.ts';
-import { clusterFigure } from '../../picture/figure/cluster.ts';
-import { diagramFigure } from '../../picture/figure/diagram.ts';
-import { logsPicture, stillMarks } from '../../picture/figure/logs.ts';
-import type { Mark } from '../../picture/figure/mark.ts';
-import { type Subject, subjectOf } from '../../picture/figure/subject.ts';
-import { Drawing, Marks } from '../../picture/marks/drawing.tsx';
-import { usePatterns } from '../../picture/marks/patterns.ts';
+import { buildClusterFigure } from '../../picture/figure/cluster.ts';
+import { buildSpaceTimeFigure } from '../../picture/figure/diagram.ts';
+import { drawLogs, flattenLogsDrawing } from '../../picture/figure/logs.ts';
+import type { FigureMark } from '../../picture/figure/mark.ts';
+import { createFigureInput, type FigureInput } from '../../picture/figure/subject.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
+import { useSvgPatterns } from '../../picture/marks/patterns.ts';
 import { triggerFromJson } from '../../run/scenario/action-json.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
@@ -21,8 +21,8 @@ let last: Promise<unknown> = Promise.resolve();
 /** A scene at its first question. It only adorns the title beside it, so it stays empty if the scene does not come. */
 export default function SmallPicture({ scene }: { readonly scene: string }) {
   const text = useText();
-  const [marks, setMarks] = useState<readonly Mark[] | null>(null);
-  usePatterns();
+  const [marks, setMarks] = useState<readonly FigureMark[] | null>(null);
+  useSvgPatterns();
   useEffect(() => {
     let isWanted = true;
     last = last
@@ -35,16 +35,16 @@ export default function SmallPicture({ scene }: { readonly scene: string }) {
   }, [scene, text]);
   if (marks === null) return null;
   return (
-    <Drawing width="100%" height="100%" ref={(svg) => crop(svg)}>
-      <Marks marks={marks} />
-    </Drawing>
+    <SvgCanvas width="100%" height="100%" ref={(svg) => crop(svg)}>
+      <SvgMarks marks={marks} />
+    </SvgCanvas>
   );
 }
 
 /** Every scene asks its first question within this time. */
 const LONGEST_US = 60 * US_PER_SECOND;
 
-async function marksOf(scene: string, text: Messages): Promise<Mark[] | null> {
+async function marksOf(scene: string, text: Messages): Promise<FigureMark[] | null> {
   const opened = await loadSceneScenario(scene);
   if (!opened.ok) return null;
   const { beats = [] } = opened.value;
@@ -54,27 +54,27 @@ async function marksOf(scene: string, text: Messages): Promise<Mark[] | null> {
   for (let atUs = US_PER_SECOND / 4; atUs < LONGEST_US; atUs *= 2) {
     timeline.extendTo({ atUs });
     const [stop] = finder.all();
-    if (stop !== undefined) return drawn(subjectOf(opened.value, timeline, stop, 0, text));
+    if (stop !== undefined) return drawn(createFigureInput(opened.value, timeline, stop, 0, text));
   }
   return null;
 }
 
 /** The logs where they have something to tell, else the cluster. Nothing in them gives the answer away. */
-function drawn(subject: Subject): Mark[] {
+function drawn(subject: FigureInput): FigureMark[] {
   const world = subject.timeline.worldAt(subject.step);
-  const isText = ({ kind }: Mark): boolean => kind === 'text';
+  const isText = ({ kind }: FigureMark): boolean => kind === 'text';
   // A few processes look alike in every small protocol, but what they have sent does not.
   if (subject.name.isLesson && world.hosts.length <= 5 && subject.step > 2)
-    return without(diagramFigure({ ...subject, room: 380 }).marks, isText);
+    return without(buildSpaceTimeFigure({ ...subject, room: 380 }).marks, isText);
   const hasLogs = world.hosts.some(({ state }) => state.kind === 'server' && state.raft.log.lastIndex >= 3);
-  if (!hasLogs) return without(clusterFigure(subject, { width: 520, height: 290 }).marks, isText);
-  const logs = logsPicture({ ...subject, world, isWhole: true, isAsking: true }, { width: 380, height: 220 });
-  const cells = stillMarks({ ...logs, marks: [], rows: logs.rows.map((row) => ({ ...row, head: [] })) });
+  if (!hasLogs) return without(buildClusterFigure(subject, { width: 520, height: 290 }).marks, isText);
+  const logs = drawLogs({ ...subject, world, isWhole: true, isAsking: true }, { width: 380, height: 220 });
+  const cells = flattenLogsDrawing({ ...logs, marks: [], rows: logs.rows.map((row) => ({ ...row, head: [] })) });
   return without(cells, (mark) => mark.kind === 'text' && !/^\d+$/.test(mark.text));
 }
 
 /** Leaves out what would be too small to read. */
-function without(marks: readonly Mark[], isSmall: (mark: Mark) => boolean): Mark[] {
+function without(marks: readonly FigureMark[], isSmall: (mark: FigureMark) => boolean): FigureMark[] {
   return marks
     .filter((mark) => !isSmall(mark) && !/ring-note|role-badge/.test(mark.className ?? ''))
     .map((mark) => (mark.kind === 'group' ? { ...mark, marks: without(mark.marks, isSmall) } : mark));

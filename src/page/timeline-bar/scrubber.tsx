@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { formatMs, US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
-import { patternFill, termStyle } from '../../picture/figure/term-pattern.ts';
+import { getTermCssVariables, getTermPatternFill } from '../../picture/figure/term-pattern.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
@@ -206,9 +206,9 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
       height: 14,
     };
     if (term === 0 || band.width < 1) return null;
-    const pattern = patternFill(term);
+    const pattern = getTermPatternFill(term);
     return (
-      <g key={`${term} ${atUs}`} style={termStyle(term)}>
+      <g key={`${term} ${atUs}`} style={getTermCssVariables(term)}>
         <rect className="scrub-term" {...band} />
         {pattern !== null && <rect {...band} fill={pattern} />}
         {band.width > 14 + 8 * String(term).length && (

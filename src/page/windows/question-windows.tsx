@@ -1,5 +1,5 @@
 import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useRef, useState } from 'react';
-import { ClaimState } from '../../picture/marks/claim-state.tsx';
+import { ClaimStatus } from '../../picture/marks/claim-state.tsx';
 import { parseClaim, parseQuery, type Query } from '../../run/query/compile.ts';
 import { getQueryCompletions } from '../../run/query/complete.ts';
 import { claimToSearchGoal } from '../../run/query/goal.ts';
@@ -181,7 +181,7 @@ export function PropertiesDialog() {
         const goal = claimToSearchGoal(claim);
         return (
           <>
-            <ClaimState claim={claim} onGo={closeDialog} />
+            <ClaimStatus claim={claim} onSeek={closeDialog} />
             {goal !== null && <ToolParts at="rule" goal={goal} what={claim.source} />}
           </>
         );

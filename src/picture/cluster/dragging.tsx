@@ -2,25 +2,25 @@ import { type RefObject, useEffect } from 'react';
 import type { Address } from '../../engine/simulation/types.ts';
 import { appStore } from '../../page/state/hooks.ts';
 import { useNames, useText } from '../../page/state/text.ts';
-import { surfaceMark } from '../figure/connections.ts';
+import { drawPartitionRegion } from '../figure/connections.ts';
 import { labelAt } from '../figure/mark.ts';
 import { type ServerDrag, watchServerDrag } from '../gestures/drag-server.ts';
-import { type ClusterScene, placeOf } from '../layout/cluster-scene.ts';
-import { textWidth } from '../layout/letters.ts';
-import { keptInside, type Point } from '../layout/point.ts';
+import { type ClusterLayout, getHostPosition } from '../layout/cluster-layout.ts';
+import { findGroupAtPoint } from '../layout/partition-shapes.ts';
+import { clampInsideBounds, type Point } from '../layout/point.ts';
 import { OUTER_RADIUS } from '../layout/ring.ts';
-import { groupUnder } from '../layout/surface.ts';
-import { Marks } from '../marks/drawing.tsx';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { SvgMarks } from '../marks/drawing.tsx';
 
 type Groups = readonly (readonly Address[])[];
 
 /** Who would be able to talk to whom, if the dragged server were dropped here. */
-function groupsAfter(scene: ClusterScene, drag: ServerDrag): Groups {
+function getGroupsAfterDrop(scene: ClusterLayout, drag: ServerDrag): Groups {
   const others = scene.groups
     .map((group) => group.filter((server) => server !== drag.server))
     .filter((group) => group.length > 0);
-  const places = others.map((group) => group.map((server) => placeOf(scene, server)));
-  const joined = groupUnder(drag.point, places, scene.ring.scale);
+  const positions = others.map((group) => group.map((server) => getHostPosition(scene, server)));
+  const joined = findGroupAtPoint(drag.point, positions, scene.ring.scale);
   const groups = others.map((group, index) =>
     index === joined ? [...group, drag.server].sort((a, b) => a - b) : group,
   );
@@ -37,12 +37,12 @@ function sameGroups(a: Groups, b: Groups): boolean {
 }
 
 /** Lets servers be dragged: dropping one partitions the cluster, or joins what was apart. `scene`: as it is at rest. */
-export default function Dragging(props: {
+export default function ServerDragLayer(props: {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly drawing: RefObject<SVGGElement | null>;
-  readonly scene: ClusterScene;
+  readonly scene: ClusterLayout;
   /** The scene with the dragged server under the pointer. */
-  readonly moved: ClusterScene;
+  readonly moved: ClusterLayout;
   readonly drag: ServerDrag | null;
   readonly onDrag: (drag: ServerDrag | null) => void;
 }) {
@@ -50,10 +50,10 @@ export default function Dragging(props: {
   useEffect(() => {
     if (svg.current === null || scene.servers.length < 2) return;
     const reach = OUTER_RADIUS * scene.ring.scale;
-    const placeAt = (clientX: number, clientY: number): Point =>
-      keptInside(toDrawing(drawing.current, clientX, clientY), { width: reach, height: reach }, scene.ring);
-    return watchServerDrag(svg.current, placeAt, onDrag, (dropped) => {
-      const groups = groupsAfter(scene, dropped);
+    const toPosition = (clientX: number, clientY: number): Point =>
+      clampInsideBounds(toDrawing(drawing.current, clientX, clientY), { width: reach, height: reach }, scene.ring);
+    return watchServerDrag(svg.current, toPosition, onDrag, (dropped) => {
+      const groups = getGroupsAfterDrop(scene, dropped);
       if (sameGroups(groups, scene.groups)) return;
       // One group is no partition: the network is whole again.
       appStore.getState().act(groups.length === 1 ? { do: 'healAll' } : { do: 'partition', groups });
@@ -70,23 +70,27 @@ function toDrawing(drawing: SVGGElement | null, clientX: number, clientY: number
 }
 
 /** The surfaces as they would be after the drop, and the words for it. */
-function DragPreview({ drag, scene }: { readonly drag: ServerDrag; readonly scene: ClusterScene }) {
+function DragPreview({ drag, scene }: { readonly drag: ServerDrag; readonly scene: ClusterLayout }) {
   const { cluster: text, common } = useText();
   const name = useNames();
-  const groups = groupsAfter(scene, drag);
+  const groups = getGroupsAfterDrop(scene, drag);
   const own = groups.find((group) => group.includes(drag.server)) ?? [];
   const others = own.filter((server) => server !== drag.server).map(name);
   const changes = !sameGroups(groups, scene.groups);
-  const words =
+  const label =
     others.length === 0
       ? text.dropToCutOff(name(drag.server))
       : text.dropToJoin(name(drag.server), others.join(common.signs.name));
   const { ring } = scene;
   const { x, y } = drag.point;
   // The words stand below the dragged server, or above it at the lower edge.
-  const away = (y + 80 * ring.scale < ring.height ? 68 : -68) * ring.scale;
-  const place = keptInside({ x, y: y + away }, { width: textWidth(words, 13) / 2, height: 8 }, ring);
-  const marks = groups.map((group) => surfaceMark(scene, group, group === own && changes ? 'lit' : 'region'));
-  if (changes) marks.push(labelAt(place, words, 13, { ink: 'accent-text', hasHalo: true }));
-  return <Marks marks={marks} />;
+  const offset = (y + 80 * ring.scale < ring.height ? 68 : -68) * ring.scale;
+  const position = clampInsideBounds(
+    { x, y: y + offset },
+    { width: estimateTextWidth(label, 13) / 2, height: 8 },
+    ring,
+  );
+  const marks = groups.map((group) => drawPartitionRegion(scene, group, group === own && changes ? 'lit' : 'region'));
+  if (changes) marks.push(labelAt(position, label, 13, { ink: 'accent-text', hasHalo: true }));
+  return <SvgMarks marks={marks} />;
 }

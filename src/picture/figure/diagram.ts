@@ -3,143 +3,155 @@ import { formatMs } from '../../base/time.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { getHostEventTimes } from '../../run/timeline/lane-times.ts';
 import { listMessageTransits, type MessageTransit } from '../../run/timeline/message-transits.ts';
-import { type Box, between, boxAround, ORIGIN, overlaps } from '../layout/point.ts';
+import { type Box, boxAround, boxesOverlap, interpolatePoint, ORIGIN } from '../layout/point.ts';
 import {
-  crowdPath,
-  dotsPath,
-  laneY,
-  type Slant,
+  buildDensityBarsPath,
+  buildDotsPath,
+  clipMessageLine,
+  createSpaceTimeFrame,
+  formatMessageLinePath,
+  getLaneY,
+  getTimeAxisTicks,
+  type MessageLine,
   type SpaceTimeFrame,
-  type Stretch,
-  slantOf,
-  slantPath,
-  slantUntil,
-  spaceTimeFrame,
-  timeTicks,
-  xOf,
+  timeToX,
+  toMessageLine,
+  type VisibleStepRange,
 } from '../layout/space-time.ts';
-import { laneMarks } from './lanes.ts';
-import { type Figure, groupAt, type Look, type Mark, tenth } from './mark.ts';
-import { lookOf } from './message-look.ts';
-import { type Station, stationsOf } from './stamps.ts';
-import { addressesIn, type Subject, uprightLine, widthOf, wordsAt } from './subject.ts';
+import { drawLanes } from './lanes.ts';
+import { type Figure, type FigureMark, groupAt, roundToTenth, type ShapeStyle } from './mark.ts';
+import { getMessageAppearance } from './message-appearance.ts';
+import { type DiagramEventDot, layOutEventDots } from './stamps.ts';
+import { captionAt, estimateMaxTextWidth, type FigureInput, listLaneAddresses, verticalLine } from './subject.ts';
 
 /** The run that a diagram shows, up to its `step` and `atUs`. */
-type Shown = Pick<Subject, 'timeline' | 'step' | 'atUs' | 'name' | 'stamps' | 'text'>;
+type DiagramSource = Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'stamps' | 'text'>;
 
 /** The diagram as marks. The page also needs to know where messages and events lie, to light them and to answer clicks. */
-export interface DiagramPicture {
-  readonly marks: readonly Mark[];
+export interface SpaceTimeDrawing {
+  readonly marks: readonly FigureMark[];
   /** They lie on top, also of what the page lights. */
-  readonly labels: readonly Mark[];
-  readonly slants: readonly Slant[];
-  readonly stations: readonly Station[];
+  readonly labels: readonly FigureMark[];
+  readonly slants: readonly MessageLine[];
+  readonly stations: readonly DiagramEventDot[];
 }
 
 /** While a run plays, the frame stays and most messages do, too. */
-const slantsIn = weakMemoize((frame: SpaceTimeFrame) =>
-  weakMemoize((passage: MessageTransit) => slantOf(frame, passage)),
+const getMessageLineCache = weakMemoize((frame: SpaceTimeFrame) =>
+  weakMemoize((passage: MessageTransit) => toMessageLine(frame, passage)),
 );
 
 /** Who said what to whom, and when: a lane for each server and client, time to the right, and messages slanted. */
-export function diagramPicture(shown: Shown, frame: SpaceTimeFrame, stretch: Stretch): DiagramPicture {
-  const { timeline, step, atUs, name, stamps, text } = shown;
-  const until = Math.min(frame.right, xOf(frame, atUs));
+export function drawSpaceTimeDiagram(
+  source: DiagramSource,
+  frame: SpaceTimeFrame,
+  stretch: VisibleStepRange,
+): SpaceTimeDrawing {
+  const { timeline, step, atUs, name, stamps, text } = source;
+  const until = Math.min(frame.right, timeToX(frame, atUs));
   const slants = (stretch.passages ?? [])
-    .map(slantsIn(frame))
-    .flatMap((slant) => slantUntil(slant, frame.left, until) ?? []);
-  const stations = name.isLesson === true || stamps !== 'none' ? stationsOf(frame, timeline, stretch, stamps) : [];
+    .map(getMessageLineCache(frame))
+    .flatMap((slant) => clipMessageLine(slant, frame.left, until) ?? []);
+  const stations = name.isLesson === true || stamps !== 'none' ? layOutEventDots(frame, timeline, stretch, stamps) : [];
   const laneChanges = timeline.laneChanges.filter((change) => change.step <= step);
   const cutChanges = timeline.cutChanges.filter((change) => change.step <= step);
-  const [lanes, signs] = laneMarks(frame, { laneChanges, cutChanges, endUs: atUs }, text.spacetime);
-  const layer = (className: string, inside: readonly Mark[]): Mark => groupAt(ORIGIN, inside, { className });
+  const [lanes, signs] = drawLanes(frame, { laneChanges, cutChanges, endUs: atUs }, text.spacetime);
+  const layer = (className: string, inside: readonly FigureMark[]): FigureMark =>
+    groupAt(ORIGIN, inside, { className });
   const marks = [
     layer('st-axis', axisMarks(frame, text)),
     layer('st-lanes', lanes),
-    layer('st-slants', stretch.passages === null ? crowdMarks(frame, shown) : slantMarks(slants)),
-    layer('st-commits', commitMarks(frame, stretch, shown)),
+    layer('st-slants', stretch.passages === null ? drawDensityBars(frame, source) : drawMessageLines(slants)),
+    layer('st-commits', commitMarks(frame, stretch, source)),
   ];
-  const words = [...signs, ...commandMarks(frame, slants), ...tellingMarks(frame, slants, stations)];
-  const labels = [layer('st-words', words), layer('st-stamps', stations.map(stationMark))];
+  const texts = [...signs, ...commandMarks(frame, slants), ...drawLessonMessageLabels(frame, slants, stations)];
+  const labels = [layer('st-words', texts), layer('st-stamps', stations.map(drawEventDot))];
   return { marks, labels, slants, stations };
 }
 
 /** Where the lanes begin, behind the longest name. */
-export function lanesLeft(names: readonly string[]): number {
-  return Math.ceil(Math.max(...names.map((name) => widthOf(name, 15)))) + 22;
+export function computeLaneStartX(names: readonly string[]): number {
+  return Math.ceil(Math.max(...names.map((name) => estimateMaxTextWidth(name, 15)))) + 22;
 }
 
-export function laneName(frame: SpaceTimeFrame, address: number, name: string): Mark {
+export function drawLaneLabel(frame: SpaceTimeFrame, address: number, name: string): FigureMark {
   const size = frame.laneGap < 20 ? 12 : 15;
-  return wordsAt(frame.left - 16, laneY(frame, address), name, { size, anchor: 'end', ink: 'text', isStrong: true });
+  return captionAt(frame.left - 16, getLaneY(frame, address), name, {
+    size,
+    anchor: 'end',
+    ink: 'text',
+    isStrong: true,
+  });
 }
 
 /** From the last event to the edge, px. */
-const AFTER = 12;
+const RIGHT_PADDING = 12;
 /** Where nothing has happened yet, there is time to be seen, too. */
-const SHORTEST_US = 1000;
+const MIN_SPAN_US = 1000;
 /** More events than this are a grey mass: then bars tell how many there are. */
-const MOST_EVENTS = 1500;
+const MAX_DRAWN_EVENTS = 1500;
 
 /** The stretch that leads to a moment, as a picture of its own. */
-export function diagramFigure(subject: Subject): Figure {
+export function buildSpaceTimeFigure(subject: FigureInput): Figure {
   const { timeline, step, atUs, fromUs, name, text, room = 760 } = subject;
-  const addresses = addressesIn(subject);
-  const left = lanesLeft(addresses.map((address) => name(address))) + 8;
-  const lengthUs = Math.max(SHORTEST_US, (subject.recording?.last ?? subject).atUs - fromUs);
-  const window = { fromUs, spanUs: Math.ceil((lengthUs * room) / (room - AFTER)) };
+  const addresses = listLaneAddresses(subject);
+  const left = computeLaneStartX(addresses.map((address) => name(address))) + 8;
+  const lengthUs = Math.max(MIN_SPAN_US, (subject.recording?.last ?? subject).atUs - fromUs);
+  const window = { fromUs, spanUs: Math.ceil((lengthUs * room) / (room - RIGHT_PADDING)) };
   const frame = {
-    ...spaceTimeFrame({ width: left + room, height: addresses.length * 52 + 60 }, addresses, window),
+    ...createSpaceTimeFrame({ width: left + room, height: addresses.length * 52 + 60 }, addresses, window),
     left,
   };
   const fromStep = timeline.index.stepAt(fromUs);
-  const passages = step - fromStep > MOST_EVENTS ? null : listMessageTransits(timeline, fromStep, step);
+  const passages = step - fromStep > MAX_DRAWN_EVENTS ? null : listMessageTransits(timeline, fromStep, step);
   const notes = [
     name.isLesson === true ? text.spacetime.lessonLegend : text.spacetime.legend,
     ...(passages === null ? [text.figures.bars(step - fromStep)] : []),
-  ].flatMap((note) => (widthOf(note, 12) <= room ? note : note.split(/(?<=[.;:，：。]) */)));
-  const picture = diagramPicture(subject, frame, { fromStep, toStep: step, passages });
+  ].flatMap((note) => (estimateMaxTextWidth(note, 12) <= room ? note : note.split(/(?<=[.;:，：。]) */)));
+  const picture = drawSpaceTimeDiagram(subject, frame, { fromStep, toStep: step, passages });
   const marks = [
     ...picture.marks,
     ...picture.labels,
-    ...addresses.map((address) => laneName(frame, address, name(address))),
-    ...notes.map((note, nth) => wordsAt(left, frame.bottom + 36 + nth * 17, note)),
+    ...addresses.map((address) => drawLaneLabel(frame, address, name(address))),
+    ...notes.map((note, nth) => captionAt(left, frame.bottom + 36 + nth * 17, note)),
   ];
   const title = `${text.shell.spaceTime}${text.common.signs.part}${text.spacetime.now(`${formatMs(fromUs)}–${formatMs(atUs)}`)}`;
   return { title, width: frame.right + 8, height: frame.bottom + 30 + notes.length * 18, marks };
 }
 
 /** A bar stands for so many px of time. */
-const BAR = 3;
+const BAR_WIDTH = 3;
 
 /** Where events lie too close together to be drawn: how many each lane has, as bars over it. */
-function crowdMarks(frame: SpaceTimeFrame, { timeline, atUs }: Shown): Mark[] {
+function drawDensityBars(frame: SpaceTimeFrame, { timeline, atUs }: DiagramSource): FigureMark[] {
   const times = getHostEventTimes(timeline);
   const { addresses, left, right, window } = frame;
-  const parts = Math.max(1, Math.floor((right - left) / BAR));
-  const passed = Math.floor(((atUs - window.fromUs) / window.spanUs) * parts);
+  const bucketCount = Math.max(1, Math.floor((right - left) / BAR_WIDTH));
+  const passed = Math.floor(((atUs - window.fromUs) / window.spanUs) * bucketCount);
   const counts = addresses.map((address) =>
     times
-      .countPerBucket(address, window.fromUs, window.spanUs, parts)
-      .map((count, part) => (part < passed ? count : 0)),
+      .countPerBucket(address, window.fromUs, window.spanUs, bucketCount)
+      .map((count, bucket) => (bucket < passed ? count : 0)),
   );
-  const most = Math.max(1, ...counts.map((lane) => Math.max(...lane)));
-  const d = addresses.map((address, lane) => crowdPath(frame, address, counts[lane] ?? [], most)).join('');
+  const maxCount = Math.max(1, ...counts.map((lane) => Math.max(...lane)));
+  const d = addresses
+    .map((address, lane) => buildDensityBarsPath(frame, address, counts[lane] ?? [], maxCount))
+    .join('');
   return [{ kind: 'path', d, stroke: 'text-3', thickness: 2 }];
 }
 
-function axisMarks(frame: SpaceTimeFrame, text: Subject['text']): Mark[] {
-  return timeTicks(frame).flatMap((us, nth) => {
-    const x = xOf(frame, us);
+function axisMarks(frame: SpaceTimeFrame, text: FigureInput['text']): FigureMark[] {
+  return getTimeAxisTicks(frame).flatMap((us, nth) => {
+    const x = timeToX(frame, us);
     const label = text.spacetime.tick(formatMs(us).replace(/\.?0+$/, '') || '0', nth === 0);
-    const middle = Math.min(x, frame.right - widthOf(label, 12) / 2);
-    const words = wordsAt(middle, frame.bottom + 12, label, { anchor: 'middle', className: 'st-tick' });
-    return [uprightLine(x, frame.top, frame.bottom, { stroke: 'line' }), words];
+    const middle = Math.min(x, frame.right - estimateMaxTextWidth(label, 12) / 2);
+    const tickLabel = captionAt(middle, frame.bottom + 12, label, { anchor: 'middle', className: 'st-tick' });
+    return [verticalLine(x, frame.top, frame.bottom, { stroke: 'line' }), tickLabel];
   });
 }
 
 /** A message by its kind: votes are dashed, heartbeats dotted and weak, all others solid. */
-const LINES: { readonly [kind in ReturnType<typeof lookOf>['kind']]: Look } = {
+const LINE_STYLES: { readonly [kind in ReturnType<typeof getMessageAppearance>['kind']]: ShapeStyle } = {
   vote: { stroke: 'text-2', thickness: 1.3, dash: [7, 4] },
   prevote: { stroke: 'text', thickness: 1.3, dash: [7, 3, 1.5, 3] },
   heartbeat: { stroke: 'line-strong', thickness: 1.2, dash: [1.5, 4] },
@@ -150,63 +162,72 @@ const LINES: { readonly [kind in ReturnType<typeof lookOf>['kind']]: Look } = {
 };
 
 /** The lines of one kind share a path for every so many px: while a run plays, only the last paths change. */
-const PIECE = 120;
+const PATH_BATCH_WIDTH = 120;
 
-const strokeOf = weakMemoize((slant: Slant) => {
-  const { kind } = lookOf(slant.passage.envelope.message);
-  return { key: `${kind} ${Math.floor(slant.start.x / PIECE)}`, look: LINES[kind], d: slantPath(slant) };
+const getStroke = weakMemoize((slant: MessageLine) => {
+  const { kind } = getMessageAppearance(slant.passage.envelope.message);
+  return {
+    key: `${kind} ${Math.floor(slant.start.x / PATH_BATCH_WIDTH)}`,
+    look: LINE_STYLES[kind],
+    d: formatMessageLinePath(slant),
+  };
 });
 
 /** A cross where a message was lost, and two bars where one is held. */
-const FATES: { readonly [fate in MessageTransit['fate']]?: string } = {
+const FATE_SYMBOLS: { readonly [fate in MessageTransit['fate']]?: string } = {
   lost: 'l7 7m0 -7l-7 7',
   held: 'm1 -1.5v10m5 0v-10',
 };
 
 /** Messages that look the same are one path, so that a thousand cost little more than ten. A duplicate begins at a ring. */
-function slantMarks(slants: readonly Slant[]): Mark[] {
-  const paths = new Map<string, { readonly look: Look; d: string }>();
-  const signs: Mark[] = [];
+function drawMessageLines(slants: readonly MessageLine[]): FigureMark[] {
+  const paths = new Map<string, { readonly look: ShapeStyle; d: string }>();
+  const signs: FigureMark[] = [];
   let fates = '';
   for (const slant of slants) {
-    const { key, look, d } = strokeOf(slant);
+    const { key, look, d } = getStroke(slant);
     const path = paths.get(key) ?? { look, d: '' };
     path.d += d;
     paths.set(key, path);
     const { passage, start, end } = slant;
     if (passage.envelope.copy > 0) signs.push({ kind: 'circle', ...start, radius: 3, stroke: 'text', thickness: 1.6 });
-    if (passage.fate in FATES) fates += `M${tenth(end.x - 3.5)} ${tenth(end.y - 3.5)}${FATES[passage.fate]}`;
+    if (passage.fate in FATE_SYMBOLS)
+      fates += `M${roundToTenth(end.x - 3.5)} ${roundToTenth(end.y - 3.5)}${FATE_SYMBOLS[passage.fate]}`;
   }
   if (fates !== '') signs.push({ kind: 'path', d: fates, stroke: 'text', thickness: 1.7 });
-  return [...[...paths].map(([key, { look, d }]): Mark => ({ kind: 'path', key, d, ...look })), ...signs];
+  return [...[...paths].map(([key, { look, d }]): FigureMark => ({ kind: 'path', key, d, ...look })), ...signs];
 }
 
 /** A dot where something became committed, on the lane of whoever found out. One path: there may be thousands. */
-function commitMarks(frame: SpaceTimeFrame, { fromStep, toStep }: Stretch, { timeline }: Shown): Mark[] {
+function commitMarks(
+  frame: SpaceTimeFrame,
+  { fromStep, toStep }: VisibleStepRange,
+  { timeline }: DiagramSource,
+): FigureMark[] {
   const dots = timeline.commitments.between(fromStep, toStep).flatMap(({ step }) => {
     const server = timeline.index.server(step);
-    return server === null ? [] : { x: xOf(frame, timeline.index.atUs(step)), y: laneY(frame, server) };
+    return server === null ? [] : { x: timeToX(frame, timeline.index.atUs(step)), y: getLaneY(frame, server) };
   });
-  const path = { kind: 'path', d: dotsPath(dots), isRound: true, stroke: 'text', thickness: 7 } as const;
+  const path = { kind: 'path', d: buildDotsPath(dots), isRound: true, stroke: 'text', thickness: 7 } as const;
   return dots.length === 0 ? [] : [{ ...path, stroke: 'paper', thickness: 9 }, path];
 }
 
 /** A dot for an event, with its name and its clock where there is room. */
-function stationMark({ step, x, y, endX, labelY, label }: Station): Mark {
-  const marks: Mark[] = [{ kind: 'circle', x, y, radius: 4.5, fill: 'text', stroke: 'paper' }];
+function drawEventDot({ step, x, y, endX, labelY, label }: DiagramEventDot): FigureMark {
+  const marks: FigureMark[] = [{ kind: 'circle', x, y, radius: 4.5, fill: 'text', stroke: 'paper' }];
   const look = { size: 13, anchor: 'end', isCode: true, hasHalo: true } as const;
   if (label !== '') marks.push({ kind: 'text', x: endX, y: labelY, text: label, ...look });
   return { kind: 'group', x: 0, y: 0, marks, key: String(step), attributes: { 'data-step': step } };
 }
 
 /** What clients asked for, where there is room. */
-function commandMarks(frame: SpaceTimeFrame, slants: readonly Slant[]): Mark[] {
+function commandMarks(frame: SpaceTimeFrame, slants: readonly MessageLine[]): FigureMark[] {
   let free = frame.left;
-  return slants.flatMap(({ passage, start }): Mark[] => {
+  return slants.flatMap(({ passage, start }): FigureMark[] => {
     const { message } = passage.envelope;
     if (message.type !== 'ClientRequest') return [];
     const text = formatCommandLabel({ kind: 'client', operation: message.operation });
-    const half = widthOf(text, 12) / 2;
+    const half = estimateMaxTextWidth(text, 12) / 2;
     const x = Math.min(start.x, frame.right - half);
     if (x - half < free) return [];
     free = x + half + 8;
@@ -215,32 +236,36 @@ function commandMarks(frame: SpaceTimeFrame, slants: readonly Slant[]): Mark[] {
 }
 
 /** Where the word of a message may stand on its way, the best first. */
-const WORD_PLACES = [0.5, 0.35, 0.65, 0.22, 0.78];
+const LABEL_FRACTIONS = [0.5, 0.35, 0.65, 0.22, 0.78];
 
 /** What processes of a small protocol tell each other, where no other word is; what all are told, once. */
-function tellingMarks(frame: SpaceTimeFrame, slants: readonly Slant[], stations: readonly Station[]): Mark[] {
-  const taken = stations.map(boxOfLabel);
-  const said = new Set<string>();
-  return slants.flatMap(({ passage, start, end }): Mark[] => {
+function drawLessonMessageLabels(
+  frame: SpaceTimeFrame,
+  slants: readonly MessageLine[],
+  stations: readonly DiagramEventDot[],
+): FigureMark[] {
+  const taken = stations.map(getLabelBox);
+  const labelled = new Set<string>();
+  return slants.flatMap(({ passage, start, end }): FigureMark[] => {
     const { message, from, sentAtUs } = passage.envelope;
     if (message.type !== 'Telling' || message.isQuiet) return [];
-    const saying = `${from} ${sentAtUs} ${message.name}`;
-    if (said.has(saying) || Math.abs(end.y - start.y) < 24) return [];
+    const broadcastKey = `${from} ${sentAtUs} ${message.name}`;
+    if (labelled.has(broadcastKey) || Math.abs(end.y - start.y) < 24) return [];
     // Names in capitals are wider than other words.
-    const half = { width: widthOf(message.name, 12) * 0.7, height: 8 };
-    const place = WORD_PLACES.map((share) => between(start, end, share)).find(({ x, y }) => {
+    const half = { width: estimateMaxTextWidth(message.name, 12) * 0.7, height: 8 };
+    const position = LABEL_FRACTIONS.map((fraction) => interpolatePoint(start, end, fraction)).find(({ x, y }) => {
       const isInside = x - half.width > frame.left && x + half.width < frame.right;
-      return isInside && !taken.some((other) => overlaps(boxAround({ x, y }, half), other));
+      return isInside && !taken.some((other) => boxesOverlap(boxAround({ x, y }, half), other));
     });
-    if (place === undefined) return [];
-    taken.push(boxAround(place, half));
-    said.add(saying);
-    const y = place.y + 4;
-    return [{ kind: 'text', x: place.x, y, text: message.name, size: 12, anchor: 'middle', hasHalo: true }];
+    if (position === undefined) return [];
+    taken.push(boxAround(position, half));
+    labelled.add(broadcastKey);
+    const y = position.y + 4;
+    return [{ kind: 'text', x: position.x, y, text: message.name, size: 12, anchor: 'middle', hasHalo: true }];
   });
 }
 
-function boxOfLabel({ label, endX, labelY }: Station): Box {
-  const width = widthOf(label, 13);
+function getLabelBox({ label, endX, labelY }: DiagramEventDot): Box {
+  const width = estimateMaxTextWidth(label, 13);
   return { x: endX - width, y: labelY - 11, width, height: 14 };
 }

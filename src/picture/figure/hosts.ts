@@ -13,115 +13,142 @@ import type { Server } from '../../raft/server.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { type ClusterScene, placeOf } from '../layout/cluster-scene.ts';
-import { textWidth } from '../layout/letters.ts';
+import { type ClusterLayout, getHostPosition } from '../layout/cluster-layout.ts';
 import { boxAround, ORIGIN, type Point } from '../layout/point.ts';
-import { badgePlace, badgeRadius, clientBox, outwards, SERVER_RADIUS } from '../layout/ring.ts';
-import { circleOf, groupAt, type Ink, type Look, labelAt, type Mark, type PathMark, tenth } from './mark.ts';
-import { patternOver, ROLE_LETTERS, type RoleLook } from './term-pattern.ts';
+import { badgeRadius, clientBox, getBadgeOffset, getOutwardAngle, SERVER_RADIUS } from '../layout/ring.ts';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+import {
+  type ColourToken,
+  circleMark,
+  type FigureMark,
+  groupAt,
+  labelAt,
+  type PathMark,
+  roundToTenth,
+  type ShapeStyle,
+} from './mark.ts';
+import { type DisplayRole, getTermPatternStyle, ROLE_LETTERS } from './term-pattern.ts';
 
 /** What all pictures of a cluster have in common from one event to the next. */
-export interface Setting {
-  readonly scene: ClusterScene;
+export interface ClusterDrawContext {
+  readonly scene: ClusterLayout;
   readonly spec: Timeline['spec'];
   readonly name: HostNamer;
   readonly text: Messages;
 }
 
 /** A line of which more or less is drawn as time passes: a timer, a lease, a write to disk. */
-export interface Gauge {
+export interface TimeGauge {
   readonly mark: PathMark;
   readonly length: number;
-  readonly shareAt: (world: World, atUs: number) => number;
+  readonly fractionAt: (world: World, atUs: number) => number;
 }
 
 /** The dash that draws as much of a gauge as is right at a moment. Half pixels spare a slow run most changes. */
-export function dashOf({ length, shareAt }: Gauge, world: World, atUs: number): number[] {
-  return [Math.round(2 * length * Math.min(1, shareAt(world, atUs))) / 2, Math.ceil(length) + 1];
+export function getGaugeDashArray({ length, fractionAt }: TimeGauge, world: World, atUs: number): number[] {
+  return [Math.round(2 * length * Math.min(1, fractionAt(world, atUs))) / 2, Math.ceil(length) + 1];
 }
 
 /** A gauge that goes clockwise around a point, from the top. */
-export function arcGauge({ x, y }: Point, radius: number, look: Look, shareAt: Gauge['shareAt']): Gauge {
+export function createArcGauge(
+  { x, y }: Point,
+  radius: number,
+  style: ShapeStyle,
+  fractionAt: TimeGauge['fractionAt'],
+): TimeGauge {
   // Four curves stand for the circle, because TikZ computes the arcs of an SVG inexactly.
-  const [round, near, far] = [tenth(radius), tenth(0.448 * radius), tenth(0.552 * radius)];
+  const [round, near, far] = [roundToTenth(radius), roundToTenth(0.448 * radius), roundToTenth(0.552 * radius)];
   const half = [
     [far, 0, round, near, round, round],
     [0, far, -near, round, -round, round],
   ];
   const curves = [1, -1].flatMap((sign) => half.map((curve) => `c${curve.map((one) => sign * one).join(' ')}`));
-  const d = `M${tenth(x)} ${tenth(y - round)}${curves.join('')}`;
-  return { mark: { kind: 'path', d, ...look }, length: 2 * Math.PI * round, shareAt };
+  const d = `M${roundToTenth(x)} ${roundToTenth(y - round)}${curves.join('')}`;
+  return { mark: { kind: 'path', d, ...style }, length: 2 * Math.PI * round, fractionAt };
 }
 
 /** A server, process or client around (0, 0). */
 export interface HostFigure {
   /** What a screen reader says. */
   readonly label: string;
-  readonly disc: Disc | null;
-  readonly marks: readonly Mark[];
+  readonly disc: ServerDiscStyle | null;
+  readonly marks: readonly FigureMark[];
   /** Lies under the marks. */
-  readonly timer?: { readonly track: Mark; readonly gauge: Gauge };
+  readonly timer?: { readonly track: FigureMark; readonly gauge: TimeGauge };
 }
 
-const TRACK = 45.5;
+const TIMER_TRACK_RADIUS = 45.5;
 
 /** A server of Raft, or a client. */
-export function hostFigure(host: ClusterHost, setting: Setting): HostFigure {
-  const { scene, spec, text } = setting;
+export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext): HostFigure {
+  const { scene, spec, text } = context;
   const { address, state, up } = host;
   const { scale } = scene.ring;
-  const name = setting.name(address);
+  const name = context.name(address);
   if (state.kind !== 'server') {
     const box = { ...clientBox(ORIGIN, scene.ring), radius: 6, className: 'client-box' };
-    const marks: Mark[] = [
+    const marks: FigureMark[] = [
       { kind: 'rect', ...box, fill: 'paper', stroke: 'text', thickness: 1.6 },
       labelAt(ORIGIN, name, Math.max(13, 15 * scale), { className: 'client-name' }),
     ];
-    const waits = state.kind === 'client' ? waitingWords(state, text.cluster) : '';
+    const waits = state.kind === 'client' ? describePendingOperations(state, text.cluster) : '';
     return { label: text.cluster.client(name, waits), disc: null, marks };
   }
   const { role, currentTerm: term } = state.raft;
-  const disc = up ? discOf(state.raft) : 'down';
+  const disc = up ? getDiscStyle(state.raft) : 'down';
   const below = up ? [text.cluster.term(term), String(term)] : [text.common.down];
-  const letter = badgePlace(outwards(scene.ring, placeOf(scene, address)), scale);
-  const marks = [...serverMarks({ disc, term, name, below }, scale), roleBadge(up ? role : 'down', letter, scale)];
-  const figure = { label: serverLabel(host, state.raft, setting), disc, marks };
+  const letter = getBadgeOffset(getOutwardAngle(scene.ring, getHostPosition(scene, address)), scale);
+  const marks = [
+    ...drawServerDisc({ disc, term, name, below }, scale),
+    drawRoleBadge(up ? role : 'down', letter, scale),
+  ];
+  const figure = { label: serverLabel(host, state.raft, context), disc, marks };
   if (!up) return figure;
   const thickness = (role === 'leader' ? 1.6 : 3) * scale;
   const index = scene.hostIndex.get(address) ?? 0;
   // All timers have one scale: a full circle is the longest election timeout.
-  const shareAt = (world: World, atUs: number) => timerLeftUs(world, index, atUs) / spec.electionTimeout.highUs;
-  const gauge = arcGauge(ORIGIN, TRACK * scale, { stroke: host.paused ? 'line-strong' : 'text-2', thickness }, shareAt);
-  const track = circleOf(TRACK * scale, { stroke: 'line', thickness: 3 * scale, className: 'timer-track' });
+  const fractionAt = (world: World, atUs: number) =>
+    getActiveTimerRemainingUs(world, index, atUs) / spec.electionTimeout.highUs;
+  const gauge = createArcGauge(
+    ORIGIN,
+    TIMER_TRACK_RADIUS * scale,
+    { stroke: host.paused ? 'line-strong' : 'text-2', thickness },
+    fractionAt,
+  );
+  const track = circleMark(TIMER_TRACK_RADIUS * scale, {
+    stroke: 'line',
+    thickness: 3 * scale,
+    className: 'timer-track',
+  });
   return { ...figure, timer: { track, gauge } };
 }
 
 function serverLabel(
   { address, up, paused, frozen, writes }: ClusterHost,
   raft: Server,
-  { name, text }: Setting,
+  { name, text }: ClusterDrawContext,
 ): string {
   const { cluster, common } = text;
   const sends = writes.reduce((sum, write) => sum + write.sends.length, 0);
-  const more = [
+  const details = [
     paused && cluster.paused,
     frozen[ELECTION_TIMER] && cluster.frozen,
     up && raft.role === 'leader' && raft.transfer !== null && cluster.handsOver(name(raft.transfer.to)),
     writes.length > 0 && cluster.writes(writes.length, sends),
-  ].map((words) => (words ? common.signs.part + words : ''));
-  return cluster.server(name(address), up ? common.roles[raft.role] : common.down, raft.currentTerm, more.join(''));
+  ].map((caption) => (caption ? common.signs.part + caption : ''));
+  return cluster.server(name(address), up ? common.roles[raft.role] : common.down, raft.currentTerm, details.join(''));
 }
 
 /** `outside` is not part of the configuration that it uses; `plain` is a process without terms. */
-export type Disc = RoleLook | 'learner' | 'outside' | 'plain';
+export type ServerDiscStyle = DisplayRole | 'learner' | 'outside' | 'plain';
 
-function discOf({ role, configuration, id }: Server): Disc {
+function getDiscStyle({ role, configuration, id }: Server): ServerDiscStyle {
   if (role !== 'follower' || isVoter(configuration, id)) return role;
   return configuration.learners.includes(id) ? 'learner' : 'outside';
 }
 
-interface ServerLook {
-  readonly disc: Disc;
+interface ServerAppearance {
+  readonly disc: ServerDiscStyle;
   readonly term: number;
   readonly name: string;
   /** The first of these that fits stands below the name. */
@@ -131,45 +158,47 @@ interface ServerLook {
 const INNER_RADIUS = 34;
 
 /** The size at which a name fits into its disc; null if it has to stand beside it. */
-export function nameSize(name: string, scale: number): number | null {
-  const size = Math.min(Math.max(14, 20 * scale), (1.75 * INNER_RADIUS * scale) / textWidth(name, 1));
+export function getServerNameFontSize(name: string, scale: number): number | null {
+  const size = Math.min(Math.max(14, 20 * scale), (1.75 * INNER_RADIUS * scale) / estimateTextWidth(name, 1));
   return size < 12 ? null : size;
 }
 
 /** A disc is narrower below its middle. */
-export function fitsBelowName(words: string, scale: number, radius = INNER_RADIUS): boolean {
-  return Math.hypot(textWidth(words, Math.max(12, 13 * scale)) / 2, Math.max(10, 15 * scale)) <= radius * scale;
+export function fitsBelowServerName(caption: string, scale: number, radius = INNER_RADIUS): boolean {
+  return (
+    Math.hypot(estimateTextWidth(caption, Math.max(12, 13 * scale)) / 2, Math.max(10, 15 * scale)) <= radius * scale
+  );
 }
 
 /** A disc around (0, 0) with its words. */
-export function serverMarks({ disc, term, name, below }: ServerLook, scale: number): Mark[] {
+export function drawServerDisc({ disc, term, name, below }: ServerAppearance, scale: number): FigureMark[] {
   const hasHalo = disc === 'down';
-  const ink: Ink = disc === 'leader' ? `on-term-${term}` : 'text';
-  const second = below.find((words) => fitsBelowName(words, scale, hasHalo ? SERVER_RADIUS : INNER_RADIUS));
-  const size = nameSize(name, scale);
-  const marks: Mark[] = [groupAt(ORIGIN, discMarks(disc, term, scale), { key: disc, className: 'server-disc' })];
+  const ink: ColourToken = disc === 'leader' ? `on-term-${term}` : 'text';
+  const second = below.find((caption) => fitsBelowServerName(caption, scale, hasHalo ? SERVER_RADIUS : INNER_RADIUS));
+  const size = getServerNameFontSize(name, scale);
+  const marks: FigureMark[] = [groupAt(ORIGIN, discMarks(disc, term, scale), { key: disc, className: 'server-disc' })];
   if (size !== null) {
     const y = second === undefined ? 0 : -0.45 * size;
     marks.push(labelAt({ x: 0, y }, name, size, { ink, hasHalo, className: 'server-name' }));
   }
   if (second !== undefined) {
-    const look = { ink, hasHalo, isStrong: false, className: 'server-term' };
+    const style = { ink, hasHalo, isStrong: false, className: 'server-term' };
     marks.push(
-      labelAt({ x: 0, y: size === null ? 0 : Math.max(7, 10.5 * scale) }, second, Math.max(12, 13 * scale), look),
+      labelAt({ x: 0, y: size === null ? 0 : Math.max(7, 10.5 * scale) }, second, Math.max(12, 13 * scale), style),
     );
   }
   return marks;
 }
 
 /** The role as a shape: filled leads, a broken ring asks for votes, a ring follows, a square has no vote, hatched has crashed. */
-function discMarks(disc: Disc, term: number, scale: number): Mark[] {
-  const hue: Ink = `term-${term}`;
-  const circle = (radius: number, thickness: number, look: Look): Mark =>
-    circleOf(radius * scale, { thickness: thickness * scale, ...look });
-  const filled = { fill: hue, ...patternOver(term), stroke: 'casing' } as const;
+function discMarks(disc: ServerDiscStyle, term: number, scale: number): FigureMark[] {
+  const hue: ColourToken = `term-${term}`;
+  const circle = (radius: number, thickness: number, style: ShapeStyle): FigureMark =>
+    circleMark(radius * scale, { thickness: thickness * scale, ...style });
+  const filled = { fill: hue, ...getTermPatternStyle(term), stroke: 'casing' } as const;
   const hollow = { fill: 'paper', stroke: 'casing' } as const;
   // The dashes go around a whole number of times.
-  const part = (2 * Math.PI * 37 * scale) / 24;
+  const dashUnit = (2 * Math.PI * 37 * scale) / 24;
   switch (disc) {
     case 'plain':
       return [circle(SERVER_RADIUS, 2.4, { fill: 'paper', stroke: 'text' })];
@@ -185,42 +214,42 @@ function discMarks(disc: Disc, term: number, scale: number): Mark[] {
     case 'follower':
       return [circle(SERVER_RADIUS, 1.3, filled), circle(INNER_RADIUS, 1.3, hollow)];
     case 'learner':
-      return [filled, hollow].map((look, nth) => {
+      return [filled, hollow].map((style, nth) => {
         const half = (35 - 5 * nth) * scale;
         return {
           kind: 'rect',
           ...boxAround(ORIGIN, { width: half, height: half }),
           radius: half - 20 * scale,
-          ...look,
+          ...style,
         };
       });
     case 'candidate':
       return [
         circle(SERVER_RADIUS, 0, { fill: `tint-${term}` }),
-        circle(37, 7, { stroke: 'casing', dash: [1.25 * part, 0.75 * part] }),
-        circle(37, 4.8, { stroke: hue, dash: [0, 0.1 * part, 1.05 * part, 0.85 * part] }),
+        circle(37, 7, { stroke: 'casing', dash: [1.25 * dashUnit, 0.75 * dashUnit] }),
+        circle(37, 4.8, { stroke: hue, dash: [0, 0.1 * dashUnit, 1.05 * dashUnit, 0.85 * dashUnit] }),
       ];
     case 'pre-candidate':
       return [
-        circle(37, 7, { ...hollow, dash: [0, part], isRound: true }),
-        circle(37, 4.8, { stroke: hue, dash: [0, part], isRound: true }),
+        circle(37, 7, { ...hollow, dash: [0, dashUnit], isRound: true }),
+        circle(37, 4.8, { stroke: hue, dash: [0, dashUnit], isRound: true }),
       ];
   }
 }
 
 /** The letter of a role: solid for a server that asks or leads, open for one that follows. */
-export function roleBadge(role: RoleLook, place: Point, scale: number): Mark {
+export function drawRoleBadge(role: DisplayRole, position: Point, scale: number): FigureMark {
   const [fill, ink] =
     role === 'leader' || role === 'candidate' ? (['text', 'paper'] as const) : (['paper', 'text-2'] as const);
   const marks = [
-    circleOf(badgeRadius(scale), { fill, stroke: ink, thickness: 1.6 }),
+    circleMark(badgeRadius(scale), { fill, stroke: ink, thickness: 1.6 }),
     labelAt(ORIGIN, ROLE_LETTERS[role], Math.max(12, 13 * scale), { ink }),
   ];
-  return groupAt(place, marks, { className: 'role-badge' });
+  return groupAt(position, marks, { className: 'role-badge' });
 }
 
 /** What is left of the timer that a server waits for, in virtual microseconds; 0 when none runs. */
-export function timerLeftUs(world: World, hostIndex: number, atUs: number): number {
+export function getActiveTimerRemainingUs(world: World, hostIndex: number, atUs: number): number {
   const host = world.hosts[hostIndex];
   if (host === undefined || !host.up || host.state.kind !== 'server') return 0;
   const timer = host.state.raft.role === 'leader' ? HEARTBEAT_TIMER : ELECTION_TIMER;
@@ -233,19 +262,21 @@ export function timerLeftUs(world: World, hostIndex: number, atUs: number): numb
   return host.frozen[timer] === true ? parked : Math.max(0, parked - atUs);
 }
 
-const SHOWN = 2;
+const MAX_LISTED_OPERATIONS = 2;
 
-function waitsFor(pending: readonly PendingOperation[]): string {
-  const shown = pending.slice(0, SHOWN).map(({ operation }) => formatCommandLabel({ kind: 'client', operation }));
+function formatOperations(pending: readonly PendingOperation[]): string {
+  const shown = pending
+    .slice(0, MAX_LISTED_OPERATIONS)
+    .map(({ operation }) => formatCommandLabel({ kind: 'client', operation }));
   const hidden = pending.length - shown.length;
   return [...shown, ...(hidden > 0 ? [`+${hidden}`] : [])].join(', ');
 }
 
 /** What a client waits for and, if it had to ask again, how often. */
-export function waitingWords({ pending, errand }: ClientMember, text: Messages['cluster']): string {
+export function describePendingOperations({ pending, errand }: ClientMember, text: Messages['cluster']): string {
   const [first] = pending;
   if (first === undefined) return errand?.kind === 'register' ? text.asksForSession : '';
   return first.retries === 0
-    ? text.waitsFor(waitsFor([...pending]))
-    : text.retry(waitsFor([...pending]), first.retries);
+    ? text.waitsFor(formatOperations([...pending]))
+    : text.retry(formatOperations([...pending]), first.retries);
 }

@@ -10,7 +10,7 @@ import type { Switches } from '../../raft/switches.ts';
 import type { Messages } from '../../texts/index.ts';
 
 /** A server as its row shows it. */
-export interface RowFacts {
+export interface LogRowData {
   readonly address: Address;
   readonly member: ServerMember;
   readonly isUp: boolean;
@@ -18,42 +18,42 @@ export interface RowFacts {
 }
 
 /** What a state machine holds, keys in order: `x=3 y=9`. */
-export function contentsOf(machine: StateMachine): string {
+export function formatStateMachine(machine: StateMachine): string {
   return listSortedKeyValues(machine)
     .map(([key, value]) => `${key}=${value}`)
     .join(' ');
 }
 
-export function rowsOf(world: World): RowFacts[] {
+export function listLogRows(world: World): LogRowData[] {
   return world.hosts.flatMap(({ address, state, up, disk }) =>
     state.kind === 'server' ? [{ address, member: state, isUp: up, disk: disk?.log ?? state.raft.log }] : [],
   );
 }
 
 /** What is committed in fact: the log that vouches for it, and up to where. */
-export interface CommittedFact {
+export interface CommittedPrefix {
   readonly log: Log;
   readonly index: number;
   /** What was committed before a snapshot took the place of the first entries of this log. */
-  readonly before: CommittedFact | null;
+  readonly before: CommittedPrefix | null;
   /** No server knows it yet. */
   readonly isUnknown?: true;
 }
 
 /** Whether the entry of this term at this index can no longer vanish. */
-export function isCommitted(fact: CommittedFact | null, index: number, term: number): boolean {
+export function isEntryCommitted(fact: CommittedPrefix | null, index: number, term: number): boolean {
   if (fact === null || index > fact.index) return false;
-  return index > fact.log.baseIndex ? fact.log.termAt(index) === term : isCommitted(fact.before, index, term);
+  return index > fact.log.baseIndex ? fact.log.termAt(index) === term : isEntryCommitted(fact.before, index, term);
 }
 
 /** On how many disks the last committed entry lies. */
-export function storedBy(fact: CommittedFact, rows: readonly RowFacts[]): number {
+export function countDisksWithLastCommit(fact: CommittedPrefix, rows: readonly LogRowData[]): number {
   const term = fact.log.termAt(fact.index);
   return rows.filter(({ disk }) => disk.termAt(fact.index) === term).length;
 }
 
 /** The leader whose view is shown: the selected one, else the one of the highest term that is up. */
-export function leaderIn(rows: readonly RowFacts[], selected: Address | null): Leader | null {
+export function pickDisplayedLeader(rows: readonly LogRowData[], selected: Address | null): Leader | null {
   const leaders = rows.flatMap(({ member: { raft }, isUp }) => (isUp && raft.role === 'leader' ? [raft] : []));
   return leaders.find(({ id }) => id === selected) ?? leaders.sort((a, b) => b.currentTerm - a.currentTerm)[0] ?? null;
 }
@@ -69,7 +69,7 @@ function isUpToDate(log: Log, voter: Log): boolean {
 }
 
 /** The log that the others are measured by: the leader's, else the most up-to-date one. */
-export function referenceLog(rows: readonly RowFacts[], leader: Leader | null): Log | null {
+export function pickReferenceLog(rows: readonly LogRowData[], leader: Leader | null): Log | null {
   if (leader !== null) return leader.log;
   let best: Log | null = null;
   for (const { member } of rows) {
@@ -80,7 +80,7 @@ export function referenceLog(rows: readonly RowFacts[], leader: Leader | null): 
 }
 
 /** The first index at which a log holds another term than the reference; null where they agree as far as both go. */
-export function conflictWith(log: Log, reference: Log | null): number | null {
+export function findFirstConflictIndex(log: Log, reference: Log | null): number | null {
   if (reference === null || reference === log) return null;
   let index = Math.min(log.lastIndex, reference.lastIndex);
   const shared = Math.max(log.baseIndex, reference.baseIndex);
@@ -91,23 +91,23 @@ export function conflictWith(log: Log, reference: Log | null): number | null {
 }
 
 /** Entries that the step on show removed from a log, still to be seen as ghosts. */
-export interface Removed {
+export interface TruncatedEntries {
   readonly address: Address;
   readonly fromIndex: number;
   readonly entries: readonly Entry[];
 }
 
 /** Two places in logs that a decision compared, and what came of it. */
-export interface Comparison {
+export interface LogComparison {
   readonly theirs: { readonly address: Address; readonly index: number };
   readonly own: { readonly address: Address; readonly index: number };
   readonly label: string;
 }
 
-type Words = Messages['logs']['verdicts'];
+type VerdictTexts = Messages['logs']['verdicts'];
 
 /** The entries that the events of a step removed. */
-export function removedIn(events: readonly TraceEvent[]): Removed[] {
+export function listTruncatedEntries(events: readonly TraceEvent[]): TruncatedEntries[] {
   return events.flatMap(({ server, fact }) =>
     fact.type === 'LogTruncated' && server !== null
       ? [{ address: server, fromIndex: fact.fromIndex, entries: fact.removed }]
@@ -116,13 +116,23 @@ export function removedIn(events: readonly TraceEvent[]): Removed[] {
 }
 
 /** The comparison of log places that decided this step: a conflict first, then a vote, then the consistency check. */
-export function comparisonIn(events: readonly TraceEvent[], world: World, words: Words): Comparison | null {
-  const found = [conflictIn, voteIn, checkIn].flatMap((find) => events.map((event) => find(event, words, world)));
+export function findLogComparison(
+  events: readonly TraceEvent[],
+  world: World,
+  labels: VerdictTexts,
+): LogComparison | null {
+  const found = [findConflictComparison, findVoteComparison, findConsistencyComparison].flatMap((find) =>
+    events.map((event) => find(event, labels, world)),
+  );
   return found.find((comparison) => comparison !== null) ?? null;
 }
 
 /** An entry of the leader against the one that it replaces. */
-function conflictIn({ server, fact }: TraceEvent, words: Words, world: World): Comparison | null {
+function findConflictComparison(
+  { server, fact }: TraceEvent,
+  labels: VerdictTexts,
+  world: World,
+): LogComparison | null {
   if (fact.type !== 'LogTruncated' || server === null) return null;
   const { existingTerm, newTerm } = fact.decision.values;
   // A broken rule removes entries that differ from nothing.
@@ -130,7 +140,7 @@ function conflictIn({ server, fact }: TraceEvent, words: Words, world: World): C
   const host = world.hosts.find((other) => other.address === server);
   const leader = host?.state.kind === 'server' ? host.state.raft.leaderId : null;
   if (leader === null || leader === server) return null;
-  const label = words.replaced(Number(newTerm), Number(existingTerm));
+  const label = labels.replaced(Number(newTerm), Number(existingTerm));
   return {
     theirs: { address: leader, index: fact.fromIndex },
     own: { address: server, index: fact.fromIndex },
@@ -141,7 +151,7 @@ function conflictIn({ server, fact }: TraceEvent, words: Words, world: World): C
 const LAST_ENTRIES: readonly ComparisonName[] = ['lastEntryIsOfNewerTerm', 'lastEntryIsNotAtSmallerIndex'];
 
 /** The last entry of a candidate against the last entry of the voter, if the vote or pre-vote depended on them. */
-function voteIn({ server, fact }: TraceEvent, words: Words): Comparison | null {
+function findVoteComparison({ server, fact }: TraceEvent, labels: VerdictTexts): LogComparison | null {
   if ((fact.type !== 'VoteDecided' && fact.type !== 'PreVoteDecided') || server === null) return null;
   const { decision, granted, candidate } = fact;
   const compared = explainComparisons(decision).findLast(
@@ -149,34 +159,34 @@ function voteIn({ server, fact }: TraceEvent, words: Words): Comparison | null {
   );
   // A pre-vote can also be refused because there is a leader.
   if (compared === undefined || (!granted && compared.weight !== 'decides')) return null;
-  const verdict = decision.brokenBy !== undefined ? words.overruled : granted ? words.grant : words.refuse;
+  const verdict = decision.brokenBy !== undefined ? labels.overruled : granted ? labels.grant : labels.refuse;
   const [theirs, own] = [Number(compared.theirs), Number(compared.own)];
   const byTerm = compared.comparison === 'lastEntryIsOfNewerTerm';
   return {
     theirs: { address: candidate, index: Number(decision.values['candidateLastLogIndex']) },
     own: { address: server, index: Number(decision.values['lastLogIndex']) },
-    label: byTerm ? words.newerTerm(theirs, own, verdict) : words.sameTerm(theirs, own, verdict),
+    label: byTerm ? labels.newerTerm(theirs, own, verdict) : labels.sameTerm(theirs, own, verdict),
   };
 }
 
 /** The entry before the new ones: what the leader says about it, and what the follower has there. */
-function checkIn({ server, fact }: TraceEvent, words: Words): Comparison | null {
+function findConsistencyComparison({ server, fact }: TraceEvent, labels: VerdictTexts): LogComparison | null {
   if (fact.type !== 'ConsistencyChecked' || server === null) return null;
   const { prevLogIndex, prevLogTerm, termAtPrevLogIndex } = fact.decision.values;
   const index = Number(prevLogIndex);
   if (index === 0) return null;
-  const verdict = fact.decision.brokenBy !== undefined ? words.overruled : fact.matched ? words.fits : words.refuse;
+  const verdict = fact.decision.brokenBy !== undefined ? labels.overruled : fact.matched ? labels.fits : labels.refuse;
   const isThere = typeof termAtPrevLogIndex === 'number';
   const own = isThere ? termAtPrevLogIndex : 0;
   return {
     theirs: { address: fact.leader, index },
     own: { address: server, index },
-    label: isThere ? words.termThere(Number(prevLogTerm), own, verdict) : words.nothingThere(index),
+    label: isThere ? labels.termThere(Number(prevLogTerm), own, verdict) : labels.nothingThere(index),
   };
 }
 
 /** How a leader sends to a follower, as it is shown. */
-export interface Flow {
+export interface ReplicationFlow {
   readonly state: FlowState;
   /** In a pipeline the requests under way; in a probe whether its answer is awaited, as 0 or 1. */
   readonly underWay: number;
@@ -184,11 +194,11 @@ export interface Flow {
 }
 
 /** Null without `pipelining`, when there is nothing to tell, and for servers that the leader does not send to. */
-export function flowTo(
+export function getReplicationFlow(
   leader: Leader,
   follower: Address,
   { pipelining, maxInFlight }: Pick<Switches, 'pipelining' | 'maxInFlight'>,
-): Flow | null {
+): ReplicationFlow | null {
   if (!pipelining || !followersOf(leader).includes(follower)) return null;
   const state = flowOf(leader, follower);
   const awaited = (leader.awaiting[follower] ?? 0) === 0 ? 0 : 1;

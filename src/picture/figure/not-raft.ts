@@ -5,7 +5,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 
 /** Why a run is not Raft at a moment: rules that are broken on purpose, and values or decisions that were set by hand. */
-export function notRaftReasons(scenario: Scenario, timeline: Timeline, step: number, text: Messages): string[] {
+export function listNotRaftReasons(scenario: Scenario, timeline: Timeline, step: number, text: Messages): string[] {
   const rules = getVisibleBrokenRules(scenario).map((name) => text.ruleTitle(getBrokenRule(name).breaks));
   return [
     ...new Set(rules),
@@ -16,7 +16,7 @@ export function notRaftReasons(scenario: Scenario, timeline: Timeline, step: num
 }
 
 /** The same as a line; empty if the run is Raft. */
-export function notRaftText(run: { readonly notRaft: readonly string[]; readonly text: Messages }): string {
+export function formatNotRaftWarning(run: { readonly notRaft: readonly string[]; readonly text: Messages }): string {
   const { notRaft, text } = run;
   return notRaft.length === 0 ? '' : `${text.topbar.notRaft} ${notRaft.join(text.common.signs.name)}`;
 }

@@ -3,14 +3,14 @@ import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { readClockAt } from '../../engine/simulation/clock.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import type { Figure, Mark } from './mark.ts';
-import { type Subject, widthOf } from './subject.ts';
+import type { Figure, FigureMark } from './mark.ts';
+import { estimateMaxTextWidth, type FigureInput } from './subject.ts';
 
-const EDGE = 16;
-const HEAD = 30;
-const ROW = 32;
-const GAP = 26;
-const TEXT = 14;
+const MARGIN = 16;
+const HEADER_HEIGHT = 30;
+const ROW_HEIGHT = 32;
+const COLUMN_GAP = 26;
+const FONT_SIZE = 14;
 
 /** A column: its head, and what stands in each row. */
 interface Column {
@@ -19,26 +19,28 @@ interface Column {
 }
 
 /** What each process of a small protocol remembers, as a table. */
-export function processesFigure(subject: Subject): Figure {
+export function buildProcessTableFigure(subject: FigureInput): Figure {
   const { atUs, text } = subject;
-  const { columns } = processTable(subject);
+  const { columns } = buildProcessTable(subject);
   const rows = columns[0]?.cells.length ?? 0;
-  const height = HEAD + rows * ROW + 10;
-  let x = EDGE;
-  const marks = columns.flatMap(({ head, cells }, place): Mark[] => {
+  const height = HEADER_HEIGHT + rows * ROW_HEIGHT + 10;
+  let x = MARGIN;
+  const marks = columns.flatMap(({ head, cells }, column): FigureMark[] => {
     const left = x;
-    x += Math.max(widthOf(head, 12), ...cells.map((cell) => widthOf(cell, TEXT + 1))) + GAP;
+    x +=
+      Math.max(estimateMaxTextWidth(head, 12), ...cells.map((cell) => estimateMaxTextWidth(cell, FONT_SIZE + 1))) +
+      COLUMN_GAP;
     return [
-      { kind: 'text', x: left, y: HEAD - 11, text: head, size: 12, ink: 'text-2' },
-      ...cells.map((cell, row): Mark => {
-        const y = HEAD + row * ROW + 21;
-        return { kind: 'text', x: left, y, text: cell, size: TEXT, isStrong: place === 0 };
+      { kind: 'text', x: left, y: HEADER_HEIGHT - 11, text: head, size: 12, ink: 'text-2' },
+      ...cells.map((cell, row): FigureMark => {
+        const y = HEADER_HEIGHT + row * ROW_HEIGHT + 21;
+        return { kind: 'text', x: left, y, text: cell, size: FONT_SIZE, isStrong: column === 0 };
       }),
     ];
   });
-  const width = x - GAP + EDGE;
-  const lines = Array.from({ length: rows + 1 }, (_, row): Mark => {
-    const points = [EDGE, width - EDGE].map((end) => ({ x: end, y: HEAD + row * ROW }));
+  const width = x - COLUMN_GAP + MARGIN;
+  const lines = Array.from({ length: rows + 1 }, (_, row): FigureMark => {
+    const points = [MARGIN, width - MARGIN].map((end) => ({ x: end, y: HEADER_HEIGHT + row * ROW_HEIGHT }));
     return { kind: 'line', points, stroke: row === 0 ? 'line-strong' : 'line', thickness: 1 };
   });
   const title = `${text.lessons.processes}${text.common.signs.part}${text.spacetime.now(formatMs(atUs))}`;
@@ -46,16 +48,16 @@ export function processesFigure(subject: Subject): Figure {
 }
 
 /** The table for the page and for saved pictures. Its first column has the names. */
-export function processTable({
+export function buildProcessTable({
   timeline,
   step,
   atUs,
   name,
   text,
-}: Pick<Subject, 'timeline' | 'step' | 'atUs' | 'name' | 'text'>) {
+}: Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'text'>) {
   const { lessons, common } = text;
-  const processes = processesOf(timeline.worldAt(step), text, name);
-  const clocks = processes.flatMap(({ host }) => clockOf(host, atUs) ?? []);
+  const processes = listProcessRows(timeline.worldAt(step), text, name);
+  const clocks = processes.flatMap(({ host }) => readProcessClock(host, atUs) ?? []);
   const names = processes.map(({ host: { address, up }, leads }) => {
     const state = up ? leads && lessons.coordinates : lessons.down;
     return state === false ? name(address) : `${name(address)}${common.signs.part}${state}`;
@@ -64,7 +66,7 @@ export function processTable({
   const columns: Column[] = [
     { head: lessons.process, cells: names },
     ...(clocks.length > 0 ? [{ head: lessons.clock, cells: times }] : []),
-    ...headsOf(processes).map((head) => ({
+    ...listColumnHeaders(processes).map((head) => ({
       head,
       cells: processes.map(({ host, fields }) => (host.up && fields.get(head)) || lessons.nothing),
     })),
@@ -73,7 +75,7 @@ export function processTable({
 }
 
 /** What a process of a small protocol remembers. */
-interface ProcessFacts {
+interface ProcessRow {
   readonly host: ClusterHost;
   readonly leads: boolean;
   /** By the heads of their columns. */
@@ -81,7 +83,7 @@ interface ProcessFacts {
 }
 
 /** The processes that have something to say: a place of a ring where no node is has not. */
-function processesOf({ hosts }: World, { fieldsOf }: Messages, name: HostNamer): ProcessFacts[] {
+function listProcessRows({ hosts }: World, { fieldsOf }: Messages, name: HostNamer): ProcessRow[] {
   return hosts.flatMap((host) => {
     if (host.state.kind !== 'process') return [];
     const { values, leads } = host.state;
@@ -91,13 +93,13 @@ function processesOf({ hosts }: World, { fieldsOf }: Messages, name: HostNamer):
 }
 
 /** The heads of the columns in which somebody has something. */
-function headsOf(processes: readonly ProcessFacts[]): string[] {
+function listColumnHeaders(processes: readonly ProcessRow[]): string[] {
   const heads = [...(processes[0]?.fields.keys() ?? [])];
   return heads.filter((head) => processes.some(({ fields }) => fields.get(head)));
 }
 
 /** The time that a process goes by; null where it keeps none. */
-function clockOf({ clock, state }: ClusterHost, nowUs: number): number | null {
+function readProcessClock({ clock, state }: ClusterHost, nowUs: number): number | null {
   const offsetUs = state.kind === 'process' ? state.values['offsetUs'] : undefined;
   return typeof offsetUs === 'number' ? readClockAt(clock, nowUs) + offsetUs : null;
 }

@@ -2,15 +2,15 @@ import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { LogicalClockKind } from '../../run/scenario/types.ts';
 import { formatVectorClock, getLogicalClocks } from '../../run/timeline/causality.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { laneY, type SpaceTimeFrame, type Stretch, xOf } from '../layout/space-time.ts';
+import { getLaneY, type SpaceTimeFrame, timeToX, type VisibleStepRange } from '../layout/space-time.ts';
 
 /** More events than this in sight are not stamped one by one. */
-const MOST_EVENTS = 600;
-const LETTER = 7.8;
+const MAX_LABELLED_EVENTS = 600;
+const LETTER_WIDTH = 7.8;
 /** From a lane to the foot of its labels. */
 const [ABOVE, BELOW] = [-12, 23];
 
-export interface Station {
+export interface DiagramEventDot {
   readonly step: number;
   readonly x: number;
   readonly y: number;
@@ -23,15 +23,15 @@ export interface Station {
 }
 
 /** The events of a stretch that lie inside of the frame, with their labels where there is room. */
-export function stationsOf(
+export function layOutEventDots(
   frame: SpaceTimeFrame,
   timeline: Timeline,
-  { fromStep, toStep, passages }: Stretch,
+  { fromStep, toStep, passages }: VisibleStepRange,
   stamps: LogicalClockKind,
-): Station[] {
-  if (toStep - fromStep > MOST_EVENTS) return [];
+): DiagramEventDot[] {
+  if (toStep - fromStep > MAX_LABELLED_EVENTS) return [];
   const servers = frame.addresses.filter((address) => !isClient(address));
-  const lineY = (address: Address): number => laneY(frame, address);
+  const lineY = (address: Address): number => getLaneY(frame, address);
   const fromAbove = new Set(
     passages?.filter(({ envelope: { from, to } }) => lineY(from) < lineY(to)).map(({ endStep }) => endStep),
   );
@@ -39,16 +39,16 @@ export function stationsOf(
   const ends = new Map<string, number>();
   return eventsWithStamps(timeline, Math.max(1, fromStep), toStep, stamps, servers).flatMap((event) => {
     const { step, address } = event;
-    const x = xOf(frame, timeline.index.atUs(step));
+    const x = timeToX(frame, timeline.index.atUs(step));
     if (!frame.addresses.includes(address) || x < frame.left || x > frame.right) return [];
-    const words = [event.name, event.stamp].filter(Boolean).join(' ');
-    const width = words.length * LETTER;
+    const fullLabel = [event.name, event.stamp].filter(Boolean).join(' ');
+    const width = fullLabel.length * LETTER_WIDTH;
     const endX = Math.max(frame.left + width, x + 5);
     const y = lineY(address);
     // The line of a message from above would cross a label there.
     const sides = fromAbove.has(step) && frame.laneGap >= 2 * BELOW ? [BELOW, ABOVE] : [ABOVE, BELOW];
     const side = sides.find((dy) => endX - width > (ends.get(`${address} ${dy}`) ?? -Infinity) + 4);
-    const label = side === undefined ? '' : words;
+    const label = side === undefined ? '' : fullLabel;
     if (label !== '') ends.set(`${address} ${side}`, endX);
     return [{ step, x, y, label, endX, labelY: y + (side ?? 0) }];
   });

@@ -1,73 +1,80 @@
 import {
-  type Attributes,
-  attributeName,
+  type ColourToken,
   type Figure,
-  type Fill,
-  type Ink,
-  type Mark,
-  nodesOf,
-  type Paint,
+  type FigureMark,
+  type FigureTheme,
+  type FillPattern,
+  type SvgAttributes,
   type SvgNode,
-  type Theme,
+  type SvgPaintResolver,
+  toSvgAttributeName,
+  toSvgNodes,
 } from './mark.ts';
 
-const SANS = "'IBM Plex Sans', 'Helvetica Neue', Arial, 'Noto Sans', 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
-const CODE = "'IBM Plex Mono', Menlo, Consolas, 'Noto Sans Mono', 'Noto Sans CJK SC', monospace";
+const SANS_FONTS =
+  "'IBM Plex Sans', 'Helvetica Neue', Arial, 'Noto Sans', 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
+const CODE_FONTS = "'IBM Plex Mono', Menlo, Consolas, 'Noto Sans Mono', 'Noto Sans CJK SC', monospace";
 
 /** A figure as a file of its own: text stays text, and the same figure gives the same bytes. */
-export function svgOf(figure: Figure, theme: Theme): string {
+export function figureToSvg(figure: Figure, theme: FigureTheme): string {
   const [width, height] = [Math.ceil(figure.width), Math.ceil(figure.height)];
-  const used = [...new Set(patternsIn(figure.marks))].sort();
-  const paint: Paint = { colour: (ink) => inkIn(theme, ink), patternPrefix: '', codeFont: CODE };
+  const used = [...new Set(collectPatterns(figure.marks))].sort();
+  const paint: SvgPaintResolver = {
+    colour: (ink) => resolveColour(theme, ink),
+    patternPrefix: '',
+    codeFont: CODE_FONTS,
+  };
   const lines = [
-    `<svg ${written({ xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox: `0 0 ${width} ${height}`, role: 'img', 'font-family': SANS })}>`,
-    `<title>${inXml(figure.title)}</title>`,
+    `<svg ${formatAttributes({ xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox: `0 0 ${width} ${height}`, role: 'img', 'font-family': SANS_FONTS })}>`,
+    `<title>${escapeXml(figure.title)}</title>`,
     ...(used.length === 0 ? [] : ['<defs>', ...used.map((name) => patternText(name, theme)), '</defs>']),
-    element('rect', { width, height, fill: inkIn(theme, 'paper') }),
-    ...figure.marks.map((mark) => nodesOf(mark, paint).map(nodeText).join('')),
+    element('rect', { width, height, fill: resolveColour(theme, 'paper') }),
+    ...figure.marks.map((mark) => toSvgNodes(mark, paint).map(nodeText).join('')),
     '</svg>',
   ];
   return `${lines.join('\n')}\n`;
 }
 
-function patternsIn(marks: readonly Mark[]): Fill[] {
+function collectPatterns(marks: readonly FigureMark[]): FillPattern[] {
   return marks.flatMap((mark) => {
-    if (mark.kind === 'group') return patternsIn(mark.marks);
+    if (mark.kind === 'group') return collectPatterns(mark.marks);
     return mark.kind === 'text' || mark.pattern === undefined ? [] : [mark.pattern];
   });
 }
 
-function patternText(name: Fill, theme: Theme): string {
+function patternText(name: FillPattern, theme: FigureTheme): string {
   const shade = { fill: '#14171d', 'fill-opacity': 0.3 };
   const line = { ...shade, height: 7 };
-  const insides: { readonly [F in Fill]: string } = {
-    hatch: element('rect', { width: 1.3, height: 7, fill: inkIn(theme, 'line-strong') }),
+  const insides: { readonly [F in FillPattern]: string } = {
+    hatch: element('rect', { width: 1.3, height: 7, fill: resolveColour(theme, 'line-strong') }),
     stripe: element('rect', { ...line, width: 3 }),
     dots: element('circle', { cx: 2, cy: 2, r: 1.5, ...shade }),
     grid: element('rect', { ...line, width: 1.6 }) + element('rect', { ...shade, x: 1.6, width: 5.4, height: 1.6 }),
   };
   const turn = name === 'hatch' || name === 'stripe' ? { patternTransform: 'rotate(45)' } : {};
   const box = { id: name, width: 7, height: 7, patternUnits: 'userSpaceOnUse', ...turn };
-  return `<pattern ${written(box)}>${insides[name]}</pattern>`;
+  return `<pattern ${formatAttributes(box)}>${insides[name]}</pattern>`;
 }
 
 function nodeText({ tag, looks, inside }: SvgNode): string {
   if (inside === undefined) return element(tag, looks);
-  return `<${tag} ${written(looks)}>${typeof inside === 'string' ? inXml(inside) : inside.map(nodeText).join('')}</${tag}>`;
+  return `<${tag} ${formatAttributes(looks)}>${typeof inside === 'string' ? escapeXml(inside) : inside.map(nodeText).join('')}</${tag}>`;
 }
 
-function element(tag: string, attributes: Attributes): string {
-  return `<${tag} ${written(attributes)}/>`;
+function element(tag: string, attributes: SvgAttributes): string {
+  return `<${tag} ${formatAttributes(attributes)}/>`;
 }
 
-function written(attributes: Attributes): string {
+function formatAttributes(attributes: SvgAttributes): string {
   return Object.entries(attributes)
-    .flatMap(([name, value]) => (value === undefined ? [] : [`${attributeName(name)}="${inXml(String(value))}"`]))
+    .flatMap(([name, value]) =>
+      value === undefined ? [] : [`${toSvgAttributeName(name)}="${escapeXml(String(value))}"`],
+    )
     .join(' ');
 }
 
 /** XML has no way to write most control characters, and a text is one line. */
-function inXml(text: string): string {
+function escapeXml(text: string): string {
   return text
     .replace(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]+/gu, ' ')
     .replaceAll('&', '&amp;')
@@ -77,7 +84,7 @@ function inXml(text: string): string {
 }
 
 /** Paper is white, so that a picture has no edge on a page. All else is as in src/page/styles/tokens.css. */
-const INKS = {
+const COLOURS = {
   light: {
     text: '#14171d',
     'text-2': '#565b65',
@@ -112,7 +119,7 @@ const INKS = {
   },
 } as const;
 
-export const TERM_INKS = [
+export const TERM_COLOURS = [
   '#6a707b',
   '#e69f00',
   '#0072b2',
@@ -128,17 +135,19 @@ const DARK_TERMS: readonly number[] = [0, 2];
 const TINT = { light: 0.2, dark: 0.26 } as const;
 
 /** The value of a colour, as `#rrggbb`. */
-export function inkIn(theme: Theme, ink: Ink): string {
-  const own = INKS[theme];
-  if (ink in own) return own[ink as keyof typeof own];
-  const term = Number(ink.slice(ink.lastIndexOf('-') + 1)) % TERM_INKS.length;
-  const hue = TERM_INKS[term] ?? TERM_INKS[0];
-  if (ink.startsWith('on-')) return DARK_TERMS.includes(term) ? INKS.light.paper : INKS.light.text;
-  return ink.startsWith('tint-') ? mixed(hue, own.paper, TINT[theme]) : hue;
+export function resolveColour(theme: FigureTheme, ink: ColourToken): string {
+  const colours = COLOURS[theme];
+  if (ink in colours) return colours[ink as keyof typeof colours];
+  const term = Number(ink.slice(ink.lastIndexOf('-') + 1)) % TERM_COLOURS.length;
+  const hue = TERM_COLOURS[term] ?? TERM_COLOURS[0];
+  if (ink.startsWith('on-')) return DARK_TERMS.includes(term) ? COLOURS.light.paper : COLOURS.light.text;
+  return ink.startsWith('tint-') ? mixColours(hue, colours.paper, TINT[theme]) : hue;
 }
 
-function mixed(one: string, other: string, share: number): string {
-  const part = (colour: string, place: number): number => Number.parseInt(colour.slice(place, place + 2), 16);
-  const parts = [1, 3, 5].map((place) => Math.round(part(one, place) * share + part(other, place) * (1 - share)));
-  return `#${parts.map((value) => value.toString(16).padStart(2, '0')).join('')}`;
+function mixColours(one: string, other: string, weight: number): string {
+  const channel = (colour: string, offset: number): number => Number.parseInt(colour.slice(offset, offset + 2), 16);
+  const channels = [1, 3, 5].map((offset) =>
+    Math.round(channel(one, offset) * weight + channel(other, offset) * (1 - weight)),
+  );
+  return `#${channels.map((value) => value.toString(16).padStart(2, '0')).join('')}`;
 }

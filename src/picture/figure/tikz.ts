@@ -1,12 +1,20 @@
-import { type Figure, type Fill, type Ink, type Look, type Mark, type TextMark, tenth } from './mark.ts';
-import { oneLine } from './one-line.ts';
-import { inkIn } from './svg.ts';
+import {
+  type ColourToken,
+  type Figure,
+  type FigureMark,
+  type FillPattern,
+  roundToTenth,
+  type ShapeStyle,
+  type TextMark,
+} from './mark.ts';
+import { sanitizeToSingleLine } from './one-line.ts';
+import { resolveColour } from './svg.ts';
 
 /** So many points of TeX is a pixel: a picture of the usual width then fits the text of a page. */
-const POINT = 0.6;
+const POINTS_PER_PX = 0.6;
 
 /** TikZ has patterns of its own, which are printed sharper than ours. */
-const PATTERNS: { readonly [fill in Fill]: string } = {
+const PATTERNS: { readonly [fill in FillPattern]: string } = {
   hatch: 'north east lines',
   stripe: 'north east lines',
   dots: 'dots',
@@ -17,38 +25,40 @@ const PATTERNS: { readonly [fill in Fill]: string } = {
  * A figure for a LaTeX paper: y goes down, as in the picture, and colours have names, so that a paper can use its own. Each
  * mark is a line of its own, to be changed by hand.
  */
-export function tikzOf(figure: Figure): string {
-  const colours = [...new Set(inksIn(figure.marks))].sort();
+export function figureToTikz(figure: Figure): string {
+  const colours = [...new Set(collectColours(figure.marks))].sort();
   const body = figure.marks.flatMap(markLines);
   // pdfLaTeX knows the letters of European languages, some of them only with the encoding T1, and the signs of typesetters.
   const needsT1 = /[\u00a0-\u017f]/.test(body.join(''));
   const hasOthers = /[^\n-\u017f\u2010-\u2026]/.test(body.join(''));
   return `${[
-    `% ${oneLine(figure.title)}`,
+    `% ${sanitizeToSingleLine(figure.title)}`,
     `% In the preamble: ${needsT1 && !hasOthers ? '\\usepackage[T1]{fontenc} ' : ''}\\usepackage{tikz} \\usetikzlibrary{patterns,svg.path}`,
     '% To fit a column: \\resizebox{\\columnwidth}{!}{\\input{this file}}',
     ...(hasOthers ? ['% Compile with XeLaTeX or LuaLaTeX, and a font that has these characters.'] : []),
-    ...colours.map((ink) => `\\definecolor{${nameOf(ink)}}{HTML}{${inkIn('light', ink).slice(1).toUpperCase()}}`),
-    `\\begin{tikzpicture}[x=${POINT}pt, y=-${POINT}pt, inner sep=0pt, every node/.style={anchor=base}, font=\\sffamily]`,
+    ...colours.map(
+      (ink) => `\\definecolor{${getColourName(ink)}}{HTML}{${resolveColour('light', ink).slice(1).toUpperCase()}}`,
+    ),
+    `\\begin{tikzpicture}[x=${POINTS_PER_PX}pt, y=-${POINTS_PER_PX}pt, inner sep=0pt, every node/.style={anchor=base}, font=\\sffamily]`,
     ...body,
     '\\end{tikzpicture}',
   ].join('\n')}\n`;
 }
 
-function inksIn(marks: readonly Mark[]): Ink[] {
-  return marks.flatMap((mark): Ink[] => {
-    if (mark.kind === 'group') return inksIn(mark.marks);
+function collectColours(marks: readonly FigureMark[]): ColourToken[] {
+  return marks.flatMap((mark): ColourToken[] => {
+    if (mark.kind === 'group') return collectColours(mark.marks);
     if (mark.kind === 'text') return [mark.ink ?? 'text'];
     return [mark.fill, mark.stroke, ...(mark.pattern ? (['text-3'] as const) : [])].filter((ink) => ink !== undefined);
   });
 }
 
 /** Colours of a paper and of other pictures keep their names. */
-function nameOf(ink: Ink): string {
+function getColourName(ink: ColourToken): string {
   return `raft-${ink}`;
 }
 
-function markLines(mark: Mark): string[] {
+function markLines(mark: FigureMark): string[] {
   switch (mark.kind) {
     case 'text':
       return [textLine(mark)];
@@ -56,43 +66,50 @@ function markLines(mark: Mark): string[] {
       const { x, y, turn = 0, scale = 1 } = mark;
       const options = [
         `shift={${point(x, y)}}`,
-        ...(turn === 0 ? [] : [`rotate=${tenth(-turn)}`]),
+        ...(turn === 0 ? [] : [`rotate=${roundToTenth(-turn)}`]),
         ...(scale === 1 ? [] : [`scale=${Math.round(scale * 100) / 100}`]),
       ];
       return [`\\begin{scope}[${options.join(', ')}]`, ...mark.marks.flatMap(markLines), '\\end{scope}'];
     }
     case 'rect': {
       const { x, y, width, height, radius = 0 } = mark;
-      const corners = radius === 0 ? [] : [`rounded corners=${tenth(radius * POINT)}pt`];
-      return drawn(mark, `${point(x, y)} rectangle ${point(x + width, y + height)}`, corners);
+      const corners = radius === 0 ? [] : [`rounded corners=${roundToTenth(radius * POINTS_PER_PX)}pt`];
+      return pathCommands(mark, `${point(x, y)} rectangle ${point(x + width, y + height)}`, corners);
     }
     case 'circle':
-      return drawn(mark, `${point(mark.x, mark.y)} circle[radius=${tenth(mark.radius * POINT)}pt]`);
+      return pathCommands(
+        mark,
+        `${point(mark.x, mark.y)} circle[radius=${roundToTenth(mark.radius * POINTS_PER_PX)}pt]`,
+      );
     case 'line': {
       const arrow = mark.hasArrow === true ? ['->'] : [];
-      return drawn(mark, mark.points.map(({ x, y }) => point(x, y)).join(' -- '), arrow);
+      return pathCommands(mark, mark.points.map(({ x, y }) => point(x, y)).join(' -- '), arrow);
     }
     case 'path':
       // The library counts in points, and upwards.
-      return drawn(mark, `svg {${mark.d}}`, [`yscale=-${POINT}`, `xscale=${POINT}`]);
+      return pathCommands(mark, `svg {${mark.d}}`, [`yscale=-${POINTS_PER_PX}`, `xscale=${POINTS_PER_PX}`]);
   }
 }
 
 function point(x: number, y: number): string {
-  return `(${tenth(x)},${tenth(y)})`;
+  return `(${roundToTenth(x)},${roundToTenth(y)})`;
 }
 
-function drawn(look: Look, path: string, more: readonly string[] = []): string[] {
-  const { fill, pattern, stroke, thickness = 1, dash, isRound } = look;
+function pathCommands(style: ShapeStyle, path: string, extraOptions: readonly string[] = []): string[] {
+  const { fill, pattern, stroke, thickness = 1, dash, isRound } = style;
   const options = [
-    ...more,
-    ...(fill === undefined ? [] : [`fill=${nameOf(fill)}`]),
-    ...(stroke === undefined ? [] : [`draw=${nameOf(stroke)}`, `line width=${tenth(thickness * POINT)}pt`]),
+    ...extraOptions,
+    ...(fill === undefined ? [] : [`fill=${getColourName(fill)}`]),
+    ...(stroke === undefined
+      ? []
+      : [`draw=${getColourName(stroke)}`, `line width=${roundToTenth(thickness * POINTS_PER_PX)}pt`]),
     ...(dash === undefined ? [] : [`dash pattern=${dashText(dash)}`]),
     ...(isRound === true ? ['line cap=round', 'line join=round'] : []),
   ];
   const over =
-    pattern === undefined ? [] : [...more, `pattern=${PATTERNS[pattern]}`, `pattern color=${nameOf('text-3')}`];
+    pattern === undefined
+      ? []
+      : [...extraOptions, `pattern=${PATTERNS[pattern]}`, `pattern color=${getColourName('text-3')}`];
   return [
     `\\path[${options.join(', ')}] ${path};`,
     ...(over.length === 0 ? [] : [`\\path[${over.join(', ')}] ${path};`]),
@@ -100,25 +117,27 @@ function drawn(look: Look, path: string, more: readonly string[] = []): string[]
 }
 
 function dashText(dash: readonly number[]): string {
-  return dash.map((length, nth) => `${nth % 2 === 0 ? 'on' : 'off'} ${tenth(length * POINT)}pt`).join(' ');
+  return dash
+    .map((length, nth) => `${nth % 2 === 0 ? 'on' : 'off'} ${roundToTenth(length * POINTS_PER_PX)}pt`)
+    .join(' ');
 }
 
 const ANCHORS = { start: 'base west', middle: 'base', end: 'base east' } as const;
 
 function textLine(mark: TextMark): string {
   const { x, y, text, size, ink = 'text', anchor = 'start', isStrong, isCode, hasHalo } = mark;
-  const points = tenth(size * POINT);
+  const points = roundToTenth(size * POINTS_PER_PX);
   const font = `\\fontsize{${points}}{${points}}${isCode === true ? '\\ttfamily' : ''}${isStrong === true ? '\\bfseries' : ''}\\selectfont`;
   const options = [
     ...(anchor === 'middle' ? [] : [`anchor=${ANCHORS[anchor]}`]),
-    ...(ink === 'text' ? [] : [`text=${nameOf(ink)}`]),
+    ...(ink === 'text' ? [] : [`text=${getColourName(ink)}`]),
     ...(hasHalo === true ? ['fill=white', 'inner sep=1pt'] : []),
   ];
-  return `\\node[${options.join(', ')}] at ${point(x, y)} {${font} ${inTex(text)}};`;
+  return `\\node[${options.join(', ')}] at ${point(x, y)} {${font} ${escapeTex(text)}};`;
 }
 
 /** What means something to TeX, and the signs of the picture that its usual fonts lack. */
-const SIGNS: { readonly [sign: string]: string } = {
+const TEX_ESCAPES: { readonly [character: string]: string } = {
   '\\': '\\textbackslash{}',
   '{': '\\{',
   '}': '\\}',
@@ -141,6 +160,9 @@ const SIGNS: { readonly [sign: string]: string } = {
   '·': '$\\cdot$',
 };
 
-function inTex(text: string): string {
-  return oneLine(text).replace(/[\\{}$&#_%^~<>|"←→≤≥✕·]/g, (sign) => SIGNS[sign] ?? sign);
+function escapeTex(text: string): string {
+  return sanitizeToSingleLine(text).replace(
+    /[\\{}$&#_%^~<>|"←→≤≥✕·]/g,
+    (character) => TEX_ESCAPES[character] ?? character,
+  );
 }

@@ -2,12 +2,21 @@ import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { majorityOf, type ServerId } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
-import { textWidth } from '../layout/letters.ts';
 import { ORIGIN } from '../layout/point.ts';
-import { MANY } from '../layout/ring.ts';
-import type { Setting } from './hosts.ts';
-import { circleOf, groupAt, type Ink, type Look, labelAt, type Mark, signOf, tenth } from './mark.ts';
-import { type Note, type Notes, wordForms } from './notes.ts';
+import { LARGE_CLUSTER_SIZE } from '../layout/ring.ts';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { type Annotation, type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';
+import type { ClusterDrawContext } from './hosts.ts';
+import {
+  type ColourToken,
+  circleMark,
+  type FigureMark,
+  groupAt,
+  labelAt,
+  roundToTenth,
+  type ShapeStyle,
+  strokedPathMark,
+} from './mark.ts';
 
 type VoteState = 'granted' | 'coming' | 'refused' | 'silent';
 
@@ -16,15 +25,15 @@ interface Vote {
   readonly state: VoteState;
 }
 
-const ORDER: readonly VoteState[] = ['granted', 'coming', 'silent', 'refused'];
+const STATE_ORDER: readonly VoteState[] = ['granted', 'coming', 'silent', 'refused'];
 
 /** One vote (or pre-vote) per voter: what the server has counted, and what is on its way to it. */
-export function votesOf(
+export function listVotes(
   candidate: Server,
   inFlight: readonly ClusterEnvelope[],
   half: readonly number[] = candidate.configuration.voters,
 ): Vote[] {
-  const poll = pollOf(candidate);
+  const poll = getVoteTally(candidate);
   if (poll === null) return [];
   const [type, term] = poll.isPre
     ? (['PreVoteResponse', candidate.currentTerm + 1] as const)
@@ -40,18 +49,18 @@ export function votesOf(
     return coming(voter) ? 'coming' : 'silent';
   };
   const votes = half.map((voter): Vote => ({ voter, state: stateOf(voter) }));
-  return votes.sort((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state) || a.voter - b.voter);
+  return votes.sort((a, b) => STATE_ORDER.indexOf(a.state) - STATE_ORDER.indexOf(b.state) || a.voter - b.voter);
 }
 
 /** What a server has been answered that asks all others: for their votes, or whether they would vote for it. */
-export interface Poll {
+export interface VoteTally {
   readonly isPre: boolean;
   readonly granted: readonly ServerId[];
   readonly refused: readonly ServerId[];
 }
 
 /** The poll of a candidate or pre-candidate; null for who asks nobody. */
-export function pollOf(server: Server): Poll | null {
+export function getVoteTally(server: Server): VoteTally | null {
   if (server.role === 'candidate') {
     return { isPre: false, granted: server.votesGranted, refused: server.votesRefused };
   }
@@ -60,31 +69,36 @@ export function pollOf(server: Server): Poll | null {
 }
 
 /** The votes beside a candidate. With little room there are fewer dots, then only the heading, then only the numbers. */
-export function addVotes(notes: Notes, candidate: Server, world: World, setting: Setting): void {
-  const poll = pollOf(candidate);
+export function addVoteAnnotations(
+  notes: AnnotationLayout,
+  candidate: Server,
+  world: World,
+  context: ClusterDrawContext,
+): void {
+  const poll = getVoteTally(candidate);
   if (poll === null) return;
-  const { name, text } = setting;
+  const { name, text } = context;
   const { cluster, common } = text;
   // While a configuration is joint, each half has its own majority.
   const { voters, old } = candidate.configuration;
   for (const half of old === null ? (['all'] as const) : (['old', 'new'] as const)) {
-    const votes = votesOf(candidate, messagesInFlight(world), (half === 'old' && old) || voters);
+    const votes = listVotes(candidate, messagesInFlight(world), (half === 'old' && old) || voters);
     const granted = votes.filter(({ state }) => state === 'granted').length;
     const needed = majorityOf(votes.length);
     const title = (poll.isPre ? cluster.preVotes : cluster.votesOf[half])(granted, needed);
     const strong = { ink: 'text', isStrong: true } as const;
     const forms = [
-      ...(votes.length < MANY ? [tally(title, votes, needed, setting)] : []),
-      tally(title, votes.slice(0, needed), needed, setting),
-      ...wordForms(title, strong).slice(0, -2),
-      ...wordForms(`${granted}/${needed}`, strong).slice(0, 1),
+      ...(votes.length < LARGE_CLUSTER_SIZE ? [drawTally(title, votes, needed, context)] : []),
+      drawTally(title, votes.slice(0, needed), needed, context),
+      ...buildTextAnnotationVariants(title, strong).slice(0, -2),
+      ...buildTextAnnotationVariants(`${granted}/${needed}`, strong).slice(0, 1),
     ];
-    const spoken = votes.map(({ voter, state }) => cluster.voter(name(voter), cluster.pips[state]));
+    const descriptions = votes.map(({ voter, state }) => cluster.voter(name(voter), cluster.pips[state]));
     notes.add(
       candidate.id,
       'tally',
       forms,
-      name(candidate.id) + common.signs.colon + [title, ...spoken].join(common.signs.saying),
+      name(candidate.id) + common.signs.colon + [title, ...descriptions].join(common.signs.saying),
     );
   }
 }
@@ -92,7 +106,7 @@ export function addVotes(notes: Notes, candidate: Server, world: World, setting:
 const PIP_STEP = 20;
 const LINE_GAP = 8;
 
-const PIPS: { readonly [state in VoteState]: Look & { readonly ink: Ink } } = {
+const PIPS: { readonly [state in VoteState]: ShapeStyle & { readonly ink: ColourToken } } = {
   granted: { fill: 'text', stroke: 'text', ink: 'paper' },
   coming: { fill: 'lit', stroke: 'accent', dash: [4.3, 2.6], ink: 'accent-text' },
   silent: { fill: 'paper', stroke: 'line-strong', ink: 'text-2' },
@@ -100,21 +114,23 @@ const PIPS: { readonly [state in VoteState]: Look & { readonly ink: Ink } } = {
 };
 
 /** A heading, a dot for each vote, and a line where the majority begins. */
-function tally(title: string, votes: readonly Vote[], needed: number, { name }: Setting): Note {
+function drawTally(title: string, votes: readonly Vote[], needed: number, { name }: ClusterDrawContext): Annotation {
   const hasLine = votes.length > needed;
-  const width = Math.max(votes.length * PIP_STEP + (hasLine ? LINE_GAP : 0), textWidth(title, 13));
+  const width = Math.max(votes.length * PIP_STEP + (hasLine ? LINE_GAP : 0), estimateTextWidth(title, 13));
   const left = -width / 2;
   const pips = votes.map(({ voter, state }, nth) => {
-    const { ink, ...look } = PIPS[state];
+    const { ink, ...style } = PIPS[state];
     const short = /^S\d$|.../.test(name(voter)) ? String(voter) : name(voter);
-    const marks: Mark[] = [circleOf(8.7, { ...look, thickness: 1.4 })];
+    const marks: FigureMark[] = [circleMark(8.7, { ...style, thickness: 1.4 })];
     // Where not every voter has a dot, an empty one is anybody's.
     if (hasLine || state !== 'silent') marks.push(labelAt(ORIGIN, short, 12, { ink }));
-    if (state === 'refused') marks.push(signOf('M-6 6L6 -6', { stroke: ink, thickness: 1.4 }));
+    if (state === 'refused') marks.push(strokedPathMark('M-6 6L6 -6', { stroke: ink, thickness: 1.4 }));
     const x = left + (nth + 0.5) * PIP_STEP + (nth < needed ? 0 : LINE_GAP);
     return groupAt({ x, y: 8 }, marks, { className: `pip ${state}` });
   });
-  const line = signOf(`M${tenth(left + needed * PIP_STEP + LINE_GAP / 2)} -2v20`, { className: 'majority-line' });
+  const line = strokedPathMark(`M${roundToTenth(left + needed * PIP_STEP + LINE_GAP / 2)} -2v20`, {
+    className: 'majority-line',
+  });
   const heading = labelAt({ x: left, y: -11 }, title, 13, { anchor: 'start', hasHalo: true });
   return { width, height: 38, marks: [heading, ...pips, ...(hasLine ? [line] : [])] };
 }

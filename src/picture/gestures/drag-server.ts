@@ -1,6 +1,6 @@
 import type { Point } from '../layout/point.ts';
 
-const SLACK = 6;
+const DRAG_THRESHOLD_PX = 6;
 
 export interface ServerDrag {
   readonly server: number;
@@ -36,7 +36,7 @@ export function watchServerDrag(
   };
   const move = (event: PointerEvent): void => {
     if (server === 0 || !event.isPrimary) return;
-    if (!isDragging && Math.hypot(event.clientX - start.x, event.clientY - start.y) < SLACK) return;
+    if (!isDragging && Math.hypot(event.clientX - start.x, event.clientY - start.y) < DRAG_THRESHOLD_PX) return;
     if (!isDragging) svg.setPointerCapture(event.pointerId);
     isDragging = true;
     onDrag(dragTo(event));
@@ -63,13 +63,13 @@ export function watchServerDrag(
     if (swallowClick) event.stopPropagation();
     swallowClick = false;
   };
-  const watch = new AbortController();
-  const { signal } = watch;
+  const controller = new AbortController();
+  const { signal } = controller;
   svg.addEventListener('pointerdown', down, { signal });
   svg.addEventListener('pointermove', move, { signal });
   svg.addEventListener('pointerup', up, { signal });
   svg.addEventListener('pointercancel', cancel, { signal });
   svg.addEventListener('click', click, { signal, capture: true });
   window.addEventListener('keydown', key, { signal, capture: true });
-  return () => watch.abort();
+  return () => controller.abort();
 }

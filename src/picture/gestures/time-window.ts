@@ -9,12 +9,17 @@ import {
   type MessageTransit,
 } from '../../run/timeline/message-transits.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { type SpaceTimeFrame, type Stretch, type TimeWindow, windowAround } from '../layout/space-time.ts';
+import {
+  type SpaceTimeFrame,
+  scrollWindowToTime,
+  type TimeWindow,
+  type VisibleStepRange,
+} from '../layout/space-time.ts';
 
 /** What a diagram shows at first, microseconds: an election and some heartbeats. */
-const FIRST_SPAN_US = 500_000;
+const DEFAULT_SPAN_US = 500_000;
 /** While playing, a window lasts at least this many real seconds, so that the picture does not flicker. */
-const LASTS_S = 5;
+const MIN_WINDOW_SECONDS = 5;
 
 interface TimeWindowControl {
   readonly window: TimeWindow;
@@ -23,8 +28,8 @@ interface TimeWindowControl {
 }
 
 /** What the scenario says, or an election and some heartbeats. */
-function firstWindow({ view }: Scenario): TimeWindow {
-  const spanUs = view?.spanMs === undefined ? FIRST_SPAN_US : view.spanMs * 1000;
+function getInitialWindow({ view }: Scenario): TimeWindow {
+  const spanUs = view?.spanMs === undefined ? DEFAULT_SPAN_US : view.spanMs * 1000;
   return { fromUs: -Math.min(10_000, Math.round(spanUs * 0.04)), spanUs };
 }
 
@@ -36,9 +41,9 @@ export function useTimeWindow(
   svg: RefObject<SVGSVGElement | null>,
   sides: { readonly left: number; readonly right: number },
 ): TimeWindowControl {
-  const [window, setWindow] = useState<TimeWindow>(() => firstWindow(appStore.getState().scenario));
+  const [window, setWindow] = useState<TimeWindow>(() => getInitialWindow(appStore.getState().scenario));
   const latest = useRef(window);
-  const zooming = useRef<TimeZooming | null>(null);
+  const zooming = useRef<TimeZoomController | null>(null);
   const { left, right } = sides;
   const show = useCallback((next: TimeWindow) => {
     latest.current = next;
@@ -66,10 +71,10 @@ export function useTimeWindow(
       if (displayUs === shown) return;
       shown = displayUs;
       const { playing, speed } = appStore.getState();
-      const least = playing ? speed * LASTS_S * 1e6 : 0;
+      const minSpanUs = playing ? speed * MIN_WINDOW_SECONDS * 1e6 : 0;
       const { current } = latest;
-      const wide = current.spanUs < least ? { ...current, spanUs: least } : current;
-      const next = windowAround(wide, displayUs, playing);
+      const wide = current.spanUs < minSpanUs ? { ...current, spanUs: minSpanUs } : current;
+      const next = scrollWindowToTime(wide, displayUs, playing);
       if (next !== current) show(next);
     });
   }, [show]);
@@ -78,55 +83,65 @@ export function useTimeWindow(
 }
 
 /** More events than this in a pixel of time are a grey mass: then it is drawn how many there are, and not their messages. */
-const MOST_PER_PX = 0.6;
+const MAX_EVENTS_PER_PX = 0.6;
 /** They count as a mass also if they lie as close in one of so many parts of the window. */
-const PARTS = 8;
+const DENSITY_BUCKETS = 8;
 
 /** What there is to draw in a frame, of the first `steps` steps of a run. */
-export function stretchOf(timeline: Timeline, steps: number, { window, left, right }: SpaceTimeFrame): Stretch {
+export function getVisibleStepRange(
+  timeline: Timeline,
+  steps: number,
+  { window, left, right }: SpaceTimeFrame,
+): VisibleStepRange {
   const { index } = timeline;
   const fromStep = Math.min(steps, index.stepAt(Math.max(0, window.fromUs)));
   const toStep = Math.max(fromStep, Math.min(steps, index.stepAt(Math.max(0, window.fromUs + window.spanUs))));
-  const stepAt = (part: number): number =>
-    Math.min(toStep, index.stepAt(Math.max(0, window.fromUs + (window.spanUs * part) / PARTS)));
-  const counts = Array.from({ length: PARTS }, (_, part) => stepAt(part + 1) - stepAt(part));
-  if (Math.max(...counts) > ((right - left) / PARTS) * MOST_PER_PX) return { fromStep, toStep, passages: null };
+  const stepAt = (bucket: number): number =>
+    Math.min(toStep, index.stepAt(Math.max(0, window.fromUs + (window.spanUs * bucket) / DENSITY_BUCKETS)));
+  const counts = Array.from({ length: DENSITY_BUCKETS }, (_, bucket) => stepAt(bucket + 1) - stepAt(bucket));
+  if (Math.max(...counts) > ((right - left) / DENSITY_BUCKETS) * MAX_EVENTS_PER_PX)
+    return { fromStep, toStep, passages: null };
   // At the end of a run that grows, each step is walked once.
   if (toStep === steps)
     return { fromStep, toStep, passages: listMessageTransitsIncrementally(timeline, fromStep, toStep) };
   const endUs = window.fromUs + window.spanUs;
-  const passages = passagesAround(timeline, fromStep, toStep).filter(
+  const passages = getCachedTransits(timeline, fromStep, toStep).filter(
     ({ envelope, endAtUs }) => envelope.sentAtUs <= endUs && endAtUs >= window.fromUs,
   );
   return { fromStep, toStep, passages };
 }
 
-interface Walked {
+interface CachedRange {
   readonly fromStep: number;
   readonly toStep: number;
   readonly passages: readonly MessageTransit[];
 }
 
-const walked = new WeakMap<Timeline, Walked>();
+const rangeCache = new WeakMap<Timeline, CachedRange>();
 /** A stretch that has been walked serves others inside of it, unless it is so many times as long. */
-const LONGEST = 8;
+const MAX_CACHE_RATIO = 8;
 
 /** The passages of a stretch and of some steps on both sides, so that a hand that moves on a little need not wait. */
-function passagesAround(timeline: Timeline, fromStep: number, toStep: number): readonly MessageTransit[] {
-  const known = walked.get(timeline);
+function getCachedTransits(timeline: Timeline, fromStep: number, toStep: number): readonly MessageTransit[] {
+  const cached = rangeCache.get(timeline);
   const length = Math.max(64, toStep - fromStep);
-  if (known !== undefined && known.fromStep <= fromStep && known.toStep >= toStep) {
-    if (known.toStep - known.fromStep <= LONGEST * length) return known.passages;
+  if (cached !== undefined && cached.fromStep <= fromStep && cached.toStep >= toStep) {
+    if (cached.toStep - cached.fromStep <= MAX_CACHE_RATIO * length) return cached.passages;
   }
   const from = Math.max(0, fromStep - (length >> 1));
   const to = Math.min(timeline.steps, toStep + (length >> 1));
   const passages = listMessageTransits(timeline, from, to);
-  walked.set(timeline, { fromStep: from, toStep: to, passages });
+  rangeCache.set(timeline, { fromStep: from, toStep: to, passages });
   return passages;
 }
 
 /** The previous or next step at a host; null when there is none. */
-export function stepOfLane(timeline: Timeline, address: number, step: number, direction: 1 | -1): number | null {
+export function findAdjacentStepOfHost(
+  timeline: Timeline,
+  address: number,
+  step: number,
+  direction: 1 | -1,
+): number | null {
   for (let other = step + direction; other >= 1 && other <= timeline.steps; other += direction) {
     if (timeline.index.server(other) === address) return other;
   }
@@ -136,15 +151,15 @@ export function stepOfLane(timeline: Timeline, address: number, step: number, di
 /** At scale 1 a pixel is this many microseconds. */
 const US_PER_PX = 1000;
 /** From some weeks in a narrow drawing, as logs may have, down to a microsecond in some pixels. */
-const SCALES: [number, number] = [1e-7, 5000];
+const SCALE_EXTENT: [number, number] = [1e-7, 5000];
 
 /** The part of the drawing in which time runs, px from its left edge. */
-interface Sides {
+interface PlotBounds {
   readonly left: number;
   readonly right: number;
 }
 
-export interface TimeZooming {
+export interface TimeZoomController {
   /** Shows a window without telling anybody. */
   show(window: TimeWindow): void;
   /** Zooms by a factor about the middle. */
@@ -158,16 +173,16 @@ export interface TimeZooming {
  */
 export function watchTimeZoom(
   svg: SVGSVGElement,
-  sides: () => Sides,
+  sides: () => PlotBounds,
   onChange: (window: TimeWindow) => void,
-): TimeZooming {
-  const windowOf = ({ k, x }: ZoomTransform): TimeWindow => {
+): TimeZoomController {
+  const toWindow = ({ k, x }: ZoomTransform): TimeWindow => {
     const { left, right } = sides();
     const usPerPx = US_PER_PX / k;
     return { fromUs: Math.round((left - x) * usPerPx), spanUs: Math.max(1, Math.round((right - left) * usPerPx)) };
   };
   const behaviour = zoom<SVGSVGElement, unknown>()
-    .scaleExtent(SCALES)
+    .scaleExtent(SCALE_EXTENT)
     .extent(() => [
       [sides().left, 0],
       [sides().right, 1],
@@ -178,7 +193,7 @@ export function watchTimeZoom(
       return !(event instanceof MouseEvent) || event.button === 0;
     })
     .on('zoom', ({ transform, sourceEvent }: { transform: ZoomTransform; sourceEvent: unknown }) => {
-      if (sourceEvent !== null) onChange(windowOf(transform));
+      if (sourceEvent !== null) onChange(toWindow(transform));
     });
   const root = select(svg);
   root.call(behaviour).on('dblclick.zoom', null);
@@ -186,7 +201,7 @@ export function watchTimeZoom(
     if (!isSideways(event)) return;
     event.preventDefault();
     root.call(behaviour.translateBy.bind(behaviour), -(event.deltaX || event.deltaY), 0);
-    onChange(windowOf(zoomTransform(svg)));
+    onChange(toWindow(zoomTransform(svg)));
   };
   svg.addEventListener('wheel', onWheel, { passive: false });
   return {
@@ -198,7 +213,7 @@ export function watchTimeZoom(
     },
     by: (factor) => {
       root.call(behaviour.scaleBy.bind(behaviour), factor);
-      onChange(windowOf(zoomTransform(svg)));
+      onChange(toWindow(zoomTransform(svg)));
     },
     destroy: () => {
       svg.removeEventListener('wheel', onWheel);

@@ -10,7 +10,7 @@ export interface BranchSpan {
 }
 
 /** One line of the map. Rows are counted from the top; everything is in CSS pixels. */
-export interface BranchLine {
+export interface BranchMapLine {
   readonly id: number;
   readonly row: number;
   readonly y: number;
@@ -21,7 +21,7 @@ export interface BranchLine {
 }
 
 export interface BranchMap {
-  readonly lines: readonly BranchLine[];
+  readonly lines: readonly BranchMapLine[];
   readonly width: number;
   readonly height: number;
   readonly xOf: (atUs: number) => number;
@@ -31,13 +31,13 @@ const INSET = 10;
 const BEND = 9;
 
 /** Branches as the lines of a transit map: time runs to the right, and each leaves its parent's line where it forked. */
-export function branchMapFor(spans: readonly BranchSpan[], width: number, rowHeight: number): BranchMap {
-  const order = inOrder(spans);
+export function layOutBranchMap(spans: readonly BranchSpan[], width: number, rowHeight: number): BranchMap {
+  const order = sortForLayout(spans);
   const endUs = Math.max(1, ...spans.map((span) => span.endUs));
   const scale = scaleLinear([0, endUs], [INSET, Math.max(INSET, width - INSET)]);
   const rowOf = new Map(order.map(({ id }, row) => [id, row]));
   const middle = (row: number): number => (row + 0.5) * rowHeight;
-  const lines = order.map(({ id, parent, forkUs, endUs: lastUs }, row): BranchLine => {
+  const lines = order.map(({ id, parent, forkUs, endUs: lastUs }, row): BranchMapLine => {
     const startX = scale(forkUs);
     const endX = Math.max(startX + 2 * BEND, scale(lastUs));
     const from = parent === null ? undefined : rowOf.get(parent);
@@ -49,7 +49,7 @@ export function branchMapFor(spans: readonly BranchSpan[], width: number, rowHei
 }
 
 /** Every branch below the one it left, the one that left last first: so no line crosses another one's bend. */
-function inOrder(spans: readonly BranchSpan[]): BranchSpan[] {
+function sortForLayout(spans: readonly BranchSpan[]): BranchSpan[] {
   const childrenOf = (parent: number | null): BranchSpan[] =>
     spans.filter((span) => span.parent === parent).sort((a, b) => b.forkUs - a.forkUs || a.id - b.id);
   const below = (span: BranchSpan): BranchSpan[] => [span, ...childrenOf(span.id).flatMap(below)];

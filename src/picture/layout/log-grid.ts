@@ -1,21 +1,21 @@
 import type { Box, Size } from './point.ts';
 
 /** The width of a digit, and of a letter of a command, in the smallest type. */
-export const LETTER = 7.2;
+export const MONO_LETTER_WIDTH = 7.2;
 /** A line of words below the logs. */
-export const NOTE = 18;
+export const CAPTION_LINE_HEIGHT = 18;
 /** A cell of this height has room for the command below the term. */
-export const TWO_LINES = 26;
+export const MIN_TWO_LINE_CELL_HEIGHT = 26;
 /** Each of the two columns for `commitIndex` and `lastApplied`. */
-export const NUMBER_WIDTH = 50;
-const WIDEST = 134;
+export const NUMBER_COLUMN_WIDTH = 50;
+const MAX_COLUMN_WIDTH = 134;
 /** Columns keep their width until the logs outgrow one of these counts, so that cells do not move with every entry. */
-const COUNTS = [3, 4, 6, 8, 12, 16];
+const COLUMN_COUNT_STEPS = [3, 4, 6, 8, 12, 16];
 /** Long logs give up the columns at their right rather than show fewer entries than this. */
-const FEWEST = 5;
+const MIN_VISIBLE_ENTRIES = 5;
 
 /** What the logs of a moment need room for. */
-export interface LogNeeds {
+export interface LogGridRequirements {
   readonly rows: number;
   readonly lastIndex: number;
   /** Columns of long logs end here at the latest. A frame of a recording ends before the logs that it leaves room for. */
@@ -55,56 +55,71 @@ export interface LogGrid {
   readonly stateWidth: number;
 }
 
-export function logGridFor({ width, height }: Size, needs: LogNeeds): LogGrid {
+export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirements): LogGrid {
   const { rows, lastIndex, digits, letters, headWidth, between } = needs;
   const top = height >= rows * 22 + 40 ? 22 : 15;
-  const notes = height >= top + rows * (24 + between) + 2 * NOTE ? 2 : 1;
-  const rowHeight = Math.min((width > 600 ? 52 : 42) + between, Math.max(12, (height - top - notes * NOTE) / rows));
+  const notes = height >= top + rows * (24 + between) + 2 * CAPTION_LINE_HEIGHT ? 2 : 1;
+  const rowHeight = Math.min(
+    (width > 600 ? 52 : 42) + between,
+    Math.max(12, (height - top - notes * CAPTION_LINE_HEIGHT) / rows),
+  );
   const gap = Math.min(between === 0 ? rowHeight * 0.19 : between + 4, Math.max(1, rowHeight - 14));
   const cellHeight = Math.floor(rowHeight - gap);
-  const needed = cellHeight >= TWO_LINES ? Math.max(digits, letters) * LETTER + 9 : (digits + letters) * LETTER + 15;
+  const needed =
+    cellHeight >= MIN_TWO_LINE_CELL_HEIGHT
+      ? Math.max(digits, letters) * MONO_LETTER_WIDTH + 9
+      : (digits + letters) * MONO_LETTER_WIDTH + 15;
   const free = width - headWidth - needs.flowWidth - 3;
-  const spare = free - needed * (needs.isWhole && lastIndex <= 16 ? Math.max(3, lastIndex) : FEWEST + 1);
+  const spare = free - needed * (needs.isWhole && lastIndex <= 16 ? Math.max(3, lastIndex) : MIN_VISIBLE_ENTRIES + 1);
   const stateWidth = spare >= needs.stateWidth ? needs.stateWidth : 0;
-  const hasNumbers = stateWidth > 0 && width >= 400 && spare >= stateWidth + 2 * NUMBER_WIDTH;
-  const room = Math.max(60, free - stateWidth - (hasNumbers ? 2 * NUMBER_WIDTH : 0));
-  const upright = { top, bottom: top + rows * rowHeight, rowHeight, cellHeight, notes };
-  const columns = columnsIn(room, needed, needs);
-  return { ...upright, ...columns, left: headWidth, right: headWidth + room, hasNumbers, stateWidth };
+  const hasNumbers = stateWidth > 0 && width >= 400 && spare >= stateWidth + 2 * NUMBER_COLUMN_WIDTH;
+  const available = Math.max(60, free - stateWidth - (hasNumbers ? 2 * NUMBER_COLUMN_WIDTH : 0));
+  const vertical = { top, bottom: top + rows * rowHeight, rowHeight, cellHeight, notes };
+  const columns = layOutColumns(available, needed, needs);
+  return { ...vertical, ...columns, left: headWidth, right: headWidth + available, hasNumbers, stateWidth };
 }
 
 /** `needed` is the width of a column that shows its commands. */
-function columnsIn(room: number, needed: number, { lastIndex, endIndex, anchor, from, isWhole, digits }: LogNeeds) {
-  const foldWidth = (String(lastIndex).length + 2) * LETTER + 8;
-  const fitting = Math.floor(room / needed);
-  if (lastIndex <= fitting || (isWhole && lastIndex * (digits * LETTER + 10) <= room)) {
-    const round = COUNTS.find((count) => count > lastIndex && count * WIDEST >= room * 0.8) ?? fitting;
+function layOutColumns(
+  available: number,
+  needed: number,
+  { lastIndex, endIndex, anchor, from, isWhole, digits }: LogGridRequirements,
+) {
+  const foldWidth = (String(lastIndex).length + 2) * MONO_LETTER_WIDTH + 8;
+  const fitting = Math.floor(available / needed);
+  if (lastIndex <= fitting || (isWhole && lastIndex * (digits * MONO_LETTER_WIDTH + 10) <= available)) {
+    const round =
+      COLUMN_COUNT_STEPS.find((count) => count > lastIndex && count * MAX_COLUMN_WIDTH >= available * 0.8) ?? fitting;
     const last = Math.max(1, lastIndex, Math.min(round, fitting));
-    return { first: 1, last, columnWidth: Math.min(WIDEST, room / last), foldWidth };
+    return { first: 1, last, columnWidth: Math.min(MAX_COLUMN_WIDTH, available / last), foldWidth };
   }
-  const count = Math.max(2, Math.floor((room - 2 * foldWidth) / needed));
+  const count = Math.max(2, Math.floor((available - 2 * foldWidth) / needed));
   const first = Math.max(1, Math.min(endIndex - count + 1, from ?? anchor - Math.floor((count - 1) / 3)));
-  return { first, last: first + count - 1, columnWidth: (room - 2 * foldWidth) / count, foldWidth };
+  return { first, last: first + count - 1, columnWidth: (available - 2 * foldWidth) / count, foldWidth };
 }
 
 /** Where the column of an index ends. A folded index ends with its fold. */
-export function endOf({ left, first, last, columnWidth, foldWidth }: LogGrid, index: number): number {
+export function getColumnEndX({ left, first, last, columnWidth, foldWidth }: LogGrid, index: number): number {
   if (index <= 0) return left;
   const columns = Math.max(0, Math.min(last, index) - first + 1);
   return left + (first > 1 ? foldWidth : 0) + columns * columnWidth + (index > last ? foldWidth : 0);
 }
 
 /** The cell of an index in a row, or the fold that holds it. */
-export function cellBox(grid: LogGrid, row: number, index: number): Box {
+export function getLogCellBox(grid: LogGrid, row: number, index: number): Box {
   const { top, first, last, rowHeight, cellHeight, columnWidth, foldWidth } = grid;
   const width = index < first || index > last ? foldWidth : columnWidth;
   const gap = columnWidth >= 64 ? 6 : 3;
   const y = top + row * rowHeight + (rowHeight - cellHeight) / 2;
-  return { x: endOf(grid, index) - width + gap / 2, y, width: width - gap, height: cellHeight };
+  return { x: getColumnEndX(grid, index) - width + gap / 2, y, width: width - gap, height: cellHeight };
 }
 
 /** The indexes whose numbers stand above the log without touching each other: all, or every so many and the `kept` one. */
-export function numberedIndexes(indexes: readonly number[], columnWidth: number, kept: number): readonly number[] {
-  const every = Math.ceil((String(indexes.at(-1)).length * LETTER + 4) / columnWidth);
-  return indexes.filter((index) => (index - kept) % every === 0);
+export function pickLabelledIndexes(
+  indexes: readonly number[],
+  columnWidth: number,
+  pinned: number,
+): readonly number[] {
+  const every = Math.ceil((String(indexes.at(-1)).length * MONO_LETTER_WIDTH + 4) / columnWidth);
+  return indexes.filter((index) => (index - pinned) % every === 0);
 }

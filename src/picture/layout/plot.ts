@@ -8,10 +8,10 @@ export interface PlotPoint {
   readonly value: number | string | boolean | null | undefined;
 }
 
-const EDGE = 3;
+const PADDING = 3;
 
 /** Where a time lies in a plot of a run that ends at `endUs`. */
-export function plotX({ width }: Size, endUs: number, atUs: number): number {
+export function timeToPlotX({ width }: Size, endUs: number, atUs: number): number {
   return scaleLinear([0, Math.max(1, endUs)], [0, width])(atUs);
 }
 
@@ -19,14 +19,14 @@ export function plotX({ width }: Size, endUs: number, atUs: number): number {
  * The path of a value through a run, in steps. Numbers lie as high as they are, true above false; of anything else each
  * value has a level of its own, in order of appearance. What cannot be told apart is drawn once.
  */
-export function plotPath(points: readonly PlotPoint[], size: Size, endUs: number): string {
-  const levels = levelsOf(points);
+export function buildStepPlotPath(points: readonly PlotPoint[], size: Size, endUs: number): string {
+  const levels = createLevelScale(points);
   const heights = points.map(({ value }) => levels(value));
   const low = Math.min(...heights);
-  const y = scaleLinear([low, Math.max(low + 1, ...heights)], [size.height - EDGE, EDGE]);
+  const y = scaleLinear([low, Math.max(low + 1, ...heights)], [size.height - PADDING, PADDING]);
   const byHalfPixel = new Map<number, [number, number]>();
   points.forEach(({ atUs }, nth) => {
-    const x = plotX(size, endUs, atUs);
+    const x = timeToPlotX(size, endUs, atUs);
     byHalfPixel.set(Math.floor(2 * x), [x, y(heights[nth] ?? low)]);
   });
   const path = [...byHalfPixel.values()];
@@ -34,10 +34,10 @@ export function plotPath(points: readonly PlotPoint[], size: Size, endUs: number
   return line().curve(curveStepAfter)(last === undefined ? path : [...path, [size.width, last[1]]]) ?? '';
 }
 
-function levelsOf(points: readonly PlotPoint[]): (value: PlotPoint['value']) => number {
+function createLevelScale(points: readonly PlotPoint[]): (value: PlotPoint['value']) => number {
   const values = [...new Set(points.map(({ value }) => value))];
-  const arePlain = values.every((value) => typeof value === 'number' || typeof value === 'boolean');
-  return (value) => (arePlain ? Number(value) : values.indexOf(value));
+  const areNumeric = values.every((value) => typeof value === 'number' || typeof value === 'boolean');
+  return (value) => (areNumeric ? Number(value) : values.indexOf(value));
 }
 
 /** The time that an operation took, as a bar: fractions of the width, from its call to its return. */
@@ -50,18 +50,22 @@ interface Span {
   readonly isOpen: boolean;
 }
 
-export interface HistoryStrip {
+export interface OperationHistoryLayout {
   /** The clients, a lane each. */
   readonly clients: readonly number[];
   readonly spans: readonly Span[];
 }
 
 /** The latest operations as bars between the first of their calls and now; what a client has at once stands in one lane. */
-export function historyStrip(history: readonly HistoryCall[], nowUs: number, most: number): HistoryStrip {
-  const inOrder = [...history].sort(
+export function layOutOperationHistory(
+  history: readonly HistoryCall[],
+  nowUs: number,
+  maxSpans: number,
+): OperationHistoryLayout {
+  const sorted = [...history].sort(
     (a, b) => a.calledAtUs - b.calledAtUs || a.client - b.client || a.request - b.request,
   );
-  const shown = inOrder.slice(-most);
+  const shown = sorted.slice(-maxSpans);
   const fromUs = shown[0]?.calledAtUs ?? 0;
   const lengthUs = Math.max(1, nowUs - fromUs);
   const clients = [...new Set(shown.map(({ client }) => client))].sort((a, b) => a - b);

@@ -17,24 +17,24 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** The point at `share` (0..1) of the way from `a` to `b`. */
-export function between(a: Point, b: Point, share: number): Point {
-  return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
+export function interpolatePoint(a: Point, b: Point, fraction: number): Point {
+  return { x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction };
 }
 
 /** The point at `radius` from `center`, `angle` radians clockwise from the right. */
-export function polar(center: Point, radius: number, angle: number): Point {
+export function polarToPoint(center: Point, radius: number, angle: number): Point {
   return { x: center.x + radius * Math.cos(angle), y: center.y + radius * Math.sin(angle) };
 }
 
 /** How far on the way from `a` to `b` the place lies that is nearest to a point: 0..1. */
-export function nearestShare(a: Point, b: Point, point: Point): number {
+export function getNearestFractionOnSegment(a: Point, b: Point, point: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
-  const share = ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1);
-  return Math.max(0, Math.min(1, share));
+  const fraction = ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1);
+  return Math.max(0, Math.min(1, fraction));
 }
 
-export function distanceToLine(a: Point, b: Point, point: Point): number {
-  return distance(point, between(a, b, nearestShare(a, b, point)));
+export function distanceToSegment(a: Point, b: Point, point: Point): number {
+  return distance(point, interpolatePoint(a, b, getNearestFractionOnSegment(a, b, point)));
 }
 
 export function boxAround(center: Point, half: Size): Box {
@@ -42,15 +42,15 @@ export function boxAround(center: Point, half: Size): Box {
 }
 
 /** A box that is larger on each side: by so much at the left and right, and above and below. */
-export function grown({ x, y, width, height }: Box, aside: number, upright = aside): Box {
-  return { x: x - aside, y: y - upright, width: width + 2 * aside, height: height + 2 * upright };
+export function expandBox({ x, y, width, height }: Box, dx: number, dy = dx): Box {
+  return { x: x - dx, y: y - dy, width: width + 2 * dx, height: height + 2 * dy };
 }
 
-export function overlaps(a: Box, b: Box): boolean {
+export function boxesOverlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-export function isInside(inner: Box, outer: Box): boolean {
+export function isBoxInside(inner: Box, outer: Box): boolean {
   return (
     inner.x >= outer.x &&
     inner.y >= outer.y &&
@@ -68,13 +68,13 @@ export function angleTo(from: Point, to: Point): number {
 
 /** 0 for a point inside the box. */
 export function distanceToBox({ x, y }: Point, box: Box): number {
-  const aside = Math.max(0, box.x - x, x - box.x - box.width);
-  const upright = Math.max(0, box.y - y, y - box.y - box.height);
-  return Math.sqrt(aside * aside + upright * upright);
+  const dx = Math.max(0, box.x - x, x - box.x - box.width);
+  const dy = Math.max(0, box.y - y, y - box.y - box.height);
+  return Math.sqrt(dx * dx + dy * dy);
 }
 
 /** The nearest place at which a thing of twice the size `half` is inside a drawing. */
-export function keptInside({ x, y }: Point, half: Size, { width, height }: Size): Point {
+export function clampInsideBounds({ x, y }: Point, half: Size, { width, height }: Size): Point {
   return {
     x: Math.max(half.width, Math.min(width - half.width, x)),
     y: Math.max(half.height, Math.min(height - half.height, y)),
@@ -82,7 +82,7 @@ export function keptInside({ x, y }: Point, half: Size, { width, height }: Size)
 }
 
 /** The first of the things that cost least. */
-export function cheapest<T>(things: readonly T[], costOf: (thing: T) => number): T | undefined {
-  const costs = things.map(costOf);
-  return things[costs.indexOf(Math.min(...costs))];
+export function minBy<T>(items: readonly T[], getCost: (item: T) => number): T | undefined {
+  const costs = items.map(getCost);
+  return items[costs.indexOf(Math.min(...costs))];
 }

@@ -1,44 +1,45 @@
 import { bisector } from 'd3';
 
 /** From a step on, whether something holds. */
-interface Truth {
+interface TruthChange {
   readonly step: number;
   readonly holds: boolean;
 }
 
 /** A piece of a strip, px. */
-interface Piece {
+interface Interval {
   readonly from: number;
   readonly to: number;
 }
 
 /** A single step is at least this wide, px. */
-const LEAST = 1.5;
+const MIN_INTERVAL_WIDTH = 1.5;
 
 /**
  * The pieces of a strip in which something is as `wanted`, from left to right, those that touch each other as one. `truths`
  * ascend by step and go on to `lastStep`; only those between `left` and `right` are looked at.
  */
-export function truthPieces(
-  truths: readonly Truth[],
+export function getTruthIntervals(
+  truths: readonly TruthChange[],
   lastStep: number,
   wanted: boolean,
   xOfStep: (step: number) => number,
   { left, right }: { readonly left: number; readonly right: number },
-): readonly Piece[] {
-  const pieces: Piece[] = [];
-  const inSight = bisector((truth: Truth) => xOfStep(truth.step)).right(truths, left) - 1;
-  for (let place = Math.max(0, inSight); place < truths.length; place++) {
-    const truth = truths[place];
+): readonly Interval[] {
+  const intervals: Interval[] = [];
+  const firstVisible = bisector((truth: TruthChange) => xOfStep(truth.step)).right(truths, left) - 1;
+  for (let index = Math.max(0, firstVisible); index < truths.length; index++) {
+    const truth = truths[index];
     if (truth === undefined) break;
     const from = Math.max(left, xOfStep(truth.step));
     if (from > right) break;
     if (truth.holds !== wanted) continue;
-    const end = truths[place + 1]?.step ?? lastStep;
-    const to = Math.min(right, Math.max(from + LEAST, xOfStep(end)));
-    const last = pieces[pieces.length - 1];
-    if (last !== undefined && from - last.to < 1) pieces.splice(-1, 1, { from: last.from, to: Math.max(last.to, to) });
-    else if (to > left) pieces.push({ from, to });
+    const end = truths[index + 1]?.step ?? lastStep;
+    const to = Math.min(right, Math.max(from + MIN_INTERVAL_WIDTH, xOfStep(end)));
+    const last = intervals[intervals.length - 1];
+    if (last !== undefined && from - last.to < 1)
+      intervals.splice(-1, 1, { from: last.from, to: Math.max(last.to, to) });
+    else if (to > left) intervals.push({ from, to });
   }
-  return pieces;
+  return intervals;
 }

@@ -1,12 +1,12 @@
 /** The icons of the page: 20 units square, ink of the text around them, always beside or inside something with a name. */
-const paths = {
+const filledIcons = {
   back: 'M13.5 4.5L7 10l6.5 5.5zM4 4.5h2v11h-2z',
   forward: 'M6.5 4.5L13 10l-6.5 5.5zM14 4.5h2v11h-2z',
   play: 'M6 3.5L16 10L6 16.5z',
   pause: 'M5.5 4h3.2v12h-3.2zM11.3 4h3.2v12h-3.2z',
 } as const;
 
-const strokes = {
+const strokedIcons = {
   jump: 'M3 13c2-7 8-7 10-1M13 12.5l.6-4M13 12.500l-3.8-.8M16.5 4v12',
   branch: 'M3 13h14M8 13c4 0 2-7 6-7h3',
   share: 'M10 12.500V3M6.5 6L10 2.500L13.5 6M6 9.500H4V17h12V9.500h-2',
@@ -23,11 +23,11 @@ const strokes = {
   notFull: 'M8 3v5H3M17 8h-5V3M12 17v-5h5M3 12h5v5',
 } as const;
 
-export type IconName = keyof typeof paths | keyof typeof strokes;
+export type IconName = keyof typeof filledIcons | keyof typeof strokedIcons;
 
 export function Icon({ name, size = 20 }: { readonly name: IconName; readonly size?: number }) {
-  const filled = name in paths;
-  const d = filled ? paths[name as keyof typeof paths] : strokes[name as keyof typeof strokes];
+  const filled = name in filledIcons;
+  const d = filled ? filledIcons[name as keyof typeof filledIcons] : strokedIcons[name as keyof typeof strokedIcons];
   return (
     <svg width={size} height={size} viewBox="0 0 20 20" aria-hidden="true" focusable="false">
       {filled ? (
@@ -50,7 +50,7 @@ export function Logo() {
 }
 
 /** The mark of a broken promise. */
-export function Octagon({ size = 28 }: { readonly size?: number }) {
+export function ViolationIcon({ size = 28 }: { readonly size?: number }) {
   return (
     <svg width={size} height={size} viewBox="0 0 28 28" aria-hidden="true" focusable="false">
       <path d="M9 3h10l6 6v10l-6 6H9l-6-6V9z" fill="none" stroke="currentColor" strokeWidth="2.2" />

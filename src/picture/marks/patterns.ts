@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 const ID = 'mark-patterns';
 
 /** The patterns, for a drawing that stands alone. */
-export const PATTERNS = `<defs>
+export const SVG_PATTERN_DEFS = `<defs>
 <pattern id="mark-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
 <rect width="6" height="6" style="fill:var(--surface-page)"/><line x1="0" y1="0" x2="0" y2="6" style="stroke:var(--line-strong);stroke-width:2.4"/></pattern>
 <pattern id="mark-stripe" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
@@ -15,7 +15,7 @@ export const PATTERNS = `<defs>
 /**
  * Puts the patterns of the marks into the page, once for all views: their ids are then valid whichever panels are hidden.
  */
-export function usePatterns(): void {
+export function useSvgPatterns(): void {
   useEffect(() => {
     if (document.getElementById(ID) !== null) return;
     const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
@@ -24,7 +24,7 @@ export function usePatterns(): void {
     svg.setAttribute('height', '0');
     svg.setAttribute('aria-hidden', 'true');
     svg.style.position = 'absolute';
-    svg.innerHTML = PATTERNS;
+    svg.innerHTML = SVG_PATTERN_DEFS;
     document.body.append(svg);
   }, []);
 }

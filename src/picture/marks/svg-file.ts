@@ -1,33 +1,33 @@
-import { PATTERNS } from './patterns.ts';
+import { SVG_PATTERN_DEFS } from './patterns.ts';
 
 /** Drawings as files of their own. Text stays text, so that it can be searched, changed and printed at any size. */
 
 /** What the style sheet says about a drawing. */
-const LOOKS = [
+const INLINED_PROPERTIES = [
   ...['fill', 'fill-opacity', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin'],
   ...['stroke-opacity', 'opacity', 'paint-order', 'font-family', 'font-size', 'font-weight', 'text-anchor'],
   ...['visibility', 'transform', 'dominant-baseline', 'stroke-dashoffset', 'vector-effect'],
 ];
 
-const SVG = 'http://www.w3.org/2000/svg';
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 /** A picture in points has twice as many as the page, so that it stays sharp. */
-const SCALE = 2;
+const PNG_SCALE = 2;
 
 /** A file has no style sheet, so each part gets its looks written on it. The drawing, or what it is a copy of, must be in the page. */
-export function writeLooks(svg: SVGSVGElement, original = svg): void {
-  const parts = [...svg.querySelectorAll('*')];
-  const looks = [...original.querySelectorAll('*')].map((part) => {
-    const style = getComputedStyle(part);
+export function inlineComputedStyles(svg: SVGSVGElement, original = svg): void {
+  const elements = [...svg.querySelectorAll('*')];
+  const styles = [...original.querySelectorAll('*')].map((node) => {
+    const style = getComputedStyle(node);
     if (style.display === 'none') return null;
-    return LOOKS.map((look) => [look, style.getPropertyValue(look)] as const);
+    return INLINED_PROPERTIES.map((property) => [property, style.getPropertyValue(property)] as const);
   });
-  for (const [nth, part] of parts.entries()) {
-    const own = looks[nth] ?? null;
-    if (own === null) part.remove();
-    for (const [look, value] of own ?? []) {
-      if (value !== '' && !(look === 'transform' && value === 'none')) part.setAttribute(look, value);
+  for (const [nth, node] of elements.entries()) {
+    const own = styles[nth] ?? null;
+    if (own === null) node.remove();
+    for (const [property, value] of own ?? []) {
+      if (value !== '' && !(property === 'transform' && value === 'none')) node.setAttribute(property, value);
     }
-    for (const name of ['class', 'style']) part.removeAttribute(name);
+    for (const name of ['class', 'style']) node.removeAttribute(name);
   }
 }
 
@@ -35,56 +35,62 @@ export function writeLooks(svg: SVGSVGElement, original = svg): void {
  * A part of the page as one drawing, always light. A copy is drawn where the part stands, so that the same style sheet applies,
  * and is gone before the browser shows it.
  */
-export function drawingOf(part: HTMLElement): SVGSVGElement {
-  const copy = part.cloneNode(true) as HTMLElement;
-  const { width, height } = part.getBoundingClientRect();
+export function captureAsSvg(node: HTMLElement): SVGSVGElement {
+  const copy = node.cloneNode(true) as HTMLElement;
+  const { width, height } = node.getBoundingClientRect();
   copy.dataset['theme'] = 'light';
   Object.assign(copy.style, { position: 'fixed', top: '0', left: '0', width: `${width}px`, height: `${height}px` });
-  part.after(copy);
+  node.after(copy);
   try {
     const drawings = [...copy.querySelectorAll('svg')].filter((svg) => svg.parentElement?.closest('svg') === null);
     const paper = getComputedStyle(copy).getPropertyValue('--surface-page');
     const boxes = drawings.map((svg) => svg.getBoundingClientRect());
     const left = Math.min(...boxes.map((box) => box.left));
     const top = Math.min(...boxes.map((box) => box.top));
-    const whole = document.createElementNS(SVG, 'svg');
+    const combined = document.createElementNS(SVG_NAMESPACE, 'svg');
     const size = {
       width: Math.max(...boxes.map((box) => box.right)) - left,
       height: Math.max(...boxes.map((box) => box.bottom)) - top,
     };
-    setAll(whole, { ...size, viewBox: `0 0 ${size.width} ${size.height}` });
-    whole.innerHTML = `<rect width="100%" height="100%" fill="${paper}"/>`;
-    drawings[0]?.insertAdjacentHTML('afterbegin', PATTERNS);
+    setAttributes(combined, { ...size, viewBox: `0 0 ${size.width} ${size.height}` });
+    combined.innerHTML = `<rect width="100%" height="100%" fill="${paper}"/>`;
+    drawings[0]?.insertAdjacentHTML('afterbegin', SVG_PATTERN_DEFS);
     drawings.forEach((svg, nth) => {
       const box = boxes[nth] as DOMRect;
-      writeLooks(svg);
+      inlineComputedStyles(svg);
       for (const name of svg.getAttributeNames()) if (name !== 'viewBox') svg.removeAttribute(name);
-      setAll(svg, { x: box.left - left, y: box.top - top, width: box.width, height: box.height, overflow: 'hidden' });
+      setAttributes(svg, {
+        x: box.left - left,
+        y: box.top - top,
+        width: box.width,
+        height: box.height,
+        overflow: 'hidden',
+      });
     });
-    whole.append(...drawings);
-    return whole;
+    combined.append(...drawings);
+    return combined;
   } finally {
     copy.remove();
   }
 }
 
-export function setAll(element: Element, attributes: { readonly [name: string]: string | number }): void {
+export function setAttributes(element: Element, attributes: { readonly [name: string]: string | number }): void {
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
 }
 
-export function svgText(svg: SVGSVGElement): string {
+export function serializeSvg(svg: SVGSVGElement): string {
   return new XMLSerializer().serializeToString(svg);
 }
 
-export function pngOf(svg: SVGSVGElement): Promise<Blob> {
-  return pngFrom(svgText(svg));
+export function svgElementToPng(svg: SVGSVGElement): Promise<Blob> {
+  return svgTextToPng(serializeSvg(svg));
 }
 
 /** Draws the text of an SVG as points, so many wide; without a width, twice as many as the page has. */
-export async function pngFrom(svg: string, width?: number): Promise<Blob> {
-  const image = await imageOf(svg);
+export async function svgTextToPng(svg: string, width?: number): Promise<Blob> {
+  const image = await loadSvgImage(svg);
   const canvas = document.createElement('canvas');
-  canvas.width = width ?? image.width * SCALE;
+  canvas.width = width ?? image.width * PNG_SCALE;
   canvas.height = Math.round((image.height * canvas.width) / image.width);
   canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
   return new Promise((resolve, reject) => {
@@ -92,7 +98,7 @@ export async function pngFrom(svg: string, width?: number): Promise<Blob> {
   });
 }
 
-export async function imageOf(svg: string): Promise<HTMLImageElement> {
+export async function loadSvgImage(svg: string): Promise<HTMLImageElement> {
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
   await image.decode();

@@ -14,78 +14,78 @@ import { useInSlices } from '../../page/shared/slices.ts';
 import { useSize } from '../../page/shared/use-size.ts';
 import { useTimeline } from '../../page/state/hooks.ts';
 import { useText } from '../../page/state/text.ts';
-import { patternFill, termStyle } from '../figure/term-pattern.ts';
-import { electionPlot } from '../layout/elections.ts';
-import { usePatterns } from '../marks/patterns.ts';
-import type { PictureProps } from './picture-panel.tsx';
+import { getTermCssVariables, getTermPatternFill } from '../figure/term-pattern.ts';
+import { layOutElectionHistogram } from '../layout/elections.ts';
+import { useSvgPatterns } from '../marks/patterns.ts';
+import type { SceneDiagramProps } from './picture-panel.tsx';
 
 /** T, in ms: what the slider goes through, besides what the scenario says itself. */
 const TIMEOUTS_MS: readonly number[] = [15, 20, 30, 45, 60, 90, 120, 150, 225, 300, 450, 600];
 const LATENCIES_MS: readonly number[] = [15, 150];
 
 /** How long 200 starts of the cluster on show took to find a leader, for a timeout and a latency of one's choice. */
-export default function Elections({ isAsking }: PictureProps) {
+export default function ElectionTimesDiagram({ isAsking }: SceneDiagramProps) {
   const timeline = useTimeline();
   // Another scenario begins with its own times.
-  return <Chosen key={keyOf(timeline.spec)} spec={timeline.spec} isAsking={isAsking} />;
+  return <ElectionExperiment key={getSpecKey(timeline.spec)} spec={timeline.spec} isAsking={isAsking} />;
 }
 
-function keyOf(spec: ClusterSpec): string {
+function getSpecKey(spec: ClusterSpec): string {
   return `${spec.servers} ${spec.electionTimeout.lowUs} ${spec.newcomer.link.highUs}`;
 }
 
-const seriesOfSpec = weakMemoize((_: ClusterSpec) => new Map<string, ElectionSeries>());
-const playOn = (series: ElectionSeries): void => series.advance(50);
+const getSeriesCache = weakMemoize((_: ClusterSpec) => new Map<string, ElectionSeries>());
+const advanceSeries = (series: ElectionSeries): void => series.advance(50);
 
 /** The series of these times; one that was counted before is there at once. */
-function seriesOf(spec: ClusterSpec, times: ElectionTiming): ElectionSeries {
-  const known = seriesOfSpec(spec);
+function getSeries(spec: ClusterSpec, times: ElectionTiming): ElectionSeries {
+  const cache = getSeriesCache(spec);
   const key = `${times.timeoutUs} ${times.latencyUs}`;
-  const series = known.get(key) ?? new ElectionSeries(spec, times);
-  known.set(key, series);
+  const series = cache.get(key) ?? new ElectionSeries(spec, times);
+  cache.set(key, series);
   return series;
 }
 
-function withOwn(choices: readonly number[], ownUs: number): readonly number[] {
+function withScenarioValue(choices: readonly number[], ownUs: number): readonly number[] {
   return [...new Set([...choices, ownUs / 1000])].sort((a, b) => a - b);
 }
 
-function Chosen({ spec, isAsking }: PictureProps & { readonly spec: ClusterSpec }) {
-  const { elections: words } = useText().pictures;
+function ElectionExperiment({ spec, isAsking }: SceneDiagramProps & { readonly spec: ClusterSpec }) {
+  const { elections: labels } = useText().pictures;
   const ownTimeoutUs = spec.electionTimeout.lowUs;
   const ownLatencyUs = spec.newcomer.link.highUs;
   const [timeoutMs, setTimeoutMs] = useState(ownTimeoutUs / 1000);
   const [latencyMs, setLatencyMs] = useState(ownLatencyUs / 1000);
-  const timeouts = withOwn(TIMEOUTS_MS, ownTimeoutUs);
-  const latencies = withOwn(LATENCIES_MS, ownLatencyUs);
+  const timeouts = withScenarioValue(TIMEOUTS_MS, ownTimeoutUs);
+  const latencies = withScenarioValue(LATENCIES_MS, ownLatencyUs);
   const times = { timeoutUs: timeoutMs * 1000, latencyUs: latencyMs * 1000 };
-  const shown = seriesOf(spec, times);
+  const shown = getSeries(spec, times);
   const [stopped, setStopped] = useState<ElectionSeries | null>(null);
   const isStopped = stopped === shown;
-  useInSlices(shown, playOn, isStopped || isAsking);
+  useInSlices(shown, advanceSeries, isStopped || isAsking);
   if (isAsking) return null;
-  const range = words.range(String(timeoutMs), String(2 * timeoutMs));
+  const range = labels.range(String(timeoutMs), String(2 * timeoutMs));
   return (
     <div className="elections">
       <div className="elections-times">
         <label>
-          {words.timeout}
+          {labels.timeout}
           <input
             type="range"
             min={0}
             max={timeouts.length - 1}
             value={timeouts.indexOf(timeoutMs)}
             aria-valuetext={range}
-            onKeyDown={keepKeys}
+            onKeyDown={stopSliderKeys}
             onChange={(event) => setTimeoutMs(timeouts[Number(event.target.value)] ?? timeoutMs)}
           />
           <b>{range}</b>
         </label>
         <fieldset>
-          <legend>{words.latency}</legend>
+          <legend>{labels.latency}</legend>
           {latencies.map((ms) => (
             <Button key={ms} aria-pressed={ms === latencyMs} onClick={() => setLatencyMs(ms)}>
-              {words.ms(String(ms))}
+              {labels.ms(String(ms))}
             </Button>
           ))}
         </fieldset>
@@ -94,13 +94,13 @@ function Chosen({ spec, isAsking }: PictureProps & { readonly spec: ClusterSpec 
       <div className="elections-said">
         <p>
           <span role="status">
-            {shown.isComplete && <Said outcomes={shown.outcomes} limitUs={electionTimeLimitUs(times)} />}
+            {shown.isComplete && <Summary outcomes={shown.outcomes} limitUs={electionTimeLimitUs(times)} />}
           </span>
           {!shown.isComplete && (
             <>
-              {words.counting(shown.outcomes.length, ELECTION_SAMPLE_COUNT)}
+              {labels.counting(shown.outcomes.length, ELECTION_SAMPLE_COUNT)}
               <Button onClick={() => setStopped(isStopped ? null : shown)}>
-                {isStopped ? words.goOn : words.stop}
+                {isStopped ? labels.goOn : labels.stop}
               </Button>
             </>
           )}
@@ -114,22 +114,22 @@ function Chosen({ spec, isAsking }: PictureProps & { readonly spec: ClusterSpec 
 const SLIDER_KEYS: readonly string[] = ['Arrow', 'Home', 'End', 'Page'];
 
 /** The keys that move the slider would move the cursor, too. */
-function keepKeys(event: KeyboardEvent): void {
+function stopSliderKeys(event: KeyboardEvent): void {
   if (SLIDER_KEYS.some((start) => event.key.startsWith(start))) event.stopPropagation();
 }
 
 /** What all runs together say, in one or two sentences. */
-function Said({ outcomes, limitUs }: Pick<PlotProps, 'outcomes' | 'limitUs'>) {
-  const { elections: words } = useText().pictures;
+function Summary({ outcomes, limitUs }: Pick<PlotProps, 'outcomes' | 'limitUs'>) {
+  const { elections: labels } = useText().pictures;
   const { runs, found, split, medianUs } = computeElectionStats(outcomes);
   const limit = wholeMs(limitUs);
   const first =
     found === 0
-      ? words.noneLed(runs, limit)
+      ? labels.noneLed(runs, limit)
       : medianUs === null
-        ? words.fewerThanHalf(found, runs, limit)
-        : words.half(runs, wholeMs(medianUs));
-  return found === 0 ? first : `${first} ${words.split(split)}`;
+        ? labels.fewerThanHalf(found, runs, limit)
+        : labels.half(runs, wholeMs(medianUs));
+  return found === 0 ? first : `${first} ${labels.split(split)}`;
 }
 
 function wholeMs(us: number): string {
@@ -144,28 +144,28 @@ interface PlotProps {
 
 /** The bars; the table beside them says the same in numbers. */
 function ElectionPlotView({ outcomes, times, limitUs }: PlotProps) {
-  const text = 12;
-  const { elections: words } = useText().pictures;
+  const fontSize = 12;
+  const { elections: labels } = useText().pictures;
   const [box, size] = useSize<HTMLDivElement>({ width: 600, height: 180 });
-  usePatterns();
-  const plot = electionPlot(outcomes, limitUs, size, text);
+  useSvgPatterns();
+  const plot = layOutElectionHistogram(outcomes, limitUs, size, fontSize);
   const [from, to] = [plot.xOf(times.timeoutUs), plot.xOf(2 * times.timeoutUs)];
   return (
     <div ref={box} className="elections-plot">
-      <svg {...size} role="img" aria-label={words.plot} style={{ fontSize: text }}>
+      <svg {...size} role="img" aria-label={labels.plot} style={{ fontSize }}>
         {plot.counts.map(({ y, runs }) => (
           <g key={runs} className="elections-count">
             <line x1={plot.left} x2={plot.right} y1={y} y2={y} />
-            <text x={plot.left - text * 0.4} y={y + text * 0.35}>
+            <text x={plot.left - fontSize * 0.4} y={y + fontSize * 0.35}>
               {runs}
             </text>
           </g>
         ))}
         <line className="elections-base" x1={plot.left} x2={plot.right} y1={plot.base} y2={plot.base} />
         {plot.blocks.map(({ bar, term, x, y, width, height }) => {
-          const pattern = patternFill(term);
+          const pattern = getTermPatternFill(term);
           return (
-            <g key={`${bar} ${term}`} className="elections-block" style={termStyle(term)}>
+            <g key={`${bar} ${term}`} className="elections-block" style={getTermCssVariables(term)}>
               <rect x={x} y={y} width={width} height={height} />
               {pattern !== null && <rect x={x} y={y} width={width} height={height} style={{ fill: pattern }} />}
             </g>
@@ -174,24 +174,24 @@ function ElectionPlotView({ outcomes, times, limitUs }: PlotProps) {
         {plot.none !== null && (
           <g className="elections-none">
             <rect {...plot.none} />
-            <text x={plot.none.x + plot.none.width / 2} y={plot.base + text * 1.3}>
-              {words.nobody}
+            <text x={plot.none.x + plot.none.width / 2} y={plot.base + fontSize * 1.3}>
+              {labels.nobody}
             </text>
           </g>
         )}
         {plot.times.map(({ x, us }) => (
-          <text key={us} className="elections-time" x={x} y={plot.base + text * 1.3}>
+          <text key={us} className="elections-time" x={x} y={plot.base + fontSize * 1.3}>
             {us / 1000}
           </text>
         ))}
         <g className="elections-first">
-          <line x1={from} x2={to} y1={plot.base + text * 2} y2={plot.base + text * 2} />
-          <text x={to + text * 0.5} y={plot.base + text * 2.35}>
-            {words.firstTimeouts}
+          <line x1={from} x2={to} y1={plot.base + fontSize * 2} y2={plot.base + fontSize * 2} />
+          <text x={to + fontSize * 0.5} y={plot.base + fontSize * 2.35}>
+            {labels.firstTimeouts}
           </text>
         </g>
-        <text className="elections-axis" x={plot.right} y={plot.base + text * 3.6}>
-          {words.axis}
+        <text className="elections-axis" x={plot.right} y={plot.base + fontSize * 3.6}>
+          {labels.axis}
         </text>
       </svg>
     </div>
@@ -199,38 +199,38 @@ function ElectionPlotView({ outcomes, times, limitUs }: PlotProps) {
 }
 
 /** Terms from here on share a column. */
-const LAST = 6;
+const LAST_TERM_COLUMN = 6;
 
 /** In which term the runs have their leader: the legend of the bars, and the same in numbers. */
 function ElectionTable({ outcomes }: { readonly outcomes: readonly ElectionTrialResult[] }) {
-  const { elections: words } = useText().pictures;
+  const { elections: labels } = useText().pictures;
   const { byTerm, none } = computeElectionStats(outcomes);
-  const runsOf = (term: number): number =>
+  const countRuns = (term: number): number =>
     byTerm
-      .filter(([other]) => other === term || (term === LAST && other > LAST))
+      .filter(([other]) => other === term || (term === LAST_TERM_COLUMN && other > LAST_TERM_COLUMN))
       .reduce((sum, [, runs]) => sum + runs, 0);
-  const most = Math.min(LAST, Math.max(1, ...byTerm.map(([term]) => term)));
-  const terms = Array.from({ length: most }, (_, place) => place + 1);
+  const columnCount = Math.min(LAST_TERM_COLUMN, Math.max(1, ...byTerm.map(([term]) => term)));
+  const terms = Array.from({ length: columnCount }, (_, index) => index + 1);
   return (
     <table className="elections-table">
       <thead>
         <tr>
-          <th scope="row">{words.inTerm}</th>
+          <th scope="row">{labels.inTerm}</th>
           {terms.map((term) => (
             <th key={term} scope="col">
-              <span className="term-chip" style={termStyle(term)}>
-                {term === LAST ? words.andLater(term) : term}
+              <span className="term-chip" style={getTermCssVariables(term)}>
+                {term === LAST_TERM_COLUMN ? labels.andLater(term) : term}
               </span>
             </th>
           ))}
-          <th scope="col">{words.nobody}</th>
+          <th scope="col">{labels.nobody}</th>
         </tr>
       </thead>
       <tbody>
         <tr>
-          <th scope="row">{words.runs}</th>
+          <th scope="row">{labels.runs}</th>
           {terms.map((term) => (
-            <td key={term}>{runsOf(term)}</td>
+            <td key={term}>{countRuns(term)}</td>
           ))}
           <td>{none}</td>
         </tr>

@@ -7,12 +7,12 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 const SCENE = 'who-has-the-file';
 const VARIANTS = { index: null, flooding: 'flooding', 'super-peers': 'super-peers', tracker: 'tracker' } as const;
 type System = keyof typeof VARIANTS;
-type Counted = readonly (readonly [System, FileSharingCosts])[];
+type CostRows = readonly (readonly [System, FileSharingCosts])[];
 
-let counted: Promise<Counted> | null = null;
+let costsPromise: Promise<CostRows> | null = null;
 
 /** Plays the same question in the four variants of the scene. That takes a few hundredths of a second each. */
-async function countAll(): Promise<Counted> {
+async function measureAll(): Promise<CostRows> {
   const rows: [System, FileSharingCosts][] = [];
   for (const [system, variant] of Object.entries(VARIANTS) as [System, string | null][]) {
     const scene = await loadSceneScenario(SCENE, variant);
@@ -22,36 +22,38 @@ async function countAll(): Promise<Counted> {
 }
 
 /** Four ways to find a file, side by side. */
-export default function FileSystems() {
-  const [rows, setRows] = useState<Counted>([]);
+export default function FileSystemComparison() {
+  const [rows, setRows] = useState<CostRows>([]);
   useEffect(() => {
-    counted ??= countAll();
-    void counted.then(setRows);
+    costsPromise ??= measureAll();
+    void costsPromise.then(setRows);
   }, []);
   const { lessonTexts, lessons } = useText();
-  const { filesTable: words } = lessonTexts;
+  const { filesTable: labels } = lessonTexts;
   if (rows.length === 0) return null;
   return (
     <table className="file-systems">
-      <caption>{words.title}</caption>
+      <caption>{labels.title}</caption>
       <thead>
         <tr>
-          {[words.system, words.messages, words.took, words.questions, words.parts, words.survives].map((head) => (
-            <th key={head} scope="col">
-              {head}
-            </th>
-          ))}
+          {[labels.system, labels.messages, labels.took, labels.questions, labels.parts, labels.survives].map(
+            (head) => (
+              <th key={head} scope="col">
+                {head}
+              </th>
+            ),
+          )}
         </tr>
       </thead>
       <tbody>
         {rows.map(([system, { messages, tookUs, questions, parts, survives }]) => (
           <tr key={system}>
-            <th scope="row">{words.systems[system]}</th>
+            <th scope="row">{labels.systems[system]}</th>
             <td>{messages}</td>
             <td>{lessons.time(String(tookUs / 1000))}</td>
             <td>{questions}</td>
             <td>{parts}</td>
-            <td>{survives ? words.yes : words.no}</td>
+            <td>{survives ? labels.yes : labels.no}</td>
           </tr>
         ))}
       </tbody>

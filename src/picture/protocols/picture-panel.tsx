@@ -7,15 +7,15 @@ import { isInRoom } from '../../page/state/store.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import { isWithheld } from '../../page/state/withheld.ts';
 import type { PictureName } from '../../run/scenario/types.ts';
-import { rowsOf } from '../figure/log-facts.ts';
-import { clickThing, openMenuHere, useLights } from '../gestures/pointing.ts';
+import { listLogRows } from '../figure/log-facts.ts';
+import { openMenuAtPointer, selectAndOpenMenu, useSelectionHighlight } from '../gestures/pointing.ts';
 
-export interface PictureProps {
+export interface SceneDiagramProps {
   /** A question is open: what would give its answer away is withheld. */
   readonly isAsking: boolean;
 }
 
-const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<PictureProps> } = {
+const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<SceneDiagramProps> } = {
   elections: later(() => import('./elections.tsx')),
   vote: later(() => import('./vote-code.tsx')),
   clocks: later(() => import('./two-clocks.tsx')),
@@ -23,21 +23,21 @@ const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<Pi
 };
 
 /** The picture that a scene has of its own. */
-export default function PicturePanel() {
+export default function SceneDiagramPanel() {
   const { pictures } = useText();
   const picture = usePicture();
   const isAsking = useApp(isWithheld);
-  const inRoom = useApp(isInRoom);
+  const isPresenting = useApp(isInRoom);
   if (picture === 'none') return null;
   const Picture = PICTURES[picture];
   return (
-    <Fitted key={picture} className="picture">
+    <AutoFitBox key={picture} className="picture">
       {isAsking && (picture === 'elections' || picture === 'vote') && (
         <p className="picture-withheld">{pictures.withheld[picture]}</p>
       )}
       <Picture isAsking={isAsking} />
-      {inRoom && picture === 'vote' && <Servers />}
-    </Fitted>
+      {isPresenting && picture === 'vote' && <Servers />}
+    </AutoFitBox>
   );
 }
 
@@ -46,44 +46,46 @@ function Servers() {
   const [{ common, cluster }, name] = [useText(), useNames()];
   return (
     <p className="picture-servers">
-      {rowsOf(useMoment().world).map(({ address, isUp, member: { raft } }) => {
+      {listLogRows(useMoment().world).map(({ address, isUp, member: { raft } }) => {
         const state = isUp ? common.roles[raft.role] + common.signs.part + cluster.term(raft.currentTerm) : common.down;
-        return <NameButton key={address} id={address} said={`${name(address)} ${state}`} />;
+        return <HostMenuButton key={address} id={address} label={`${name(address)} ${state}`} />;
       })}
     </p>
   );
 }
 
 /** Opens the menu of a server or process. `said` begins with its name. */
-export function NameButton({ id, said }: { readonly id: number; readonly said: string }) {
+export function HostMenuButton({ id, label }: { readonly id: number; readonly label: string }) {
   const name = useNames()(id);
-  const thing = { kind: 'server', id } as const;
+  const item = { kind: 'server', id } as const;
   return (
     <button
       type="button"
-      {...useLights(thing).lights}
+      {...useSelectionHighlight(item).lights}
       data-server={id}
-      onClick={({ currentTarget }) => clickThing(thing, currentTarget)}
-      onContextMenu={(event) => openMenuHere(event, thing)}
+      onClick={({ currentTarget }) => selectAndOpenMenu(item, currentTarget)}
+      onContextMenu={(event) => openMenuAtPointer(event, item)}
     >
       <b>{name}</b>
-      {said.slice(name.length)}
+      {label.slice(name.length)}
     </button>
   );
 }
 
 /** The forms of pictures.css, from the roomiest on. */
-const FORMS = ['', 'small', 'small brief', 'small brief low', 'small brief tight'];
+const DENSITY_CLASSES = ['', 'small', 'small brief', 'small brief low', 'small brief tight'];
 
 /** Sets words and tables in the roomiest form that fits the box. While a run plays they do not grow again, so that they stand still. */
-export function Fitted({ className, children }: { readonly className: string; readonly children: ReactNode }) {
+export function AutoFitBox({ className, children }: { readonly className: string; readonly children: ReactNode }) {
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const box = ref.current;
     if (box === null || typeof ResizeObserver === 'undefined') return;
     const fit = (): void => {
-      for (const form of FORMS.slice(appStore.getState().playing ? FORMS.indexOf(box.dataset['form'] ?? '') : 0)) {
-        box.dataset['form'] = form;
+      for (const density of DENSITY_CLASSES.slice(
+        appStore.getState().playing ? DENSITY_CLASSES.indexOf(box.dataset['form'] ?? '') : 0,
+      )) {
+        box.dataset['form'] = density;
         if (box.scrollHeight <= box.clientHeight && box.scrollWidth <= box.clientWidth) return;
       }
     };

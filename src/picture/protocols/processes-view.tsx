@@ -9,22 +9,22 @@ import { isAsking } from '../../page/state/quiz.ts';
 import { isInRoom } from '../../page/state/store.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import { comparesFileSystems } from '../../page/state/withheld.ts';
-import { entryMarks } from '../figure/log-row.ts';
-import { processTable } from '../figure/processes.ts';
-import { roleProps } from '../gestures/pointing.ts';
-import { Drawing, Marks } from '../marks/drawing.tsx';
-import { Fitted, NameButton } from './picture-panel.tsx';
+import { drawLogEntry } from '../figure/log-row.ts';
+import { buildProcessTable } from '../figure/processes.ts';
+import { ariaRoleProps } from '../gestures/pointing.ts';
+import { SvgCanvas, SvgMarks } from '../marks/drawing.tsx';
+import { AutoFitBox, HostMenuButton } from './picture-panel.tsx';
 
-const FileSystems = later(() => import('./file-systems.tsx'));
+const FileSystemComparison = later(() => import('./file-systems.tsx'));
 
 /** What every process remembers, a row each. Stands where a cluster has its logs. */
 export default function ProcessesView() {
   const [text, name] = [useText(), useNames()];
   const { timeline, step, world } = useDrawnLogs();
-  const [isCompared, asking, inRoom] = [useApp(comparesFileSystems), useApp(isAsking), useApp(isInRoom)];
+  const [isCompared, asking, isPresenting] = [useApp(comparesFileSystems), useApp(isAsking), useApp(isInRoom)];
   // Between two events clocks run on.
   const atUs = useApp((state) => (state.playing ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs)));
-  const { hosts, clocks, columns } = processTable({ timeline, step, atUs, name, text });
+  const { hosts, clocks, columns } = buildProcessTable({ timeline, step, atUs, name, text });
   // Whom a process waits for gives way first. Beside finger tables, the arrows of the ring show who is next.
   const { pending, answers, fingers, successors, predecessor, accepted } = text.lessonTexts.fields;
   const minor: string[] = [
@@ -34,9 +34,9 @@ export default function ProcessesView() {
   ];
   const [names, ...fields] = columns.map((column) => ({ ...column, look: minor.includes(column.head) ? 'minor' : '' }));
   return (
-    <Fitted className="processes">
-      {isCompared && <FileSystems />}
-      <table className={isCompared ? 'minor' : ''} hidden={isCompared && inRoom}>
+    <AutoFitBox className="processes">
+      {isCompared && <FileSystemComparison />}
+      <table className={isCompared ? 'minor' : ''} hidden={isCompared && isPresenting}>
         <thead>
           <tr>
             <th scope="col">{names?.head}</th>
@@ -51,19 +51,19 @@ export default function ProcessesView() {
           {hosts.map((host, row) => (
             <tr key={host.address}>
               <th scope="row">
-                <NameButton id={host.address} said={names?.cells[row] ?? ''} />
+                <HostMenuButton id={host.address} label={names?.cells[row] ?? ''} />
               </th>
-              {fields.map(({ head, look, cells: { [row]: said = '' } }) => (
+              {fields.map(({ head, look, cells: { [row]: label = '' } }) => (
                 <td key={head} className={look}>
-                  {head === accepted ? <Accepted host={host} hosts={hosts} said={said} /> : said}
+                  {head === accepted ? <Accepted host={host} hosts={hosts} label={label} /> : label}
                 </td>
               ))}
             </tr>
           ))}
         </tbody>
       </table>
-      {!asking && <Notes world={world} clocks={clocks} />}
-    </Fitted>
+      {!asking && <GlobalObservations world={world} clocks={clocks} />}
+    </AutoFitBox>
   );
 }
 
@@ -71,28 +71,28 @@ export default function ProcessesView() {
 function Accepted(props: {
   readonly host: ClusterHost;
   readonly hosts: readonly ClusterHost[];
-  readonly said: string;
+  readonly label: string;
 }) {
-  const { host, hosts, said } = props;
+  const { host, hosts, label } = props;
   const [asking, height] = [useApp(isAsking), useApp(isInRoom) ? 20 : 30];
-  const proposalOf = ({ state }: ClusterHost) => (state.kind === 'process' ? state.values['accepted'] : null);
-  const own = proposalOf(host);
-  if (typeof own !== 'object' || own === null) return said;
-  const copies = hosts.filter((other) => String(proposalOf(other)) === String(own)).length;
+  const getProposal = ({ state }: ClusterHost) => (state.kind === 'process' ? state.values['accepted'] : null);
+  const own = getProposal(host);
+  if (typeof own !== 'object' || own === null) return label;
+  const copies = hosts.filter((other) => String(getProposal(other)) === String(own)).length;
   const [term, command] = [Number(own[0]), String(own[1])];
   const size = { width: 48 + command.length * 9, height };
   const state = asking ? 'plain' : 2 * copies > hosts.length ? 'committed' : 'open';
   return (
-    <Drawing {...size} {...roleProps('img', `${command} (${term})`)}>
-      <Marks marks={entryMarks({ ...size, term, command, letters: command.length, state })} />
-    </Drawing>
+    <SvgCanvas {...size} {...ariaRoleProps('img', `${command} (${term})`)}>
+      <SvgMarks marks={drawLogEntry({ ...size, term, command, letters: command.length, state })} />
+    </SvgCanvas>
   );
 }
 
 /** What no single process sees. */
-function Notes({ world, clocks }: { readonly world: World; readonly clocks: readonly number[] }) {
+function GlobalObservations({ world, clocks }: { readonly world: World; readonly clocks: readonly number[] }) {
   const { lessons, moneyText, chosenText } = useText();
-  const money = aboutMoney(world);
+  const money = sumMoney(world);
   const paxos = world.hosts.flatMap(({ state }) =>
     state.kind === 'process' && 'accepted' in state.values ? [state.values] : [],
   );
@@ -123,7 +123,7 @@ interface Money {
 }
 
 /** Where the money of a lesson's accounts is; null where there are no accounts. */
-function aboutMoney(world: World): Money | null {
+function sumMoney(world: World): Money | null {
   const accounts = world.hosts.flatMap(({ state }) =>
     state.kind === 'process' && 'balance' in state.values ? [state.values] : [],
   );
@@ -132,11 +132,11 @@ function aboutMoney(world: World): Money | null {
   const everybody = accounts.every(({ recorded }) => recorded !== null);
   return {
     balances: sumOf('balance'),
-    onTheRoad: messagesInFlight(world).reduce((sum, { message }) => sum + amountIn(message), 0),
+    onTheRoad: messagesInFlight(world).reduce((sum, { message }) => sum + getAmount(message), 0),
     writtenDown: everybody ? sumOf('recorded') + sumOf('onTheWay') : null,
   };
 }
 
-function amountIn(message: World['held'][number]['message']): number {
+function getAmount(message: World['held'][number]['message']): number {
   return message.type === 'Telling' ? Number(message.values['amount'] ?? 0) : 0;
 }

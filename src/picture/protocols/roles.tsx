@@ -2,11 +2,11 @@ import { useEvents, useTimeline } from '../../page/state/hooks.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import type { RoleTransition } from '../../raft/notes.ts';
 import type { Role } from '../../raft/server.ts';
-import { roleBadge } from '../figure/hosts.ts';
-import { circleOf, groupAt, labelAt, type Mark, signOf } from '../figure/mark.ts';
-import { roleProps } from '../gestures/pointing.ts';
+import { drawRoleBadge } from '../figure/hosts.ts';
+import { circleMark, type FigureMark, groupAt, labelAt, strokedPathMark } from '../figure/mark.ts';
+import { ariaRoleProps } from '../gestures/pointing.ts';
 import { angleTo } from '../layout/point.ts';
-import { Drawing, Marks } from '../marks/drawing.tsx';
+import { SvgCanvas, SvgMarks } from '../marks/drawing.tsx';
 
 /** The five arrows between the three roles (T-Fig 3.3). */
 const ARROWS = {
@@ -18,16 +18,16 @@ const ARROWS = {
 } as const;
 
 /** With PreVote: the way through the pre-candidate. */
-const PRE_ARROWS = {
+const PRE_VOTE_ARROWS = {
   asks: 'M23 29L35 20',
   winsPreVotes: 'M55 18L66 28',
   preReturns: 'M34 10C24 12 19 18 17 26',
   asksAgain: 'M71 26C67 12 62 8 56 9',
 } as const;
 
-type Arrow = keyof typeof ARROWS | keyof typeof PRE_ARROWS;
+type Arrow = keyof typeof ARROWS | keyof typeof PRE_VOTE_ARROWS;
 
-function arrowOf(edge: RoleTransition, from: Role, to: Role): Arrow {
+function getArrow(edge: RoleTransition, from: Role, to: Role): Arrow {
   if (from === 'leader') return 'stepsDown';
   if (to === 'pre-candidate') return from === 'candidate' ? 'asksAgain' : 'asks';
   if (from === 'pre-candidate') return edge === 'winsPreVotes' ? edge : 'preReturns';
@@ -36,12 +36,12 @@ function arrowOf(edge: RoleTransition, from: Role, to: Role): Arrow {
   return 'returns';
 }
 
-function wordsFor(arrow: Arrow, edge: RoleTransition): RoleTransition | 'asks' {
+function getCaptionKey(arrow: Arrow, edge: RoleTransition): RoleTransition | 'asks' {
   if (arrow === 'asks' || arrow === 'asksAgain') return 'asks';
   return arrow === 'stepsDown' ? arrow : edge;
 }
 
-const PLACES: readonly { readonly role: Role; readonly x: number; readonly y: number }[] = [
+const ROLE_POSITIONS: readonly { readonly role: Role; readonly x: number; readonly y: number }[] = [
   { role: 'follower', x: 17, y: 40 },
   { role: 'candidate', x: 76, y: 40 },
   { role: 'leader', x: 135, y: 40 },
@@ -49,15 +49,17 @@ const PLACES: readonly { readonly role: Role; readonly x: number; readonly y: nu
 ];
 
 /** The last two points of a path give the direction of its tip. */
-function arrowMarks(path: string, isLit: boolean): Mark[] {
+function arrowMarks(path: string, isHighlighted: boolean): FigureMark[] {
   const [fromX = 0, fromY = 0, x = 0, y = 0] = path.split(/\D/).slice(-4).map(Number);
-  const look = isLit ? ({ stroke: 'accent', thickness: 2 } as const) : ({ stroke: 'text-3', thickness: 1 } as const);
+  const style = isHighlighted
+    ? ({ stroke: 'accent', thickness: 2 } as const)
+    : ({ stroke: 'text-3', thickness: 1 } as const);
   const turn = (angleTo({ x: fromX, y: fromY }, { x, y }) * 180) / Math.PI;
-  return [signOf(path, look), groupAt({ x, y }, [signOf('M-4 -3L0 0L-4 3', look)], { turn })];
+  return [strokedPathMark(path, style), groupAt({ x, y }, [strokedPathMark('M-4 -3L0 0L-4 3', style)], { turn })];
 }
 
 /** The roles and how they change; the arrow that an event of this step took is lit. */
-export default function Roles() {
+export default function RoleTransitionDiagram() {
   const { roles: text, common, pictures } = useText();
   const { raft, serverFlags = [] } = useTimeline().spec;
   const hasPreVote = raft.preVote || serverFlags.some((flags) => flags?.preVote === true);
@@ -65,12 +67,12 @@ export default function Roles() {
   const name = useNames();
   const taken = events.flatMap(({ server, fact }) =>
     fact.type === 'RoleChanged' && server !== null
-      ? [{ server, arrow: arrowOf(fact.edge, fact.from, fact.to), edge: fact.edge, to: fact.to }]
+      ? [{ server, arrow: getArrow(fact.edge, fact.from, fact.to), edge: fact.edge, to: fact.to }]
       : [],
   );
   const last = taken[taken.length - 1];
-  const sentence = last === undefined ? '' : text.edges[wordsFor(last.arrow, last.edge)](name(last.server));
-  const arrows = Object.entries({ ...ARROWS, ...(hasPreVote && PRE_ARROWS) });
+  const sentence = last === undefined ? '' : text.edges[getCaptionKey(last.arrow, last.edge)](name(last.server));
+  const arrows = Object.entries({ ...ARROWS, ...(hasPreVote && PRE_VOTE_ARROWS) });
   const marks = [
     ...arrows.flatMap(([arrow, path]) =>
       arrowMarks(
@@ -78,22 +80,22 @@ export default function Roles() {
         taken.some((other) => other.arrow === arrow),
       ),
     ),
-    ...PLACES.slice(0, hasPreVote ? 4 : 3).flatMap(({ role, ...place }) => [
-      roleBadge(role, place, 0.9),
-      ...(last?.to === role ? [groupAt(place, [circleOf(12, { stroke: 'accent', thickness: 2 })])] : []),
+    ...ROLE_POSITIONS.slice(0, hasPreVote ? 4 : 3).flatMap(({ role, ...position }) => [
+      drawRoleBadge(role, position, 0.9),
+      ...(last?.to === role ? [groupAt(position, [circleMark(12, { stroke: 'accent', thickness: 2 })])] : []),
     ]),
     labelAt({ x: 76, y: 90 }, sentence, 12, { ink: 'accent-text', isStrong: false }),
   ];
   const label = pictures.names.roles + common.signs.colon + (sentence || text.rest);
   return (
-    <Drawing
+    <SvgCanvas
       width="100%"
       height="100%"
       style={{ maxWidth: 480, margin: 'auto' }}
       viewBox="-24 0 200 100"
-      {...roleProps('img', label)}
+      {...ariaRoleProps('img', label)}
     >
-      <Marks marks={marks} />
-    </Drawing>
+      <SvgMarks marks={marks} />
+    </SvgCanvas>
   );
 }

@@ -5,32 +5,32 @@ import { appStore } from '../../page/state/hooks.ts';
 import { useNames, useText } from '../../page/state/text.ts';
 import { type LamportAndTermRow, listLamportAndTermRows } from '../../run/timeline/two-clocks.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
-import { termStyle } from '../figure/term-pattern.ts';
-import type { PictureProps } from './picture-panel.tsx';
+import { getTermCssVariables } from '../figure/term-pattern.ts';
+import type { SceneDiagramProps } from './picture-panel.tsx';
 
 /** So many steps up to the moment on show are listed: to tell of one means to play the run up to it. */
-const STEPS = 80;
+const MAX_ROWS = 80;
 
 /** What Lamport's clock and Raft's term make of the same events, up to the moment on show. */
-export default function TwoClocks({ isAsking }: PictureProps) {
-  const { twoClocks: words } = useText();
+export default function LamportVersusTermTable({ isAsking }: SceneDiagramProps) {
+  const { twoClocks: labels } = useText();
   const { timeline, step } = usePacedStep();
-  const from = Math.max(1, step - STEPS + 1);
+  const from = Math.max(1, step - MAX_ROWS + 1);
   const rows = useMemo(() => listLamportAndTermRows(timeline, from, step), [timeline, from, step]);
   return (
     <div className="two-clocks">
       <table>
-        {from > 1 && <caption>{words.earlier(from - 1)}</caption>}
+        {from > 1 && <caption>{labels.earlier(from - 1)}</caption>}
         <thead>
           <tr>
-            <th scope="col">{words.event}</th>
+            <th scope="col">{labels.event}</th>
             <th scope="col" colSpan={2}>
-              {words.lamport}
-              <span>{words.lamportRule}</span>
+              {labels.lamport}
+              <span>{labels.lamportRule}</span>
             </th>
             <th scope="col" colSpan={2}>
-              {words.term}
-              <span>{isAsking ? '' : words.termRule}</span>
+              {labels.term}
+              <span>{isAsking ? '' : labels.termRule}</span>
             </th>
           </tr>
         </thead>
@@ -40,7 +40,7 @@ export default function TwoClocks({ isAsking }: PictureProps) {
           ))}
         </tbody>
       </table>
-      {rows.length === 0 && <p>{words.nothing}</p>}
+      {rows.length === 0 && <p>{labels.nothing}</p>}
     </div>
   );
 }
@@ -48,9 +48,9 @@ export default function TwoClocks({ isAsking }: PictureProps) {
 function Row({ row, isCurrent }: { readonly row: LamportAndTermRow; readonly isCurrent: boolean }) {
   const text = useText();
   const name = useNames();
-  const { twoClocks: words } = text;
-  const told = pickPrincipalEvent(row.events);
-  const title = told === null ? name(row.address) : text.describe(told, name).title;
+  const { twoClocks: labels } = text;
+  const principal = pickPrincipalEvent(row.events);
+  const title = principal === null ? name(row.address) : text.describe(principal, name).title;
   const { own, heard, now } = row.lamport;
   return (
     <tr aria-current={isCurrent ? 'true' : undefined}>
@@ -60,7 +60,7 @@ function Row({ row, isCurrent }: { readonly row: LamportAndTermRow; readonly isC
         </Button>
       </th>
       <td>
-        <code>{heard === null ? words.plusOne(own) : words.largerPlusOne(own, heard)}</code>
+        <code>{heard === null ? labels.plusOne(own) : labels.largerPlusOne(own, heard)}</code>
       </td>
       <td>
         <b>{now}</b>
@@ -71,15 +71,15 @@ function Row({ row, isCurrent }: { readonly row: LamportAndTermRow; readonly isC
 }
 
 function TermCells({ row: { term } }: { readonly row: LamportAndTermRow }) {
-  const { twoClocks: words } = useText();
-  if (term === null) return <td colSpan={2}>{words.noTerm}</td>;
+  const { twoClocks: labels } = useText();
+  if (term === null) return <td colSpan={2}>{labels.noTerm}</td>;
   return (
     <>
       <td className={term.by === 'stays' ? undefined : 'changed'}>
-        <TermWay {...term} />
+        <TermFormula {...term} />
       </td>
       <td>
-        <b className="term-chip" style={termStyle(term.now)}>
+        <b className="term-chip" style={getTermCssVariables(term.now)}>
           {term.now}
         </b>
       </td>
@@ -88,9 +88,9 @@ function TermCells({ row: { term } }: { readonly row: LamportAndTermRow }) {
 }
 
 /** How a term came to be what it is. */
-function TermWay({ own, heard, by }: NonNullable<LamportAndTermRow['term']>) {
-  const { twoClocks: words } = useText();
-  if (by === 'byHand') return words.byHand;
-  if (by === 'stands') return <code>{words.plusOne(own)}</code>;
-  return heard === null ? words.stays : <code>{words.larger(own, heard)}</code>;
+function TermFormula({ own, heard, by }: NonNullable<LamportAndTermRow['term']>) {
+  const { twoClocks: labels } = useText();
+  if (by === 'byHand') return labels.byHand;
+  if (by === 'stands') return <code>{labels.plusOne(own)}</code>;
+  return heard === null ? labels.stays : <code>{labels.larger(own, heard)}</code>;
 }

@@ -15,7 +15,7 @@ import type { RuleName } from '../../raft/rules/catalog.ts';
 import { findLastVoteDecision, type VoteDecisionStep } from '../../run/timeline/vote-step.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import type { PictureProps } from './picture-panel.tsx';
+import type { SceneDiagramProps } from './picture-panel.tsx';
 
 /** The rule that a line of Raft follows. */
 const RULES: Partial<Record<RaftVoteCodeLine, RuleName>> = {
@@ -28,43 +28,43 @@ const RULES: Partial<Record<RaftVoteCodeLine, RuleName>> = {
 };
 
 /** RequestVote as a slide has it beside Raft's: lit is what the last request took in each, marked is where they part. */
-export default function VoteCode({ isAsking }: PictureProps) {
-  const { voteCode: words } = useText();
+export default function RequestVoteComparison({ isAsking }: SceneDiagramProps) {
+  const { voteCode: labels } = useText();
   const { timeline, step } = usePacedStep();
   const name = useNames();
   const last = useMemo(() => (isAsking ? null : findLastVoteDecision(timeline, step)), [timeline, step, isAsking]);
   const isSlide = timeline.spec.broken.includes('voteInNewerTermOnly');
   const slide = last === null ? null : traceSlideVoteCode(last.asked);
   const raft = last === null ? null : traceRaftVoteCode(last.asked);
-  const parts = slide !== null && raft !== null && slide.granted !== raft.granted;
+  const answersDiffer = slide !== null && raft !== null && slide.granted !== raft.granted;
   return (
     <div className="vote-code">
       <p className="vote-request" role="status">
         {isAsking
           ? null
           : last === null
-            ? words.noRequest
-            : `${words.request(last.step, name(last.voter), name(last.asked.candidateId), last.asked.requestTerm)} ${verdictOf(last, words, name)}`}
+            ? labels.noRequest
+            : `${labels.request(last.step, name(last.voter), name(last.asked.candidateId), last.asked.requestTerm)} ${describeVerdict(last, labels, name)}`}
       </p>
       <div className="vote-columns">
         <Listing
-          title={words.slide}
-          isRun={isSlide}
+          title={labels.slide}
+          isActive={isSlide}
           lines={SLIDE_VOTE_CODE_LINES}
-          code={words.slideCode}
-          {...{ last, parts }}
+          code={labels.slideCode}
+          {...{ last, answersDiffer }}
           trace={slide}
         >
-          {!isAsking && <p className="vote-missing minor">{words.missing}</p>}
+          {!isAsking && <p className="vote-missing minor">{labels.missing}</p>}
         </Listing>
         {!isAsking && (
           <Listing
-            title={words.raft}
-            isRun={!isSlide}
+            title={labels.raft}
+            isActive={!isSlide}
             lines={RAFT_VOTE_CODE_LINES}
-            code={words.raftCode}
+            code={labels.raftCode}
             rules={RULES}
-            {...{ last, parts }}
+            {...{ last, answersDiffer }}
             trace={raft}
           />
         )}
@@ -73,18 +73,18 @@ export default function VoteCode({ isAsking }: PictureProps) {
   );
 }
 
-type Words = Messages['voteCode'];
+type Labels = Messages['voteCode'];
 
-function verdictOf({ asked, voter }: VoteDecisionStep, words: Words, name: HostNamer): string {
+function describeVerdict({ asked, voter }: VoteDecisionStep, labels: Labels, name: HostNamer): string {
   const [slide, raft] = [traceSlideVoteCode(asked).granted, traceRaftVoteCode(asked).granted];
-  if (slide === raft) return slide ? words.bothGrant : words.bothRefuse;
-  return slide ? words.slideAlone(name(voter)) : words.part(name(voter));
+  if (slide === raft) return slide ? labels.bothGrant : labels.bothRefuse;
+  return slide ? labels.slideAlone(name(voter)) : labels.part(name(voter));
 }
 
 interface ListingProps<L extends SlideVoteCodeLine | RaftVoteCodeLine> {
   readonly title: string;
   /** Whether the servers on show follow it. */
-  readonly isRun: boolean;
+  readonly isActive: boolean;
   readonly lines: readonly L[];
   readonly code: { readonly [line in L]: string };
   readonly rules?: { readonly [line in L]?: RuleName };
@@ -92,32 +92,33 @@ interface ListingProps<L extends SlideVoteCodeLine | RaftVoteCodeLine> {
   /** What the last request took. */
   readonly trace: VoteCodeTrace<L> | null;
   /** Whether the two come to different answers. */
-  readonly parts: boolean;
+  readonly answersDiffer: boolean;
   readonly children?: ReactNode;
 }
 
 /** Where the answer is given. */
-const ANSWERS: readonly string[] = ['grant', 'refuse', 'answer'];
+const ANSWER_LINES: readonly string[] = ['grant', 'refuse', 'answer'];
 
 function Listing<L extends SlideVoteCodeLine | RaftVoteCodeLine>(props: ListingProps<L>) {
-  const { title, isRun, lines, code, rules, last, trace, parts, children } = props;
-  const { ruleTitle, voteCode: words } = useText();
+  const { title, isActive, lines, code, rules, last, trace, answersDiffer, children } = props;
+  const { ruleTitle, voteCode: labels } = useText();
   const name = useNames();
   return (
-    <section aria-label={title} className={isRun ? 'run' : undefined}>
+    <section aria-label={title} className={isActive ? 'run' : undefined}>
       <h3>
-        {title} {isRun && <span>{words.follows}</span>}
+        {title} {isActive && <span>{labels.follows}</span>}
       </h3>
       <ol>
         {lines.map((line) => {
           const isTaken = trace?.lines.includes(line) === true;
-          const taken = parts && ANSWERS.includes(line) ? 'parts' : 'taken';
-          const note = last === null || trace === null || !isTaken ? '' : noteOf(line, trace, last.asked, words, name);
+          const taken = answersDiffer && ANSWER_LINES.includes(line) ? 'parts' : 'taken';
+          const note =
+            last === null || trace === null || !isTaken ? '' : annotateLine(line, trace, last.asked, labels, name);
           const rule = rules?.[line];
           return (
             <li key={line} className={`vote-line ${trace === null ? 'plain' : isTaken ? taken : 'passed'}`}>
               <code>{code[line]}</code>
-              {isTaken && <span className="visually-hidden">, {words.taken}: </span>}
+              {isTaken && <span className="visually-hidden">, {labels.taken}: </span>}
               {note !== '' && <b>{note}</b>}
               {rule !== undefined && <i>{ruleTitle(rule)}</i>}
             </li>
@@ -130,14 +131,14 @@ function Listing<L extends SlideVoteCodeLine | RaftVoteCodeLine>(props: ListingP
 }
 
 /** What a line came to: the values that it compared, or what it answered. */
-function noteOf<L extends SlideVoteCodeLine | RaftVoteCodeLine>(
+function annotateLine<L extends SlideVoteCodeLine | RaftVoteCodeLine>(
   line: L,
   { holds, granted }: VoteCodeTrace<L>,
   asked: VoteValues,
-  words: Words,
+  labels: Labels,
   name: HostNamer,
 ): string {
-  const verdict = holds[line] === true ? words.yes : words.no;
+  const verdict = holds[line] === true ? labels.yes : labels.no;
   const now = Math.max(asked.requestTerm, asked.currentTerm);
   const votedFor = asked.requestTerm > asked.currentTerm ? null : asked.votedFor;
   switch (line) {
@@ -146,15 +147,15 @@ function noteOf<L extends SlideVoteCodeLine | RaftVoteCodeLine>(
     case 'same':
       return `${now} == ${asked.requestTerm}: ${verdict}`;
     case 'unspent':
-      return `${votedFor === null ? words.none : name(votedFor)}: ${verdict}`;
+      return `${votedFor === null ? labels.none : name(votedFor)}: ${verdict}`;
     case 'upToDate':
-      return `${words.last(asked.candidateLastLogTerm, asked.candidateLastLogIndex)}, ${words.last(asked.lastLogTerm, asked.lastLogIndex)}: ${verdict}`;
+      return `${labels.last(asked.candidateLastLogTerm, asked.candidateLastLogIndex)}, ${labels.last(asked.lastLogTerm, asked.lastLogIndex)}: ${verdict}`;
     case 'if':
       return verdict;
     case 'answer':
     case 'grant':
     case 'refuse':
-      return granted ? words.grants : words.refuses;
+      return granted ? labels.grants : labels.refuses;
     default:
       return '';
   }

@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { findClosestName } from '../../base/closest-name.ts';
 import { Exit, type Io, save, tell } from '../../package/cli/io.ts';
 import { fileIn, Misuse, type Verb } from '../../package/cli/verb.ts';
-import { svgOf } from '../../picture/figure/svg.ts';
+import { figureToSvg } from '../../picture/figure/svg.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { en } from '../../texts/en/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
@@ -124,7 +124,7 @@ function experimentCommand(scenario: Scenario, args: ExperimentArguments, io: Io
   const isAsPublished = figure !== null && args.vary === null && args.measure === null;
   const published = isAsPublished ? figure.published : undefined;
   const plot = (): string =>
-    svgOf(plotFigure(experimentPlot({ experiment, numbers, published, advice }, en), SIZE), 'light');
+    figureToSvg(plotFigure(experimentPlot({ experiment, numbers, published, advice }, en), SIZE), 'light');
   if (out !== null && !save(plot(), out, io)) return Exit.badInput;
   const head = [
     ...(saved === null ? [] : [...savedText(saved, en), '']),

@@ -1,5 +1,5 @@
-import type { Figure, Ink, Look, Mark, TextMark } from '../../picture/figure/mark.ts';
-import { widthOf } from '../../picture/figure/subject.ts';
+import type { ColourToken, Figure, FigureMark, ShapeStyle, TextMark } from '../../picture/figure/mark.ts';
+import { estimateMaxTextWidth } from '../../picture/figure/subject.ts';
 import type { Point, Size } from '../../picture/layout/point.ts';
 import type { Messages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
@@ -48,7 +48,7 @@ interface Curve {
 }
 
 /** Each curve has an ink and a dash of its own, so that it can be told from the others in grey, too. */
-const STYLES: readonly { readonly stroke: Ink; readonly dash?: readonly number[] }[] = [
+const STYLES: readonly { readonly stroke: ColourToken; readonly dash?: readonly number[] }[] = [
   { stroke: 'term-2' },
   { stroke: 'term-6', dash: [10, 4] },
   { stroke: 'term-4', dash: [3, 4] },
@@ -68,7 +68,7 @@ export function plotFigure(plot: Plot, { width, height }: Size): Figure {
   const bottom = height - 2 * LINE - 8;
   const points = plot.curves.flatMap((curve) => [...curve.points, ...curve.published]);
   const y = axisFor(plot.most === undefined ? points.map((point) => point.y) : [0, plot.most], [bottom, top], 5);
-  const left = EDGE + 6 + Math.max(...y.ticks.map(({ text }) => widthOf(text, TEXT)));
+  const left = EDGE + 6 + Math.max(...y.ticks.map(({ text }) => estimateMaxTextWidth(text, TEXT)));
   const edges = [left, width - 2 * EDGE] as const;
   const most = Math.max(2, Math.floor(width / 90));
   const x = plot.names
@@ -81,7 +81,7 @@ export function plotFigure(plot: Plot, { width, height }: Size): Figure {
           most,
         );
   const zones = zoneMarks(plot, x, left, [top, bottom]);
-  const marks: Mark[] = [
+  const marks: FigureMark[] = [
     ...legend.marks,
     text({ x: EDGE, y: top - 12 }, plot.y, 'start', 'text-2'),
     text({ x: edges[1], y: height - 6 }, plot.x, 'end', 'text-2'),
@@ -101,11 +101,15 @@ export function enlarged(plot: Plot, { width, height }: Size, factor: number): F
   return { title, width, height, marks: [{ kind: 'group', x: 0, y: 0, scale: factor, marks }] };
 }
 
-function text(at: Point, words: string, anchor: NonNullable<TextMark['anchor']>, ink: Ink = 'text'): TextMark {
+function text(at: Point, words: string, anchor: NonNullable<TextMark['anchor']>, ink: ColourToken = 'text'): TextMark {
   return { kind: 'text', ...at, text: words, size: TEXT, anchor, ink };
 }
 
-function line(from: readonly [x: number, y: number], to: readonly [x: number, y: number], look: Look): Mark {
+function line(
+  from: readonly [x: number, y: number],
+  to: readonly [x: number, y: number],
+  look: ShapeStyle,
+): FigureMark {
   return { kind: 'line', points: [from, to].map(([x, y]) => ({ x, y })), ...look };
 }
 
@@ -114,14 +118,14 @@ function grid(
   y: Axis,
   [left, right]: readonly [number, number],
   [top, bottom]: readonly [number, number],
-): Mark[] {
-  const rows = y.ticks.flatMap(({ at, text: label }): Mark[] => [
+): FigureMark[] {
+  const rows = y.ticks.flatMap(({ at, text: label }): FigureMark[] => [
     ...(at >= top - 1 ? [line([left, at], [right, at], { stroke: 'line' })] : []),
     text({ x: left - 6, y: at + 5 }, label, 'end'),
   ]);
   let free = -Infinity;
-  const columns = x.ticks.flatMap(({ at, text: label }): Mark[] => {
-    const half = widthOf(label, TEXT) / 2;
+  const columns = x.ticks.flatMap(({ at, text: label }): FigureMark[] => {
+    const half = estimateMaxTextWidth(label, TEXT) / 2;
     const tick = line([at, bottom], [at, bottom + 5], { stroke: 'line-strong' });
     if (at - half < free) return [tick];
     free = at + half + 8;
@@ -135,7 +139,7 @@ type Span = readonly [top: number, bottom: number];
 /** A shaded ground for each zone, and the fullest of its labels that fits on it. */
 function zoneMarks({ zones = [] }: Plot, x: Axis, left: number, [top, bottom]: Span) {
   const ends = zones.map(({ between: [from, to] }) => (x.place(from) + x.place(to)) / 2);
-  const grounds = ends.map((end, nth): Mark => {
+  const grounds = ends.map((end, nth): FigureMark => {
     const begin = ends[nth - 1] ?? left;
     const fill = (zones.length - nth) % 2 === 0 ? 'line' : 'region';
     return { kind: 'rect', x: begin, y: top, width: end - begin, height: bottom - top, fill };
@@ -143,7 +147,7 @@ function zoneMarks({ zones = [] }: Plot, x: Axis, left: number, [top, bottom]: S
   const labels = zones.flatMap(({ labels: forms }, nth) => {
     const [begin, end] = [ends[nth - 1] ?? left, ends[nth] ?? left];
     const fits = (lines: readonly string[]): boolean =>
-      lines.length <= MOST_LINES && lines.every((one) => widthOf(one, TEXT) <= end - begin - 8);
+      lines.length <= MOST_LINES && lines.every((one) => estimateMaxTextWidth(one, TEXT) <= end - begin - 8);
     const lines = forms.map((form) => wrapped(form, end - begin - 8)).find(fits) ?? [];
     return lines.map((one, row) => text({ x: (begin + end) / 2, y: top + LINE + row * (LINE - 2) }, one, 'middle'));
   });
@@ -156,14 +160,14 @@ function wrapped(words: string, width: number): readonly string[] {
   const lines: string[] = [];
   for (const word of words.split(' ')) {
     const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && widthOf(longer, TEXT) <= width) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && estimateMaxTextWidth(longer, TEXT) <= width) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;
 }
 
 /** A line at the marked value, with a dot and a label on each curve. Labels move down where they would cover each other. */
-function markedMarks({ marked, curves }: Plot, x: Axis, y: Axis, [top, bottom]: Span, right: number): Mark[] {
+function markedMarks({ marked, curves }: Plot, x: Axis, y: Axis, [top, bottom]: Span, right: number): FigureMark[] {
   if (marked === undefined) return [];
   const at = x.place(marked.value);
   const dots = curves
@@ -172,20 +176,20 @@ function markedMarks({ marked, curves }: Plot, x: Axis, y: Axis, [top, bottom]: 
       return { y: Math.max(top, y.place(value)), label: marked.beside[nth] ?? '' };
     })
     .sort((a, b) => a.y - b.y);
-  const isAtEdge = dots.some(({ label }) => at + 10 + widthOf(label, TEXT) > right);
+  const isAtEdge = dots.some(({ label }) => at + 10 + estimateMaxTextWidth(label, TEXT) > right);
   let free = top;
-  const marks = dots.flatMap(({ y: dotY, label }): Mark[] => {
+  const marks = dots.flatMap(({ y: dotY, label }): FigureMark[] => {
     free = Math.max(free + TEXT + 2, Math.min(dotY + LINE, bottom - 4));
     const said = text({ x: at + (isAtEdge ? -10 : 10), y: free }, label, isAtEdge ? 'end' : 'start', 'accent-text');
-    const dot: Mark = { kind: 'circle', x: at, y: dotY, radius: 5, fill: 'accent', stroke: 'paper' };
+    const dot: FigureMark = { kind: 'circle', x: at, y: dotY, radius: 5, fill: 'accent', stroke: 'paper' };
     return [dot, { ...said, isStrong: true, hasHalo: true }];
   });
   return [line([at, top], [at, bottom], MARKED), ...marks];
 }
 
 /** Where a value is marked, a click chooses another one. */
-function choices({ marked, values = [] }: Plot, x: Axis, [top, bottom]: Span): Mark[] {
-  return (marked === undefined ? [] : values).map((value, nth): Mark => {
+function choices({ marked, values = [] }: Plot, x: Axis, [top, bottom]: Span): FigureMark[] {
+  return (marked === undefined ? [] : values).map((value, nth): FigureMark => {
     const halfwayTo = (other = value): number => (x.place(value) + x.place(other)) / 2;
     const [from, to] = [halfwayTo(values[nth - 1]), halfwayTo(values[nth + 1])];
     const attributes = { 'data-value': value, pointerEvents: 'all', cursor: 'pointer' };
@@ -206,12 +210,12 @@ function below(points: readonly Point[], top: number): readonly (readonly Point[
   return parts.filter(({ length }) => length > 0);
 }
 
-function curveMarks({ points, published }: Curve, nth: number, x: Axis, y: Axis, top: number): Mark[] {
+function curveMarks({ points, published }: Curve, nth: number, x: Axis, y: Axis, top: number): FigureMark[] {
   const style = STYLES[nth % STYLES.length];
   const placed = (point: Point): Point => ({ x: x.place(point.x), y: y.place(point.y) });
   const shown = points.filter((point) => Number.isFinite(point.x) && Number.isFinite(point.y)).map(placed);
   const circles = published.map(
-    (point): Mark => ({
+    (point): FigureMark => ({
       kind: 'circle',
       ...placed(point),
       radius: 4,
@@ -220,7 +224,7 @@ function curveMarks({ points, published }: Curve, nth: number, x: Axis, y: Axis,
       thickness: 2,
     }),
   );
-  const lines = below(shown, top).map((part): Mark => ({ kind: 'line', points: part, ...style, thickness: 3 }));
+  const lines = below(shown, top).map((part): FigureMark => ({ kind: 'line', points: part, ...style, thickness: 3 }));
   return [...lines, ...circles];
 }
 
@@ -228,26 +232,26 @@ function curveMarks({ points, published }: Curve, nth: number, x: Axis, y: Axis,
 function legendOf(
   { legend, curves, marked, note }: Plot,
   width: number,
-): { readonly height: number; readonly marks: readonly Mark[] } {
-  const marks: Mark[] = [];
+): { readonly height: number; readonly marks: readonly FigureMark[] } {
+  const marks: FigureMark[] = [];
   let [x, y] = [EDGE, LINE];
   if (legend !== undefined) {
     marks.push(text({ x, y }, legend, 'start', 'text-2'));
-    x += widthOf(legend, TEXT) + 12;
+    x += estimateMaxTextWidth(legend, TEXT) + 12;
   }
   const samples = [
     ...curves.map(({ label }, nth) => ({ label, ...STYLES[nth % STYLES.length], thickness: 3 })),
     ...(marked === undefined ? [] : [{ label: marked.label, ...MARKED }]),
   ];
   for (const { label, ...style } of samples) {
-    const wide = SAMPLE + 6 + widthOf(label, TEXT) + 18;
+    const wide = SAMPLE + 6 + estimateMaxTextWidth(label, TEXT) + 18;
     if (x > EDGE && x + wide > width) [x, y] = [EDGE, y + LINE];
     marks.push(line([x, y - 5], [x + SAMPLE, y - 5], style));
     marks.push(text({ x: x + SAMPLE + 6, y }, label, 'start'));
     x += wide;
   }
   if (note !== undefined) {
-    if (x + widthOf(note, TEXT) > width) [x, y] = [EDGE, y + LINE];
+    if (x + estimateMaxTextWidth(note, TEXT) > width) [x, y] = [EDGE, y + LINE];
     marks.push(text({ x, y }, note, 'start', 'text-2'));
   }
   return { height: y + 8, marks };

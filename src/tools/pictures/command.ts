@@ -2,9 +2,15 @@ import { parseArgs } from 'node:util';
 import { formatMs } from '../../base/time.ts';
 import { Exit, extendWithProgress, type Io, save } from '../../package/cli/io.ts';
 import { DEFAULT_UNTIL_US, fileIn, Misuse, readTime, type Verb } from '../../package/cli/verb.ts';
-import type { Theme } from '../../picture/figure/mark.ts';
-import { FIGURES, type FigureName, FORMATS, type FormatName, startOf } from '../../picture/figure/picture.ts';
-import { subjectOf } from '../../picture/figure/subject.ts';
+import type { FigureTheme } from '../../picture/figure/mark.ts';
+import {
+  type ExportFormatName,
+  FIGURE_BUILDERS,
+  FIGURE_EXPORTERS,
+  type FigureName,
+  getSpanStartUs,
+} from '../../picture/figure/picture.ts';
+import { createFigureInput } from '../../picture/figure/subject.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
@@ -61,17 +67,23 @@ async function pictureCommand(scenario: Scenario, args: PictureArguments, io: Io
   }
   await (isLesson ? loadLessonTexts(language) : loadMessages(language));
   const moment = { step: timeline.steps, atUs };
-  const subject = subjectOf(scenario, timeline, moment, args.fromUs ?? startOf(atUs), getMessages(language));
-  return save(FORMATS[format](subject, { view, theme }), out, io) ? Exit.ok : Exit.badInput;
+  const subject = createFigureInput(
+    scenario,
+    timeline,
+    moment,
+    args.fromUs ?? getSpanStartUs(atUs),
+    getMessages(language),
+  );
+  return save(FIGURE_EXPORTERS[format](subject, { view, theme }), out, io) ? Exit.ok : Exit.badInput;
 }
 
 /** What a picture shows, how it looks, and where it goes. */
 interface PictureLook {
   /** Null: the logs, or the cluster where there are none. */
   readonly view: FigureName | null;
-  readonly theme: Theme;
+  readonly theme: FigureTheme;
   readonly language: Language;
-  readonly format: FormatName;
+  readonly format: ExportFormatName;
   /** A path, or - for the standard output. */
   readonly out: string;
 }
@@ -85,14 +97,14 @@ interface WrittenLook {
 
 /** Reads the options of `picture` that are not about time. */
 function readLook({ view, theme = 'light', language: tag = 'en', out = '-' }: WrittenLook): PictureLook {
-  if (view !== undefined && !isIn(FIGURES, view)) {
-    throw new Misuse(`--view: expected ${Object.keys(FIGURES).join(', ')}, found "${view}"`);
+  if (view !== undefined && !isIn(FIGURE_BUILDERS, view)) {
+    throw new Misuse(`--view: expected ${Object.keys(FIGURE_BUILDERS).join(', ')}, found "${view}"`);
   }
   if (theme !== 'light' && theme !== 'dark') throw new Misuse(`--theme: expected light or dark, found "${theme}"`);
   const language = matchLanguageTag(tag);
   if (language === null) throw new Misuse(`--language: expected ${listLanguages().join(' or ')}, found "${tag}"`);
   const format = out === '-' ? 'svg' : out.slice(out.lastIndexOf('.') + 1).toLowerCase();
-  if (!isIn(FORMATS, format)) {
+  if (!isIn(FIGURE_EXPORTERS, format)) {
     throw new Misuse(
       `-o: expected a name that ends with .svg, .tex, .mmd or .md, found "${out}"; the page also saves PNG, GIF and videos`,
     );

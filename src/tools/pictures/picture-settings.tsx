@@ -4,10 +4,16 @@ import { pictureOf, stampsOf } from '../../page/state/picture.ts';
 import { currentTimeline } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
 import { ChoiceField } from '../../page/windows/fields.tsx';
-import type { Theme } from '../../picture/figure/mark.ts';
-import { FIGURES, type FigureName, FORMATS, startOf, USUAL_SPAN_US } from '../../picture/figure/picture.ts';
-import { type Subject, subjectOf } from '../../picture/figure/subject.ts';
-import { drawingOf, svgText } from '../../picture/marks/svg-file.ts';
+import type { FigureTheme } from '../../picture/figure/mark.ts';
+import {
+  DEFAULT_FIGURE_SPAN_US,
+  FIGURE_BUILDERS,
+  FIGURE_EXPORTERS,
+  type FigureName,
+  getSpanStartUs,
+} from '../../picture/figure/picture.ts';
+import { createFigureInput, type FigureInput } from '../../picture/figure/subject.ts';
+import { captureAsSvg, serializeSvg } from '../../picture/marks/svg-file.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
 import { roomSvg } from './room-picture.ts';
 
@@ -23,13 +29,13 @@ interface Picturable {
 
 /** What a picture or recording is to show. */
 export interface PictureSettings extends Picturable {
-  readonly theme: Theme;
+  readonly theme: FigureTheme;
   /** How much time before the moment. */
   readonly spanUs: number;
 }
 
-const THEMES: readonly Theme[] = ['light', 'dark'];
-const SPANS_US = [100_000, USUAL_SPAN_US, 2_000_000, 10_000_000, 60_000_000];
+const THEMES: readonly FigureTheme[] = ['light', 'dark'];
+const SPANS_US = [100_000, DEFAULT_FIGURE_SPAN_US, 2_000_000, 10_000_000, 60_000_000];
 
 /** The fields that all pictures and recordings share. */
 export function usePictureSettings() {
@@ -37,8 +43,8 @@ export function usePictureSettings() {
   const { picture } = text.figures;
   const [choices] = useState(() => choicesNow(text));
   const [place, choose] = useState(0);
-  const [theme, setTheme] = useState<Theme>('light');
-  const [spanUs, setSpan] = useState(USUAL_SPAN_US);
+  const [theme, setTheme] = useState<FigureTheme>('light');
+  const [spanUs, setSpan] = useState(DEFAULT_FIGURE_SPAN_US);
   const shorter = SPANS_US.filter((span) => span < appStore.getState().cursor.atUs);
   const spans = shorter.map((span) => ({ value: String(span), label: picture.ms(span / 1000) }));
   const choice = choices[place] ?? { name: '', source: 'cluster' };
@@ -55,7 +61,7 @@ export function usePictureSettings() {
           label={picture.ground}
           value={theme}
           options={THEMES.map((value) => ({ value, label: picture.grounds[value] }))}
-          onChange={(value) => setTheme(value as Theme)}
+          onChange={(value) => setTheme(value as FigureTheme)}
         />
       )}
       {typeof choice.source === 'string' && (
@@ -83,7 +89,7 @@ function choicesNow(text: Messages): readonly Picturable[] {
   const parts: Picturable[] =
     ownPicture() === null || picture === 'none' ? [] : [{ name: text.pictures.names[picture], source: OWN }];
   return [
-    ...(Object.keys(FIGURES) as FigureName[]).map((source) => ({ name: names[source], source })),
+    ...(Object.keys(FIGURE_BUILDERS) as FigureName[]).map((source) => ({ name: names[source], source })),
     ...parts,
     { name: text.figures.picture.room, source: ROOM },
   ];
@@ -96,7 +102,7 @@ export function fileNameOf({ name, source }: PictureSettings): string {
 /** The picture as a file, which is also what the window shows. That of the room takes a moment: null until it is there. */
 export function useSvg(settings: PictureSettings, onFailed: () => void): string | null {
   const { source, theme } = settings;
-  const [room, setRoom] = useState<{ readonly theme: Theme; readonly svg: string } | null>(null);
+  const [room, setRoom] = useState<{ readonly theme: FigureTheme; readonly svg: string } | null>(null);
   const failed = useEffectEvent(onFailed);
   useEffect(() => {
     if (source === ROOM)
@@ -106,16 +112,16 @@ export function useSvg(settings: PictureSettings, onFailed: () => void): string 
       );
   }, [source, theme]);
   if (source === ROOM) return room?.theme === theme ? room.svg : null;
-  if (source !== OWN) return FORMATS.svg(subjectNow(settings), { view: source, theme });
+  if (source !== OWN) return FIGURE_EXPORTERS.svg(subjectNow(settings), { view: source, theme });
   const part = ownPicture();
-  return part === null ? null : svgText(drawingOf(part));
+  return part === null ? null : serializeSvg(captureAsSvg(part));
 }
 
 /** The moment on show, with the stretch of time before it. */
-export function subjectNow({ spanUs }: PictureSettings): Subject {
+export function subjectNow({ spanUs }: PictureSettings): FigureInput {
   const state = appStore.getState();
   const { scenario, language, cursor } = state;
-  const fromUs = startOf(cursor.atUs, spanUs);
-  const subject = subjectOf(scenario, currentTimeline(state), cursor, fromUs, getMessages(language));
+  const fromUs = getSpanStartUs(cursor.atUs, spanUs);
+  const subject = createFigureInput(scenario, currentTimeline(state), cursor, fromUs, getMessages(language));
   return { ...subject, stamps: stampsOf(scenario) };
 }

@@ -6,8 +6,8 @@ import { useText } from '../../page/state/text.ts';
 import { ChoiceField } from '../../page/windows/fields.tsx';
 import { saveFile } from '../../page/windows/save-file.ts';
 import { FrameNote, Problems, Window } from '../../page/windows/window.tsx';
-import { FORMATS, type FormatName } from '../../picture/figure/picture.ts';
-import { pngFrom } from '../../picture/marks/svg-file.ts';
+import { type ExportFormatName, FIGURE_EXPORTERS } from '../../picture/figure/picture.ts';
+import { svgTextToPng } from '../../picture/marks/svg-file.ts';
 import { HandoutPart, type Printed, PrintedPaper } from './handout.tsx';
 import { fileNameOf, type PictureSettings, subjectNow, usePictureSettings, useSvg } from './picture-settings.tsx';
 import { RecordingPart } from './recording-part.tsx';
@@ -51,7 +51,7 @@ export default function PictureWindow() {
 
 const WIDTHS = [1280, 1920, 3840];
 const TEXTS = { svg: 'SVG', tex: 'TikZ', mmd: 'Mermaid', md: 'Markdown' } satisfies {
-  readonly [F in FormatName]: string;
+  readonly [F in ExportFormatName]: string;
 };
 
 /** Saves the moment on show as a picture or a text. */
@@ -70,20 +70,20 @@ function PicturePart({
   const [width, setWidth] = useState(1920);
   const { source, theme } = settings;
   const isFigure = typeof source === 'string';
-  const textAs = (format: FormatName): string =>
-    isFigure && format !== 'svg' ? FORMATS[format](subjectNow(settings), { view: source, theme }) : svg;
-  const saveText = (format: FormatName): void =>
+  const textAs = (format: ExportFormatName): string =>
+    isFigure && format !== 'svg' ? FIGURE_EXPORTERS[format](subjectNow(settings), { view: source, theme }) : svg;
+  const saveText = (format: ExportFormatName): void =>
     saveFile(`${fileNameOf(settings)}.${format}`, textAs(format), format === 'svg' ? 'image/svg+xml' : 'text/plain');
   const savePng = async (): Promise<void> => {
     onProblem(null);
     try {
-      const png = await pngFrom(svg, width);
+      const png = await svgTextToPng(svg, width);
       saveFile(`${fileNameOf(settings)}.png`, png, 'image/png');
     } catch {
       onProblem(picture.failed);
     }
   };
-  const formats = (Object.keys(TEXTS) as FormatName[]).filter((format) => isFigure || format === 'svg');
+  const formats = (Object.keys(TEXTS) as ExportFormatName[]).filter((format) => isFigure || format === 'svg');
   return (
     <>
       <h3>{picture.heading}</h3>

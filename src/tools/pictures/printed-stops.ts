@@ -5,11 +5,11 @@ import { sceneAlone, stopsOf } from '../../page/state/quiz.ts';
 import { currentTimeline } from '../../page/state/store.ts';
 import type { AppState } from '../../page/state/types.ts';
 import { quizItems } from '../../page/windows/quiz-items.ts';
-import { knownTo } from '../../picture/figure/connections.ts';
-import { rowsOf } from '../../picture/figure/log-facts.ts';
-import { FIGURES, type FigureName, startOf } from '../../picture/figure/picture.ts';
-import { type Subject, subjectOf } from '../../picture/figure/subject.ts';
-import { svgOf } from '../../picture/figure/svg.ts';
+import { listKnownPeers } from '../../picture/figure/connections.ts';
+import { listLogRows } from '../../picture/figure/log-facts.ts';
+import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from '../../picture/figure/picture.ts';
+import { createFigureInput, type FigureInput } from '../../picture/figure/subject.ts';
+import { figureToSvg } from '../../picture/figure/svg.ts';
 import type { QuizItem } from '../../run/questions/answer.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import { listMessageTransits } from '../../run/timeline/message-transits.ts';
@@ -40,7 +40,7 @@ export async function printedStops(
   const stops = stopsOf(scene);
   const timeline = currentTimeline(scene);
   const items = await quizItems(state, words);
-  const viewsAt = (json: StopJson, subject: Subject): readonly FigureName[] => {
+  const viewsAt = (json: StopJson, subject: FigureInput): readonly FigureName[] => {
     if (!isStrip && json.question === undefined) return [];
     return view === null ? viewsOf(json, subject) : [view];
   };
@@ -50,15 +50,15 @@ export async function printedStops(
     // A diagram goes on from the stop before, unless next to nothing has happened since. A short story is told as a whole.
     const before = stops[nth - 1]?.atUs ?? 0;
     const hasNews = before < atUs && step - (stops[nth - 1]?.step ?? 0) > 2;
-    const fromUs = words.name.isLesson === true && step <= SHORT ? 0 : hasNews ? before : startOf(atUs);
+    const fromUs = words.name.isLesson === true && step <= SHORT ? 0 : hasNews ? before : getSpanStartUs(atUs);
     const subject = {
-      ...subjectOf(scene.scenario, timeline, { step, atUs }, fromUs, words.text),
+      ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.text),
       stamps: stampsOf(state.scenario),
       isAsking: !isStrip && json.question !== undefined,
       ...(isStrip && { room: STRIP_ROOM }),
     };
     const views = viewsAt(json, subject);
-    const pictures = views.map((name) => ({ view: name, svg: svgOf(FIGURES[name](subject), 'light') }));
+    const pictures = views.map((name) => ({ view: name, svg: figureToSvg(FIGURE_BUILDERS[name](subject), 'light') }));
     const item = items.find((one) => one.beat === beat) ?? null;
     return [{ beat, time: formatMs(atUs), text: words.say(json.text), pictures, item }];
   });
@@ -68,26 +68,26 @@ export async function printedStops(
 const NARROW = 540;
 
 /** What the stop points to. Else it is the cluster, and its logs as soon as there is something in them. */
-function viewsOf({ focus }: StopJson, subject: Subject): readonly FigureName[] {
+function viewsOf({ focus }: StopJson, subject: FigureInput): readonly FigureName[] {
   if (focus?.view === 'spacetime') return ['diagram'];
   if (focus?.view === 'cluster' || focus?.view === 'logs') return [focus.view];
   if (subject.name.isLesson === true) return [viewOfLesson(subject)];
-  const rows = rowsOf(subject.timeline.worldAt(subject.step));
+  const rows = listLogRows(subject.timeline.worldAt(subject.step));
   if (rows.every(({ member }) => member.raft.log.lastIndex === 0)) return ['cluster'];
-  return FIGURES.logs(subject).width <= NARROW ? ['cluster', 'logs'] : ['logs'];
+  return FIGURE_BUILDERS.logs(subject).width <= NARROW ? ['cluster', 'logs'] : ['logs'];
 }
 
 /**
  * Of a small protocol, who told whom what as soon as something has arrived. Where processes know each other, that is what the
  * scene is about.
  */
-function viewOfLesson(subject: Subject): FigureName {
+function viewOfLesson(subject: FigureInput): FigureName {
   const { timeline, step, stamps } = subject;
   if (stamps !== 'none') return 'diagram';
   const hasArrived = listMessageTransits(timeline, 0, step).some(({ fate }) => fate === 'arrived' || fate === 'lost');
   const knowEachOther = timeline
     .worldAt(step)
-    .hosts.some(({ address, state }) => state.kind === 'process' && knownTo(state.values, address).length > 0);
+    .hosts.some(({ address, state }) => state.kind === 'process' && listKnownPeers(state.values, address).length > 0);
   return hasArrived && !knowEachOther ? 'diagram' : 'cluster';
 }
 

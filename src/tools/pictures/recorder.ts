@@ -1,18 +1,18 @@
 import { formatMs } from '../../base/time.ts';
-import { rowsOf } from '../../picture/figure/log-facts.ts';
-import type { Figure, Mark, Theme } from '../../picture/figure/mark.ts';
-import { FIGURES, type FigureName } from '../../picture/figure/picture.ts';
-import type { Moment, Subject } from '../../picture/figure/subject.ts';
-import { svgOf } from '../../picture/figure/svg.ts';
+import { listLogRows } from '../../picture/figure/log-facts.ts';
+import type { Figure, FigureMark, FigureTheme } from '../../picture/figure/mark.ts';
+import { FIGURE_BUILDERS, type FigureName } from '../../picture/figure/picture.ts';
+import type { FigureInput, RunPosition } from '../../picture/figure/subject.ts';
+import { figureToSvg } from '../../picture/figure/svg.ts';
 import type { Size } from '../../picture/layout/point.ts';
-import { imageOf } from '../../picture/marks/svg-file.ts';
+import { loadSvgImage } from '../../picture/marks/svg-file.ts';
 
 /** What is recorded, and how. */
 export interface Recording {
   /** The stretch that leads to its moment. */
-  readonly subject: Subject;
+  readonly subject: FigureInput;
   readonly view: FigureName;
-  readonly theme: Theme;
+  readonly theme: FigureTheme;
   /** How much virtual time passes in a second. */
   readonly paceUs: number;
 }
@@ -69,7 +69,7 @@ export async function record(
   const frames = Math.ceil(lengthOf(recording) * perSecond);
   for (let frame = 0; frame < frames; frame++) {
     const atUs = Math.min(subject.atUs, subject.fromUs + Math.round((frame * paceUs) / perSecond));
-    const image = await imageOf(svgOf(frameAt(stretch, atUs), theme));
+    const image = await loadSvgImage(figureToSvg(frameAt(stretch, atUs), theme));
     context?.drawImage(image, 0, 0, canvas.width, canvas.height);
     await film.add(frame);
     if (!onShare((frame + 1) / frames)) {
@@ -89,33 +89,33 @@ const SAMPLES = 60;
 
 /** A recording: where it ends and begins, and the size that all its frames have. */
 export interface RecordedStretch {
-  readonly subject: Subject;
+  readonly subject: FigureInput;
   readonly view: FigureName;
   readonly size: Size;
 }
 
 /** The stretch that leads to the moment of `subject`. */
-export function stretchOf(whole: Subject, view: FigureName): RecordedStretch {
+export function stretchOf(whole: FigureInput, view: FigureName): RecordedStretch {
   const { timeline, fromUs, atUs } = whole;
   const moments = Array.from({ length: SAMPLES + 1 }, (_, nth) =>
     momentAt(whole, Math.round(fromUs + ((atUs - fromUs) * nth) / SAMPLES)),
   );
-  const lengthAt = ({ step }: Moment): number =>
-    Math.max(0, ...rowsOf(timeline.worldAt(step)).map(({ member }) => member.raft.log.lastIndex));
+  const lengthAt = ({ step }: RunPosition): number =>
+    Math.max(0, ...listLogRows(timeline.worldAt(step)).map(({ member }) => member.raft.log.lastIndex));
   const longest = moments.reduce((one, other) => (lengthAt(other) > lengthAt(one) ? other : one));
   const subject = { ...whole, recording: { last: whole, longest } };
-  const figures = moments.map((moment) => FIGURES[view]({ ...subject, ...moment }));
+  const figures = moments.map((moment) => FIGURE_BUILDERS[view]({ ...subject, ...moment }));
   const width = Math.max(...figures.map((figure) => figure.width));
   return { subject, view, size: { width, height: Math.max(...figures.map((figure) => figure.height)) + FOOT } };
 }
 
 /** What there is to be seen at a time of a recording. */
 export function frameAt({ subject, view, size: { width, height } }: RecordedStretch, atUs: number): Figure {
-  const figure = FIGURES[view]({ ...subject, ...momentAt(subject, atUs) });
+  const figure = FIGURE_BUILDERS[view]({ ...subject, ...momentAt(subject, atUs) });
   const { fromUs } = subject;
   const share = (atUs - fromUs) / Math.max(1, subject.atUs - fromUs);
   const y = height - 8;
-  const line = (end: number): Pick<Mark & { kind: 'line' }, 'kind' | 'points'> => ({
+  const line = (end: number): Pick<FigureMark & { kind: 'line' }, 'kind' | 'points'> => ({
     kind: 'line',
     points: [
       { x: 0, y },
@@ -123,7 +123,7 @@ export function frameAt({ subject, view, size: { width, height } }: RecordedStre
     ],
   });
   const time = subject.text.spacetime.now(formatMs(Math.floor(atUs / 1000) * 1000).replace(/\.000$/, ''));
-  const marks: Mark[] = [
+  const marks: FigureMark[] = [
     ...figure.marks,
     { ...line(width), stroke: 'line', thickness: 3 },
     { ...line(width * share), stroke: 'text', thickness: 3 },
@@ -132,6 +132,6 @@ export function frameAt({ subject, view, size: { width, height } }: RecordedStre
   return { title: figure.title, width, height, marks };
 }
 
-function momentAt({ timeline, step }: Subject, atUs: number): Moment {
+function momentAt({ timeline, step }: FigureInput, atUs: number): RunPosition {
   return { atUs, step: Math.min(step, timeline.index.stepAt(atUs)) };
 }

@@ -1,7 +1,7 @@
 import { appStore } from '../../page/state/hooks.ts';
 import { isInRoom } from '../../page/state/store.ts';
-import type { Theme } from '../../picture/figure/mark.ts';
-import { setAll, svgText, writeLooks } from '../../picture/marks/svg-file.ts';
+import type { FigureTheme } from '../../picture/figure/mark.ts';
+import { inlineComputedStyles, serializeSvg, setAttributes } from '../../picture/marks/svg-file.ts';
 
 /**
  * What a room shows, as one SVG. Nothing is drawn a second time: the browser lays out the real picture of the room, and each
@@ -17,20 +17,20 @@ const STILL_FRAMES = 4;
 let last: Promise<unknown> = Promise.resolve();
 
 /** The moment on show at 1920 by 1080. The page goes into the room for that, unseen, and comes back. */
-export function roomSvg(theme: Theme): Promise<string> {
+export function roomSvg(theme: FigureTheme): Promise<string> {
   const made = last.then(() => takePicture(theme));
   last = made.catch(() => undefined);
   return made;
 }
 
-async function takePicture(theme: Theme): Promise<string> {
+async function takePicture(theme: FigureTheme): Promise<string> {
   const state = appStore.getState();
   const { view } = state;
   document.body.classList.add('is-pictured');
   appStore.setState({ view: { ...view, theme, ...(!isInRoom(state) && { mode: 'stage' }) } });
   try {
     const [room, fonts] = await Promise.all([settledRoom(), fontFaces()]);
-    return svgText(drawingOfRoom(room, fonts));
+    return serializeSvg(drawingOfRoom(room, fonts));
   } finally {
     appStore.setState({ view });
     document.body.classList.remove('is-pictured');
@@ -53,9 +53,9 @@ async function settledRoom(): Promise<HTMLElement> {
   throw new Error('the picture of the room did not come');
 }
 
-function made(tag: string, attributes: Parameters<typeof setAll>[1] = {}): SVGElement {
+function made(tag: string, attributes: Parameters<typeof setAttributes>[1] = {}): SVGElement {
   const element = document.createElementNS(SVG, tag);
-  setAll(element, attributes);
+  setAttributes(element, attributes);
   return element;
 }
 
@@ -80,7 +80,7 @@ function marksOf(element: Element, zoom: number): SVGElement[] {
   if (element instanceof SVGSVGElement) {
     const copy = copyOfDrawing(element);
     const viewBox = copy.getAttribute('viewBox') ?? `0 0 ${box.width / zoom} ${box.height / zoom}`;
-    setAll(copy, { ...place, viewBox, overflow: style.overflowX === 'visible' ? 'visible' : 'hidden' });
+    setAttributes(copy, { ...place, viewBox, overflow: style.overflowX === 'visible' ? 'visible' : 'hidden' });
     return [copy];
   }
   const own = style.transform === 'none' ? zoom : zoom * new DOMMatrix(style.transform).a;
@@ -98,7 +98,7 @@ function marksOf(element: Element, zoom: number): SVGElement[] {
 
 function copyOfDrawing(drawing: SVGSVGElement): SVGSVGElement {
   const copy = drawing.cloneNode(true) as SVGSVGElement;
-  writeLooks(copy, drawing);
+  inlineComputedStyles(copy, drawing);
   for (const name of copy.getAttributeNames()) if (!/viewBox|preserve/.test(name)) copy.removeAttribute(name);
   copy.setAttribute('color', getComputedStyle(drawing).color);
   return copy;

@@ -9,7 +9,7 @@ import { answers } from '../../../src/page/state/answers.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { isAtEnd, presentNext } from '../../../src/page/state/presenting.ts';
 import { restoreSession, sessionOf } from '../../../src/page/state/session.ts';
-import { clickThing } from '../../../src/picture/gestures/pointing.ts';
+import { selectAndOpenMenu } from '../../../src/picture/gestures/pointing.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getMessages } from '../../../src/texts/index.ts';
 import { many } from '../../whole.ts';
@@ -122,7 +122,7 @@ it('takes an index that is chosen in the logs or by its number', async () => {
   await openAt('figure-3-5', 0);
   const commit = screen.getByRole('button', { name: 'This is my answer' });
   expect(commit).toBeDisabled();
-  act(() => clickThing({ kind: 'entry', index: 8, term: 3 }, document.body));
+  act(() => selectAndOpenMenu({ kind: 'entry', index: 8, term: 3 }, document.body));
   expect(screen.getByRole('button', { name: 'index 8', pressed: true })).toBeInTheDocument();
   await userEvent.click(screen.getByRole('button', { name: 'index 7' }));
   await userEvent.click(commit);

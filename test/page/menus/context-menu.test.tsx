@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
 import { openMenu } from '../../../src/page/state/open-menu.ts';
-import { clickThing } from '../../../src/picture/gestures/pointing.ts';
+import { selectAndOpenMenu } from '../../../src/picture/gestures/pointing.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, factsNow, openRun, running } from '../page.tsx';
 
@@ -32,7 +32,7 @@ it('is a menu that the keyboard moves in, and gives the focus back', async () =>
 it('pauses at a click, and plays on when the cluster was changed', async () => {
   const { container } = render(<ContextMenu />);
   act(() => app().play());
-  act(() => clickThing({ kind: 'server', id: 3 }, container));
+  act(() => selectAndOpenMenu({ kind: 'server', id: 3 }, container));
   expect(app()).toMatchObject({ playing: false, selection: { kind: 'server', id: 3 } });
   await userEvent.click(screen.getByRole('menuitem', { name: en.menus.more }));
   await userEvent.click(screen.getByRole('menuitem', { name: en.menus.groups.clock }));

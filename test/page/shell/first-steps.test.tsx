@@ -4,12 +4,12 @@ import { beforeEach, expect, it } from 'vitest';
 import FirstSteps from '../../../src/page/shell/first-steps.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { keptPanels } from '../../../src/page/state/panels.ts';
-import { bet, tryClick } from '../../../src/picture/cluster/try-on.ts';
+import { handleTutorialClick, leaderBetStore } from '../../../src/picture/cluster/tutorial-actions.ts';
 import { app, factsNow, leader, openRun } from '../page.tsx';
 
 beforeEach(() => {
   localStorage.clear();
-  bet.setState(bet.getInitialState());
+  leaderBetStore.setState(leaderBetStore.getInitialState());
 });
 
 function openFirst(): void {
@@ -57,7 +57,7 @@ it('takes a click on a follower as a bet, crashes the leader, and says whether t
     const before = leader();
     const favourite = (before % 5) + 1;
     expect(said()).toBe(`S${before} leads. If it crashes, which server takes over?`);
-    for (const _ of ['a click', 'the second half of a double click']) act(() => tryClick(favourite));
+    for (const _ of ['a click', 'the second half of a double click']) act(() => handleTutorialClick(favourite));
     expect(factsNow()).toContain('Crashed');
     expect(said()).toMatch(new RegExp(`You bet on S${favourite}\\.$`));
     until(/takes over/);

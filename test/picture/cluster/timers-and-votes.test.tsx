@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import { timerLeftUs } from '../../../src/picture/figure/hosts.ts';
-import { leaseLeftUs } from '../../../src/picture/figure/notes.ts';
-import { votesOf } from '../../../src/picture/figure/votes.ts';
+import { getLeaseRemainingUs } from '../../../src/picture/figure/annotations.ts';
+import { getActiveTimerRemainingUs } from '../../../src/picture/figure/hosts.ts';
+import { listVotes } from '../../../src/picture/figure/votes.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
@@ -17,19 +17,19 @@ function worldAt(atUs: number, actions: Parameters<Timeline['branch']>[1] = []) 
 
 it('shows what is left of the election timer, and of a leader its heartbeat', () => {
   const world = worldAt(200_000);
-  const left = timerLeftUs(world, 1, 200_000);
+  const left = getActiveTimerRemainingUs(world, 1, 200_000);
   expect(left).toBeGreaterThan(0);
-  expect(timerLeftUs(world, 1, 205_000)).toBe(left - 5_000);
-  expect(timerLeftUs(world, 0, 200_000)).toBeLessThanOrEqual(50_000);
+  expect(getActiveTimerRemainingUs(world, 1, 205_000)).toBe(left - 5_000);
+  expect(getActiveTimerRemainingUs(world, 0, 200_000)).toBeLessThanOrEqual(50_000);
 });
 
 it('stands still while frozen, and is empty while down', () => {
   const frozen = worldAt(100_000, [{ place: { atUs: 50_000 }, action: { do: 'freezeTimer', server: 3, timer: 0 } }]);
-  const left = timerLeftUs(frozen, 2, 100_000);
+  const left = getActiveTimerRemainingUs(frozen, 2, 100_000);
   expect(left).toBeGreaterThan(0);
-  expect(timerLeftUs(frozen, 2, 140_000)).toBe(left);
+  expect(getActiveTimerRemainingUs(frozen, 2, 140_000)).toBe(left);
   const down = worldAt(100_000, [{ place: { atUs: 50_000 }, action: { do: 'crash', server: 3 } }]);
-  expect(timerLeftUs(down, 2, 100_000)).toBe(0);
+  expect(getActiveTimerRemainingUs(down, 2, 100_000)).toBe(0);
 });
 
 it('tells votes that are counted from those on their way', () => {
@@ -38,7 +38,7 @@ it('tells votes that are counted from those on their way', () => {
     const host = at(world.hosts, 0);
     if (host.state.kind !== 'server' || host.state.raft.role !== 'candidate')
       throw new Error('S1 is no candidate then');
-    return votesOf(host.state.raft, messagesInFlight(world)).map(({ state }) => state);
+    return listVotes(host.state.raft, messagesInFlight(world)).map(({ state }) => state);
   };
   expect(statesAt(160_000)).toEqual(['granted', 'silent', 'silent', 'silent', 'silent']);
   const late = statesAt(180_060);
@@ -51,14 +51,14 @@ it('shows what is left of a lease, unless its leader may be replaced at its own 
   const timeline = Timeline.of(scenarioToSpec({ ...defaultScenario, raft }));
   timeline.extendTo({ atUs: 300_000 });
   const world = timeline.worldAt(timeline.steps);
-  const left = leaseLeftUs(world, 0, 300_000);
+  const left = getLeaseRemainingUs(world, 0, 300_000);
   expect(left).toBeGreaterThan(0);
-  expect(leaseLeftUs(world, 0, 310_000)).toBe(left - 10_000);
-  expect(leaseLeftUs(world, 0, 1_000_000)).toBe(0);
-  expect(leaseLeftUs(world, 1, 300_000)).toBe(0);
+  expect(getLeaseRemainingUs(world, 0, 310_000)).toBe(left - 10_000);
+  expect(getLeaseRemainingUs(world, 0, 1_000_000)).toBe(0);
+  expect(getLeaseRemainingUs(world, 1, 300_000)).toBe(0);
   const order = { type: 'TransferLeadership', to: 2 } as const;
   const handsOver = timeline.branch(0, [{ place: { atUs: 299_000 }, action: { do: 'tell', address: 1, order } }]);
   handsOver.extendTo({ atUs: 300_000 });
-  expect(leaseLeftUs(handsOver.worldAt(handsOver.steps), 0, 300_000)).toBe(0);
-  expect(leaseLeftUs(worldAt(300_000), 0, 300_000)).toBe(0);
+  expect(getLeaseRemainingUs(handsOver.worldAt(handsOver.steps), 0, 300_000)).toBe(0);
+  expect(getLeaseRemainingUs(worldAt(300_000), 0, 300_000)).toBe(0);
 });

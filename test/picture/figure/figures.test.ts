@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { clusterFigure } from '../../../src/picture/figure/cluster.ts';
-import type { Mark, TextMark } from '../../../src/picture/figure/mark.ts';
-import { FIGURES, FORMATS } from '../../../src/picture/figure/picture.ts';
-import { widthOf } from '../../../src/picture/figure/subject.ts';
+import { buildClusterFigure } from '../../../src/picture/figure/cluster.ts';
+import type { FigureMark, TextMark } from '../../../src/picture/figure/mark.ts';
+import { FIGURE_BUILDERS, FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
+import { estimateMaxTextWidth } from '../../../src/picture/figure/subject.ts';
 import { MOMENTS, sceneOf, subjectAt } from './moments.ts';
 
 /** The texts of a figure at their places. */
-function textsIn(marks: readonly Mark[], x = 0, y = 0): TextMark[] {
+function textsIn(marks: readonly FigureMark[], x = 0, y = 0): TextMark[] {
   return marks.flatMap((mark) => {
     if (mark.kind === 'group') return mark.turn === undefined ? textsIn(mark.marks, x + mark.x, y + mark.y) : [];
     return mark.kind === 'text' ? [{ ...mark, x: x + mark.x, y: y + mark.y }] : [];
@@ -14,13 +14,13 @@ function textsIn(marks: readonly Mark[], x = 0, y = 0): TextMark[] {
 }
 
 function boxOf({ x, y, text, size, anchor = 'start' }: TextMark) {
-  const width = widthOf(text, size) * 0.85;
+  const width = estimateMaxTextWidth(text, size) * 0.85;
   const left = anchor === 'start' ? x : anchor === 'middle' ? x - width / 2 : x - width;
   return { left, right: left + width, top: y - size * 0.7, bottom: y };
 }
 
 /** The texts that cover each other, as `one/other`. */
-function coveredIn(marks: readonly Mark[]): string[] {
+function coveredIn(marks: readonly FigureMark[]): string[] {
   const texts = textsIn(marks).map((mark) => ({ text: mark.text, box: boxOf(mark) }));
   return texts.flatMap(({ text, box }, nth) =>
     texts
@@ -38,9 +38,9 @@ describe.each(MOMENTS)('%s at %i ms', (id, atMs) => {
     const [alone, played] = [subjectAt(scenario, atMs), subjectAt(scenario, atMs, 700_000)];
     for (const view of ['cluster', 'diagram', 'logs'] as const) {
       const look = { view, theme: 'light' } as const;
-      expect(FORMATS.svg(played, look)).toBe(FORMATS.svg(alone, look));
+      expect(FIGURE_EXPORTERS.svg(played, look)).toBe(FIGURE_EXPORTERS.svg(alone, look));
     }
-    expect(FORMATS.mmd(played)).toBe(FORMATS.mmd(alone));
+    expect(FIGURE_EXPORTERS.mmd(played)).toBe(FIGURE_EXPORTERS.mmd(alone));
   });
 
   it.each([
@@ -48,7 +48,7 @@ describe.each(MOMENTS)('%s at %i ms', (id, atMs) => {
     ['as a filmstrip has it', { room: 400 }],
   ])('has room for every text, %s: none leaves the picture or covers another', async (_, size) => {
     const subject = { ...subjectAt(await sceneOf(id), atMs), ...size };
-    for (const [view, draw] of Object.entries(FIGURES)) {
+    for (const [view, draw] of Object.entries(FIGURE_BUILDERS)) {
       const { width, height, marks } = draw(subject);
       for (const mark of textsIn(marks)) {
         const box = boxOf(mark);
@@ -61,12 +61,12 @@ describe.each(MOMENTS)('%s at %i ms', (id, atMs) => {
 });
 
 it('draws the places of a ring of identifiers where no node is with dots', async () => {
-  const svg = FORMATS.svg(subjectAt(await sceneOf('chord'), 10), { view: 'cluster', theme: 'light' });
+  const svg = FIGURE_EXPORTERS.svg(subjectAt(await sceneOf('chord'), 10), { view: 'cluster', theme: 'light' });
   expect(svg.match(/<circle[^>]*stroke-dasharray/g)).toHaveLength(5);
 });
 
 it('has the events of a small protocol on its lanes, with the stamps that the scene is about', async () => {
-  const { marks } = FIGURES.diagram(subjectAt(await sceneOf('vector-clocks'), 80));
+  const { marks } = FIGURE_BUILDERS.diagram(subjectAt(await sceneOf('vector-clocks'), 80));
   const words = textsIn(marks).map(({ text }) => text);
   const events = ['a (1,0,0)', 'b (2,0,0)', 'c (2,1,0)', 'd (2,2,0)', 'e (0,0,1)', 'f (2,2,2)'];
   expect(words).toEqual(expect.arrayContaining([...events, 'm1', 'm2']));
@@ -75,7 +75,7 @@ it('has the events of a small protocol on its lanes, with the stamps that the sc
 it('keeps the words of messages apart that meet or follow each other', async () => {
   const whole = subjectAt(await sceneOf('two-proposers'), 250);
   for (let atUs = 20_000; atUs < 250_000; atUs += 2500) {
-    const { marks } = FIGURES.cluster({ ...whole, atUs, step: whole.timeline.index.stepAt(atUs) });
+    const { marks } = FIGURE_BUILDERS.cluster({ ...whole, atUs, step: whole.timeline.index.stepAt(atUs) });
     expect(coveredIn(marks), `at ${atUs / 1000} ms`).toEqual([]);
   }
 });
@@ -83,14 +83,14 @@ it('keeps the words of messages apart that meet or follow each other', async () 
 it('draws whom the processes of a small protocol know', async () => {
   const pathsOf = async (id: string): Promise<number> => {
     const subject = subjectAt(await sceneOf(id), 10);
-    return clusterFigure(subject).marks.filter((mark) => mark.className === 'pointer').length;
+    return buildClusterFigure(subject).marks.filter((mark) => mark.className === 'pointer').length;
   };
   expect(await pathsOf('chord'), 'an arrow from each of three nodes to the next one').toBe(3);
   expect(await pathsOf('who-has-the-file'), 'a line from each of eight machines to the index').toBe(8);
 });
 
 it('leads the road of a message to its word, which can stand beside it', async () => {
-  const { marks } = clusterFigure(subjectAt(await sceneOf('two-proposers'), 150));
+  const { marks } = buildClusterFigure(subjectAt(await sceneOf('two-proposers'), 150));
   const ends = marks.flatMap((mark) => (mark.kind === 'path' ? [/L([^L]*)$/.exec(mark.d)?.[1]] : []));
   const words = marks.flatMap((mark) => (mark.kind === 'group' && isWord(mark.marks) ? [mark] : []));
   expect(words.length).toBeGreaterThan(1);
@@ -98,6 +98,6 @@ it('leads the road of a message to its word, which can stand beside it', async (
 });
 
 /** Whether this is a message such as `PROMISE 6`. */
-function isWord(marks: readonly Mark[]): boolean {
+function isWord(marks: readonly FigureMark[]): boolean {
   return textsIn(marks).some(({ text }) => /^[A-Z]+ \d/.test(text));
 }

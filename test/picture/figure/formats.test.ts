@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { FORMATS } from '../../../src/picture/figure/picture.ts';
-import { inkIn, TERM_INKS } from '../../../src/picture/figure/svg.ts';
+import { FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
+import { resolveColour, TERM_COLOURS } from '../../../src/picture/figure/svg.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { sceneOf, subjectAt } from './moments.ts';
 
@@ -21,14 +21,14 @@ const LIGHT = { view: 'logs', theme: 'light' } as const;
 
 describe('a name stays a name', () => {
   it('in SVG', () => {
-    const svg = FORMATS.svg(named(), LIGHT);
+    const svg = FIGURE_EXPORTERS.svg(named(), LIGHT);
     const drawing = new DOMParser().parseFromString(svg, 'image/svg+xml');
     const texts = [...drawing.querySelectorAll('text')].map(({ textContent }) => textContent);
     for (const name of NAMES) expect(texts).toContain(name);
   });
 
   it('in TikZ', () => {
-    const tex = FORMATS.tex(named(), LIGHT);
+    const tex = FIGURE_EXPORTERS.tex(named(), LIGHT);
     expect(tex).toContain('a\\_b\\{1\\}\\$5');
     expect(tex).toContain('end; \\#1 \\%\\%');
     expect(tex).toContain('% Compile with XeLaTeX or LuaLaTeX');
@@ -40,21 +40,21 @@ describe('a name stays a name', () => {
   });
 
   it('in Mermaid, where # and ; end a text, and in Markdown', () => {
-    const lines = FORMATS.mmd(named()).split('\n');
+    const lines = FIGURE_EXPORTERS.mmd(named()).split('\n');
     expect(lines).toContain('    participant S3 as end#59; #35;1 #37;#37;');
     expect(
       lines.slice(1).every((line) => line === '' || /^ {4}(participant|Note over) \w\w|^ {4}\w\w-/.test(line)),
     ).toBe(true);
-    expect(FORMATS.md(named())).toContain('\\<b\\>\\&"x"; → ');
+    expect(FIGURE_EXPORTERS.md(named())).toContain('\\<b\\>\\&"x"; → ');
     // A name that is written from right to left does not turn what stands beside it.
-    expect(FORMATS.md(named())).not.toContain('\u202e');
+    expect(FIGURE_EXPORTERS.md(named())).not.toContain('\u202e');
   });
 });
 
 it('tells LaTeX what the letters of a name need', () => {
   const texOf = (label: string): string => {
     const read = parseScenario({ raftlight: 1, servers: [{ id: 'S1', label }] });
-    return read.ok ? FORMATS.tex(subjectAt(read.value, 1), LIGHT) : '';
+    return read.ok ? FIGURE_EXPORTERS.tex(subjectAt(read.value, 1), LIGHT) : '';
   };
   expect(texOf('Dąbrowa')).toMatch(/preamble: \\usepackage\[T1]\{fontenc}(?!.*XeLaTeX)/s);
   expect(texOf('Dương')).toContain('XeLaTeX');
@@ -65,7 +65,7 @@ it('lists no heartbeats, also where they are lost, but other lost messages', () 
   const actions = [{ at: 400, do: 'partition', groups: [['S1', 'S2'], ['S3']] }];
   const read = parseScenario({ raftlight: 1, servers: 3, timers: { scriptMs: { S1: [50] } }, actions });
   if (!read.ok) throw new Error(JSON.stringify(read.error));
-  const list = FORMATS.md(subjectAt(read.value, 900));
+  const list = FIGURE_EXPORTERS.md(subjectAt(read.value, 900));
   expect(list).toMatch(/S3 → S1 \| .*\(lost\)/);
   expect(list).not.toContain('S1 → S3');
 });
@@ -74,7 +74,7 @@ it('says in every format that a run with a broken rule is not Raft', () => {
   const read = parseScenario({ raftlight: 1, servers: 3, broken: ['voteTwice'] });
   if (!read.ok) throw new Error(JSON.stringify(read.error));
   const subject = subjectAt(read.value, 400);
-  for (const format of Object.values(FORMATS)) expect(format(subject, LIGHT)).toMatch(/Not Raft(:|#58;) /);
+  for (const format of Object.values(FIGURE_EXPORTERS)) expect(format(subject, LIGHT)).toMatch(/Not Raft(:|#58;) /);
 });
 
 it('has the colours of the page', () => {
@@ -85,17 +85,17 @@ it('has the colours of the page', () => {
     return inner === undefined ? value : tokenOf(inner);
   };
   const dark = tokens.indexOf('[data-theme="dark"]');
-  for (const [term, hue] of TERM_INKS.entries()) {
+  for (const [term, hue] of TERM_COLOURS.entries()) {
     expect(hue).toBe(tokenOf(`--term-${term}`));
-    expect(inkIn('light', `on-term-${term}`)).toBe(tokenOf(`--on-term-${term}`));
+    expect(resolveColour('light', `on-term-${term}`)).toBe(tokenOf(`--on-term-${term}`));
   }
   for (const ink of ['text', 'text-2', 'text-3', 'line', 'line-strong'] as const) {
-    expect(inkIn('light', ink)).toBe(tokenOf(`--${ink}`));
-    expect(inkIn('dark', ink)).toBe(tokenOf(`--${ink}`, dark));
+    expect(resolveColour('light', ink)).toBe(tokenOf(`--${ink}`));
+    expect(resolveColour('dark', ink)).toBe(tokenOf(`--${ink}`, dark));
   }
 });
 
 it('draws the picture of the manual; after a change of its looks, run this test with -u', async () => {
   const subject = subjectAt(await sceneOf('repairing-logs'), 20);
-  await expect(FORMATS.svg(subject, LIGHT)).toMatchFileSnapshot('../../../docs/repairing-logs.svg');
+  await expect(FIGURE_EXPORTERS.svg(subject, LIGHT)).toMatchFileSnapshot('../../../docs/repairing-logs.svg');
 });

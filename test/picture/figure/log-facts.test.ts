@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { conflictWith, isCommitted } from '../../../src/picture/figure/log-facts.ts';
+import { findFirstConflictIndex, isEntryCommitted } from '../../../src/picture/figure/log-facts.ts';
 import { NO_OP } from '../../../src/raft/command.ts';
 import { Log } from '../../../src/raft/log.ts';
 
@@ -14,25 +14,25 @@ describe('a conflict', () => {
     [log(), log(1), null],
     [log(1, 1, 1, 2, 2, 2, 3, 3), log(1, 1, 1, 4, 4, 5, 5, 6, 6, 6), 4],
   ])('begins where the logs first differ', (own, reference, expected) => {
-    expect(conflictWith(own, reference)).toBe(expected);
+    expect(findFirstConflictIndex(own, reference)).toBe(expected);
   });
 });
 
 it('counts an entry as committed by index and term, not by index alone', () => {
   const fact = { log: log(1, 2, 2), index: 2, before: null };
-  expect(isCommitted(fact, 2, 2)).toBe(true);
-  expect(isCommitted(fact, 2, 1)).toBe(false);
-  expect(isCommitted(fact, 3, 2)).toBe(false);
-  expect(isCommitted(null, 1, 1)).toBe(false);
+  expect(isEntryCommitted(fact, 2, 2)).toBe(true);
+  expect(isEntryCommitted(fact, 2, 1)).toBe(false);
+  expect(isEntryCommitted(fact, 3, 2)).toBe(false);
+  expect(isEntryCommitted(null, 1, 1)).toBe(false);
 });
 
 it('still knows what was committed where a snapshot has taken the place of the entries', () => {
   const before = { log: log(1, 2, 2), index: 2, before: null };
   const fact = { log: log(1, 2, 2).discardTo(2), index: 3, before };
-  expect([1, 2, 3].map((index) => isCommitted(fact, index, log(1, 2, 2).termAt(index) ?? 0))).toEqual([
+  expect([1, 2, 3].map((index) => isEntryCommitted(fact, index, log(1, 2, 2).termAt(index) ?? 0))).toEqual([
     true,
     true,
     true,
   ]);
-  expect(isCommitted(fact, 1, 3)).toBe(false);
+  expect(isEntryCommitted(fact, 1, 3)).toBe(false);
 });

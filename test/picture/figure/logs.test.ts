@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { type LogsWish, logsPicture, stillMarks } from '../../../src/picture/figure/logs.ts';
-import type { Mark } from '../../../src/picture/figure/mark.ts';
-import { subjectOf, widthOf } from '../../../src/picture/figure/subject.ts';
-import { type Box, isInside, overlaps, type Size } from '../../../src/picture/layout/point.ts';
+import { drawLogs, flattenLogsDrawing, type LogViewOptions } from '../../../src/picture/figure/logs.ts';
+import type { FigureMark } from '../../../src/picture/figure/mark.ts';
+import { createFigureInput, estimateMaxTextWidth } from '../../../src/picture/figure/subject.ts';
+import { type Box, boxesOverlap, isBoxInside, type Size } from '../../../src/picture/layout/point.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { playToStops } from '../../browser/stops.ts';
 import { subjectAt } from './moments.ts';
@@ -12,25 +12,29 @@ const SMALLEST = { width: 290, height: 150 };
 const BOXES = [SMALLEST, { width: 320, height: 246 }, { width: 480, height: 476 }, { width: 670, height: 290 }];
 const EVERYTHING = { hasState: true, hasProgress: true };
 
-function wordsIn(marks: readonly Mark[], x = 0, y = 0): (Box & { readonly text: string; readonly size: number })[] {
+function wordsIn(
+  marks: readonly FigureMark[],
+  x = 0,
+  y = 0,
+): (Box & { readonly text: string; readonly size: number })[] {
   return marks.flatMap((mark) => {
     if (mark.kind === 'group') return wordsIn(mark.marks, x + mark.x, y + mark.y);
     if (mark.kind !== 'text' || mark.text === '') return [];
     const { text, size, anchor = 'start' } = mark;
-    const width = widthOf(text, size) * (mark.isCode || /^\d+$/.test(text) ? 1.04 : 0.85);
+    const width = estimateMaxTextWidth(text, size) * (mark.isCode || /^\d+$/.test(text) ? 1.04 : 0.85);
     const left = x + mark.x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
     return { text, size, x: left, y: y + mark.y - size * 0.7, width, height: size * 0.8 };
   });
 }
 
-function troublesOf(wish: LogsWish, box: Size): string[] {
-  const words = wordsIn(stillMarks(logsPicture(wish, box)));
+function troublesOf(wish: LogViewOptions, box: Size): string[] {
+  const words = wordsIn(flattenLogsDrawing(drawLogs(wish, box)));
   return words.flatMap((one, nth) => [
-    ...(isInside(one, { x: 0, y: 0, ...box }) ? [] : [`${one.text} is cut off at ${box.width} px`]),
+    ...(isBoxInside(one, { x: 0, y: 0, ...box }) ? [] : [`${one.text} is cut off at ${box.width} px`]),
     ...(one.size >= 12 ? [] : [`${one.text} is too small`]),
     ...words
       .slice(nth + 1)
-      .flatMap((other) => (overlaps(one, other) ? `${one.text} touches ${other.text} at ${box.width} px` : [])),
+      .flatMap((other) => (boxesOverlap(one, other) ? `${one.text} touches ${other.text} at ${box.width} px` : [])),
   ]);
 }
 
@@ -40,7 +44,7 @@ it('has room for every word at every stop of every scene, from the smallest box 
     const { scenario, timeline, stops } = await playToStops(file.replace('.json', ''));
     for (const stop of scenario.lesson === undefined ? stops : []) {
       const moment = { world: timeline.worldAt(stop.step), events: timeline.eventsOf(stop.step), isWhole: true };
-      const wish = { ...subjectOf(scenario, timeline, stop, 0, en), ...moment };
+      const wish = { ...createFigureInput(scenario, timeline, stop, 0, en), ...moment };
       const found = BOXES.flatMap((box) => [...troublesOf(wish, box), ...troublesOf({ ...wish, ...EVERYTHING }, box)]);
       for (const trouble of found) troubles.add(`${file}: ${trouble}`);
     }
@@ -49,7 +53,7 @@ it('has room for every word at every stop of every scene, from the smallest box 
 }, 60_000);
 
 /** All servers have `equal` entries of term 1, and S1 has forty more of term 12. */
-function longLogs(count: number, equal: number): LogsWish {
+function longLogs(count: number, equal: number): LogViewOptions {
   const servers = Array.from({ length: count }, (_, nth) => {
     const log = Array.from({ length: equal + (nth === 0 ? 40 : 0) }, (_entry, place) => (place < equal ? 1 : 12));
     return { id: `S${nth + 1}`, state: { currentTerm: 12, log } };
@@ -65,7 +69,7 @@ it.each([
 ])('folds the equal beginning of %i logs of %i entries, and keeps their numbers apart', (count, equal) => {
   const wish = longLogs(count, equal);
   for (const box of BOXES) {
-    const { first, last } = logsPicture(wish, box).grid;
+    const { first, last } = drawLogs(wish, box).grid;
     expect(first).toBeLessThanOrEqual(equal);
     expect(last).toBeGreaterThan(equal);
     expect(last - first).toBeLessThan(16);

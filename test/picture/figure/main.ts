@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type BrowserType, chromium, firefox, type LaunchOptions } from '@playwright/test';
-import { FIGURES, type FigureName, FORMATS } from '../../../src/picture/figure/picture.ts';
+import { FIGURE_BUILDERS, FIGURE_EXPORTERS, type FigureName } from '../../../src/picture/figure/picture.ts';
 import { MOMENTS, sceneOf, subjectAt } from './moments.ts';
 
 // npm run more -- exported-pictures: opens pictures of thirty moments in the programs that people open them with.
@@ -32,11 +32,11 @@ const names: string[] = [];
 mkdirSync(FOLDER, { recursive: true });
 for (const [id, atMs] of MOMENTS) {
   const subject = subjectAt(await sceneOf(id), atMs);
-  for (const view of Object.keys(FIGURES) as FigureName[]) {
+  for (const view of Object.keys(FIGURE_BUILDERS) as FigureName[]) {
     const name = `${id}-${atMs}-${view}`;
     names.push(name);
     for (const format of ['svg', 'tex'] as const) {
-      writeFileSync(join(FOLDER, `${name}.${format}`), FORMATS[format](subject, { view, theme: 'light' }));
+      writeFileSync(join(FOLDER, `${name}.${format}`), FIGURE_EXPORTERS[format](subject, { view, theme: 'light' }));
     }
   }
 }

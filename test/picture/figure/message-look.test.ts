@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ClientResponse } from '../../../src/engine/cluster/types.ts';
-import { lookOf } from '../../../src/picture/figure/message-look.ts';
+import { getMessageAppearance } from '../../../src/picture/figure/message-appearance.ts';
 
 const RESPONSES: readonly [answer: string, response: ClientResponse][] = [
   ['yes', { type: 'ClientResponse', request: 1, status: 'ok', result: { ok: true, value: 3 }, index: 1, term: 1 }],
@@ -11,5 +11,5 @@ const RESPONSES: readonly [answer: string, response: ClientResponse][] = [
 ];
 
 it.each(RESPONSES)('the response to a client shows the answer: %s', (answer, response) => {
-  expect(lookOf(response)).toMatchObject({ kind: 'client', reply: true, answer });
+  expect(getMessageAppearance(response)).toMatchObject({ kind: 'client', reply: true, answer });
 });

@@ -1,5 +1,5 @@
-import { startOf } from '../../../src/picture/figure/picture.ts';
-import { type Subject, subjectOf } from '../../../src/picture/figure/subject.ts';
+import { getSpanStartUs } from '../../../src/picture/figure/picture.ts';
+import { createFigureInput, type FigureInput } from '../../../src/picture/figure/subject.ts';
 import { loadSceneScenario } from '../../../src/run/scenario/scene.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
@@ -42,13 +42,13 @@ export const MOMENTS = [
 ] as const;
 
 /** The run of a scenario at a time; `furtherUs` more have been played, as on a page. */
-export function subjectAt(scenario: Scenario, atMs: number, furtherUs = 0): Subject {
+export function subjectAt(scenario: Scenario, atMs: number, furtherUs = 0): FigureInput {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const atUs = atMs * 1000;
   timeline.extendTo({ atUs });
   const step = timeline.steps;
   timeline.extendTo({ atUs: atUs + furtherUs });
-  return subjectOf(scenario, timeline, { step, atUs }, startOf(atUs), en);
+  return createFigureInput(scenario, timeline, { step, atUs }, getSpanStartUs(atUs), en);
 }
 
 export async function sceneOf(id: string, variant: string | null = null): Promise<Scenario> {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { branchMapFor } from '../../../src/picture/layout/branch-map.ts';
+import { layOutBranchMap } from '../../../src/picture/layout/branch-map.ts';
 
 const SPANS = [
   { id: 1, parent: null, forkUs: 0, endUs: 1000 },
@@ -9,7 +9,7 @@ const SPANS = [
 ];
 
 describe('the map of branches', () => {
-  const map = branchMapFor(SPANS, 320, 40);
+  const map = layOutBranchMap(SPANS, 320, 40);
 
   it('has a line for each branch below the one it left, the later fork nearer to it', () => {
     expect(map.lines.map(({ id, row }) => [id, row])).toEqual([

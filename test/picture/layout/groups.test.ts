@@ -1,9 +1,13 @@
 import { expect, it } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
-import { groupsOf, sceneOf, slotOrder } from '../../../src/picture/layout/cluster-scene.ts';
+import { findConnectedGroups, layOutCluster, orderServersOnRing } from '../../../src/picture/layout/cluster-layout.ts';
+import {
+  buildPartitionLines,
+  buildPartitionRegionPath,
+  findGroupAtPoint,
+} from '../../../src/picture/layout/partition-shapes.ts';
 import { distance } from '../../../src/picture/layout/point.ts';
 import { OUTER_RADIUS } from '../../../src/picture/layout/ring.ts';
-import { cutsIn, groupUnder, surfacePath } from '../../../src/picture/layout/surface.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 
@@ -12,9 +16,9 @@ const apart = (groups: readonly (readonly number[])[]) => (from: number, to: num
   groups.some((group) => group.includes(from) && group.includes(to));
 
 it('finds who can still talk to whom', () => {
-  expect(groupsOf(SERVERS, () => true)).toEqual([[1, 2, 3, 4, 5]]);
+  expect(findConnectedGroups(SERVERS, () => true)).toEqual([[1, 2, 3, 4, 5]]);
   expect(
-    groupsOf(
+    findConnectedGroups(
       SERVERS,
       apart([
         [1, 4],
@@ -25,29 +29,29 @@ it('finds who can still talk to whom', () => {
     [1, 4],
     [2, 3, 5],
   ]);
-  expect(groupsOf(SERVERS, () => false)).toEqual([[1], [2], [3], [4], [5]]);
+  expect(findConnectedGroups(SERVERS, () => false)).toEqual([[1], [2], [3], [4], [5]]);
 });
 
 it('counts one open direction, and ways over others, as talking', () => {
   const chain = (from: number, to: number) => to === from + 1;
-  expect(groupsOf(SERVERS, chain)).toEqual([[1, 2, 3, 4, 5]]);
+  expect(findConnectedGroups(SERVERS, chain)).toEqual([[1, 2, 3, 4, 5]]);
 });
 
 it('moves servers only where their groups lie crosswise', () => {
   expect(
-    slotOrder(SERVERS, [
+    orderServersOnRing(SERVERS, [
       [1, 2],
       [3, 4, 5],
     ]),
   ).toEqual(SERVERS);
   expect(
-    slotOrder(SERVERS, [
+    orderServersOnRing(SERVERS, [
       [1, 5],
       [2, 3, 4],
     ]),
   ).toEqual(SERVERS);
   expect(
-    slotOrder(SERVERS, [
+    orderServersOnRing(SERVERS, [
       [1, 3],
       [2, 4, 5],
     ]),
@@ -60,7 +64,7 @@ function parted(partition: string) {
   const servers = groups.flat().sort((a, b) => a - b);
   const link = at(scenarioToSpec(defaultScenario).links, 0);
   const links = servers.flatMap((from) => servers.map((to) => ({ ...link, cut: !apart(groups)(from, to) })));
-  return sceneOf(servers, links, { width: 620, height: 460 });
+  return layOutCluster(servers, links, { width: 620, height: 460 });
 }
 
 it.each([
@@ -73,7 +77,7 @@ it.each([
   ['12|3456789', ['line']],
 ])('parts %s by cuts that cross no server: %j', (partition, shapes) => {
   const scene = parted(partition);
-  const cuts = cutsIn(scene);
+  const cuts = buildPartitionLines(scene);
   expect(cuts.map(({ isCircle }) => (isCircle ? 'circle' : 'line'))).toEqual(shapes);
   const gaps = cuts
     .flatMap(({ points }) => points)
@@ -83,7 +87,7 @@ it.each([
 
 it('has each group on its own side of the line', () => {
   const scene = parted('15|234');
-  const { points } = at(cutsIn(scene), 0);
+  const { points } = at(buildPartitionLines(scene), 0);
   const [from, to] = [at(points, 0), at(points, points.length - 1)];
   const sides = scene.ring.places.map(({ x, y }) => (to.x - from.x) * (y - from.y) > (to.y - from.y) * (x - from.x));
   expect(sides.map((side) => side === sides[0])).toEqual([true, false, false, false, true]);
@@ -97,11 +101,11 @@ it('tells which group lies under a dropped server', () => {
     ],
     [{ x: 0, y: 400 }],
   ];
-  expect(groupUnder({ x: 100, y: 20 }, places, 1)).toBe(0);
-  expect(groupUnder({ x: 10, y: 390 }, places, 1)).toBe(1);
-  expect(groupUnder({ x: 100, y: 200 }, places, 1)).toBe(-1);
+  expect(findGroupAtPoint({ x: 100, y: 20 }, places, 1)).toBe(0);
+  expect(findGroupAtPoint({ x: 10, y: 390 }, places, 1)).toBe(1);
+  expect(findGroupAtPoint({ x: 100, y: 200 }, places, 1)).toBe(-1);
   expect(
-    groupUnder(
+    findGroupAtPoint(
       { x: 100, y: 60 },
       [
         [
@@ -116,13 +120,15 @@ it('tells which group lies under a dropped server', () => {
 });
 
 it('draws a surface under one, two and more servers', () => {
-  expect(surfacePath([{ x: 1, y: 2 }])).toBe('M1 2h.01');
+  expect(buildPartitionRegionPath([{ x: 1, y: 2 }])).toBe('M1 2h.01');
   expect(
-    surfacePath([
+    buildPartitionRegionPath([
       { x: 1, y: 2 },
       { x: 3, y: 4 },
     ]),
   ).toBe('M1 2L3 4Z');
   const inner = { x: 5, y: 5 };
-  expect(surfacePath([{ x: 0, y: 0 }, { x: 10, y: 0 }, inner, { x: 10, y: 10 }, { x: 0, y: 10 }])).not.toContain('5 5');
+  expect(
+    buildPartitionRegionPath([{ x: 0, y: 0 }, { x: 10, y: 0 }, inner, { x: 10, y: 10 }, { x: 0, y: 10 }]),
+  ).not.toContain('5 5');
 });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { plotPath, plotX } from '../../../src/picture/layout/plot.ts';
+import { buildStepPlotPath, timeToPlotX } from '../../../src/picture/layout/plot.ts';
 
 const SIZE = { width: 100, height: 20 };
 
 test('a plot goes in steps, as high as the numbers are, to the end of the run', () => {
-  const path = plotPath(
+  const path = buildStepPlotPath(
     [
       { atUs: 0, value: 0 },
       { atUs: 500, value: 2 },
@@ -13,12 +13,12 @@ test('a plot goes in steps, as high as the numbers are, to the end of the run', 
     1000,
   );
   expect(path).toBe('M0,17L50,17L50,3L100,3L100,3');
-  expect(plotX(SIZE, 1000, 250)).toBe(25);
+  expect(timeToPlotX(SIZE, 1000, 250)).toBe(25);
 });
 
 test('flags lie below and above, other values on levels of their own, and a constant at the bottom', () => {
   const of = (...values: (string | boolean | null)[]): string =>
-    plotPath(
+    buildStepPlotPath(
       values.map((value, nth) => ({ atUs: nth * 500, value })),
       SIZE,
       1000,
@@ -30,5 +30,5 @@ test('flags lie below and above, other values on levels of their own, and a cons
 
 test('a thousand changes in a pixel are drawn once', () => {
   const points = Array.from({ length: 1000 }, (_, nth) => ({ atUs: nth, value: nth }));
-  expect(plotPath(points, SIZE, 1_000_000).split('L').length).toBeLessThan(5);
+  expect(buildStepPlotPath(points, SIZE, 1_000_000).split('L').length).toBeLessThan(5);
 });

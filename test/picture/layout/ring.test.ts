@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { distanceToBox, isInside } from '../../../src/picture/layout/point.ts';
-import { clientBox, clientPlaces, OUTER_RADIUS, type Ring, ringFor } from '../../../src/picture/layout/ring.ts';
+import { distanceToBox, isBoxInside } from '../../../src/picture/layout/point.ts';
+import {
+  clientBox,
+  layOutRing,
+  OUTER_RADIUS,
+  positionClients,
+  type RingLayout,
+} from '../../../src/picture/layout/ring.ts';
 
 const SIZES = [
   { width: 620, height: 460 },
@@ -10,17 +16,17 @@ const SIZES = [
   { width: 1920, height: 860 },
 ];
 
-function boxes(ring: Ring) {
+function boxes(ring: RingLayout) {
   const reach = OUTER_RADIUS * ring.scale;
   return ring.places.map(({ x, y }) => ({ x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach }));
 }
 
 describe.each(SIZES)('a ring in $width x $height', (size) => {
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('holds %i servers inside, none over another', (count) => {
-    const ring = ringFor(size, count);
+    const ring = layOutRing(size, count);
     const paper = { x: 0, y: 0, ...size };
     expect(ring.places).toHaveLength(count);
-    for (const box of boxes(ring)) expect(isInside(box, paper)).toBe(true);
+    for (const box of boxes(ring)) expect(isBoxInside(box, paper)).toBe(true);
     ring.places.forEach((place, index) => {
       for (const other of ring.places.slice(index + 1)) {
         expect(Math.hypot(place.x - other.x, place.y - other.y)).toBeGreaterThanOrEqual(2 * OUTER_RADIUS * ring.scale);
@@ -29,17 +35,17 @@ describe.each(SIZES)('a ring in $width x $height', (size) => {
   });
 
   it.each([3, 5, 7, 9])('keeps three clients inside and off %i servers', (count) => {
-    const ring = ringFor(size, count);
-    for (const place of clientPlaces(ring, 3)) {
+    const ring = layOutRing(size, count);
+    for (const place of positionClients(ring, 3)) {
       const box = clientBox(place, ring);
-      expect(isInside(box, { x: 0, y: 0, ...size })).toBe(true);
+      expect(isBoxInside(box, { x: 0, y: 0, ...size })).toBe(true);
       for (const server of ring.places) expect(distanceToBox(server, box)).toBeGreaterThan(OUTER_RADIUS * ring.scale);
     }
   });
 });
 
 it('puts the first server at the top and the others clockwise', () => {
-  const { places, center } = ringFor({ width: 620, height: 460 }, 5);
+  const { places, center } = layOutRing({ width: 620, height: 460 }, 5);
   expect(places[0]?.x).toBeCloseTo(center.x);
   expect(places[1]?.x).toBeGreaterThan(center.x);
   expect(places[4]?.x).toBeLessThan(center.x);
@@ -52,5 +58,5 @@ it.each([
   ['on a phone', 374, 340, 9, 60],
   ['beside the logs in a room, which enlarges it 2.7 times', 370, 290, 5, 75],
 ])('makes servers large %s (%i x %i, %i servers)', (_, width, height, count, least) => {
-  expect(2 * OUTER_RADIUS * ringFor({ width, height }, count).scale).toBeGreaterThanOrEqual(least);
+  expect(2 * OUTER_RADIUS * layOutRing({ width, height }, count).scale).toBeGreaterThanOrEqual(least);
 });

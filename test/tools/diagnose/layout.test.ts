@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bandsOf, spaceTimeFrame } from '../../../src/picture/layout/space-time.ts';
+import { createSpaceTimeFrame, getLaneSegments } from '../../../src/picture/layout/space-time.ts';
 import type { LaneChange } from '../../../src/run/timeline/changes.ts';
 import { barsPath, cellsFor, clockTicks, wholeWindow, windowAbout } from '../../../src/tools/diagnose/view/layout.ts';
 
@@ -8,7 +8,7 @@ const size = { width: 900, height: 300 };
 const startUs = Date.parse('2026-12-18T22:30:00Z') * 1000;
 
 function frameOf(fromUs: number, spanUs: number) {
-  return spaceTimeFrame(size, [1, 2], { fromUs, spanUs });
+  return createSpaceTimeFrame(size, [1, 2], { fromUs, spanUs });
 }
 
 describe('a day of logs', () => {
@@ -21,7 +21,7 @@ describe('a day of logs', () => {
 
   it('is drawn with no more pieces than can be told apart', () => {
     const frame = frameOf(0, 24 * HOUR_US);
-    const seen = bandsOf(frame, changes, 1, 24 * HOUR_US);
+    const seen = getLaneSegments(frame, changes, 1, 24 * HOUR_US);
     expect(seen.length).toBeLessThan(300);
     expect(seen.at(-1)?.change.term).toBe(49_999);
     expect(seen[0]?.x).toBe(frame.left);
@@ -30,7 +30,7 @@ describe('a day of logs', () => {
   });
 
   it('shows every change of a few seconds, and what was before them', () => {
-    const seen = bandsOf(frameOf(10_500_000, 5_000_000), changes, 2, 24 * HOUR_US);
+    const seen = getLaneSegments(frameOf(10_500_000, 5_000_000), changes, 2, 24 * HOUR_US);
     expect(seen.map(({ change }) => change.term)).toEqual([10, 11, 12, 13, 14, 15]);
   });
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { Mark } from '../../../src/picture/figure/mark.ts';
+import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { frameAt, stretchOf } from '../../../src/tools/pictures/recorder.ts';
 import { sceneOf, subjectAt } from '../../picture/figure/moments.ts';
 
-const ungrouped = (mark: Mark): Mark[] => (mark.kind === 'group' ? mark.marks.flatMap(ungrouped) : [mark]);
+const ungrouped = (mark: FigureMark): FigureMark[] => (mark.kind === 'group' ? mark.marks.flatMap(ungrouped) : [mark]);
 
 it('holds everything in its place while a recording plays, also where logs get shorter', async () => {
   const stretch = stretchOf({ ...subjectAt(await sceneOf('repairing-logs'), 320), fromUs: 0 }, 'logs');

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { svgOf } from '../../../src/picture/figure/svg.ts';
+import { figureToSvg } from '../../../src/picture/figure/svg.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { frameAt, stretchOf } from '../../../src/tools/pictures/recorder.ts';
 import { expect, test } from '../../browser/fixture.ts';
@@ -34,7 +34,7 @@ test('each frame of a GIF shows the cluster at its time', async ({ page }) => {
   const gif = (await readFile(await download.path())).toString('base64');
   const subject = { ...subjectAt(await sceneOf('figure-3-8', 'off'), 185), fromUs: timeOf(0) };
   const stretch = stretchOf(subject, 'cluster');
-  const pictures = FRAMES.map((frame) => svgOf(frameAt(stretch, timeOf(frame)), 'light'));
+  const pictures = FRAMES.map((frame) => figureToSvg(frameAt(stretch, timeOf(frame)), 'light'));
   const [nearest, traces] = await page.evaluate(
     async ([data, frames, svgs]) => {
       const pointsOf = (image: CanvasImageSource): Uint8ClampedArray => {

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { FORMATS } from '../../../src/picture/figure/picture.ts';
+import { FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { complaints } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
@@ -27,7 +27,7 @@ test('the page saves a moment with the same bytes as a program without a page, a
   const { name, bytes } = await save(page, 'SVG');
   expect(name).toBe('raftlight-space-and-time.svg');
   expect(String(bytes)).toBe(
-    FORMATS.svg(subjectAt(await sceneOf('figure-3-8', 'off'), 185), { view: 'diagram', theme: 'light' }),
+    FIGURE_EXPORTERS.svg(subjectAt(await sceneOf('figure-3-8', 'off'), 185), { view: 'diagram', theme: 'light' }),
   );
   await page.getByLabel('Width of a PNG').selectOption('1280 pixels');
   const png = (await save(page, 'PNG')).bytes;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import type { Ink, Theme } from '../../../picture/figure/mark.ts';
-import { inkIn, TERM_INKS } from '../../../picture/figure/svg.ts';
+import type { ColourToken, FigureTheme } from '../../../picture/figure/mark.ts';
+import { resolveColour, TERM_COLOURS } from '../../../picture/figure/svg.ts';
 import { theClass as en } from '../../../texts/en/class.ts';
 import { theClass as zhHans } from '../../../texts/zh-Hans/class.ts';
 import { CODE_DIGITS, PHONE_EVERY_MS } from '../model/wire.ts';
@@ -25,13 +25,14 @@ export const PHONE_POLICY = [
   "base-uri 'none'",
 ].join('; ');
 
-function coloursOf(theme: Theme): string {
-  const inks: readonly Ink[] = ['paper', 'text', 'text-2', 'line-strong', 'accent', 'lit'];
-  return `:root { ${inks.map((ink) => `--${ink}: ${inkIn(theme, ink)};`).join(' ')} }`;
+function coloursOf(theme: FigureTheme): string {
+  const inks: readonly ColourToken[] = ['paper', 'text', 'text-2', 'line-strong', 'accent', 'lit'];
+  return `:root { ${inks.map((ink) => `--${ink}: ${resolveColour(theme, ink)};`).join(' ')} }`;
 }
 
-const TERMS = TERM_INKS.map(
-  (hue, term) => `.term${term} { background: ${hue}; color: ${inkIn('light', `on-term-${term}` as Ink)} }`,
+const TERMS = TERM_COLOURS.map(
+  (hue, term) =>
+    `.term${term} { background: ${hue}; color: ${resolveColour('light', `on-term-${term}` as ColourToken)} }`,
 );
 
 const STYLE = `

@@ -4,9 +4,9 @@ import { createRoot } from 'react-dom/client';
 import { Button } from '../../../page/shared/button.tsx';
 import { useText } from '../../../page/state/text.ts';
 import { saveFile } from '../../../page/windows/save-file.ts';
-import { Drawing } from '../../../picture/marks/drawing.tsx';
-import { PATTERNS } from '../../../picture/marks/patterns.ts';
-import { pngOf, writeLooks } from '../../../picture/marks/svg-file.ts';
+import { SvgCanvas } from '../../../picture/marks/drawing.tsx';
+import { SVG_PATTERN_DEFS } from '../../../picture/marks/patterns.ts';
+import { inlineComputedStyles, svgElementToPng } from '../../../picture/marks/svg-file.ts';
 import { markdownReport, type ReportText, reportText } from '../say/report.ts';
 import { LanesDrawing, type LanesShown, logFrame } from './lanes.tsx';
 
@@ -85,9 +85,9 @@ async function pictureOf(shown: LanesShown): Promise<Blob> {
     flushSync(() => root.render(<Picture {...shown} />));
     const svg = host.querySelector('svg');
     if (svg === null) throw new Error('no picture was drawn');
-    svg.insertAdjacentHTML('afterbegin', PATTERNS);
-    writeLooks(svg);
-    return await pngOf(svg);
+    svg.insertAdjacentHTML('afterbegin', SVG_PATTERN_DEFS);
+    inlineComputedStyles(svg);
+    return await svgElementToPng(svg);
   } finally {
     root.unmount();
     host.remove();
@@ -105,7 +105,7 @@ function Picture(shown: LanesShown) {
     (us) => new Date((startUs + us) / 1000).toISOString().slice(0, 19).replace('T', ' '),
   );
   return (
-    <Drawing width={WIDTH} height={height} className="diagnose-file">
+    <SvgCanvas width={WIDTH} height={height} className="diagnose-file">
       <rect className="diagnose-paper" width={WIDTH} height={height} />
       <text className="diagnose-lane-name" x={edge} y="24">
         {logsWindow.pictureTitle(from ?? '', to ?? '')}
@@ -116,6 +116,6 @@ function Picture(shown: LanesShown) {
       <text x={edge} y={height - 14}>
         {logsWindow.legend}
       </text>
-    </Drawing>
+    </SvgCanvas>
   );
 }

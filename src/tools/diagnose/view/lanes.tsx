@@ -12,20 +12,20 @@ import {
 import { Button } from '../../../page/shared/button.tsx';
 import { useSize } from '../../../page/shared/use-size.ts';
 import { useText } from '../../../page/state/text.ts';
-import { laneMarks } from '../../../picture/figure/lanes.ts';
-import { roleProps } from '../../../picture/gestures/pointing.ts';
-import { type TimeZooming, watchTimeZoom } from '../../../picture/gestures/time-window.ts';
+import { drawLanes } from '../../../picture/figure/lanes.ts';
+import { ariaRoleProps } from '../../../picture/gestures/pointing.ts';
+import { type TimeZoomController, watchTimeZoom } from '../../../picture/gestures/time-window.ts';
 import type { Size } from '../../../picture/layout/point.ts';
 import {
-  laneY,
+  createSpaceTimeFrame,
+  getLaneY,
   type SpaceTimeFrame,
-  spaceTimeFrame,
   type TimeWindow,
-  timeAtX,
-  xOf,
+  timeToX,
+  xToTime,
 } from '../../../picture/layout/space-time.ts';
-import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
-import { usePatterns } from '../../../picture/marks/patterns.ts';
+import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
+import { useSvgPatterns } from '../../../picture/marks/patterns.ts';
 import { byWeight, type LogReport, leaderlessTimes } from '../model/conclusions/report.ts';
 import { lengthText } from '../say/findings.ts';
 import type { ClusterLanes, TimeSpan } from '../state/lanes.ts';
@@ -46,16 +46,16 @@ export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow, ch
   const { logsWindow, spacetime } = useText();
   const [box, size] = useSize<HTMLDivElement>();
   const svg = useRef<SVGSVGElement>(null);
-  usePatterns();
+  useSvgPatterns();
   const frame = useMemo(() => logFrame(size, { report, window }), [size, report, window]);
   // The lanes follow the sentences in a task of their own, when their width is known.
   const isDrawn = useDeferredValue(true, false);
   const zoomBy = useTimeZoom(svg, frame, onWindow);
   const choose = ({ currentTarget, clientX }: MouseEvent): void => {
-    const us = timeAtX(frame, clientX - currentTarget.getBoundingClientRect().left);
+    const us = xToTime(frame, clientX - currentTarget.getBoundingClientRect().left);
     onTime(Math.min(lanes.endUs, us));
   };
-  const x = xOf(frame, atUs);
+  const x = timeToX(frame, atUs);
   return (
     <section className="diagnose-lanes" aria-label={logsWindow.lanes}>
       <div className="diagnose-steps">
@@ -71,10 +71,10 @@ export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow, ch
         </Button>
       </div>
       <div ref={box} title={logsWindow.legend} style={{ height: 60 + Math.min(240, 34 * report.servers.length) }}>
-        <Drawing ref={svg} {...size} {...roleProps('img', logsWindow.lanesAbout)} onClick={choose}>
+        <SvgCanvas ref={svg} {...size} {...ariaRoleProps('img', logsWindow.lanesAbout)} onClick={choose}>
           {isDrawn && <LanesDrawing report={report} lanes={lanes} frame={frame} />}
           {x >= frame.left && <line className="diagnose-now" x1={x} x2={x} y1={20} y2={frame.bottom} />}
-        </Drawing>
+        </SvgCanvas>
       </div>
     </section>
   );
@@ -87,7 +87,7 @@ function useTimeZoom(
   onWindow: (window: TimeWindow) => void,
 ): (factor: number) => void {
   const { left, right } = frame;
-  const zooming = useRef<TimeZooming | null>(null);
+  const zooming = useRef<TimeZoomController | null>(null);
   useEffect(() => {
     if (svg.current === null) return;
     const watched = watchTimeZoom(svg.current, () => ({ left, right }), onWindow);
@@ -110,7 +110,7 @@ export interface LanesShown {
 export function logFrame(size: Size, { report, window }: Pick<LanesShown, 'report' | 'window'>): SpaceTimeFrame {
   const addresses = report.servers.map((_, nth) => nth + 1);
   const letters = Math.max(9, ...report.servers.map(({ label }) => label.length));
-  return { ...spaceTimeFrame(size, addresses, window), left: Math.min(size.width / 4, letters * LETTER + 12) };
+  return { ...createSpaceTimeFrame(size, addresses, window), left: Math.min(size.width / 4, letters * LETTER + 12) };
 }
 
 /** What each server was over time, as the diagram of a run shows it; above it how long nobody led. */
@@ -135,10 +135,10 @@ export function LanesDrawing({
   const counted = useMemo(() => countedTimes(report), [report]);
   const widest = gaps.map((gap) => gap.widest);
   const [bands, signs] = useMemo(() => {
-    const marks = laneMarks(frame, lanes, { ...spacetime, down: logsWindow.notRunning });
-    return [<Marks key="bands" marks={marks[0]} />, <Marks key="signs" marks={marks[1]} />];
+    const marks = drawLanes(frame, lanes, { ...spacetime, down: logsWindow.notRunning });
+    return [<SvgMarks key="bands" marks={marks[0]} />, <SvgMarks key="signs" marks={marks[1]} />];
   }, [frame, lanes, spacetime, logsWindow]);
-  const isWide = ({ fromUs, toUs }: TimeSpan): boolean => xOf(frame, toUs) - xOf(frame, fromUs) > ROOM;
+  const isWide = ({ fromUs, toUs }: TimeSpan): boolean => timeToX(frame, toUs) - timeToX(frame, fromUs) > ROOM;
   const headings = useMemo(
     () => headingsOf(frame, byWeight(gaps), ({ finding }) => lengthText(finding, report.toUs ?? 0, texts)),
     [frame, gaps, report, texts],
@@ -181,7 +181,7 @@ export function LanesDrawing({
         </text>
       )}
       {report.servers.map(({ key, label, hasLog }, nth) => (
-        <text key={key} className="diagnose-lane-name" y={laneY(frame, nth + 1) + (hasLog ? 4 : -2)}>
+        <text key={key} className="diagnose-lane-name" y={getLaneY(frame, nth + 1) + (hasLog ? 4 : -2)}>
           {shortened(label, Math.floor((frame.left - 8) / LETTER))}
           {!hasLog && (
             <tspan x="0" dy="13">
@@ -207,8 +207,8 @@ function unknownEnds(frame: SpaceTimeFrame, { servers, troubles, fromUs }: LogRe
     if (kind !== 'cutOff' || isEndUnknown !== true) return [];
     const place = places.get(server) ?? 0;
     const neighbours = peers.map((peer) => places.get(peer) ?? 0).filter((peer) => Math.abs(peer - place) === 1);
-    const x = xOf(frame, toUs === null ? endUs : toUs - (fromUs ?? 0));
-    return neighbours.map((peer) => ({ x, y: (laneY(frame, place) + laneY(frame, peer)) / 2 }));
+    const x = timeToX(frame, toUs === null ? endUs : toUs - (fromUs ?? 0));
+    return neighbours.map((peer) => ({ x, y: (getLaneY(frame, place) + getLaneY(frame, peer)) / 2 }));
   });
   return ends.filter(({ x, y }, nth) => ends.findIndex((end) => end.x === x && end.y === y) === nth);
 }
@@ -225,8 +225,8 @@ function headingsOf<T extends TimeSpan>(
   const placed: { x: number; half: number; text: string }[] = [];
   for (const stretch of stretches) {
     const [from, to] = [
-      Math.max(frame.left, xOf(frame, stretch.fromUs)),
-      Math.min(frame.right, xOf(frame, stretch.toUs)),
+      Math.max(frame.left, timeToX(frame, stretch.fromUs)),
+      Math.min(frame.right, timeToX(frame, stretch.toUs)),
     ];
     if (to < from) continue;
     const text = textOf(stretch);

@@ -1,6 +1,6 @@
 import { utcTicks } from 'd3';
 import type { Point, Size } from '../../../picture/layout/point.ts';
-import { type SpaceTimeFrame, type TimeWindow, xOf } from '../../../picture/layout/space-time.ts';
+import { type SpaceTimeFrame, type TimeWindow, timeToX } from '../../../picture/layout/space-time.ts';
 import { getServerPairKey } from '../../../run/timeline/changes.ts';
 import type { TimeSpan } from '../state/lanes.ts';
 
@@ -31,9 +31,9 @@ export function barsPath(frame: SpaceTimeFrame, stretches: readonly TimeSpan[]):
   let path = '';
   let end = left;
   for (const { fromUs, toUs } of stretches) {
-    const from = Math.max(end, xOf(frame, fromUs));
-    const to = Math.min(right, Math.max(from + 2, xOf(frame, toUs)));
-    if (to <= from || xOf(frame, toUs) < end) continue;
+    const from = Math.max(end, timeToX(frame, fromUs));
+    const to = Math.min(right, Math.max(from + 2, timeToX(frame, toUs)));
+    if (to <= from || timeToX(frame, toUs) < end) continue;
     path += `M${from} 0H${to}V${bottom}H${from}Z`;
     end = to;
   }
@@ -58,7 +58,7 @@ export function clockTicks(frame: SpaceTimeFrame, startUs: number): { readonly x
   let freeX = -Infinity;
   return times.flatMap((time, nth) => {
     const text = written[nth] ?? '';
-    const x = xOf(frame, time.getTime() * 1000 - startUs);
+    const x = timeToX(frame, time.getTime() * 1000 - startUs);
     if (x < left + HALF_TICK || x > right - HALF_TICK || x < freeX) return [];
     freeX = x + (end - 11) * LETTER;
     const isNewDay = window.spanUs > DAY_US / 2 && text.endsWith('T00:00:00.000Z');

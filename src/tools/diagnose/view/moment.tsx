@@ -1,10 +1,10 @@
 import { useSize } from '../../../page/shared/use-size.ts';
 import { useText } from '../../../page/state/text.ts';
-import { roleBadge, serverMarks } from '../../../picture/figure/hosts.ts';
-import { frozenBadge } from '../../../picture/figure/notes.ts';
-import { roleProps } from '../../../picture/gestures/pointing.ts';
-import { badgePlace, SERVER_RADIUS } from '../../../picture/layout/ring.ts';
-import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
+import { drawFrozenBadge } from '../../../picture/figure/annotations.ts';
+import { drawRoleBadge, drawServerDisc } from '../../../picture/figure/hosts.ts';
+import { ariaRoleProps } from '../../../picture/gestures/pointing.ts';
+import { getBadgeOffset, SERVER_RADIUS } from '../../../picture/layout/ring.ts';
+import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import type { LaneChange } from '../../../run/timeline/changes.ts';
 import type { LogReport } from '../model/conclusions/report.ts';
 import { type ClusterLanes, cutAt, membersAt, standingsAt } from '../state/lanes.ts';
@@ -55,9 +55,9 @@ export function MomentPicture({ report, lanes, atUs }: Props) {
       <g
         key={key}
         transform={`translate(${x} ${y + row * half.height})`}
-        {...roleProps('img', said.filter(Boolean).join(common.signs.name))}
+        {...ariaRoleProps('img', said.filter(Boolean).join(common.signs.name))}
       >
-        <Marks marks={marksOf(standing, isShort ? label : '', terms, scale)} />
+        <SvgMarks marks={marksOf(standing, isShort ? label : '', terms, scale)} />
         <text className="diagnose-name" y={SERVER * scale + NAME}>
           {!isShort && shortened(label, most)}
           <tspan x="0" dy={isShort ? 0 : NAME}>
@@ -70,7 +70,7 @@ export function MomentPicture({ report, lanes, atUs }: Props) {
   return (
     <div ref={box} className="diagnose-servers">
       {size.width > 0 && (
-        <Drawing {...size}>
+        <SvgCanvas {...size}>
           {isCut && (
             <g className="diagnose-cut">
               <line x2={size.width} y1={half.height - 4} y2={half.height - 4} />
@@ -78,7 +78,7 @@ export function MomentPicture({ report, lanes, atUs }: Props) {
             </g>
           )}
           {rows.flatMap((some, row) => some.map((member, nth) => serverAt(member, row, nth)))}
-        </Drawing>
+        </SvgCanvas>
       )}
     </div>
   );
@@ -86,12 +86,12 @@ export function MomentPicture({ report, lanes, atUs }: Props) {
 
 function marksOf(standing: LaneChange | undefined, name: string, terms: readonly string[], size: number) {
   const scale = (size * SERVER) / SERVER_RADIUS;
-  if (standing === undefined) return serverMarks({ disc: 'outside', term: 0, name, below: [] }, scale);
+  if (standing === undefined) return drawServerDisc({ disc: 'outside', term: 0, name, below: [] }, scale);
   const disc = standing.state === 'down' ? 'down' : standing.role;
   return [
-    ...serverMarks({ disc, term: standing.term, name, below: disc === 'down' ? [] : terms }, scale),
-    roleBadge(disc, badgePlace(-0.75 * Math.PI, scale), scale),
-    ...(standing.state === 'paused' ? [frozenBadge(true, badgePlace(-0.25 * Math.PI, scale), scale)] : []),
+    ...drawServerDisc({ disc, term: standing.term, name, below: disc === 'down' ? [] : terms }, scale),
+    drawRoleBadge(disc, getBadgeOffset(-0.75 * Math.PI, scale), scale),
+    ...(standing.state === 'paused' ? [drawFrozenBadge(true, getBadgeOffset(-0.25 * Math.PI, scale), scale)] : []),
   ];
 }
 

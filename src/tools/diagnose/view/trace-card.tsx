@@ -7,8 +7,8 @@ import { showRule } from '../../../page/state/panels.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import { useNames, useText } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import { entryMarks } from '../../../picture/figure/log-row.ts';
-import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
+import { drawLogEntry } from '../../../picture/figure/log-row.ts';
+import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { getMessages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import { byUrgency, type Difference } from '../model/own-raft/findings.ts';
@@ -135,7 +135,7 @@ function Outcome({
   return (
     <div>
       <b>{title ?? fillTemplate(words.yours, { who: name(id) })}</b>
-      <Drawing viewBox={`0 0 ${CELLS * (CELL.width + 3)} 42`} aria-hidden="true">
+      <SvgCanvas viewBox={`0 0 ${CELLS * (CELL.width + 3)} 42`} aria-hidden="true">
         {indexes.map((index, nth) => {
           const [entry, state] = [log.entryAt(index), index > commitIndex ? 'open' : 'committed'] as const;
           return (
@@ -144,12 +144,14 @@ function Outcome({
                 {entry && index}
               </text>
               {entry && (
-                <Marks marks={entryMarks({ ...CELL, ...entry, command: formatCommandLabel(entry.command), state })} />
+                <SvgMarks
+                  marks={drawLogEntry({ ...CELL, ...entry, command: formatCommandLabel(entry.command), state })}
+                />
               )}
             </g>
           );
         })}
-      </Drawing>
+      </SvgCanvas>
       {fillTemplate(words.state, { role: roleNames[role], term, vote, commitIndex })}
     </div>
   );

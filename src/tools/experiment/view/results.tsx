@@ -7,9 +7,9 @@ import { closePlace } from '../../../page/state/place.ts';
 import { useText } from '../../../page/state/text.ts';
 import { ChoiceField } from '../../../page/windows/fields.tsx';
 import { cellSeparator, saveFile } from '../../../page/windows/save-file.ts';
-import { svgOf } from '../../../picture/figure/svg.ts';
-import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
-import { pngFrom } from '../../../picture/marks/svg-file.ts';
+import { figureToSvg } from '../../../picture/figure/svg.ts';
+import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
+import { svgTextToPng } from '../../../picture/marks/svg-file.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import { type Advice, adviceIn } from '../model/advice.ts';
@@ -132,8 +132,8 @@ function Ways(props: Props & { readonly found: Measured; readonly combinations: 
   const { experiments: words } = text;
   const { experiment } = found;
   const name = `raftlight-${experiment.measure}`;
-  const svgNow = (): string => svgOf(enlarged(experimentPlot(found, text), SIZE, 1.4), 'light');
-  const savePng = async (): Promise<void> => saveFile(`${name}.png`, await pngFrom(svgNow()), 'image/png');
+  const svgNow = (): string => figureToSvg(enlarged(experimentPlot(found, text), SIZE, 1.4), 'light');
+  const savePng = async (): Promise<void> => saveFile(`${name}.png`, await svgTextToPng(svgNow()), 'image/png');
   const copy = () => experimentHash({ ...written, cluster: 'own' }, clusterOf(written, own)).then(copyLink);
   return (
     <div className="place-row">
@@ -245,9 +245,9 @@ function PlotView({ plot, onChoice }: { readonly plot: Plot; readonly onChoice: 
   };
   return (
     <div ref={place} className="experiment-plot">
-      <Drawing width="100%" height={height} role="img" aria-label={figure?.title} onClick={click}>
-        <Marks marks={figure?.marks ?? []} />
-      </Drawing>
+      <SvgCanvas width="100%" height={height} role="img" aria-label={figure?.title} onClick={click}>
+        <SvgMarks marks={figure?.marks ?? []} />
+      </SvgCanvas>
     </div>
   );
 }

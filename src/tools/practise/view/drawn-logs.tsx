@@ -8,7 +8,7 @@ import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import { ChoiceField, TextField } from '../../../page/windows/fields.tsx';
 import { Problems } from '../../../page/windows/window.tsx';
-import { termStyle } from '../../../picture/figure/term-pattern.ts';
+import { getTermCssVariables } from '../../../picture/figure/term-pattern.ts';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Messages } from '../../../texts/index.ts';
@@ -165,7 +165,7 @@ function DrawnCells(props: {
                 .map(({ term, index }) => {
                   const isShown = props.shown.some((cell) => cell.server === place + 1 && cell.index === index);
                   return (
-                    <td key={index} className={isShown ? 'shown' : ''} style={termStyle(term)}>
+                    <td key={index} className={isShown ? 'shown' : ''} style={getTermCssVariables(term)}>
                       {term}
                     </td>
                   );

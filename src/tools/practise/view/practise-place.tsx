@@ -10,9 +10,9 @@ import { appStore, useApp } from '../../../page/state/hooks.ts';
 import { openPlace } from '../../../page/state/place.ts';
 import { useSay, useText } from '../../../page/state/text.ts';
 import type { Slots } from '../../../page/state/tool.ts';
-import { clusterFigure } from '../../../picture/figure/cluster.ts';
-import { subjectOf } from '../../../picture/figure/subject.ts';
-import { Drawing, Marks } from '../../../picture/marks/drawing.tsx';
+import { buildClusterFigure } from '../../../picture/figure/cluster.ts';
+import { createFigureInput } from '../../../picture/figure/subject.ts';
+import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { LAB_RULES } from '../model/lab.ts';
@@ -75,14 +75,17 @@ function NextTask({ task }: { readonly task: Task }) {
   const say = useSay();
   const { marks, width, height } = useMemo(() => {
     const start = { ...startOf(task), clients: 0 };
-    return clusterFigure(subjectOf(start, Timeline.of(scenarioToSpec(start)), { step: 0, atUs: 0 }, 0, text), PICTURE);
+    return buildClusterFigure(
+      createFigureInput(start, Timeline.of(scenarioToSpec(start)), { step: 0, atUs: 0 }, 0, text),
+      PICTURE,
+    );
   }, [task, text]);
   return (
     <section className="task-next">
       <span className="place-picture" aria-hidden="true">
-        <Drawing width="100%" height="100%" viewBox={`0 0 ${width} ${height}`}>
-          <Marks marks={marks} />
-        </Drawing>
+        <SvgCanvas width="100%" height="100%" viewBox={`0 0 ${width} ${height}`}>
+          <SvgMarks marks={marks} />
+        </SvgCanvas>
       </span>
       <div>
         <small>{text.tasks.number(task.number, TASKS.length)}</small>

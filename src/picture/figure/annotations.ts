@@ -1,0 +1,269 @@
+import { formatCommandLabel, formatConfigurationLabel, formatOperation } from '../../engine/cluster/command-text.ts';
+import { type ClientMember, type ClusterHost, ELECTION_TIMER, type World } from '../../engine/cluster/types.ts';
+import { readClockAt } from '../../engine/simulation/clock.ts';
+import { type Address, isClient } from '../../engine/simulation/types.ts';
+import { mayBeReplacedByOrder } from '../../raft/extensions/transfer.ts';
+import type { Server } from '../../raft/server.ts';
+import type { Messages } from '../../texts/index.ts';
+import { type ClusterLayout, getHostPosition, isAreaFree, type OccupiedAreas } from '../layout/cluster-layout.ts';
+import {
+  type Box,
+  boxAround,
+  clampInsideBounds,
+  distanceToBox,
+  expandBox,
+  ORIGIN,
+  type Point,
+  polarToPoint,
+  type Size,
+} from '../layout/point.ts';
+import { badgeRadius, clientBox, getBadgeOffset, getOutwardAngle } from '../layout/ring.ts';
+import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
+import { type ClusterDrawContext, createArcGauge, describePendingOperations, type TimeGauge } from './hosts.ts';
+import { circleMark, type FigureMark, groupAt, labelAt, roundToTenth, strokedPathMark, type TextMark } from './mark.ts';
+import { getMessageAppearance } from './message-appearance.ts';
+import { drawMessageGlyph, getGlyphHalfSize, OUTLINE_STYLE } from './message-glyph.ts';
+
+/** Something that stands beside a server, a client or a cut, drawn around (0, 0). */
+export interface Annotation extends Size {
+  readonly marks: readonly FigureMark[];
+}
+
+/** The places around a thing, the best first: near to it, and little turned from the outer side. */
+const CANDIDATE_OFFSETS = [3, 9, 17, 28, 42]
+  .flatMap((further) => Array.from({ length: 24 }, (_, nth) => ({ further, turn: ((nth - 12) * Math.PI) / 12 })))
+  .sort((a, b) => a.further + 16 * Math.abs(a.turn) - b.further - 16 * Math.abs(b.turn));
+
+/** Collects the notes of a picture, each at a free place. What is added first gets the best one. */
+export class AnnotationLayout {
+  readonly marks: FigureMark[] = [];
+  readonly gauges: TimeGauge[] = [];
+  readonly taken: OccupiedAreas;
+  private readonly scene: ClusterLayout;
+
+  constructor(scene: ClusterLayout, taken: OccupiedAreas) {
+    this.scene = scene;
+    this.taken = taken;
+  }
+
+  /** Adds the first form of a note that has room beside a host or a point. Returns its middle; null if no form has room. */
+  add(owner: Address | Point, className: string, forms: readonly Annotation[], label?: string): Point | null {
+    // A note lies on a cut only if there is no other place.
+    for (const cuts of [this.taken.cuts, []]) {
+      for (const form of forms) {
+        const box = this.findFreeBox(owner, form, cuts);
+        if (box === null) continue;
+        const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+        const attributes = {
+          'data-of': typeof owner === 'number' ? owner : undefined,
+          role: label && 'img',
+          'aria-label': label,
+        };
+        this.taken.boxes.push(expandBox(box, 2, 1));
+        this.marks.push(groupAt(middle, form.marks, { className: `ring-note ${className}`, attributes }));
+        return middle;
+      }
+    }
+    return null;
+  }
+
+  private findFreeBox(owner: Address | Point, { width, height }: Size, cuts: readonly Point[]): Box | null {
+    const { scene, taken } = this;
+    const isHost = typeof owner === 'number';
+    const position = isHost ? getHostPosition(scene, owner) : owner;
+    const radius = taken.circles.find(({ x, y }) => x === position.x && y === position.y)?.radius ?? 4;
+    const own = isHost && isClient(owner) ? clientBox(position, scene.ring) : { width: 0, height: 0 };
+    const rivals = isHost
+      ? (isClient(owner) ? scene.clients : scene.servers).map((one) => getHostPosition(scene, one))
+      : [];
+    const half = { width: width / 2, height: height / 2 };
+    // Words look best straight beside, above or below their owner.
+    const outward = (Math.round(getOutwardAngle(scene.ring, position) / (Math.PI / 2)) * Math.PI) / 2;
+    // The line and the messages of a client leave it towards the ring, so its words turn away from there first.
+    const sense = Math.sin(getOutwardAngle(scene.ring, position) - outward) > 0.01 ? -1 : 1;
+    const side = (component: number): number => Math.max(-1, Math.min(1, 2 * component));
+    for (const { further, turn } of CANDIDATE_OFFSETS) {
+      const { x, y } = polarToPoint(ORIGIN, 1, outward + sense * turn);
+      const preferred = {
+        x: position.x + x * (radius + further) + side(x) * (half.width + own.width / 2),
+        y: position.y + y * (radius + further) + side(y) * (half.height + own.height / 2),
+      };
+      const box = boxAround(
+        clampInsideBounds(preferred, { width: half.width + 2, height: half.height + 2 }, scene.ring),
+        half,
+      );
+      if (!isAreaFree(box, taken) || cuts.some((point) => distanceToBox(point, box) < 5)) continue;
+      // Nobody may take it for the note of a neighbour.
+      const distance = distanceToBox(position, box);
+      if (rivals.every((rival) => rival === position || distanceToBox(rival, box) > distance + 4)) return box;
+    }
+    return null;
+  }
+}
+
+const FONT_SIZE = 13;
+const LINE_HEIGHT = 15;
+
+/** The forms of some words: in long lines, in shorter ones, and at last only their beginning. */
+export function buildTextAnnotationVariants(content: string, style: Partial<TextMark> = {}): Annotation[] {
+  if (content === '') return [];
+  const wrapped = [170, 110, 70, 44]
+    .map((maxWidth) => wrapText(content, maxWidth))
+    .filter((lines) => lines.length <= 4);
+  return [...wrapped, [truncateWithEllipsis(content, 14)], [truncateWithEllipsis(content, 7)]].map((lines) => ({
+    width: Math.max(...lines.map((line) => estimateTextWidth(line.trim(), FONT_SIZE))),
+    height: lines.length * LINE_HEIGHT,
+    marks: lines.map((line, nth) => {
+      const position = { x: 0, y: (nth - (lines.length - 1) / 2) * LINE_HEIGHT };
+      return labelAt(position, line, FONT_SIZE, { ink: 'text-2', isStrong: false, hasHalo: true, ...style });
+    }),
+  }));
+}
+
+function wrapText(content: string, maxWidth: number): string[] {
+  const lines: string[] = [];
+  for (const word of content.split(/(?<=[ ，：、])/)) {
+    const longer = `${lines.at(-1)}${word}`;
+    if (lines.length > 0 && estimateTextWidth(longer.trim(), FONT_SIZE) <= maxWidth) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+/** What a client waits for, or else what it was told last. */
+export function describeClientStatus(client: ClientMember, text: Messages): string {
+  const waits = describePendingOperations(client, text.cluster);
+  const last = client.finished.get(client.finished.length - 1);
+  if (waits !== '' || last === undefined) return waits;
+  const { operation, outcome, result } = last;
+  const isSet = operation.kind === 'set';
+  const command = isSet ? formatCommandLabel({ kind: 'client', operation }) : formatOperation(operation);
+  const hasResult = outcome === 'ok' && result !== null && !(isSet && result.ok);
+  const isEmpty = operation.kind === 'get' && result?.ok === true && result.value === null;
+  const answer = hasResult && !isEmpty ? text.resultOf(result) : text.notes.told[isEmpty ? 'empty' : outcome];
+  return command + text.common.signs.colon + answer;
+}
+
+/** The mark of a broken safety rule. */
+export const VIOLATION_OCTAGON: Annotation = {
+  width: 22,
+  height: 22,
+  marks: [
+    { kind: 'path', d: 'M-4.1 -10h8.2l5.9 5.9v8.2l-5.9 5.9h-8.2l-5.9 -5.9v-8.2z', fill: 'violation-surface' },
+    labelAt(ORIGIN, '!', 14, { ink: 'on-violation' }),
+  ],
+};
+
+/** Two bars for a frozen server; for a timer that stands still, a dial that is struck out. */
+export function drawFrozenBadge(isServerPaused: boolean, position: Point, scale: number): FigureMark {
+  const [fill, stroke] = isServerPaused ? (['text', 'paper'] as const) : (['paper', 'text-2'] as const);
+  const sign = strokedPathMark(isServerPaused ? 'M-2.5 -4v8m5 -8v8' : 'M0 -6v6h4.5M-6 6l12 -12', {
+    stroke,
+    thickness: 2,
+  });
+  return groupAt(position, [circleMark(badgeRadius(scale), { fill, stroke, thickness: 1.6 }), sign], {
+    className: 'state-badge',
+  });
+}
+
+/** This badge has its place on the ring of its server, beside the letter of the role. */
+export function addFrozenBadge(
+  notes: AnnotationLayout,
+  { address, up, paused, frozen, state }: ClusterHost,
+  scene: ClusterLayout,
+): void {
+  if (!up || !(paused || (state.kind === 'server' && frozen[ELECTION_TIMER]))) return;
+  const { ring } = scene;
+  const server = getHostPosition(scene, address);
+  const { x, y } = getBadgeOffset(getOutwardAngle(ring, server) + 0.8, ring.scale);
+  const position = { x: server.x + x, y: server.y + y };
+  notes.marks.push(drawFrozenBadge(paused, position, ring.scale));
+  notes.taken.circles.push({ ...position, radius: badgeRadius(ring.scale) + 2 });
+}
+
+/** The configuration that a server uses: `123`, joint `123|345`, with learners `123+4`. Dashed until it is known as committed. */
+export function buildConfigurationBadge({ configuration, configurationIndex, commitIndex }: Server): Annotation {
+  const label = configuration.voters.length === 0 ? '–' : formatConfigurationLabel(configuration).replace('C ', '');
+  const box = boxAround(ORIGIN, { width: estimateTextWidth(label, 12) / 2 + 6, height: 9 });
+  const line = configurationIndex > commitIndex ? { dash: [3, 2.5] } : ({ stroke: 'line-strong' } as const);
+  const frame = { kind: 'rect', ...box, radius: 9, ...OUTLINE_STYLE, ...line, className: 'configuration' } as const;
+  return { ...box, marks: [frame, labelAt(ORIGIN, label, 12)] };
+}
+
+/** A leader's lease as a second arc, and an hourglass with the server that it hands over to. */
+export function addLeaderAnnotations(
+  notes: AnnotationLayout,
+  raft: Server,
+  { scene, spec, name }: ClusterDrawContext,
+): void {
+  if (raft.role !== 'leader') return;
+  if (raft.rounds.leaseUntilUs > 0) {
+    const index = scene.hostIndex.get(raft.id) ?? 0;
+    const style = { stroke: 'accent', thickness: 3 * scene.ring.scale, className: 'lease-arc' } as const;
+    const fractionAt = (world: World, atUs: number) =>
+      getLeaseRemainingUs(world, index, atUs) / spec.electionTimeout.highUs;
+    notes.gauges.push(createArcGauge(getHostPosition(scene, raft.id), 49 * scene.ring.scale, style, fractionAt));
+  }
+  if (raft.transfer === null) return;
+  const target = name(raft.transfer.to);
+  const width = estimateTextWidth(target, 13) + 16;
+  const hourglass = strokedPathMark(`M${roundToTenth(1 - width / 2)} -7h10l-10 14h10z`, { thickness: 1.5 });
+  const marks = [hourglass, labelAt({ x: 8, y: 0 }, target, 13, { hasHalo: true })];
+  notes.add(raft.id, 'transfer-badge', [{ width, height: 18, marks }]);
+}
+
+/** What is left of a leader's lease; 0 where it has none, or may be replaced at its own word. */
+export function getLeaseRemainingUs(world: World, hostIndex: number, atUs: number): number {
+  const host = world.hosts[hostIndex];
+  if (host === undefined || !host.up || host.state.kind !== 'server' || host.state.raft.role !== 'leader') return 0;
+  const { raft } = host.state;
+  // The lease runs by the leader's own clock.
+  return mayBeReplacedByOrder(raft) ? 0 : Math.max(0, raft.rounds.leaseUntilUs - readClockAt(host.clock, atUs));
+}
+
+/** More writes than these are not told apart. */
+const MAX_QUEUE_BARS = 4;
+const DISK_ICON_PATH = 'M-7 -6c0 4 14 4 14 0c0 -4 -14 -4 -14 0v12c0 4 14 4 14 0v-12';
+
+/** The writes under way: a disk that fills, a bar for each write that waits its turn, and the messages that may not leave yet. */
+export function addDiskAnnotation(notes: AnnotationLayout, { address, writes }: ClusterHost): void {
+  const [write, ...queued] = writes;
+  if (write === undefined) return;
+  const bars = queued
+    .slice(0, MAX_QUEUE_BARS)
+    .map((_, nth) => strokedPathMark(`M11 ${7 - 4 * nth}h4`, { className: 'disk-queued' }));
+  const disk = [strokedPathMark(DISK_ICON_PATH, { thickness: 1.5 }), ...bars];
+  const forms: Annotation[] = [{ width: 32, height: 22, marks: disk }];
+  const sends = writes.flatMap((one) => one.sends);
+  if (sends[0] !== undefined) {
+    const appearance = getMessageAppearance(sends[0].message);
+    const half = getGlyphHalfSize(appearance).width;
+    const count = sends.length > 1 ? [labelAt({ x: -half - 3, y: 0 }, `${sends.length}×`, 12, { anchor: 'end' })] : [];
+    const extraWidth = 2 * half + 24 * count.length;
+    const waiting = groupAt({ x: -13 - half, y: 0 }, [...drawMessageGlyph(appearance), ...count]);
+    forms.unshift({
+      width: 32 + extraWidth,
+      height: 28,
+      marks: [groupAt({ x: extraWidth / 2, y: 0 }, [...disk, waiting])],
+    });
+  }
+  for (const form of forms) {
+    const middle = notes.add(address, 'disk-badge', [form]);
+    if (middle === null) continue;
+    const d = `M${roundToTenth(middle.x + form.width / 2 - 16)} ${roundToTenth(middle.y + 8)}v-12`;
+    const mark = { kind: 'path', d, stroke: 'text-3', thickness: 12, className: 'disk-fill' } as const;
+    notes.gauges.push({ mark, length: 12, fractionAt: (_, atUs) => getWriteProgress(write, atUs) });
+    return;
+  }
+}
+
+interface Span {
+  readonly startedAtUs: number;
+  readonly dueAtUs: number;
+}
+
+/** How much of the wait for a write is over, from 0 to 1. */
+export function getWriteProgress({ startedAtUs, dueAtUs }: Span, atUs: number): number {
+  if (dueAtUs <= startedAtUs) return 1;
+  return Math.max(0, Math.min(1, (atUs - startedAtUs) / (dueAtUs - startedAtUs)));
+}

@@ -1,0 +1,291 @@
+import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
+import { isClient } from '../../engine/simulation/types.ts';
+import { messageProgressAt, messagesInFlight } from '../../engine/simulation/world.ts';
+import {
+  type ClusterLayout,
+  getHostClearance,
+  getHostPosition,
+  getLinkBetween,
+  getPathBetweenHosts,
+  isAreaFree,
+  type OccupiedAreas,
+} from '../layout/cluster-layout.ts';
+import {
+  formatRemainingPath,
+  formatTravelledPath,
+  getPointOnPath,
+  MESSAGE_LANE_OFFSET,
+  type MessagePath,
+} from '../layout/message-path.ts';
+import {
+  angleTo,
+  type Box,
+  boxAround,
+  boxesOverlap,
+  distance,
+  minBy,
+  ORIGIN,
+  type Point,
+  polarToPoint,
+} from '../layout/point.ts';
+import { type FigureMark, groupAt, labelAt, type PathMark, strokedPathMark } from './mark.ts';
+import { DEFAULT_MESSAGE_APPEARANCE, getMessageAppearance, type MessageAppearance } from './message-appearance.ts';
+import {
+  drawGlyphShape,
+  drawMessageGlyph,
+  drawMessagePointer,
+  getGlyphEdgeDistance,
+  getGlyphHalfSize,
+  type MessagePointerKind,
+  OUTLINE_STYLE,
+} from './message-glyph.ts';
+
+/** From so many messages on, each stays beside its sender. */
+const CROWD_THRESHOLD = 12;
+/** The arrow ahead of a message, from its edge on, px. */
+const ARROW_LENGTH = 10;
+
+/** One mark for a message, or for several that would touch. */
+export interface PlacedMessage {
+  readonly envelopes: readonly [ClusterEnvelope, ...ClusterEnvelope[]];
+  readonly look: MessageAppearance;
+  /** Null for messages that have neither their sender nor their receiver in common, and where there is no room for it. */
+  readonly pointer: MessagePointerKind | null;
+  /** Null in a crowd, in which messages do not move. */
+  readonly way: { readonly road: MessagePath; readonly progress: number } | null;
+  readonly at: Point;
+  readonly source: Point;
+  /** Where the arrow points: to the receiver, or to the middle of several. */
+  readonly target: Point;
+}
+
+/** The message around (0, 0), its arrow, and how many there are. */
+export function drawPlacedMessage(mark: PlacedMessage): FigureMark[] {
+  const { envelopes, look, pointer, at, target } = mark;
+  // A duplicate has the outline of its glyph behind it.
+  const shadow = envelopes[0].copy > 0 ? [groupAt({ x: 3, y: -3 }, [drawGlyphShape(look, OUTLINE_STYLE)])] : [];
+  const count = labelAt(getCountLabelOffset(mark), `${envelopes.length}×`, 12, {
+    hasHalo: true,
+    className: 'message-count',
+  });
+  return [
+    groupAt(ORIGIN, [...shadow, ...drawMessageGlyph(look)], { className: 'message-body' }),
+    ...(pointer === null ? [] : [drawMessagePointer(look, angleTo(at, target), pointer)]),
+    ...(envelopes.length > 1 ? [count] : []),
+  ];
+}
+
+export const MESSAGE_TRAIL_DASHES: {
+  readonly [kind in MessageAppearance['kind']]?: { readonly dash: readonly number[] };
+} = {
+  vote: { dash: [7, 4] },
+  prevote: { dash: [7, 3, 1.5, 3] },
+  heartbeat: { dash: [1.5, 4] },
+  snapshot: { dash: [12, 3] },
+};
+
+/** The road behind a message, whose dash tells its kind, and the road ahead if it has one. */
+export function drawMessageTrail({ way, at, look, pointer, envelopes }: PlacedMessage): PathMark[] {
+  if (way === null || envelopes.length > 1) return [];
+  const { road, progress } = way;
+  const behind = strokedPathMark(formatTravelledPath(road, progress, at), {
+    stroke: 'text-2',
+    thickness: 1.6,
+    isRound: false,
+    ...MESSAGE_TRAIL_DASHES[look.kind],
+  });
+  if (pointer === 'stopped') return [behind];
+  return [
+    behind,
+    strokedPathMark(formatRemainingPath(road, progress, at), { stroke: 'line-strong', thickness: 1.3, dash: [0.1, 5] }),
+  ];
+}
+
+function getCountHalfWidth({ envelopes }: PlacedMessage): number {
+  return 4 * String(envelopes.length).length + 5;
+}
+
+/** A count stands out of the arrow's way: above or below a mark that goes to a side, else beside it. */
+export function getCountLabelOffset(mark: PlacedMessage): Point {
+  const { width, height } = getGlyphHalfSize(mark.look);
+  const [dx, dy] = [mark.target.x - mark.at.x, mark.target.y - mark.at.y];
+  if (Math.abs(dx) > Math.abs(dy)) return { x: 0, y: (dy > 0 ? -1 : 1) * (height + 9) };
+  return { x: (dx > 0 ? -1 : 1) * (width + getCountHalfWidth(mark) + 2), y: 0 };
+}
+
+/** What a mark covers: the message, its arrow, and its count. */
+function getCoveredBoxes(mark: PlacedMessage): Box[] {
+  const { look, envelopes, at, target, pointer } = mark;
+  const angle = angleTo(at, target);
+  const { width, height } = getGlyphHalfSize(look);
+  const edge = envelopes[0].copy > 0 ? 4 : 1;
+  const boxes = [boxAround(at, { width: width + edge, height: height + edge })];
+  if (pointer !== null)
+    boxes.push(boxAround(polarToPoint(at, getGlyphEdgeDistance(look, angle) + 6, angle), { width: 6, height: 6 }));
+  if (envelopes.length > 1) {
+    const { x, y } = getCountLabelOffset(mark);
+    boxes.push(boxAround({ x: at.x + x, y: at.y + y }, { width: getCountHalfWidth(mark), height: 8 }));
+  }
+  return boxes;
+}
+
+function touches(boxes: readonly Box[], others: readonly Box[]): boolean {
+  return boxes.some((box) => others.some((other) => boxesOverlap(box, other)));
+}
+
+/** How much of its road a message travels that a cut stops. It ends so many px before the cut, or before the middle. */
+export function getFractionBeforeCut(road: MessagePath, { cuts }: OccupiedAreas, clearance: number): number {
+  for (let along = 0; along < road.length; along += 6) {
+    const position = getPointOnPath(road, along / road.length);
+    if (cuts.some((point) => distance(point, position) < clearance)) return along / road.length;
+  }
+  return Math.max(0, 0.5 - clearance / (road.length || 1));
+}
+
+/** The mark of one message where it would stand if nothing were in its way. A crowd has no time. */
+function placeAtIdealPosition(
+  envelope: ClusterEnvelope,
+  world: World,
+  scene: ClusterLayout,
+  taken: OccupiedAreas,
+  atUs: number | null,
+): PlacedMessage {
+  const { from, to, held } = envelope;
+  const look = getMessageAppearance(envelope.message);
+  const isStopped = getLinkBetween(world, scene, from, to)?.cut === true;
+  const pointer = held ? 'held' : isStopped ? 'stopped' : 'moves';
+  const [at, target] = [getHostPosition(scene, from), getHostPosition(scene, to)];
+  const mark: PlacedMessage = { envelopes: [envelope], look, pointer, way: null, at, source: at, target };
+  if (atUs === null) return mark;
+  const half = getGlyphEdgeDistance(look, angleTo(at, target)) + 3;
+  const road = getPathBetweenHosts(scene, from, to, { half, ahead: ARROW_LENGTH, aside: MESSAGE_LANE_OFFSET });
+  // The engine loses such a message after half its time.
+  const pace = isStopped ? 2 * getFractionBeforeCut(road, taken, half + ARROW_LENGTH + 4) : 1;
+  const progress = Math.min(1, pace * messageProgressAt(envelope, atUs));
+  return { ...mark, way: { road, progress }, at: getPointOnPath(road, progress) };
+}
+
+function getKindKey({ look: { kind, reply, answer, term } }: PlacedMessage): string {
+  return [kind, reply, answer, term].join();
+}
+
+/** One mark for several. It shows only what is true of all of them. */
+function mergeMessages(first: PlacedMessage, others: readonly PlacedMessage[], scene: ClusterLayout): PlacedMessage {
+  const envelopes = [...first.envelopes, ...others.flatMap((mark) => mark.envelopes)] as const;
+  const agree = (on: (mark: PlacedMessage) => unknown): boolean => others.every((mark) => on(mark) === on(first));
+  const receivers = [...new Set(envelopes.map(({ to }) => getHostPosition(scene, to)))];
+  const middle = (axis: 'x' | 'y') => receivers.reduce((sum, position) => sum + position[axis], 0) / receivers.length;
+  const hasDirection = receivers.length === 1 || envelopes.every(({ from }) => from === envelopes[0].from);
+  const label = agree(({ look }) => look.label) ? first.look.label : '';
+  const pointer = agree((mark) => mark.pointer) ? first.pointer : 'moves';
+  return {
+    ...first,
+    envelopes,
+    look: agree(getKindKey) ? { ...first.look, label } : DEFAULT_MESSAGE_APPEARANCE,
+    pointer: hasDirection ? pointer : null,
+    target: { x: middle('x'), y: middle('y') },
+  };
+}
+
+/** Joins messages of one kind and sender: in a crowd all of them, else those that touch. */
+function bundleMessages(marks: readonly PlacedMessage[], scene: ClusterLayout): PlacedMessage[] {
+  const bundles: { readonly key: string; readonly first: PlacedMessage; readonly others: PlacedMessage[] }[] = [];
+  for (const mark of marks) {
+    const { from } = mark.envelopes[0];
+    const key = [
+      from,
+      mark.pointer,
+      getKindKey(mark),
+      mark.way === null && isClient(from) ? '' : mark.look.label,
+    ].join();
+    const body = ({ at, look }: PlacedMessage): Box => boxAround(at, getGlyphHalfSize(look));
+    const bundle = bundles.find((other) => other.key === key && boxesOverlap(body(other.first), body(mark)));
+    if (bundle === undefined) bundles.push({ key, first: mark, others: [] });
+    else bundle.others.push(mark);
+  }
+  return bundles.flatMap(({ first, others }) => {
+    const mark = others.length === 0 ? first : mergeMessages(first, others, scene);
+    if (mark.way !== null) return [mark];
+    const reach = getHostClearance(first.envelopes[0].from, scene.ring);
+    // The middle of the neighbours on both sides is the sender itself, so each of them gets a mark of its own.
+    const isAround =
+      distance(mark.at, mark.target) < reach + 40 && others.some(({ target }) => target !== first.target);
+    if (isAround) {
+      const all = [first, ...others];
+      return [...scene.places.values()].flatMap((position) =>
+        bundleMessages(
+          all.filter(({ target }) => target === position),
+          scene,
+        ),
+      );
+    }
+    const angle = angleTo(mark.at, mark.target);
+    return [{ ...mark, at: polarToPoint(mark.at, reach + getGlyphEdgeDistance(mark.look, angle) + 6, angle) }];
+  });
+}
+
+const SHIFT_DISTANCES = [0, 4, -4, 9, -9, 15, -15, 22, -22, 30, -30, 40, -40];
+/** How far a mark may make way, ahead and to its right, px. It leaves its lane last, and rather to the right than to the left. */
+const SHIFTS = SHIFT_DISTANCES.flatMap((ahead) =>
+  SHIFT_DISTANCES.map((right) => ({ ahead, right, cost: Math.abs(ahead) + Math.max(2 * right, -3 * right) })),
+).sort((a, b) => a.cost - b.cost);
+
+/** The mark at the nearest free place. `stride` multiplies how far it may go. */
+function shiftToFreeSpot(
+  mark: PlacedMessage,
+  stride: number,
+  taken: OccupiedAreas,
+  others: readonly Box[],
+): PlacedMessage | null {
+  const angle = angleTo(mark.at, mark.target);
+  for (const { ahead, right } of SHIFTS) {
+    const moved = {
+      ...mark,
+      at: polarToPoint(polarToPoint(mark.at, stride * ahead, angle), stride * right, angle + Math.PI / 2),
+    };
+    // Beside or behind its receiver, it would seem to come from somewhere else.
+    if (mark.pointer !== null && Math.cos(angleTo(moved.at, mark.target) - angleTo(mark.source, mark.target)) < 0.2)
+      continue;
+    const boxes = getCoveredBoxes(moved);
+    if (!touches(boxes, others) && boxes.every((box) => isAreaFree(box, taken))) return moved;
+  }
+  return null;
+}
+
+/** A mark without a place joins another that is at most so far away, px. */
+const MAX_MERGE_DISTANCE = 60;
+
+/** The marks of all messages on their way. None covers another, or anything that is taken. */
+export function layOutMessages(
+  world: World,
+  scene: ClusterLayout,
+  atUs: number,
+  taken: OccupiedAreas,
+): PlacedMessage[] {
+  const messages = messagesInFlight(world).filter(({ from, to }) => scene.places.has(from) && scene.places.has(to));
+  const ideal = messages.map((envelope) =>
+    placeAtIdealPosition(envelope, world, scene, taken, messages.length >= CROWD_THRESHOLD ? null : atUs),
+  );
+  const placed = new Map<PlacedMessage, Box[]>();
+  const waiting = bundleMessages(ideal, scene);
+  for (let mark = waiting.shift(); mark !== undefined; mark = waiting.shift()) {
+    const { at, look } = mark;
+    const others = [...placed.values()].flat();
+    const neighbour = minBy([...placed.keys()], (other) => distance(other.at, at));
+    const unlabelled = { ...mark, look: { ...look, label: '' } };
+    let found = shiftToFreeSpot(mark, 1, taken, others);
+    if (look.label !== '')
+      found ??= shiftToFreeSpot(mark, 1.6, taken, others) ?? shiftToFreeSpot(unlabelled, 1, taken, others);
+    if (neighbour === undefined || distance(neighbour.at, at) > MAX_MERGE_DISTANCE)
+      found ??= shiftToFreeSpot(unlabelled, 3, taken, others);
+    // The only mark has none to join. Without its arrow it is smaller, and may stand anywhere.
+    for (const stride of neighbour === undefined ? [2, 4, 7] : []) {
+      found ??= shiftToFreeSpot({ ...unlabelled, pointer: null }, stride, taken, others);
+    }
+    if (found === null && neighbour !== undefined) {
+      placed.delete(neighbour);
+      waiting.unshift(mergeMessages(neighbour, [mark], scene));
+    } else placed.set(found ?? unlabelled, getCoveredBoxes(found ?? unlabelled));
+  }
+  return [...placed.keys()];
+}
