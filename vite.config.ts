@@ -67,7 +67,7 @@ const served = {
         'desk',
         3,
         ...[
-          'start/later.ts',
+          'start/deferred.ts',
           'shell/live-picture.tsx',
           'shell/not-raft.tsx',
           'menus/context-menu.tsx',

@@ -6,11 +6,11 @@ import { loadMessages } from '../src/texts/index.ts';
 import '../src/page/state/whole-engine.ts';
 import { closeDialog } from '../src/page/state/open-dialog.ts';
 import { closeMenu } from '../src/page/state/open-menu.ts';
-import { closePlace } from '../src/page/state/place.ts';
-import { provideTools } from '../src/page/state/tool.ts';
+import { closeRoute } from '../src/page/state/route.ts';
+import { registerTools } from '../src/page/state/tool.ts';
 import { TOOLS } from '../src/tools/list.ts';
 
-provideTools(TOOLS);
+registerTools(TOOLS);
 
 // A limit, not a measure: a panel is loaded when it is first shown, and a machine may be busy.
 configure({ asyncUtilTimeout: 60_000 });
@@ -30,7 +30,7 @@ afterEach(async () => {
   closeDialog();
   closeMenu();
   appStore.setState({ view: {}, playing: false });
-  closePlace();
+  closeRoute();
   localStorage.clear();
   sessionStorage.clear();
   await vi.dynamicImportSettled();

@@ -35,7 +35,7 @@ type Listening<Options> = <Name extends keyof RaftLightEvents>(
   options?: boolean | Options,
 ) => void;
 
-/** A command for the page in the frame (src/page/start/host.ts). */
+/** A command for the page in the frame (src/page/start/embed-host.ts). */
 interface FrameMessage {
   readonly raftlight: string;
   readonly text?: string;

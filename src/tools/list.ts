@@ -1,4 +1,4 @@
-import type { Tool } from '../page/state/tool.ts';
+import type { ToolPlugin } from '../page/state/tool.ts';
 import { theClass } from './class/tool.tsx';
 import { diagnose } from './diagnose/tool.tsx';
 import { experiment } from './experiment/tool.tsx';
@@ -9,4 +9,13 @@ import { practise } from './practise/tool.tsx';
 import { search } from './search/tool.tsx';
 
 /** All tools, in the order of menus. Whoever takes one out deletes its folder, its tests, and its lines here and in commands.ts. */
-export const TOOLS: readonly Tool[] = [learn, practise, diagnose, experiment, search, lecture, theClass, pictures];
+export const TOOLS: readonly ToolPlugin[] = [
+  learn,
+  practise,
+  diagnose,
+  experiment,
+  search,
+  lecture,
+  theClass,
+  pictures,
+];

@@ -1,5 +1,5 @@
 import { stateHash } from '../../src/engine/cluster/encode.ts';
-import { compression } from '../../src/page/state/compression.ts';
+import { deflateCompression } from '../../src/page/state/compression.ts';
 import { defaultScenario } from '../../src/run/scenario/defaults.ts';
 import { encodeRunLink } from '../../src/run/scenario/link.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
@@ -39,6 +39,6 @@ export async function momentAt(
   const step = timeline.index.stepAt(atUs);
   const position = { step, offsetUs: atUs - timeline.index.atUs(step) };
   const fingerprint = stateHash(timeline.worldAt(step));
-  const hash = await encodeRunLink({ scenario, position, fingerprint, branch: null, view }, compression);
+  const hash = await encodeRunLink({ scenario, position, fingerprint, branch: null, view }, deflateCompression);
   return { hash, step, stateHash: fingerprint };
 }

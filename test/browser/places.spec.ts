@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import type { Place } from '../../src/page/state/place.ts';
+import type { RouteName } from '../../src/page/state/route.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { complaints, complaintsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
@@ -9,10 +9,10 @@ import { hashOf, positionOf, stepOf } from './raftlight.ts';
 test.use({ viewport: { width: 1366, height: 768 } });
 
 const { topbar } = en;
-const PLACES = Object.keys(topbar.places) as Place[];
-const linkTo = (page: Page, place: Place) => page.getByRole('link', { name: topbar.places[place], exact: true });
+const PLACES = Object.keys(topbar.places) as RouteName[];
+const linkTo = (page: Page, place: RouteName) => page.getByRole('link', { name: topbar.places[place], exact: true });
 
-async function expectPlace(page: Page, place: Place): Promise<void> {
+async function expectPlace(page: Page, place: RouteName): Promise<void> {
   await expect(page.getByRole('main', { name: topbar.places[place] }).locator('h1')).toBeVisible();
   await expect(page).toHaveURL(new RegExp(`#/${place}`));
 }

@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { SCENES } from 'virtual:scenes';
 import { BROKEN_RULE_NAMES } from '../../src/engine/broken-rules/broken-rules.ts';
-import { compression } from '../../src/page/state/compression.ts';
+import { deflateCompression } from '../../src/page/state/compression.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
 import { parseLink } from '../../src/run/scenario/link.ts';
 import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
@@ -61,7 +61,7 @@ for (const { name, hash } of JSON.parse(readFileSync('test/golden/links.json', '
   name: string;
   hash: string;
 }[]) {
-  const link = await parseLink(hash, compression);
+  const link = await parseLink(hash, deflateCompression);
   if (!link.ok || link.value.kind !== 'run') throw new Error(`${name} is no link of a run`);
   await compare(`link ${name}`, link.value.scenario, SCENE_STEPS, true);
 }

@@ -4,7 +4,7 @@ import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { canonicalScenario } from '../../src/run/scenario/format.ts';
 import { parseLink } from '../../src/run/scenario/link.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
-import { compression } from '../../src/page/state/compression.ts';
+import { deflateCompression } from '../../src/page/state/compression.ts';
 import { GOLDEN } from './links.ts';
 import { worldAt } from './world-at.ts';
 
@@ -19,7 +19,7 @@ const links = JSON.parse(readFileSync('test/golden/links.json', 'utf8')) as read
 
 describe('a link that was published', () => {
   it.each(links)('still opens on the same state: $name', async ({ name, step, stateHash: expected, hash }) => {
-    const outcome = await parseLink(hash, compression);
+    const outcome = await parseLink(hash, deflateCompression);
     if (!outcome.ok || outcome.value.kind !== 'run') throw new Error('expected a run');
     const { scenario, position, fingerprint } = outcome.value;
     expect(position).toEqual({ step, offsetUs: 0 });

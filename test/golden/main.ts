@@ -1,7 +1,7 @@
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { encodeRunLink } from '../../src/run/scenario/link.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
-import { compression } from '../../src/page/state/compression.ts';
+import { deflateCompression } from '../../src/page/state/compression.ts';
 import { GOLDEN } from './links.ts';
 import { worldAt } from './world-at.ts';
 
@@ -11,7 +11,7 @@ const links = [];
 for (const { name, scenario, step } of GOLDEN) {
   const fingerprint = stateHash(worldAt(scenarioToSpec(scenario), step));
   const position = { step, offsetUs: 0 };
-  const hash = await encodeRunLink({ scenario, position, fingerprint, branch: null, view: {} }, compression);
+  const hash = await encodeRunLink({ scenario, position, fingerprint, branch: null, view: {} }, deflateCompression);
   links.push({ name, step, stateHash: fingerprint, hash });
 }
 process.stdout.write(`${JSON.stringify(links, null, 2)}\n`);

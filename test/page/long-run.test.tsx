@@ -1,14 +1,14 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { TraceEvent } from '../../src/engine/cluster/types.ts';
-import BranchesWindow from '../../src/page/branches/branches-window.tsx';
+import BranchesWindow from '../../src/page/branches/branches-dialog.tsx';
 import Inspector from '../../src/page/details/inspector.tsx';
-import { searchOf } from '../../src/page/events/event-search.tsx';
+import { parseEventSearch } from '../../src/page/events/event-search.tsx';
 import { appStore } from '../../src/page/state/hooks.ts';
-import { goToBeat } from '../../src/page/state/presenting.ts';
-import { guess } from '../../src/page/state/quiz.ts';
-import { namesOf } from '../../src/page/state/text.ts';
-import { TransportBar } from '../../src/page/timeline-bar/timeline-bar.tsx';
+import { seekToStop } from '../../src/page/state/presenting.ts';
+import { submitGuess } from '../../src/page/state/quiz.ts';
+import { getHostNamer } from '../../src/page/state/text.ts';
+import { PlaybackBar } from '../../src/page/timeline-bar/timeline-bar.tsx';
 import { drawLanes } from '../../src/picture/figure/lanes.ts';
 import { createSpaceTimeFrame } from '../../src/picture/layout/space-time.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
@@ -71,7 +71,7 @@ it('gives each of the thousands of events in which a server catches up the cause
 it('searches the words of such a step in several goes, and finds each event once', () => {
   const applied = catchUp().filter(isApplied);
   const step = applied[0]?.step ?? 0;
-  const { search } = searchOf(`#${step} applied`, timeline(), getMessages('en'), namesOf(app().scenario));
+  const { search } = parseEventSearch(`#${step} applied`, timeline(), getMessages('en'), getHostNamer(app().scenario));
   if (search === null) throw new Error('nothing is searched');
   while (!search.scan.scanTo(step - 1, 64));
   expect([search.scan.scanTo(step), search.scan.step, search.found()]).toEqual([false, step - 1, []]);
@@ -111,11 +111,11 @@ it('goes to the far stops of a scene, and to where its question is decided, in s
   const [text, choices] = [{ en: 'Commands come.' }, [{ en: 'Yes' }, { en: 'No' }]];
   const asked = { at: 4000, text, question: { en: 'Does the leader stay?' }, choices, reveal: { at: 8000 } };
   open({ actions: [LOAD], beats: [{ at: 0, text }, asked] });
-  goToBeat(appStore, 1);
+  seekToStop(appStore, 1);
   expect([app().progress, timeline().steps < 8000]).toEqual([0, true]);
   arrive();
   expect(app().cursor.atUs).toBe(4_000_000);
-  guess(appStore, 1, 0);
+  submitGuess(appStore, 1, 0);
   expect([app().progress, app().guesses]).toEqual([0, {}]);
   arrive();
   expect([app().guesses, app().playUntil?.atUs]).toEqual([{ 1: 0 }, 8_000_000]);
@@ -123,7 +123,7 @@ it('goes to the far stops of a scene, and to where its question is decided, in s
 
 it('goes to a stop that comes minutes after the start', () => {
   open({ servers: 1, beats: [50_000, 100_000, 150_000].map((at) => ({ at, text: { en: 'Nothing happens.' } })) });
-  arrive(() => goToBeat(appStore, 2));
+  arrive(() => seekToStop(appStore, 2));
   expect(app().cursor.atUs).toBe(150_000_000);
 });
 
@@ -138,7 +138,7 @@ it('draws thousands of commands on the map of what-ifs as one dot for each pixel
 it('draws hundreds of terms on the timeline and in the diagram with few shapes', () => {
   open({ servers: 3, raft: { electionTimeoutMs: [20, 25], heartbeatMs: 19 }, network: { latencyMs: [30, 40] } });
   seekStep(15_000);
-  render(<TransportBar />);
+  render(<PlaybackBar />);
   expect(timeline().termChanges.length).toBeGreaterThan(400);
   expect(screen.getByRole('slider').querySelectorAll('.scrub-past .scrub-term').length).toBeLessThanOrEqual(75);
   const { laneChanges, cutChanges, endUs } = timeline();

@@ -1,13 +1,13 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import type { ClusterAction, FactType } from '../../src/engine/cluster/types.ts';
-import PlacePage from '../../src/page/shell/place-page.tsx';
+import PlacePage from '../../src/page/shell/route-page.tsx';
 import { appStore } from '../../src/page/state/hooks.ts';
 import { type DialogRequest, openDialog } from '../../src/page/state/open-dialog.ts';
-import { openPlace, type Place } from '../../src/page/state/place.ts';
+import { openRoute, type RouteName } from '../../src/page/state/route.ts';
 import { currentTimeline } from '../../src/page/state/store.ts';
 import type { Selection } from '../../src/page/state/types.ts';
-import { Dialogs } from '../../src/page/windows/dialogs.tsx';
+import { DialogHost } from '../../src/page/windows/dialogs.tsx';
 import type { Server } from '../../src/raft/server.ts';
 import { defaultScenario } from '../../src/run/scenario/defaults.ts';
 import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
@@ -89,14 +89,14 @@ export function select(selection: Selection | null): void {
 
 /** Opens a window of the page. */
 export async function openWindow(request: DialogRequest, name: string | RegExp): Promise<HTMLElement> {
-  render(<Dialogs />);
+  render(<DialogHost />);
   act(() => openDialog(request));
   return screen.findByRole('dialog', { name });
 }
 
 /** Opens a place, and waits for its headline. */
-export async function showPlace(place: Place, part = ''): Promise<HTMLElement> {
-  act(() => openPlace(place, part));
+export async function showPlace(place: RouteName, part = ''): Promise<HTMLElement> {
+  act(() => openRoute(place, part));
   const page = within(render(<PlacePage />).container);
   await page.findByRole('heading', { level: 1 });
   return page.getByRole('main');

@@ -15,37 +15,37 @@ import { OUTER_RADIUS } from '../../picture/layout/ring.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { entriesOf } from '../../raft/log.ts';
 import { findDivergenceStep } from '../../run/timeline/edit.ts';
-import { DifferenceTable } from '../details/parts.tsx';
-import { sentenceOf } from '../headline/said.ts';
-import type { Drawn } from '../shared/drawn.ts';
-import { useSize } from '../shared/use-size.ts';
-import { appStore, useApp } from '../state/hooks.ts';
+import { DifferenceTable } from '../details/inspector-components.tsx';
+import { describeStep } from '../headline/headline-content.ts';
+import type { RenderedStep } from '../shared/rendered-step.ts';
+import { useElementSize } from '../shared/use-size.ts';
+import { appStore, useAppState } from '../state/hooks.ts';
 import { closeDialog, type DialogRequest } from '../state/open-dialog.ts';
 import { currentBranch } from '../state/store.ts';
-import { useNames, useText } from '../state/text.ts';
+import { useHostNamer, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
-import { Window } from '../windows/window.tsx';
+import { ModalDialog } from '../windows/modal-dialog.tsx';
 
 type SideBySideRequest = Extract<DialogRequest, { readonly kind: 'sideBySide' }>;
 
 /** Two branches at the same virtual time, where they part, and everything in which they differ. */
-export default function SideBySide({ request }: { readonly request: SideBySideRequest }) {
+export default function SideBySideDialog({ request }: { readonly request: SideBySideRequest }) {
   const { side } = useText().branches;
-  const branches = useApp((state) => state.branches);
-  const one = useApp(currentBranch);
-  const other = branches.find(({ id }) => id === request.other) ?? one;
+  const branches = useAppState((state) => state.branches);
+  const current = useAppState(currentBranch);
+  const other = branches.find(({ id }) => id === request.other) ?? current;
   const [atUs, setTime] = useState(() => appStore.getState().cursor.atUs);
-  const parting = useMemo(() => findDivergenceStep(one.timeline, other.timeline), [one, other]);
-  const stepsAt = [one, other].map(({ timeline }) => timeline.index.stepAt(atUs));
+  const divergenceStep = useMemo(() => findDivergenceStep(current.timeline, other.timeline), [current, other]);
+  const stepsAt = [current, other].map(({ timeline }) => timeline.index.stepAt(atUs));
   const [step = 0, otherStep = 0] = stepsAt;
   const differences = useMemo(
-    () => diffWorlds(one.timeline.worldAt(step), other.timeline.worldAt(otherStep)),
-    [one, other, step, otherStep],
+    () => diffWorlds(current.timeline.worldAt(step), other.timeline.worldAt(otherStep)),
+    [current, other, step, otherStep],
   );
-  const differing = useMemo(() => differingIn(differences), [differences]);
+  const differing = useMemo(() => groupDifferences(differences), [differences]);
   const sides = [
-    { branch: one, step, twin: other, twinStep: otherStep },
-    { branch: other, step: otherStep, twin: one, twinStep: step },
+    { branch: current, step, twin: other, twinStep: otherStep },
+    { branch: other, step: otherStep, twin: current, twinStep: step },
   ];
   const show = (branch: Branch): void => {
     closeDialog();
@@ -53,8 +53,8 @@ export default function SideBySide({ request }: { readonly request: SideBySideRe
     appStore.getState().seekTime(atUs);
   };
   return (
-    <Window title={side.title} full>
-      <Clock pair={[one, other]} atUs={atUs} parting={parting} onTime={setTime} />
+    <ModalDialog title={side.title} full>
+      <TimeControls pair={[current, other]} atUs={atUs} divergenceStep={divergenceStep} onTime={setTime} />
       <div className="sides">
         {sides.map(({ branch, step: at, twin, twinStep }) => (
           <Side
@@ -72,26 +72,26 @@ export default function SideBySide({ request }: { readonly request: SideBySideRe
         <h3>
           <span role="status">{side.differences(differences.length)}</span>
         </h3>
-        {differences.length > 0 && <DifferenceTable found={differences} titles={[one.name, other.name]} />}
+        {differences.length > 0 && <DifferenceTable found={differences} titles={[current.name, other.name]} />}
       </section>
-    </Window>
+    </ModalDialog>
   );
 }
 
-interface ClockProps {
+interface TimeControlsProps {
   readonly pair: readonly [Branch, Branch];
   readonly atUs: number;
-  readonly parting: number | null;
+  readonly divergenceStep: number | null;
   readonly onTime: (atUs: number) => void;
 }
 
 /** One virtual time for both: by events of either, to where they part, and freely. */
-function Clock({ pair, atUs, parting, onTime }: ClockProps) {
+function TimeControls({ pair, atUs, divergenceStep, onTime }: TimeControlsProps) {
   const { side } = useText().branches;
   const endUs = Math.max(...pair.map(({ timeline }) => timeline.endUs));
-  const next = Math.min(...pair.map(({ timeline }) => eventTime(timeline, atUs, 1)));
-  const previous = Math.max(...pair.map(({ timeline }) => eventTime(timeline, atUs, -1)));
-  const partingUs = parting === null ? null : timeOfParting(pair, parting);
+  const next = Math.min(...pair.map(({ timeline }) => findAdjacentEventTime(timeline, atUs, 1)));
+  const previous = Math.max(...pair.map(({ timeline }) => findAdjacentEventTime(timeline, atUs, -1)));
+  const divergenceUs = divergenceStep === null ? null : getDivergenceTime(pair, divergenceStep);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'ArrowRight' && next < Infinity) onTime(next);
     else if (event.key === 'ArrowLeft') onTime(Math.max(0, previous));
@@ -101,8 +101,15 @@ function Clock({ pair, atUs, parting, onTime }: ClockProps) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the arrows of its buttons and slider
     <div className="sides-clock" onKeyDown={onKeyDown}>
-      <button type="button" className="button" disabled={partingUs === null} onClick={() => onTime(partingUs ?? 0)}>
-        {partingUs === null || parting === null ? side.together : side.part(parting, formatMs(partingUs))}
+      <button
+        type="button"
+        className="button"
+        disabled={divergenceUs === null}
+        onClick={() => onTime(divergenceUs ?? 0)}
+      >
+        {divergenceUs === null || divergenceStep === null
+          ? side.together
+          : side.part(divergenceStep, formatMs(divergenceUs))}
       </button>
       <button type="button" className="button" aria-label={side.previous} onClick={() => onTime(Math.max(0, previous))}>
         ←
@@ -130,14 +137,16 @@ function Clock({ pair, atUs, parting, onTime }: ClockProps) {
 }
 
 /** When the run's nearest event after or before a time comes; beyond its end there is none. */
-function eventTime({ index }: Branch['timeline'], atUs: number, direction: 1 | -1): number {
+function findAdjacentEventTime({ index }: Branch['timeline'], atUs: number, direction: 1 | -1): number {
   if (direction === -1) return index.atUs(index.stepAt(atUs - 1));
   const step = index.stepAt(atUs) + 1;
   return step <= index.steps ? index.atUs(step) : Infinity;
 }
 
-function timeOfParting(pair: readonly [Branch, Branch], parting: number): number {
-  return Math.min(...pair.map(({ timeline: { index } }) => (parting <= index.steps ? index.atUs(parting) : Infinity)));
+function getDivergenceTime(pair: readonly [Branch, Branch], divergenceStep: number): number {
+  return Math.min(
+    ...pair.map(({ timeline: { index } }) => (divergenceStep <= index.steps ? index.atUs(divergenceStep) : Infinity)),
+  );
 }
 
 interface Props {
@@ -146,15 +155,15 @@ interface Props {
   readonly atUs: number;
   /** The world of the other side, so that both are drawn to the same measure. */
   readonly twin: World;
-  readonly differing: Differing;
+  readonly differing: GroupedDifferences;
   readonly onShow: () => void;
 }
 
 /** One branch at a moment: the event, the ring, the logs; what the other side does not have is in the accent. */
 function Side({ branch, step, atUs, twin, differing, onShow }: Props) {
   const text = useText();
-  const words = text.branches.side;
-  const name = useNames();
+  const labels = text.branches.side;
+  const name = useHostNamer();
   const { timeline } = branch;
   const world = timeline.worldAt(step);
   const hasEnded = step === timeline.steps && atUs > timeline.endUs;
@@ -162,13 +171,13 @@ function Side({ branch, step, atUs, twin, differing, onShow }: Props) {
     <section className="side" aria-label={branch.name}>
       <div className="text-buttons">
         <h3>{branch.name}</h3>
-        <span className="insp-note">{words.moment(step, formatMs(timeline.index.atUs(step)))}</span>
-        {hasEnded && <span className="insp-note">{words.ended}</span>}
-        <button type="button" aria-label={words.goThereName(branch.name)} onClick={onShow}>
-          {words.goThere}
+        <span className="insp-note">{labels.moment(step, formatMs(timeline.index.atUs(step)))}</span>
+        {hasEnded && <span className="insp-note">{labels.ended}</span>}
+        <button type="button" aria-label={labels.goThereName(branch.name)} onClick={onShow}>
+          {labels.goThere}
         </button>
       </div>
-      <p className="side-event">{sentenceOf({ timeline, step }, text, name)}</p>
+      <p className="side-event">{describeStep({ timeline, step }, text, name)}</p>
       <SideRing drawn={{ timeline, step, world }} atUs={atUs} differing={differing} />
       <SideLogs drawn={{ timeline, step, world }} twin={twin} differing={differing} />
     </section>
@@ -176,11 +185,11 @@ function Side({ branch, step, atUs, twin, differing, onShow }: Props) {
 }
 
 /** The ring of one side at a moment, with circles around what differs from the other side. */
-function SideRing({ drawn, atUs, differing }: Pick<Props, 'atUs' | 'differing'> & { readonly drawn: Drawn }) {
+function SideRing({ drawn, atUs, differing }: Pick<Props, 'atUs' | 'differing'> & { readonly drawn: RenderedStep }) {
   const { world } = drawn;
   const text = useText();
-  const names = useNames();
-  const [box, size] = useSize<HTMLDivElement>();
+  const names = useHostNamer();
+  const [box, size] = useElementSize<HTMLDivElement>();
   const scene = useClusterLayout(drawn, size);
   const [parts] = useState(() => new ClusterAnimator());
   const isShown = size.width > 0;
@@ -189,14 +198,18 @@ function SideRing({ drawn, atUs, differing }: Pick<Props, 'atUs' | 'differing'> 
     parts.show({ world, displayUs: atUs }, differing.messages);
   }, [parts, isShown, world, atUs, differing]);
   const messages = messagesInFlight(world).filter(({ from, to }) => !isClient(from) && !isClient(to));
-  const told = world.hosts.flatMap(({ address, up, state }) => {
+  const descriptions = world.hosts.flatMap(({ address, up, state }) => {
     if (state.kind !== 'server') return [];
     const role = up ? text.common.roles[state.raft.role] : text.common.down;
     const differs = differing.hosts.has(formatAddress(address));
     return [text.branches.side.server(names(address), role, text.cluster.term(state.raft.currentTerm), differs)];
   });
   return (
-    <div ref={box} className="side-ring" {...ariaRoleProps('img', text.branches.side.ring(told, messages.length))}>
+    <div
+      ref={box}
+      className="side-ring"
+      {...ariaRoleProps('img', text.branches.side.ring(descriptions, messages.length))}
+    >
       {isShown && (
         <div inert>
           <SvgCanvas {...size}>
@@ -214,25 +227,26 @@ function SideRing({ drawn, atUs, differing }: Pick<Props, 'atUs' | 'differing'> 
 }
 
 interface LogsProps extends Pick<Props, 'twin' | 'differing'> {
-  readonly drawn: Drawn;
+  readonly drawn: RenderedStep;
 }
 
 const ROW_HEIGHT = 44;
-const HEAD_AND_FOOT = 54;
+const HEADER_AND_FOOTER_HEIGHT = 54;
 /** A screen reader is told so many entries at the end of a log. */
-const TOLD_ENTRIES = 40;
+const MAX_ANNOUNCED_ENTRIES = 40;
 
 /** The logs of a moment; a cell that the other side has otherwise, or has not, is outlined. */
 function SideLogs({ drawn, twin, differing }: LogsProps) {
   const text = useText();
-  const names = useNames();
-  const [box, { width }] = useSize<HTMLDivElement>();
-  const height = HEAD_AND_FOOT + drawn.world.hosts.filter(({ address }) => !isClient(address)).length * ROW_HEIGHT;
+  const names = useHostNamer();
+  const [box, { width }] = useElementSize<HTMLDivElement>();
+  const height =
+    HEADER_AND_FOOTER_HEIGHT + drawn.world.hosts.filter(({ address }) => !isClient(address)).length * ROW_HEIGHT;
   const picture = drawLogs({ ...drawn, twins: [twin], name: names, text, hasState: true }, { width, height });
   const { rows } = picture;
-  const told = rows.map(({ address, member: { raft } }) => {
-    const first = Math.max(raft.log.baseIndex, raft.log.lastIndex - TOLD_ENTRIES) + 1;
-    const terms = entriesOf(raft.log.range(first, TOLD_ENTRIES)).map(({ term }) => term);
+  const descriptions = rows.map(({ address, member: { raft } }) => {
+    const first = Math.max(raft.log.baseIndex, raft.log.lastIndex - MAX_ANNOUNCED_ENTRIES) + 1;
+    const terms = entriesOf(raft.log.range(first, MAX_ANNOUNCED_ENTRIES)).map(({ term }) => term);
     const indexes = differing.cells
       .filter(({ where }) => where === formatAddress(address))
       .map(({ written }) => written);
@@ -251,7 +265,7 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
       ref={box}
       className="side-logs"
       style={{ height }}
-      {...ariaRoleProps('img', told.join(text.common.signs.saying))}
+      {...ariaRoleProps('img', descriptions.join(text.common.signs.saying))}
     >
       {width > 0 && (
         <SvgCanvas width={width} height={height}>
@@ -271,7 +285,7 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
 }
 
 /** The differences of two worlds, by what is drawn: hosts, log cells, messages. */
-interface Differing {
+interface GroupedDifferences {
   readonly hosts: ReadonlySet<string>;
   /** Entries of a server, in memory or on disk: `5`, or `21..16980`. */
   readonly cells: readonly { where: string; written: string; first: number; last: number }[];
@@ -279,9 +293,9 @@ interface Differing {
   readonly messages: ReadonlySet<string>;
 }
 
-function differingIn(differences: readonly WorldDifference[]): Differing {
+function groupDifferences(differences: readonly WorldDifference[]): GroupedDifferences {
   const hosts = new Set<string>();
-  const cells: Differing['cells'][number][] = [];
+  const cells: GroupedDifferences['cells'][number][] = [];
   const messages = new Set<string>();
   for (const { where, path } of differences) {
     const [, written, first, last = first] = /log\[((\d+)(?:\.\.(\d+))?)\]$/.exec(path) ?? [];

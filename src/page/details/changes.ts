@@ -13,14 +13,14 @@ export interface ChangedValue {
 }
 
 /** The values of a server by their names in the paper, as text. */
-export type ValueTable = ReadonlyMap<string, string>;
+export type ServerValueTable = ReadonlyMap<string, string>;
 
 /** What is on disk after a restart, too. */
-export function diskValues(
+export function formatPersistentState(
   server: Pick<Server, 'currentTerm' | 'votedFor' | 'log'>,
   text: Messages,
   name: HostNamer,
-): ValueTable {
+): ServerValueTable {
   const { log, votedFor, currentTerm } = server;
   return new Map([
     ['currentTerm', String(currentTerm)],
@@ -30,7 +30,7 @@ export function diskValues(
 }
 
 /** Where the snapshot on disk ends. */
-export function snapshotValues({ snapshot }: Pick<Server, 'snapshot'>, text: Messages): ValueTable {
+export function formatSnapshotState({ snapshot }: Pick<Server, 'snapshot'>, text: Messages): ServerValueTable {
   const { snapshotEnd } = text.inspector;
   return new Map([
     ['snapshot', snapshot === null ? text.common.none : snapshotEnd(snapshot.lastIndex, snapshot.lastTerm)],
@@ -38,7 +38,7 @@ export function snapshotValues({ snapshot }: Pick<Server, 'snapshot'>, text: Mes
 }
 
 /** What a crash takes away. */
-export function memoryValues(server: Server, text: Messages, name: HostNamer): ValueTable {
+export function formatVolatileState(server: Server, text: Messages, name: HostNamer): ServerValueTable {
   return new Map([
     ['role', text.common.roles[server.role]],
     ['leaderId', server.leaderId === null ? text.common.none : name(server.leaderId)],
@@ -47,7 +47,7 @@ export function memoryValues(server: Server, text: Messages, name: HostNamer): V
   ]);
 }
 
-function leaderValues(server: Server, text: Messages, name: HostNamer): ValueTable {
+function formatLeaderState(server: Server, text: Messages, name: HostNamer): ServerValueTable {
   const values = new Map<string, string>();
   if (server.role !== 'leader') return values;
   values.set('transfer', server.transfer === null ? text.common.none : name(server.transfer.to));
@@ -60,8 +60,8 @@ function leaderValues(server: Server, text: Messages, name: HostNamer): ValueTab
 
 /** How long a timer of a server still runs at a world's time; null when it is not running. Microseconds. */
 export function timerLeftUs(world: World, server: Address, timer: number): number | null {
-  const place = world.hosts.findIndex((host) => host.address === server);
-  const index = place * TIMER_NAMES.length + timer;
+  const hostIndex = world.hosts.findIndex((host) => host.address === server);
+  const index = hostIndex * TIMER_NAMES.length + timer;
   const due = world.timerDueUs[index] ?? Infinity;
   return due === Infinity ? null : Math.max(0, due - world.nowUs);
 }
@@ -72,21 +72,21 @@ function memberAt(world: World, server: Address): ServerMember | null {
 }
 
 /** What is different for a server between the worlds before and after an event, in the order of the paper. */
-export function changesOf(
+export function listServerChanges(
   before: World,
   after: World,
   server: Address,
   text: Messages,
   name: HostNamer,
 ): ChangedValue[] {
-  const was = memberAt(before, server)?.raft;
-  const now = memberAt(after, server)?.raft;
-  if (was === undefined || now === undefined) return [];
+  const oldState = memberAt(before, server)?.raft;
+  const newState = memberAt(after, server)?.raft;
+  if (oldState === undefined || newState === undefined) return [];
   const changes: ChangedValue[] = [];
-  if (was !== now) {
-    const tables = [diskValues, snapshotValues, memoryValues];
-    for (const table of tables) changes.push(...differences(table(was, text, name), table(now, text, name)));
-    changes.push(...differences(leaderValues(was, text, name), leaderValues(now, text, name)));
+  if (oldState !== newState) {
+    const tables = [formatPersistentState, formatSnapshotState, formatVolatileState];
+    for (const table of tables) changes.push(...diffTables(table(oldState, text, name), table(newState, text, name)));
+    changes.push(...diffTables(formatLeaderState(oldState, text, name), formatLeaderState(newState, text, name)));
   }
   const leftBefore = timerLeftUs(before, server, ELECTION_TIMER);
   const leftAfter = timerLeftUs(after, server, ELECTION_TIMER);
@@ -103,7 +103,7 @@ export function changesOf(
 }
 
 /** Values that are new on either side count only if both sides have them: a new leader's arrays are not a change. */
-function differences(was: ValueTable, now: ValueTable): ChangedValue[] {
+function diffTables(was: ServerValueTable, now: ServerValueTable): ChangedValue[] {
   const changes: ChangedValue[] = [];
   for (const [name, value] of now) {
     const old = was.get(name);

@@ -6,68 +6,68 @@ import type { ClientMember, FinishedOperation, PendingOperation, QueuedOperation
 import { buildClientHistory, listClients } from '../../engine/safety/history.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import { layOutOperationHistory, type OperationHistoryLayout } from '../../picture/layout/plot.ts';
-import { useApp, useMoment } from '../state/hooks.ts';
+import { useAppState, useWorldAtCursor } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
-import { useNames, useText } from '../state/text.ts';
-import { Head, Section, useBeginning } from './parts.tsx';
+import { useHostNamer, useText } from '../state/text.ts';
+import { InspectorHeader, InspectorSection, useShowMoreList } from './inspector-components.tsx';
 
-const SHOWN_OPERATIONS = 20;
+const MAX_LISTED_OPERATIONS = 20;
 
 /** A client: what it waits for, and how what it asked for ended. */
 export function ClientPanel({ client }: { readonly client: ClientMember }) {
   const { inspector } = useText();
-  const name = useNames();
-  const finished = latest(client);
-  const [waiting, more] = useBeginning([...client.pending, ...client.queued]);
+  const name = useHostNamer();
+  const finished = listRecentOperations(client);
+  const [waiting, more] = useShowMoreList([...client.pending, ...client.queued]);
   return (
     <>
-      <Head title={name(client.address)} />
+      <InspectorHeader title={name(client.address)} />
       {client.session > 0 && (
         <p className="insp-note">
           {client.sessionExpired ? inspector.sessionExpired(client.session) : inspector.session(client.session)}
         </p>
       )}
-      <Section title={inspector.pending}>
+      <InspectorSection title={inspector.pending}>
         {waiting.length === 0 ? (
           <p className="insp-note">{inspector.nothingPending}</p>
         ) : (
           <ul className="insp-operations">
             {waiting.map((operation) => (
-              <Waiting key={operation.request} operation={operation} />
+              <PendingItem key={operation.request} operation={operation} />
             ))}
           </ul>
         )}
         {more}
-      </Section>
-      <Section title={inspector.finished}>
+      </InspectorSection>
+      <InspectorSection title={inspector.finished}>
         {finished.length === 0 ? (
           <p className="insp-note">{inspector.nothingFinished}</p>
         ) : (
           <ul className="insp-operations">
             {finished.map((operation) => (
-              <Finished key={operation.request} operation={operation} />
+              <FinishedItem key={operation.request} operation={operation} />
             ))}
           </ul>
         )}
-      </Section>
+      </InspectorSection>
       <HistorySection />
     </>
   );
 }
 
-function latest(client: ClientMember): FinishedOperation[] {
+function listRecentOperations(client: ClientMember): FinishedOperation[] {
   const { finished } = client;
   const shown: FinishedOperation[] = [];
-  for (let place = finished.length - 1; place >= 0 && shown.length < SHOWN_OPERATIONS; place--) {
-    const operation = finished.get(place);
+  for (let index = finished.length - 1; index >= 0 && shown.length < MAX_LISTED_OPERATIONS; index--) {
+    const operation = finished.get(index);
     if (operation !== undefined) shown.push(operation);
   }
   return shown;
 }
 
-function Waiting({ operation }: { readonly operation: PendingOperation | QueuedOperation }) {
+function PendingItem({ operation }: { readonly operation: PendingOperation | QueuedOperation }) {
   const { inspector } = useText();
-  const name = useNames();
+  const name = useHostNamer();
   if ('order' in operation)
     return (
       <li>
@@ -83,17 +83,19 @@ function Waiting({ operation }: { readonly operation: PendingOperation | QueuedO
   );
 }
 
-function Finished({ operation }: { readonly operation: FinishedOperation }) {
+function FinishedItem({ operation }: { readonly operation: FinishedOperation }) {
   const { inspector, resultOf, reasonOf, common } = useText();
   const { outcome, result, index, term, read, startedAtUs, finishedAtUs } = operation;
-  const place = read === undefined ? inspector.at(index, term) : inspector.readAt(index, read);
+  const logPosition = read === undefined ? inspector.at(index, term) : inspector.readAt(index, read);
   return (
     <li>
       <code>{formatOperation(operation.operation)}</code>
       <b className={`outcome-${outcome}`}>{inspector.outcomes[outcome]}</b>
       <span>
         {outcome === 'ok' && result !== null
-          ? [resultOf(result), place, inspector.took(formatMs(finishedAtUs - startedAtUs))].join(common.signs.part)
+          ? [resultOf(result), logPosition, inspector.took(formatMs(finishedAtUs - startedAtUs))].join(
+              common.signs.part,
+            )
           : reasonOf(operation.reason)}
       </span>
       {operation.retries > 0 && <span>{inspector.attempt(operation.retries)}</span>}
@@ -101,34 +103,34 @@ function Finished({ operation }: { readonly operation: FinishedOperation }) {
   );
 }
 
-const SHOWN_SPANS = 24;
-const LANE = 14;
+const MAX_SPANS = 24;
+const LANE_HEIGHT = 14;
 const WIDTH = 260;
-const NAMES = 26;
+const LABEL_WIDTH = 26;
 
 /** What all clients saw up to this moment: when each operation was under way, and whether one order explains it all. */
 function HistorySection() {
-  const { world } = useMoment();
-  const { violations, staleReads } = useApp(currentTimeline);
+  const { world } = useWorldAtCursor();
+  const { violations, staleReads } = useAppState(currentTimeline);
   const { inspector } = useText();
   const clients = listClients(world.hosts);
   if (clients.every(({ finished, pending }) => finished.length + pending.size === 0)) return null;
   const broken = violations.findLast((one) => one.step <= world.step && one.invariant === 'linearizability');
   const stale = staleReads.findLast((one) => one.step <= world.step);
   return (
-    <Section title={inspector.history}>
+    <InspectorSection title={inspector.history}>
       <History clients={clients} nowUs={world.nowUs} />
-      {broken !== undefined && <WrongAnswer found={broken} />}
-      {stale !== undefined && <WrongAnswer found={stale} />}
+      {broken !== undefined && <ConsistencyViolationNote found={broken} />}
+      {stale !== undefined && <ConsistencyViolationNote found={stale} />}
       {broken === undefined && stale === undefined && <p className="insp-note">{inspector.linearizable}</p>}
-    </Section>
+    </InspectorSection>
   );
 }
 
 /** An answer that another one contradicts, and what allows it, if anything does. */
-export function WrongAnswer({ found }: { readonly found: Violation }) {
+export function ConsistencyViolationNote({ found }: { readonly found: Violation }) {
   const { findingOf, allowances } = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const { allowedBy } = found;
   return (
     <>
@@ -144,7 +146,7 @@ interface HistoryProps {
 }
 
 /** The operations that began last are among those that ended last, and a long run has a hundred thousand. */
-function lately(client: ClientMember): ClientMember {
+function withRecentOperations(client: ClientMember): ClientMember {
   const { finished } = client;
   return { ...client, finished: List.of(finished.toArray(Math.max(0, finished.length - 1000))) };
 }
@@ -152,25 +154,28 @@ function lately(client: ClientMember): ClientMember {
 /** Drawn again only when a client has seen something new. */
 const History = memo(
   function History({ clients, nowUs }: HistoryProps) {
-    return <Strip strip={layOutOperationHistory(buildClientHistory(clients.map(lately)), nowUs, SHOWN_SPANS)} />;
+    return (
+      <Strip strip={layOutOperationHistory(buildClientHistory(clients.map(withRecentOperations)), nowUs, MAX_SPANS)} />
+    );
   },
-  (was, is) =>
-    was.clients.length === is.clients.length && is.clients.every((client, index) => client === was.clients[index]),
+  (previous, next) =>
+    previous.clients.length === next.clients.length &&
+    next.clients.every((client, index) => client === previous.clients[index]),
 );
 
 function Strip({ strip }: { readonly strip: OperationHistoryLayout }) {
   const { inspector, resultOf } = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const { clients, spans } = strip;
   return (
     <svg
       className="history-strip"
-      viewBox={`0 0 ${NAMES + WIDTH} ${clients.length * LANE}`}
+      viewBox={`0 0 ${LABEL_WIDTH + WIDTH} ${clients.length * LANE_HEIGHT}`}
       role="img"
       aria-label={inspector.history}
     >
       {clients.map((client, lane) => (
-        <text key={client} x={0} y={lane * LANE + 10}>
+        <text key={client} x={0} y={lane * LANE_HEIGHT + 10}>
           {name(client)}
         </text>
       ))}
@@ -178,10 +183,10 @@ function Strip({ strip }: { readonly strip: OperationHistoryLayout }) {
         <rect
           key={`${call.client} ${call.request}`}
           className={isOpen ? 'history-span open' : 'history-span'}
-          x={NAMES + start * WIDTH}
-          y={lane * LANE + 3}
+          x={LABEL_WIDTH + start * WIDTH}
+          y={lane * LANE_HEIGHT + 3}
           width={Math.max(2, (end - start) * WIDTH)}
-          height={LANE - 6}
+          height={LANE_HEIGHT - 6}
           rx={2}
         >
           <title>

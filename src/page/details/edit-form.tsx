@@ -7,35 +7,35 @@ import { votersOf } from '../../raft/configuration.ts';
 import { followersOf, type Role, type Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { serversOf } from '../menus/who.ts';
+import { listServerAddresses } from '../menus/topology.ts';
 import { Button } from '../shared/button.tsx';
-import { appStore, useMoment } from '../state/hooks.ts';
+import { appStore, useWorldAtCursor } from '../state/hooks.ts';
 import { closeDialog, type DialogRequest } from '../state/open-dialog.ts';
-import { useNames, useText } from '../state/text.ts';
-import { CheckField, ChoiceField, TextField } from '../windows/fields.tsx';
-import { Problems, Window } from '../windows/window.tsx';
+import { useHostNamer, useText } from '../state/text.ts';
+import { CheckboxField, SelectField, TextField } from '../windows/fields.tsx';
+import { ModalDialog, ValidationErrorList } from '../windows/modal-dialog.tsx';
 
 interface Editor {
   /** The value as a button that opens the form; as plain text where nothing can be set. */
-  readonly value: (place: EditPlace, label: string, shown: string) => ReactNode;
+  readonly value: (target: EditTarget, label: string, shown: string) => ReactNode;
   /** Stands under the values while one of them is being set. */
   readonly form: ReactNode;
 }
 
 /** Setting the values of one part of a server's panel by hand. Only a server that runs can be told. */
-export function useEditor(host: ClusterHost): Editor {
+export function useServerStateEditor(host: ClusterHost): Editor {
   const { edits } = useText();
-  const [place, setPlace] = useState<EditPlace | null>(null);
+  const [target, setTarget] = useState<EditTarget | null>(null);
   const opener = useRef<HTMLElement | null>(null);
   const { state: member } = host;
   if (member.kind !== 'server' || !host.up || host.paused) return { value: (_, __, shown) => shown, form: null };
-  const open = (next: EditPlace, button: HTMLElement): void => {
+  const open = (next: EditTarget, button: HTMLElement): void => {
     appStore.getState().pause();
     opener.current = button;
-    setPlace(next);
+    setTarget(next);
   };
   const close = (): void => {
-    setPlace(null);
+    setTarget(null);
     opener.current?.focus();
   };
   return {
@@ -48,13 +48,13 @@ export function useEditor(host: ClusterHost): Editor {
         {shown}
       </Button>
     ),
-    form: place !== null && <EditForm key={JSON.stringify(place)} member={member} place={place} onDone={close} />,
+    form: target !== null && <EditForm key={JSON.stringify(target)} member={member} target={target} onDone={close} />,
   };
 }
 
 interface Props {
   readonly member: ServerMember;
-  readonly place: EditPlace;
+  readonly target: EditTarget;
   /** It was set, or given up. */
   readonly onDone: () => void;
 }
@@ -62,11 +62,11 @@ interface Props {
 const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 
 /** A new value for one place of a server. Enter sets it, Esc gives up; what cannot be is said, and stays to be corrected. */
-function EditForm({ member, place, onDone }: Props) {
+function EditForm({ member, target, onDone }: Props) {
   const text = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const form = useRef<HTMLFormElement>(null);
-  const [written, setWritten] = useState(() => writtenFor(member, place));
+  const [draft, setDraft] = useState(() => createDraft(member, target));
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
     const first = form.current?.querySelector<HTMLElement>('input, select');
@@ -80,7 +80,7 @@ function EditForm({ member, place, onDone }: Props) {
   });
   const apply = (event: SubmitEvent): void => {
     event.preventDefault();
-    const read = editOf(member, place, written, text, name);
+    const read = validateDraft(member, target, draft, text, name);
     if ('problem' in read) {
       setProblem(read.problem);
       return;
@@ -102,11 +102,11 @@ function EditForm({ member, place, onDone }: Props) {
     >
       <Fields
         member={member}
-        place={place}
-        written={written}
-        onChange={(change) => setWritten((before) => ({ ...before, ...change }))}
+        target={target}
+        draft={draft}
+        onChange={(change) => setDraft((before) => ({ ...before, ...change }))}
       />
-      <Problems problems={problem === null ? [] : [problem]} />
+      <ValidationErrorList problems={problem === null ? [] : [problem]} />
       <div className="share-row">
         <Button className="button" onClick={onDone}>
           {text.dialogs.cancel}
@@ -121,46 +121,46 @@ function EditForm({ member, place, onDone }: Props) {
 
 interface FieldsProps {
   readonly member: ServerMember;
-  readonly place: EditPlace;
-  readonly written: WrittenEdit;
-  readonly onChange: (change: Partial<WrittenEdit>) => void;
+  readonly target: EditTarget;
+  readonly draft: EditDraft;
+  readonly onChange: (change: Partial<EditDraft>) => void;
 }
 
 /** What there is to write depends on the place. */
-function Fields({ member, place, written, onChange }: FieldsProps) {
+function Fields({ member, target, draft, onChange }: FieldsProps) {
   const { edits, editTexts, common } = useText();
-  const name = useNames();
-  const { world } = useMoment();
-  const { field, of } = place;
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
+  const { field, of } = target;
   const label = of === undefined ? field : `${field}[${name(of)}]`;
   const line = (part: 'value' | 'index' | 'term' | 'key', title: string, placeholder?: string) => (
     <TextField
       label={title}
       placeholder={placeholder}
-      value={written[part]}
+      value={draft[part]}
       onChange={(text) => onChange({ [part]: text })}
     />
   );
   const choice = (options: readonly { readonly value: string; readonly label: string }[]) => (
-    <ChoiceField label={label} value={written.value} options={options} onChange={(value) => onChange({ value })} />
+    <SelectField label={label} value={draft.value} options={options} onChange={(value) => onChange({ value })} />
   );
   switch (field) {
     case 'role':
       return choice(ROLES.map((value) => ({ value, label: common.roles[value] })));
     case 'votedFor':
     case 'leaderId': {
-      const servers = serversOf(world).map((id) => ({ value: String(id), label: name(id) }));
+      const servers = listServerAddresses(world).map((id) => ({ value: String(id), label: name(id) }));
       return choice([{ value: '', label: editTexts.nobody }, ...servers]);
     }
     case 'votes':
-      return <Votes voters={votersOf(member.raft.configuration)} written={written} onChange={onChange} />;
+      return <Votes voters={votersOf(member.raft.configuration)} draft={draft} onChange={onChange} />;
     case 'log':
       return (
         <>
           {line('index', edits.index)}
-          <CheckField label={edits.remove} checked={written.removes} onChange={(removes) => onChange({ removes })} />
-          {!written.removes && line('term', edits.term)}
-          {!written.removes && line('value', edits.command, edits.commandHint)}
+          <CheckboxField label={edits.remove} checked={draft.removes} onChange={(removes) => onChange({ removes })} />
+          {!draft.removes && line('term', edits.term)}
+          {!draft.removes && line('value', edits.command, edits.commandHint)}
         </>
       );
     case 'contents':
@@ -175,14 +175,14 @@ function Fields({ member, place, written, onChange }: FieldsProps) {
   }
 }
 
-function Votes(props: { readonly voters: readonly number[] } & Pick<FieldsProps, 'written' | 'onChange'>) {
-  const name = useNames();
-  const { votes } = props.written;
+function Votes(props: { readonly voters: readonly number[] } & Pick<FieldsProps, 'draft' | 'onChange'>) {
+  const name = useHostNamer();
+  const { votes } = props.draft;
   return (
     <fieldset>
       <legend>votes</legend>
       {props.voters.map((id) => (
-        <CheckField
+        <CheckboxField
           key={id}
           label={name(id)}
           checked={votes.includes(id)}
@@ -194,17 +194,25 @@ function Votes(props: { readonly voters: readonly number[] } & Pick<FieldsProps,
 }
 
 /** What a server has one of; the other values have a place for each server, or for each key. */
-export const SINGLE_VALUES = [
+export const SINGLE_VALUE_SERVER_FIELDS = [
   ...(['currentTerm', 'votedFor', 'log'] as const),
   ...(['role', 'leaderId', 'commitIndex', 'lastApplied'] as const),
 ];
-const FIELDS: readonly ServerEdit['field'][] = [...SINGLE_VALUES, 'votes', 'nextIndex', 'matchIndex', 'contents'];
+const FIELDS: readonly ServerEdit['field'][] = [
+  ...SINGLE_VALUE_SERVER_FIELDS,
+  'votes',
+  'nextIndex',
+  'matchIndex',
+  'contents',
+];
 
 /** Any value of a server, chosen from a list: what Details offers on the value itself. */
-export default function EditDialog(props: { readonly request: Extract<DialogRequest, { readonly kind: 'edit' }> }) {
+export default function EditServerDialog(props: {
+  readonly request: Extract<DialogRequest, { readonly kind: 'edit' }>;
+}) {
   const { edits } = useText();
-  const name = useNames();
-  const { world } = useMoment();
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
   const [field, setField] = useState<ServerEdit['field']>('currentTerm');
   const [of, setOf] = useState<number | null>(null);
   const member = world.hosts.find(({ address }) => address === props.request.server)?.state;
@@ -216,32 +224,32 @@ export default function EditDialog(props: { readonly request: Extract<DialogRequ
     return other !== 'votes' || raft.role !== 'follower';
   });
   const isByServer = field === 'nextIndex' || field === 'matchIndex';
-  const whose = of ?? others[0] ?? 0;
-  const place: EditPlace = isByServer ? { field, of: whose } : { field };
+  const followerId = of ?? others[0] ?? 0;
+  const target: EditTarget = isByServer ? { field, of: followerId } : { field };
   return (
-    <Window title={edits.title(name(raft.id))}>
+    <ModalDialog title={edits.title(name(raft.id))}>
       <p className="window-note">{edits.about}</p>
-      <ChoiceField
+      <SelectField
         label={edits.field}
         value={field}
         options={fields.map((value) => ({ value, label: value === 'contents' ? edits.contents : value }))}
         onChange={(value) => setField(value as ServerEdit['field'])}
       />
       {isByServer && (
-        <ChoiceField
+        <SelectField
           label={edits.of}
-          value={String(whose)}
+          value={String(followerId)}
           options={others.map((id) => ({ value: String(id), label: name(id) }))}
           onChange={(value) => setOf(Number(value))}
         />
       )}
-      <EditForm key={JSON.stringify(place)} member={member} place={place} onDone={closeDialog} />
-    </Window>
+      <EditForm key={JSON.stringify(target)} member={member} target={target} onDone={closeDialog} />
+    </ModalDialog>
   );
 }
 
 /** Which value of a server is to be set: the field, and where it has several places, which of them. */
-interface EditPlace {
+interface EditTarget {
   readonly field: ServerEdit['field'];
   /** Of nextIndex and matchIndex: whose. */
   readonly of?: number;
@@ -249,7 +257,7 @@ interface EditPlace {
 }
 
 /** What a person has written so far, all of it as text; each field uses what it needs. */
-interface WrittenEdit {
+interface EditDraft {
   readonly value: string;
   readonly index: string;
   readonly term: string;
@@ -259,22 +267,22 @@ interface WrittenEdit {
 }
 
 /** What stands there now: where writing starts. */
-function writtenFor({ raft, machine }: ServerMember, { field, of = 0, key = '' }: EditPlace): WrittenEdit {
+function createDraft({ raft, machine }: ServerMember, { field, of = 0, key = '' }: EditTarget): EditDraft {
   const { log } = raft;
   const last = log.entryAt(log.lastIndex);
-  const written: WrittenEdit = {
-    value: textOf(raft, field, of),
+  const draft: EditDraft = {
+    value: formatField(raft, field, of),
     index: String(log.lastIndex + (last === undefined ? 1 : 0)),
     term: String(last?.term ?? Math.max(1, raft.currentTerm)),
     key,
     removes: false,
     votes: votesOf(raft),
   };
-  if (field === 'log') return { ...written, value: 'no-op' };
-  return field === 'contents' ? { ...written, value: String(machine.contents.get(key) ?? '') } : written;
+  if (field === 'log') return { ...draft, value: 'no-op' };
+  return field === 'contents' ? { ...draft, value: String(machine.contents.get(key) ?? '') } : draft;
 }
 
-function textOf(raft: Server, field: ServerEdit['field'], of: number): string {
+function formatField(raft: Server, field: ServerEdit['field'], of: number): string {
   switch (field) {
     case 'nextIndex':
     case 'matchIndex':
@@ -294,27 +302,22 @@ function votesOf(raft: Server): readonly number[] {
 }
 
 /** The edit that was written, or a sentence that says why it is none. */
-function editOf(
+function validateDraft(
   member: ServerMember,
-  { field, of = 0 }: EditPlace,
-  written: WrittenEdit,
+  { field, of = 0 }: EditTarget,
+  draft: EditDraft,
   text: Messages,
   name: HostNamer,
 ): { readonly edit: ServerEdit } | { readonly problem: string } {
-  const read = readEdit(field, of, written, text);
+  const read = parseEdit(field, of, draft, text);
   if (typeof read === 'string') return { problem: read };
   const problem = validateEdit(member, read);
   if (problem === null) return { edit: read };
   return { problem: text.editProblem(read, problem, name(member.raft.id), name) };
 }
 
-function readEdit(
-  field: ServerEdit['field'],
-  of: number,
-  written: WrittenEdit,
-  { edits }: Messages,
-): ServerEdit | string {
-  const { value } = written;
+function parseEdit(field: ServerEdit['field'], of: number, draft: EditDraft, { edits }: Messages): ServerEdit | string {
+  const { value } = draft;
   switch (field) {
     case 'role':
       return { field, value: value as Role };
@@ -322,33 +325,35 @@ function readEdit(
     case 'leaderId':
       return { field, value: value === '' ? null : Number(value) };
     case 'votes':
-      return { field, value: written.votes };
+      return { field, value: draft.votes };
     case 'log':
-      return readEntry(written, edits.wrongNumber);
+      return parseLogEdit(draft, edits.wrongNumber);
     case 'contents': {
-      if (!isValidKey(written.key)) return edits.wrongKey;
+      if (!isValidKey(draft.key)) return edits.wrongKey;
       const number = /^-?\d{1,15}$/.test(value.trim()) ? Number(value) : value.trim();
-      if (value.trim() === '') return { field, key: written.key, value: null };
-      return isValidValue(number) ? { field, key: written.key, value: number } : edits.wrongValue;
+      if (value.trim() === '') return { field, key: draft.key, value: null };
+      return isValidValue(number) ? { field, key: draft.key, value: number } : edits.wrongValue;
     }
     default: {
-      const number = wholeIn(value);
+      const number = parseWholeNumber(value);
       if (number === null) return edits.wrongNumber;
       return field === 'nextIndex' || field === 'matchIndex' ? { field, of, value: number } : { field, value: number };
     }
   }
 }
 
-function readEntry({ index, term, value, removes }: WrittenEdit, wrongNumber: string): ServerEdit | string {
-  const [place, of] = [wholeIn(index), wholeIn(term)];
-  if (place === null) return wrongNumber;
-  if (removes) return { field: 'log', index: place, value: null };
-  if (of === null || of < 1) return wrongNumber;
+function parseLogEdit({ index, term, value, removes }: EditDraft, wrongNumber: string): ServerEdit | string {
+  const [entryIndex, entryTerm] = [parseWholeNumber(index), parseWholeNumber(term)];
+  if (entryIndex === null) return wrongNumber;
+  if (removes) return { field: 'log', index: entryIndex, value: null };
+  if (entryTerm === null || entryTerm < 1) return wrongNumber;
   const command = parseCommand(value.trim());
-  return command.ok ? { field: 'log', index: place, value: { term: of, command: command.value } } : command.error;
+  return command.ok
+    ? { field: 'log', index: entryIndex, value: { term: entryTerm, command: command.value } }
+    : command.error;
 }
 
 /** Null when it is no whole number that a term or an index can be. */
-function wholeIn(text: string): number | null {
+function parseWholeNumber(text: string): number | null {
   return /^\d{1,9}$/.test(text.trim()) ? Number(text) : null;
 }

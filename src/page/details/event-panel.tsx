@@ -10,29 +10,41 @@ import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
 import { findCauseOfTimeout } from '../../run/why-not/silence-cause.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { DecisionExplanation } from '../../texts/types.ts';
-import { headlineOf, useWords } from '../headline/said.ts';
+import { buildHeadline, useTextContext } from '../headline/headline-content.ts';
 import { Button } from '../shared/button.tsx';
-import { type GrownStep, isRunLong, type PacedStep } from '../shared/paced.ts';
-import { type SlicedWork, useResult } from '../shared/slices.ts';
-import { appStore, useApp } from '../state/hooks.ts';
+import { isRunLong, type TimelineStep, type TimelineStepWithLength } from '../shared/throttled-step.ts';
+import { type TimeSlicedWork, useTimeSlicedResult } from '../shared/time-slicing.ts';
+import { appStore, useAppState } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
-import { showRule } from '../state/panels.ts';
-import { isAsking } from '../state/quiz.ts';
-import { useNames, useText } from '../state/text.ts';
-import { type ChangedValue, changesOf, diskValues, memoryValues } from './changes.ts';
-import { WrongAnswer } from './client-panel.tsx';
-import { CompareButton, ComparedSection, ConeSection, OrderSection } from './order-section.tsx';
-import { DiskAndMemory, EventLinks, Head, Section, useBeginning, ValueSection } from './parts.tsx';
-import { reasonOf } from './reason.ts';
+import { showRuleInSummary } from '../state/panels.ts';
+import { isAwaitingAnswer } from '../state/quiz.ts';
+import { useHostNamer, useText } from '../state/text.ts';
+import { type ChangedValue, formatPersistentState, formatVolatileState, listServerChanges } from './changes.ts';
+import { ConsistencyViolationNote } from './client-panel.tsx';
+import {
+  DiskAndMemoryState,
+  EventLinkList,
+  InspectorHeader,
+  InspectorSection,
+  NameValueSection,
+  useShowMoreList,
+} from './inspector-components.tsx';
+import {
+  CausalConesSection,
+  CompareEventButton,
+  EventComparisonSection,
+  LogicalClocksSection,
+} from './order-section.tsx';
+import { explainEvent } from './reason.ts';
 
 /** An event: what it was, why, what was compared, what it changed, what led to it and what it leads to. */
-export function EventPanel({ timeline, step, steps, i }: GrownStep & { readonly i: number | null }) {
-  const words = useWords();
-  const { text, name } = words;
-  const isComparing = useApp(({ compared }) => compared !== null);
-  const isWithheld = useApp(isAsking);
-  const headline = useApp((state) =>
-    state.playing ? '' : Object.values(headlineOf(state, words, { timeline, step })).join(' '),
+export function EventPanel({ timeline, step, steps, i }: TimelineStepWithLength & { readonly i: number | null }) {
+  const texts = useTextContext();
+  const { text, name } = texts;
+  const isComparing = useAppState(({ compared }) => compared !== null);
+  const hidesAnswer = useAppState(isAwaitingAnswer);
+  const headline = useAppState((state) =>
+    state.playing ? '' : Object.values(buildHeadline(state, texts, { timeline, step })).join(' '),
   );
   const events = timeline.eventsOf(step);
   const event = (i === null ? pickPrincipalEvent(events) : events[i]) ?? null;
@@ -43,16 +55,16 @@ export function EventPanel({ timeline, step, steps, i }: GrownStep & { readonly 
   if (event === null || (step === 0 && i === null)) return <p className="insp-note">{text.inspector.startHint}</p>;
   const { title, sentence } = text.describe(event, name, getGuaranteeCaveatsAt(timeline, event));
   // The headline and the timeline say which event is the current one.
-  const isTold = i === null || headline.includes(sentence);
+  const isInHeadline = i === null || headline.includes(sentence);
   const reason = <Reason event={event} timeline={timeline} headline={headline} />;
   return (
     <>
-      <div className={isTold ? 'visually-hidden' : undefined}>
-        <Head title={title} about={text.inspector.eventNumber(step, formatMs(event.atUs))} />
+      <div className={isInHeadline ? 'visually-hidden' : undefined}>
+        <InspectorHeader title={title} about={text.inspector.eventNumber(step, formatMs(event.atUs))} />
       </div>
       {!isComparing && reason}
       <p className="text-buttons">
-        <CompareButton step={step} />
+        <CompareEventButton step={step} />
         <Button
           aria-haspopup="menu"
           onClick={({ currentTarget }) =>
@@ -62,26 +74,29 @@ export function EventPanel({ timeline, step, steps, i }: GrownStep & { readonly 
           {text.inspector.more}
         </Button>
       </p>
-      <ComparedSection timeline={timeline} step={step} />
+      <EventComparisonSection timeline={timeline} step={step} />
       {isComparing && reason}
-      <Changed event={event} worlds={worlds} />
-      {!isWithheld && <Chain event={event} timeline={timeline} played={steps} />}
-      <ConeSection timeline={timeline} step={step} steps={steps} />
-      <OrderSection timeline={timeline} step={step} />
-      <AlsoInStep events={events} shown={event} />
+      <StateChanges event={event} worlds={worlds} />
+      {!hidesAnswer && <CausalChain event={event} timeline={timeline} played={steps} />}
+      <CausalConesSection timeline={timeline} step={step} steps={steps} />
+      <LogicalClocksSection timeline={timeline} step={step} />
+      <OtherStepEvents events={events} shown={event} />
     </>
   );
 }
 
 /** Why an event happened, unless the headline says so; the rule that decided, and the values that it compared. */
-function Reason(props: Pick<PacedStep, 'timeline'> & { readonly event: TraceEvent; readonly headline: string }) {
+function Reason(props: Pick<TimelineStep, 'timeline'> & { readonly event: TraceEvent; readonly headline: string }) {
   const { event, timeline, headline } = props;
-  const { text, name } = useWords();
-  const { why, broken, ruling } = useMemo(() => reasonOf(event, timeline, text, name), [event, timeline, text, name]);
+  const { text, name } = useTextContext();
+  const { why, broken, ruling } = useMemo(
+    () => explainEvent(event, timeline, text, name),
+    [event, timeline, text, name],
+  );
   const rule = ruling?.rule ?? (name.isLesson === true ? null : getCitedRule(event.fact));
   const link = rule !== null && <RuleLink rule={rule} />;
   const stale = timeline.staleReads.find(({ step }) => step === event.step);
-  if (useApp(isAsking))
+  if (useAppState(isAwaitingAnswer))
     return (
       <p className="insp-note">
         {text.inspector.withheld} {link}
@@ -97,9 +112,9 @@ function Reason(props: Pick<PacedStep, 'timeline'> & { readonly event: TraceEven
       ))}
       {ruling === null ? link : <RulingTable ruling={ruling} />}
       {stale !== undefined && (
-        <Section title={text.inspector.stale}>
-          <WrongAnswer found={stale} />
-        </Section>
+        <InspectorSection title={text.inspector.stale}>
+          <ConsistencyViolationNote found={stale} />
+        </InspectorSection>
       )}
     </>
   );
@@ -110,7 +125,7 @@ function RuleLink({ rule }: { readonly rule: RuleName }) {
   const { summary, ruleAndSource } = useText();
   return (
     <span className="text-buttons">
-      <Button title={summary.ruleOnPage} onClick={() => showRule(rule)}>
+      <Button title={summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
         {ruleAndSource(rule)}
       </Button>
     </span>
@@ -144,22 +159,22 @@ function RulingTable({ ruling }: { readonly ruling: DecisionExplanation }) {
   );
 }
 
-function Changed(props: {
+function StateChanges(props: {
   readonly event: TraceEvent;
   readonly worlds: { readonly before: World; readonly after: World };
 }) {
   const text = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const { server } = props.event;
   const { before, after } = props.worlds;
   if (server === null || isClient(server)) return null;
   const state = after.hosts.find((host) => host.address === server)?.state;
   if (state?.kind !== 'server') return null;
-  const changes: readonly ChangedValue[] = changesOf(before, after, server, text, name);
+  const changes: readonly ChangedValue[] = listServerChanges(before, after, server, text, name);
   const { inspector } = text;
   return (
     <>
-      <ValueSection
+      <NameValueSection
         title={inspector.changedOn(name(server))}
         rows={changes.map((change) => [
           change.name,
@@ -168,22 +183,22 @@ function Changed(props: {
           </span>,
         ])}
       />
-      <DiskAndMemory
-        disk={diskValues(state.raft, text, name)}
-        memory={memoryValues(state.raft, text, name)}
-        show={(field, value) => (changes.some((change) => change.name === field) ? <ins>{value}</ins> : value)}
+      <DiskAndMemoryState
+        disk={formatPersistentState(state.raft, text, name)}
+        memory={formatVolatileState(state.raft, text, name)}
+        renderValue={(field, value) => (changes.some((change) => change.name === field) ? <ins>{value}</ins> : value)}
       />
     </>
   );
 }
 
-function AlsoInStep({ events, shown }: { readonly events: readonly TraceEvent[]; readonly shown: TraceEvent }) {
+function OtherStepEvents({ events, shown }: { readonly events: readonly TraceEvent[]; readonly shown: TraceEvent }) {
   const text = useText();
-  const name = useNames();
-  const [others, more] = useBeginning(events.filter((event) => event !== shown));
+  const name = useHostNamer();
+  const [others, more] = useShowMoreList(events.filter((event) => event !== shown));
   if (others.length === 0) return null;
   return (
-    <Section title={text.inspector.alsoInStep}>
+    <InspectorSection title={text.inspector.alsoInStep}>
       <ul className="row-buttons">
         {others.map((event) => (
           <li key={event.i}>
@@ -194,37 +209,37 @@ function AlsoInStep({ events, shown }: { readonly events: readonly TraceEvent[];
         ))}
       </ul>
       {more}
-    </Section>
+    </InspectorSection>
   );
 }
 
 /** How far ahead is looked for what an event leads to, steps. */
-const LOOK_AHEAD = 60;
-const SHOWN = 6;
+const LOOK_AHEAD_STEPS = 60;
+const MAX_CHAIN_EVENTS = 6;
 
 /** What led to an event, back to where it began, and what came of it so far. Each line jumps there. */
-function Chain(props: { readonly event: TraceEvent; readonly timeline: Timeline; readonly played: number }) {
+function CausalChain(props: { readonly event: TraceEvent; readonly timeline: Timeline; readonly played: number }) {
   const { event, timeline, played } = props;
   const { inspector } = useText();
-  const isPlaying = useApp((state) => state.playing);
+  const isPlaying = useAppState((state) => state.playing);
   // What is still to come grows with the run.
-  const steps = Math.min(played, event.step + LOOK_AHEAD);
+  const steps = Math.min(played, event.step + LOOK_AHEAD_STEPS);
   // Explaining dozens of steps takes longer than a frame has.
-  const findCauses = useCallback(() => causesOf(event, timeline), [event, timeline]);
-  const findEffects = useCallback(() => effectsOf(event, timeline, steps), [event, timeline, steps]);
-  const causes = useResult(isPlaying ? null : findCauses) ?? [];
-  const effects = useResult(isPlaying ? null : findEffects) ?? [];
+  const findCauses = useCallback(() => collectCauses(event, timeline), [event, timeline]);
+  const findEffects = useCallback(() => collectEffects(event, timeline, steps), [event, timeline, steps]);
+  const causes = useTimeSlicedResult(isPlaying ? null : findCauses) ?? [];
+  const effects = useTimeSlicedResult(isPlaying ? null : findEffects) ?? [];
   return (
     <>
       {causes.length > 0 && (
-        <Section title={inspector.because}>
+        <InspectorSection title={inspector.because}>
           <Links events={causes} />
-        </Section>
+        </InspectorSection>
       )}
       {effects.length > 0 && (
-        <Section title={inspector.leadsTo}>
+        <InspectorSection title={inspector.leadsTo}>
           <Links events={effects} />
-        </Section>
+        </InspectorSection>
       )}
     </>
   );
@@ -232,22 +247,22 @@ function Chain(props: { readonly event: TraceEvent; readonly timeline: Timeline;
 
 function Links({ events }: { readonly events: readonly TraceEvent[] }) {
   const text = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const links = events.map((event) => ({ ...event, title: text.describe(event, name).title }));
-  return <EventLinks links={links} />;
+  return <EventLinkList links={links} />;
 }
 
 /**
  * The causes of an event in other steps, followed back: the most telling one of each step, the first cause first. Where a
  * server heard nothing, what silenced the other one is a cause, and the way ends there.
  */
-function* causesOf(event: TraceEvent, timeline: Timeline): SlicedWork<TraceEvent[]> {
+function* collectCauses(event: TraceEvent, timeline: Timeline): TimeSlicedWork<TraceEvent[]> {
   const found = new Map<number, TraceEvent[]>();
   const seen = new Set<string>();
-  const open = [event];
-  while (open.length > 0 && found.size <= 4 * SHOWN) {
+  const queue = [event];
+  while (queue.length > 0 && found.size <= 4 * MAX_CHAIN_EVENTS) {
     if (isRunLong()) yield;
-    const next = open.shift() as TraceEvent;
+    const next = queue.shift() as TraceEvent;
     const silencer = findCauseOfTimeout(next, timeline);
     if (silencer !== null) {
       found.set(silencer.step, [silencer]);
@@ -255,34 +270,35 @@ function* causesOf(event: TraceEvent, timeline: Timeline): SlicedWork<TraceEvent
     }
     for (const cause of next.causes) {
       const key = `${cause.step}.${cause.i}`;
-      const told = timeline.eventsOf(cause.step)[cause.i];
-      if (told === undefined || seen.has(key)) continue;
+      const candidate = timeline.eventsOf(cause.step)[cause.i];
+      if (candidate === undefined || seen.has(key)) continue;
       seen.add(key);
-      if (cause.step !== event.step && cause.step > 0) found.set(cause.step, [...(found.get(cause.step) ?? []), told]);
+      if (cause.step !== event.step && cause.step > 0)
+        found.set(cause.step, [...(found.get(cause.step) ?? []), candidate]);
       // Heartbeats lead back to the start of the term: the latest one is enough.
-      if (told.fact.type !== 'TimerFired' || told.fact.timer !== HEARTBEAT_TIMER) open.push(told);
+      if (candidate.fact.type !== 'TimerFired' || candidate.fact.timer !== HEARTBEAT_TIMER) queue.push(candidate);
     }
   }
-  return mostTelling(found);
+  return pickPrincipalEvents(found);
 }
 
-function mostTelling(found: ReadonlyMap<number, TraceEvent[]>): TraceEvent[] {
+function pickPrincipalEvents(found: ReadonlyMap<number, TraceEvent[]>): TraceEvent[] {
   const steps = [...found.keys()].sort((a, b) => a - b);
   // The first cause is worth more than what lies in between.
-  const shown = steps.length <= SHOWN ? steps : [...steps.slice(0, 1), ...steps.slice(1 - SHOWN)];
+  const shown = steps.length <= MAX_CHAIN_EVENTS ? steps : [...steps.slice(0, 1), ...steps.slice(1 - MAX_CHAIN_EVENTS)];
   return shown
     .map((step) => pickPrincipalEvent((found.get(step) ?? []).sort((a, b) => a.i - b.i)))
-    .filter((told) => told !== null);
+    .filter((candidate) => candidate !== null);
 }
 
 /** The events in later steps that name this one, or one that followed from it in its own step, as a cause. */
-function* effectsOf(event: TraceEvent, timeline: Timeline, untilStep: number): SlicedWork<TraceEvent[]> {
+function* collectEffects(event: TraceEvent, timeline: Timeline, untilStep: number): TimeSlicedWork<TraceEvent[]> {
   const own = new Set<number>([event.i]);
   for (const other of timeline.eventsOf(event.step)) {
     if (other.causes.some((cause) => cause.step === event.step && own.has(cause.i))) own.add(other.i);
   }
   const found: TraceEvent[] = [];
-  for (let step = event.step + 1; step <= untilStep && found.length < SHOWN; step++) {
+  for (let step = event.step + 1; step <= untilStep && found.length < MAX_CHAIN_EVENTS; step++) {
     if (isRunLong()) yield;
     for (const later of timeline.eventsOf(step)) {
       if (later.causes.some((cause) => cause.step === event.step && own.has(cause.i))) {

@@ -10,25 +10,25 @@ import type { Query } from '../../run/query/compile.ts';
 import { getWatchScan, type WatchReading } from '../../run/query/scan.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
-import { scheduling } from '../choices/scheduling.ts';
+import { manualSchedulingStore } from '../choices/scheduling.ts';
 import { Button } from '../shared/button.tsx';
-import { later } from '../shared/later.ts';
-import { Looking, useScans } from '../shared/looking.tsx';
-import { useInTurn, usePacedStep } from '../shared/paced.ts';
-import { appStore, useApp, useMoment } from '../state/hooks.ts';
-import { useClaims, useWatches } from '../state/questions.ts';
-import { isAsking } from '../state/quiz.ts';
-import { useNames, useText } from '../state/text.ts';
+import { lazyComponent } from '../shared/lazy-component.ts';
+import { ScanProgressBar, useScans } from '../shared/scan-progress.tsx';
+import { useDeferredIfRunIsLong, useThrottledStep } from '../shared/throttled-step.ts';
+import { useClaims, useWatches } from '../state/debug-queries.ts';
+import { appStore, useAppState, useWorldAtCursor } from '../state/hooks.ts';
+import { isAwaitingAnswer } from '../state/quiz.ts';
+import { useHostNamer, useText } from '../state/text.ts';
 import type { Selection } from '../state/types.ts';
-import { asked } from '../why-not/questions.ts';
+import { whyNotStore } from '../why-not/questions.ts';
 import { ClientPanel } from './client-panel.tsx';
 import { EventPanel } from './event-panel.tsx';
+import { InspectorHeader, InspectorSection, NameValueSection } from './inspector-components.tsx';
 import { LinkPanel, MessagePanel } from './message-panel.tsx';
-import { Head, Section, ValueSection } from './parts.tsx';
 import { ProcessPanel, ServerPanel } from './server-panel.tsx';
 
-const ChoicesPanel = later(() => import('../choices/choices-panel.tsx'));
-const WhyNotPanel = later(() => import('../why-not/why-not-panel.tsx'));
+const ChoicesPanel = lazyComponent(() => import('../choices/choices-panel.tsx'));
+const WhyNotPanel = lazyComponent(() => import('../why-not/why-not-panel.tsx'));
 
 /**
  * Everything about what is selected; about the current event when nothing is. A question that was asked comes first, then
@@ -36,10 +36,10 @@ const WhyNotPanel = later(() => import('../why-not/why-not-panel.tsx'));
  */
 export default function Inspector() {
   const { inspector } = useText();
-  const selection = useInTurn(useApp((state) => state.selection));
-  const question = useStore(asked)?.question ?? null;
-  const isScheduling = useStore(scheduling);
-  const instead =
+  const selection = useDeferredIfRunIsLong(useAppState((state) => state.selection));
+  const question = useStore(whyNotStore)?.question ?? null;
+  const isScheduling = useStore(manualSchedulingStore);
+  const overridePanel =
     question === null ? (
       isScheduling && <ChoicesPanel />
     ) : (
@@ -47,7 +47,7 @@ export default function Inspector() {
     );
   const box = useRef<HTMLElement>(null);
   // Another thing is read from its beginning. Stepping keeps the place, so that one value can be followed.
-  const compared = useApp((state) => state.compared);
+  const compared = useAppState((state) => state.compared);
   const subject = question ?? (isScheduling || (selection ?? compared));
   const shown = useRef(subject);
   useLayoutEffect(() => {
@@ -56,7 +56,7 @@ export default function Inspector() {
   }, [subject]);
   return (
     <aside ref={box} className="inspector" aria-label={inspector.region}>
-      {instead || (
+      {overridePanel || (
         <>
           <Claims />
           <Watches />
@@ -73,12 +73,12 @@ export default function Inspector() {
 }
 
 function CurrentEvent() {
-  return <EventPanel {...usePacedStep()} i={null} />;
+  return <EventPanel {...useThrottledStep()} i={null} />;
 }
 
 function Selected({ selection }: { readonly selection: Selection }) {
-  const { world } = useMoment();
-  const { timeline, steps } = usePacedStep();
+  const { world } = useWorldAtCursor();
+  const { timeline, steps } = useThrottledStep();
   switch (selection.kind) {
     case 'server':
     case 'client': {
@@ -107,26 +107,26 @@ function Selected({ selection }: { readonly selection: Selection }) {
 /** An entry, the same on every server: what it says, who has it, whether it can still vanish. */
 function EntryPanel({ index, term }: { readonly index: number; readonly term: number }) {
   const text = useText();
-  const name = useNames();
-  const { world } = useMoment();
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
   const { inspector } = text;
-  const isWithheld = useApp(isAsking);
+  const hidesAnswer = useAppState(isAwaitingAnswer);
   const servers = world.hosts.filter((host) => host.state.kind === 'server');
   const holders = servers.filter((host) => termAt(host, index) === term);
   const entry = holders.map((host) => entryAt(host, index)).find((found) => found !== undefined);
   return (
     <>
-      <Head
+      <InspectorHeader
         title={inspector.entry(index, term)}
         about={entry === undefined ? text.common.none : formatCommand(entry.command)}
       />
-      {!isWithheld && (
+      {!hidesAnswer && (
         <p className="insp-why">{isCommitted(servers, index, term) ? inspector.committed : inspector.uncommitted}</p>
       )}
-      <ValueSection
+      <NameValueSection
         title={inspector.hasIt}
         end={inspector.storedBy(holders.length, servers.length)}
-        rows={servers.map((host) => [name(host.address), standing(host, index, term, text)])}
+        rows={servers.map((host) => [name(host.address), describeEntryStatus(host, index, term, text)])}
       />
     </>
   );
@@ -156,7 +156,7 @@ function isCommitted(servers: readonly ClusterHost[], index: number, term: numbe
   });
 }
 
-function standing(host: ClusterHost, index: number, term: number, { inspector }: Messages): string {
+function describeEntryStatus(host: ClusterHost, index: number, term: number, { inspector }: Messages): string {
   if (host.state.kind !== 'server') return '';
   const { raft } = host.state;
   const own = raft.log.termAt(index);
@@ -167,16 +167,16 @@ function standing(host: ClusterHost, index: number, term: number, { inspector }:
   return host.disk?.log.termAt(index) === term ? inspector.onDisk : inspector.ahead;
 }
 
-const SIZE = { width: 240, height: 28 };
+const PLOT_SIZE = { width: 240, height: 28 };
 
 /** The values that are watched, each with its way through the run; a click on a plot goes to that time. */
 function Watches() {
-  const words = useText().watches;
+  const labels = useText().watches;
   const queries = useWatches();
-  const { timeline, step } = usePacedStep();
+  const { timeline, step } = useThrottledStep();
   if (queries.length === 0) return null;
   return (
-    <Section title={words.title}>
+    <InspectorSection title={labels.title}>
       <ul className="watches">
         {queries.map((query) => (
           <li key={query.source} className="text-buttons">
@@ -184,7 +184,7 @@ function Watches() {
           </li>
         ))}
       </ul>
-    </Section>
+    </InspectorSection>
   );
 }
 
@@ -197,7 +197,7 @@ function WatchRow({
   readonly query: Query;
   readonly step: number;
 }) {
-  const words = useText().watches;
+  const labels = useText().watches;
   const watch = getWatchScan(timeline, query);
   const scanning = useScans([watch], timeline.steps);
   const all = watch.readings;
@@ -208,24 +208,24 @@ function WatchRow({
   return (
     <>
       <p className="watch-now">
-        <code>{query.source}</code> <output>{words.value(now.value)}</output>
+        <code>{query.source}</code> <output>{labels.value(now.value)}</output>
       </p>
       <Plot
         readings={all}
         endUs={timeline.endUs}
         atUs={timeline.index.atUs(step)}
-        label={words.history(query.source, past.length - 1, words.since(now.step))}
+        label={labels.history(query.source, past.length - 1, labels.since(now.step))}
         onSeek={seekTime}
       />
       {past.length > 1 && (
         <Button
-          aria-label={words.toLast(query.source)}
+          aria-label={labels.toLast(query.source)}
           onClick={() => seekStep(now.step === step ? (past.at(-2)?.step ?? 0) : now.step)}
         >
-          {words.since(now.step)}
+          {labels.since(now.step)}
         </Button>
       )}
-      <Looking scanning={scanning} />
+      <ScanProgressBar scanning={scanning} />
     </>
   );
 }
@@ -238,12 +238,12 @@ function Plot(props: {
   readonly onSeek: (atUs: number) => void;
 }) {
   const { readings, endUs, atUs, label, onSeek } = props;
-  const x = timeToPlotX(SIZE, endUs, atUs);
+  const x = timeToPlotX(PLOT_SIZE, endUs, atUs);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the scrubber and the button beside it do the same by keys.
     <svg
       className="watch-plot"
-      viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
+      viewBox={`0 0 ${PLOT_SIZE.width} ${PLOT_SIZE.height}`}
       preserveAspectRatio="none"
       role="img"
       aria-label={label}
@@ -252,19 +252,19 @@ function Plot(props: {
         onSeek(Math.round(((event.clientX - box.left) / Math.max(1, box.width)) * endUs));
       }}
     >
-      <path d={buildStepPlotPath(readings, SIZE, endUs)} />
-      <line x1={x} x2={x} y1="0" y2={SIZE.height} />
+      <path d={buildStepPlotPath(readings, PLOT_SIZE, endUs)} />
+      <line x1={x} x2={x} y1="0" y2={PLOT_SIZE.height} />
     </svg>
   );
 }
 
 /** What is claimed of the whole run, each with its verdict so far; nothing when nothing is. */
 function Claims() {
-  const words = useText().claims;
+  const labels = useText().claims;
   const claims = useClaims();
   if (claims.length === 0) return null;
   return (
-    <Section title={words.title}>
+    <InspectorSection title={labels.title}>
       <ul className="claims">
         {claims.map((claim) => (
           <li key={claim.source}>
@@ -273,6 +273,6 @@ function Claims() {
           </li>
         ))}
       </ul>
-    </Section>
+    </InspectorSection>
   );
 }

@@ -8,25 +8,25 @@ import type { SnapshotPart } from '../../raft/extensions/state.ts';
 import { type EntryRange, entriesOf } from '../../raft/log.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { findMessage } from '../menus/commands.ts';
-import { linkAt } from '../menus/who.ts';
-import { useMoment } from '../state/hooks.ts';
-import { useNames, useText } from '../state/text.ts';
-import { Head, ValueSection } from './parts.tsx';
+import { findMessageInFlight } from '../menus/commands.ts';
+import { findLink } from '../menus/topology.ts';
+import { useWorldAtCursor } from '../state/hooks.ts';
+import { useHostNamer, useText } from '../state/text.ts';
+import { InspectorHeader, NameValueSection } from './inspector-components.tsx';
 
 type Field = readonly [name: string, value: string];
 
 /** A message: every field of the paper, where it is, and what will become of it. */
 export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }) {
   const text = useText();
-  const name = useNames();
-  const { world } = useMoment();
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
   const { inspector } = text;
-  const envelope = findMessage(world, messageRef);
+  const envelope = findMessageInFlight(world, messageRef);
   if (envelope === null) {
     return (
       <>
-        <Head title={formatMessageName(messageRef, name)} />
+        <InspectorHeader title={formatMessageName(messageRef, name)} />
         <p className="insp-why">{inspector.outdated}</p>
       </>
     );
@@ -34,17 +34,17 @@ export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }
   const { message, from, to } = envelope;
   return (
     <>
-      <Head
+      <InspectorHeader
         title={text.menus.message(text.nounOf(message), name(from), name(to)).replace(/^the /, '')}
         about={formatMessageName(envelope, name)}
       />
-      <ValueSection title={message.type} rows={fieldsOf(message, text, name)} />
-      <ValueSection title={inspector.progress} rows={roadOf(envelope, world, text)} />
+      <NameValueSection title={message.type} rows={listMessageFields(message, text, name)} />
+      <NameValueSection title={inspector.progress} rows={listDeliveryFields(envelope, world, text)} />
     </>
   );
 }
 
-function roadOf(envelope: ClusterEnvelope, world: World, { inspector }: Messages): readonly Field[] {
+function listDeliveryFields(envelope: ClusterEnvelope, world: World, { inspector }: Messages): readonly Field[] {
   const waiting = world.hosts.some((host) => host.inbox.some((item) => item === envelope));
   const { fates } = inspector;
   const working = envelope.sentAtUs > world.nowUs;
@@ -86,38 +86,38 @@ interface FieldValues {
   readonly [field: string]: string | number | boolean | null | undefined;
 }
 
-const HOSTS: readonly string[] = ['candidateId', 'leaderId', 'leaderHint'];
+const ADDRESS_FIELDS: readonly string[] = ['candidateId', 'leaderId', 'leaderHint'];
 
-function fieldsOf(message: WireMessage, text: Messages, name: HostNamer): readonly Field[] {
+function listMessageFields(message: WireMessage, text: Messages, name: HostNamer): readonly Field[] {
   if (message.type === 'Telling') return text.fieldsOf(message.values, name);
   const { none, yes, no } = text.common;
   const values: FieldValues = {
     ...(message as object),
-    ...composed(message, text, name),
+    ...formatCompositeFields(message, text, name),
   };
   return FIELDS[message.type].flatMap((field): readonly Field[] => {
     const value = values[field];
     if (value === undefined) return [];
     if (value === null) return [[field, none]];
     if (typeof value === 'boolean') return [[field, value ? yes : no]];
-    return [[field, HOSTS.includes(field) ? name(Number(value)) : String(value)]];
+    return [[field, ADDRESS_FIELDS.includes(field) ? name(Number(value)) : String(value)]];
   });
 }
 
 /** The fields that consist of several values. */
-function composed(message: WireMessage, text: Messages, name: HostNamer): FieldValues {
+function formatCompositeFields(message: WireMessage, text: Messages, name: HostNamer): FieldValues {
   switch (message.type) {
     case 'RequestVoteRequest':
       return { byTransfer: message.byTransfer || undefined };
     case 'AppendEntriesRequest':
-      return { 'entries[]': entriesText(message.entries, text) };
+      return { 'entries[]': formatEntries(message.entries, text) };
     case 'AppendEntriesResponse':
       return { 'conflict term': message.conflict?.term, 'conflict index': message.conflict?.index };
     case 'ReadIndexRequest':
       return { read: `${name(message.read.client)} ${message.read.request}` };
     case 'InstallSnapshotRequest': {
       const { lastConfig, data } = message;
-      return { lastConfig: lastConfig?.voters.map(name).join(' ') ?? null, 'data[]': itemsText(data, text) };
+      return { lastConfig: lastConfig?.voters.map(name).join(' ') ?? null, 'data[]': formatSnapshotItems(data, text) };
     }
     case 'ClientRequest':
       return { operation: formatOperation(message.operation) };
@@ -128,14 +128,14 @@ function composed(message: WireMessage, text: Messages, name: HostNamer): FieldV
   }
 }
 
-function itemsText(part: SnapshotPart, { common }: Messages): string {
+function formatSnapshotItems(part: SnapshotPart, { common }: Messages): string {
   if (part.count === 0) return common.none;
   return listChunkKeyValues(part)
     .map(([key, value]) => `${key} = ${value}`)
     .join('\n');
 }
 
-function entriesText(range: EntryRange, { common }: Messages): string {
+function formatEntries(range: EntryRange, { common }: Messages): string {
   if (range.count === 0) return common.none;
   return entriesOf(range)
     .map(({ term, command }, offset) => `${range.first + offset}: ${formatCommand(command)} (${term})`)
@@ -145,10 +145,10 @@ function entriesText(range: EntryRange, { common }: Messages): string {
 /** Both directions of a connection. */
 export function LinkPanel({ from, to }: { readonly from: Address; readonly to: Address }) {
   const { inspector } = useText();
-  const name = useNames();
+  const name = useHostNamer();
   return (
     <>
-      <Head title={inspector.link(name(from), name(to))} />
+      <InspectorHeader title={inspector.link(name(from), name(to))} />
       <Direction from={from} to={to} />
       <Direction from={to} to={from} />
     </>
@@ -157,14 +157,14 @@ export function LinkPanel({ from, to }: { readonly from: Address; readonly to: A
 
 function Direction({ from, to }: { readonly from: Address; readonly to: Address }) {
   const { inspector, dialogs } = useText();
-  const name = useNames();
-  const { world } = useMoment();
-  const link = linkAt(world, from, to);
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
+  const link = findLink(world, from, to);
   if (link === null) return null;
   const range =
     link.lowUs === link.highUs ? formatMs(link.lowUs) : `${formatMs(link.lowUs)} – ${formatMs(link.highUs)}`;
   return (
-    <ValueSection
+    <NameValueSection
       title={dialogs.link.direction(name(from), name(to))}
       end={link.cut ? inspector.cut : inspector.open}
       rows={[

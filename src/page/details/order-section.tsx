@@ -9,13 +9,18 @@ import {
 import { findDivergenceStep } from '../../run/timeline/edit.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { Button } from '../shared/button.tsx';
-import { conesIn } from '../shared/cones.ts';
-import { type GrownStep, isRunLong, useInTurn, useOwnTask } from '../shared/paced.ts';
-import { type SlicedWork, useResult } from '../shared/slices.ts';
-import { appStore, useApp, useAppObject } from '../state/hooks.ts';
-import { useNames, useText } from '../state/text.ts';
+import { getCausalCones } from '../shared/cones.ts';
+import {
+  isRunLong,
+  type TimelineStepWithLength,
+  useDeferredIfRunIsLong,
+  useDeferredMount,
+} from '../shared/throttled-step.ts';
+import { type TimeSlicedWork, useTimeSlicedResult } from '../shared/time-slicing.ts';
+import { appStore, useAppState, useAppStateShallow } from '../state/hooks.ts';
+import { useHostNamer, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
-import { DifferenceTable, EventLinks, Section } from './parts.tsx';
+import { DifferenceTable, EventLinkList, InspectorSection } from './inspector-components.tsx';
 
 interface Props {
   readonly timeline: Timeline;
@@ -23,18 +28,18 @@ interface Props {
 }
 
 /** The event that others are compared with, and its run. Null if there is none, or if its run was undone. */
-function useKept(): { readonly step: number; readonly branch: Branch } | null {
-  return useAppObject(({ compared, branches }) => {
+function useComparedEvent(): { readonly step: number; readonly branch: Branch } | null {
+  return useAppStateShallow(({ compared, branches }) => {
     const branch = branches.find(({ id, timeline }) => id === compared?.branchId && compared.step <= timeline.steps);
     return compared === null || branch === undefined ? null : { step: compared.step, branch };
   });
 }
 
 /** So many steps get their clocks in a few milliseconds. */
-const CLOCKS_AT_ONCE = 5000;
+const CLOCK_BATCH_STEPS = 5000;
 
-function* growClocks(timeline: Timeline, step: number): SlicedWork<true> {
-  for (let to = CLOCKS_AT_ONCE; to < step; to += CLOCKS_AT_ONCE) {
+function* computeClocksInSlices(timeline: Timeline, step: number): TimeSlicedWork<true> {
+  for (let to = CLOCK_BATCH_STEPS; to < step; to += CLOCK_BATCH_STEPS) {
     getLogicalClocks(timeline).growTo(to);
     yield;
   }
@@ -43,77 +48,79 @@ function* growClocks(timeline: Timeline, step: number): SlicedWork<true> {
 
 /** Whether the run stands still and its clocks are known up to a step. A what-if works them out from the start. */
 function useHasClocks(timeline: Timeline, step: number): boolean {
-  const grow = useCallback(() => growClocks(timeline, step), [timeline, step]);
-  return useResult(useApp((state) => state.playing) ? null : grow) !== null;
+  const grow = useCallback(() => computeClocksInSlices(timeline, step), [timeline, step]);
+  return useTimeSlicedResult(useAppState((state) => state.playing) ? null : grow) !== null;
 }
 
 /** Which of two events came first, and what differs between their moments, also in two what-ifs. Nothing while it plays. */
-export function ComparedSection({ timeline, step }: Props) {
+export function EventComparisonSection({ timeline, step }: Props) {
   const { order } = useText();
-  const kept = useKept();
-  const hasClocks = useHasClocks(timeline, kept === null ? 0 : step);
-  if (!hasClocks || kept === null) return null;
-  const isSameRun = kept.branch.timeline === timeline;
-  if (isSameRun && kept.step === step) return <p className="insp-note">{order.kept(step)}</p>;
+  const reference = useComparedEvent();
+  const hasClocks = useHasClocks(timeline, reference === null ? 0 : step);
+  if (!hasClocks || reference === null) return null;
+  const isSameRun = reference.branch.timeline === timeline;
+  if (isSameRun && reference.step === step) return <p className="insp-note">{order.kept(step)}</p>;
   const stamp = getLogicalClocks(timeline).getTimestamp(step);
-  const other = isSameRun ? getLogicalClocks(timeline).getTimestamp(kept.step) : null;
+  const other = isSameRun ? getLogicalClocks(timeline).getTimestamp(reference.step) : null;
   return (
     <>
       {stamp !== null && other !== null && (
-        <Section title={order.title} end={order.lamport(stamp.lamport)}>
-          <Comparison timeline={timeline} step={step} stamp={stamp} otherStep={kept.step} other={other} />
-        </Section>
+        <InspectorSection title={order.title} end={order.lamport(stamp.lamport)}>
+          <Comparison timeline={timeline} step={step} stamp={stamp} otherStep={reference.step} other={other} />
+        </InspectorSection>
       )}
-      <Differences timeline={timeline} step={step} other={kept.branch} otherStep={kept.step} />
+      <Differences timeline={timeline} step={step} other={reference.branch} otherStep={reference.step} />
     </>
   );
 }
 
 /** The clocks of an event, unless a comparison shows them. */
-export function OrderSection({ timeline, step }: Props) {
+export function LogicalClocksSection({ timeline, step }: Props) {
   const { order } = useText();
-  const kept = useKept();
-  const isCompared = kept?.branch.timeline === timeline && kept.step !== step;
+  const reference = useComparedEvent();
+  const isCompared = reference?.branch.timeline === timeline && reference.step !== step;
   const stamp = !useHasClocks(timeline, step) || isCompared ? null : getLogicalClocks(timeline).getTimestamp(step);
   if (stamp === null) return null;
   return (
-    <Section title={order.title} end={order.lamport(stamp.lamport)}>
-      <Vectors stamp={stamp} step={step} other={null} otherStep={0} />
-    </Section>
+    <InspectorSection title={order.title} end={order.lamport(stamp.lamport)}>
+      <VectorClockTable stamp={stamp} step={step} other={null} otherStep={0} />
+    </InspectorSection>
   );
 }
 
-export function CompareButton({ step }: Pick<Props, 'step'>) {
+export function CompareEventButton({ step }: Pick<Props, 'step'>) {
   const { order } = useText();
-  const kept = useKept();
+  const reference = useComparedEvent();
   const { setCompared, branchId } = appStore.getState();
   return (
-    <Button onClick={() => setCompared(kept === null ? { branchId, step } : null)}>
-      {kept === null ? order.keep : order.stop(kept.step)}
+    <Button onClick={() => setCompared(reference === null ? { branchId, step } : null)}>
+      {reference === null ? order.keep : order.stop(reference.step)}
     </Button>
   );
 }
 
 /** What the worlds after two events do not have in common, and where their runs part if they are of two branches. */
 function Differences(props: Props & { readonly other: Branch; readonly otherStep: number }) {
-  const { timeline, step, other, otherStep } = useInTurn(props);
-  const isDue = useOwnTask(isRunLong());
+  const { timeline, step, other, otherStep } = useDeferredIfRunIsLong(props);
+  const isDue = useDeferredMount(isRunLong());
   const { order } = useText();
   const found = useMemo(
     () => (isDue ? diffWorlds(other.timeline.worldAt(otherStep), timeline.worldAt(step)) : null),
     [isDue, timeline, step, other, otherStep],
   );
-  const parting = useMemo(
+  const divergenceStep = useMemo(
     () => (other.timeline === timeline ? null : findDivergenceStep(other.timeline, timeline)),
     [timeline, other],
   );
   const { seekStep } = appStore.getState();
   if (found === null) return null;
   return (
-    <Section title={order.differs}>
-      {parting !== null && (
+    <InspectorSection title={order.differs}>
+      {divergenceStep !== null && (
         <p className="text-buttons">
-          <Button onClick={() => seekStep(Math.min(parting, timeline.steps))}>{order.part(parting)}</Button>
+          <Button onClick={() => seekStep(Math.min(divergenceStep, timeline.steps))}>
+            {order.part(divergenceStep)}
+          </Button>
         </p>
       )}
       {found.length === 0 ? (
@@ -121,7 +128,7 @@ function Differences(props: Props & { readonly other: Branch; readonly otherStep
       ) : (
         <DifferenceTable found={found} titles={[order.moment(otherStep, other.name), order.event(step)]} />
       )}
-    </Section>
+    </InspectorSection>
   );
 }
 
@@ -140,9 +147,9 @@ function Comparison({ timeline, ...pair }: Pair & { readonly timeline: Timeline 
   return (
     <>
       <p>{verdict === 'concurrent' ? <Concurrent {...pair} /> : order.before(first, second)}</p>
-      <Vectors stamp={stamp} step={step} other={other} otherStep={otherStep} />
+      <VectorClockTable stamp={stamp} step={step} other={other} otherStep={otherStep} />
       {verdict !== 'concurrent' && (
-        <Way timeline={timeline} links={findShortestCausalChain(timeline.index, first, second) ?? []} />
+        <CausalPath timeline={timeline} links={findShortestCausalChain(timeline.index, first, second) ?? []} />
       )}
     </>
   );
@@ -150,20 +157,20 @@ function Comparison({ timeline, ...pair }: Pair & { readonly timeline: Timeline 
 
 function Concurrent({ step, stamp, otherStep, other }: Pair) {
   const { order, common } = useText();
-  const name = useNames();
-  const more = (one: LogicalTimestamp, two: LogicalTimestamp): string =>
+  const name = useHostNamer();
+  const listHostsAhead = (one: LogicalTimestamp, two: LogicalTimestamp): string =>
     [...one.vector]
       .filter(([host, known]) => known > (two.vector.get(host) ?? 0))
       .map(([host]) => name(host))
       .join(common.signs.name);
-  return order.concurrent(step, otherStep, more(stamp, other), more(other, stamp));
+  return order.concurrent(step, otherStep, listHostsAhead(stamp, other), listHostsAhead(other, stamp));
 }
 
 /** A row per host; with another event beside it, who knows more. */
-function Vectors(props: Omit<Pair, 'other'> & { readonly other: LogicalTimestamp | null }) {
+function VectorClockTable(props: Omit<Pair, 'other'> & { readonly other: LogicalTimestamp | null }) {
   const { step, stamp, otherStep, other } = props;
   const { order } = useText();
-  const name = useNames();
+  const name = useHostNamer();
   return (
     <table className="value-table">
       <caption className="visually-hidden">{order.vector}</caption>
@@ -186,7 +193,7 @@ function Vectors(props: Omit<Pair, 'other'> & { readonly other: LogicalTimestamp
             <tr key={host}>
               <th scope="row">{name(host)}</th>
               <td>{known}</td>
-              {other !== null && <Sign known={known} otherKnown={other.vector.get(host) ?? 0} />}
+              {other !== null && <ComparisonSign known={known} otherKnown={other.vector.get(host) ?? 0} />}
               {other !== null && <td>{other.vector.get(host) ?? 0}</td>}
             </tr>
           ))}
@@ -195,23 +202,23 @@ function Vectors(props: Omit<Pair, 'other'> & { readonly other: LogicalTimestamp
   );
 }
 
-function Sign({ known, otherKnown }: { readonly known: number; readonly otherKnown: number }) {
+function ComparisonSign({ known, otherKnown }: { readonly known: number; readonly otherKnown: number }) {
   const { order } = useText();
-  const [sign, words] =
+  const [sign, label] =
     known < otherKnown ? ['<', order.less] : known > otherKnown ? ['>', order.more] : ['=', order.same];
-  return <td aria-label={words}>{sign}</td>;
+  return <td aria-label={label}>{sign}</td>;
 }
 
 /** Every line jumps there. */
-function Way({ timeline, links }: { readonly timeline: Timeline; readonly links: readonly CausalChainLink[] }) {
+function CausalPath({ timeline, links }: { readonly timeline: Timeline; readonly links: readonly CausalChainLink[] }) {
   const { order } = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const { index } = timeline;
   const host = (step: number): string => name(index.server(step) ?? 0);
   return (
     <>
       <h4>{order.chain(links.filter(({ by }) => by === 'message').length)}</h4>
-      <EventLinks
+      <EventLinkList
         links={links.map(({ from, to, by }) => ({
           step: to,
           i: 0,
@@ -223,11 +230,11 @@ function Way({ timeline, links }: { readonly timeline: Timeline; readonly links:
 }
 
 /** How far the past of an event reaches, and its future so far: by host, each a way there. Nothing while the run plays. */
-export function ConeSection({ timeline, step, steps }: GrownStep) {
+export function CausalConesSection({ timeline, step, steps }: TimelineStepWithLength) {
   const { order } = useText();
-  const isPlaying = useApp((state) => state.playing);
+  const isPlaying = useAppState((state) => state.playing);
   const cones = useMemo(
-    () => (isPlaying || step > steps ? null : conesIn(timeline, step)),
+    () => (isPlaying || step > steps ? null : getCausalCones(timeline, step)),
     [isPlaying, timeline, step, steps],
   );
   if (cones === null) return null;
@@ -237,24 +244,36 @@ export function ConeSection({ timeline, step, steps }: GrownStep) {
     .hosts.map(({ address }) => address)
     .filter((address) => address !== own);
   return (
-    <Section title={order.cones}>
-      <Reach title={order.past} hosts={others} reach={cones.past} say={order.upTo} none={order.nothingOf} />
-      <Reach title={order.future} hosts={others} reach={cones.future} say={order.from} none={order.notYetAt} />
-    </Section>
+    <InspectorSection title={order.cones}>
+      <ConeBoundary
+        title={order.past}
+        hosts={others}
+        reach={cones.past}
+        formatLabel={order.upTo}
+        none={order.nothingOf}
+      />
+      <ConeBoundary
+        title={order.future}
+        hosts={others}
+        reach={cones.future}
+        formatLabel={order.from}
+        none={order.notYetAt}
+      />
+    </InspectorSection>
   );
 }
 
-interface ReachProps {
+interface ConeBoundaryProps {
   readonly title: string;
   readonly hosts: readonly number[];
   readonly reach: ReadonlyMap<number, number>;
-  readonly say: (host: string, step: number) => string;
+  readonly formatLabel: (host: string, step: number) => string;
   readonly none: (hosts: string) => string;
 }
 
-function Reach({ title, hosts, reach, say, none }: ReachProps) {
+function ConeBoundary({ title, hosts, reach, formatLabel, none }: ConeBoundaryProps) {
   const { signs } = useText().common;
-  const name = useNames();
+  const name = useHostNamer();
   const missing = hosts.filter((host) => !reach.has(host));
   return (
     <>
@@ -265,7 +284,7 @@ function Reach({ title, hosts, reach, say, none }: ReachProps) {
           if (step === undefined) return null;
           return (
             <li key={host}>
-              <Button onClick={() => appStore.getState().seekStep(step)}>{say(name(host), step)}</Button>
+              <Button onClick={() => appStore.getState().seekStep(step)}>{formatLabel(name(host), step)}</Button>
             </li>
           );
         })}

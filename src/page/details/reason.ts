@@ -6,7 +6,7 @@ import { fillTemplate } from '../../texts/text.ts';
 import type { DecisionExplanation, HostNamer } from '../../texts/types.ts';
 
 /** All that Details says about why an event happened. */
-export interface EventReason {
+export interface EventExplanation {
   readonly why: string;
   /** One sentence for each broken rule that had a part in the event. */
   readonly broken: readonly string[];
@@ -14,7 +14,7 @@ export interface EventReason {
 }
 
 /** A decision names the rule that overruled it. Other broken rules show when the event is played again without them. */
-export function reasonOf(event: TraceEvent, timeline: Timeline, text: Messages, name: HostNamer): EventReason {
+export function explainEvent(event: TraceEvent, timeline: Timeline, text: Messages, name: HostNamer): EventExplanation {
   const { sentence, ruling } = text.describe(event, name, getGuaranteeCaveatsAt(timeline, event));
   const decision = 'decision' in event.fact ? event.fact.decision : undefined;
   const others = findBrokenRulesAffectingStep(timeline, event.step)

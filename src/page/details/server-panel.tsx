@@ -8,49 +8,64 @@ import { votersOf } from '../../raft/configuration.ts';
 import { type Durable, followersOf, peersOf, type Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { useMoment } from '../state/hooks.ts';
-import { useNames, useText } from '../state/text.ts';
-import { diskValues, memoryValues, snapshotValues, timerLeftUs, type ValueTable } from './changes.ts';
-import { SINGLE_VALUES, useEditor } from './edit-form.tsx';
-import { DiskAndMemory, Head, Section, Table, useBeginning, Values } from './parts.tsx';
+import { useWorldAtCursor } from '../state/hooks.ts';
+import { useHostNamer, useText } from '../state/text.ts';
 import {
-  ConfigurationSection,
-  DiskPart,
-  FlowPart,
-  ReadsSection,
-  SessionTable,
-  SnapshotPart,
-  TransferSection,
+  formatPersistentState,
+  formatSnapshotState,
+  formatVolatileState,
+  type ServerValueTable,
+  timerLeftUs,
+} from './changes.ts';
+import { SINGLE_VALUE_SERVER_FIELDS, useServerStateEditor } from './edit-form.tsx';
+import {
+  DiskAndMemoryState,
+  InspectorHeader,
+  InspectorSection,
+  InspectorTable,
+  NameValueList,
+  useShowMoreList,
+} from './inspector-components.tsx';
+import {
+  ClientSessionTable,
+  ClusterConfigurationSection,
+  FlowControlSection,
+  LeadershipTransferSection,
+  PendingReadsSection,
+  PendingWritesSection,
+  SnapshotSection,
 } from './server-sections.tsx';
 
 /** A server: disk apart from memory, what it knows of the others, what its machine holds. */
 export function ServerPanel({ host }: { readonly host: ClusterHost }) {
   const text = useText();
-  const name = useNames();
-  const { world } = useMoment();
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
   const { inspector, common } = text;
-  const editor = useEditor(host);
+  const editor = useServerStateEditor(host);
   const member = host.state;
   if (member.kind !== 'server') return null;
   const { raft } = member;
   const status = !host.up ? common.down : common.roles[raft.role];
   const paused = host.paused ? common.signs.part + common.paused : '';
   // The disk of a server that writes is behind its memory: what it holds is what a crash would leave.
-  const written = host.disk ?? raft;
+  const durable = host.disk ?? raft;
   return (
     <>
-      <Head title={name(host.address)} about={`${inspector.roleIn(status, raft.currentTerm)}${paused}`} />
-      <DiskAndMemory
-        disk={written.snapshot === null ? diskValues(written, text, name) : withSnapshot(written, text, name)}
-        memory={memoryValues(raft, text, name)}
-        show={(name, value) => {
-          const field = SINGLE_VALUES.find((single) => single === name);
+      <InspectorHeader title={name(host.address)} about={`${inspector.roleIn(status, raft.currentTerm)}${paused}`} />
+      <DiskAndMemoryState
+        disk={
+          durable.snapshot === null ? formatPersistentState(durable, text, name) : withSnapshot(durable, text, name)
+        }
+        memory={formatVolatileState(raft, text, name)}
+        renderValue={(name, value) => {
+          const field = SINGLE_VALUE_SERVER_FIELDS.find((single) => single === name);
           return field === undefined ? value : editor.value({ field }, field, value);
         }}
       />
       {editor.form}
       {host.up && (
-        <Values
+        <NameValueList
           rows={[
             ...clockRows(host.clock, world.nowUs, text),
             [inspector.electionTimer, <TimerValue key="e" world={world} host={host} timer={ELECTION_TIMER} />],
@@ -59,15 +74,15 @@ export function ServerPanel({ host }: { readonly host: ClusterHost }) {
           ]}
         />
       )}
-      <DiskPart host={host} />
-      <ConfigurationSection server={raft} />
-      <TransferSection server={raft} />
-      <ReadsSection server={raft} localUs={readClockAt(host.clock, world.nowUs)} />
-      <SnapshotPart server={raft} />
-      <KnownOfOthers host={host} server={raft} />
-      <FlowPart server={raft} />
-      <KeyValues host={host} contents={member.machine.contents} />
-      <SessionTable sessions={member.machine.sessions} />
+      <PendingWritesSection host={host} />
+      <ClusterConfigurationSection server={raft} />
+      <LeadershipTransferSection server={raft} />
+      <PendingReadsSection server={raft} localUs={readClockAt(host.clock, world.nowUs)} />
+      <SnapshotSection server={raft} />
+      <PeersSection host={host} server={raft} />
+      <FlowControlSection server={raft} />
+      <KeyValueSection host={host} contents={member.machine.contents} />
+      <ClientSessionTable sessions={member.machine.sessions} />
     </>
   );
 }
@@ -78,8 +93,8 @@ function clockRows(clock: HostClock, nowUs: number, { inspector, clockRate }: Me
   return [[inspector.clock, inspector.clockReads(clockRate(clock.ratePpm), formatMs(readClockAt(clock, nowUs)))]];
 }
 
-function withSnapshot(written: Durable, text: Messages, name: HostNamer): ValueTable {
-  return new Map([...diskValues(written, text, name), ...snapshotValues(written, text)]);
+function withSnapshot(durable: Durable, text: Messages, name: HostNamer): ServerValueTable {
+  return new Map([...formatPersistentState(durable, text, name), ...formatSnapshotState(durable, text)]);
 }
 
 function TimerValue({
@@ -100,10 +115,10 @@ function TimerValue({
 const FOLLOWER_VALUES = ['matchIndex', 'nextIndex'] as const;
 
 /** What a leader keeps for each follower; who answered a candidate. */
-function KnownOfOthers({ host, server }: { readonly host: ClusterHost; readonly server: Server }): ReactNode {
+function PeersSection({ host, server }: { readonly host: ClusterHost; readonly server: Server }): ReactNode {
   const { inspector, common } = useText();
-  const name = useNames();
-  const editor = useEditor(host);
+  const name = useHostNamer();
+  const editor = useServerStateEditor(host);
   const others = server.role === 'leader' ? followersOf(server) : peersOf(server);
   if (others.length === 0) return null;
   const poll = getVoteTally(server);
@@ -112,20 +127,20 @@ function KnownOfOthers({ host, server }: { readonly host: ClusterHost; readonly 
     const answer = (id: number): string =>
       granted.includes(id) ? inspector.votesFor : refused.includes(id) ? inspector.votesAgainst : inspector.votesOpen;
     return (
-      <Section title={isPre ? inspector.preVotes : inspector.votes}>
-        <Values
+      <InspectorSection title={isPre ? inspector.preVotes : inspector.votes}>
+        <NameValueList
           rows={votersOf(server.configuration).map(
             (id) => [name(id), editor.value({ field: 'votes' }, `votes, ${name(id)}`, answer(id))] as const,
           )}
         />
         {editor.form}
-      </Section>
+      </InspectorSection>
     );
   }
   if (server.role !== 'leader') return null;
   return (
-    <Section title={inspector.followers}>
-      <Table
+    <InspectorSection title={inspector.followers}>
+      <InspectorTable
         head={[common.server, ...FOLLOWER_VALUES]}
         rows={others.map((id) => [
           name(id),
@@ -135,21 +150,24 @@ function KnownOfOthers({ host, server }: { readonly host: ClusterHost; readonly 
         ])}
       />
       {editor.form}
-    </Section>
+    </InspectorSection>
   );
 }
 
-function KeyValues(props: { readonly host: ClusterHost; readonly contents: ReadonlyMap<string, number | string> }) {
+function KeyValueSection(props: {
+  readonly host: ClusterHost;
+  readonly contents: ReadonlyMap<string, number | string>;
+}) {
   const { host, contents } = props;
   const { inspector, edits } = useText();
-  const editor = useEditor(host);
-  const [shown, more] = useBeginning([...contents]);
+  const editor = useServerStateEditor(host);
+  const [shown, more] = useShowMoreList([...contents]);
   return (
-    <Section title={inspector.keyValue}>
+    <InspectorSection title={inspector.keyValue}>
       {contents.size === 0 ? (
         <p className="insp-note">{inspector.noKeys}</p>
       ) : (
-        <Values
+        <NameValueList
           rows={shown.map(
             ([key, value]) =>
               [key, editor.value({ field: 'contents', key }, `${edits.contents} ${key}`, String(value))] as const,
@@ -158,27 +176,27 @@ function KeyValues(props: { readonly host: ClusterHost; readonly contents: Reado
       )}
       {more}
       {editor.form}
-    </Section>
+    </InspectorSection>
   );
 }
 
 /** A process of a lesson: what it remembers. */
 export function ProcessPanel({ host, process }: { readonly host: ClusterHost; readonly process: ProcessMember }) {
   const { inspector, lessons, clockRate, fieldsOf } = useText();
-  const name = useNames();
-  const { world } = useMoment();
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
   const { clock } = host;
   const status = !host.up ? lessons.down : host.paused ? lessons.paused : process.leads ? lessons.coordinates : '';
   const fields = fieldsOf(process.values, name).filter(([, value]) => value !== '');
   const reads = inspector.clockReads(clockRate(getClockRate(clock)), formatMs(readClockAt(clock, world.nowUs)));
   return (
     <>
-      <Head title={name(host.address)} about={status} />
+      <InspectorHeader title={name(host.address)} about={status} />
       {host.up && (
-        <Section title={lessons.remembers}>
+        <InspectorSection title={lessons.remembers}>
           {fields.length === 0 && <p className="insp-note">{lessons.remembersNothing}</p>}
-          <Values rows={clock === null ? fields : [...fields, [inspector.clock, reads]]} />
-        </Section>
+          <NameValueList rows={clock === null ? fields : [...fields, [inspector.clock, reads]]} />
+        </InspectorSection>
       )}
     </>
   );

@@ -14,65 +14,77 @@ import { followersOf, type Leader, type Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { subscribeFrame } from '../state/frame.ts';
-import { useApp, useTimeline } from '../state/hooks.ts';
-import { useNames, useText } from '../state/text.ts';
-import { type Row, Section, Table, useBeginning, ValueSection, Values } from './parts.tsx';
+import { useAppState, useCurrentTimeline } from '../state/hooks.ts';
+import { useHostNamer, useText } from '../state/text.ts';
+import {
+  InspectorSection,
+  InspectorTable,
+  NameValueList,
+  type NameValueRow,
+  NameValueSection,
+  useShowMoreList,
+} from './inspector-components.tsx';
 
 /** Who counts for a server, whether it knows that for sure, and how far a change is. */
-export function ConfigurationSection({ server }: { readonly server: Server }) {
+export function ClusterConfigurationSection({ server }: { readonly server: Server }) {
   const { inspector, common } = useText();
-  const name = useNames();
-  const isOn = useApp((state) => (state.scenario.raft?.membership ?? 'off') !== 'off');
+  const name = useHostNamer();
+  const isOn = useAppState((state) => (state.scenario.raft?.membership ?? 'off') !== 'off');
   if (!isOn) return null;
   const { configuration, configurationIndex: index, commitIndex } = server;
   const { voters, learners, old } = configuration;
   const list = (servers: readonly number[]): string => servers.map(name).join(common.signs.name);
-  const rows: Row[] = [
+  const rows: NameValueRow[] = [
     ...(old === null ? [] : [[inspector.oldVoters, list(old)] as const]),
     [old === null ? inspector.voters : inspector.newVoters, voters.length === 0 ? common.none : list(voters)],
     ...(learners.length === 0 ? [] : [[inspector.learners, list(learners)] as const]),
     [inspector.from, index === 0 ? inspector.initially : inspector.fromIndex(index, index <= commitIndex)],
   ];
   const change = server.role === 'leader' ? changeRows(server, inspector, name) : [];
-  return <ValueSection title={inspector.configuration} rows={[...rows, ...change]} />;
+  return <NameValueSection title={inspector.configuration} rows={[...rows, ...change]} />;
 }
 
-function changeRows(leader: Leader, words: Messages['inspector'], name: (id: number) => string): Row[] {
+function changeRows(leader: Leader, labels: Messages['inspector'], name: (id: number) => string): NameValueRow[] {
   const { change, configuration, log } = leader;
   const catchUp = change?.catchUp ?? null;
   if (catchUp !== null) {
-    return catchUp.servers.map((id): Row => {
-      const has = leader.matchIndex[id] ?? 0;
-      return [words.catchesUp(name(id)), words.round(catchUp.round, has, catchUp.endIndex)];
+    return catchUp.servers.map((id): NameValueRow => {
+      const matchIndex = leader.matchIndex[id] ?? 0;
+      return [labels.catchesUp(name(id)), labels.round(catchUp.round, matchIndex, catchUp.endIndex)];
     });
   }
   if (leader.configurationIndex <= leader.commitIndex) return [];
   const holders = [leader.id, ...followersOf(leader)].filter(
     (id) => (id === leader.id ? leader.durableIndex : (leader.matchIndex[id] ?? 0)) >= log.lastIndex,
   );
-  return quorumRows(configuration, holders, words);
+  return quorumRows(configuration, holders, labels);
 }
 
 /** How many of each half store the end of the leader's log: both have to be enough. */
-function quorumRows({ voters, old }: Configuration, holders: readonly number[], words: Messages['inspector']): Row[] {
-  const row = (label: string, half: readonly number[]): Row => [
+function quorumRows(
+  { voters, old }: Configuration,
+  holders: readonly number[],
+  labels: Messages['inspector'],
+): NameValueRow[] {
+  const row = (label: string, half: readonly number[]): NameValueRow => [
     label,
-    words.storedOf(countVotersAmong(half, holders), half.length, majorityOf(half.length)),
+    labels.storedOf(countVotersAmong(half, holders), half.length, majorityOf(half.length)),
   ];
-  return old === null ? [row(words.storedBoth, voters)] : [row(words.storedOld, old), row(words.storedNew, voters)];
+  return old === null ? [row(labels.storedBoth, voters)] : [row(labels.storedOld, old), row(labels.storedNew, voters)];
 }
 
 /** How far a leader is that hands over; nothing where nobody does. */
-export function TransferSection({ server }: { readonly server: Server }) {
+export function LeadershipTransferSection({ server }: { readonly server: Server }) {
   const { inspector } = useText();
-  const name = useNames();
+  const name = useHostNamer();
   if (server.role !== 'leader' || server.transfer === null) return null;
   const { to, startedUs } = server.transfer;
-  const has = server.matchIndex[to] ?? 0;
+  const matchIndex = server.matchIndex[to] ?? 0;
   const { lastIndex } = server.log;
-  const progress = has >= lastIndex ? inspector.transferReady : inspector.transferProgress(has, lastIndex);
+  const progress =
+    matchIndex >= lastIndex ? inspector.transferReady : inspector.transferProgress(matchIndex, lastIndex);
   return (
-    <ValueSection
+    <NameValueSection
       title={inspector.transfer}
       rows={[
         [inspector.transferTo, name(to)],
@@ -85,25 +97,27 @@ export function TransferSection({ server }: { readonly server: Server }) {
 }
 
 /** A leader's lease and rounds, and the reads that wait at a server; nothing where nobody reads past the log. */
-export function ReadsSection({ server, localUs }: { readonly server: Server; readonly localUs: number }) {
+export function PendingReadsSection({ server, localUs }: { readonly server: Server; readonly localUs: number }) {
   const text = useText();
-  const name = useNames();
-  const keepsLease = useApp((state) => state.scenario.raft?.reads === 'lease');
+  const name = useHostNamer();
+  const usesLease = useAppState((state) => state.scenario.raft?.reads === 'lease');
   const { inspector } = text;
   const leads = server.role === 'leader';
-  const [reads, more] = useBeginning(server.reads.toArray());
-  const rows = reads.map((read) => [askedBy(read, name), waitsFor(read, server, text, name)] as const);
+  const [reads, more] = useShowMoreList(server.reads.toArray());
+  const rows = reads.map(
+    (read) => [describeRequester(read, name), describeReadStatus(read, server, text, name)] as const,
+  );
   const rounds =
     leads && server.rounds.started > 0
       ? [[inspector.readRound, inspector.roundOf(server.rounds.confirmed, server.rounds.started)] as const]
       : [];
-  const lease = leads && keepsLease ? [[inspector.lease, leaseText(server, localUs, text)] as const] : [];
+  const lease = leads && usesLease ? [[inspector.lease, leaseText(server, localUs, text)] as const] : [];
   if (lease.length + rounds.length + rows.length === 0) return null;
   return (
-    <Section title={inspector.reads}>
-      <Values rows={[...lease, ...rounds, ...rows]} />
+    <InspectorSection title={inspector.reads}>
+      <NameValueList rows={[...lease, ...rounds, ...rows]} />
       {more}
-    </Section>
+    </InspectorSection>
   );
 }
 
@@ -114,12 +128,12 @@ function leaseText(leader: Leader, localUs: number, { inspector }: Messages): st
   return mayBeReplacedByOrder(leader) ? inspector.leaseVoid : inspector.leaseLeft(formatMs(leaseUntilUs - localUs));
 }
 
-function askedBy({ asker, tag }: WaitingRead, name: HostNamer): string {
+function describeRequester({ asker, tag }: WaitingRead, name: HostNamer): string {
   const of = `${formatAddress(tag.client)} #${tag.request}`;
   return asker.type === 'server' ? `${of} (${name(asker.id)})` : `${formatCommandLabel(asker.command)} (${of})`;
 }
 
-function waitsFor(read: WaitingRead, server: Server, { inspector }: Messages, name: HostNamer): string {
+function describeReadStatus(read: WaitingRead, server: Server, { inspector }: Messages, name: HostNamer): string {
   const { readWaits } = inspector;
   const { readIndex, round, leader, confirmed, asker } = read;
   if (confirmed) return readWaits.apply(Math.max(readIndex ?? 0, asker.type === 'client' ? asker.minIndex : 0));
@@ -128,23 +142,26 @@ function waitsFor(read: WaitingRead, server: Server, { inspector }: Messages, na
 }
 
 /** What a server's snapshot holds, what of one arrives or is being sent, and how long until the next. */
-export function SnapshotPart({ server }: { readonly server: Server }) {
+export function SnapshotSection({ server }: { readonly server: Server }) {
   const { inspector } = useText();
-  const name = useNames();
-  const raft = useApp((state) => state.scenario.raft);
+  const name = useHostNamer();
+  const raft = useAppState((state) => state.scenario.raft);
   const { snapshot, partial } = server;
-  const [items, more] = useBeginning(
+  const [items, more] = useShowMoreList(
     snapshot === null ? [] : listSortedKeyValues(machineFromSnapshotData(snapshot.data)),
   );
-  const rows = items.map(([key, value]): Row => [key, String(value)]);
+  const rows = items.map(([key, value]): NameValueRow => [key, String(value)]);
   if (partial !== null) {
     const part = inspector.snapshotPart(partial.received, partial.snapshot.data.size);
     rows.push([inspector.partialSnapshot(name(partial.leaderId)), part]);
   }
   if (server.role === 'leader') {
-    server.installing.forEach((place, id) => {
-      if (place === null) return;
-      rows.push([inspector.sendingSnapshot(name(id)), inspector.snapshotPart(place.offset, place.snapshot.data.size)]);
+    server.installing.forEach((transfer, id) => {
+      if (transfer === null) return;
+      rows.push([
+        inspector.sendingSnapshot(name(id)),
+        inspector.snapshotPart(transfer.offset, transfer.snapshot.data.size),
+      ]);
     });
   }
   const entries = raft?.snapshotEntries ?? 0;
@@ -155,33 +172,33 @@ export function SnapshotPart({ server }: { readonly server: Server }) {
   if (rows.length === 0 && snapshot === null) return null;
   const end = snapshot === null ? undefined : inspector.snapshotEnd(snapshot.lastIndex, snapshot.lastTerm);
   return (
-    <Section title={inspector.snapshot} {...(end !== undefined && { end })}>
-      <Values rows={rows} />
+    <InspectorSection title={inspector.snapshot} {...(end !== undefined && { end })}>
+      <NameValueList rows={rows} />
       {more}
-    </Section>
+    </InspectorSection>
   );
 }
 
 /** How a leader sends to each follower, and how much of the window is used; nothing without `pipelining`. */
-export function FlowPart({ server }: { readonly server: Server }) {
+export function FlowControlSection({ server }: { readonly server: Server }) {
   const { inspector, common } = useText();
-  const name = useNames();
-  const { raft } = useTimeline().spec;
+  const name = useHostNamer();
+  const { raft } = useCurrentTimeline().spec;
   if (server.role !== 'leader') return null;
   const rows = followersOf(server).flatMap((id) => {
     const flow = getReplicationFlow(server, id, raft);
     return flow === null ? [] : [[name(id), common.flow(flow.state, flow.underWay, flow.window)] as const];
   });
-  return <ValueSection title={inspector.flows} rows={rows} />;
+  return <NameValueSection title={inspector.flows} rows={rows} />;
 }
 
 /** The sessions in the machine of a server, with the responses that they keep. Nothing while there are none. */
-export function SessionTable({ sessions }: { readonly sessions: Sessions }) {
+export function ClientSessionTable({ sessions }: { readonly sessions: Sessions }) {
   const { inspector, resultOf, common } = useText();
   if (sessions.size === 0) return null;
   return (
-    <Section title={inspector.sessions}>
-      <Table
+    <InspectorSection title={inspector.sessions}>
+      <InspectorTable
         head={['id', inspector.lastUsed, inspector.responses]}
         rows={[...sessions.values()].map(({ id, usedIndex, responses }) => [
           String(id),
@@ -191,32 +208,32 @@ export function SessionTable({ sessions }: { readonly sessions: Sessions }) {
             .join(common.signs.part),
         ])}
       />
-    </Section>
+    </InspectorSection>
   );
 }
 
 type Write = ClusterHost['writes'][number];
 
 /** The writes under way in their order, how far each is, and what may not leave before it is durable. */
-export function DiskPart({ host }: { readonly host: ClusterHost }) {
+export function PendingWritesSection({ host }: { readonly host: ClusterHost }) {
   const { inspector } = useText();
-  const [writes, more] = useBeginning(host.writes);
+  const [writes, more] = useShowMoreList(host.writes);
   if (!host.up || host.writes.length === 0) return null;
   return (
-    <Section title={inspector.diskQueue} end={inspector.pendingWrite(host.writes.length)}>
+    <InspectorSection title={inspector.diskQueue} end={inspector.pendingWrite(host.writes.length)}>
       <ol className="insp-operations">
         {writes.map((write) => (
           <WriteItem key={write.ordinal} write={write} />
         ))}
       </ol>
       {more}
-    </Section>
+    </InspectorSection>
   );
 }
 
 function WriteItem({ write }: { readonly write: Write }) {
   const text = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const { inspector } = text;
   const { disk, ordinal, dueAtUs, sends } = write;
   return (
@@ -225,12 +242,12 @@ function WriteItem({ write }: { readonly write: Write }) {
         {disk === null ? inspector.write(ordinal) : inspector.writeOf(ordinal, disk.currentTerm, disk.log.lastIndex)}
       </span>
       <span>{inspector.durableAt(formatMs(dueAtUs))}</span>
-      <WriteFill write={write} />
+      <WriteProgressBar write={write} />
       {sends.length > 0 && (
         <ul>
-          {sends.map(({ to, message }, place) => (
+          {sends.map(({ to, message }, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the same message may wait twice, and their order is fixed
-            <li key={place}>{inspector.waitsForDisk(text.nounOf(message), name(to))}</li>
+            <li key={index}>{inspector.waitsForDisk(text.nounOf(message), name(to))}</li>
           ))}
         </ul>
       )}
@@ -239,7 +256,7 @@ function WriteItem({ write }: { readonly write: Write }) {
 }
 
 /** Filled by reference, once per frame. */
-function WriteFill({ write }: { readonly write: Write }) {
+function WriteProgressBar({ write }: { readonly write: Write }) {
   const bar = useRef<HTMLProgressElement>(null);
   useEffect(
     () =>

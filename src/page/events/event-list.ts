@@ -6,12 +6,12 @@ import { pickPrincipalEvent } from '../../texts/principal.ts';
 type StepFilter = 'all' | StepMarkName;
 
 /** The marks of several kinds in one number. */
-export function marksOf(kinds: readonly StepMarkName[]): number {
+export function toMarkBitmask(kinds: readonly StepMarkName[]): number {
   return kinds.reduce((marks, kind) => marks | StepMark[kind], 0);
 }
 
 /** What is listed: steps of a kind, of a host; heartbeats that follow each other in one line. */
-export interface ListChoice {
+export interface EventListFilter {
   readonly kind: StepFilter;
   /** Null: of all hosts and of the network. */
   readonly host: number | null;
@@ -19,7 +19,7 @@ export interface ListChoice {
 }
 
 /** A line of the list. `i`: the event that it shows, -1 for what the step is told by. More than one step: heartbeats. */
-export interface Line {
+export interface EventListRow {
   readonly from: number;
   readonly to: number;
   readonly i: number;
@@ -28,7 +28,7 @@ export interface Line {
 }
 
 /** Something found: an event of a step. */
-export interface FoundEvent {
+export interface EventSearchHit {
   readonly step: number;
   readonly i: number;
 }
@@ -39,7 +39,7 @@ export interface FoundEvent {
  */
 export class EventList {
   private readonly timeline: Timeline;
-  private readonly choice: ListChoice;
+  private readonly filter: EventListFilter;
   private readonly from: number[] = [];
   private readonly to: number[] = [];
   private readonly events: number[] = [];
@@ -47,22 +47,22 @@ export class EventList {
   private seen = 0;
   private foundLines = 0;
 
-  constructor(timeline: Timeline, choice: ListChoice) {
+  constructor(timeline: Timeline, filter: EventListFilter) {
     this.timeline = timeline;
-    this.choice = choice;
+    this.filter = filter;
   }
 
   get count(): number {
     return this.from.length;
   }
 
-  at(place: number): Line {
-    const from = this.from[place] ?? 0;
-    return { from, to: this.to[place] ?? from, i: this.events[place] ?? -1, isInner: false };
+  at(rowIndex: number): EventListRow {
+    const from = this.from[rowIndex] ?? 0;
+    return { from, to: this.to[rowIndex] ?? from, i: this.events[rowIndex] ?? -1, isInner: false };
   }
 
   /** The place of the line that a step is in, or of the last one before it; -1 when there is none. */
-  placeOf(step: number): number {
+  findRowIndex(step: number): number {
     let low = -1;
     let high = this.from.length - 1;
     while (low < high) {
@@ -77,22 +77,22 @@ export class EventList {
 
   /** Takes in all steps up to this one. */
   growTo(step: number): void {
-    for (; this.seen <= step; this.seen++) if (this.isChosen(this.seen)) this.add(this.seen, -1);
+    for (; this.seen <= step; this.seen++) if (this.matchesFilter(this.seen)) this.add(this.seen, -1);
   }
 
   /** Takes in what has been found, which only grows. What is known `ahead` of it stands after it, until the next time. */
-  growBy(found: readonly FoundEvent[], ahead: readonly FoundEvent[] = []): void {
+  appendHits(found: readonly EventSearchHit[], ahead: readonly EventSearchHit[] = []): void {
     for (const list of [this.from, this.to, this.events]) list.length = this.foundLines;
     for (; this.seen < found.length; this.seen++) {
       const one = found[this.seen];
-      if (one !== undefined && this.isChosen(one.step)) this.add(one.step, one.i);
+      if (one !== undefined && this.matchesFilter(one.step)) this.add(one.step, one.i);
     }
     this.foundLines = this.count;
-    for (const { step, i } of ahead) if (this.isChosen(step)) this.add(step, i);
+    for (const { step, i } of ahead) if (this.matchesFilter(step)) this.add(step, i);
   }
 
-  private isChosen(step: number): boolean {
-    const { kind, host } = this.choice;
+  private matchesFilter(step: number): boolean {
+    const { kind, host } = this.filter;
     const { index } = this.timeline;
     if (kind !== 'all' && (index.marks(step) & StepMark[kind]) === 0) return false;
     return host === null || index.server(step) === host;
@@ -100,7 +100,7 @@ export class EventList {
 
   private add(step: number, i: number): void {
     const last = this.from.length - 1;
-    if (this.choice.folds && i < 0 && this.beats(step) && this.beats(this.to[last] ?? -1)) {
+    if (this.filter.folds && i < 0 && this.isHeartbeat(step) && this.isHeartbeat(this.to[last] ?? -1)) {
       this.to[last] = step;
       return;
     }
@@ -109,85 +109,89 @@ export class EventList {
     this.events.push(i);
   }
 
-  private beats(step: number): boolean {
+  private isHeartbeat(step: number): boolean {
     return step >= 0 && (this.timeline.index.marks(step) & StepMark.heartbeat) !== 0;
   }
 
   /** The steps of a line. */
-  stepsOf({ from, to }: Line): readonly number[] {
+  listSteps({ from, to }: EventListRow): readonly number[] {
     const steps: number[] = [];
-    for (let step = from; step <= to; step++) if (this.isChosen(step)) steps.push(step);
+    for (let step = from; step <= to; step++) if (this.matchesFilter(step)) steps.push(step);
     return steps;
   }
 }
 
 /** A list in which some lines are open: what they hold follows them. */
-export interface OpenedList {
+export interface ExpandedEventList {
   readonly count: number;
-  readonly at: (place: number) => Line;
-  readonly placeOf: (step: number) => number;
+  readonly at: (rowIndex: number) => EventListRow;
+  readonly findRowIndex: (step: number) => number;
 }
 
 /** `open`: by the first step of a line, what it holds. */
-export function withOpen(list: EventList, open: ReadonlyMap<number, readonly Line[]>): OpenedList {
-  const places = [...open]
-    .map(([step, lines]) => ({ place: list.placeOf(step), step, lines }))
-    .filter(({ place, step }) => place >= 0 && list.at(place).from === step)
+export function withExpandedRows(
+  list: EventList,
+  open: ReadonlyMap<number, readonly EventListRow[]>,
+): ExpandedEventList {
+  const expandedRows = [...open]
+    .map(([step, lines]) => ({ place: list.findRowIndex(step), step, lines }))
+    .filter(({ place: rowIndex, step }) => rowIndex >= 0 && list.at(rowIndex).from === step)
     .sort((a, b) => a.place - b.place);
-  const inside = places.reduce((sum, { lines }) => sum + lines.length, 0);
-  const at = (wanted: number): Line => {
+  const inside = expandedRows.reduce((sum, { lines }) => sum + lines.length, 0);
+  const at = (wanted: number): EventListRow => {
     let before = 0;
-    for (const { place, lines } of places) {
-      if (wanted <= place + before) break;
-      const inner = lines[wanted - before - place - 1];
+    for (const { place: rowIndex, lines } of expandedRows) {
+      if (wanted <= rowIndex + before) break;
+      const inner = lines[wanted - before - rowIndex - 1];
       if (inner !== undefined) return inner;
       before += lines.length;
     }
     return list.at(wanted - before);
   };
-  const placeOf = (step: number): number => {
-    const place = list.placeOf(step);
+  const findRowIndex = (step: number): number => {
+    const rowIndex = list.findRowIndex(step);
     let before = 0;
-    for (const opened of places) {
-      if (opened.place >= place) {
-        const inner = opened.place === place ? opened.lines.findIndex((line) => line.from === step && line.i < 0) : -1;
-        return place + before + inner + 1;
+    for (const opened of expandedRows) {
+      if (opened.place >= rowIndex) {
+        const inner =
+          opened.place === rowIndex ? opened.lines.findIndex((line) => line.from === step && line.i < 0) : -1;
+        return rowIndex + before + inner + 1;
       }
       before += opened.lines.length;
     }
-    return place + before;
+    return rowIndex + before;
   };
-  return { count: list.count + inside, at, placeOf };
+  return { count: list.count + inside, at, findRowIndex };
 }
 
-const MOST_KEPT = 2000;
+const MAX_CACHE_SIZE = 2000;
 /** Steps that are wanted closer together than this are explained in one go, with those between them. */
-const GAP = 20;
+const MAX_BATCH_GAP = 20;
 
 /** What a step is told by never changes while its timeline lives. */
-const kept = new WeakMap<Timeline, Map<number, TraceEvent | null>>();
+const caches = new WeakMap<Timeline, Map<number, TraceEvent | null>>();
 
 /**
  * The event that each of some ascending steps is told by; null for a step without one. Rows of a list lie close
  * together: explaining them in one go takes a fraction of the time that each by itself would.
  */
-export function toldBy(timeline: Timeline, steps: readonly number[]): (TraceEvent | null)[] {
-  const known = keptFor(timeline);
-  const missing = steps.filter((step) => step <= timeline.steps && !known.has(step));
+export function getPrincipalEvents(timeline: Timeline, steps: readonly number[]): (TraceEvent | null)[] {
+  const cache = getCache(timeline);
+  const missing = steps.filter((step) => step <= timeline.steps && !cache.has(step));
   for (let first = 0; first < missing.length; ) {
     let last = first;
-    while ((missing[last + 1] ?? Infinity) - (missing[last] ?? 0) <= GAP) last++;
+    while ((missing[last + 1] ?? Infinity) - (missing[last] ?? 0) <= MAX_BATCH_GAP) last++;
     timeline.visitEvents(missing[first] ?? 0, missing[last] ?? 0, (step, events) => {
-      if (!known.has(step)) known.set(step, pickPrincipalEvent(events));
+      if (!cache.has(step)) cache.set(step, pickPrincipalEvent(events));
     });
     first = last + 1;
   }
-  return steps.map((step) => known.get(step) ?? null);
+  return steps.map((step) => cache.get(step) ?? null);
 }
 
-function keptFor(timeline: Timeline): Map<number, TraceEvent | null> {
-  const known = kept.get(timeline) ?? new Map<number, TraceEvent | null>();
-  if (known.size > MOST_KEPT) known.clear();
-  kept.set(timeline, known);
-  return known;
+function getCache(timeline: Timeline): Map<number, TraceEvent | null> {
+  const cache = caches.get(timeline) ?? new Map<number, TraceEvent | null>();
+  if (cache.size > MAX_CACHE_SIZE) cache.clear();
+  caches.set(timeline, cache);
+  return cache;
 }

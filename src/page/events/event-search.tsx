@@ -10,16 +10,16 @@ import type { QueryProblem } from '../../run/query/syntax.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { startScheduling } from '../choices/scheduling.ts';
-import { copyState, JUMPS } from '../menus/commands.ts';
+import { startManualScheduling } from '../choices/scheduling.ts';
+import { copyStateToClipboard, JUMP_EVENT_KINDS } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
-import { Looking, type Scanning } from '../shared/looking.tsx';
-import { contextOf } from '../state/command.ts';
-import { appStore, useApp, worldOf } from '../state/hooks.ts';
+import { type ScanProgress, ScanProgressBar } from '../shared/scan-progress.tsx';
+import { createCommandContext } from '../state/command.ts';
+import { appStore, getWorldAtCursor, useAppState } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
-import { wantsSearch } from '../state/panels.ts';
-import { useNames, useText } from '../state/text.ts';
-import type { FoundEvent, ListChoice } from './event-list.ts';
+import { searchFocusRequestStore } from '../state/panels.ts';
+import { useHostNamer, useText } from '../state/text.ts';
+import type { EventListFilter, EventSearchHit } from './event-list.ts';
 
 const KINDS = [
   'all',
@@ -31,18 +31,18 @@ const KINDS = [
   'logChanged',
   'violation',
 ] as const;
-const MOST_WORDS = 12;
+const MAX_COMPLETIONS = 12;
 
 interface Props {
-  readonly choice: ListChoice;
+  readonly choice: EventListFilter;
   readonly hosts: readonly number[];
-  readonly onChange: (choice: ListChoice) => void;
+  readonly onChange: (choice: EventListFilter) => void;
 }
 
 /** Which events are listed: of a kind, of a host, with heartbeats one by one or in one line. */
 function EventFilters({ choice, hosts, onChange }: Props) {
   const { events } = useText();
-  const name = useNames();
+  const name = useHostNamer();
   return (
     <>
       <select
@@ -77,14 +77,15 @@ function EventFilters({ choice, hosts, onChange }: Props) {
 }
 
 /** Ways through the run, event by event or to the next of a kind, and the other tools of a debugger. */
-export function EventTools(filters: Props) {
+export function EventListToolbar(filters: Props) {
   const [areAllShown, setAllShown] = useState(false);
   const { events, menus, transport } = useText();
-  const [mark, setMark] = useState<(typeof JUMPS)[number] | null>(null);
-  const isLesson = useApp((state) => state.scenario.lesson !== undefined);
+  const [mark, setMark] = useState<(typeof JUMP_EVENT_KINDS)[number] | null>(null);
+  const isLesson = useAppState((state) => state.scenario.lesson !== undefined);
   const { jump, stepBack, stepForward } = appStore.getState();
   const what = mark === null ? events.anyEvent : transport.kinds[mark];
-  const copy = (): void => void copyState(contextOf(worldOf(appStore.getState()), appStore.getState()));
+  const copy = (): void =>
+    void copyStateToClipboard(createCommandContext(getWorldAtCursor(appStore.getState()), appStore.getState()));
   return (
     <>
       <span className="events-steps">
@@ -97,10 +98,10 @@ export function EventTools(filters: Props) {
         <select
           aria-label={transport.jumpTo}
           value={mark ?? ''}
-          onChange={({ target }) => setMark(JUMPS.find((kind) => kind === target.value) ?? null)}
+          onChange={({ target }) => setMark(JUMP_EVENT_KINDS.find((kind) => kind === target.value) ?? null)}
         >
           <option value="">{events.by(events.anyEvent)}</option>
-          {JUMPS.map((kind) => (
+          {JUMP_EVENT_KINDS.map((kind) => (
             <option key={kind} value={kind}>
               {events.by(transport.kinds[kind])}
             </option>
@@ -114,7 +115,7 @@ export function EventTools(filters: Props) {
         <EventFilters {...filters} />
         <Button onClick={() => openDialog({ kind: 'breakpoints' })}>{menus.breakpoints}</Button>
         {!isLesson && <Button onClick={() => openDialog({ kind: 'watches' })}>{menus.watches}</Button>}
-        <Button onClick={startScheduling}>{menus.choose}</Button>
+        <Button onClick={startManualScheduling}>{menus.choose}</Button>
         <Button onClick={copy}>{events.copyState}</Button>
       </div>
     </>
@@ -122,28 +123,28 @@ export function EventTools(filters: Props) {
 }
 
 interface SearchProps {
-  readonly written: string;
-  readonly onWrite: (written: string) => void;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
   readonly problem: QueryProblem | null;
   readonly servers: number;
   /** How many were found; null while nothing is looked for. */
   readonly count: number | null;
-  readonly scanning: Scanning;
+  readonly scanning: ScanProgress;
   /** To the first that was found. */
   readonly onEnter: () => void;
 }
 
 /** Words or a condition to look for in all events of the run. */
-export function EventSearchField({ written, onWrite, problem, servers, count, scanning, onEnter }: SearchProps) {
+export function EventSearchField({ value, onChange, problem, servers, count, scanning, onEnter }: SearchProps) {
   const text = useText();
   const { events } = text;
   const input = useRef<HTMLInputElement>(null);
   const [caret, setCaret] = useState(0);
   const id = useId();
-  useFocusWhenWanted(input);
-  const { from, words } = getQueryCompletions(written, caret, servers);
-  const before = written.slice(0, from);
-  const goesOn = before === '' && written === '' ? [] : words.slice(0, MOST_WORDS);
+  useFocusOnRequest(input);
+  const { from, words } = getQueryCompletions(value, caret, servers);
+  const before = value.slice(0, from);
+  const completions = before === '' && value === '' ? [] : words.slice(0, MAX_COMPLETIONS);
   return (
     <>
       <input
@@ -157,104 +158,104 @@ export function EventSearchField({ written, onWrite, problem, servers, count, sc
         placeholder={events.searchExample}
         autoComplete="off"
         spellCheck={false}
-        value={written}
+        value={value}
         onChange={({ target }) => {
-          onWrite(target.value);
+          onChange(target.value);
           setCaret(target.selectionStart ?? target.value.length);
         }}
         onKeyDown={(event) => {
           if (event.key === 'Enter') onEnter();
-          if (event.key === 'Escape' && written !== '') onWrite('');
+          if (event.key === 'Escape' && value !== '') onChange('');
         }}
       />
       <datalist id={`${id}-words`}>
-        {goesOn.map((word) => (
+        {completions.map((word) => (
           <option key={word} value={before + word} />
         ))}
       </datalist>
       <p id={`${id}-said`} role="status" className="query-problem">
         {problem !== null && (
           <>
-            <mark>{written.slice(problem.at, problem.at + Math.max(1, problem.length)) || '…'}</mark>{' '}
+            <mark>{value.slice(problem.at, problem.at + Math.max(1, problem.length)) || '…'}</mark>{' '}
             {text.queryProblem(problem)}
           </>
         )}
         {problem === null && count !== null && events.found(count)}
       </p>
-      {count !== null && <Looking scanning={scanning} />}
+      {count !== null && <ScanProgressBar scanning={scanning} />}
     </>
   );
 }
 
-function useFocusWhenWanted(input: { readonly current: HTMLInputElement | null }): void {
+function useFocusOnRequest(input: { readonly current: HTMLInputElement | null }): void {
   useEffect(() => {
     const focus = (): void => {
-      if (!wantsSearch.getState()) return;
-      wantsSearch.setState(false, true);
+      if (!searchFocusRequestStore.getState()) return;
+      searchFocusRequestStore.setState(false, true);
       input.current?.focus();
       input.current?.select();
     };
     focus();
-    return wantsSearch.subscribe(focus);
+    return searchFocusRequestStore.subscribe(focus);
   }, [input]);
 }
 
 /** What is looked for in a run, and what has been found so far. */
 interface EventSearch {
   readonly scan: IncrementalScan;
-  readonly found: () => readonly FoundEvent[];
+  readonly found: () => readonly EventSearchHit[];
   readonly glance: SamplingSearch;
   /** What the glance has found where the scan has not been yet. */
-  readonly ahead: () => readonly FoundEvent[];
+  readonly ahead: () => readonly EventSearchHit[];
 }
 
 /** What a text without a sign of these kinds means is looked for in the words of events. */
-const SIGNS = /==|!=|<|>|&&|\|\||^\s*!|\b(?:leader|any|all|broken)\(/;
+const CONDITION_SYNTAX = /==|!=|<|>|&&|\|\||^\s*!|\b(?:leader|any|all|broken)\(/;
 
 /**
  * A search as it is written: a condition in the language of questions, or words that the sentence of an event has. Of a
  * condition that is wrong, what is wrong with it.
  */
-export function searchOf(
-  written: string,
+export function parseEventSearch(
+  value: string,
   timeline: Timeline,
   text: Messages,
   name: HostNamer,
 ): { readonly search: EventSearch | null; readonly problem: QueryProblem | null } {
-  const words = written.toLowerCase().split(/\s+/).filter(Boolean);
+  const words = value.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return { search: null, problem: null };
-  if (!SIGNS.test(written) && written.trim() !== 'logsDiffer') {
-    const scan = new WordScan(timeline, words, (event) => textOf(event, text, name));
+  if (!CONDITION_SYNTAX.test(value) && value.trim() !== 'logsDiffer') {
+    const scan = new WordScan(timeline, words, (event) => getSearchText(event, text, name));
     const glance = new SamplingSearch(timeline, EVERY_EVENT, (step) => {
-      let hits: FoundEvent[] = [];
-      timeline.visitEvents(step, step, (_, events) => (hits = scan.hitsIn(events.slice(0, EVENTS_AT_ONCE))));
+      let hits: EventSearchHit[] = [];
+      timeline.visitEvents(step, step, (_, events) => (hits = scan.findHits(events.slice(0, EVENT_BATCH_SIZE))));
       return hits;
     });
-    return { search: searchBy(scan, glance), problem: null };
+    return { search: createSearch(scan, glance), problem: null };
   }
-  const parsed = parseCondition(written, timeline.spec.servers);
+  const parsed = parseCondition(value, timeline.spec.servers);
   if ('problem' in parsed) return { search: null, problem: parsed.problem };
   return {
-    search: searchBy(getHitScan(timeline, parsed.query), new SamplingSearch(timeline, parsed.query)),
+    search: createSearch(getHitScan(timeline, parsed.query), new SamplingSearch(timeline, parsed.query)),
     problem: null,
   };
 }
 
-function searchBy(
-  scan: IncrementalScan & { readonly hits: readonly FoundEvent[] },
+function createSearch(
+  scan: IncrementalScan & { readonly hits: readonly EventSearchHit[] },
   glance: SamplingSearch,
 ): EventSearch {
-  const listed = (hits: readonly FoundEvent[]) => (scan.query.usesEvents ? hits : hits.map(stepAlone));
+  const listed = (hits: readonly EventSearchHit[]) => (scan.query.usesEvents ? hits : hits.map(toStepHit));
   const ahead = () => listed(glance.hits.filter(({ step }) => step > scan.step));
   return { scan, glance, found: () => listed(scan.hits), ahead };
 }
 
 /** A condition about the state is met by a step, not by one of its events. */
-function stepAlone({ step }: FoundEvent): FoundEvent {
+function toStepHit({ step }: EventSearchHit): EventSearchHit {
   return { step, i: -1 };
 }
 
-function textOf(event: TraceEvent, text: Messages, name: HostNamer): string {
+function getSearchText(event: TraceEvent, text: Messages, name: HostNamer): string {
   const { title, sentence } = text.describe(event, name);
   return `#${event.step} ${event.fact.type} ${title} ${sentence}`.toLowerCase();
 }
@@ -270,22 +271,22 @@ const EVERY_EVENT: Query = {
 };
 
 /** To put so many events into words takes a few milliseconds. One step can have ten thousand. */
-const EVENTS_AT_ONCE = 1000;
+const EVENT_BATCH_SIZE = 1000;
 
 /** Finds the events that have all of some words. */
 class WordScan extends IncrementalScan {
-  readonly hits: FoundEvent[] = [];
+  readonly hits: EventSearchHit[] = [];
   private readonly words: readonly string[];
-  private readonly textOf: (event: TraceEvent) => string;
+  private readonly getSearchText: (event: TraceEvent) => string;
   /** The events after step `readTo` that have been played, and the hits among those that have been read. */
   private readonly unread: TraceEvent[] = [];
-  private readonly found: FoundEvent[] = [];
+  private readonly found: EventSearchHit[] = [];
   private readTo = -1;
 
-  constructor(timeline: Timeline, words: readonly string[], textOf: (event: TraceEvent) => string) {
+  constructor(timeline: Timeline, words: readonly string[], getSearchText: (event: TraceEvent) => string) {
     super(timeline, EVERY_EVENT);
     this.words = words;
-    this.textOf = textOf;
+    this.getSearchText = getSearchText;
   }
 
   override get step(): number {
@@ -294,7 +295,7 @@ class WordScan extends IncrementalScan {
 
   override scanTo(step: number, most?: number): boolean {
     if (this.unread.length === 0) super.scanTo(step, most);
-    this.found.push(...this.hitsIn(this.unread.splice(0, EVENTS_AT_ONCE)));
+    this.found.push(...this.findHits(this.unread.splice(0, EVENT_BATCH_SIZE)));
     if (this.unread.length > 0) return false;
     for (const hit of this.found.splice(0)) this.hits.push(hit);
     this.readTo = super.step;
@@ -305,10 +306,10 @@ class WordScan extends IncrementalScan {
     for (const event of events) this.unread.push(event);
   }
 
-  hitsIn(events: readonly TraceEvent[]): FoundEvent[] {
+  findHits(events: readonly TraceEvent[]): EventSearchHit[] {
     return events.flatMap((event) => {
-      const said = this.textOf(event);
-      return this.words.every((word) => said.includes(word)) ? { step: event.step, i: event.i } : [];
+      const searchText = this.getSearchText(event);
+      return this.words.every((word) => searchText.includes(word)) ? { step: event.step, i: event.i } : [];
     });
   }
 }

@@ -7,62 +7,71 @@ import { openMenuAtPointer } from '../../picture/gestures/pointing.ts';
 import { getCausalSide } from '../../run/timeline/cones.ts';
 import type { StepMarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { sentenceOf } from '../headline/said.ts';
+import { describeStep } from '../headline/headline-content.ts';
 import { Button } from '../shared/button.tsx';
-import { useSelectedCones } from '../shared/cones.ts';
-import { useScans } from '../shared/looking.tsx';
-import { usePacedStep } from '../shared/paced.ts';
-import { useInSlices } from '../shared/slices.ts';
-import { useSize } from '../shared/use-size.ts';
+import { useSelectedCausalCones } from '../shared/cones.ts';
+import { useScans } from '../shared/scan-progress.tsx';
+import { useThrottledStep } from '../shared/throttled-step.ts';
+import { useTimeSlicedWork } from '../shared/time-slicing.ts';
+import { useElementSize } from '../shared/use-size.ts';
 import { appStore } from '../state/hooks.ts';
-import { useNames, useText } from '../state/text.ts';
-import { EventList, type Line, type ListChoice, marksOf, type OpenedList, toldBy, withOpen } from './event-list.ts';
-import { EventSearchField, EventTools, searchOf } from './event-search.tsx';
+import { useHostNamer, useText } from '../state/text.ts';
+import {
+  EventList,
+  type EventListFilter,
+  type EventListRow,
+  type ExpandedEventList,
+  getPrincipalEvents,
+  toMarkBitmask,
+  withExpandedRows,
+} from './event-list.ts';
+import { EventListToolbar, EventSearchField, parseEventSearch } from './event-search.tsx';
 
 /** In CSS pixels, as in events.css: a finger needs more room. */
 const ROW_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 28;
-const AT_FIRST: ListChoice = { kind: 'all', host: null, folds: true };
+const DEFAULT_FILTER: EventListFilter = { kind: 'all', host: null, folds: true };
 
 /** What has happened, step by step in sentences, around the cursor. A click or Enter goes there. */
 export default function EventsView() {
-  const { timeline, step } = usePacedStep();
-  const [choice, setChoice] = useState<ListChoice>(AT_FIRST);
-  const [written, setWritten] = useState('');
-  const [measure, size] = useSize<HTMLDivElement>();
+  const { timeline, step } = useThrottledStep();
+  const [filter, setFilter] = useState<EventListFilter>(DEFAULT_FILTER);
+  const [searchInput, setSearchInput] = useState('');
+  const [measure, size] = useElementSize<HTMLDivElement>();
   // As of the paced step: a list that follows every single step of a fast run cannot be read anyway.
-  const { listed, search, problem, scanning, toggle, isOpen } = useLines(timeline, choice, written);
-  const current = Math.max(0, listed.placeOf(step));
+  const { listed, search, problem, scanning, toggle, isOpen } = useRows(timeline, filter, searchInput);
+  const current = Math.max(0, listed.findRowIndex(step));
   const [top, onScroll] = useScrollToCursor(
     measure,
     current,
     size.height,
     listed.count,
-    `${step} ${JSON.stringify(choice)} ${written}`,
+    `${step} ${JSON.stringify(filter)} ${searchInput}`,
   );
   const first = Math.max(0, Math.floor(top / ROW_HEIGHT));
-  const lines: Line[] = [];
+  const lines: EventListRow[] = [];
   const visible = Math.max(1, Math.ceil(size.height / ROW_HEIGHT) + 1);
-  for (let place = first; place < Math.min(listed.count, first + visible); place++) lines.push(listed.at(place));
-  const events = eventsOf(timeline, lines);
-  const side = useSides(timeline);
+  for (let rowIndex = first; rowIndex < Math.min(listed.count, first + visible); rowIndex++)
+    lines.push(listed.at(rowIndex));
+  const events = getRowEvents(timeline, lines);
+  const side = useCausalRelation(timeline);
   const latest = useRef(listed);
   useLayoutEffect(() => {
     latest.current = listed;
   });
-  const move = useCallback((direction: 1 | -1) => moveFrom(latest.current, direction), []);
+  const move = useCallback((direction: 1 | -1) => seekToAdjacentRow(latest.current, direction), []);
   return (
     <div className="events">
       <div className="text-buttons">
         <EventSearchField
-          written={written}
-          onWrite={setWritten}
+          value={searchInput}
+          onChange={setSearchInput}
           problem={problem}
           servers={timeline.spec.servers}
           count={search === null ? null : listed.count}
           scanning={scanning}
-          onEnter={() => goTo(listed, 0)}
+          onEnter={() => seekToRow(listed, 0)}
         />
-        <EventTools choice={choice} hosts={hostsOf(timeline, step)} onChange={setChoice} />
+        <EventListToolbar choice={filter} hosts={listHosts(timeline, step)} onChange={setFilter} />
       </div>
       <div ref={measure} className="events-scroll" onScroll={(event) => onScroll(event.currentTarget.scrollTop)}>
         <ul className="events-list row-buttons" style={{ height: listed.count * ROW_HEIGHT }}>
@@ -91,24 +100,27 @@ export default function EventsView() {
   );
 }
 
-const glanceOn = (glance: { readonly advance: () => void }): void => glance.advance();
+const advancePreviewScan = (glance: { readonly advance: () => void }): void => glance.advance();
 
 /** The lines of the list, and what has been opened in it. */
-function useLines(timeline: Timeline, choice: ListChoice, written: string) {
+function useRows(timeline: Timeline, filter: EventListFilter, searchInput: string) {
   const text = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const [open, setOpen] = useState<ReadonlySet<number>>(new Set());
-  const { search, problem } = useMemo(() => searchOf(written, timeline, text, name), [written, timeline, text, name]);
+  const { search, problem } = useMemo(
+    () => parseEventSearch(searchInput, timeline, text, name),
+    [searchInput, timeline, text, name],
+  );
   const scanning = useScans(search === null ? [] : [search.scan], timeline.steps);
-  useInSlices(search?.glance ?? null, glanceOn, scanning.progress === 1 || scanning.isStopped);
+  useTimeSlicedWork(search?.glance ?? null, advancePreviewScan, scanning.progress === 1 || scanning.isStopped);
   const list = useMemo(() => {
     // What is looked for is listed event by event, even where heartbeats would be folded.
-    const chosen = search === null ? choice : { ...choice, folds: false };
+    const chosen = search === null ? filter : { ...filter, folds: false };
     return new EventList(timeline, chosen);
-  }, [timeline, choice, search]);
+  }, [timeline, filter, search]);
   if (search === null) list.growTo(timeline.steps);
-  else list.growBy(search.found(), search.ahead());
-  const inner = new Map([...open].map((step) => [step, innerOf(timeline, list, step)] as const));
+  else list.appendHits(search.found(), search.ahead());
+  const inner = new Map([...open].map((step) => [step, listChildRows(timeline, list, step)] as const));
   const toggle = useCallback((step: number) => {
     setOpen((known) => {
       const next = new Set(known);
@@ -116,54 +128,57 @@ function useLines(timeline: Timeline, choice: ListChoice, written: string) {
       return next;
     });
   }, []);
-  const listed = { ...withOpen(list, inner), stepsIn: (line: Line) => list.stepsOf(line).length };
-  const isOpen = (line: Line): boolean => !line.isInner && line.i < 0 && open.has(line.from);
+  const listed = { ...withExpandedRows(list, inner), stepsIn: (line: EventListRow) => list.listSteps(line).length };
+  const isOpen = (line: EventListRow): boolean => !line.isInner && line.i < 0 && open.has(line.from);
   return { listed, search, problem, scanning, toggle, isOpen };
 }
 
 /** What an open line holds: the steps that it stands for, or the events of its step. */
-function innerOf(timeline: Timeline, list: EventList, step: number): readonly Line[] {
-  const line = list.at(Math.max(0, list.placeOf(step)));
+function listChildRows(timeline: Timeline, list: EventList, step: number): readonly EventListRow[] {
+  const line = list.at(Math.max(0, list.findRowIndex(step)));
   if (line.from !== step || step > timeline.steps) return [];
-  if (line.to > line.from) return list.stepsOf(line).map((from) => ({ from, to: from, i: -1, isInner: true }));
+  if (line.to > line.from) return list.listSteps(line).map((from) => ({ from, to: from, i: -1, isInner: true }));
   if (line.i >= 0) return [];
   return timeline.eventsOf(step).map(({ i }) => ({ from: step, to: step, i, isInner: true }));
 }
 
-function eventsOf(timeline: Timeline, lines: readonly Line[]): readonly (TraceEvent | null)[] {
-  const told = [...new Set(lines.filter(({ i, from, to }) => i < 0 && from === to).map(({ from }) => from))];
-  const events = new Map(toldBy(timeline, told).map((event, place) => [told[place], event] as const));
+function getRowEvents(timeline: Timeline, lines: readonly EventListRow[]): readonly (TraceEvent | null)[] {
+  const principalSteps = [...new Set(lines.filter(({ i, from, to }) => i < 0 && from === to).map(({ from }) => from))];
+  const events = new Map(
+    getPrincipalEvents(timeline, principalSteps).map((event, rowIndex) => [principalSteps[rowIndex], event] as const),
+  );
   return lines.map(({ from, i }) => (i < 0 ? events.get(from) : timeline.eventsOf(from)[i]) ?? null);
 }
 
-function hostsOf(timeline: Timeline, step: number): readonly number[] {
+function listHosts(timeline: Timeline, step: number): readonly number[] {
   return timeline.worldAt(step).hosts.map(({ address }) => address);
 }
 
-function goTo(listed: OpenedList, place: number): void {
-  if (place < 0 || place >= listed.count) return;
+function seekToRow(listed: ExpandedEventList, rowIndex: number): void {
+  if (rowIndex < 0 || rowIndex >= listed.count) return;
   const { seekStep, select } = appStore.getState();
-  const { from, i } = listed.at(place);
+  const { from, i } = listed.at(rowIndex);
   seekStep(from);
   select(i < 0 ? null : { kind: 'event', step: from, i });
 }
 
 /** To the next or previous line of another step. */
-function moveFrom(listed: OpenedList, direction: 1 | -1): void {
+function seekToAdjacentRow(listed: ExpandedEventList, direction: 1 | -1): void {
   const { step } = appStore.getState().cursor;
-  let place = listed.placeOf(step);
-  const { from } = listed.at(Math.max(0, place));
+  let rowIndex = listed.findRowIndex(step);
+  const { from } = listed.at(Math.max(0, rowIndex));
   // Before the cursor there may be no line of its own step.
-  if (place >= 0 && direction === -1 && from < step && listed.at(place).to < step) return goTo(listed, place);
-  while (place + direction >= 0 && place + direction < listed.count) {
-    place += direction;
-    if (listed.at(place).from !== from) return goTo(listed, place);
+  if (rowIndex >= 0 && direction === -1 && from < step && listed.at(rowIndex).to < step)
+    return seekToRow(listed, rowIndex);
+  while (rowIndex + direction >= 0 && rowIndex + direction < listed.count) {
+    rowIndex += direction;
+    if (listed.at(rowIndex).from !== from) return seekToRow(listed, rowIndex);
   }
 }
 
 /** While an event is selected: whether a step is in its past, in its future, or apart from it. */
-function useSides(timeline: Timeline): (step: number) => EventRowProps['side'] {
-  const cones = useSelectedCones();
+function useCausalRelation(timeline: Timeline): (step: number) => EventRowProps['side'] {
+  const cones = useSelectedCausalCones();
   if (cones === null) return () => null;
   return (step) => (step === cones.step ? null : (getCausalSide(cones, timeline.index, step) ?? 'apart'));
 }
@@ -175,21 +190,21 @@ function useSides(timeline: Timeline): (step: number) => EventRowProps['side'] {
  */
 function useScrollToCursor(
   element: RefObject<HTMLElement | null>,
-  place: number,
+  rowIndex: number,
   height: number,
   count: number,
-  sought: string,
+  scrollKey: string,
 ): readonly [number, (top: number) => void] {
-  const [sight, setSight] = useState({ top: 0, sought: '', height: 0 });
+  const [viewport, setViewport] = useState({ top: 0, sought: '', height: 0 });
   // Reading it from the list would lay the whole page out, several times a second while playing.
   const scrolled = useRef(0);
-  let { top } = sight;
-  if (height > 0 && (sight.sought !== sought || sight.height !== height)) {
-    const rowTop = place * ROW_HEIGHT;
-    const isInSight = rowTop >= top && rowTop + ROW_HEIGHT <= top + height;
+  let { top } = viewport;
+  if (height > 0 && (viewport.sought !== scrollKey || viewport.height !== height)) {
+    const rowTop = rowIndex * ROW_HEIGHT;
+    const isVisible = rowTop >= top && rowTop + ROW_HEIGHT <= top + height;
     const last = Math.max(0, count * ROW_HEIGHT - height);
-    if (!isInSight) top = Math.round(Math.min(last, Math.max(0, rowTop - height * 0.7)));
-    setSight({ top, sought, height });
+    if (!isVisible) top = Math.round(Math.min(last, Math.max(0, rowTop - height * 0.7)));
+    setViewport({ top, sought: scrollKey, height });
   }
   useLayoutEffect(() => {
     if (scrolled.current === top) return;
@@ -200,7 +215,7 @@ function useScrollToCursor(
     // The list itself went there.
     if (scrolled.current === next) return;
     scrolled.current = next;
-    setSight((known) => (known.top === next ? known : { ...known, top: next }));
+    setViewport((known) => (known.top === next ? known : { ...known, top: next }));
   };
   return [top, onScroll];
 }
@@ -231,20 +246,20 @@ interface EventRowProps {
 const EventRow = memo(function EventRow(props: EventRowProps) {
   const { timeline, step, to, i, event, top, side, isInner, isSameStep, isCurrent, isOpen, onToggle, onMove } = props;
   const text = useText();
-  const name = useNames();
+  const name = useHostNamer();
   if (step > timeline.steps) return null;
   const isFold = to > step;
   const sentence = (): string => {
     if (isFold) return text.events.heartbeats(props.count, to);
     return i >= 0 && event !== null
       ? text.describe(event, name).sentence
-      : sentenceOf({ timeline, step }, text, name, event);
+      : describeStep({ timeline, step }, text, name, event);
   };
-  const thing = event && ({ kind: 'event', step, i: event.i } as const);
+  const target = event && ({ kind: 'event', step, i: event.i } as const);
   const go = (): void => {
     appStore.getState().seekStep(step);
     // Whoever asks for the current one again wants to see what it has to do with others.
-    appStore.getState().select(i >= 0 || isCurrent ? thing : null);
+    appStore.getState().select(i >= 0 || isCurrent ? target : null);
   };
   return (
     <li style={{ top }} className={isInner ? 'event-inner' : undefined}>
@@ -258,10 +273,10 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
           onMove(pressed.key === 'ArrowDown' ? 1 : -1);
         }}
         onClick={isFold ? () => onToggle(step) : go}
-        onContextMenu={(click) => openMenuAtPointer(click, thing)}
+        onContextMenu={(click) => openMenuAtPointer(click, target)}
       >
         <b className="event-step">#{step}</b> <i className="event-time">{formatMs(timeline.index.atUs(step))}</i>{' '}
-        <span className={weightOf(timeline.index.marks(step))}>{sentence()}</span>
+        <span className={getSentenceClass(timeline.index.marks(step))}>{sentence()}</span>
       </Button>
       {!isFold && !isInner && i < 0 && (isCurrent || isOpen) && (
         <Button
@@ -277,7 +292,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
   );
 });
 
-const WEIGHTY: readonly StepMarkName[] = [
+const IMPORTANT_MARKS: readonly StepMarkName[] = [
   'roleChanged',
   'committed',
   'clientAnswered',
@@ -285,9 +300,9 @@ const WEIGHTY: readonly StepMarkName[] = [
   'violation',
   'upOrDown',
 ];
-const WEIGHTY_MARKS = marksOf(WEIGHTY);
+const IMPORTANT_MASK = toMarkBitmask(IMPORTANT_MARKS);
 
-function weightOf(marks: number): string {
-  if ((marks & marksOf(['violation'])) !== 0) return 'event-sentence event-broken';
-  return (marks & WEIGHTY_MARKS) !== 0 ? 'event-sentence event-weighty' : 'event-sentence';
+function getSentenceClass(marks: number): string {
+  if ((marks & toMarkBitmask(['violation'])) !== 0) return 'event-sentence event-broken';
+  return (marks & IMPORTANT_MASK) !== 0 ? 'event-sentence event-weighty' : 'event-sentence';
 }

@@ -3,57 +3,59 @@ import { interceptSelectionClicks } from '../../picture/gestures/pointing.ts';
 import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
 import { getChoiceText } from '../../run/scenario/types.ts';
 import { Button } from '../shared/button.tsx';
-import { appStore, useApp, useAppObject, useMoment } from '../state/hooks.ts';
+import { appStore, useAppState, useAppStateShallow, useWorldAtCursor } from '../state/hooks.ts';
 import {
-  askAgain,
-  guess,
-  rightAnswer,
-  SHOWN,
-  type ShownQuestion,
-  shownQuestion,
-  showWithoutGuess,
+  computeCorrectAnswer,
+  type DisplayedQuestion,
+  getDisplayedQuestion,
+  REVEALED_WITHOUT_GUESS,
+  resetQuestion,
+  revealAnswerWithoutGuess,
+  submitGuess,
 } from '../state/quiz.ts';
-import { guessText, repliesTo, rightGuess, useWords } from './said.ts';
+import { formatGuess, listWrongGuessFeedback, toCorrectGuess, useTextContext } from './headline-content.ts';
 
 /** The answers to the question of the headline. One click answers; then the run shows who is right. */
-export function Answers() {
-  const question = useAppObject(shownQuestion);
-  const { quiz } = useWords().text;
+export function QuestionAnswers() {
+  const question = useAppStateShallow(getDisplayedQuestion);
+  const { quiz } = useTextContext().text;
   if (question === null) return null;
   const { beat, json, stage } = question;
-  if ((json.choices ?? json.tap) !== undefined) return <AnswersTo key={beat} {...question} />;
+  if ((json.choices ?? json.tap) !== undefined) return <AnswerForm key={beat} {...question} />;
   // A question to think about has nothing to choose from.
   return (
     stage === 'asked' && (
-      <Button className="way primary" onClick={() => showWithoutGuess(appStore, beat)}>
+      <Button className="way primary" onClick={() => revealAnswerWithoutGuess(appStore, beat)}>
         {quiz.show}
       </Button>
     )
   );
 }
 
-function AnswersTo(question: ShownQuestion) {
+function AnswerForm(question: DisplayedQuestion) {
   const { beat, json, stage } = question;
-  const words = useWords();
-  const { quiz } = words.text;
-  const guessed = useApp((state) => state.guesses[beat] ?? SHOWN);
-  const answer = stage === 'resolved' ? rightAnswer(appStore.getState(), beat) : null;
-  const right = rightGuess(answer);
-  const isWrong = answer !== null && guessed !== SHOWN && !isGuessCorrect(answer, guessed);
+  const texts = useTextContext();
+  const { quiz } = texts.text;
+  const guessed = useAppState((state) => state.guesses[beat] ?? REVEALED_WITHOUT_GUESS);
+  const answer = stage === 'resolved' ? computeCorrectAnswer(appStore.getState(), beat) : null;
+  const right = toCorrectGuess(answer);
+  const isWrong = answer !== null && guessed !== REVEALED_WITHOUT_GUESS && !isGuessCorrect(answer, guessed);
   const { tap } = json;
   return (
-    <fieldset tabIndex={-1} onClickCapture={keepFocus} className="answers" aria-label={words.text.stage.answers}>
+    <fieldset tabIndex={-1} onClickCapture={keepFocus} className="answers" aria-label={texts.text.stage.answers}>
       <Choices {...question} guessed={guessed} right={right} />
-      {tap !== undefined && stage === 'asked' && <Taps beat={beat} isIndex={'index' in tap} />}
-      {tap !== undefined && guessed !== SHOWN && <p>{quiz.running(guessText(words, json, guessed))}</p>}
+      {tap !== undefined && stage === 'asked' && <TargetPicker beat={beat} isIndex={'index' in tap} />}
+      {tap !== undefined && guessed !== REVEALED_WITHOUT_GUESS && (
+        <p>{quiz.running(formatGuess(texts, json, guessed))}</p>
+      )}
       {tap !== undefined && right !== null && (
-        <p className="answer right">{quiz.rightIs(guessText(words, json, right))}</p>
+        <p className="answer right">{quiz.rightIs(formatGuess(texts, json, right))}</p>
       )}
       {stage === 'resolved' && right === null && <p>{quiz.undecided}</p>}
       {stage === 'resolved' && (
         <p className="answers-reply">
-          {isWrong && repliesTo(words, json, guessed).join(' ')}{' '}
-          <Button className="quiet" onClick={() => askAgain(appStore, beat)}>
+          {isWrong && listWrongGuessFeedback(texts, json, guessed).join(' ')}{' '}
+          <Button className="quiet" onClick={() => resetQuestion(appStore, beat)}>
             {quiz.again}
           </Button>
         </p>
@@ -74,28 +76,28 @@ function Choices({
   stage,
   guessed,
   right,
-}: ShownQuestion & { readonly guessed: QuestionGuess; readonly right: QuestionGuess | null }) {
-  const { text, say } = useWords();
-  return json.choices?.map((choice, place) => (
+}: DisplayedQuestion & { readonly guessed: QuestionGuess; readonly right: QuestionGuess | null }) {
+  const { text, localize } = useTextContext();
+  return json.choices?.map((choice, index) => (
     <Button
       key={getChoiceText(choice).en}
-      className={right === place ? 'answer right' : 'answer'}
-      aria-pressed={guessed === place}
+      className={right === index ? 'answer right' : 'answer'}
+      aria-pressed={guessed === index}
       aria-disabled={stage !== 'asked'}
-      aria-keyshortcuts={`${text.stage.letter(place)} ${place + 1}`}
-      onClick={() => stage === 'asked' && guess(appStore, beat, place)}
+      aria-keyshortcuts={`${text.stage.letter(index)} ${index + 1}`}
+      onClick={() => stage === 'asked' && submitGuess(appStore, beat, index)}
     >
-      <b aria-hidden="true">{right === place ? '✓' : text.stage.letter(place)}</b>
-      <span>{say(getChoiceText(choice))}</span>
+      <b aria-hidden="true">{right === index ? '✓' : text.stage.letter(index)}</b>
+      <span>{localize(getChoiceText(choice))}</span>
     </Button>
   ));
 }
 
 /** One index of the logs, or any number of servers: chosen in the picture, or here. */
-function Taps({ beat, isIndex }: { readonly beat: number; readonly isIndex: boolean }) {
-  const { text, name } = useWords();
+function TargetPicker({ beat, isIndex }: { readonly beat: number; readonly isIndex: boolean }) {
+  const { text, name } = useTextContext();
   const { quiz } = text;
-  const servers = useMoment().world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
+  const servers = useWorldAtCursor().world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
   const last = Math.max(0, ...servers.map(({ log }) => log.lastIndex));
   const all = isIndex ? Array.from({ length: last + 1 }, (_, index) => index) : servers.map(({ id }) => id);
   const [chosen, setChosen] = useState<readonly number[]>([]);
@@ -104,19 +106,21 @@ function Taps({ beat, isIndex }: { readonly beat: number; readonly isIndex: bool
     return true;
   };
   useEffect(() =>
-    interceptSelectionClicks((thing) =>
-      isIndex ? thing.kind === 'entry' && choose(thing.index) : thing.kind === 'server' && choose(thing.id),
+    interceptSelectionClicks((target) =>
+      isIndex ? target.kind === 'entry' && choose(target.index) : target.kind === 'server' && choose(target.id),
     ),
   );
   // The servers that can be chosen stand on a light ground, and the chosen ones have a ring. They are drawn a frame later.
   useEffect(() => {
-    const drawn = () => (isIndex ? [] : document.querySelectorAll<SVGElement>('.cluster-drawing [data-server]'));
+    const getServerNodes = () =>
+      isIndex ? [] : document.querySelectorAll<SVGElement>('.cluster-drawing [data-server]');
     const frame = requestAnimationFrame(() => {
-      for (const { dataset } of drawn()) dataset['chosen'] = String(chosen.includes(Number(dataset['server'])));
+      for (const { dataset } of getServerNodes())
+        dataset['chosen'] = String(chosen.includes(Number(dataset['server'])));
     });
     return () => {
       cancelAnimationFrame(frame);
-      for (const server of drawn()) server.removeAttribute('data-chosen');
+      for (const server of getServerNodes()) server.removeAttribute('data-chosen');
     };
   }, [chosen, isIndex]);
   const guessed = isIndex ? chosen[0] : chosen;
@@ -138,7 +142,7 @@ function Taps({ beat, isIndex }: { readonly beat: number; readonly isIndex: bool
         <Button
           className="way primary"
           disabled={guessed === undefined}
-          onClick={() => guessed !== undefined && guess(appStore, beat, guessed)}
+          onClick={() => guessed !== undefined && submitGuess(appStore, beat, guessed)}
         >
           {quiz.commit}
         </Button>

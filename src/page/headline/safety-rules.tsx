@@ -1,8 +1,8 @@
 import { useId } from 'react';
 import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
 import { Button } from '../shared/button.tsx';
-import { ToolParts } from '../shared/tool-parts.tsx';
-import { appStore, useApp, useAppObject } from '../state/hooks.ts';
+import { ToolSlot } from '../shared/tool-slot.tsx';
+import { appStore, useAppState, useAppStateShallow } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import type { AppState } from '../state/types.ts';
@@ -10,15 +10,15 @@ import type { AppState } from '../state/types.ts';
 const RULES = Object.keys(INVARIANTS) as InvariantName[];
 
 /** The first event that broke each safety rule, up to the moment on show. */
-function brokenAt(state: AppState): { readonly [R in InvariantName]?: number } {
+function findFirstViolationSteps(state: AppState): { readonly [R in InvariantName]?: number } {
   const past = currentTimeline(state).violations.filter(({ step }) => step <= state.cursor.step);
   return Object.fromEntries(past.reverse().map(({ invariant, step }) => [invariant, step]));
 }
 
 /** Whether all safety rules hold, and on request the list of them. Small protocols have none. */
-export function SafetyRules() {
+export function InvariantStatus() {
   const { narration, invariants } = useText();
-  const broken = useAppObject(brokenAt);
+  const broken = useAppStateShallow(findFirstViolationSteps);
   const list = useId();
   const count = Object.keys(broken).length;
   const label = count === 0 ? narration.holds(RULES.length) : narration.broken(count, RULES.length);
@@ -35,11 +35,15 @@ export function SafetyRules() {
             {narration.event(step)}
           </Button>
         )}
-        <ToolParts at="rule" goal={{ kind: 'rule', rule }} what={title} isShort />
+        <ToolSlot at="rule" goal={{ kind: 'rule', rule }} what={title} isShort />
       </li>
     );
   };
-  if (useApp((state) => state.scenario.lesson !== undefined || currentTimeline(state).spec.recorded?.isWhole === false))
+  if (
+    useAppState(
+      (state) => state.scenario.lesson !== undefined || currentTimeline(state).spec.recorded?.isWhole === false,
+    )
+  )
     return null;
   // What clients may rely on is checked when they get an answer.
   const guarantees = RULES.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);

@@ -13,52 +13,63 @@ import { listLanguages } from '../../texts/index.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { LANGUAGE_NAMES } from '../../texts/names.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
-import { startScheduling, stopScheduling } from '../choices/scheduling.ts';
-import { breakpointOf } from '../state/breakpoints.ts';
-import { type Command, type CommandContext, command, type MenuText, whyNotAgain } from '../state/command.ts';
+import { startManualScheduling, stopManualScheduling } from '../choices/scheduling.ts';
+import { createBreakpoint } from '../state/breakpoints.ts';
+import {
+  type CommandContext,
+  createMenuCommand,
+  type MenuCommand,
+  type MenuLabelKey,
+  replayBlockedReason,
+} from '../state/command.ts';
+import { getSceneDiagram, getTimestampMode, setSceneDiagram, setTimestampMode } from '../state/diagram-options.ts';
 import { appStore } from '../state/hooks.ts';
-import { naming } from '../state/missing.ts';
-import { openDialog, type PlainDialog } from '../state/open-dialog.ts';
+import { openDialog, type ParameterlessDialogKind } from '../state/open-dialog.ts';
 import { isSelection, type MenuTarget } from '../state/open-menu.ts';
-import { openPanel, searchEvents } from '../state/panels.ts';
-import { choosePicture, chooseStamps, pictureOf, stampsOf } from '../state/picture.ts';
-import { leavePlaylist, neighbourOf, openRef, placeOf } from '../state/playlist.ts';
-import { present } from '../state/presenting.ts';
-import { runTo, runToDifferingLogs, stepOut, stepOver } from '../state/stepping.ts';
-import { currentTimeline, isInRoom } from '../state/store.ts';
-import { tools } from '../state/tool.ts';
+import { openEventSearch, openPanel } from '../state/panels.ts';
+import { getAdjacentScene, getPlaylistPosition, leavePlaylist, openSceneByRef } from '../state/playlist.ts';
+import { startPresenting } from '../state/presenting.ts';
+import { withLoadError } from '../state/resource-loading.ts';
+import { runToBreakpointHit, runToFirstLogDivergence, stepOut, stepOver } from '../state/stepping.ts';
+import { currentTimeline, isPresentationMode } from '../state/store.ts';
+import { getTools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
-import { rateText, SPEEDS } from '../timeline-bar/timeline-bar.tsx';
-import { ask, closeAnswer, questionsAbout } from '../why-not/questions.ts';
-import { newServerCommands, serverCommands, wireActions } from './server-commands.ts';
-import { isCut } from './who.ts';
+import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../timeline-bar/timeline-bar.tsx';
+import { askWhyNot, closeWhyNotPanel, listWhyNotQuestions } from '../why-not/questions.ts';
+import { buildLinkActions, listAddServerCommands, listServerCommands } from './server-commands.ts';
+import { isLinkCut } from './topology.ts';
 
-export type { Command } from '../state/command.ts';
+export type { MenuCommand } from '../state/command.ts';
 
 /** All that can be done to a thing at the cursor, and asked about it. What is not possible now says why. */
-export function commandsFor(target: MenuTarget, context: CommandContext): readonly Command[] {
-  if (target.kind === 'page') return commandsFor({ kind: 'cluster' }, context);
-  const ofTools = tools().flatMap(({ commands }) => commands?.(target, context) ?? []);
-  return [...deedsFor(target, context), ...ofTools, ...whyNotCommands(target, context), ...detailsOf(target, context)];
+export function listMenuCommands(target: MenuTarget, context: CommandContext): readonly MenuCommand[] {
+  if (target.kind === 'page') return listMenuCommands({ kind: 'cluster' }, context);
+  const toolCommands = getTools().flatMap(({ commands }) => commands?.(target, context) ?? []);
+  return [
+    ...targetCommands(target, context),
+    ...toolCommands,
+    ...whyNotCommands(target, context),
+    ...detailsCommands(target, context),
+  ];
 }
 
-function detailsOf(target: MenuTarget, { store, text }: CommandContext): readonly Command[] {
+function detailsCommands(target: MenuTarget, { store, text }: CommandContext): readonly MenuCommand[] {
   // The room has no panels. There a selected entry is lit in all logs that have it.
-  if (!isSelection(target) || (isInRoom(store) && target.kind !== 'entry')) return [];
+  if (!isSelection(target) || (isPresentationMode(store) && target.kind !== 'entry')) return [];
   const show = (): void => {
     store.select(target);
-    closeAnswer(false);
-    stopScheduling(false);
-    openPanel(isInRoom(store) ? 'logs' : 'details');
+    closeWhyNotPanel(false);
+    stopManualScheduling(false);
+    openPanel(isPresentationMode(store) ? 'logs' : 'details');
   };
-  return [command('details', target.kind === 'entry' ? text.menus.showEntry : text.menus.details, show)];
+  return [createMenuCommand('details', target.kind === 'entry' ? text.menus.showEntry : text.menus.details, show)];
 }
 
-function deedsFor(target: MenuTarget, context: CommandContext): readonly Command[] {
+function targetCommands(target: MenuTarget, context: CommandContext): readonly MenuCommand[] {
   switch (target.kind) {
     case 'server': {
       const host = context.world.hosts.find((other) => other.address === target.id);
-      return host === undefined ? [] : serverCommands(host, context);
+      return host === undefined ? [] : listServerCommands(host, context);
     }
     case 'client':
       return clientCommands(target.id, context);
@@ -73,8 +84,8 @@ function deedsFor(target: MenuTarget, context: CommandContext): readonly Command
     case 'messages':
       return [];
     case 'speed':
-      return SPEEDS.toReversed().map((speed) => ({
-        ...command(`speed.${speed}`, rateText(speed), () => context.store.setSpeed(speed)),
+      return PLAYBACK_SPEEDS.toReversed().map((speed) => ({
+        ...createMenuCommand(`speed.${speed}`, formatPlaybackSpeed(speed), () => context.store.setSpeed(speed)),
         isChosen: speed === context.store.speed,
       }));
     case 'page':
@@ -86,7 +97,7 @@ function deedsFor(target: MenuTarget, context: CommandContext): readonly Command
 }
 
 /** What a menu is about, in words. */
-export function thingOf(target: MenuTarget, { world, text, name }: CommandContext): string {
+export function describeMenuTarget(target: MenuTarget, { world, text, name }: CommandContext): string {
   const { menus } = text;
   switch (target.kind) {
     case 'server':
@@ -95,7 +106,7 @@ export function thingOf(target: MenuTarget, { world, text, name }: CommandContex
     case 'link':
       return menus.link(name(target.from), name(target.to));
     case 'message': {
-      const envelope = findMessage(world, target.ref);
+      const envelope = findMessageInFlight(world, target.ref);
       const noun = envelope === null ? text.inspector.message : text.nounOf(envelope.message);
       return menus.message(noun, name(target.ref.from), name(target.ref.to));
     }
@@ -116,7 +127,7 @@ export function thingOf(target: MenuTarget, { world, text, name }: CommandContex
 }
 
 /** The message on its way that a reference names; null when it has arrived or is lost. */
-export function findMessage(world: World, ref: MessageRef): ClusterEnvelope | null {
+export function findMessageInFlight(world: World, ref: MessageRef): ClusterEnvelope | null {
   return messagesByName(world).get(formatMessageName(ref, String)) ?? null;
 }
 
@@ -125,7 +136,7 @@ const messagesByName = weakMemoize(
   (world: World) => new Map(messagesInFlight(world).map((envelope) => [formatMessageName(envelope, String), envelope])),
 );
 
-function clientCommands(client: Address, { item }: CommandContext): readonly Command[] {
+function clientCommands(client: Address, { item }: CommandContext): readonly MenuCommand[] {
   return [item('sendCommand', () => openDialog({ kind: 'command', client, server: null }))];
 }
 
@@ -133,14 +144,14 @@ function linkCommands(
   a: Address,
   b: Address,
   { world, store, text, name, item, why }: CommandContext,
-): readonly Command[] {
+): readonly MenuCommand[] {
   const { menus } = text;
   const both = [[a, b] as const, [b, a] as const];
-  const cuts = wireActions(world, 'cut', both);
-  const heals = wireActions(world, 'heal', both);
+  const cuts = buildLinkActions(world, 'cut', both);
+  const heals = buildLinkActions(world, 'heal', both);
   const oneWay = both.map(([from, to]) => {
-    const already = isCut(world, from, to) ? why.cutAlready : null;
-    return command(
+    const already = isLinkCut(world, from, to) ? why.cutAlready : null;
+    return createMenuCommand(
       from === a ? 'cutThere' : 'cutBack',
       menus.cutOneWay(name(from), name(to)),
       () => store.act({ do: 'cut', from, to }),
@@ -155,8 +166,8 @@ function linkCommands(
   ];
 }
 
-function messageCommands(ref: MessageRef, { world, store, item, why }: CommandContext): readonly Command[] {
-  const envelope = findMessage(world, ref);
+function messageCommands(ref: MessageRef, { world, store, item, why }: CommandContext): readonly MenuCommand[] {
+  const envelope = findMessageInFlight(world, ref);
   // What waits at a paused server has arrived as far as the network is concerned.
   const isWaiting = world.hosts.some((host) => host.inbox.some((item) => item === envelope));
   const gone = envelope === null || isWaiting ? why.arrived : null;
@@ -172,10 +183,10 @@ function messageCommands(ref: MessageRef, { world, store, item, why }: CommandCo
   ];
 }
 
-function entryCommands(index: number, term: number, { store, item }: CommandContext): readonly Command[] {
+function entryCommands(index: number, term: number, { store, item }: CommandContext): readonly MenuCommand[] {
   return [
     item('firstEvent', () => {
-      const step = firstStepOf(index, term, currentTimeline(store));
+      const step = findFirstStepWithEntry(index, term, currentTimeline(store));
       if (step === null) return;
       store.seekStep(step);
       store.select({ kind: 'entry', index, term });
@@ -184,7 +195,7 @@ function entryCommands(index: number, term: number, { store, item }: CommandCont
 }
 
 /** The first step after which some server holds the entry; null when none of the played ones does. */
-function firstStepOf(index: number, term: number, timeline: Timeline): number | null {
+function findFirstStepWithEntry(index: number, term: number, timeline: Timeline): number | null {
   const holds = (step: number): boolean =>
     timeline.worldAt(step).hosts.some(({ state }) => state.kind === 'server' && state.raft.log.termAt(index) === term);
   if (holds(0)) return 0;
@@ -193,19 +204,19 @@ function firstStepOf(index: number, term: number, timeline: Timeline): number | 
   return step;
 }
 
-function eventCommands(step: number, i: number, context: CommandContext): readonly Command[] {
+function eventCommands(step: number, i: number, context: CommandContext): readonly MenuCommand[] {
   const { store, item, why } = context;
   const go = (): void => {
     store.seekStep(step);
     store.select({ kind: 'event', step, i });
   };
-  const parsed = parseCondition(conditionOf(step, i, currentTimeline(store)) ?? '');
+  const parsed = parseCondition(buildSimilarEventCondition(step, i, currentTimeline(store)) ?? '');
   return [
     item('goThere', go),
     item(
       'stopAtSuch',
       () => {
-        if ('query' in parsed) store.setBreakpoints([...store.breakpoints, breakpointOf(parsed.query)]);
+        if ('query' in parsed) store.setBreakpoints([...store.breakpoints, createBreakpoint(parsed.query)]);
       },
       'query' in parsed ? null : why.arrived,
     ),
@@ -217,7 +228,7 @@ function eventCommands(step: number, i: number, context: CommandContext): readon
 }
 
 /** What events like this one have in common: their type, and whom they happen to. */
-function conditionOf(step: number, i: number, timeline: Timeline): string | null {
+function buildSimilarEventCondition(step: number, i: number, timeline: Timeline): string | null {
   const event = timeline.eventsOf(step)[i];
   if (event === undefined) return null;
   const { fact, server } = event;
@@ -227,48 +238,53 @@ function conditionOf(step: number, i: number, timeline: Timeline): string | null
 }
 
 /** What can stand on the events of the diagram, besides what stands there. */
-function stampCommands({ store, text }: CommandContext): readonly Command[] {
+function stampCommands({ store, text }: CommandContext): readonly MenuCommand[] {
   const { stamps, stampNames } = text.spacetime;
-  const current = stampsOf(store.scenario);
+  const current = getTimestampMode(store.scenario);
   return (['none', 'lamport', 'vector'] as const)
     .filter((name) => name !== current)
-    .map((name) => command(`stamps.${name}`, stamps(stampNames[name]), () => chooseStamps(store.scenario, name)));
+    .map((name) =>
+      createMenuCommand(`stamps.${name}`, stamps(stampNames[name]), () => setTimestampMode(store.scenario, name)),
+    );
 }
 
 /** What can stand in the place of the logs. */
-function pictureCommands({ store, text }: CommandContext): readonly Command[] {
+function pictureCommands({ store, text }: CommandContext): readonly MenuCommand[] {
   const { names, show, toLogs } = text.pictures;
-  const current = pictureOf(store.scenario);
+  const current = getSceneDiagram(store.scenario);
   if (store.scenario.lesson !== undefined) return [];
   const pictures = (['elections', 'vote', 'clocks', 'roles'] as const)
     .filter((picture) => picture !== current)
     .map((picture) =>
-      command(`picture.${picture}`, show(names[picture]), () => choosePicture(store.scenario, picture)),
+      createMenuCommand(`picture.${picture}`, show(names[picture]), () => setSceneDiagram(store.scenario, picture)),
     );
   if (current === 'none') return pictures;
-  return [...pictures, command('picture.none', toLogs, () => choosePicture(store.scenario, 'none'))];
+  return [...pictures, createMenuCommand('picture.none', toLogs, () => setSceneDiagram(store.scenario, 'none'))];
 }
 
-function clusterCommands(context: CommandContext): readonly Command[] {
+function clusterCommands(context: CommandContext): readonly MenuCommand[] {
   const { world, store, item, why } = context;
   const servers = world.hosts.filter((host) => !isClient(host.address)).length;
   const stops = store.breakpoints.some(({ isOn }) => isOn) ? null : why.noBreakpoint;
-  const open = (kind: PlainDialog & MenuText, reason: string | null = null, hint: string | null = null): Command =>
-    item(kind, () => openDialog({ kind }), reason, hint);
+  const open = (
+    kind: ParameterlessDialogKind & MenuLabelKey,
+    reason: string | null = null,
+    hint: string | null = null,
+  ): MenuCommand => item(kind, () => openDialog({ kind }), reason, hint);
   const isLesson = store.scenario.lesson !== undefined;
   const send = item('sendCommand', () => openDialog({ kind: 'command', client: null, server: null }));
   return [
     ...(isLesson ? [] : [send]),
     open('partition', servers < 2 ? why.alone : null),
     item('healAll', () => store.act({ do: 'healAll' }), world.links.some((link) => link.cut) ? null : why.notCut),
-    ...newServerCommands(context),
+    ...listAddServerCommands(context),
     open('branches'),
     item('undo', () => store.undo(), store.canUndo ? null : why.nothingToUndo, 'Ctrl Z'),
     item('redo', () => store.redo(), store.canRedo ? null : why.nothingToRedo, 'Ctrl Y'),
-    item('startAgain', () => store.openScenario(store.scenario, store.source), whyNotAgain(context)),
+    item('startAgain', () => store.openScenario(store.scenario, store.source), replayBlockedReason(context)),
     // What there is to be set is Raft's, and so are the words of conditions and watched values.
-    ...(isLesson ? [] : [open('settings', whyNotAgain(context))]),
-    item('present', () => present('stage'), null, 'F'),
+    ...(isLesson ? [] : [open('settings', replayBlockedReason(context))]),
+    item('present', () => startPresenting('stage'), null, 'F'),
     item('summary', () => openPanel('rules'), null, 'S'),
     ...playlistCommands(context),
     open('share'),
@@ -277,18 +293,18 @@ function clusterCommands(context: CommandContext): readonly Command[] {
       store.openScenario(defaultScenario, { kind: 'custom' });
       store.play();
     }),
-    item('lightCones', () => selectCurrentEvent(store), null, 'L'),
-    item('searchEvents', searchEvents, null, 'E'),
-    item('choose', startScheduling, null, 'N'),
+    item('lightCones', () => toggleCurrentEventSelection(store), null, 'L'),
+    item('searchEvents', openEventSearch, null, 'E'),
+    item('choose', startManualScheduling, null, 'N'),
     open('breakpoints'),
     ...(isLesson ? [] : [open('watches')]),
     ...(isLesson ? [] : [open('properties')]),
     ...stampCommands(context),
     ...pictureCommands(context),
     ...jumpCommands(context),
-    item('copyState', () => void copyState(context)),
-    item('runOn', () => runTo(appStore, 1), stops, 'F8'),
-    item('runBack', () => runTo(appStore, -1), stops, 'Shift F8'),
+    item('copyState', () => void copyStateToClipboard(context)),
+    item('runOn', () => runToBreakpointHit(appStore, 1), stops, 'F8'),
+    item('runBack', () => runToBreakpointHit(appStore, -1), stops, 'Shift F8'),
     item('stepOver', () => stepOver(appStore), null, 'F10'),
     item('stepOut', () => stepOut(appStore), null, 'Shift F11'),
     open('help', null, '?'),
@@ -300,30 +316,35 @@ function clusterCommands(context: CommandContext): readonly Command[] {
 }
 
 /** The kinds of events to jump to. */
-export const JUMPS = ['roleChanged', 'delivered', 'committed', 'clientAnswered', 'violation'] as const;
+export const JUMP_EVENT_KINDS = ['roleChanged', 'delivered', 'committed', 'clientAnswered', 'violation'] as const;
 
-function jumpCommands({ store, text: { transport, logs } }: CommandContext): readonly Command[] {
-  const jumps = JUMPS.flatMap((mark) => [
-    command(`jump.${mark}.1`, transport.jumpNext(transport.kinds[mark]), () => store.jump([mark], 1)),
-    command(`jump.${mark}.-1`, transport.jumpPrevious(transport.kinds[mark]), () => store.jump([mark], -1)),
+function jumpCommands({ store, text: { transport, logs } }: CommandContext): readonly MenuCommand[] {
+  const jumps = JUMP_EVENT_KINDS.flatMap((mark) => [
+    createMenuCommand(`jump.${mark}.1`, transport.jumpNext(transport.kinds[mark]), () => store.jump([mark], 1)),
+    createMenuCommand(`jump.${mark}.-1`, transport.jumpPrevious(transport.kinds[mark]), () => store.jump([mark], -1)),
   ]);
   if (store.scenario.lesson !== undefined) return jumps;
-  return [...jumps, command('jump.logsDiffer', logs.toDifference, () => runToDifferingLogs(appStore))];
+  return [...jumps, createMenuCommand('jump.logsDiffer', logs.toDifference, () => runToFirstLogDivergence(appStore))];
 }
 
 /** The ways along a playlist. */
-function playlistCommands({ store, text }: CommandContext): readonly Command[] {
+function playlistCommands({ store, text }: CommandContext): readonly MenuCommand[] {
   const { playlists } = text;
-  const isIn = placeOf(store) !== null;
-  const way = (direction: 1 | -1, label: string, atEnd: string): Command => {
-    const ref = isIn ? neighbourOf(store, direction) : null;
+  const isIn = getPlaylistPosition(store) !== null;
+  const navigate = (direction: 1 | -1, label: string, atEnd: string): MenuCommand => {
+    const ref = isIn ? getAdjacentScene(store, direction) : null;
     const reason = ref === null ? (isIn ? atEnd : playlists.notIn) : null;
-    return command(`playlist.${direction}`, label, () => ref !== null && void openRef(appStore, ref), reason);
+    return createMenuCommand(
+      `playlist.${direction}`,
+      label,
+      () => ref !== null && void openSceneByRef(appStore, ref),
+      reason,
+    );
   };
   return [
-    way(1, playlists.nextScene, playlists.noNext),
-    way(-1, playlists.previousScene, playlists.noPrevious),
-    command(
+    navigate(1, playlists.nextScene, playlists.noNext),
+    navigate(-1, playlists.previousScene, playlists.noPrevious),
+    createMenuCommand(
       'playlist.leave',
       playlists.leave,
       () => leavePlaylist(appStore),
@@ -333,12 +354,12 @@ function playlistCommands({ store, text }: CommandContext): readonly Command[] {
 }
 
 /** The page in another language, which is named in that language. */
-function languageCommands({ store, text }: CommandContext): readonly Command[] {
+function languageCommands({ store, text }: CommandContext): readonly MenuCommand[] {
   return listLanguages()
     .filter((language) => language !== store.language)
     .map((language) =>
-      command(`language.${language}`, text.menus.language(LANGUAGE_NAMES[language]), () => {
-        void naming('language', loadTextsForLanguage(language)).then(() => {
+      createMenuCommand(`language.${language}`, text.menus.language(LANGUAGE_NAMES[language]), () => {
+        void withLoadError('language', loadTextsForLanguage(language)).then(() => {
           // The browser looks for the fonts of a language when it is named. That and the words are too much for one frame.
           document.documentElement.lang = language;
           requestAnimationFrame(() => setTimeout(() => store.setPreferences({ language })));
@@ -348,16 +369,16 @@ function languageCommands({ store, text }: CommandContext): readonly Command[] {
 }
 
 /** What can be asked about a thing: what has not happened to it. Nothing of what has. */
-function whyNotCommands(target: MenuTarget, context: CommandContext): readonly Command[] {
+function whyNotCommands(target: MenuTarget, context: CommandContext): readonly MenuCommand[] {
   // The answer stands in Details, which the room does not show.
-  const offers = isInRoom(context.store) ? [] : questionsAbout(target, context);
-  return offers.map(({ id, label, question }, place) =>
-    command(id, label, () => ask(question), null, place === 0 ? 'W' : null),
+  const offers = isPresentationMode(context.store) ? [] : listWhyNotQuestions(target, context);
+  return offers.map(({ id, label, question }, index) =>
+    createMenuCommand(id, label, () => askWhyNot(question), null, index === 0 ? 'W' : null),
   );
 }
 
 /** The state on show as text for elsewhere: what `stateHash` is made of (docs/traces.md), indented. */
-export async function copyState({ world, store, text }: CommandContext): Promise<void> {
+export async function copyStateToClipboard({ world, store, text }: CommandContext): Promise<void> {
   const { menus } = text;
   try {
     await navigator.clipboard.writeText(`${JSON.stringify(encodeWorld(world), null, 2)}\n`);
@@ -368,7 +389,7 @@ export async function copyState({ world, store, text }: CommandContext): Promise
 }
 
 /** Selects the current event, so that what led to it and what it leads to are lit; once more, and nothing is selected. */
-export function selectCurrentEvent(store: AppStore): void {
+export function toggleCurrentEventSelection(store: AppStore): void {
   const { selection, cursor } = store;
   const event = pickPrincipalEvent(currentTimeline(store).eventsOf(cursor.step));
   const isSelected = selection?.kind === 'event' && selection.step === cursor.step;

@@ -4,44 +4,44 @@ import { useStore } from 'zustand';
 import { SELECTABLE_ELEMENT_SELECTOR } from '../../picture/gestures/pointing.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../shared/button.tsx';
-import { contextOf } from '../state/command.ts';
-import { appStore, useApp, worldOf } from '../state/hooks.ts';
-import { openedDialog } from '../state/open-dialog.ts';
-import { closeMenu, dismissMenu, type MenuRequest, openedMenu } from '../state/open-menu.ts';
+import { createCommandContext } from '../state/command.ts';
+import { appStore, getWorldAtCursor, useAppState } from '../state/hooks.ts';
+import { openDialogStore } from '../state/open-dialog.ts';
+import { closeMenu, dismissMenu, type MenuRequest, openMenuStore } from '../state/open-menu.ts';
 import { currentTimeline } from '../state/store.ts';
 import { useText } from '../state/text.ts';
-import { thingOf } from './commands.ts';
-import { type Entry, entriesFor, FULL, type Group } from './entries.ts';
+import { describeMenuTarget } from './commands.ts';
+import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } from './entries.ts';
 
 /** Up to this width of the window, in px, the bar has no room for the four places. */
-const PHONE_WIDTH = 700;
+const MAX_PHONE_WIDTH = 700;
 
 /** The menu of the thing that `openMenu` was asked for. Stands once in the page. */
 export function ContextMenu() {
-  const request = useStore(openedMenu);
+  const request = useStore(openMenuStore);
   return request && <Menu key={JSON.stringify([request.target, request.at, request.isSmall])} request={request} />;
 }
 
 function Menu({ request }: { readonly request: MenuRequest }) {
   const { menus } = useText();
   // Undo, selection and the like decide what is possible.
-  const store = useApp((state) => state);
+  const store = useAppState((state) => state);
   const [isSmall, setSmall] = useState(request.isSmall);
   // The ids of the groups that are open, from the outside in.
   const [path, setPath] = useState<readonly string[]>([]);
-  const menu = usePlaced(request, isSmall, path);
+  const menu = useMenuPlacement(request, isSmall, path);
   const { target } = request;
-  const context = contextOf(worldOf(store), store);
-  const thing = thingOf(target, context);
-  const all = entriesFor(target, context, { isSmall, hasPlaces: innerWidth <= PHONE_WIDTH });
-  const { label, entries } = path.reduce(groupIn, { id: '', label: thing, entries: all });
+  const context = createCommandContext(getWorldAtCursor(store), store);
+  const targetName = describeMenuTarget(target, context);
+  const all = buildMenuEntries(target, context, { isSmall, hasPlaces: innerWidth <= MAX_PHONE_WIDTH });
+  const { label, entries } = path.reduce(findSubmenu, { id: '', label: targetName, entries: all });
   const isInGroup = path.length > 0;
   const isPage = target.kind === 'page';
   const back = (): void => setPath(path.slice(0, -1));
-  const choose = (entry: Entry): void => {
-    if (entry.id === FULL) setSmall(false);
+  const choose = (entry: MenuEntry): void => {
+    if (entry.id === FULL_MENU_ENTRY_ID) setSmall(false);
     else if ('entries' in entry) setPath([...path, entry.id]);
-    else if (entry.enabled) carryOut(entry.run, request);
+    else if (entry.enabled) runCommand(entry.run, request);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     if (['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
@@ -50,7 +50,7 @@ function Menu({ request }: { readonly request: MenuRequest }) {
     if (isPlain && hinted !== undefined) choose(hinted);
     else if (isInGroup && event.key === 'ArrowLeft') back();
     // The page gets the key: whoever has clicked a thing to look at it goes on stepping.
-    else if (!isPlain || !takeKey(event, isSmall && !isInGroup)) return closeMenu();
+    else if (!isPlain || !handleMenuKey(event, isSmall && !isInGroup)) return closeMenu();
     event.preventDefault();
     event.stopPropagation();
   };
@@ -59,7 +59,7 @@ function Menu({ request }: { readonly request: MenuRequest }) {
       ref={menu}
       className={store.view.mode === 'stage' ? 'menu menu-large' : 'menu'}
       role="menu"
-      aria-label={isPage || target.kind === 'speed' ? thing : menus.title(thing)}
+      aria-label={isPage || target.kind === 'speed' ? targetName : menus.title(targetName)}
       onKeyDown={onKeyDown}
       tabIndex={-1}
     >
@@ -68,10 +68,10 @@ function Menu({ request }: { readonly request: MenuRequest }) {
           <Icon name="previous" /> <span>{label}</span>
         </Button>
       )}
-      {entries.map((entry, place) => {
+      {entries.map((entry, index) => {
         // A connection or a message is easily mistaken for its neighbour, so even its small menu names it.
         const isNamed = !isInGroup && !isPage && (!isSmall || target.kind === 'link' || target.kind === 'message');
-        const heading = place === 0 && isNamed ? thing : entry.heading;
+        const heading = index === 0 && isNamed ? targetName : entry.heading;
         return (
           <Fragment key={entry.id}>
             {heading !== undefined && (
@@ -87,20 +87,20 @@ function Menu({ request }: { readonly request: MenuRequest }) {
   );
 }
 
-function groupIn(outer: Group, id: string): Group {
+function findSubmenu(outer: Submenu, id: string): Submenu {
   return outer.entries.filter((entry) => 'entries' in entry).find((group) => group.id === id) ?? outer;
 }
 
 /** A run that the click has paused plays on after a change to the cluster, so that one sees what comes of it. */
-function carryOut(run: () => void, { hasPaused }: MenuRequest): void {
+function runCommand(run: () => void, { hasPaused }: MenuRequest): void {
   const before = currentTimeline(appStore.getState());
   closeMenu();
   run();
-  const isChange = currentTimeline(appStore.getState()) !== before || openedDialog.getState() !== null;
+  const isChange = currentTimeline(appStore.getState()) !== before || openDialogStore.getState() !== null;
   if (hasPaused && isChange) appStore.getState().play();
 }
 
-function Item({ entry, onChoose }: { readonly entry: Entry; readonly onChoose: () => void }) {
+function Item({ entry, onChoose }: { readonly entry: MenuEntry; readonly onChoose: () => void }) {
   const { menus } = useText();
   const isGroup = 'entries' in entry;
   const { reasonIfNot = null, hint = null, unsafe = false, isChosen } = isGroup ? {} : entry;
@@ -127,34 +127,38 @@ function Item({ entry, onChoose }: { readonly entry: Entry; readonly onChoose: (
 }
 
 /** Does what a key does in a menu. False if the key is for the page. */
-function takeKey({ key, currentTarget }: KeyboardEvent<HTMLElement>, isSmall: boolean): boolean {
+function handleMenuKey({ key, currentTarget }: KeyboardEvent<HTMLElement>, isSmall: boolean): boolean {
   const items = [...currentTarget.querySelectorAll('button')];
-  const place = items.findIndex((item) => item.matches(':focus'));
-  const item = items[place];
-  if (key === 'ArrowDown') items[(place + 1) % items.length]?.focus();
-  else if (key === 'ArrowUp') items.at(Math.max(0, place) - 1)?.focus();
+  const index = items.findIndex((item) => item.matches(':focus'));
+  const item = items[index];
+  if (key === 'ArrowDown') items[(index + 1) % items.length]?.focus();
+  else if (key === 'ArrowUp') items.at(Math.max(0, index) - 1)?.focus();
   else if (key === 'Escape' || key === 'Tab') closeMenu();
   else if (item === undefined) return false;
-  else if (isPressedBy(key, item)) item.click();
+  else if (isActivationKey(key, item)) item.click();
   else if (['Home', 'End'].includes(key)) items.at(key === 'Home' ? 0 : -1)?.focus();
   else if (isSmall) return false;
   else {
-    const order = [...items.slice(place + 1), ...items];
+    const order = [...items.slice(index + 1), ...items];
     order.find(({ textContent }) => textContent.trim().charAt(0).toLowerCase() === key.toLowerCase())?.focus();
   }
   return true;
 }
 
-function isPressedBy(key: string, item: Element): boolean {
+function isActivationKey(key: string, item: Element): boolean {
   return key === 'Enter' || key === ' ' || (key === 'ArrowRight' && item.hasAttribute('aria-haspopup'));
 }
 
 /** What stays free around a menu, in px. */
 const MARGIN = 8;
-const KEPT_FREE = `:is(${SELECTABLE_ELEMENT_SELECTOR}):not([data-link]), svg text, h1, h2, p, button, .inspector, .scrubber`;
+const AVOID_COVERING_SELECTOR = `:is(${SELECTABLE_ELEMENT_SELECTOR}):not([data-link]), svg text, h1, h2, p, button, .inspector, .scrubber`;
 
 /** Gives the menu its place and the focus, and closes it when somebody turns to something else. */
-function usePlaced(request: MenuRequest, isSmall: boolean, path: readonly string[]): RefObject<HTMLDivElement | null> {
+function useMenuPlacement(
+  request: MenuRequest,
+  isSmall: boolean,
+  path: readonly string[],
+): RefObject<HTMLDivElement | null> {
   const menu = useRef<HTMLDivElement>(null);
   // A group opens where its menu stood, under the pointer.
   const corner = useRef<MenuRequest['at'] | null>(null);
@@ -163,7 +167,7 @@ function usePlaced(request: MenuRequest, isSmall: boolean, path: readonly string
     if (element === null) return;
     const { offsetWidth: width, offsetHeight: height } = element;
     const { at, target, opener } = request;
-    corner.current ??= isSmall ? freeCorner(element, request) : at;
+    corner.current ??= isSmall ? findBestPosition(element, request) : at;
     const x = corner.current.x - (target.kind === 'page' || target.kind === 'speed' ? width : 0);
     const y = corner.current.y - (target.kind === 'speed' ? height : 0);
     element.style.left = `${Math.max(MARGIN, Math.min(x, innerWidth - width - MARGIN))}px`;
@@ -173,13 +177,13 @@ function usePlaced(request: MenuRequest, isSmall: boolean, path: readonly string
     (isSmall && opener === null && path.length === 0 ? element : first)?.focus();
   }, [request, isSmall, path]);
   useEffect(() => {
-    const away = ({ target }: Event): void => {
+    const onPointerDown = ({ target }: Event): void => {
       if (target instanceof Node && menu.current?.contains(target) === false) dismissMenu();
     };
-    document.addEventListener('pointerdown', away, true);
+    document.addEventListener('pointerdown', onPointerDown, true);
     window.addEventListener('blur', closeMenu);
     return () => {
-      document.removeEventListener('pointerdown', away, true);
+      document.removeEventListener('pointerdown', onPointerDown, true);
       window.removeEventListener('blur', closeMenu);
     };
   }, []);
@@ -187,28 +191,28 @@ function usePlaced(request: MenuRequest, isSmall: boolean, path: readonly string
 }
 
 /** The sides of a box are read thousands of times, and a DOMRect answers slowly. */
-const plain = ({ left, right, top, bottom }: DOMRect) => ({ left, right, top, bottom });
+const toPlainRect = ({ left, right, top, bottom }: DOMRect) => ({ left, right, top, bottom });
 
 /** The place near the thing at which its menu covers least. To cover something costs as much as a long way. */
-function freeCorner(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest['at'] {
+function findBestPosition(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest['at'] {
   const { offsetWidth: width, offsetHeight: height } = menu;
-  const thing = plain(beside?.getBoundingClientRect() ?? new DOMRect(at.x, at.y, 1, 1));
-  const others = [...document.querySelectorAll(KEPT_FREE)]
+  const anchor = toPlainRect(beside?.getBoundingClientRect() ?? new DOMRect(at.x, at.y, 1, 1));
+  const others = [...document.querySelectorAll(AVOID_COVERING_SELECTOR)]
     .filter((other) => !menu.contains(other))
     // Where something has to be covered, let it be neither the picture nor its headline.
-    .map((other) => ({ box: plain(other.getBoundingClientRect()), weight: other.matches('svg *, h2') ? 3 : 0.3 }))
+    .map((other) => ({ box: toPlainRect(other.getBoundingClientRect()), weight: other.matches('svg *, h2') ? 3 : 0.3 }))
     .filter(({ box }) => box.right - box.left > 1);
-  const gapTo = (box: typeof thing, x: number, y: number): number =>
+  const gapTo = (box: typeof anchor, x: number, y: number): number =>
     Math.max(box.left - x - width, x - box.right, box.top - y - height, y - box.bottom);
   let best = { ...at, cost: Infinity };
   const columns = Array.from({ length: (innerWidth - width) / MARGIN - 1 }, (_, nth) => (nth + 1) * MARGIN);
   const offCentre = (x: number): number => Math.abs(x + width / 2 - at.x);
   // The nearest columns come first, so that most others are too far to be looked at.
   for (const x of columns.sort((a, b) => offCentre(a) - offCentre(b))) {
-    if (Math.max(thing.left - x - width, x - thing.right, 0) + offCentre(x) / 4 >= best.cost) continue;
+    if (Math.max(anchor.left - x - width, x - anchor.right, 0) + offCentre(x) / 4 >= best.cost) continue;
     const inColumn = others.filter(({ box }) => box.left < x + width && box.right > x);
     for (let y = MARGIN; y + height + MARGIN <= innerHeight; y += MARGIN) {
-      const gap = gapTo(thing, x, y);
+      const gap = gapTo(anchor, x, y);
       if (gap < MARGIN || gap >= best.cost) continue;
       let cost = gap + Math.hypot(x + width / 2 - at.x, y + height / 2 - at.y) / 4;
       for (const { box, weight } of inColumn) {

@@ -9,38 +9,48 @@ import {
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { type Address, type DiskSpeed, isClient } from '../../engine/simulation/types.ts';
 import { type ConfigurationChange, isVoter } from '../../raft/configuration.ts';
-import { planOf } from '../state/branching.ts';
-import { type Command, type CommandContext, command, whyNotAgain, whyStopped } from '../state/command.ts';
+import { findOriginalSceneBranch } from '../state/branching.ts';
+import {
+  type CommandContext,
+  createMenuCommand,
+  getHostUnavailableReason,
+  type MenuCommand,
+  replayBlockedReason,
+} from '../state/command.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { withAnotherServer } from '../state/settings-form.ts';
 import { currentTimeline } from '../state/store.ts';
 import type { AppStore } from '../state/types.ts';
-import { clientsOf, isCut, serversOf } from './who.ts';
+import { isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
 
 /** Cuts or restores connections, each from one address to another; not those that are so already. */
-export function wireActions(
+export function buildLinkActions(
   world: World,
   what: 'cut' | 'heal',
-  wires: readonly (readonly [from: Address, to: Address])[],
+  links: readonly (readonly [from: Address, to: Address])[],
 ): ClusterAction[] {
-  return wires
-    .filter(([from, to]) => isCut(world, from, to) === (what === 'heal'))
+  return links
+    .filter(([from, to]) => isLinkCut(world, from, to) === (what === 'heal'))
     .map(([from, to]) => ({ do: what, from, to }));
 }
 
 /** What can be done to a server. */
-export function serverCommands(host: ClusterHost, context: CommandContext): readonly Command[] {
+export function listServerCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
   const { store, item } = context;
   if (host.state.kind === 'process') {
     return [
       ...lessonCommands(host, context),
       ...processCommands(host, context),
-      ...wireCommands(host, context),
+      ...connectionCommands(host, context),
       ...clockCommands(host, context),
     ];
   }
   const wipe = item('wipe', () => store.act({ do: 'wipe', server: host.address }));
-  const edit = item('edit', () => openDialog({ kind: 'edit', server: host.address }), whyStopped(host, context));
+  const edit = item(
+    'edit',
+    () => openDialog({ kind: 'edit', server: host.address }),
+    getHostUnavailableReason(host, context),
+  );
   return [
     ...processCommands(host, context),
     ...timerCommands(host, context),
@@ -48,7 +58,7 @@ export function serverCommands(host: ClusterHost, context: CommandContext): read
     ...membershipCommands(host, context),
     ...snapshotCommands(host, context),
     ...readCommands(host, context),
-    ...wireCommands(host, context),
+    ...connectionCommands(host, context),
     ...clockCommands(host, context),
     ...diskCommands(host, context),
     { ...edit, unsafe: true },
@@ -56,7 +66,7 @@ export function serverCommands(host: ClusterHost, context: CommandContext): read
   ];
 }
 
-function processCommands(host: ClusterHost, { store, item, why }: CommandContext): readonly Command[] {
+function processCommands(host: ClusterHost, { store, item, why }: CommandContext): readonly MenuCommand[] {
   const server = host.address;
   const act = (what: 'crash' | 'restart' | 'pause' | 'resume') => (): void => store.act({ do: what, server });
   const first = host.up ? item('crash', act('crash')) : item('restart', act('restart'));
@@ -64,22 +74,22 @@ function processCommands(host: ClusterHost, { store, item, why }: CommandContext
   return [first, second];
 }
 
-function timerCommands(host: ClusterHost, context: CommandContext): readonly Command[] {
+function timerCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
   const { store, text } = context;
   const { menus } = text;
   const server = host.address;
   const leads = host.state.kind === 'server' && host.state.raft.role === 'leader';
   const timer = leads ? HEARTBEAT_TIMER : ELECTION_TIMER;
   const frozen = host.frozen[timer] === true;
-  const stopped = whyStopped(host, context);
+  const stopped = getHostUnavailableReason(host, context);
   const [freeze, unfreeze, now] = leads
     ? [menus.freezeHeartbeat, menus.unfreezeHeartbeat, menus.heartbeatNow]
     : [menus.freeze, menus.unfreeze, menus.timeOut];
   return [
-    command('timeOut', now, () => store.act({ do: 'fireTimer', server, timer }), stopped),
+    createMenuCommand('timeOut', now, () => store.act({ do: 'fireTimer', server, timer }), stopped),
     frozen
-      ? command('unfreeze', unfreeze, () => store.act({ do: 'unfreezeTimer', server, timer }), stopped)
-      : command('freeze', freeze, () => store.act({ do: 'freezeTimer', server, timer }), stopped),
+      ? createMenuCommand('unfreeze', unfreeze, () => store.act({ do: 'unfreezeTimer', server, timer }), stopped)
+      : createMenuCommand('freeze', freeze, () => store.act({ do: 'freezeTimer', server, timer }), stopped),
   ];
 }
 
@@ -92,7 +102,10 @@ const CLOCK_RATES = [
 const JUMP_US = -5_000_000;
 
 /** A server keeps its clock when it is down. */
-function clockCommands({ address: server, clock }: ClusterHost, { store, item }: CommandContext): readonly Command[] {
+function clockCommands(
+  { address: server, clock }: ClusterHost,
+  { store, item }: CommandContext,
+): readonly MenuCommand[] {
   const rates = CLOCK_RATES.filter(([, ratePpm]) => ratePpm !== getClockRate(clock));
   return [
     ...rates.map(([id, ratePpm]) => item(id, () => store.act({ do: 'setClock', server, ratePpm }))),
@@ -102,8 +115,8 @@ function clockCommands({ address: server, clock }: ClusterHost, { store, item }:
 
 const SLOW_DISK = { lowUs: 100_000, highUs: 100_000 };
 
-function diskCommands({ address: server, diskSpeed }: ClusterHost, { store, item }: CommandContext): Command[] {
-  const set = (id: 'diskHangs' | 'diskSlow' | 'diskWorks', speed: DiskSpeed | null): Command =>
+function diskCommands({ address: server, diskSpeed }: ClusterHost, { store, item }: CommandContext): MenuCommand[] {
+  const set = (id: 'diskHangs' | 'diskSlow' | 'diskWorks', speed: DiskSpeed | null): MenuCommand =>
     item(id, () => store.act({ do: 'setDisk', server, speed }));
   if (diskSpeed !== null) return [set('diskWorks', null)];
   return [set('diskSlow', SLOW_DISK), set('diskHangs', 'hangs')];
@@ -113,7 +126,7 @@ function diskCommands({ address: server, diskSpeed }: ClusterHost, { store, item
 function transferCommands(
   host: ClusterHost,
   { world, store, text, name, item, why }: CommandContext,
-): readonly Command[] {
+): readonly MenuCommand[] {
   const { menus } = text;
   if (store.scenario.raft?.leadershipTransfer !== true) return [];
   const to = host.address;
@@ -124,100 +137,102 @@ function transferCommands(
   const paused = leader.host.paused ? why.leaderPaused : null;
   const { transfer } = leader.raft;
   if (address === to) {
-    return transfer === null ? [] : [command('keepLeading', menus.keepLeading(name(transfer.to)), order, paused)];
+    return transfer === null
+      ? []
+      : [createMenuCommand('keepLeading', menus.keepLeading(name(transfer.to)), order, paused)];
   }
   const already = transfer?.to === to ? why.takesOverAlready : null;
-  return [command('takeOver', menus.takeOverFrom(name(address)), order, paused ?? already)];
+  return [createMenuCommand('takeOver', menus.takeOverFrom(name(address)), order, paused ?? already)];
 }
 
 /** Where servers take snapshots, or have some: in a cluster of the basics there is nothing to be seen of it. */
-function snapshotCommands(host: ClusterHost, context: CommandContext): readonly Command[] {
+function snapshotCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
   const { world, store, item, why } = context;
   const concerned = (store.scenario.raft?.snapshotEntries ?? 0) > 0 || world.hosts.some(hasSnapshot);
   if (host.state.kind !== 'server' || !concerned) return [];
   const { lastApplied, snapshot } = host.state.raft;
   const covered = lastApplied > (snapshot?.lastIndex ?? 0) ? null : why.nothingApplied;
   const order = (): void => store.act({ do: 'tell', address: host.address, order: { type: 'TakeSnapshot' } });
-  return [item('snapshot', order, whyStopped(host, context) ?? covered)];
+  return [item('snapshot', order, getHostUnavailableReason(host, context) ?? covered)];
 }
 
 /** Where clients read past the log, it matters at which server. */
 function readCommands(
   { address: server }: ClusterHost,
   { world, store, item, why }: CommandContext,
-): readonly Command[] {
+): readonly MenuCommand[] {
   const { reads = 'log' } = store.scenario.raft ?? {};
   if (reads === 'log') return [];
   const open = (): void => openDialog({ kind: 'command', client: null, server, written: 'get x' });
-  return [item('readHere', open, clientsOf(world).length === 0 ? why.noClient : null)];
+  return [item('readHere', open, listClientAddresses(world).length === 0 ? why.noClient : null)];
 }
 
 function hasSnapshot({ state }: ClusterHost): boolean {
   return state.kind === 'server' && state.raft.snapshot !== null;
 }
 
-function wireCommands(host: ClusterHost, { world, store, item, why }: CommandContext): readonly Command[] {
+function connectionCommands(host: ClusterHost, { world, store, item, why }: CommandContext): readonly MenuCommand[] {
   const server = host.address;
-  const others = serversOf(world).filter((other) => other !== server);
+  const others = listServerAddresses(world).filter((other) => other !== server);
   const incoming = others.map((other) => [other, server] as const);
   const outgoing = others.map((other) => [server, other] as const);
-  const noneHears = wireActions(world, 'cut', outgoing);
-  const hearsNone = wireActions(world, 'cut', incoming);
-  const healed = wireActions(world, 'heal', [...incoming, ...outgoing]);
+  const cutOutgoing = buildLinkActions(world, 'cut', outgoing);
+  const cutIncoming = buildLinkActions(world, 'cut', incoming);
+  const healed = buildLinkActions(world, 'heal', [...incoming, ...outgoing]);
   const alone = others.length === 0 ? why.alone : null;
   const already = (...cuts: readonly ClusterAction[]): string | null =>
     alone ?? (cuts.length === 0 ? why.cutAlready : null);
   const send = item(
     'sendCommand',
     () => openDialog({ kind: 'command', client: null, server }),
-    clientsOf(world).length === 0 ? why.noClient : null,
+    listClientAddresses(world).length === 0 ? why.noClient : null,
   );
   return [
     ...(host.state.kind === 'process' ? [] : [send]),
-    item('cutOff', () => cutOff(world, server, store), already(...hearsNone, ...noneHears)),
-    item('cutIncoming', () => store.act(...hearsNone), already(...hearsNone)),
-    item('cutOutgoing', () => store.act(...noneHears), already(...noneHears)),
+    item('cutOff', () => cutOff(world, server, store), already(...cutIncoming, ...cutOutgoing)),
+    item('cutIncoming', () => store.act(...cutIncoming), already(...cutIncoming)),
+    item('cutOutgoing', () => store.act(...cutOutgoing), already(...cutOutgoing)),
     item('healServer', () => store.act(...healed), alone ?? (healed.length === 0 ? why.notCut : null)),
   ];
 }
 
 /** One action where the others' links are whole: a partition. Where some of them are cut, only this server's are added. */
 function cutOff(world: World, server: Address, store: AppStore): void {
-  const others = serversOf(world).filter((other) => other !== server);
-  const whole = others.every((from) => others.every((to) => from === to || !isCut(world, from, to)));
-  if (whole) return store.act({ do: 'partition', groups: [[server], others] });
-  const wires = others.flatMap((other) => [[server, other] as const, [other, server] as const]);
-  store.act(...wireActions(world, 'cut', wires));
+  const others = listServerAddresses(world).filter((other) => other !== server);
+  const isIntact = others.every((from) => others.every((to) => from === to || !isLinkCut(world, from, to)));
+  if (isIntact) return store.act({ do: 'partition', groups: [[server], others] });
+  const links = others.flatMap((other) => [[server, other] as const, [other, server] as const]);
+  store.act(...buildLinkActions(world, 'cut', links));
 }
 
-const MOST_SERVERS = 9;
+const MAX_SERVERS = 9;
 
-function changesAt({ store }: CommandContext): boolean {
+function isMembershipChangeEnabled({ store }: CommandContext): boolean {
   return (store.scenario.raft?.membership ?? 'off') !== 'off';
 }
 
 /** Why the leader cannot be asked now; null when it can. */
-function reasonAgainst({ world, why }: CommandContext): string | null {
+function getLeaderUnavailableReason({ world, why }: CommandContext): string | null {
   const leader = findCurrentLeader(world);
   if (leader === null) return why.noLeaderToAsk;
   return leader.host.paused ? why.leaderPaused : null;
 }
 
-function asks({ world }: CommandContext, change: ConfigurationChange): ClusterAction[] {
+function requestChange({ world }: CommandContext, change: ConfigurationChange): ClusterAction[] {
   const leader = findCurrentLeader(world);
   if (leader === null) return [];
   return [{ do: 'tell', address: leader.host.address, order: { type: 'ChangeConfiguration', change } }];
 }
 
 /** What the leader can be asked to do with a server. Not there unless the configuration can change. */
-function membershipCommands(host: ClusterHost, context: CommandContext): readonly Command[] {
-  if (!changesAt(context)) return [];
+function membershipCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+  if (!isMembershipChangeEnabled(context)) return [];
   const { menus } = context.text;
   const server = host.address;
   const configuration = findCurrentLeader(context.world)?.raft.configuration;
-  const reason = reasonAgainst(context);
-  const ask = (kind: Exclude<ConfigurationChange['kind'], 'setVoters'>, label: string): Command =>
-    command(kind, label, () => context.store.act(...asks(context, { kind, server })), reason);
+  const reason = getLeaderUnavailableReason(context);
+  const ask = (kind: Exclude<ConfigurationChange['kind'], 'setVoters'>, label: string): MenuCommand =>
+    createMenuCommand(kind, label, () => context.store.act(...requestChange(context, { kind, server })), reason);
   if (configuration !== undefined && isVoter(configuration, server)) {
     return [ask('removeServer', menus.removeServer), ask('demote', menus.demote)];
   }
@@ -228,29 +243,33 @@ function membershipCommands(host: ClusterHost, context: CommandContext): readonl
 }
 
 /** A server that was not there before starts, and the leader is asked to add it. Without membership changes the cluster starts again. */
-export function newServerCommands(context: CommandContext): readonly Command[] {
+export function listAddServerCommands(context: CommandContext): readonly MenuCommand[] {
   if (context.store.scenario.lesson !== undefined) return [];
   const { world, store, text, item, why } = context;
-  const next: Address = serversOf(world).length + 1;
-  const full = next > MOST_SERVERS ? why.noMoreServers : whyNotAgain(context);
-  if (!changesAt(context)) {
+  const next: Address = listServerAddresses(world).length + 1;
+  const full = next > MAX_SERVERS ? why.noMoreServers : replayBlockedReason(context);
+  if (!isMembershipChangeEnabled(context)) {
     const startLarger = (): void => {
       store.changeScenario(withAnotherServer);
       store.play();
     };
-    const isScene = store.scenario.beats !== undefined || planOf(store) !== null;
-    return [command('newServer', text.menus.startLarger, startLarger, isScene ? why.fixedServers : full)];
+    const isScene = store.scenario.beats !== undefined || findOriginalSceneBranch(store) !== null;
+    return [createMenuCommand('newServer', text.menus.startLarger, startLarger, isScene ? why.fixedServers : full)];
   }
   const joins: ClusterAction = { do: 'join', server: next };
   const change: ConfigurationChange = { kind: 'addServer', server: next };
   return [
-    item('newServer', () => store.act(joins, ...asks(context, change)), full ?? reasonAgainst(context)),
+    item(
+      'newServer',
+      () => store.act(joins, ...requestChange(context, change)),
+      full ?? getLeaderUnavailableReason(context),
+    ),
     item('newWaitingServer', () => store.act(joins), full),
   ];
 }
 
 /** What a process of a lesson can be told to do: its protocol knows it by `what`, and some of it needs a second process. */
-interface Deed {
+interface LessonAction {
   readonly what: string;
   readonly toOthers?: boolean;
   /** Only this process does it. */
@@ -260,7 +279,7 @@ interface Deed {
 type Protocol = NonNullable<CommandContext['store']['scenario']['lesson']>['protocol'];
 
 /** Of protocols that do not say it themselves. */
-const DEEDS: { readonly [P in Protocol]?: readonly Deed[] } = {
+const LESSON_ACTIONS: { readonly [P in Protocol]?: readonly LessonAction[] } = {
   events: [{ what: 'event' }, { what: 'event', toOthers: true }],
   'drifting-clocks': [{ what: 'event' }, { what: 'event', toOthers: true }],
   'averaging-clocks': [{ what: 'poll', only: 1 }, { what: 'lie' }],
@@ -277,18 +296,18 @@ const DEEDS: { readonly [P in Protocol]?: readonly Deed[] } = {
 };
 
 /** What a process can be told to do now. Servers of Raft are told nothing like it. */
-function lessonCommands(host: ClusterHost, context: CommandContext): readonly Command[] {
+function lessonCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
   const { world, store, text, name } = context;
   const { lesson } = store.scenario;
   if (lesson === undefined) return [];
   const server = host.address;
   const others = world.hosts.map(({ address }) => address).filter((other) => other !== server && !isClient(other));
-  const tell = (what: string, to: Address | null, label: string): Command => {
+  const tell = (what: string, to: Address | null, label: string): MenuCommand => {
     const run = (): void => {
-      const named = what === 'event' ? nextEvent(store) : what;
+      const named = what === 'event' ? nextEventName(store) : what;
       store.act({ do: 'tell', address: server, order: { type: 'Act', what: named, to } });
     };
-    return command(`tell.${what}.${to ?? ''}`, label, run, whyStopped(host, context));
+    return createMenuCommand(`tell.${what}.${to ?? ''}`, label, run, getHostUnavailableReason(host, context));
   };
   const running = world.hosts.flatMap(({ state, up }) => (up && state.kind === 'process' ? [state] : []));
   const self = running.find(({ address }) => address === server);
@@ -299,7 +318,7 @@ function lessonCommands(host: ClusterHost, context: CommandContext): readonly Co
       tell(what, to, text.actText(what, to === null ? null : name(to))),
     );
   }
-  return (DEEDS[lesson.protocol] ?? [])
+  return (LESSON_ACTIONS[lesson.protocol] ?? [])
     .filter(({ only = server }) => only === server)
     .flatMap(({ what, toOthers = false }) =>
       toOthers
@@ -311,14 +330,14 @@ function lessonCommands(host: ClusterHost, context: CommandContext): readonly Co
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /** A letter that no event so far has: g after a to f. */
-function nextEvent(store: CommandContext['store']): string {
+function nextEventName(store: CommandContext['store']): string {
   const timeline = currentTimeline(store);
   const used = new Set<string>();
   timeline.visitEvents(0, timeline.steps, (_, events) => {
     for (const { fact } of events) if (fact.type === 'Did') used.add(fact.event);
   });
-  for (let place = 0; place < LETTERS.length; place++) {
-    const letter = LETTERS.charAt(place);
+  for (let index = 0; index < LETTERS.length; index++) {
+    const letter = LETTERS.charAt(index);
     if (!used.has(letter)) return letter;
   }
   return `e${used.size}`;

@@ -17,30 +17,30 @@ import { getVisibleBrokenRules } from '../../run/scenario/types.ts';
 import { ClauseTally } from '../../run/timeline/clause-tally.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
-import { EventLinks } from '../details/parts.tsx';
+import { EventLinkList } from '../details/inspector-components.tsx';
 import { Button } from '../shared/button.tsx';
-import { usePacedStep } from '../shared/paced.ts';
-import { useInSlices } from '../shared/slices.ts';
-import { ToolParts } from '../shared/tool-parts.tsx';
-import { appStore, useApp, useTimeline } from '../state/hooks.ts';
-import { askedRule, openPanel } from '../state/panels.ts';
-import { useNames, useText } from '../state/text.ts';
+import { useThrottledStep } from '../shared/throttled-step.ts';
+import { useTimeSlicedWork } from '../shared/time-slicing.ts';
+import { ToolSlot } from '../shared/tool-slot.tsx';
+import { appStore, useAppState, useCurrentTimeline } from '../state/hooks.ts';
+import { openPanel, requestedRuleStore } from '../state/panels.ts';
+import { useHostNamer, useText } from '../state/text.ts';
 
 /** Raft on one page: what the event on show did is lit, and every clause knows where in the run it was at work. */
-export default function SummaryView() {
+export default function RaftSummaryView() {
   const text = useText();
-  const { summary: words } = text;
-  const { timeline, step } = usePacedStep();
+  const { summary: labels } = text;
+  const { timeline, step } = useThrottledStep();
   const tally = useTally();
-  const asked = useStore(askedRule);
+  const asked = useStore(requestedRuleStore);
   const page = useRef<HTMLDivElement>(null);
   const [answered, setAnswered] = useState<typeof asked>(null);
   const [open, setOpen] = useState<ClauseId | null>(null);
   const [chosen, setChosen] = useState<ClauseId | null>(null);
   const { raft } = timeline.spec;
   // A mechanism that is off can be at work by hand: then its box comes with the count.
-  const atWork = CLAUSE_IDS.filter((id) => tally.count(id) > 0).join();
-  const boxes = useMemo(() => listClauseBoxes(raft, (id) => atWork.split(',').includes(id)), [raft, atWork]);
+  const usedClauses = CLAUSE_IDS.filter((id) => tally.count(id) > 0).join();
+  const boxes = useMemo(() => listClauseBoxes(raft, (id) => usedClauses.split(',').includes(id)), [raft, usedClauses]);
   if (asked !== answered) {
     setAnswered(asked);
     const clause =
@@ -53,16 +53,16 @@ export default function SummaryView() {
     setChosen(clause);
     setOpen(clause);
   }
-  const lit = useMemo(() => litAt(timeline, step), [timeline, step]);
-  const brokenRules = useApp(({ scenario }) => getVisibleBrokenRules(scenario)).map(
+  const highlighted = useMemo(() => getHighlightedClauses(timeline, step), [timeline, step]);
+  const brokenRules = useAppState(({ scenario }) => getVisibleBrokenRules(scenario)).map(
     (name) => getBrokenRule(name).breaks,
   );
-  useInView(page, lit.first, open);
+  useScrollIntoView(page, highlighted.first, open);
   const percent = timeline.steps === 0 ? 100 : Math.floor((100 * Math.max(0, tally.upTo)) / timeline.steps);
   return (
     <section
       className="summary"
-      aria-label={words.tab}
+      aria-label={labels.tab}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || open === null) return;
         event.stopPropagation();
@@ -70,7 +70,7 @@ export default function SummaryView() {
       }}
     >
       <div className="summary-page" ref={page}>
-        <p>{tally.isComplete ? words.about : words.counting(percent)}</p>
+        <p>{tally.isComplete ? labels.about : labels.counting(percent)}</p>
         <div className="summary-columns">
           {boxes.map((box) => (
             <Box key={box.id} box={box}>
@@ -79,8 +79,8 @@ export default function SummaryView() {
                   key={id}
                   id={id}
                   state={{
-                    isLit: lit.all.has(id),
-                    isFirst: lit.first === id,
+                    isLit: highlighted.all.has(id),
+                    isFirst: highlighted.first === id,
                     isChosen: chosen === id,
                     isOpen: open === id,
                     brokenRule: CLAUSES[id].rules.find((rule) => brokenRules.includes(rule)) ?? null,
@@ -98,7 +98,7 @@ export default function SummaryView() {
         </div>
       </div>
       {open !== null && (
-        <ClausePlaces
+        <ClauseOccurrences
           key={open}
           clause={open}
           timeline={timeline}
@@ -113,13 +113,13 @@ export default function SummaryView() {
   );
 }
 
-const tallyOf = weakMemoize((timeline: Timeline) => new ClauseTally(timeline));
-const countOn = (tally: ClauseTally): void => tally.extend(64);
+const getTally = weakMemoize((timeline: Timeline) => new ClauseTally(timeline));
+const advanceTally = (tally: ClauseTally): void => tally.extend(64);
 
 /** Where each clause was at work in the run on show, as far as has been counted. */
 function useTally(): ClauseTally {
-  const tally = tallyOf(useTimeline());
-  useInSlices(tally, countOn);
+  const tally = getTally(useCurrentTimeline());
+  useTimeSlicedWork(tally, advanceTally);
   return tally;
 }
 
@@ -135,36 +135,36 @@ function Box({ box, children }: { readonly box: ClauseBox; readonly children: (i
   );
 }
 
-interface Lit {
+interface HighlightedClauses {
   /** What the event that the step is told by did. */
   readonly first: ClauseId | null;
   readonly all: ReadonlySet<ClauseId>;
 }
 
 /** What the step did; state is told only by the rules that changed it, so it is never the first. */
-function litAt(timeline: Timeline, step: number): Lit {
+function getHighlightedClauses(timeline: Timeline, step: number): HighlightedClauses {
   const events = timeline.eventsOf(step);
   const all = new Set(events.flatMap((event) => listActiveClauses(event, events)));
-  const told = pickPrincipalEvent(events);
-  const ofPrincipal = told === null ? [] : listActiveClauses(told, events);
+  const principal = pickPrincipalEvent(events);
+  const ofPrincipal = principal === null ? [] : listActiveClauses(principal, events);
   const state: readonly ClauseId[] = listClauseBoxes(timeline.spec.raft, () => false)[0]?.clauses ?? [];
   return { first: ofPrincipal.find((id) => !state.includes(id)) ?? null, all };
 }
 
 /** Scrolls the page, and nothing around it, as far as it has to for a clause to be seen; the focus stays where it is. */
-function useInView(page: RefObject<HTMLElement | null>, clause: ClauseId | null, open: ClauseId | null): void {
+function useScrollIntoView(page: RefObject<HTMLElement | null>, clause: ClauseId | null, open: ClauseId | null): void {
   useLayoutEffect(() => {
     const view = page.current;
     const item = view?.querySelector(`[data-clause="${open ?? clause ?? ''}"]`);
     if (view === null || item === null || item === undefined) return;
-    const [seen, place] = [view.getBoundingClientRect(), item.getBoundingClientRect()];
-    if (place.bottom > seen.bottom) view.scrollBy(0, place.bottom - seen.bottom + EDGE_PX);
-    else if (place.top < seen.top) view.scrollBy(0, place.top - seen.top - EDGE_PX);
+    const [viewRect, itemRect] = [view.getBoundingClientRect(), item.getBoundingClientRect()];
+    if (itemRect.bottom > viewRect.bottom) view.scrollBy(0, itemRect.bottom - viewRect.bottom + SCROLL_MARGIN_PX);
+    else if (itemRect.top < viewRect.top) view.scrollBy(0, itemRect.top - viewRect.top - SCROLL_MARGIN_PX);
   }, [page, clause, open]);
 }
 
 /** What stays between a clause that is scrolled to and the edge of the page. */
-const EDGE_PX = 12;
+const SCROLL_MARGIN_PX = 12;
 
 interface ItemProps {
   readonly id: ClauseId;
@@ -185,7 +185,7 @@ interface ItemProps {
 /** One clause: its text, where it is written, and how often it was at work. A click lists these places. */
 function ClauseItem({ id, state, count, isComplete, onToggle }: ItemProps) {
   const {
-    summary: words,
+    summary: labels,
     ruleSource,
     ruleTitle,
     common: { signs },
@@ -196,21 +196,21 @@ function ClauseItem({ id, state, count, isComplete, onToggle }: ItemProps) {
     <li className={className.join(' ')} data-clause={id} aria-current={isLit ? 'true' : undefined}>
       <Button aria-expanded={isOpen} onClick={onToggle}>
         <span className="clause-text">
-          {words.clauses[id]} <small>{ruleSource(CLAUSES[id].rules[0])}</small>
-          {brokenRule !== null && <strong className="clause-broken"> {words.broken(ruleTitle(brokenRule))}</strong>}
-          {isLit && <span className="visually-hidden">{signs.part + words.now}</span>}
-          {isChosen && <span className="visually-hidden">{signs.part + words.chosen}</span>}
+          {labels.clauses[id]} <small>{ruleSource(CLAUSES[id].rules[0])}</small>
+          {brokenRule !== null && <strong className="clause-broken"> {labels.broken(ruleTitle(brokenRule))}</strong>}
+          {isLit && <span className="visually-hidden">{signs.part + labels.now}</span>}
+          {isChosen && <span className="visually-hidden">{signs.part + labels.chosen}</span>}
         </span>
         <small className="clause-count" aria-hidden="true">
-          {count > 0 || isComplete ? words.times(count) : words.unknown}
+          {count > 0 || isComplete ? labels.times(count) : labels.unknown}
         </small>
-        {isComplete && <span className="visually-hidden">{signs.part + words.timesSpoken(count)}</span>}
+        {isComplete && <span className="visually-hidden">{signs.part + labels.timesSpoken(count)}</span>}
       </Button>
     </li>
   );
 }
 
-interface PlacesProps {
+interface OccurrencesProps {
   readonly clause: ClauseId;
   readonly timeline: Timeline;
   readonly tally: ClauseTally;
@@ -218,13 +218,13 @@ interface PlacesProps {
 }
 
 /** So many are listed at a time: to tell of one means to play the run up to it. */
-const PAGE = 24;
+const PAGE_SIZE = 24;
 
 /** Where in the run a clause was at work: first those around the moment on show, the others page by page. */
-function ClausePlaces({ clause, timeline, tally, onClose }: PlacesProps) {
+function ClauseOccurrences({ clause, timeline, tally, onClose }: OccurrencesProps) {
   const text = useText();
-  const { summary: words } = text;
-  const broken = useApp(({ scenario }) =>
+  const { summary: labels } = text;
+  const broken = useAppState(({ scenario }) =>
     getVisibleBrokenRules(scenario).find((name) =>
       CLAUSES[clause].rules.some((rule) => rule === getBrokenRule(name).breaks),
     ),
@@ -232,27 +232,27 @@ function ClausePlaces({ clause, timeline, tally, onClose }: PlacesProps) {
   const count = tally.count(clause);
   const [from, setFrom] = useState(() => {
     const here = tally.countBefore(clause, appStore.getState().cursor.step);
-    return Math.max(0, Math.min(here - PAGE / 2, count - PAGE));
+    return Math.max(0, Math.min(here - PAGE_SIZE / 2, count - PAGE_SIZE));
   });
-  const to = Math.min(count, from + PAGE);
-  const name = useNames();
+  const to = Math.min(count, from + PAGE_SIZE);
+  const name = useHostNamer();
   const links = useMemo(() => {
     const events = tally.slice(clause, from, to).flatMap(({ step, i }) => timeline.eventsOf(step)[i] ?? []);
     return events.map((event) => ({ ...event, title: text.describe(event, name).title }));
   }, [timeline, tally, clause, from, to, text, name]);
   return (
-    <section className="clause-places" aria-label={words.where}>
+    <section className="clause-places" aria-label={labels.where}>
       <div className="text-buttons">
-        <p>{words.places(count, from + 1, to)}</p>
-        {from > 0 && <Button onClick={() => setFrom(Math.max(0, from - PAGE))}>{words.earlier}</Button>}
-        {to < count && <Button onClick={() => setFrom(from + PAGE)}>{words.later}</Button>}
+        <p>{labels.places(count, from + 1, to)}</p>
+        {from > 0 && <Button onClick={() => setFrom(Math.max(0, from - PAGE_SIZE))}>{labels.earlier}</Button>}
+        {to < count && <Button onClick={() => setFrom(from + PAGE_SIZE)}>{labels.later}</Button>}
         {broken !== undefined && (
-          <ToolParts at="rule" goal={{ kind: 'anyRule' }} what={text.ruleTitle(getBrokenRule(broken).breaks)} />
+          <ToolSlot at="rule" goal={{ kind: 'anyRule' }} what={text.ruleTitle(getBrokenRule(broken).breaks)} />
         )}
-        <Button onClick={() => openPanel('details')}>{words.toInspector}</Button>
-        <Button onClick={onClose}>{words.closePlaces}</Button>
+        <Button onClick={() => openPanel('details')}>{labels.toInspector}</Button>
+        <Button onClick={onClose}>{labels.closePlaces}</Button>
       </div>
-      <EventLinks links={links} current={useApp((state) => state.cursor.step)} />
+      <EventLinkList links={links} current={useAppState((state) => state.cursor.step)} />
     </section>
   );
 }

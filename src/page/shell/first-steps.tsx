@@ -15,44 +15,44 @@ import { countVotersAmong, majorityOf } from '../../raft/configuration.ts';
 import type { Leader, Server } from '../../raft/server.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { fillTemplate } from '../../texts/text.ts';
-import { clientsOf, isCut, serversOf } from '../menus/who.ts';
+import { isLinkCut, listClientAddresses, listServerAddresses } from '../menus/topology.ts';
 import { Button } from '../shared/button.tsx';
-import { later } from '../shared/later.ts';
-import { appStore, useApp, useTimeline } from '../state/hooks.ts';
-import { naming } from '../state/missing.ts';
+import { lazyComponent } from '../shared/lazy-component.ts';
+import { appStore, useAppState, useCurrentTimeline } from '../state/hooks.ts';
 import { openPanel } from '../state/panels.ts';
+import { withLoadError } from '../state/resource-loading.ts';
 import { currentTimeline } from '../state/store.ts';
-import { useNames, useText } from '../state/text.ts';
+import { useHostNamer, useText } from '../state/text.ts';
 
-const LogsView = later(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView }));
+const LogsView = lazyComponent(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView }));
 
 /** Virtual seconds per real second where nothing but a timer runs, where an answer is awaited, and otherwise: slow enough to read. */
-const WHILE_WAITING = 0.05;
-const WHILE_ANSWERED = 0.02;
-const AT_REST = 0.01;
+const WAITING_SPEED = 0.05;
+const RESPONSE_SPEED = 0.02;
+const READING_SPEED = 0.01;
 
-const PACES: { readonly [S in Lesson['says']]?: number } = {
-  noHeartbeats: WHILE_WAITING,
-  candidate: AT_REST,
-  restarted: WHILE_ANSWERED,
-  sent: WHILE_ANSWERED,
-  reconnected: WHILE_ANSWERED,
+const SPEED_BY_PHASE: { readonly [S in TutorialState['phase']]?: number } = {
+  noHeartbeats: WAITING_SPEED,
+  candidate: READING_SPEED,
+  restarted: RESPONSE_SPEED,
+  sent: RESPONSE_SPEED,
+  reconnected: RESPONSE_SPEED,
 };
 
 /** On a first visit: a bet, then what the last thing showed and one thing to try next. The rest of the page opens on request. */
-export default function FirstSteps() {
+export default function FirstVisitTutorial() {
   const { firstSteps, shell } = useText();
-  const name = useNames();
-  const timeline = useTimeline();
-  const step = useApp((state) => state.cursor.step);
-  const language = useApp((state) => state.language);
-  const placed = useStore(leaderBetStore);
-  const lesson = lessonAt(timeline, step);
-  const { says, leader, other, first, voters = [], ...numbers } = lesson;
-  const isAsking = useApp((state) => isLeaderBetOpen(state, placed)) && leader !== undefined;
-  const favourite = useApp((state) => getPredictedLeader(state, placed));
+  const name = useHostNamer();
+  const timeline = useCurrentTimeline();
+  const step = useAppState((state) => state.cursor.step);
+  const language = useAppState((state) => state.language);
+  const currentBet = useStore(leaderBetStore);
+  const tutorial = getTutorialState(timeline, step);
+  const { phase, leader, other, first, voters = [], ...numbers } = tutorial;
+  const isAsking = useAppState((state) => isLeaderBetOpen(state, currentBet)) && leader !== undefined;
+  const favourite = useAppState((state) => getPredictedLeader(state, currentBet));
   // The start is on show while a slow link opens, whose run would keep the faster pace.
-  usePace(step === 0 ? AT_REST : (PACES[says] ?? AT_REST));
+  useAutomaticSpeed(step === 0 ? READING_SPEED : (SPEED_BY_PHASE[phase] ?? READING_SPEED));
   const nameOf = (who: number | undefined): string => (who === undefined ? '' : name(who));
   const names = { leader: nameOf(leader), other: nameOf(other), first: nameOf(first) };
   // The first use of it loads the data of the language, for which a first click should not wait.
@@ -60,7 +60,7 @@ export default function FirstSteps() {
   const outcome = leader === undefined ? 'placed' : leader === favourite ? 'won' : 'lost';
   return (
     <>
-      {(says === 'sent' || says === 'committed') && (
+      {(phase === 'sent' || phase === 'committed') && (
         <section className="first-logs" aria-label={shell.logs}>
           <LogsView />
         </section>
@@ -69,7 +69,7 @@ export default function FirstSteps() {
         <p className="first-hint" role="status">
           {isAsking
             ? shell.hint(names.leader)
-            : fillTemplate(firstSteps[says], { ...numbers, ...names, voters: voted })}
+            : fillTemplate(firstSteps[phase], { ...numbers, ...names, voters: voted })}
           {favourite !== null && <small> {fillTemplate(firstSteps.bet[outcome], { who: name(favourite) })}</small>}
         </p>
         <div className="ways">
@@ -80,7 +80,7 @@ export default function FirstSteps() {
               <p className="first-purpose">{firstSteps.purpose}</p>
             </details>
           ) : (
-            <NextSteps lesson={lesson} next={nextTry(timeline, step, lesson)} />
+            <NextSteps tutorial={tutorial} next={suggestNextAction(timeline, step, tutorial)} />
           )}
         </div>
       </div>
@@ -89,12 +89,18 @@ export default function FirstSteps() {
 }
 
 /** The next of the five steps, and after the last one the path of ten scenes. */
-function NextSteps({ lesson: { says }, next }: { readonly lesson: Lesson; readonly next: TutorialAction | null }) {
+function NextSteps({
+  tutorial: { phase },
+  next,
+}: {
+  readonly tutorial: TutorialState;
+  readonly next: TutorialAction | null;
+}) {
   const { firstSteps } = useText();
-  const name = useNames();
-  const hasTakenOver = says === 'elected' || says === 'electedLater';
-  const isElected = hasTakenOver || says === 'cutLeader';
-  const isDone = next === null && PACES[says] === undefined;
+  const name = useHostNamer();
+  const hasTakenOver = phase === 'elected' || phase === 'electedLater';
+  const isElected = hasTakenOver || phase === 'cutLeader';
+  const isDone = next === null && SPEED_BY_PHASE[phase] === undefined;
   return (
     <>
       {next !== null && (
@@ -112,7 +118,7 @@ function NextSteps({ lesson: { says }, next }: { readonly lesson: Lesson; readon
           {firstSteps.bet.again}
         </Button>
       )}
-      <Button className="quiet" onClick={() => lookCloser(isElected)}>
+      <Button className="quiet" onClick={() => openFullView(isElected)}>
         {isElected ? firstSteps.seeVote : firstSteps.more}
       </Button>
     </>
@@ -121,7 +127,7 @@ function NextSteps({ lesson: { says }, next }: { readonly lesson: Lesson; readon
 
 /** Lists of scenes come later than the first steps. */
 async function openPath(): Promise<void> {
-  const [{ openPlaylist }, { NAMED_PLAYLISTS }] = await naming(
+  const [{ openPlaylist }, { NAMED_PLAYLISTS }] = await withLoadError(
     'scene',
     Promise.all([import('../state/playlist.ts'), import('../../run/scenario/playlist.ts')]),
   );
@@ -136,29 +142,29 @@ function betAgain(restart: TutorialAction): void {
 }
 
 /** Leaves the first steps for the whole page: here, or where the election began that the last act brought about. */
-function lookCloser(atElection: boolean): void {
+function openFullView(atElection: boolean): void {
   const state = appStore.getState();
-  const election = atElection ? firstElection(currentTimeline(state), state.cursor.step) : null;
+  const election = atElection ? findFirstElection(currentTimeline(state), state.cursor.step) : null;
   state.pause();
-  state.setSpeed(AT_REST);
+  state.setSpeed(READING_SPEED);
   if (election !== null) state.seekStep(election.step);
   openPanel('details');
 }
 
 /** Waiting is short and what matters is slow, until the person chooses a speed. */
-function usePace(pace: number): void {
-  const given = useRef(appStore.getState().speed);
+function useAutomaticSpeed(pace: number): void {
+  const lastAutomaticSpeed = useRef(appStore.getState().speed);
   useEffect(() => {
     const { speed, setSpeed } = appStore.getState();
-    if (speed !== given.current) return;
-    given.current = pace;
-    setSpeed(given.current);
+    if (speed !== lastAutomaticSpeed.current) return;
+    lastAutomaticSpeed.current = pace;
+    setSpeed(lastAutomaticSpeed.current);
   }, [pace]);
 }
 
 /** What the first steps say about a moment: the sentence, and who and how many are in it. */
-interface Lesson {
-  readonly says:
+interface TutorialState {
+  readonly phase:
     | 'leads'
     | 'noMajority'
     | 'noHeartbeats'
@@ -186,98 +192,108 @@ interface Lesson {
 }
 
 /** What the cluster shows after what was done to it last. Only what is true at this moment is said. */
-function lessonAt(timeline: Timeline, step: number): Lesson {
+function getTutorialState(timeline: Timeline, step: number): TutorialState {
   const world = timeline.worldAt(step);
-  const servers = serversOf(world);
+  const servers = listServerAddresses(world);
   const basics = { term: highestTerm(world), servers: servers.length };
   const leading = findCurrentLeader(world);
-  const reached = leading === null ? 0 : groupOf(world, leading.host.address).length;
-  if (leading === null || reached < majorityOf(servers.length)) return withoutLeader(world, basics);
+  const reached = leading === null ? 0 : listReachableServers(world, leading.host.address).length;
+  if (leading === null || reached < majorityOf(servers.length)) return getLeaderlessState(world, basics);
   const leader = leading.host.address;
   const facts = { ...basics, term: leading.raft.currentTerm, leader, count: reached };
   const last = timeline.actionsUntil(step).at(-1)?.action;
   switch (last?.do) {
     case 'crash':
     case 'partition': {
-      const other = takenAway(last);
+      const other = getAffectedServer(last);
       if (other === null) break;
-      const before = leaderBefore(timeline, step, facts.term);
-      if (before !== other) return { says: 'goesOn', ...facts, other };
+      const before = findPreviousLeader(timeline, step, facts.term);
+      if (before !== other) return { phase: 'goesOn', ...facts, other };
       const votes = countVotersAmong(servers, leading.raft.votesGranted);
-      if (last.do === 'partition') return { says: 'cutLeader', ...facts, other, count: votes };
-      return { ...facts, other, ...takeOverBy(leading.raft, timeline, step) };
+      if (last.do === 'partition') return { phase: 'cutLeader', ...facts, other, count: votes };
+      return { ...facts, other, ...describeTakeover(leading.raft, timeline, step) };
     }
     case 'restart': {
-      const isFollowing = serverAt(world, last.server)?.leaderId === leader;
-      return { says: isFollowing ? 'follows' : 'restarted', ...facts, other: last.server };
+      const isFollowing = findRunningServer(world, last.server)?.leaderId === leader;
+      return { phase: isFollowing ? 'follows' : 'restarted', ...facts, other: last.server };
     }
     case 'healAll': {
-      const isAgreed = groupOf(world, leader).every((server) => serverAt(world, server)?.leaderId === leader);
-      return { says: isAgreed ? 'followsAgain' : 'reconnected', ...facts };
+      const isAgreed = listReachableServers(world, leader).every(
+        (server) => findRunningServer(world, server)?.leaderId === leader,
+      );
+      return { phase: isAgreed ? 'followsAgain' : 'reconnected', ...facts };
     }
     case 'tell': {
       const index = answeredIndex(world, last.address);
-      if (index === null) return { says: 'sent', ...facts, other: last.address };
-      const holders = servers.filter((server) => (serverAt(world, server)?.log.lastIndex ?? 0) >= index);
-      return { says: 'committed', ...facts, other: last.address, count: holders.length };
+      if (index === null) return { phase: 'sent', ...facts, other: last.address };
+      const holders = servers.filter((server) => (findRunningServer(world, server)?.log.lastIndex ?? 0) >= index);
+      return { phase: 'committed', ...facts, other: last.address, count: holders.length };
     }
     default:
   }
-  return { says: 'leads', ...facts };
+  return { phase: 'leads', ...facts };
 }
 
 /** Who voted for a new leader, and whether it won the first election after the crash. */
-function takeOverBy(leader: Leader, timeline: Timeline, step: number): Pick<Lesson, 'says' | 'voters' | 'first'> {
+function describeTakeover(
+  leader: Leader,
+  timeline: Timeline,
+  step: number,
+): Pick<TutorialState, 'phase' | 'voters' | 'first'> {
   const voters = leader.votesGranted.filter((voter) => voter !== leader.id).toSorted((a, b) => a - b);
-  const first = firstElection(timeline, step)?.candidate ?? leader;
+  const first = findFirstElection(timeline, step)?.candidate ?? leader;
   const isAtOnce = first.id === leader.id && first.currentTerm === leader.currentTerm;
-  return { says: isAtOnce ? 'elected' : 'electedLater', voters, first: first.id };
+  return { phase: isAtOnce ? 'elected' : 'electedLater', voters, first: first.id };
 }
 
-function withoutLeader(world: World, basics: Pick<Lesson, 'term' | 'servers'>): Lesson {
-  const groups = serversOf(world).map((server) => groupOf(world, server));
-  const largest = groups.reduce((most, group) => (group.length > most.length ? group : most), []);
+function getLeaderlessState(world: World, basics: Pick<TutorialState, 'term' | 'servers'>): TutorialState {
+  const groups = listServerAddresses(world).map((server) => listReachableServers(world, server));
+  const largest = groups.reduce((best, group) => (group.length > best.length ? group : best), []);
   const facts = { ...basics, count: largest.length };
-  if (largest.length < majorityOf(basics.servers)) return { says: 'noMajority', ...facts };
-  const candidate = largest.find((server) => serverAt(world, server)?.role === 'candidate');
+  if (largest.length < majorityOf(basics.servers)) return { phase: 'noMajority', ...facts };
+  const candidate = largest.find((server) => findRunningServer(world, server)?.role === 'candidate');
   return candidate === undefined
-    ? { says: 'noHeartbeats', ...facts }
-    : { says: 'candidate', ...facts, other: candidate };
+    ? { phase: 'noHeartbeats', ...facts }
+    : { phase: 'candidate', ...facts, other: candidate };
 }
 
 /** The servers that run and that this one can talk to, and itself. None if it does not run. */
-function groupOf(world: World, server: Address): Address[] {
-  const isUp = (address: Address): boolean => serverAt(world, address) !== null;
+function listReachableServers(world: World, server: Address): Address[] {
+  const isUp = (address: Address): boolean => findRunningServer(world, address) !== null;
   if (!isUp(server)) return [];
-  return serversOf(world).filter(
-    (other) => other === server || (isUp(other) && !isCut(world, server, other) && !isCut(world, other, server)),
+  return listServerAddresses(world).filter(
+    (other) =>
+      other === server || (isUp(other) && !isLinkCut(world, server, other) && !isLinkCut(world, other, server)),
   );
 }
 
-function serverAt(world: World, address: Address): Server | null {
+function findRunningServer(world: World, address: Address): Server | null {
   const host = world.hosts.find((other) => other.address === address);
   return host?.up === true && !host.paused && host.state.kind === 'server' ? host.state.raft : null;
 }
 
 /** The server that crashed, or that a partition leaves alone. */
-function takenAway(action: ClusterAction): Address | null {
+function getAffectedServer(action: ClusterAction): Address | null {
   if (action.do === 'crash') return action.server;
   return action.do === 'partition' ? (action.groups.find((group) => group.length === 1)?.[0] ?? null) : null;
 }
 
 /** Where the first election after the last act began, and who began it. Before it, an earlier candidate may still give up. */
-function firstElection(timeline: Timeline, step: number): { readonly step: number; readonly candidate: Server } | null {
+function findFirstElection(
+  timeline: Timeline,
+  step: number,
+): { readonly step: number; readonly candidate: Server } | null {
   const after = (from: number): number => timeline.nearest(from, ['roleChanged'], 1) ?? Infinity;
-  const acted = timeline.appliedActions.findLast((deed) => deed.step <= step)?.step ?? 0;
+  const acted = timeline.appliedActions.findLast((action) => action.step <= step)?.step ?? 0;
   for (let at = after(acted); at <= step; at = after(at)) {
-    const candidate = serverAt(timeline.worldAt(at), timeline.index.server(at) ?? 0);
+    const candidate = findRunningServer(timeline.worldAt(at), timeline.index.server(at) ?? 0);
     if (candidate?.role === 'candidate') return { step: at, candidate };
   }
   return null;
 }
 
 /** Who led before the leader of this term. */
-function leaderBefore(timeline: Timeline, step: number, term: number): Address | null {
+function findPreviousLeader(timeline: Timeline, step: number, term: number): Address | null {
   for (let at = timeline.nearest(step + 1, ['roleChanged'], -1); at !== null && at > 0; ) {
     const before = findCurrentLeader(timeline.worldAt(at - 1));
     if (before !== null && before.raft.currentTerm < term) return before.host.address;
@@ -295,24 +311,24 @@ function answeredIndex(world: World, client: Address): number | null {
 }
 
 /** The next of the five things that has not been tried in this run, or what brings a majority back. */
-function nextTry(timeline: Timeline, step: number, { says, leader }: Lesson): TutorialAction | null {
+function suggestNextAction(timeline: Timeline, step: number, { phase, leader }: TutorialState): TutorialAction | null {
   const world = timeline.worldAt(step);
   const done = timeline.actionsUntil(step).map(({ action }) => action.do);
   const crashed = world.hosts.find((host) => !host.up);
   const restart = crashed === undefined ? null : getTutorialAction(world, crashed.address);
-  const alone = serversOf(world).find(
-    (server) => serverAt(world, server) !== null && groupOf(world, server).length === 1,
+  const alone = listServerAddresses(world).find(
+    (server) => findRunningServer(world, server) !== null && listReachableServers(world, server).length === 1,
   );
   const reconnect: TutorialAction | null =
     alone === undefined ? null : { name: 'reconnect', who: alone, action: { do: 'healAll' } };
-  if (says === 'noMajority') return restart ?? reconnect;
-  if (leader === undefined || ['restarted', 'sent', 'reconnected'].includes(says)) return null;
-  const client = clientsOf(world)[0];
+  if (phase === 'noMajority') return restart ?? reconnect;
+  if (leader === undefined || ['restarted', 'sent', 'reconnected'].includes(phase)) return null;
+  const client = listClientAddresses(world)[0];
   if (!done.includes('crash')) return getTutorialAction(world, leader);
   if (restart !== null) return restart;
   if (!done.includes('tell') && client !== undefined) return getTutorialAction(world, client);
   if (reconnect !== null) return reconnect;
   if (done.includes('partition')) return null;
-  const others = serversOf(world).filter((server) => server !== leader);
+  const others = listServerAddresses(world).filter((server) => server !== leader);
   return { name: 'cutOff', who: leader, action: { do: 'partition', groups: [[leader], others] } };
 }

@@ -2,47 +2,57 @@ import { type ComponentType, type KeyboardEvent, useSyncExternalStore } from 're
 import { useStore } from 'zustand';
 import { ClusterView } from '../../picture/cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
-import { later, soon } from '../shared/later.ts';
-import { useOwnTask } from '../shared/paced.ts';
-import { Part } from '../shared/part.tsx';
-import { passedBeat } from '../state/beats.ts';
-import { planOf } from '../state/branching.ts';
-import { appStore, useApp, useAppObject, worldOf } from '../state/hooks.ts';
-import { bringToFront, chosenPanels, DEBUGGER, keptPanels, PANELS, type Panel, setPanels } from '../state/panels.ts';
-import { pictureOf, usePicture } from '../state/picture.ts';
-import { shownQuestion } from '../state/quiz.ts';
-import { currentTimeline, isEmbedded, isInRoom } from '../state/store.ts';
+import { ErrorBoundary } from '../shared/error-boundary.tsx';
+import { lazyComponent, preload } from '../shared/lazy-component.ts';
+import { useDeferredMount } from '../shared/throttled-step.ts';
+import { findOriginalSceneBranch } from '../state/branching.ts';
+import { getSceneDiagram, useSceneDiagram } from '../state/diagram-options.ts';
+import { appStore, getWorldAtCursor, useAppState, useAppStateShallow } from '../state/hooks.ts';
+import {
+  bringPanelToFront,
+  DEBUGGER_PANELS,
+  PANELS,
+  type PanelId,
+  panelOverridesStore,
+  persistedOpenPanels,
+  setPanelsOpen,
+} from '../state/panels.ts';
+import { getDisplayedQuestion } from '../state/quiz.ts';
+import { getLastReachedStop } from '../state/scene-stops.ts';
+import { currentTimeline, isEmbedded, isPresentationMode } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import type { AppStore } from '../state/types.ts';
-import { fromTheRight, useArrival } from './motion.ts';
+import { slideInFromRight, useEnterAnimation } from './motion.ts';
 
 /** How much room there is. A phone, also on its side, shows one view at a time. */
-export type Layout = 'wide' | 'laptop' | 'tablet' | 'phone' | 'sideways' | 'room';
+export type ScreenLayout = 'wide' | 'laptop' | 'tablet' | 'phone' | 'sideways' | 'room';
 
-type View = Panel | 'cluster';
+type View = PanelId | 'cluster';
 
-const LogsView = soon(later(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView })));
-const ProcessesView = later(() => import('../../picture/protocols/processes-view.tsx'));
+const LogsView = preload(
+  lazyComponent(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView })),
+);
+const ProcessesView = lazyComponent(() => import('../../picture/protocols/processes-view.tsx'));
 
 const isLesson = ({ scenario }: AppStore): boolean => scenario.lesson !== undefined;
 
 /** What the processes of a small protocol remember takes the place of the logs. */
 function LogsOrProcesses() {
-  return useApp(isLesson) ? <ProcessesView /> : <LogsView />;
+  return useAppState(isLesson) ? <ProcessesView /> : <LogsView />;
 }
 
 const VIEWS: { readonly [V in View]: ComponentType } = {
   cluster: ClusterView,
-  picture: later(() => import('../../picture/protocols/picture-panel.tsx')),
+  picture: lazyComponent(() => import('../../picture/protocols/picture-panel.tsx')),
   logs: LogsOrProcesses,
-  spaceTime: soon(later(() => import('../../picture/space-time/space-time-view.tsx'))),
-  events: soon(later(() => import('../events/events-view.tsx'))),
-  details: soon(later(() => import('../details/inspector.tsx'))),
-  rules: later(() => import('../rules/summary-view.tsx')),
+  spaceTime: preload(lazyComponent(() => import('../../picture/space-time/space-time-view.tsx'))),
+  events: preload(lazyComponent(() => import('../events/events-view.tsx'))),
+  details: preload(lazyComponent(() => import('../details/inspector.tsx'))),
+  rules: lazyComponent(() => import('../rules/summary-view.tsx')),
 };
 
 /** What links and scenarios call the views. */
-const WRITTEN = new Map<string | undefined, View>([
+const VIEWS_BY_LINK_NAME = new Map<string | undefined, View>([
   ['cluster', 'cluster'],
   ['logs', 'logs'],
   ['spacetime', 'spaceTime'],
@@ -51,56 +61,60 @@ const WRITTEN = new Map<string | undefined, View>([
 ]);
 
 /** The one or two views that the link of a frame asks for. */
-function viewsOfFrame(state: AppStore): View[] {
-  return isEmbedded(state) ? (state.view.panels ?? []).flatMap((name) => WRITTEN.get(name) ?? []).slice(0, 2) : [];
+function getEmbedViews(state: AppStore): View[] {
+  return isEmbedded(state)
+    ? (state.view.panels ?? []).flatMap((name) => VIEWS_BY_LINK_NAME.get(name) ?? []).slice(0, 2)
+    : [];
 }
 
 /** What the run is about, beside the cluster. Logs that are about to fill are there from the start, so that nothing jumps. */
-function subjectOf(state: AppStore): View {
+function getPrimaryView(state: AppStore): View {
   const { scenario } = state;
-  const focus = WRITTEN.get(passedBeat(state)?.focus?.view);
+  const focus = VIEWS_BY_LINK_NAME.get(getLastReachedStop(state)?.focus?.view);
   if (focus !== undefined) return focus;
-  if (pictureOf(scenario) !== 'none') return 'picture';
+  if (getSceneDiagram(scenario) !== 'none') return 'picture';
   if (isLesson(state)) return (scenario.view?.stamps ?? 'none') === 'none' ? 'logs' : 'spaceTime';
-  const { actions } = (planOf(state)?.timeline ?? currentTimeline(state)).spec;
-  const hasEntries = worldOf(state).hosts.some(({ state }) => state.kind === 'server' && state.raft.log.lastIndex > 0);
+  const { actions } = (findOriginalSceneBranch(state)?.timeline ?? currentTimeline(state)).spec;
+  const hasEntries = getWorldAtCursor(state).hosts.some(
+    ({ state }) => state.kind === 'server' && state.raft.log.lastIndex > 0,
+  );
   return hasEntries || actions.some(({ action }) => action.do === 'tell') ? 'logs' : 'cluster';
 }
 
-function offeredPanels(state: AppStore): readonly Panel[] {
-  if (isLesson(state)) return DEBUGGER;
-  return pictureOf(state.scenario) === 'none' ? PANELS : ['picture', ...PANELS];
+function offeredPanels(state: AppStore): readonly PanelId[] {
+  if (isLesson(state)) return DEBUGGER_PANELS;
+  return getSceneDiagram(state.scenario) === 'none' ? PANELS : ['picture', ...PANELS];
 }
 
 /** A room sees only what the run is about. Its speaker's panels return afterwards. */
-function openPanels(state: AppStore, kept = keptPanels.get()): Panel[] {
-  const { chosen } = chosenPanels.getState();
-  const given = viewsOfFrame(state);
-  const wanted = given.length > 0 ? given : [subjectOf(state)];
+function getOpenPanels(state: AppStore, persisted = persistedOpenPanels.get()): PanelId[] {
+  const { chosen } = panelOverridesStore.getState();
+  const given = getEmbedViews(state);
+  const wanted = given.length > 0 ? given : [getPrimaryView(state)];
   return offeredPanels(state).filter((panel) => {
-    if (isInRoom(state)) return wanted.includes(panel);
-    return chosen[panel] ?? (wanted.includes(panel) || (!isEmbedded(state) && kept.includes(panel)));
+    if (isPresentationMode(state)) return wanted.includes(panel);
+    return chosen[panel] ?? (wanted.includes(panel) || (!isEmbedded(state) && persisted.includes(panel)));
   });
 }
 
-function useOpenPanels(): readonly Panel[] {
-  const kept = useSyncExternalStore(keptPanels.subscribe, keptPanels.get);
-  useStore(chosenPanels);
-  usePicture();
-  return useAppObject((state) => openPanels(state, kept));
+function useOpenPanels(): readonly PanelId[] {
+  const persisted = useSyncExternalStore(persistedOpenPanels.subscribe, persistedOpenPanels.get);
+  useStore(panelOverridesStore);
+  useSceneDiagram();
+  return useAppStateShallow((state) => getOpenPanels(state, persisted));
 }
 
 /** Opens these panels, or closes them if all are open. What the run is about stays when the debugger closes. */
-export function togglePanels(panels: readonly Panel[]): void {
+export function togglePanels(panels: readonly PanelId[]): void {
   const state = appStore.getState();
-  const open = state.firstVisit ? [] : openPanels(state);
+  const open = state.firstVisit ? [] : getOpenPanels(state);
   appStore.setState({ firstVisit: false });
-  setPanels(panels, !panels.every((panel) => open.includes(panel)));
-  if (panels === DEBUGGER && !isEmbedded(state)) chosenPanels.setState({ chosen: {} });
+  setPanelsOpen(panels, !panels.every((panel) => open.includes(panel)));
+  if (panels === DEBUGGER_PANELS && !isEmbedded(state)) panelOverridesStore.setState({ chosen: {} });
 }
 
 /** Which panels share a slot, as tabs, when more than two are open. */
-const SHARING: { readonly [L in Layout]?: readonly (readonly Panel[])[] } = {
+const TAB_GROUPS: { readonly [L in ScreenLayout]?: readonly (readonly PanelId[])[] } = {
   wide: [['picture', 'logs'], ['details'], ['spaceTime', 'rules'], ['events']],
   laptop: [['picture', 'logs'], ['details'], ['spaceTime', 'events', 'rules']],
   tablet: [
@@ -110,39 +124,39 @@ const SHARING: { readonly [L in Layout]?: readonly (readonly Panel[])[] } = {
 };
 
 /** The views of each slot of the picture. The first slot is the large one. */
-export function useSlots(layout: Layout): readonly (readonly View[])[] {
+export function usePanelSlots(layout: ScreenLayout): readonly (readonly View[])[] {
   const open = useOpenPanels();
-  const offered = useAppObject(offeredPanels);
-  const given = useAppObject(viewsOfFrame);
-  const isPage = useApp((state) => !isEmbedded(state) && !isInRoom(state));
+  const offered = useAppStateShallow(offeredPanels);
+  const given = useAppStateShallow(getEmbedViews);
+  const isPage = useAppState((state) => !isEmbedded(state) && !isPresentationMode(state));
   const [main = 'cluster'] = given.includes('cluster') ? [] : given;
   const beside = open.filter((panel) => panel !== main);
   if (layout === 'phone' || layout === 'sideways') return [[main, ...(isPage ? offered : beside)]];
   // Raft on one page needs the whole height.
   if (beside.length === 2 && beside.includes('rules')) return [[main], beside];
-  const sharing = (beside.length > 2 ? SHARING[layout] : undefined) ?? beside.map((panel) => [panel]);
-  const slots = sharing.map((panels) => panels.filter((panel) => beside.includes(panel)));
+  const tabGroups = (beside.length > 2 ? TAB_GROUPS[layout] : undefined) ?? beside.map((panel) => [panel]);
+  const slots = tabGroups.map((panels) => panels.filter((panel) => beside.includes(panel)));
   return [[main], ...slots.filter((panels) => panels.length > 0)];
 }
 
 /** The view that was asked for last. Until somebody asks, the one that a question or a scene's own picture needs. */
-function useFront(views: readonly View[]): View {
-  const latest = useStore(chosenPanels, (state) => state.latest);
-  const needed = useApp((state) => {
+function useActiveView(views: readonly View[]): View {
+  const latest = useStore(panelOverridesStore, (state) => state.latest);
+  const needed = useAppState((state) => {
     if (views.length < 2) return undefined;
-    const subject = subjectOf(state);
-    const isNeeded = subject !== 'logs' || shownQuestion(state)?.json.tap !== undefined;
-    return viewsOfFrame(state)[0] ?? (isNeeded ? subject : undefined);
+    const subject = getPrimaryView(state);
+    const isNeeded = subject !== 'logs' || getDisplayedQuestion(state)?.json.tap !== undefined;
+    return getEmbedViews(state)[0] ?? (isNeeded ? subject : undefined);
   });
   return [...latest, needed, ...views].find((view) => view !== undefined && views.includes(view)) ?? 'cluster';
 }
 
 function useTitles(areShort = false): { readonly [V in View]: string } {
   const { shell, lessons, pictures, summary } = useText();
-  const picture = usePicture();
+  const picture = useSceneDiagram();
   return {
     ...shell,
-    ...(useApp(isLesson) && { logs: lessons.processes }),
+    ...(useAppState(isLesson) && { logs: lessons.processes }),
     ...(areShort && { spaceTime: shell.time }),
     rules: areShort ? summary.tab : summary.title,
     picture: picture === 'none' ? '' : (areShort ? pictures.tabs : pictures.names)[picture],
@@ -156,17 +170,21 @@ interface SlotProps {
 }
 
 /** A part of the picture that shows one of its views at a time. It `waits` for a task of its own where many are drawn at once. */
-export function Slot({ views, isMain = false, waits = false }: SlotProps & { readonly waits?: boolean }) {
-  const isDue = useOwnTask(waits);
-  const front = useFront(views);
-  const title = useTitles()[front];
-  const box = useArrival<HTMLElement>(isMain ? null : 'opened', fromTheRight);
-  const Content = VIEWS[front];
+export function PanelSlot({
+  views,
+  isMain = false,
+  deferMount = false,
+}: SlotProps & { readonly deferMount?: boolean }) {
+  const isReady = useDeferredMount(deferMount);
+  const active = useActiveView(views);
+  const title = useTitles()[active];
+  const box = useEnterAnimation<HTMLElement>(isMain ? null : 'opened', slideInFromRight);
+  const Content = VIEWS[active];
   return (
-    <section ref={box} className={`region region-${front.toLowerCase()}`} aria-label={title}>
+    <section ref={box} className={`region region-${active.toLowerCase()}`} aria-label={title}>
       {!isMain && (views.length > 1 ? <ViewTabs views={views} /> : <h3 className="region-title">{title}</h3>)}
       <div className="region-content" id={`view-${views[0]}`} role={views.length > 1 ? 'tabpanel' : undefined}>
-        <Part key={front}>{isDue && <Content />}</Part>
+        <ErrorBoundary key={active}>{isReady && <Content />}</ErrorBoundary>
       </div>
     </section>
   );
@@ -174,14 +192,14 @@ export function Slot({ views, isMain = false, waits = false }: SlotProps & { rea
 
 /** The arrow keys go from tab to tab. A click leaves the focus where it is, so that they go on moving in time. */
 export function ViewTabs({ views, isMain = false }: SlotProps) {
-  const front = useFront(views);
+  const active = useActiveView(views);
   const titles = useTitles(isMain);
   const onKeyDown = (event: KeyboardEvent): void => {
     const direction = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
     if (direction === 0 || event.shiftKey) return;
     event.preventDefault();
-    const next = (views.indexOf(front) + direction + views.length) % views.length;
-    bringToFront(views[next] ?? front);
+    const next = (views.indexOf(active) + direction + views.length) % views.length;
+    bringPanelToFront(views[next] ?? active);
     event.currentTarget.querySelectorAll('button')[next]?.focus();
   };
   return (
@@ -190,11 +208,11 @@ export function ViewTabs({ views, isMain = false }: SlotProps) {
         <Button
           key={view}
           role="tab"
-          aria-selected={view === front}
+          aria-selected={view === active}
           aria-controls={`view-${views[0]}`}
-          tabIndex={view === front ? 0 : -1}
+          tabIndex={view === active ? 0 : -1}
           onMouseDown={(event) => event.preventDefault()}
-          onClick={() => bringToFront(view)}
+          onClick={() => bringPanelToFront(view)}
         >
           {titles[view]}
         </Button>
@@ -204,12 +222,12 @@ export function ViewTabs({ views, isMain = false }: SlotProps) {
 }
 
 /** A switch for each panel, and one for all panels of the debugger. */
-export function PanelRow() {
+export function PanelToggleBar() {
   const { shell } = useText();
   const titles = { ...useTitles(), picture: useTitles(true).picture };
   const open = useOpenPanels();
-  const offered = useAppObject(offeredPanels);
-  const areAllOpen = DEBUGGER.every((panel) => open.includes(panel));
+  const offered = useAppStateShallow(offeredPanels);
+  const areAllOpen = DEBUGGER_PANELS.every((panel) => open.includes(panel));
   return (
     <fieldset className="panel-row" aria-label={shell.panels}>
       <span aria-hidden="true">{shell.panels}</span>
@@ -218,7 +236,7 @@ export function PanelRow() {
           {titles[panel]}
         </Button>
       ))}
-      <Button aria-pressed={areAllOpen} aria-keyshortcuts="P" onClick={() => togglePanels(DEBUGGER)}>
+      <Button aria-pressed={areAllOpen} aria-keyshortcuts="P" onClick={() => togglePanels(DEBUGGER_PANELS)}>
         {shell.all}{' '}
         <span aria-hidden="true">
           <kbd>P</kbd>

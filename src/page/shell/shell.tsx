@@ -4,76 +4,83 @@ import { useStore } from 'zustand';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { ClusterView } from '../../picture/cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
-import { later, soon } from '../shared/later.ts';
-import { Missing, Part, TROUBLES } from '../shared/part.tsx';
-import { ToolParts } from '../shared/tool-parts.tsx';
-import { display, useDisplay } from '../state/display.ts';
-import { appStore, useApp, useMoment } from '../state/hooks.ts';
-import { type Thing, useMissing } from '../state/missing.ts';
-import { closeDialog, openedDialog } from '../state/open-dialog.ts';
-import { closeMenu, openedMenu } from '../state/open-menu.ts';
-import { usePlace } from '../state/place.ts';
-import { useNames, useText } from '../state/text.ts';
+import { ErrorBoundary, LoadErrorNotice, NOTICE_AREA_ID } from '../shared/error-boundary.tsx';
+import { lazyComponent, preload } from '../shared/lazy-component.ts';
+import { ToolSlot } from '../shared/tool-slot.tsx';
+import { appStore, useAppState, useWorldAtCursor } from '../state/hooks.ts';
+import { closeDialog, openDialogStore } from '../state/open-dialog.ts';
+import { closeMenu, openMenuStore } from '../state/open-menu.ts';
+import { overlayStore, useOverlayState } from '../state/presentation-overlay.ts';
+import { type LoadableResource, useLoadFailures } from '../state/resource-loading.ts';
+import { useRoute } from '../state/route.ts';
+import { useHostNamer, useText } from '../state/text.ts';
 import type { AppState } from '../state/types.ts';
-import { TransportBar } from '../timeline-bar/timeline-bar.tsx';
+import { PlaybackBar } from '../timeline-bar/timeline-bar.tsx';
 import { TopBar } from './top-bar.tsx';
 
-const ContextMenu = later(async () => ({ default: (await import('../menus/context-menu.tsx')).ContextMenu }), 'menu');
-const Dialogs = later(async () => ({ default: (await import('../windows/dialogs.tsx')).Dialogs }), 'window');
-const LivePicture = soon(later(() => import('./live-picture.tsx')));
-const PlacePage = soon(later(() => import('./place-page.tsx')));
-const FrameBar = later(() => import('./frame-bar.tsx'));
-const Room = later(() => import('./room.tsx'));
-const FirstSteps = later(() => import('./first-steps.tsx'), 'simulator', FirstHint);
+const ContextMenu = lazyComponent(
+  async () => ({ default: (await import('../menus/context-menu.tsx')).ContextMenu }),
+  'menu',
+);
+const Dialogs = lazyComponent(async () => ({ default: (await import('../windows/dialogs.tsx')).DialogHost }), 'window');
+const LivePicture = preload(lazyComponent(() => import('./live-picture.tsx')));
+const RoutePage = preload(lazyComponent(() => import('./route-page.tsx')));
+const EmbedBar = lazyComponent(() => import('./embed-bar.tsx'));
+const PresentationView = lazyComponent(() => import('./presentation-view.tsx'));
+const FirstVisitTutorial = lazyComponent(() => import('./first-steps.tsx'), 'simulator', FirstHint);
 
-function kindOf({ view: { mode }, firstVisit }: AppState) {
+function getShellKind({ view: { mode }, firstVisit }: AppState) {
   if (mode === 'stage' || mode === 'speaker' || mode === 'embed') return mode;
   return firstVisit ? 'first' : 'desk';
 }
 
 /** The page: the picture with what stands around it at a desk, in a room or in a frame; or one of the four places. */
-export function Shell() {
-  const ofPicture = useApp(kindOf);
-  const kind = usePlace() === null ? ofPicture : 'place';
-  const hadPlace = useHasBeen(kind === 'place');
+export function AppShell() {
+  const pictureKind = useAppState(getShellKind);
+  const kind = useRoute() === null ? pictureKind : 'place';
+  const hasVisitedRoute = useWasEverTrue(kind === 'place');
   return (
     <div
       className={kind === 'place' ? 'shell-place' : `shell shell-${kind}`}
       onClickCapture={kind === 'place' ? rememberCard : undefined}
     >
-      <Part>{kind === 'embed' ? <FrameBar /> : kind !== 'stage' && kind !== 'speaker' && <TopBar />}</Part>
-      {kind === 'place' && <PlacePage />}
-      {kind === 'stage' && <Room />}
-      {kind === 'speaker' && <ToolParts at="speaker" />}
+      <ErrorBoundary>
+        {kind === 'embed' ? <EmbedBar /> : kind !== 'stage' && kind !== 'speaker' && <TopBar />}
+      </ErrorBoundary>
+      {kind === 'place' && <RoutePage />}
+      {kind === 'stage' && <PresentationView />}
+      {kind === 'speaker' && <ToolSlot at="speaker" />}
       {(kind === 'first' || kind === 'desk' || kind === 'embed') && (
         <>
-          <main className="work">{kind === 'first' ? <FirstVisit /> : <LivePicture isAfterPlace={hadPlace} />}</main>
-          <Part>
-            <TransportBar />
-          </Part>
+          <main className="work">
+            {kind === 'first' ? <FirstVisit /> : <LivePicture deferMount={hasVisitedRoute} />}
+          </main>
+          <ErrorBoundary>
+            <PlaybackBar />
+          </ErrorBoundary>
         </>
       )}
-      {kind !== 'speaker' && <Blank />}
+      {kind !== 'speaker' && <BlankScreen />}
       <ContextMenu />
       <Dialogs />
-      <div id={TROUBLES} className="troubles">
+      <div id={NOTICE_AREA_ID} className="troubles">
         <Progress />
-        <NotLoaded />
+        <GlobalLoadError />
         <Notice />
       </div>
     </div>
   );
 }
 
-function useHasBeen(isSo: boolean): boolean {
-  const [hasBeen, setHasBeen] = useState(isSo);
-  if (isSo && !hasBeen) setHasBeen(true);
+function useWasEverTrue(value: boolean): boolean {
+  const [hasBeen, setHasBeen] = useState(value);
+  if (value && !hasBeen) setHasBeen(true);
   return hasBeen;
 }
 
 function rememberCard({ target }: MouseEvent): void {
   const card = target instanceof Element ? target.closest('main :is(a, button)') : null;
-  display.setState({ card: card?.getBoundingClientRect() ?? null });
+  overlayStore.setState({ card: card?.getBoundingClientRect() ?? null });
 }
 
 /** The cluster, and what to try. */
@@ -82,12 +89,12 @@ function FirstVisit() {
     <>
       <section className="region region-cluster" aria-label={useText().shell.cluster}>
         <div className="region-content">
-          <Part>
+          <ErrorBoundary>
             <ClusterView />
-          </Part>
+          </ErrorBoundary>
         </div>
       </section>
-      <FirstSteps />
+      <FirstVisitTutorial />
     </>
   );
 }
@@ -95,8 +102,8 @@ function FirstVisit() {
 /** The first second: the question of the bet. */
 function FirstHint() {
   const text = useText().shell;
-  const name = useNames();
-  const leader = findCurrentLeader(useMoment().world)?.host.address;
+  const name = useHostNamer();
+  const leader = findCurrentLeader(useWorldAtCursor().world)?.host.address;
   return (
     <div className="first-words">
       <p className="first-hint" role="status">
@@ -108,21 +115,21 @@ function FirstHint() {
 }
 
 /** A black screen, so that the room looks at the speaker. */
-function Blank() {
+function BlankScreen() {
   const { blank } = useText().shell;
-  if (!useDisplay((state) => state.blank)) return null;
-  return <Button className="blank" aria-label={blank} onClick={() => display.setState({ blank: false })} />;
+  if (!useOverlayState((state) => state.blank)) return null;
+  return <Button className="blank" aria-label={blank} onClick={() => overlayStore.setState({ blank: false })} />;
 }
 
 /** A long way is being played: how far it is, and a way out. */
 function Progress() {
   const text = useText().shell;
-  const progress = useApp((state) => state.progress);
+  const progress = useAppState((state) => state.progress);
   if (progress === null) return null;
-  const said = text.progress(Math.floor(progress * 100));
+  const status = text.progress(Math.floor(progress * 100));
   return (
     <p className="trouble shell-progress" role="status">
-      <progress value={progress} aria-label={said} /> <span>{said}</span>
+      <progress value={progress} aria-label={status} /> <span>{status}</span>
       <Button onClick={() => appStore.getState().stopProgress()}>{text.stop}</Button>
     </p>
   );
@@ -130,7 +137,7 @@ function Progress() {
 
 function Notice() {
   const { dismiss } = useText().shell;
-  const notice = useApp((state) => state.notice);
+  const notice = useAppState((state) => state.notice);
   if (notice === null) return null;
   return (
     <p className="trouble">
@@ -143,19 +150,25 @@ function Notice() {
 }
 
 /** What is missing and has no place of its own: a window or a menu when somebody asks for it, the simulator, a language. */
-function NotLoaded() {
+function GlobalLoadError() {
   const text = useText().missing;
-  const all = [...useMissing((state) => state.things).values()];
-  const isAsked: { readonly [T in Thing]?: boolean } = {
+  const all = [...useLoadFailures((state) => state.resources).values()];
+  const isRequested: { readonly [T in LoadableResource]?: boolean } = {
     part: false,
-    window: useStore(openedDialog) !== null,
-    menu: useStore(openedMenu) !== null,
+    window: useStore(openDialogStore) !== null,
+    menu: useStore(openMenuStore) !== null,
   };
-  const thing = (Object.keys(text.things) as Thing[]).find((one) => all.includes(one) && isAsked[one] !== false);
-  const giveUp = (): void => {
+  const resource = (Object.keys(text.things) as LoadableResource[]).find(
+    (one) => all.includes(one) && isRequested[one] !== false,
+  );
+  const cancel = (): void => {
     closeDialog();
     closeMenu();
   };
-  if (thing === undefined) return null;
-  return <Missing thing={thing}>{isAsked[thing] === true && <Button onClick={giveUp}>{text.letBe}</Button>}</Missing>;
+  if (resource === undefined) return null;
+  return (
+    <LoadErrorNotice resource={resource}>
+      {isRequested[resource] === true && <Button onClick={cancel}>{text.letBe}</Button>}
+    </LoadErrorNotice>
+  );
 }

@@ -1,6 +1,6 @@
 import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
 import { traceEventToJson } from '../../run/scenario/trace-json.ts';
-import { scenarioOf } from '../state/session.ts';
+import { toScenarioWithActions } from '../state/session.ts';
 import { type App, currentTimeline } from '../state/store.ts';
 
 /** What an engineer can ask for in the browser's console: plain data about the moment on show. Reads only. */
@@ -22,7 +22,7 @@ declare global {
   }
 }
 
-export function offerConsole(app: App): void {
+export function installConsoleApi(app: App): void {
   const world = () => currentTimeline(app.getState()).worldAt(app.getState().cursor.step);
   window.raftlight = {
     position: () => {
@@ -32,6 +32,6 @@ export function offerConsole(app: App): void {
     state: () => encodeWorld(world()),
     stateHash: () => stateHash(world()),
     events: (step = app.getState().cursor.step) => currentTimeline(app.getState()).eventsOf(step).map(traceEventToJson),
-    scenario: () => scenarioOf(app.getState().scenario, currentTimeline(app.getState())),
+    scenario: () => toScenarioWithActions(app.getState().scenario, currentTimeline(app.getState())),
   };
 }

@@ -1,10 +1,10 @@
-import { awaited } from '../state/missing.ts';
+import { withProgressBar } from '../state/resource-loading.ts';
 
 /**
  * Registers the service worker that caches the page for offline use (scripts/vite). The development server and the
  * single-file build have none, and the page works the same without it.
  */
-export function keepOffline(): void {
+export function registerServiceWorker(): void {
   if (document.querySelector('link[rel="manifest"]') === null) return;
   try {
     navigator.serviceWorker.register('./service-worker.js').catch(() => undefined);
@@ -26,9 +26,9 @@ export async function reloadIfOutdated(): Promise<boolean> {
     if (navigator.serviceWorker.controller === null) return false;
     const registration = await navigator.serviceWorker.ready;
     const timeout = new Promise((resolve) => setTimeout(resolve, UPDATE_CHECK_TIMEOUT_MS));
-    await awaited(Promise.race([registration.update(), timeout]));
+    await withProgressBar(Promise.race([registration.update(), timeout]));
     const worker = registration.installing ?? registration.waiting;
-    if (worker === null || !(await awaited(activate(worker)))) return false;
+    if (worker === null || !(await withProgressBar(activate(worker)))) return false;
     location.reload();
     return true;
   } catch {

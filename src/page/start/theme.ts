@@ -1,21 +1,21 @@
-import { nextTry } from '../state/missing.ts';
+import { waitForRetry } from '../state/resource-loading.ts';
 import type { App } from '../state/store.ts';
 
 /** Keeps the document's theme, motion and language as the person prefers, or else as the system says. */
-export function followPreferences(app: App): void {
+export function applyPreferencesToDocument(app: App): void {
   const dark = matchMedia('(prefers-color-scheme: dark)');
-  const still = matchMedia('(prefers-reduced-motion: reduce)');
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   const apply = (): void => {
     const { language, preferences, view } = app.getState();
     const theme = view.theme ?? preferences.theme;
     const { dataset } = document.documentElement;
     document.documentElement.lang = language;
     dataset['theme'] = theme === 'system' ? (dark.matches ? 'dark' : 'light') : theme;
-    dataset['motion'] = still.matches ? 'reduced' : 'full';
+    dataset['motion'] = reducedMotion.matches ? 'reduced' : 'full';
   };
   app.playhead.reducedMotion = () => document.documentElement.dataset['motion'] === 'reduced';
   dark.addEventListener('change', apply);
-  still.addEventListener('change', apply);
+  reducedMotion.addEventListener('change', apply);
   app.subscribe((state, before) => {
     const isSame = state.preferences === before.preferences && state.view === before.view;
     if (!isSame || state.language !== before.language) apply();
@@ -24,15 +24,15 @@ export function followPreferences(app: App): void {
 }
 
 /** A style sheet that did not come is asked for again: what Vite adds to `import()` asks for each only once. */
-export function keepStyled(): void {
-  addEventListener('error', ({ target }) => void askAgain(target), true);
+export function retryFailedStylesheets(): void {
+  addEventListener('error', ({ target }) => void reloadStylesheet(target), true);
   // A module waits for the style sheets of the page itself: if they are not here by now, they have failed.
   const isStyled = getComputedStyle(document.documentElement).getPropertyValue('--text') !== '';
-  if (!isStyled) for (const link of document.querySelectorAll('link')) void askAgain(link);
+  if (!isStyled) for (const link of document.querySelectorAll('link')) void reloadStylesheet(link);
 }
 
-async function askAgain(failed: EventTarget | null): Promise<void> {
+async function reloadStylesheet(failed: EventTarget | null): Promise<void> {
   if (!(failed instanceof HTMLLinkElement) || failed.rel !== 'stylesheet') return;
-  await nextTry();
+  await waitForRetry();
   failed.replaceWith(failed.cloneNode());
 }

@@ -1,12 +1,12 @@
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { openPlace, type Place } from './place.ts';
-import { namesOf } from './text.ts';
+import { openRoute, type RouteName } from './route.ts';
+import { getHostNamer } from './text.ts';
 import type { AppStore } from './types.ts';
 
 /** Something that a person can do, by its visible name. */
-export interface Command {
+export interface MenuCommand {
   readonly id: string;
   readonly label: string;
   /** The key that does the same, where there is one. */
@@ -22,7 +22,7 @@ export interface Command {
 }
 
 type Menus = Messages['menus'];
-export type MenuText = { [K in keyof Menus]: Menus[K] extends string ? K : never }[keyof Menus];
+export type MenuLabelKey = { [K in keyof Menus]: Menus[K] extends string ? K : never }[keyof Menus];
 
 /** What commands are made from. */
 export interface CommandContext {
@@ -33,38 +33,38 @@ export interface CommandContext {
   /** Why something is not possible now. */
   readonly why: Menus['why'];
   /** A command whose label stands among the texts of menus by the same name. */
-  readonly item: (id: MenuText, run: () => void, reasonIfNot?: string | null, hint?: string | null) => Command;
+  readonly item: (id: MenuLabelKey, run: () => void, reasonIfNot?: string | null, hint?: string | null) => MenuCommand;
 }
 
-export function contextOf(world: World, store: AppStore): CommandContext {
+export function createCommandContext(world: World, store: AppStore): CommandContext {
   const text = getMessages(store.language);
-  const item: CommandContext['item'] = (id, ...rest) => command(id, text.menus[id], ...rest);
-  return { world, store, text, name: namesOf(store.scenario), why: text.menus.why, item };
+  const item: CommandContext['item'] = (id, ...rest) => createMenuCommand(id, text.menus[id], ...rest);
+  return { world, store, text, name: getHostNamer(store.scenario), why: text.menus.why, item };
 }
 
 /** A command that is possible unless there is a reason against it. */
-export function command(
+export function createMenuCommand(
   id: string,
   label: string,
   run: () => void,
   reasonIfNot: string | null = null,
   hint: string | null = null,
-): Command {
+): MenuCommand {
   return { id, label, hint, enabled: reasonIfNot === null, reasonIfNot, run };
 }
 
 /** Why a server cannot be told anything now; null when it can. */
-export function whyStopped(host: ClusterHost, { why }: CommandContext): string | null {
+export function getHostUnavailableReason(host: ClusterHost, { why }: CommandContext): string | null {
   if (!host.up) return why.down;
   return host.paused ? why.paused : null;
 }
 
 /** The way to a place, for the menu of a phone and for "Find or do". */
-export function placeCommand(place: Place, { topbar }: Messages): Command {
-  return command(`place.${place}`, topbar.places[place], () => openPlace(place));
+export function createRouteCommand(route: RouteName, { topbar }: Messages): MenuCommand {
+  return createMenuCommand(`place.${route}`, topbar.places[route], () => openRoute(route));
 }
 
 /** Why a command that plays the scenario again cannot be used. Null unless the run is a recorded one. */
-export function whyNotAgain({ store, why }: Pick<CommandContext, 'store' | 'why'>): string | null {
+export function replayBlockedReason({ store, why }: Pick<CommandContext, 'store' | 'why'>): string | null {
   return store.branches[0]?.timeline.spec.recorded === undefined ? null : why.recorded;
 }

@@ -2,17 +2,17 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type { Compression } from '../../run/scenario/link.ts';
 
 /** Raw deflate of the platform, for links. Engines may compress differently: links are decoded, never compared. */
-export const compression: Compression = { deflate, inflate };
+export const deflateCompression: Compression = { deflate, inflate };
 
 async function deflate(bytes: Uint8Array): Promise<Uint8Array> {
-  const packed = await throughStream(bytes, new CompressionStream('deflate-raw'), Infinity);
+  const packed = await pipeThrough(bytes, new CompressionStream('deflate-raw'), Infinity);
   if (packed === null) throw new Error('compression has no limit');
   return packed;
 }
 
 async function inflate(bytes: Uint8Array, limit: number): Promise<Result<Uint8Array, 'tooLarge' | 'damaged'>> {
   try {
-    const inflated = await throughStream(bytes, new DecompressionStream('deflate-raw'), limit);
+    const inflated = await pipeThrough(bytes, new DecompressionStream('deflate-raw'), limit);
     return inflated === null ? fail('tooLarge') : ok(inflated);
   } catch {
     return fail('damaged'); // the stream refuses what is not deflate
@@ -20,7 +20,7 @@ async function inflate(bytes: Uint8Array, limit: number): Promise<Result<Uint8Ar
 }
 
 /** Null as soon as more than `limit` bytes have come out: what a bomb would still hold is never made. */
-async function throughStream(
+async function pipeThrough(
   bytes: Uint8Array,
   stream: CompressionStream | DecompressionStream,
   limit: number,
@@ -35,7 +35,7 @@ async function throughStream(
   let length = 0;
   for (;;) {
     const { done, value } = await reader.read();
-    if (done) return joined(chunks, length);
+    if (done) return concatChunks(chunks, length);
     length += value.length;
     if (length > limit) {
       await reader.cancel().catch(ignore);
@@ -45,12 +45,12 @@ async function throughStream(
   }
 }
 
-function joined(chunks: readonly Uint8Array[], length: number): Uint8Array {
+function concatChunks(chunks: readonly Uint8Array[], length: number): Uint8Array {
   const all = new Uint8Array(length);
-  let place = 0;
+  let offset = 0;
   for (const chunk of chunks) {
-    all.set(chunk, place);
-    place += chunk.length;
+    all.set(chunk, offset);
+    offset += chunk.length;
   }
   return all;
 }

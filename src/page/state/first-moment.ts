@@ -7,7 +7,7 @@ import { type TermChange, Timeline } from '../../run/timeline/timeline.ts';
 export const FIRST_MOMENT_US = 200_000;
 
 /** The start of a run as plain data: what the page can draw without the engine. */
-export interface RecordedStart {
+export interface PrerecordedRunStart {
   /** Of each step: when it was, whose, of which kind, and its marks. */
   readonly steps: readonly (readonly [atUs: number, server: number | null, kind: number, marks: number])[];
   readonly termChanges: readonly TermChange[];
@@ -20,7 +20,7 @@ export interface RecordedStart {
   readonly world: unknown;
 }
 
-function record(): RecordedStart {
+function record(): PrerecordedRunStart {
   const timeline = Timeline.of(scenarioToSpec(defaultScenario));
   timeline.extendTo({ atUs: FIRST_MOMENT_US });
   const { index, steps, termChanges, spec } = timeline;
@@ -39,10 +39,10 @@ function record(): RecordedStart {
 }
 
 /** JSON has no word for a timer that never fires; a number that is too large is read as Infinity. */
-const NEVER = 'never';
+const INFINITY_PLACEHOLDER = 'never';
 
-function plain(_: string, value: unknown): unknown {
-  if (value === Infinity) return NEVER;
+function jsonReplacer(_: string, value: unknown): unknown {
+  if (value === Infinity) return INFINITY_PLACEHOLDER;
   const isList = typeof value === 'object' && value !== null && Symbol.iterator in value;
   return isList ? [...(value as Iterable<unknown>)] : value;
 }
@@ -51,4 +51,4 @@ function plain(_: string, value: unknown): unknown {
  * The start of the first visit's run, as JSON. The build puts its value in the place of this module
  * (scripts/vite/first-moment.ts): the first picture then needs no engine.
  */
-export const firstMoment = JSON.stringify(record(), plain).replaceAll(`"${NEVER}"`, '1e999');
+export const firstMoment = JSON.stringify(record(), jsonReplacer).replaceAll(`"${INFINITY_PLACEHOLDER}"`, '1e999');

@@ -7,20 +7,20 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 
 /** Nobody links to a later moment of a scene, and to play so far takes no time that a person notices. */
-const LAST_STEP = 5_000;
+const MAX_STEP = 5_000;
 
 /**
  * The variant that a link to a moment means. When the run of a scene is replaced, the former one becomes a variant, and
  * links that were made before lead there. Where both runs still stand alike, they lead to the scene itself.
  */
-export async function variantOfLink(link: SceneLink): Promise<string | null> {
+export async function resolveLinkVariant(link: SceneLink): Promise<string | null> {
   const { scene, variant, position, fingerprint } = link;
   const entry = findSceneByName(scene);
   const step = position?.step ?? 0;
-  if (entry?.former === undefined || variant !== null || step === 0 || step > LAST_STEP) return variant;
-  const [now, before] = [await hashAt(entry, null, step), await hashAt(entry, entry.former, step)];
-  const meant = fingerprint ?? before;
-  return before.startsWith(meant) && !now.startsWith(meant) ? entry.former : null;
+  if (entry?.former === undefined || variant !== null || step === 0 || step > MAX_STEP) return variant;
+  const [currentHash, formerHash] = [await hashAt(entry, null, step), await hashAt(entry, entry.former, step)];
+  const expectedHash = fingerprint ?? formerHash;
+  return formerHash.startsWith(expectedHash) && !currentHash.startsWith(expectedHash) ? entry.former : null;
 }
 
 /** Empty where the run does not get so far. */

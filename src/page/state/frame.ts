@@ -1,13 +1,13 @@
-import type { Moment } from './types.ts';
+import type { AnimationFrameState } from './types.ts';
 
 /**
  * The one place where moving parts listen. The frame loop of the app calls `showMoment` once per frame while something
  * moves, and once whenever the cursor changes; listeners move their SVG nodes by reference and must not set state.
  */
-type Listener = (moment: Moment) => void;
+type Listener = (moment: AnimationFrameState) => void;
 
 const listeners = new Set<Listener>();
-let latest: Moment | null = null;
+let latest: AnimationFrameState | null = null;
 
 /** Calls `listener` at once with the latest moment, then at every frame. Returns how to stop it. */
 export function subscribeFrame(listener: Listener): () => void {
@@ -18,7 +18,7 @@ export function subscribeFrame(listener: Listener): () => void {
   };
 }
 
-export function showMoment(moment: Moment): void {
+export function notifyFrameListeners(moment: AnimationFrameState): void {
   latest = moment;
   for (const listener of listeners) listener(moment);
 }

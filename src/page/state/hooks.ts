@@ -10,33 +10,33 @@ import type { AppState, AppStore } from './types.ts';
 /** The one app of the page. Views read it by hooks; the composition root in `app` drives it. */
 export const appStore = createApp(defaultScenario, (language) => getMessages(language).shell);
 
-export function useApp<T>(selector: (state: AppStore) => T): T {
+export function useAppState<T>(selector: (state: AppStore) => T): T {
   return useStore(appStore, selector);
 }
 
 /** For a selector that makes a new object each time: it counts as the same as long as its members are. */
-export function useAppObject<T>(selector: (state: AppStore) => T): T {
+export function useAppStateShallow<T>(selector: (state: AppStore) => T): T {
   return useStore(appStore, useShallow(selector));
 }
 
-export function useTimeline(): Timeline {
-  return useApp(currentTimeline);
+export function useCurrentTimeline(): Timeline {
+  return useAppState(currentTimeline);
 }
 
-export function worldOf(state: AppState): World {
+export function getWorldAtCursor(state: AppState): World {
   return currentTimeline(state).worldAt(state.cursor.step);
 }
 
 /** The world at the cursor: a new one per step, not per frame. */
-export function useMoment(): { readonly world: World } {
-  return { world: useApp(worldOf) };
+export function useWorldAtCursor(): { readonly world: World } {
+  return { world: useAppState(getWorldAtCursor) };
 }
 
-function eventsOf(state: AppStore): readonly TraceEvent[] {
+function getEventsAtCursor(state: AppStore): readonly TraceEvent[] {
   return currentTimeline(state).eventsOf(state.cursor.step);
 }
 
 /** The explained events of the cursor's step. */
-export function useEvents(): readonly TraceEvent[] {
-  return useApp(eventsOf);
+export function useEventsAtCursor(): readonly TraceEvent[] {
+  return useAppState(getEventsAtCursor);
 }

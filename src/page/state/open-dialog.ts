@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 
 /** The windows of the page, each with what it needs to know. A tool adds its own here, in its tool.tsx. */
-export interface Windows {
+export interface DialogParams {
   /** `written`: what stands in it at first. */
   command: { readonly client: Address | null; readonly server: Address | null; readonly written?: string };
   link: { readonly from: Address; readonly to: Address };
@@ -23,18 +23,20 @@ export interface Windows {
   palette: object;
 }
 
-export type DialogRequest = { [K in keyof Windows]: { readonly kind: K } & Windows[K] }[keyof Windows];
+export type DialogRequest = { [K in keyof DialogParams]: { readonly kind: K } & DialogParams[K] }[keyof DialogParams];
 
 /** The windows that need to know nothing. */
-export type PlainDialog = { [K in keyof Windows]: object extends Windows[K] ? K : never }[keyof Windows];
+export type ParameterlessDialogKind = {
+  [K in keyof DialogParams]: object extends DialogParams[K] ? K : never;
+}[keyof DialogParams];
 
-export const openedDialog = createStore<DialogRequest | null>()(() => null);
+export const openDialogStore = createStore<DialogRequest | null>()(() => null);
 
 /** Opens a window over the page; another one that is open closes. */
 export function openDialog(request: DialogRequest): void {
-  openedDialog.setState(request, true);
+  openDialogStore.setState(request, true);
 }
 
 export function closeDialog(): void {
-  openedDialog.setState(null, true);
+  openDialogStore.setState(null, true);
 }

@@ -28,7 +28,7 @@ export interface MenuRequest {
   readonly opener: Element | null;
 }
 
-export const openedMenu = createStore<MenuRequest | null>()(() => null);
+export const openMenuStore = createStore<MenuRequest | null>()(() => null);
 
 /** The menu that the latest press of a pointer has closed. */
 let dismissed: MenuTarget | null = null;
@@ -38,20 +38,20 @@ export function openMenu(
   target: MenuTarget,
   at: MenuRequest['at'],
   isSmall = false,
-  more: Partial<MenuRequest> = {},
+  overrides: Partial<MenuRequest> = {},
 ): void {
   // A click on the empty ground, or on the button of the open menu, only closes it.
   const isButton = target.kind === 'page' || target.kind === 'speed';
   if (dismissed !== null && (isButton ? dismissed.kind === target.kind : isSmall && target.kind === 'cluster')) return;
-  openedMenu.setState(
-    { target, at, isSmall, beside: null, hasPaused: false, opener: document.activeElement, ...more },
+  openMenuStore.setState(
+    { target, at, isSmall, beside: null, hasPaused: false, opener: document.activeElement, ...overrides },
     true,
   );
 }
 
 /** Closes the menu because somebody has pressed beside it. */
 export function dismissMenu(): void {
-  dismissed = openedMenu.getState()?.target ?? null;
+  dismissed = openMenuStore.getState()?.target ?? null;
   closeMenu();
   for (const type of ['pointerdown', 'keydown']) addEventListener(type, forgetDismissed, { capture: true, once: true });
 }
@@ -62,13 +62,13 @@ function forgetDismissed(): void {
 
 /** Closes the menu; the focus goes back to where it was. */
 export function closeMenu(): void {
-  const opener = openedMenu.getState()?.opener ?? null;
-  openedMenu.setState(null, true);
-  focusAgain(opener);
+  const opener = openMenuStore.getState()?.opener ?? null;
+  openMenuStore.setState(null, true);
+  restoreFocusTo(opener);
 }
 
 /** Gives the focus back to what had it before something opened. */
-export function focusAgain(opener: Element | null): void {
+export function restoreFocusTo(opener: Element | null): void {
   const canFocus = opener instanceof HTMLElement || opener instanceof SVGElement;
   if (canFocus && opener.isConnected) opener.focus();
 }

@@ -1,26 +1,26 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { US_PER_SECOND } from '../../base/time.ts';
 import type { SimulationLimit, Timeline } from '../../run/timeline/timeline.ts';
-import { beatsIn, lookAtAll } from './engine.ts';
-import { showMoment } from './frame.ts';
-import type { AppStore, Cursor } from './types.ts';
+import { getStopFinderFromEngine, precomputeStepData } from './engine.ts';
+import { notifyFrameListeners } from './frame.ts';
+import type { AppStore, RunCursor } from './types.ts';
 
 /** One step by hand: the focal thing moves for this long (real milliseconds). */
 const GLIDE_MS = 320;
 /** A frame never plays more than this (real milliseconds), so that a sleeping tab does not leap. */
-const LONGEST_FRAME_MS = 100;
+const MAX_FRAME_MS = 100;
 /** A frame plays on for so long (real milliseconds), and looks at the clock after so many steps. */
-export const GROWTH_MS = 15;
-export const STEPS_BETWEEN_LOOKS = 100;
+export const SIMULATION_BUDGET_PER_FRAME_MS = 15;
+export const STEPS_PER_BUDGET_CHECK = 100;
 
 /** Work that takes longer than a frame has. */
-export interface LongWork {
+export interface LongRunningTask {
   /** Does some of it: how far it is, 0 to 1, or null when it is done, and has shown what came of it. */
-  readonly slice: () => number | null;
+  readonly runSlice: () => number | null;
   /** Somebody will not wait for the rest. */
   readonly stop: () => void;
   /** Something else has taken its place. */
-  readonly drop?: () => void;
+  readonly onSuperseded?: () => void;
 }
 
 interface Glide {
@@ -31,16 +31,16 @@ interface Glide {
 }
 
 /** Plays on for as long as a frame may take. The rest comes in the next ones. */
-function growForAFrame(timeline: Timeline, limit: SimulationLimit): void {
+function extendWithinBudget(timeline: Timeline, limit: SimulationLimit): void {
   const beginMs = performance.now();
-  while (timeline.extendTo({ ...limit, maxSteps: STEPS_BETWEEN_LOOKS }) === STEPS_BETWEEN_LOOKS) {
-    lookAtAll(timeline);
-    if (performance.now() - beginMs > GROWTH_MS) return;
+  while (timeline.extendTo({ ...limit, maxSteps: STEPS_PER_BUDGET_CHECK }) === STEPS_PER_BUDGET_CHECK) {
+    precomputeStepData(timeline);
+    if (performance.now() - beginMs > SIMULATION_BUDGET_PER_FRAME_MS) return;
   }
 }
 
 /** A cursor that exists in a run: not beyond its end, and at a time at which its step was the last one. */
-export function within(timeline: Timeline, { step, atUs }: Cursor): Cursor {
+export function clampCursorToRun(timeline: Timeline, { step, atUs }: RunCursor): RunCursor {
   const reached = Math.max(0, Math.min(step, timeline.steps));
   const earliest = timeline.index.atUs(reached);
   const latest = reached < timeline.steps ? timeline.index.atUs(reached + 1) : timeline.nextAtUs;
@@ -54,7 +54,7 @@ export function within(timeline: Timeline, { step, atUs }: Cursor): Cursor {
 export class Playhead {
   private atUs = 0;
   private glide: Glide | null = null;
-  private work: LongWork | null = null;
+  private work: LongRunningTask | null = null;
   private readonly api: StoreApi<AppStore>;
   private wake: () => void = () => undefined;
   /** When the run last came to a stop by itself, in real milliseconds. */
@@ -68,7 +68,7 @@ export class Playhead {
         if (state.cursor !== before.cursor && state.cursor.atUs !== this.atUs && this.glide === null) {
           this.atUs = state.cursor.atUs;
         }
-        this.show();
+        this.notifyListeners();
         if (this.isMoving) this.wake();
       }
     });
@@ -88,7 +88,7 @@ export class Playhead {
   }
 
   /** Where the cursor really is, to the microsecond, without disturbing anything. */
-  position(): Cursor {
+  position(): RunCursor {
     const { cursor } = this.api.getState();
     return { step: cursor.step, atUs: Math.max(cursor.atUs, this.atUs) };
   }
@@ -98,7 +98,7 @@ export class Playhead {
     const timeline = this.timeline();
     const toUs = timeline.index.atUs(step);
     if (this.reducedMotion() || toUs === this.atUs) {
-      this.arrive({ step, atUs: toUs });
+      this.setCursor({ step, atUs: toUs });
       return;
     }
     this.glide = { toStep: step, fromUs: this.atUs, toUs, elapsedMs: 0 };
@@ -106,32 +106,32 @@ export class Playhead {
   }
 
   /** Plays a long way: up to a step, or only up to a time. */
-  playTo(goal: Cursor, offsetUs = 0, untilUs = Infinity): void {
+  playTo(goal: RunCursor, offsetUs = 0, untilUs = Infinity): void {
     const timeline = this.timeline();
-    this.begin({
-      slice: () => {
+    this.startTask({
+      runSlice: () => {
         const before = timeline.steps;
-        growForAFrame(timeline, { steps: goal.step, atUs: untilUs });
+        extendWithinBudget(timeline, { steps: goal.step, atUs: untilUs });
         // To show the goal takes a frame of its own.
         if (timeline.steps > before) return Math.max(timeline.steps / goal.step, timeline.endUs / untilUs);
-        this.arriveFar(goal, offsetUs);
+        this.finishLongSeek(goal, offsetUs);
         return null;
       },
-      stop: () => this.arriveFar({ step: timeline.steps, atUs: 0 }, 0),
+      stop: () => this.finishLongSeek({ step: timeline.steps, atUs: 0 }, 0),
     });
   }
 
   /** Does long work in slices, one per frame, so that the page stays alive; `progress` says how far it is. */
-  begin(work: LongWork): void {
+  startTask(work: LongRunningTask): void {
     this.settle();
-    this.work?.drop?.();
+    this.work?.onSuperseded?.();
     this.work = work;
     this.api.setState({ playing: false, progress: 0 });
     this.wake();
   }
 
   /** Stays where long work has come to so far. */
-  stopWork(): void {
+  stopTask(): void {
     const { work } = this;
     this.work = null;
     if (work === null) return;
@@ -139,27 +139,27 @@ export class Playhead {
     work.stop();
   }
 
-  private frameOfWork(work: LongWork): void {
-    const progress = work.slice();
+  private advanceTask(work: LongRunningTask): void {
+    const progress = work.runSlice();
     // What was done at its end can have begun something else.
     if (this.work !== work) return;
     if (progress === null) this.work = null;
     this.api.setState((state) => ({ progress, revision: state.revision + 1 }));
   }
 
-  private arriveFar(goal: Cursor, offsetUs: number): void {
+  private finishLongSeek(goal: RunCursor, offsetUs: number): void {
     const timeline = this.timeline();
     const stepAtUs = timeline.index.atUs(Math.min(goal.step, timeline.steps));
-    const cursor = within(timeline, { step: goal.step, atUs: Math.max(goal.atUs, stepAtUs + offsetUs) });
+    const cursor = clampCursorToRun(timeline, { step: goal.step, atUs: Math.max(goal.atUs, stepAtUs + offsetUs) });
     this.atUs = cursor.atUs;
     this.api.setState((state) => ({ cursor, revision: state.revision + 1 }));
   }
 
   /** Ends a glide at its goal and returns where the cursor really is: before anything else is done with it. */
-  settle(): Cursor {
-    if (this.glide !== null) this.arrive({ step: this.glide.toStep, atUs: this.glide.toUs });
+  settle(): RunCursor {
+    if (this.glide !== null) this.setCursor({ step: this.glide.toStep, atUs: this.glide.toUs });
     const { cursor } = this.api.getState();
-    const settled: Cursor = { step: cursor.step, atUs: Math.max(cursor.atUs, this.atUs) };
+    const settled: RunCursor = { step: cursor.step, atUs: Math.max(cursor.atUs, this.atUs) };
     return settled.atUs === cursor.atUs ? cursor : settled;
   }
 
@@ -167,49 +167,49 @@ export class Playhead {
   refresh(): void {
     this.glide = null;
     if (this.work !== null) this.api.setState({ progress: null });
-    this.work?.drop?.();
+    this.work?.onSuperseded?.();
     this.work = null;
     this.atUs = this.api.getState().cursor.atUs;
-    this.show();
+    this.notifyListeners();
   }
 
   /** One frame of `elapsedMs` real milliseconds. */
   frame(elapsedMs: number): void {
-    const ms = Math.min(elapsedMs, LONGEST_FRAME_MS);
-    if (this.work !== null) this.frameOfWork(this.work);
-    else if (this.glide !== null) this.frameOfGlide(this.glide, ms);
-    else if (this.api.getState().playing) this.frameOfPlay(ms);
+    const ms = Math.min(elapsedMs, MAX_FRAME_MS);
+    if (this.work !== null) this.advanceTask(this.work);
+    else if (this.glide !== null) this.advanceGlide(this.glide, ms);
+    else if (this.api.getState().playing) this.advancePlayback(ms);
   }
 
-  private frameOfGlide(glide: Glide, ms: number): void {
+  private advanceGlide(glide: Glide, ms: number): void {
     const elapsedMs = glide.elapsedMs + ms;
     if (elapsedMs >= GLIDE_MS) {
-      this.arrive({ step: glide.toStep, atUs: glide.toUs });
+      this.setCursor({ step: glide.toStep, atUs: glide.toUs });
       return;
     }
-    const left = 1 - elapsedMs / GLIDE_MS;
+    const remaining = 1 - elapsedMs / GLIDE_MS;
     this.glide = { ...glide, elapsedMs };
-    this.atUs = glide.toUs - Math.round((glide.toUs - glide.fromUs) * left * left * left);
-    this.show();
+    this.atUs = glide.toUs - Math.round((glide.toUs - glide.fromUs) * remaining * remaining * remaining);
+    this.notifyListeners();
   }
 
-  private frameOfPlay(ms: number): void {
+  private advancePlayback(ms: number): void {
     const { cursor, speed } = this.api.getState();
     const timeline = this.timeline();
     const goalUs = this.atUs + Math.round((ms * speed * US_PER_SECOND) / 1000);
-    growForAFrame(timeline, { atUs: goalUs });
+    extendWithinBudget(timeline, { atUs: goalUs });
     const broken = timeline.violations.find((violation) => violation.step > cursor.step && violation.atUs <= goalUs);
     if (broken !== undefined) {
       this.stopAt({ step: broken.step, atUs: broken.atUs });
       return;
     }
-    const hit = this.nextHit(goalUs);
+    const hit = this.findNextBreakpointHit(goalUs);
     if (hit !== null) {
       this.stopAt(hit);
       return;
     }
     const { playUntil, scenario } = this.api.getState();
-    const stop = scenario.beats === undefined ? null : this.nextStop(goalUs);
+    const stop = scenario.beats === undefined ? null : this.findNextStop(goalUs);
     // A beat on the way to a question's answer is a stop as well.
     if (playUntil !== null && playUntil.atUs <= goalUs && (stop === null || playUntil.step <= stop.step)) {
       this.stopAt(playUntil);
@@ -225,12 +225,12 @@ export class Playhead {
     }
     const step = timeline.index.stepAt(goalUs);
     this.atUs = timeline.nextAtUs <= goalUs ? timeline.index.atUs(step) : goalUs;
-    if (step === cursor.step) this.show();
+    if (step === cursor.step) this.notifyListeners();
     else this.api.setState((state) => ({ cursor: { step, atUs: this.atUs }, revision: state.revision + 1 }));
   }
 
   /** Where the first of the breakpoints stops the run before `goalUs`, if one does. */
-  private nextHit(goalUs: number): Cursor | null {
+  private findNextBreakpointHit(goalUs: number): RunCursor | null {
     const { breakpoints, cursor } = this.api.getState();
     const timeline = this.timeline();
     let first: number | null = null;
@@ -242,20 +242,20 @@ export class Playhead {
   }
 
   /** The beat that comes before `goalUs`, if one does. */
-  private nextStop(goalUs: number): Cursor | null {
+  private findNextStop(goalUs: number): RunCursor | null {
     const state = this.api.getState();
-    const stop = beatsIn(state).nearest({ step: state.cursor.step, atUs: this.atUs }, 1);
+    const stop = getStopFinderFromEngine(state).nearest({ step: state.cursor.step, atUs: this.atUs }, 1);
     return stop !== null && stop.atUs <= goalUs ? { step: stop.step, atUs: stop.atUs } : null;
   }
 
   /** Playback stops at a broken safety rule, at a stop, and where the run has become too large. */
-  private stopAt(cursor: Cursor): void {
+  private stopAt(cursor: RunCursor): void {
     this.stoppedMs = performance.now();
     this.atUs = cursor.atUs;
     this.api.setState((state) => ({ cursor, playing: false, playUntil: null, revision: state.revision + 1 }));
   }
 
-  private arrive(cursor: Cursor): void {
+  private setCursor(cursor: RunCursor): void {
     this.glide = null;
     this.atUs = cursor.atUs;
     this.api.setState((state) => ({ cursor, revision: state.revision + 1 }));
@@ -268,8 +268,8 @@ export class Playhead {
     return branch.timeline;
   }
 
-  private show(): void {
+  private notifyListeners(): void {
     const { cursor } = this.api.getState();
-    showMoment({ world: this.timeline().worldAt(cursor.step), displayUs: this.atUs });
+    notifyFrameListeners({ world: this.timeline().worldAt(cursor.step), displayUs: this.atUs });
   }
 }

@@ -10,67 +10,67 @@ import {
 } from '../../run/scenario/playlist.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-link.ts';
-import { keptValue } from './kept.ts';
-import { naming } from './missing.ts';
-import { closePlace } from './place.ts';
+import { persistedValue } from './persisted.ts';
+import { withLoadError } from './resource-loading.ts';
+import { closeRoute } from './route.ts';
 import type { App } from './store.ts';
 import type { AppState } from './types.ts';
 
 /** Where in a playlist the page stands. */
-interface Place {
+interface PlaylistPosition {
   readonly list: Playlist;
-  readonly place: number;
+  readonly index: number;
 }
 
 /** The scene on show in the playlist that the page was opened with; null without one, and beside it. */
-export function placeOf(state: Pick<AppState, 'view' | 'source'>): Place | null {
+export function getPlaylistPosition(state: Pick<AppState, 'view' | 'source'>): PlaylistPosition | null {
   const { view, source } = state;
   if (view.list === undefined || source.kind !== 'scene') return null;
-  return inList(listOf(view.list), source);
+  return findInList(parseCached(view.list), source);
 }
 
-function inList(list: Playlist, ref: SceneRef): Place | null {
-  const place = indexInPlaylist(list, ref);
-  return place < 0 ? null : { list, place };
+function findInList(list: Playlist, ref: SceneRef): PlaylistPosition | null {
+  const index = indexInPlaylist(list, ref);
+  return index < 0 ? null : { list, index };
 }
 
 /** How a link within the playlist of the page asks to be looked at; beside the playlist, and without one, like any other. */
-export function listView(state: Pick<AppState, 'view' | 'source'>): LinkViewOptions {
+export function getPlaylistLinkView(state: Pick<AppState, 'view' | 'source'>): LinkViewOptions {
   const { list } = state.view;
-  return list !== undefined && placeOf(state) !== null ? { list } : {};
+  return list !== undefined && getPlaylistPosition(state) !== null ? { list } : {};
 }
 
-let read: { readonly text: string; readonly list: Playlist } = { text: '', list: [] };
+let cached: { readonly text: string; readonly list: Playlist } = { text: '', list: [] };
 
-function listOf(text: string): Playlist {
-  if (read.text !== text) {
+function parseCached(text: string): Playlist {
+  if (cached.text !== text) {
     const outcome = parsePlaylist(text);
-    read = { text, list: outcome.ok ? outcome.value : [] };
+    cached = { text, list: outcome.ok ? outcome.value : [] };
   }
-  return read.list;
+  return cached.list;
 }
 
 /**
  * The list in which a presenter goes on: the playlist, or, where the page was opened without one, the lecture of ninety
  * minutes. Null for a scene that is in neither.
  */
-export function presentedIn(state: Pick<AppState, 'view' | 'source'>): Place | null {
+export function getPresentationPosition(state: Pick<AppState, 'view' | 'source'>): PlaylistPosition | null {
   const { view, source } = state;
-  if (view.list !== undefined || source.kind !== 'scene') return placeOf(state);
-  return inList(LECTURE_PLAYLIST, source);
+  if (view.list !== undefined || source.kind !== 'scene') return getPlaylistPosition(state);
+  return findInList(LECTURE_PLAYLIST, source);
 }
 
 /** What a presenter shows after or before the scene on show; null at the ends of the list, and without one. */
-export function neighbourOf(state: Pick<AppState, 'view' | 'source'>, direction: 1 | -1): SceneRef | null {
-  const here = presentedIn(state);
-  return here === null ? null : (here.list[here.place + direction] ?? null);
+export function getAdjacentScene(state: Pick<AppState, 'view' | 'source'>, direction: 1 | -1): SceneRef | null {
+  const position = getPresentationPosition(state);
+  return position === null ? null : (position.list[position.index + direction] ?? null);
 }
 
 /** The scene that a reader goes on with: in the playlist or, without one, in the library. Null after the last one. */
-export function sceneAfter(state: Pick<AppState, 'view' | 'source'>): SceneRef | null {
+export function getNextSceneForReader(state: Pick<AppState, 'view' | 'source'>): SceneRef | null {
   const { source } = state;
-  const here = placeOf(state);
-  if (here !== null) return here.list[here.place + 1] ?? null;
+  const position = getPlaylistPosition(state);
+  if (position !== null) return position.list[position.index + 1] ?? null;
   if (source.kind !== 'scene') return null;
   const scene = findSceneByName(source.id);
   if (scene === undefined) return null;
@@ -83,22 +83,22 @@ export function sceneAfter(state: Pick<AppState, 'view' | 'source'>): SceneRef |
 }
 
 /** Opens a scene of a playlist; the library has all scenes that a playlist can name. */
-export async function openRef(app: App, { id, variant }: SceneRef): Promise<void> {
-  const found = await naming('scene', loadSceneScenario(id, variant));
+export async function openSceneByRef(app: App, { id, variant }: SceneRef): Promise<void> {
+  const found = await withLoadError('scene', loadSceneScenario(id, variant));
   if (found.ok) app.getState().openScenario(found.value, { kind: 'scene', id, variant });
-  closePlace();
+  closeRoute();
 }
 
 /** Opens a playlist at one of its scenes; the page stands in it from then on. */
-export async function openPlaylist(app: App, list: Playlist, place = 0): Promise<void> {
-  const ref = list[place];
+export async function openPlaylist(app: App, list: Playlist, index = 0): Promise<void> {
+  const ref = list[index];
   if (ref === undefined) return;
-  await openRef(app, ref);
+  await openSceneByRef(app, ref);
   app.setState(({ view }) => ({ view: { ...view, list: formatPlaylist(list) } }));
 }
 
 /** What brings somebody else to the first scene of a playlist, after the address of the page. */
-export function playlistLink(list: Playlist): string {
+export function buildPlaylistHash(list: Playlist): string {
   const [first] = list;
   if (first === undefined) throw new Error('an empty playlist has no link');
   return formatSceneLink({
@@ -115,12 +115,12 @@ export function leavePlaylist(app: App): void {
 }
 
 /** The same way of looking in another mode, or in none: what belongs to a mode goes with it, the playlist stays. */
-export function withMode({ list }: LinkViewOptions, mode?: string): LinkViewOptions {
+export function withViewMode({ list }: LinkViewOptions, mode?: string): LinkViewOptions {
   return { ...(mode !== undefined && { mode }), ...(list !== undefined && { list }) };
 }
 
 /** The playlist that the person puts together. */
-export const ownPlaylist = keptValue<Playlist>(
+export const persistedUserPlaylist = persistedValue<Playlist>(
   'playlist',
   (text) => {
     const outcome = parsePlaylist(text ?? '');

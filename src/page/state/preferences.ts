@@ -1,5 +1,5 @@
 import { type Language, matchLanguageTag } from '../../texts/index.ts';
-import { keptValue } from './kept.ts';
+import { persistedValue } from './persisted.ts';
 import type { AppState, Preferences } from './types.ts';
 
 const DEFAULTS: Preferences = {
@@ -9,15 +9,15 @@ const DEFAULTS: Preferences = {
 };
 
 /** What was kept in this browser, or the defaults: the page works as well without storage. */
-export const keptPreferences = keptValue<Preferences>('preferences', read, JSON.stringify);
+export const persistedPreferences = persistedValue<Preferences>('preferences', read, JSON.stringify);
 
 function read(text: string | null): Preferences {
   const preferences: unknown = JSON.parse(text ?? 'null');
   return typeof preferences === 'object' && preferences !== null ? withDefaults(preferences) : DEFAULTS;
 }
 
-function withDefaults(known: { readonly [K in keyof Preferences]?: unknown }): Preferences {
-  const { theme, language, singleKeys } = known;
+function withDefaults(stored: { readonly [K in keyof Preferences]?: unknown }): Preferences {
+  const { theme, language, singleKeys } = stored;
   return {
     ...DEFAULTS,
     ...((theme === 'light' || theme === 'dark' || theme === 'system') && { theme }),
@@ -30,9 +30,9 @@ function withDefaults(known: { readonly [K in keyof Preferences]?: unknown }): P
  * What the page speaks at first: what the address asks for (`?l=zh-Hans`), else what was chosen here before, else the
  * first of the browser's languages that the page has.
  */
-export function languageAtStart({ language }: Preferences): Pick<AppState, 'language' | 'languageOfLink'> {
-  const asked = matchLanguageTag(/[?&]l=([\w-]+)/.exec(location.href)?.[1] ?? '');
-  if (asked !== null) return { language: asked, languageOfLink: true };
-  const known = (found: Language | null, tag: string): Language | null => found ?? matchLanguageTag(tag);
-  return { language: navigator.languages.reduce(known, language) ?? 'en', languageOfLink: false };
+export function getInitialLanguage({ language }: Preferences): Pick<AppState, 'language' | 'languageOfLink'> {
+  const requested = matchLanguageTag(/[?&]l=([\w-]+)/.exec(location.href)?.[1] ?? '');
+  if (requested !== null) return { language: requested, languageOfLink: true };
+  const firstSupported = (found: Language | null, tag: string): Language | null => found ?? matchLanguageTag(tag);
+  return { language: navigator.languages.reduce(firstSupported, language) ?? 'en', languageOfLink: false };
 }

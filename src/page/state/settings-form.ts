@@ -9,20 +9,20 @@ import {
   type ScheduledActionJson,
   serverCount,
 } from '../../run/scenario/types.ts';
-import type { Fields, Values } from './form.ts';
+import type { FormSchema, FormValues } from './form.ts';
 
 const MS = { unit: 'ms', most: 100_000 } as const;
 const PERCENT = { kind: 'number', unit: 'percent', least: 0, most: 100 } as const;
 
 /** What the network does to messages from one server to another. */
-export const LINK_FIELDS = {
+export const NETWORK_LINK_FIELDS = {
   latency: { ...MS, kind: 'range', least: 0 },
   loss: PERCENT,
   duplicates: PERCENT,
-} as const satisfies Fields;
+} as const satisfies FormSchema;
 
 /** All settings of a cluster, each with what it can be. */
-export const SETTINGS = {
+export const CLUSTER_SETTINGS_FIELDS = {
   servers: { kind: 'whole', least: 1, most: 9 },
   clients: { kind: 'whole', least: 0, most: 9 },
   seed: { kind: 'whole', least: 0, most: 2_147_483_647 },
@@ -32,28 +32,28 @@ export const SETTINGS = {
   load: { kind: 'number', least: 0, most: 1000 },
   frozen: { kind: 'flag' },
   hold: { kind: 'flag' },
-  ...LINK_FIELDS,
+  ...NETWORK_LINK_FIELDS,
   write: { ...MS, kind: 'range', least: 0 },
   ...SWITCHES,
-} as const satisfies Fields;
+} as const satisfies FormSchema;
 
-type Settings = Values<typeof SETTINGS>;
+type Settings = FormValues<typeof CLUSTER_SETTINGS_FIELDS>;
 
 /** A steady load: C1 writes again and again. It is an action as others are, known by these members. */
-const LOAD = { at: 0, do: 'submit', client: 'C1', command: 'add load 1', until: 600_000 } as const;
+const LOAD_ACTION = { at: 0, do: 'submit', client: 'C1', command: 'add load 1', until: 600_000 } as const;
 
 function isLoad(action: ScheduledActionJson): boolean {
-  return action.do === 'submit' && action.command === LOAD.command && action.every !== undefined;
+  return action.do === 'submit' && action.command === LOAD_ACTION.command && action.every !== undefined;
 }
 
 /** Commands per second. */
-function loadOf({ actions }: Scenario): number {
+function getLoadRate({ actions }: Scenario): number {
   const everyMs = actions?.find(isLoad)?.every;
   return everyMs === undefined ? 0 : 1000 / everyMs;
 }
 
 /** What a scenario says, or means where it says nothing. */
-export function settingsOf(scenario: Scenario): Settings {
+export function getScenarioSettings(scenario: Scenario): Settings {
   const { raft = {}, network = {}, disks = {}, timers = {} } = scenario;
   const { writeMs = SCENARIO_DEFAULTS.writeMs } = disks;
   return {
@@ -63,7 +63,7 @@ export function settingsOf(scenario: Scenario): Settings {
     election: raft.electionTimeoutMs ?? SCENARIO_DEFAULTS.electionTimeoutMs,
     heartbeat: raft.heartbeatMs ?? SCENARIO_DEFAULTS.heartbeatMs,
     clientTimeout: raft.clientTimeoutMs ?? SCENARIO_DEFAULTS.clientTimeoutMs,
-    load: loadOf(scenario),
+    load: getLoadRate(scenario),
     frozen: timers.frozen ?? false,
     hold: scenario.holdMessages ?? false,
     latency: network.latencyMs ?? SCENARIO_DEFAULTS.latencyMs,
@@ -79,7 +79,7 @@ export function withSettings(scenario: Scenario, settings: Settings, broken: rea
   const { broken: _, holdMessages: __, ...rest } = withServers(scenario, settings.servers);
   const { seed, clients, election, heartbeat, clientTimeout, frozen, latency, loss, duplicates, write } = settings;
   const others = (scenario.actions ?? []).filter((action) => !isLoad(action));
-  const actions = settings.load === 0 ? others : [{ ...LOAD, every: 1000 / settings.load }, ...others];
+  const actions = settings.load === 0 ? others : [{ ...LOAD_ACTION, every: 1000 / settings.load }, ...others];
   const { writeMs } = scenario.disks ?? {};
   return {
     ...rest,
@@ -110,11 +110,11 @@ export function withAnotherServer(scenario: Scenario): Scenario {
 /** Servers with labels or a state of their own keep them; new ones start empty. The first scenario is named by its number. */
 function withServers(scenario: Scenario, count: number): Scenario {
   const { title, ...rest } = scenario;
-  const isNumber = title === defaultScenario.title && count !== serverCount(scenario);
+  const isTitleOutdated = title === defaultScenario.title && count !== serverCount(scenario);
   const { servers: own } = scenario;
   const servers =
     typeof own === 'number'
       ? count
-      : Array.from({ length: count }, (_, place) => own[place] ?? { id: `S${place + 1}` });
-  return { ...rest, ...(title !== undefined && !isNumber && { title }), servers };
+      : Array.from({ length: count }, (_, index) => own[index] ?? { id: `S${index + 1}` });
+  return { ...rest, ...(title !== undefined && !isTitleOutdated && { title }), servers };
 }

@@ -20,19 +20,19 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { finalServerCount, type Scenario } from '../../run/scenario/types.ts';
 import { getMessages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';
-import { planOf } from './branching.ts';
-import { compression } from './compression.ts';
-import { variantOfLink } from './former-run.ts';
-import { quietPauses, withProgress } from './patience.ts';
-import { listView } from './playlist.ts';
-import { goToBeat } from './presenting.ts';
-import { scenarioOf } from './session.ts';
+import { findOriginalSceneBranch } from './branching.ts';
+import { deflateCompression } from './compression.ts';
+import { resolveLinkVariant } from './former-run.ts';
+import { getPlaylistLinkView } from './playlist.ts';
+import { seekToStop } from './presenting.ts';
+import { toScenarioWithActions } from './session.ts';
 import { type App, currentBranch } from './store.ts';
-import { tools } from './tool.ts';
+import { getTools } from './tool.ts';
 import type { AppState } from './types.ts';
+import { createBackgroundYielder, runWithProgress } from './yielding.ts';
 
 /** What the page has to say about a link that it opened; the app puts it into words. */
-export type Opening =
+export type OpenLinkResult =
   | { readonly kind: 'fine' }
   /** The link names nothing to open. */
   | { readonly kind: 'home' }
@@ -44,29 +44,32 @@ export type Opening =
   | { readonly kind: 'differs'; readonly step: number };
 
 /** How the address of the page asks to be looked at: in the language that a link asked for, and within its playlist. */
-function ownView(state: AppState): LinkViewOptions {
+function getDefaultLinkView(state: AppState): LinkViewOptions {
   const { language, languageOfLink } = state;
-  return { ...(languageOfLink && { language }), ...listView(state) };
+  return { ...(languageOfLink && { language }), ...getPlaylistLinkView(state) };
 }
 
 /** The part of the address after `#` that brings somebody else to this very moment, to be looked at in this way. */
-export async function linkHash(app: App, view: LinkViewOptions = ownView(app.getState())): Promise<string> {
-  for (const { hashOf } of tools()) {
-    const hash = hashOf?.(app, view) ?? null;
+export async function buildLinkHash(
+  app: App,
+  view: LinkViewOptions = getDefaultLinkView(app.getState()),
+): Promise<string> {
+  for (const { getLinkHash } of getTools()) {
+    const hash = getLinkHash?.(app, view) ?? null;
     if (hash !== null) return hash;
   }
-  return plainHash(app, view);
+  return buildScenarioLinkHash(app, view);
 }
 
 /** The link to the moment on show as a scene or a run, whichever tool has made it. */
-export async function plainHash(app: App, view: LinkViewOptions): Promise<string> {
+export async function buildScenarioLinkHash(app: App, view: LinkViewOptions): Promise<string> {
   const state = app.getState();
   const { timeline, name, parent } = currentBranch(state);
   const cursor = app.playhead.position();
   if (timeline.spec.recorded !== undefined)
-    return timeline.spec.recorded.hashAt((planOf(state)?.cursor ?? cursor).step);
+    return timeline.spec.recorded.hashAt((findOriginalSceneBranch(state)?.cursor ?? cursor).step);
   const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
-  const fingerprint = await stateHashInSlices(timeline.worldAt(cursor.step), quietPauses());
+  const fingerprint = await stateHashInSlices(timeline.worldAt(cursor.step), createBackgroundYielder());
   const { source } = state;
   const isScene = source.kind === 'scene' && parent === null && isUntouched(state.scenario, timeline.spec.actions);
   if (isScene) {
@@ -79,9 +82,9 @@ export async function plainHash(app: App, view: LinkViewOptions): Promise<string
       view,
     });
   }
-  const scenario = scenarioOf(state.scenario, timeline);
+  const scenario = toScenarioWithActions(state.scenario, timeline);
   const link = { scenario, position, fingerprint, branch: parent === null ? null : name, view };
-  return encodeRunLink(link, compression, quietPauses());
+  return encodeRunLink(link, deflateCompression, createBackgroundYielder());
 }
 
 /** Compares what the engine plays: a file can say the same in other words, such as one cut for both directions. */
@@ -89,21 +92,21 @@ function isUntouched(scenario: Scenario, actions: readonly unknown[]): boolean {
   return JSON.stringify(scenarioToSpec(scenario).actions) === JSON.stringify(actions);
 }
 
-export interface Address {
+export interface ShareUrl {
   readonly url: string;
   readonly tooLong: boolean;
 }
 
 /** The whole address of this moment, and whether it is too long to be sent safely: then a file is the way. */
-export async function shareAddress(app: App, page: string, view: LinkViewOptions = {}): Promise<Address> {
-  const url = `${page.replace(/#.*$/, '')}${await linkHash(app, view)}`;
+export async function buildShareUrl(app: App, page: string, view: LinkViewOptions = {}): Promise<ShareUrl> {
+  const url = `${page.replace(/#.*$/, '')}${await buildLinkHash(app, view)}`;
   return { url, tooLong: isLinkTooLong(url) };
 }
 
 /** Opens whatever stands after `#`. A link that cannot be opened leaves the page as it is. */
-export async function openHash(app: App, hash: string): Promise<Opening> {
-  const pause = quietPauses();
-  const read = await withProgress(app, (shown) => parseLink(hash, compression, shown));
+export async function openUrlHash(app: App, hash: string): Promise<OpenLinkResult> {
+  const pause = createBackgroundYielder();
+  const read = await runWithProgress(app, (shown) => parseLink(hash, deflateCompression, shown));
   // To read a large scenario, to open it and to hash its state take a while each.
   await pause(0);
   if (read.ok) return openLink(app, read.value, pause);
@@ -112,79 +115,84 @@ export async function openHash(app: App, hash: string): Promise<Opening> {
 }
 
 /** Speaks the language that was asked for, if the page has it, and has all words of what it speaks. */
-export async function speak(app: App, tag = ''): Promise<void> {
-  const asked = matchLanguageTag(tag);
-  await loadTextsForLanguage(asked ?? app.getState().language);
-  if (asked !== null) app.getState().speakAsLink(asked);
+export async function applyLinkLanguage(app: App, tag = ''): Promise<void> {
+  const requested = matchLanguageTag(tag);
+  await loadTextsForLanguage(requested ?? app.getState().language);
+  if (requested !== null) app.getState().setLanguageFromLink(requested);
 }
 
 /** Scenes that play differently since links to their moments carry a fingerprint, as a rule in them was wrong. */
-const CORRECTED: readonly string[] = ['legal-logs/hole'];
+const CORRECTED_SCENES: readonly string[] = ['legal-logs/hole'];
 
 /** Of a link that carries no fingerprint: one that never fits if the scene was corrected, else one that always does. */
-function fingerprintOfOld({ scene, variant }: SceneLink): string {
-  return CORRECTED.includes(`${scene}/${variant ?? ''}`) ? 'corrected' : '';
+function getFallbackFingerprint({ scene, variant }: SceneLink): string {
+  return CORRECTED_SCENES.includes(`${scene}/${variant ?? ''}`) ? 'corrected' : '';
 }
 
-async function openLink(app: App, link: PageLink, pause: ProgressYield): Promise<Opening> {
+async function openLink(app: App, link: PageLink, pause: ProgressYield): Promise<OpenLinkResult> {
   if (link.kind === 'home') return link;
-  await speak(app, link.view.language);
+  await applyLinkLanguage(app, link.view.language);
   const { openScenario } = app.getState();
   app.setState({ view: link.view });
-  if (link.kind === 'written') return openWritten(app, link, pause);
+  if (link.kind === 'written') return openHandwrittenLink(app, link, pause);
   if (link.kind === 'scene') {
-    const variant = await variantOfLink(link);
+    const variant = await resolveLinkVariant(link);
     const scene = await loadSceneScenario(link.scene, variant);
     if (!scene.ok) return { kind: 'problem', message: scene.error.map(formatScenarioProblem).join(' ') };
     openScenario(scene.value, { kind: 'scene', id: link.scene, variant });
     if (link.position === null) return { kind: 'fine' };
     app.getState().openAt(link.position.step, link.position.offsetUs);
-    return compared(app, link.position.step, pause, link.fingerprint ?? fingerprintOfOld(link));
+    return verifyFingerprint(app, link.position.step, pause, link.fingerprint ?? getFallbackFingerprint(link));
   }
-  const bad = await questionProblem(app, link.scenario);
-  if (bad !== null) return { kind: 'problem', message: bad };
+  const problem = await validateQuestions(app, link.scenario);
+  if (problem !== null) return { kind: 'problem', message: problem };
   openScenario(link.scenario, { kind: 'link' });
   if (link.branch !== null) app.getState().renameBranch(1, link.branch);
   const { step, offsetUs } = link.position;
   app.getState().openAt(step, offsetUs);
-  const opening = await compared(app, step, pause, link.fingerprint);
-  return opening.kind === 'fine' && link.choicesDiffer === true ? { kind: 'differs', step } : opening;
+  const result = await verifyFingerprint(app, step, pause, link.fingerprint);
+  return result.kind === 'fine' && link.choicesDiffer === true ? { kind: 'differs', step } : result;
 }
 
-async function openWritten(
+async function openHandwrittenLink(
   app: App,
   { opens, moment, request, slips }: HandwrittenLink,
   pause: ProgressYield,
-): Promise<Opening> {
+): Promise<OpenLinkResult> {
   const opened = { kind: 'written', slips, request } as const;
   if (opens === null) return opened;
   if ('kind' in opens) {
-    const opening = await openLink(app, opens, pause);
-    if (opening.kind !== 'fine') return opening;
+    const result = await openLink(app, opens, pause);
+    if (result.kind !== 'fine') return result;
   } else {
     app.getState().openScenario(opens, { kind: 'link' });
     if (moment === null && request === null) app.getState().play();
   }
-  if (moment === null || (await goToMoment(app, moment)) || !('stop' in moment)) return opened;
+  if (moment === null || (await seekToLinkPosition(app, moment)) || !('stop' in moment)) return opened;
   return { ...opened, slips: [...slips, { kind: 'stop', written: `stop=${moment.stop}` }] };
 }
 
 /** False if the scene has no such stop. */
-export async function goToMoment(app: App, moment: LinkMoment): Promise<boolean> {
+export async function seekToLinkPosition(app: App, moment: LinkMoment): Promise<boolean> {
   const { scenario, seekTime, openAt } = app.getState();
   if ('atMs' in moment) seekTime(Math.round(moment.atMs * US_PER_MS));
   else if ('event' in moment) openAt(moment.event, 0);
   else if (scenario.beats?.[moment.stop - 1] === undefined) return false;
-  else goToBeat(app, moment.stop - 1);
-  await arrived(app);
+  else seekToStop(app, moment.stop - 1);
+  await waitForSeekToFinish(app);
   return true;
 }
 
 /** Whether the run stands at this step where it stood for whoever made the link, as far as the fingerprint tells. */
-async function compared(app: App, step: number, pause: ProgressYield, fingerprint: string): Promise<Opening> {
+async function verifyFingerprint(
+  app: App,
+  step: number,
+  pause: ProgressYield,
+  fingerprint: string,
+): Promise<OpenLinkResult> {
   if (fingerprint === '') return { kind: 'fine' };
   const { timeline } = currentBranch(app.getState());
-  await arrived(app);
+  await waitForSeekToFinish(app);
   await pause(1);
   const isThere = step <= timeline.steps;
   // Somebody stopped on the way, or the run became too large, which the page says where it ends.
@@ -194,7 +202,7 @@ async function compared(app: App, step: number, pause: ProgressYield, fingerprin
 }
 
 /** Waits until a long way to the link's moment is played, or was stopped. */
-export function arrived(app: App): Promise<void> {
+export function waitForSeekToFinish(app: App): Promise<void> {
   return new Promise((resolve) => {
     const stop = app.subscribe((state) => {
       if (state.progress === null) finish();
@@ -208,15 +216,15 @@ export function arrived(app: App): Promise<void> {
 }
 
 /** The scenario of the current branch as a file: its name and its text. */
-export function fileOf(app: App): { name: string; text: string } {
+export function buildScenarioFile(app: App): { name: string; text: string } {
   const state = app.getState();
-  const scenario = scenarioOf(state.scenario, currentBranch(state).timeline);
-  const name = fileNameOf(scenario.title ?? '') || 'cluster';
+  const scenario = toScenarioWithActions(state.scenario, currentBranch(state).timeline);
+  const name = titleToFileName(scenario.title ?? '') || 'cluster';
   return { name: `${name}.raftlight.json`, text: formatScenario(scenario) };
 }
 
 /** A title as the name of a file; empty when nothing of it can stand there. */
-export function fileNameOf(title: string): string {
+export function titleToFileName(title: string): string {
   return title
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
@@ -224,17 +232,17 @@ export function fileNameOf(title: string): string {
 }
 
 /** What is wrong with the first question of a scenario that cannot be read, and where; null when all can. */
-async function questionProblem(app: App, scenario: Scenario): Promise<string | null> {
+async function validateQuestions(app: App, scenario: Scenario): Promise<string | null> {
   const servers = finalServerCount(scenario);
-  const pause = quietPauses();
-  for (const [place, beat] of (scenario.beats ?? []).entries()) {
+  const pause = createBackgroundYielder();
+  for (const [index, beat] of (scenario.beats ?? []).entries()) {
     const [found] = listQuestionParseErrors({ ...scenario, beats: [beat] }, servers);
     if (found !== undefined) {
       await loadMessages(app.getState().language);
       const { queryProblem } = getMessages(app.getState().language);
-      return `beats[${place}].${found.member}, “${found.source}”: ${queryProblem(found.problem)}`;
+      return `beats[${index}].${found.member}, “${found.source}”: ${queryProblem(found.problem)}`;
     }
-    await pause(place);
+    await pause(index);
   }
   return null;
 }
@@ -243,7 +251,10 @@ async function questionProblem(app: App, scenario: Scenario): Promise<string | n
 const MAX_FILE_BYTES = 8_000_000;
 
 /** Opens a scenario file. The problem names the place in the file; what is odd in it is told beside the run. */
-export async function openFile(app: App, file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<Opening> {
+export async function openScenarioFile(
+  app: App,
+  file: Pick<File, 'name' | 'size' | 'arrayBuffer'>,
+): Promise<OpenLinkResult> {
   await loadMessages(app.getState().language);
   const { links } = getMessages(app.getState().language);
   if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
@@ -251,8 +262,8 @@ export async function openFile(app: App, file: Pick<File, 'name' | 'size' | 'arr
   if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };
   const { scenario, warnings } = read.value;
   await loadLesson(scenario);
-  const bad = await questionProblem(app, scenario);
-  if (bad !== null) return { kind: 'problem', message: bad };
+  const problem = await validateQuestions(app, scenario);
+  if (problem !== null) return { kind: 'problem', message: problem };
   app.getState().openScenario(scenario, { kind: 'file', name: file.name });
   if (warnings.length > 0) {
     app

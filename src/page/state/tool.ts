@@ -8,48 +8,48 @@ import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
 import type { Playlist } from '../../run/scenario/playlist.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import type { Command, CommandContext } from './command.ts';
-import type { DialogRequest, Windows } from './open-dialog.ts';
+import type { CommandContext, MenuCommand } from './command.ts';
+import type { DialogParams, DialogRequest } from './open-dialog.ts';
 import type { MenuTarget } from './open-menu.ts';
-import type { Place } from './place.ts';
+import type { RouteName } from './route.ts';
 import type { App } from './store.ts';
-import type { AppState, Source } from './types.ts';
+import type { AppState, ScenarioOrigin } from './types.ts';
 
 /**
  * What a tool gives the page. The page knows its tools by nothing else, so that each can be taken out with its folder and
  * its line in src/tools/list.ts. It only names what is loaded when somebody asks for it.
  */
-export interface Tool {
-  readonly windows?: { readonly [K in keyof Windows]?: ComponentType<{ readonly request: RequestFor<K> }> };
+export interface ToolPlugin {
+  readonly windows?: { readonly [K in keyof DialogParams]?: ComponentType<{ readonly request: RequestFor<K> }> };
   /** What it shows in the slots that the page has for tools. */
-  readonly parts?: { readonly [P in keyof Slots]?: ComponentType<Slots[P]> };
+  readonly parts?: { readonly [P in keyof ToolSlotProps]?: ComponentType<ToolSlotProps[P]> };
   /** What can be done with it to a thing, for the menu of the thing. */
-  readonly commands?: (target: MenuTarget, context: CommandContext) => readonly Command[];
+  readonly commands?: (target: MenuTarget, context: CommandContext) => readonly MenuCommand[];
   /** What else people find when they look for it by name. */
-  readonly finds?: (context: CommandContext) => readonly Command[];
+  readonly paletteCommands?: (context: CommandContext) => readonly MenuCommand[];
   /** Opens files that are no scenario; false if it does not know them either. */
   readonly openFiles?: (files: readonly File[]) => Promise<boolean>;
   /** What it has to say about the moment on show, in place of these parts of the headline. */
   readonly headline?: (
     state: AppState,
-    said: { readonly main: string },
+    content: { readonly main: string },
   ) => (Partial<Record<'tag' | 'above' | 'main' | 'below', string>> & { readonly kind?: 'broken' | 'question' }) | null;
   /** An arrow was pressed. True if the tool has used the press, so that the run stays where it is. */
-  readonly turn?: (direction: 1 | -1) => boolean;
+  readonly onArrowKey?: (direction: 1 | -1) => boolean;
   /** A link was opened, with all that it says. The answer is a sentence about what the tool did not understand. */
   readonly openLink?: (view: LinkViewOptions, request: LinkToolRequest | null) => Promise<string | null> | undefined;
   /** The link to the moment on show, if the tool has made the run and needs a link of its own for it. */
-  readonly hashOf?: (app: App, view: LinkViewOptions) => Promise<string> | null;
+  readonly getLinkHash?: (app: App, view: LinkViewOptions) => Promise<string> | null;
   /** What follows a scene that this tool has made; null if it has not made it. */
-  readonly next?: (source: Source) => ((app: App) => Promise<void>) | null;
+  readonly next?: (source: ScenarioOrigin) => ((app: App) => Promise<void>) | null;
   /** A question of the scene on show was answered. */
-  readonly answered?: (source: Source, isRight: boolean) => void;
+  readonly onAnswered?: (source: ScenarioOrigin, isRight: boolean) => void;
 }
 
-type RequestFor<K extends keyof Windows> = Extract<DialogRequest, { readonly kind: K }>;
+type RequestFor<K extends keyof DialogParams> = Extract<DialogRequest, { readonly kind: K }>;
 
 /** Where tools can show something, and what a part is told there. Each place is such a slot, and tells which of its pages is open. */
-export interface Slots extends Record<Place, { readonly part: string }> {
+export interface ToolSlotProps extends Record<RouteName, { readonly part: string }> {
   /** At the top of the page, after the title. */
   title: object;
   /** In the column beside the cluster. */
@@ -83,30 +83,30 @@ export interface Slots extends Record<Place, { readonly part: string }> {
 }
 
 /** None until the first picture is there. */
-const provided = createStore<readonly Tool[]>()(() => []);
+const toolStore = createStore<readonly ToolPlugin[]>()(() => []);
 
-export function provideTools(all: readonly Tool[]): void {
-  provided.setState(all, true);
+export function registerTools(all: readonly ToolPlugin[]): void {
+  toolStore.setState(all, true);
 }
 
 /** A tool has something else to say in the headline, although the moment on show is the same. */
-export function toolsChanged(): void {
-  provideTools([...tools()]);
+export function notifyToolsChanged(): void {
+  registerTools([...getTools()]);
 }
 
-export function tools(): readonly Tool[] {
-  return provided.getState();
+export function getTools(): readonly ToolPlugin[] {
+  return toolStore.getState();
 }
 
-export function useTools(): readonly Tool[] {
-  return useStore(provided);
+export function useTools(): readonly ToolPlugin[] {
+  return useStore(toolStore);
 }
 
 /** What follows the scene on show, if a tool has made it. */
-export function nextOf(source: Source): ((app: App) => Promise<void>) | null {
-  for (const { next } of tools()) {
-    const follow = next?.(source) ?? null;
-    if (follow !== null) return follow;
+export function findNextSceneGenerator(source: ScenarioOrigin): ((app: App) => Promise<void>) | null {
+  for (const { next } of getTools()) {
+    const generator = next?.(source) ?? null;
+    if (generator !== null) return generator;
   }
   return null;
 }

@@ -8,7 +8,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language } from '../../texts/index.ts';
 
 /** Where in a run: the last step that has happened, and the virtual time, at or after that step and before the next. */
-export interface Cursor {
+export interface RunCursor {
   readonly step: number;
   readonly atUs: number;
 }
@@ -33,7 +33,7 @@ export interface Branch {
   /** The step of the parent after which this branch goes its own way. */
   readonly forkStep: number;
   /** Where the cursor was when this branch was left. */
-  readonly cursor: Cursor;
+  readonly cursor: RunCursor;
   /** The stops of the scenario at that time. Absent in sessions of older pages, where all branches had the same. */
   readonly beats?: readonly StopJson[];
 }
@@ -42,7 +42,7 @@ export interface Branch {
  * Where a scenario can come from: decides title, link and what "start again" means. A tool adds what it makes itself.
  * @public
  */
-export interface Sources {
+export interface ScenarioOriginParams {
   first: object;
   scene: { readonly id: string; readonly variant: string | null };
   link: object;
@@ -50,7 +50,9 @@ export interface Sources {
   custom: object;
 }
 
-export type Source = { [K in keyof Sources]: { readonly kind: K } & Sources[K] }[keyof Sources];
+export type ScenarioOrigin = {
+  [K in keyof ScenarioOriginParams]: { readonly kind: K } & ScenarioOriginParams[K];
+}[keyof ScenarioOriginParams];
 
 /** A condition at which the run stops. Breakpoints belong to whoever looks, not to the scenario: no link carries them. */
 export interface Breakpoint {
@@ -85,12 +87,12 @@ export interface Preferences {
 
 export interface AppState {
   readonly scenario: Scenario;
-  readonly source: Source;
+  readonly source: ScenarioOrigin;
   /** How to look at it, as the link says by which it was opened. */
   readonly view: LinkViewOptions;
   readonly branches: readonly Branch[];
   readonly branchId: number;
-  readonly cursor: Cursor;
+  readonly cursor: RunCursor;
   /** Counts growth of the current timeline, which is mutable: subscribe to it where the future matters (scrubber). */
   readonly revision: number;
   readonly playing: boolean;
@@ -114,15 +116,15 @@ export interface AppState {
   /** A long way is being played through, 0 to 1; null otherwise. */
   readonly progress: number | null;
   /** What was answered to the questions of the scene, by beat. */
-  readonly guesses: Guesses;
+  readonly guesses: GuessesByStop;
   /** The question whose answer a presenter has gone past: the words of the stop at which it was resolved are on. */
   readonly told: number | null;
   /** Where play stops by itself: where a question is resolved. */
-  readonly playUntil: Cursor | null;
+  readonly playUntil: RunCursor | null;
 }
 
 /** A guess, by the number of its beat: a place among choices, an index, or servers. */
-export interface Guesses {
+export interface GuessesByStop {
   readonly [beat: number]: number | readonly Address[];
 }
 
@@ -134,7 +136,7 @@ export type RestoredSession = Pick<
 
 export interface AppActions {
   /** Opens a scenario at its start. Stops playing. A recorded run brings its timeline. */
-  readonly openScenario: (scenario: Scenario, source: Source, timeline?: Timeline) => void;
+  readonly openScenario: (scenario: Scenario, source: ScenarioOrigin, timeline?: Timeline) => void;
   /** Brings back a session that `restoreSession` made. */
   readonly openSession: (session: RestoredSession) => void;
   /** Changes the scenario itself (number of servers, seed, timers, switches) and runs it again from the start; can be undone. */
@@ -177,13 +179,13 @@ export interface AppActions {
   readonly setNotice: (notice: Notice | null) => void;
   readonly setPreferences: (change: Partial<Preferences>) => void;
   /** Speaks a language whose words are there: what a link asks for, and not what the person chose. */
-  readonly speakAsLink: (language: Language) => void;
+  readonly setLanguageFromLink: (language: Language) => void;
 }
 
 export type AppStore = AppState & AppActions;
 
 /** What is to be seen at the cursor. `displayUs` runs ahead of the cursor within a step's glide and while playing. */
-export interface Moment {
+export interface AnimationFrameState {
   readonly world: World;
   readonly displayUs: number;
 }

@@ -4,14 +4,14 @@ import { getLogicalClocks } from '../../run/timeline/causality.ts';
 import { getHostEventTimes } from '../../run/timeline/lane-times.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
-import { beatsOf } from './beats.ts';
 import { provideEngine } from './engine.ts';
 import { appStore } from './hooks.ts';
+import { getStopFinder } from './scene-stops.ts';
 
 provideEngine({
-  runOf: (scenario) => Timeline.of(scenarioToSpec(scenario)),
-  beatsOf,
-  lookAtAll: (run) => {
+  createTimeline: (scenario) => Timeline.of(scenarioToSpec(scenario)),
+  findStops: getStopFinder,
+  precomputeStepData: (run) => {
     getLogicalClocks(run).growTo(run.steps);
     getHostEventTimes(run);
   },

@@ -4,15 +4,22 @@ import { getTermCssVariables, getTermPatternFill } from '../../picture/figure/te
 import type { StopJson } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
-import { usePacedStep } from '../shared/paced.ts';
-import { type SlicedWork, useResult } from '../shared/slices.ts';
-import { ToolParts } from '../shared/tool-parts.tsx';
-import { useSize } from '../shared/use-size.ts';
-import { planOf } from '../state/branching.ts';
-import { beatsIn } from '../state/engine.ts';
+import { useThrottledStep } from '../shared/throttled-step.ts';
+import { type TimeSlicedWork, useTimeSlicedResult } from '../shared/time-slicing.ts';
+import { ToolSlot } from '../shared/tool-slot.tsx';
+import { useElementSize } from '../shared/use-size.ts';
+import { findOriginalSceneBranch } from '../state/branching.ts';
+import { getStopFinderFromEngine } from '../state/engine.ts';
 import { subscribeFrame } from '../state/frame.ts';
-import { appStore, useApp, useAppObject } from '../state/hooks.ts';
-import { currentBranch, currentTimeline, goBack, goForward, goTo, playUntil } from '../state/store.ts';
+import { appStore, useAppState, useAppStateShallow } from '../state/hooks.ts';
+import {
+  currentBranch,
+  currentTimeline,
+  goToNextStopOrEvent,
+  goToPreviousStopOrEvent,
+  seekToCursor,
+  simulateUntilFound,
+} from '../state/store.ts';
 import { useText } from '../state/text.ts';
 
 /** The heights of the drawing, in px: all of it, the middle of the stops, and the middle of the terms. */
@@ -23,7 +30,7 @@ const STOP_WIDTH = 16;
 const PAGE_STEPS = 20;
 
 /** The stops of a scene, and how far it has come. */
-export interface Plan {
+export interface SceneProgress {
   /** A copy of the scene's run that has been played to its last stop. */
   readonly run: Timeline;
   readonly stops: readonly SceneStop[];
@@ -38,38 +45,41 @@ export interface Plan {
 }
 
 /** The plan of the scene on show, or of the one that a what-if has left. Null in a run without stops. */
-export function usePlan(): Plan | null {
-  const left = useApp(planOf);
-  const current = useApp(currentBranch);
-  const { id: branchId, timeline } = left ?? current;
-  const beats = useApp((state) => left?.beats ?? state.scenario.beats);
-  const ahead = useResult(
-    useMemo(() => (beats === undefined ? null : () => playAhead(timeline, beats)), [timeline, beats]),
+export function useSceneProgress(): SceneProgress | null {
+  const original = useAppState(findOriginalSceneBranch);
+  const current = useAppState(currentBranch);
+  const { id: branchId, timeline } = original ?? current;
+  const beats = useAppState((state) => original?.beats ?? state.scenario.beats);
+  const ahead = useTimeSlicedResult(
+    useMemo(() => (beats === undefined ? null : () => locateStops(timeline, beats)), [timeline, beats]),
   );
-  return useAppObject(({ cursor, guesses }) => {
+  return useAppStateShallow(({ cursor, guesses }) => {
     if (ahead === null || ahead.stops.length === 0) return null;
-    const { step, atUs } = left?.cursor ?? cursor;
+    const { step, atUs } = original?.cursor ?? cursor;
     const passed = ahead.stops.filter((stop) => (stop.fromStep ?? stop.step) <= step && stop.atUs <= atUs).length;
     const last = ahead.stops[passed - 1];
     const isAtStop = last?.atUs === atUs && last.step >= step;
-    const coming = left === null ? ahead.stops.slice(isAtStop ? passed - 1 : passed) : [];
+    const coming = original === null ? ahead.stops.slice(isAtStop ? passed - 1 : passed) : [];
     const open = coming.find(({ beat }) => beats?.[beat]?.question !== undefined && guesses[beat] === undefined);
-    return { ...ahead, branchId, isLeft: left !== null, passed, isAtStop, shownUs: open?.atUs ?? Infinity };
+    return { ...ahead, branchId, isLeft: original !== null, passed, isAtStop, shownUs: open?.atUs ?? Infinity };
   });
 }
 
 /** Plays a copy, because the panels show all that was played of the run itself. */
-function* playAhead(timeline: Timeline, beats: readonly StopJson[]): SlicedWork<Pick<Plan, 'run' | 'stops'>> {
+function* locateStops(
+  timeline: Timeline,
+  beats: readonly StopJson[],
+): TimeSlicedWork<Pick<SceneProgress, 'run' | 'stops'>> {
   const state = appStore.getState();
   const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
   const branches = [{ ...currentBranch(state), timeline: run }];
-  const finder = beatsIn({ ...state, scenario: { ...state.scenario, beats }, branches });
-  yield* playUntil(run, () => finder.all()[beats.length - 1] ?? null);
+  const finder = getStopFinderFromEngine({ ...state, scenario: { ...state.scenario, beats }, branches });
+  yield* simulateUntilFound(run, () => finder.all()[beats.length - 1] ?? null);
   return { run, stops: finder.all() };
 }
 
 /** How many microseconds the timeline spans. It doubles when the run outgrows it, so that marks stand still in between. */
-function useSpan(timeline: Timeline, plan: Plan | null): number {
+function useSpan(timeline: Timeline, plan: SceneProgress | null): number {
   const run = plan?.run ?? timeline;
   const [widest, setWidest] = useState({ run, span: 0 });
   const last = plan?.stops.at(-1);
@@ -84,13 +94,13 @@ function useSpan(timeline: Timeline, plan: Plan | null): number {
 }
 
 /** The terms and stops of the run over time, and the one handle that moves in it. */
-export function Scrubber({ plan }: { readonly plan: Plan | null }) {
+export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null }) {
   const { transport } = useText();
-  const [frame, { width }] = useSize<HTMLDivElement>({ width: 600, height: HEIGHT });
+  const [frame, { width }] = useElementSize<HTMLDivElement>({ width: 600, height: HEIGHT });
   // While it plays, the terms grow a few times in a second; only the handle moves with every frame.
-  const { timeline, step } = usePacedStep();
+  const { timeline, step } = useThrottledStep();
   // The timeline grows in place; its revision says when.
-  useApp((state) => (state.playing ? -1 : state.revision));
+  useAppState((state) => (state.playing ? -1 : state.revision));
   const span = useSpan(timeline, plan);
   const xOf = (us: number): number => Math.round(Math.min(1, us / span) * width * 10) / 10;
   const move = ({ clientX, currentTarget }: PointerEvent): void => {
@@ -128,7 +138,7 @@ export function Scrubber({ plan }: { readonly plan: Plan | null }) {
     >
       <svg width="100%" height={HEIGHT} aria-hidden="true">
         {broken.length > 0 && (
-          <ToolParts at="timeline" timeline={timeline} width={width} base={TERMS_Y - 6} span={span} />
+          <ToolSlot at="timeline" timeline={timeline} width={width} base={TERMS_Y - 6} span={span} />
         )}
         <path className="scrub-violation" d={broken.map(({ atUs }) => `M${xOf(atUs)} 2V${HEIGHT - 2}`).join('')} />
         <Forks xOf={xOf} />
@@ -149,8 +159,8 @@ function onKey(event: KeyboardEvent): void {
   const store = appStore.getState();
   const { step } = store.cursor;
   const moves: { readonly [key: string]: () => void } = {
-    ArrowRight: event.shiftKey ? store.stepForward : () => goForward(appStore),
-    ArrowLeft: event.shiftKey ? store.stepBack : () => goBack(appStore),
+    ArrowRight: event.shiftKey ? store.stepForward : () => goToNextStopOrEvent(appStore),
+    ArrowLeft: event.shiftKey ? store.stepBack : () => goToPreviousStopOrEvent(appStore),
     ArrowUp: store.stepForward,
     ArrowDown: store.stepBack,
     Home: () => store.seekStep(0),
@@ -161,10 +171,10 @@ function onKey(event: KeyboardEvent): void {
       PageDown: () => store.seekStep(Math.max(0, step - PAGE_STEPS)),
     }),
   };
-  const take = moves[event.key];
-  if (take === undefined || event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey) return;
+  const handler = moves[event.key];
+  if (handler === undefined || event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey) return;
   event.preventDefault();
-  take();
+  handler();
 }
 
 interface Scale {
@@ -173,7 +183,7 @@ interface Scale {
 }
 
 /** Where the bar has no room for all terms, it shows the last of those that begin within so many px. */
-const TERM_WIDTH = 8;
+const MIN_TERM_WIDTH = 8;
 
 /** The terms, twice: pale as what is to come, and solid up to the handle, which moves by reference. */
 function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; readonly span: number }) {
@@ -191,18 +201,21 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
       thumb.current?.setAttribute('transform', `translate(${x} 0)`);
     });
   }, [span, width]);
-  const partOf = (change?: TermChange): number => (change ? Math.floor(xOf(change.atUs) / TERM_WIDTH) : Infinity);
+  const getBucket = (change?: TermChange): number =>
+    change ? Math.floor(xOf(change.atUs) / MIN_TERM_WIDTH) : Infinity;
   const { termChanges } = run;
-  const isCrowded = termChanges.length * TERM_WIDTH > width;
-  const shown = termChanges.filter((change, place) => !isCrowded || partOf(change) < partOf(termChanges[place + 1]));
+  const isCrowded = termChanges.length * MIN_TERM_WIDTH > width;
+  const shown = termChanges.filter(
+    (change, index) => !isCrowded || getBucket(change) < getBucket(termChanges[index + 1]),
+  );
   // Terms that are left out between two of the same colour must not look like one long term.
   const gap = isCrowded ? 1.5 : 0;
-  const terms = shown.map(({ term, atUs }, place, all) => {
+  const terms = shown.map(({ term, atUs }, index, all) => {
     const x = xOf(atUs);
     const band = {
       x,
       y: TERMS_Y - 7,
-      width: xOf(Math.min(endUs, all[place + 1]?.atUs ?? endUs)) - x - gap,
+      width: xOf(Math.min(endUs, all[index + 1]?.atUs ?? endUs)) - x - gap,
       height: 14,
     };
     if (term === 0 || band.width < 1) return null;
@@ -238,35 +251,35 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
 }
 
 /** A dot for each stop. Dots that would touch move apart, so that each can be clicked. */
-function Stops({ plan, width, xOf }: Scale & { readonly plan: Plan }) {
+function Stops({ plan, width, xOf }: Scale & { readonly plan: SceneProgress }) {
   const { transport } = useText();
   const { stops, passed, isLeft } = plan;
   const pitch = Math.min(STOP_WIDTH, width / stops.length);
   const xs: number[] = [];
   for (const { atUs } of stops) {
-    const most = width - (stops.length - 1 - xs.length) * pitch;
-    xs.push(Math.min(most, Math.max(xOf(atUs), (xs.at(-1) ?? -pitch) + pitch)));
+    const maxX = width - (stops.length - 1 - xs.length) * pitch;
+    xs.push(Math.min(maxX, Math.max(xOf(atUs), (xs.at(-1) ?? -pitch) + pitch)));
   }
   const go = (event: PointerEvent, stop: SceneStop): void => {
     event.stopPropagation();
     appStore.getState().switchBranch(plan.branchId);
     currentTimeline(appStore.getState()).extendTo({ steps: stop.step });
-    goTo(appStore, stop);
+    seekToCursor(appStore, stop);
   };
   return (
     <g className="scrub-stops">
       {isLeft && <path className="scrub-plan" d={`M${xs[passed - 1] ?? 0} ${STOPS_Y}H${xs.at(-1)}`} />}
-      {stops.map((stop, place) => {
-        const isHere = place === passed - 1 && plan.isAtStop;
-        const className = `scrub-stop ${isHere ? 'here' : place < passed ? 'passed' : ''}`;
+      {stops.map((stop, index) => {
+        const isHere = index === passed - 1 && plan.isAtStop;
+        const className = `scrub-stop ${isHere ? 'here' : index < passed ? 'passed' : ''}`;
         return (
           <g
             key={stop.beat}
             className={className}
-            transform={`translate(${xs[place]} 0)`}
+            transform={`translate(${xs[index]} 0)`}
             onPointerDown={(event) => go(event, stop)}
           >
-            <title>{transport.stop(place + 1, stops.length, true)}</title>
+            <title>{transport.stop(index + 1, stops.length, true)}</title>
             <rect x={-pitch / 2} width={pitch} height={2 * STOPS_Y} fill="transparent" />
             <circle cy={STOPS_Y} r={isHere ? 7 : 5} />
           </g>
@@ -279,8 +292,8 @@ function Stops({ plan, width, xOf }: Scale & { readonly plan: Plan }) {
 /** Where what-ifs leave the run on show, and where it has left another. */
 function Forks({ xOf }: Pick<Scale, 'xOf'>) {
   const { transport } = useText();
-  const branches = useApp((state) => state.branches);
-  const { id: shown, timeline } = useApp(currentBranch);
+  const branches = useAppState((state) => state.branches);
+  const { id: shown, timeline } = useAppState(currentBranch);
   return branches
     .filter(({ id, parent }) => parent === shown || (id === shown && parent !== null))
     .map(({ id, name, forkStep }) => (

@@ -3,32 +3,35 @@ import { useEffect, useRef } from 'react';
 import { US_PER_MS } from '../../base/time.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../shared/button.tsx';
-import { useDrawnLogs } from '../shared/drawn.ts';
+import { useLogsRenderedStep } from '../shared/rendered-step.ts';
 import { subscribeFrame } from '../state/frame.ts';
-import { appStore, useApp } from '../state/hooks.ts';
+import { appStore, useAppState } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
-import { currentBranch, goBack, goForward, isEmbedded } from '../state/store.ts';
+import { currentBranch, goToNextStopOrEvent, goToPreviousStopOrEvent, isEmbedded } from '../state/store.ts';
 import { useText } from '../state/text.ts';
-import { type Plan, Scrubber, usePlan } from './scrubber.tsx';
+import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
 
 /** While playing the clock changes so often (real milliseconds): nobody reads faster, and each change is a layout. */
-const CLOCK_MS = 60;
+const CLOCK_UPDATE_INTERVAL_MS = 60;
 
 /** The timeline at the foot of the page. Nothing in it ever moves or changes its width, whatever the run does. */
-export function TransportBar() {
+export function PlaybackBar() {
   const { transport } = useText();
-  const plan = usePlan();
-  const playing = useApp((state) => state.playing);
-  const rate = rateText(useApp((state) => state.speed));
+  const plan = useSceneProgress();
+  const playing = useAppState((state) => state.playing);
+  const rate = formatPlaybackSpeed(useAppState((state) => state.speed));
   const hasStops = plan?.isLeft === false;
-  const atStart = useApp((state) => state.cursor.step === 0 && !state.playing) && !hasStops;
+  const atStart = useAppState((state) => state.cursor.step === 0 && !state.playing) && !hasStops;
   const { play, pause } = appStore.getState();
   return (
-    <section className={useApp(isEmbedded) ? 'transport transport-low' : 'transport'} aria-label={transport.region}>
+    <section
+      className={useAppState(isEmbedded) ? 'transport transport-low' : 'transport'}
+      aria-label={transport.region}
+    >
       <Button
         aria-label={hasStops ? transport.previousStop : transport.stepBack}
         aria-disabled={atStart}
-        onClick={() => goBack(appStore)}
+        onClick={() => goToPreviousStopOrEvent(appStore)}
       >
         <Icon name="back" />
       </Button>
@@ -39,11 +42,14 @@ export function TransportBar() {
       >
         <Icon name={playing ? 'pause' : 'play'} />
       </Button>
-      <Button aria-label={hasStops ? transport.nextStop : transport.stepForward} onClick={() => goForward(appStore)}>
+      <Button
+        aria-label={hasStops ? transport.nextStop : transport.stepForward}
+        onClick={() => goToNextStopOrEvent(appStore)}
+      >
         <Icon name="forward" />
       </Button>
       <Position plan={plan} />
-      <Scrubber plan={plan} />
+      <TimelineScrubber plan={plan} />
       <Button
         className="transport-speed"
         aria-haspopup="menu"
@@ -58,26 +64,26 @@ export function TransportBar() {
   );
 }
 
-function Position({ plan }: { readonly plan: Plan | null }) {
+function Position({ plan }: { readonly plan: SceneProgress | null }) {
   const { transport } = useText();
-  const { step, timeline } = useDrawnLogs();
+  const { step, timeline } = useLogsRenderedStep();
   // The timeline grows in place; its revision says when. While it plays, both are at its end.
-  useApp((state) => (state.playing ? -1 : state.revision));
-  const { name, parent } = useApp(currentBranch);
+  useAppState((state) => (state.playing ? -1 : state.revision));
+  const { name, parent } = useAppState(currentBranch);
   const time = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     let shownAt = -Infinity;
     return subscribeFrame(({ displayUs }) => {
       const now = performance.now();
-      if (appStore.getState().playing && now - shownAt < CLOCK_MS) return;
+      if (appStore.getState().playing && now - shownAt < CLOCK_UPDATE_INTERVAL_MS) return;
       shownAt = now;
       // The same text node again and again: a new one would cost style and layout anew.
       if (time.current?.firstChild instanceof Text)
         time.current.firstChild.data = `${Math.round(displayUs / US_PER_MS)} ms`;
     });
   }, []);
-  const whatIf = parent === null ? null : name;
-  const title = plan?.isLeft === false ? transport.stop(plan.passed, plan.stops.length, plan.isAtStop) : whatIf;
+  const branchName = parent === null ? null : name;
+  const title = plan?.isLeft === false ? transport.stop(plan.passed, plan.stops.length, plan.isAtStop) : branchName;
   return (
     <div className="transport-position">
       <b>{title ?? transport.eventOf(step, timeline.steps)}</b>
@@ -90,9 +96,9 @@ function Position({ plan }: { readonly plan: Plan | null }) {
 }
 
 /** `1×`, `1/100×`. */
-export function rateText(speed: number): string {
+export function formatPlaybackSpeed(speed: number): string {
   return speed >= 1 ? `${speed}×` : `1/${Math.round(1 / speed)}×`;
 }
 
 /** Virtual seconds per real second, slow to fast. */
-export const SPEEDS: readonly number[] = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1];
+export const PLAYBACK_SPEEDS: readonly number[] = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1];

@@ -5,14 +5,14 @@ import { isClient } from '../../engine/simulation/types.ts';
 import { peersOf, type Server } from '../../raft/server.ts';
 import type { WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
-import { type CommandContext, contextOf } from '../state/command.ts';
+import { type CommandContext, createCommandContext } from '../state/command.ts';
 import { appStore } from '../state/hooks.ts';
-import { focusAgain, type MenuTarget } from '../state/open-menu.ts';
+import { type MenuTarget, restoreFocusTo } from '../state/open-menu.ts';
 import { openPanel } from '../state/panels.ts';
 import { currentTimeline } from '../state/store.ts';
 import type { AppStore, Selection } from '../state/types.ts';
 
-interface Asked {
+interface OpenQuestion {
   readonly question: WhyNotQuestion;
   /** What was selected then: whoever selects something else wants to see that. */
   readonly selection: Selection | null;
@@ -21,39 +21,39 @@ interface Asked {
 }
 
 /** What is asked; null when nothing is. */
-export const asked = createStore<Asked | null>()(() => null);
-let stop: (() => void) | null = null;
+export const whyNotStore = createStore<OpenQuestion | null>()(() => null);
+let unsubscribe: (() => void) | null = null;
 
 /** Asks why something has not happened: the answer stands in Details, and the run stands still for it. */
-export function ask(question: WhyNotQuestion): void {
+export function askWhyNot(question: WhyNotQuestion): void {
   const { selection, playing, pause } = appStore.getState();
   if (playing) pause();
   openPanel('details');
-  stop ??= appStore.subscribe((state) => {
-    const current = asked.getState();
-    if (current !== null && state.selection !== current.selection) closeAnswer(false);
+  unsubscribe ??= appStore.subscribe((state) => {
+    const current = whyNotStore.getState();
+    if (current !== null && state.selection !== current.selection) closeWhyNotPanel(false);
   });
-  asked.setState({ question, selection, opener: document.activeElement }, true);
+  whyNotStore.setState({ question, selection, opener: document.activeElement }, true);
 }
 
-export function closeAnswer(givesFocusBack = true): void {
-  const opener = asked.getState()?.opener ?? null;
-  stop?.();
-  stop = null;
-  asked.setState(null, true);
-  if (givesFocusBack) focusAgain(opener);
+export function closeWhyNotPanel(restoreFocus = true): void {
+  const opener = whyNotStore.getState()?.opener ?? null;
+  unsubscribe?.();
+  unsubscribe = null;
+  whyNotStore.setState(null, true);
+  if (restoreFocus) restoreFocusTo(opener);
 }
 
 /** Asks why what is selected has not happened, or what the cluster waits for. */
-export function askAboutSelection(store: AppStore): void {
-  const context = contextOf(currentTimeline(store).worldAt(store.cursor.step), store);
-  const [first] = targetsOf(store).flatMap((target) => questionsAbout(target, context));
+export function askWhyNotAboutSelection(store: AppStore): void {
+  const context = createCommandContext(currentTimeline(store).worldAt(store.cursor.step), store);
+  const [first] = listCandidateTargets(store).flatMap((target) => listWhyNotQuestions(target, context));
   if (first === undefined) store.setNotice({ kind: 'info', text: context.text.whyNot.nothingOpen });
-  else ask(first.question);
+  else askWhyNot(first.question);
 }
 
 /** What is selected; else the event on show, then the cluster, then each client. */
-function targetsOf(store: AppStore): readonly MenuTarget[] {
+function listCandidateTargets(store: AppStore): readonly MenuTarget[] {
   const { selection, cursor } = store;
   if (selection !== null) return [selection];
   const event = pickPrincipalEvent(currentTimeline(store).eventsOf(cursor.step));
@@ -65,16 +65,16 @@ function targetsOf(store: AppStore): readonly MenuTarget[] {
 }
 
 /** A question that can be asked about a thing, and what it is called there. */
-interface Offer {
+interface QuestionOption {
   readonly id: string;
   readonly label: string;
   readonly question: WhyNotQuestion;
 }
 
-const offer = (id: string, label: string, question: WhyNotQuestion): Offer => ({ id, label, question });
+const option = (id: string, label: string, question: WhyNotQuestion): QuestionOption => ({ id, label, question });
 
 /** What has not happened to a thing, and can be asked about. */
-export function questionsAbout(target: MenuTarget, context: CommandContext): readonly Offer[] {
+export function listWhyNotQuestions(target: MenuTarget, context: CommandContext): readonly QuestionOption[] {
   switch (target.kind) {
     case 'server':
       return aboutServer(target.id, context);
@@ -91,7 +91,7 @@ export function questionsAbout(target: MenuTarget, context: CommandContext): rea
   }
 }
 
-function serversIn(world: World): Server[] {
+function listServers(world: World): Server[] {
   return world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
 }
 
@@ -99,45 +99,45 @@ function isLeading({ up, state }: ClusterHost): boolean {
   return up && state.kind === 'server' && state.raft.role === 'leader';
 }
 
-function aboutServer(id: number, { world, text, name }: CommandContext): Offer[] {
+function aboutServer(id: number, { world, text, name }: CommandContext): QuestionOption[] {
   const { questions } = text.whyNot;
-  const server = serversIn(world).find((other) => other.id === id);
+  const server = listServers(world).find((other) => other.id === id);
   if (server === undefined) return [];
   const { role, lastApplied } = server;
-  const offers: Offer[] = [];
+  const options: QuestionOption[] = [];
   if (role === 'leader') {
     const open = server.commitIndex + 1;
     const term = server.log.termAt(open);
-    if (term !== undefined && committedElsewhere(world, server.commitIndex) === null) {
-      offers.push(offer('whyCommit', questions.commitAt(open), { kind: 'commit', index: open, term }));
+    if (term !== undefined && findNextCommittedEntry(world, server.commitIndex) === null) {
+      options.push(option('whyCommit', questions.commitAt(open), { kind: 'commit', index: open, term }));
     }
-  } else offers.push(offer('whyLead', questions.lead, { kind: 'lead', server: id }));
+  } else options.push(option('whyLead', questions.lead, { kind: 'lead', server: id }));
   if (role === 'follower' || role === 'pre-candidate') {
-    offers.push(offer('whyStand', questions.stand, { kind: 'stand', server: id }));
+    options.push(option('whyStand', questions.stand, { kind: 'stand', server: id }));
   }
   if (role === 'candidate') {
     for (const voter of peersOf(server).filter((other) => !server.votesGranted.includes(other))) {
-      offers.push(offer(`whyVote${voter}`, questions.vote(name(voter)), { kind: 'vote', voter, candidate: id }));
+      options.push(option(`whyVote${voter}`, questions.vote(name(voter)), { kind: 'vote', voter, candidate: id }));
     }
   }
-  const behind = committedElsewhere(world, lastApplied);
+  const behind = findNextCommittedEntry(world, lastApplied);
   if (behind !== null) {
-    offers.push(offer('whyApply', questions.apply(behind.index), { kind: 'apply', server: id, ...behind }));
+    options.push(option('whyApply', questions.apply(behind.index), { kind: 'apply', server: id, ...behind }));
   }
-  return offers;
+  return options;
 }
 
 /** The first entry after `lastApplied` that somebody knows to be committed. */
-function committedElsewhere(world: World, lastApplied: number): { index: number; term: number } | null {
+function findNextCommittedEntry(world: World, lastApplied: number): { index: number; term: number } | null {
   const index = lastApplied + 1;
-  for (const { commitIndex, log } of serversIn(world)) {
+  for (const { commitIndex, log } of listServers(world)) {
     const term = log.termAt(index);
     if (commitIndex >= index && term !== undefined) return { index, term };
   }
   return null;
 }
 
-function aboutClient(client: number, { world, text }: CommandContext): Offer[] {
+function aboutClient(client: number, { world, text }: CommandContext): QuestionOption[] {
   const state = world.hosts.find(({ address }) => address === client)?.state;
   if (state?.kind !== 'client') return [];
   const waiting = [
@@ -146,36 +146,36 @@ function aboutClient(client: number, { world, text }: CommandContext): Offer[] {
   ];
   const { answer } = text.whyNot.questions;
   return waiting.map(({ request, operation }) =>
-    offer(`whyAnswer${request}`, answer(formatOperation(operation)), { kind: 'answer', client, request }),
+    option(`whyAnswer${request}`, answer(formatOperation(operation)), { kind: 'answer', client, request }),
   );
 }
 
-function aboutEntry(index: number, term: number, { world, text, name }: CommandContext): Offer[] {
+function aboutEntry(index: number, term: number, { world, text, name }: CommandContext): QuestionOption[] {
   const { questions } = text.whyNot;
-  const servers = serversIn(world);
+  const servers = listServers(world);
   const has = ({ log }: Server): boolean => index < log.baseIndex || log.termAt(index) === term;
   const isCommitted = servers.some((server) => server.commitIndex >= index && has(server));
-  const offers = isCommitted ? [] : [offer('whyCommit', questions.commit, { kind: 'commit', index, term })];
+  const options = isCommitted ? [] : [option('whyCommit', questions.commit, { kind: 'commit', index, term })];
   for (const server of servers) {
     const { id: on } = server;
     if (!has(server)) {
-      offers.push(offer(`whyStore${on}`, questions.storeOn(name(on)), { kind: 'store', server: on, index, term }));
+      options.push(option(`whyStore${on}`, questions.storeOn(name(on)), { kind: 'store', server: on, index, term }));
     } else if (isCommitted && server.lastApplied < index) {
-      offers.push(offer(`whyApply${on}`, questions.applyOn(name(on)), { kind: 'apply', server: on, index, term }));
+      options.push(option(`whyApply${on}`, questions.applyOn(name(on)), { kind: 'apply', server: on, index, term }));
     }
   }
-  return offers;
+  return options;
 }
 
 /** A vote, or pre-vote, that was refused: it is asked about as things are at the cursor. */
-function aboutEvent(step: number, i: number, { store, text, name }: CommandContext): Offer[] {
+function aboutEvent(step: number, i: number, { store, text, name }: CommandContext): QuestionOption[] {
   const timeline = currentTimeline(store);
   const event = step <= timeline.steps ? timeline.eventsOf(step)[i] : undefined;
   if (event === undefined || event.server === null) return [];
   const candidate = refusedCandidate(event.fact);
   if (candidate === null) return [];
   const label = text.whyNot.questions.voteFor(name(candidate));
-  return [offer('whyVote', label, { kind: 'vote', voter: event.server, candidate })];
+  return [option('whyVote', label, { kind: 'vote', voter: event.server, candidate })];
 }
 
 /** Whom an event refuses a vote. */
@@ -185,12 +185,12 @@ function refusedCandidate(fact: Fact): number | null {
   return isVote && !fact.granted ? fact.candidate : null;
 }
 
-function aboutCluster({ world, text }: CommandContext): Offer[] {
+function aboutCluster({ world, text }: CommandContext): QuestionOption[] {
   const { questions } = text.whyNot;
-  if (!world.hosts.some(isLeading)) return [offer('whyLeader', questions.anyLeader, { kind: 'anyLeader' })];
-  const [index, term] = firstUncommitted(serversIn(world));
+  if (!world.hosts.some(isLeading)) return [option('whyLeader', questions.anyLeader, { kind: 'anyLeader' })];
+  const [index, term] = firstUncommitted(listServers(world));
   if (term === undefined) return [];
-  return [offer('whyCommit', questions.commitAt(index), { kind: 'commit', index, term })];
+  return [option('whyCommit', questions.commitAt(index), { kind: 'commit', index, term })];
 }
 
 /** The first entry that nobody knows to be committed, as the leader of the newest term has it. */

@@ -23,34 +23,34 @@ import { WhyNotForecast } from '../../run/why-not/forecast.ts';
 import { answerWhyNotQuestion, type WhyNotAnswer, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { Section } from '../details/parts.tsx';
-import { findMessage } from '../menus/commands.ts';
+import { InspectorSection } from '../details/inspector-components.tsx';
+import { findMessageInFlight } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
-import { isRunLong, usePacedStep } from '../shared/paced.ts';
-import { useInSlices, workForASlice } from '../shared/slices.ts';
-import { appStore, useMoment } from '../state/hooks.ts';
+import { isRunLong, useThrottledStep } from '../shared/throttled-step.ts';
+import { runTimeSlice, useTimeSlicedWork } from '../shared/time-slicing.ts';
+import { appStore, useWorldAtCursor } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
-import { useNames, useText } from '../state/text.ts';
-import { closeAnswer } from './questions.ts';
+import { useHostNamer, useText } from '../state/text.ts';
+import { closeWhyNotPanel } from './questions.ts';
 
 /** Why something has not happened: one sentence, then the conditions, at the moment on show. */
 export default function WhyNotPanel({ question }: { readonly question: WhyNotQuestion }) {
   const text = useText();
   const { whyNot } = text;
-  const name = useNames();
-  const { timeline, step } = usePacedStep();
+  const name = useHostNamer();
+  const { timeline, step } = useThrottledStep();
   const heading = useRef<HTMLHeadingElement>(null);
   const answer = useMemo(
     () => answerWhyNotQuestion(timeline.spec, timeline.worldAt(step), question),
     [timeline, step, question],
   );
-  const since = useSince(timeline, step, answer);
-  const outlook = useOutlook(timeline, step, question);
+  const since = useSinceSteps(timeline, step, answer);
+  const outlook = useWhyNotForecast(timeline, step, question);
   const world = timeline.worldAt(step);
   // What is offered as a repair is not offered twice.
   const offered = outlook?.repairs.map(({ actions }) => JSON.stringify(actions)) ?? [];
   // Another server's heartbeats set a timer again before it runs out.
-  const comes = (next: ConditionRemedy): boolean => {
+  const isApplicable = (next: ConditionRemedy): boolean => {
     if (next.kind === 'act') return !offered.includes(JSON.stringify(next.actions));
     return (
       outlook === null || !('server' in next) || next.kind === 'command' || outlook.waiting?.server === next.server
@@ -66,13 +66,13 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
     const committed = timeline.commitments.getActualCommitPoint(timeline.spec, world);
     if (outlook?.isKnown === true) return text.answerText({ ...answer, outlook, leader, committed }, name);
     const head = text.questionText(question, happened, name);
-    return happened || outlook !== null ? head : `${head} ${reasonOf(conditions, text, name)}`;
+    return happened || outlook !== null ? head : `${head} ${describeFirstUnmetCondition(conditions, text, name)}`;
   };
   const holding = conditions.filter(({ holds }) => holds).length;
   return (
     <section className="whynot" aria-label={whyNot.region} aria-busy={outlook?.isKnown === false}>
       <p className="text-buttons insp-back">
-        <Button onClick={() => closeAnswer()}>{whyNot.close}</Button>
+        <Button onClick={() => closeWhyNotPanel()}>{whyNot.close}</Button>
       </p>
       <h2 className="visually-hidden" ref={heading} tabIndex={-1}>
         {whyNot.title}
@@ -80,44 +80,50 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
       <p className="insp-why">{sentence()}</p>
       {outlook?.isKnown === false && <p className="insp-note">{whyNot.outlook.playing}</p>}
       {(!happened || question.kind === 'anyLeader') && outlook !== null && (
-        <OutlookPart outlook={outlook} nowUs={world.nowUs} />
+        <OutlookSection outlook={outlook} nowUs={world.nowUs} />
       )}
       {!happened && conditions.length > 0 && (
-        <Section title={whyNot.conditions} end={whyNot.count(holding, conditions.length)}>
+        <InspectorSection title={whyNot.conditions} end={whyNot.count(holding, conditions.length)}>
           <ol className="whynot-list">
-            {conditions.map((condition, place) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: the order of the conditions is that in which they come about
-              <ConditionItem key={place} condition={condition} since={since} timeline={timeline} comes={comes} />
+            {conditions.map((condition, index) => (
+              <ConditionItem
+                // biome-ignore lint/suspicious/noArrayIndexKey: the order of the conditions is that in which they come about
+                key={index}
+                condition={condition}
+                since={since}
+                timeline={timeline}
+                isApplicable={isApplicable}
+              />
             ))}
           </ol>
-        </Section>
+        </InspectorSection>
       )}
     </section>
   );
 }
 
 /** The first thing that is missing. */
-function reasonOf(conditions: readonly WhyNotCondition[], text: Messages, name: HostNamer): string {
+function describeFirstUnmetCondition(conditions: readonly WhyNotCondition[], text: Messages, name: HostNamer): string {
   const first = filterUnmetConditions(conditions)[0];
   return first === undefined ? text.whyNot.nothingMissing : text.claimText(first.claim, false, name);
 }
 
-const lookOn = (search: WhyNotForecast | ConditionLastChangeFinder): void => search.advance();
+const advanceSearch = (search: WhyNotForecast | ConditionLastChangeFinder): void => search.advance();
 
 /** What comes of it if everybody waits. Null for votes and candidates. It is found out bit by bit. */
-export function useOutlook(timeline: Timeline, step: number, question: WhyNotQuestion): WhyNotForecast | null {
+export function useWhyNotForecast(timeline: Timeline, step: number, question: WhyNotQuestion): WhyNotForecast | null {
   const outlook = useMemo(() => {
     if (question.kind === 'stand' || question.kind === 'vote') return null;
-    const begun = new WhyNotForecast(timeline.spec, timeline.worldAt(step), question);
+    const created = new WhyNotForecast(timeline.spec, timeline.worldAt(step), question);
     // Mostly one slice is enough to say what comes. In a long run the answer itself has taken its time.
     if (!isRunLong())
-      workForASlice(() => {
-        begun.advance();
-        return begun.isKnown;
+      runTimeSlice(() => {
+        created.advance();
+        return created.isKnown;
       });
-    return begun;
+    return created;
   }, [timeline, step, question]);
-  useInSlices(outlook, lookOn);
+  useTimeSlicedWork(outlook, advanceSearch);
   return outlook;
 }
 
@@ -127,23 +133,23 @@ interface OutlookProps {
 }
 
 /** When it comes about if everybody waits, or what would help. */
-function OutlookPart({ outlook, nowUs }: OutlookProps) {
-  const words = useText().whyNot.outlook;
+function OutlookSection({ outlook, nowUs }: OutlookProps) {
+  const labels = useText().whyNot.outlook;
   const { waiting, repairs } = outlook;
   const help = getRepairsHeadingKey(outlook);
   return (
     <>
       {waiting !== null && waiting.leads !== 'now' && waiting.atUs > nowUs && (
         <p className="text-buttons">
-          <TimeButton text={words.goThere(formatMs(waiting.atUs))} atUs={waiting.atUs} />
+          <TimeButton text={labels.goThere(formatMs(waiting.atUs))} atUs={waiting.atUs} />
         </p>
       )}
-      {help !== null && <p>{words[help]}</p>}
+      {help !== null && <p>{labels[help]}</p>}
       {repairs.length > 0 && (
         <ul className="whynot-next">
           {repairs.map(({ actions }) => (
             <li key={JSON.stringify(actions)}>
-              <Act actions={actions} />
+              <ActionButton actions={actions} />
             </li>
           ))}
         </ul>
@@ -153,38 +159,38 @@ function OutlookPart({ outlook, nowUs }: OutlookProps) {
 }
 
 /** Looks back from where the answer was given. */
-function useSince(timeline: Timeline, step: number, answer: WhyNotAnswer): Since {
+function useSinceSteps(timeline: Timeline, step: number, answer: WhyNotAnswer): SinceSteps {
   const search = useMemo(() => new ConditionLastChangeFinder(timeline, step, answer), [timeline, step, answer]);
-  useInSlices(search, lookOn);
+  useTimeSlicedWork(search, advanceSearch);
   return search.found;
 }
 
 /** The steps since when the conditions of an answer have been as they are, as far as they were found. */
-type Since = ReadonlyMap<string, number>;
+type SinceSteps = ReadonlyMap<string, number>;
 
 interface Props {
   readonly condition: WhyNotCondition;
-  readonly since: Since;
+  readonly since: SinceSteps;
   readonly timeline: Timeline;
   /** Whether this comes by itself, if everybody waits. */
-  readonly comes: (next: ConditionRemedy) => boolean;
+  readonly isApplicable: (next: ConditionRemedy) => boolean;
 }
 
 /** One condition: whether it holds, what it says, since when, what would make it true, and what it comes down to. */
-function ConditionItem({ condition, since, timeline, comes }: Props) {
+function ConditionItem({ condition, since, timeline, isApplicable }: Props) {
   const { holds, parts } = condition;
   const shown = getVisibleSubconditions(condition);
   const state = getConditionDisplayState(condition);
   const next = isOnlyAwaitingMessages(condition) ? (filterUnmetConditions(parts)[0]?.next ?? []) : condition.next;
   return (
     <li className={`whynot-condition whynot-${state}`}>
-      <Mark state={state} />
+      <StatusIcon state={state} />
       <div>
         <p>
           <Sentence condition={condition} />{' '}
           <SinceLine step={since.get(getConditionId(condition)) ?? null} timeline={timeline} />
         </p>
-        {!holds && <NextSteps steps={next.filter(comes)} />}
+        {!holds && <NextSteps steps={next.filter(isApplicable)} />}
         {shown.length > 0 && (
           <ol>
             {shown.map((part) => (
@@ -193,7 +199,7 @@ function ConditionItem({ condition, since, timeline, comes }: Props) {
                 condition={part}
                 since={since}
                 timeline={timeline}
-                comes={comes}
+                isApplicable={isApplicable}
               />
             ))}
           </ol>
@@ -206,7 +212,7 @@ function ConditionItem({ condition, since, timeline, comes }: Props) {
 /** What it says, who would be enough, and the rule that asks for it. */
 function Sentence({ condition }: { readonly condition: WhyNotCondition }) {
   const { whyNot, claimText, namesText, ruleAndSource } = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const { claim, rule, holds } = condition;
   const chosen = getServersNeededForMajority(condition);
   return (
@@ -237,7 +243,7 @@ const SHAPES = {
 } as const;
 
 /** A tick, a cross or an open ring: the shape tells, whatever the colour. */
-function Mark({ state }: { readonly state: ConditionDisplayState }) {
+function StatusIcon({ state }: { readonly state: ConditionDisplayState }) {
   return (
     <svg className="whynot-mark" width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
       <path d={SHAPES[state]} />
@@ -264,7 +270,7 @@ function NextStep({ step }: { readonly step: ConditionRemedy }) {
   const { whyNot } = useText();
   switch (step.kind) {
     case 'act':
-      return <Act actions={step.actions} />;
+      return <ActionButton actions={step.actions} />;
     case 'message':
       return <MessageStep step={step} />;
     case 'write':
@@ -291,9 +297,9 @@ function TimeButton({ text, atUs }: { readonly text: string; readonly atUs: numb
 
 function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind: 'message' }> }) {
   const text = useText();
-  const { world } = useMoment();
+  const { world } = useWorldAtCursor();
   const { whyNot } = text;
-  const envelope = findMessage(world, step.ref);
+  const envelope = findMessageInFlight(world, step.ref);
   const noun = envelope === null ? text.inspector.message : text.nounOf(envelope.message);
   const fate = step.held ? whyNot.isHeld : step.doomed ? whyNot.isDoomed : whyNot.arrives(formatMs(step.arriveAtUs));
   const isWaiting = world.hosts.some(({ inbox }) => inbox.some((item) => item === envelope));
@@ -312,18 +318,18 @@ function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind:
 }
 
 /** A button that does this to the cluster. */
-function Act({ actions }: { readonly actions: readonly ClusterAction[] }) {
+function ActionButton({ actions }: { readonly actions: readonly ClusterAction[] }) {
   const text = useText();
-  const name = useNames();
-  const { world } = useMoment();
-  const label = actions.map((action) => ownLabelOf(action, text, name, world));
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
+  const label = actions.map((action) => getSpecialActionLabel(action, text, name, world));
   return (
     <Button onClick={() => appStore.getState().act(...actions)}>{label[0] ?? text.repairText(actions, name)}</Button>
   );
 }
 
 /** What only conditions propose: to let a timer run out, or to go on leading. */
-function ownLabelOf(
+function getSpecialActionLabel(
   action: ClusterAction,
   { whyNot: { acts } }: Messages,
   name: HostNamer,

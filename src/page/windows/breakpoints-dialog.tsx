@@ -4,81 +4,81 @@ import { formatMs } from '../../base/time.ts';
 import { parseCondition } from '../../run/query/compile.ts';
 import { getHitScan, type QueryHit } from '../../run/query/scan.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { useBeginning } from '../details/parts.tsx';
-import { toldBy } from '../events/event-list.ts';
-import { sentenceOf } from '../headline/said.ts';
+import { useShowMoreList } from '../details/inspector-components.tsx';
+import { getPrincipalEvents } from '../events/event-list.ts';
+import { describeStep } from '../headline/headline-content.ts';
 import { Button } from '../shared/button.tsx';
-import { Looking, useScans } from '../shared/looking.tsx';
-import { isRunLong, soonIfLong, useOwnTask } from '../shared/paced.ts';
-import { breakpointOf } from '../state/breakpoints.ts';
-import { appStore, useApp, useTimeline } from '../state/hooks.ts';
+import { ScanProgressBar, useScans } from '../shared/scan-progress.tsx';
+import { deferIfRunIsLong, isRunLong, useDeferredMount } from '../shared/throttled-step.ts';
+import { createBreakpoint } from '../state/breakpoints.ts';
+import { appStore, useAppState, useCurrentTimeline } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
-import { runTo } from '../state/stepping.ts';
-import { useNames, useText } from '../state/text.ts';
+import { runToBreakpointHit } from '../state/stepping.ts';
+import { useHostNamer, useText } from '../state/text.ts';
 import type { Breakpoint } from '../state/types.ts';
-import { QuestionWindow } from './question-windows.tsx';
+import { QueryListDialog } from './query-dialogs.tsx';
 
-const MOST_HITS = 999_999;
+const MAX_HIT_COUNT = 999_999;
 
 /** Where the run is to stop: conditions that can be switched and counted, the way to their next hit, and all hits so far. */
 export default function BreakpointsDialog() {
-  const words = useText().dialogs.breakpoints;
-  const breakpoints = useApp((state) => state.breakpoints);
-  const here = useApp((state) => state.cursor.step);
-  const timeline = useTimeline();
+  const labels = useText().dialogs.breakpoints;
+  const breakpoints = useAppState((state) => state.breakpoints);
+  const currentStep = useAppState((state) => state.cursor.step);
+  const timeline = useCurrentTimeline();
   const scans = breakpoints.map(({ query }) => getHitScan(timeline, query));
   const scanning = useScans(scans, timeline.steps);
-  const isListed = useOwnTask(isRunLong());
+  const isListed = useDeferredMount(isRunLong());
   const { setBreakpoints } = appStore.getState();
   const run = (direction: 1 | -1): void => {
     closeDialog();
-    soonIfLong(() => runTo(appStore, direction));
+    deferIfRunIsLong(() => runToBreakpointHit(appStore, direction));
   };
   return (
-    <QuestionWindow
-      words={words}
+    <QueryListDialog
+      labels={labels}
       parse={parseCondition}
       queries={breakpoints.map(({ query }) => query)}
       onChange={(queries) =>
         setBreakpoints(
-          queries.map((query) => breakpoints.find((known) => known.query === query) ?? breakpointOf(query)),
+          queries.map((query) => breakpoints.find((known) => known.query === query) ?? createBreakpoint(query)),
         )
       }
-      before={({ source }, place) => {
-        const breakpoint = at(breakpoints, place);
+      renderPrefix={({ source }, index) => {
+        const breakpoint = at(breakpoints, index);
         return (
           <input
             type="checkbox"
-            aria-label={words.isOn(source)}
+            aria-label={labels.isOn(source)}
             checked={breakpoint.isOn}
-            onChange={({ target }) => setBreakpoints(breakpoints.with(place, { ...breakpoint, isOn: target.checked }))}
+            onChange={({ target }) => setBreakpoints(breakpoints.with(index, { ...breakpoint, isOn: target.checked }))}
           />
         );
       }}
-      beneath={(query, place) => {
-        const breakpoint = at(breakpoints, place);
+      renderDetails={(query, index) => {
+        const breakpoint = at(breakpoints, index);
         return (
           <>
-            <FromHit
+            <HitCountField
               breakpoint={breakpoint}
               onChange={(fromHit) =>
-                setBreakpoints(breakpoints.with(place, breakpointOf(query, breakpoint.isOn, fromHit)))
+                setBreakpoints(breakpoints.with(index, createBreakpoint(query, breakpoint.isOn, fromHit)))
               }
             />
-            <span>{countOf(scans[place]?.hits ?? [], here, words.count)}</span>
+            <span>{formatHitCount(scans[index]?.hits ?? [], currentStep, labels.count)}</span>
           </>
         );
       }}
     >
-      <Looking scanning={scanning} />
+      <ScanProgressBar scanning={scanning} />
       {breakpoints.some(({ isOn }) => isOn) && (
         <>
           <div className="share-row">
             <Button className="button" onClick={() => run(-1)}>
-              {words.back}
+              {labels.back}
             </Button>
             <Button className="button" onClick={() => run(1)}>
-              {words.forward}
+              {labels.forward}
             </Button>
           </div>
           {isListed && (
@@ -86,39 +86,39 @@ export default function BreakpointsDialog() {
           )}
         </>
       )}
-    </QuestionWindow>
+    </QueryListDialog>
   );
 }
 
-function countOf(
+function formatHitCount(
   hits: readonly { readonly step: number }[],
-  here: number,
-  say: (count: number, before: number) => string,
+  currentStep: number,
+  format: (count: number, before: number) => string,
 ): string {
-  const later = hits.findIndex(({ step }) => step > here);
-  return say(hits.length, later < 0 ? hits.length : later);
+  const later = hits.findIndex(({ step }) => step > currentStep);
+  return format(hits.length, later < 0 ? hits.length : later);
 }
 
-function FromHit(props: { readonly breakpoint: Breakpoint; readonly onChange: (fromHit: number) => void }) {
+function HitCountField(props: { readonly breakpoint: Breakpoint; readonly onChange: (fromHit: number) => void }) {
   const { breakpoint, onChange } = props;
   // As it is being written: an empty field is no number yet.
-  const [written, setWritten] = useState(String(breakpoint.fromHit));
-  const words = useText().dialogs.breakpoints;
+  const [draft, setDraft] = useState(String(breakpoint.fromHit));
+  const labels = useText().dialogs.breakpoints;
   return (
     <label>
-      {words.fromHit}{' '}
+      {labels.fromHit}{' '}
       <input
         type="number"
         className="text-input"
         min="1"
-        max={MOST_HITS}
-        aria-label={words.fromHitOf(breakpoint.query.source)}
-        value={written}
-        onBlur={() => setWritten(String(breakpoint.fromHit))}
+        max={MAX_HIT_COUNT}
+        aria-label={labels.fromHitOf(breakpoint.query.source)}
+        value={draft}
+        onBlur={() => setDraft(String(breakpoint.fromHit))}
         onChange={({ target }) => {
-          setWritten(target.value);
+          setDraft(target.value);
           const fromHit = Math.floor(Number(target.value));
-          if (fromHit >= 1 && fromHit <= MOST_HITS) onChange(fromHit);
+          if (fromHit >= 1 && fromHit <= MAX_HIT_COUNT) onChange(fromHit);
         }}
       />
     </label>
@@ -135,18 +135,18 @@ interface Props {
 /** Every step of the run so far at which one of the breakpoints that are on is hit; each line jumps there. */
 function BreakpointHits({ timeline, breakpoints, hits }: Props) {
   const text = useText();
-  const name = useNames();
-  const words = text.dialogs.breakpoints;
-  const all = hitsOfAll(breakpoints, hits);
-  const [shown, more] = useBeginning(all);
+  const name = useHostNamer();
+  const labels = text.dialogs.breakpoints;
+  const all = mergeHits(breakpoints, hits);
+  const [shown, more] = useShowMoreList(all);
   const steps = [...new Set(shown.map(({ step }) => step))];
-  const events = new Map(toldBy(timeline, steps).map((event, place) => [steps[place], event] as const));
+  const events = new Map(getPrincipalEvents(timeline, steps).map((event, index) => [steps[index], event] as const));
   return (
     <>
-      <h3>{words.hits(all.length)}</h3>
+      <h3>{labels.hits(all.length)}</h3>
       <ol className="row-buttons">
-        {shown.map(({ step, i, nth, place }) => (
-          <li key={`${step}.${i}.${place}`}>
+        {shown.map(({ step, i, nth, index }) => (
+          <li key={`${step}.${i}.${index}`}>
             <Button
               onClick={() => {
                 closeDialog();
@@ -154,8 +154,8 @@ function BreakpointHits({ timeline, breakpoints, hits }: Props) {
               }}
             >
               <b>#{step}</b> <i>{formatMs(timeline.index.atUs(step))}</i>{' '}
-              <span>{sentenceOf({ timeline, step }, text, name, events.get(step) ?? null)}</span>{' '}
-              {words.hitNumber(nth, place + 1)}
+              <span>{describeStep({ timeline, step }, text, name, events.get(step) ?? null)}</span>{' '}
+              {labels.hitNumber(nth, index + 1)}
             </Button>
           </li>
         ))}
@@ -168,13 +168,13 @@ function BreakpointHits({ timeline, breakpoints, hits }: Props) {
 interface NumberedHit extends QueryHit {
   /** Which hit of its breakpoint, from 1; and which breakpoint. */
   readonly nth: number;
-  readonly place: number;
+  readonly index: number;
 }
 
-function hitsOfAll(breakpoints: readonly Breakpoint[], hits: Props['hits']): readonly NumberedHit[] {
+function mergeHits(breakpoints: readonly Breakpoint[], hits: Props['hits']): readonly NumberedHit[] {
   return breakpoints
-    .flatMap(({ isOn }, place) =>
-      isOn ? (hits[place] ?? []).map((hit, nth) => ({ ...hit, nth: nth + 1, place })) : [],
+    .flatMap(({ isOn }, index) =>
+      isOn ? (hits[index] ?? []).map((hit, nth) => ({ ...hit, nth: nth + 1, index })) : [],
     )
-    .sort((a, b) => a.step - b.step || a.place - b.place || a.i - b.i);
+    .sort((a, b) => a.step - b.step || a.index - b.index || a.i - b.i);
 }

@@ -4,95 +4,95 @@ import { parseOperation } from '../../engine/cluster/parse-command.ts';
 import type { ClientOrder } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { Operation, ReadMode } from '../../raft/command.ts';
-import { clientsOf, serversOf } from '../menus/who.ts';
-import { appStore, useApp, useMoment } from '../state/hooks.ts';
+import { listClientAddresses, listServerAddresses } from '../menus/topology.ts';
+import { appStore, useAppState, useWorldAtCursor } from '../state/hooks.ts';
 import { closeDialog, type DialogRequest } from '../state/open-dialog.ts';
-import { useNames, useText } from '../state/text.ts';
-import { ChoiceField, TextField } from './fields.tsx';
-import { Foot, Problems, Window } from './window.tsx';
+import { useHostNamer, useText } from '../state/text.ts';
+import { SelectField, TextField } from './fields.tsx';
+import { DialogFooter, ModalDialog, ValidationErrorList } from './modal-dialog.tsx';
 
 const READ_MODES: readonly ReadMode[] = ['log', 'readIndex', 'lease', 'local'];
 
 /** Commands a second, and for how long; 0 is a single command. */
-const LOADS: readonly number[] = [0, 5, 20, 50, 200];
-const LOAD_US = 10 * US_PER_SECOND;
+const COMMAND_RATES: readonly number[] = [0, 5, 20, 50, 200];
+const LOAD_DURATION_US = 10 * US_PER_SECOND;
 
 type CommandRequest = Extract<DialogRequest, { readonly kind: 'command' }>;
 
 /** A client asks a server, or any server, to run a command. */
-export default function CommandDialog({ request }: { readonly request: CommandRequest }) {
+export default function ClientCommandDialog({ request }: { readonly request: CommandRequest }) {
   const { dialogs } = useText();
-  const name = useNames();
-  const { world } = useMoment();
-  const clients = clientsOf(world);
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
+  const clients = listClientAddresses(world);
   const [client, setClient] = useState<Address | undefined>(request.client ?? clients[0]);
   const [server, setServer] = useState<Address | null>(request.server);
-  const [written, setWritten] = useState(request.written ?? 'set x 1');
+  const [draft, setDraft] = useState(request.written ?? 'set x 1');
   const [read, setRead] = useState<ReadMode | undefined>(undefined);
   const [perSecond, setPerSecond] = useState(0);
   const [problem, setProblem] = useState<string | null>(null);
-  const optionOf = (id: Address) => ({ value: String(id), label: name(id) });
-  const words = dialogs.command;
-  const orderOf = (operation: Operation): ClientOrder =>
+  const toOption = (id: Address) => ({ value: String(id), label: name(id) });
+  const labels = dialogs.command;
+  const toOrder = (operation: Operation): ClientOrder =>
     operation.kind === 'get' && read !== undefined ? { operation, server, read } : { operation, server };
   const send = (event: SubmitEvent): void => {
     event.preventDefault();
-    const operation = parseOperation(written);
+    const operation = parseOperation(draft);
     if (!operation.ok) return setProblem(`${operation.error}.`);
     if (client === undefined) return;
     closeDialog();
-    const action = { do: 'tell', address: client, order: orderOf(operation.value) } as const;
+    const action = { do: 'tell', address: client, order: toOrder(operation.value) } as const;
     const store = appStore.getState();
     if (perSecond === 0) store.act(action);
-    else store.repeat(action, { everyUs: US_PER_SECOND / perSecond, forUs: LOAD_US });
+    else store.repeat(action, { everyUs: US_PER_SECOND / perSecond, forUs: LOAD_DURATION_US });
   };
   return (
-    <Window title={words.title}>
+    <ModalDialog title={labels.title}>
       {client === undefined ? (
-        <p>{words.noClient}</p>
+        <p>{labels.noClient}</p>
       ) : (
         <form onSubmit={send}>
           <TextField
-            label={words.text}
-            about={words.help}
+            label={labels.text}
+            about={labels.help}
             className="mono long"
-            value={written}
+            value={draft}
             spellCheck={false}
             autoCapitalize="off"
             aria-invalid={problem !== null}
-            onChange={setWritten}
+            onChange={setDraft}
           />
-          <ChoiceField
-            label={words.to}
+          <SelectField
+            label={labels.to}
             value={String(server ?? '')}
-            options={[{ value: '', label: words.anyServer }, ...serversOf(world).map(optionOf)]}
+            options={[{ value: '', label: labels.anyServer }, ...listServerAddresses(world).map(toOption)]}
             onChange={(id) => setServer(id === '' ? null : Number(id))}
           />
-          {isRead(written) && <ReadField value={read} onChange={setRead} />}
+          {isRead(draft) && <ReadField value={read} onChange={setRead} />}
           {clients.length > 1 && (
-            <ChoiceField
-              label={words.from}
+            <SelectField
+              label={labels.from}
               value={String(client)}
-              options={clients.map(optionOf)}
+              options={clients.map(toOption)}
               onChange={(id) => setClient(Number(id))}
             />
           )}
-          <ChoiceField
-            label={words.often}
+          <SelectField
+            label={labels.often}
             value={String(perSecond)}
-            options={LOADS.map((count) => ({ value: String(count), label: words.perSecond(count) }))}
+            options={COMMAND_RATES.map((count) => ({ value: String(count), label: labels.perSecond(count) }))}
             onChange={(count) => setPerSecond(Number(count))}
           />
-          <Problems problems={problem === null ? [] : [problem]} />
-          <Foot apply={words.send} />
+          <ValidationErrorList problems={problem === null ? [] : [problem]} />
+          <DialogFooter submitLabel={labels.send} />
         </form>
       )}
-    </Window>
+    </ModalDialog>
   );
 }
 
-function isRead(written: string): boolean {
-  return /^\s*get\s/.test(written);
+function isRead(draft: string): boolean {
+  return /^\s*get\s/.test(draft);
 }
 
 /** How a `get` is served. A lease can be asked for only where leaders keep one. */
@@ -101,15 +101,15 @@ function ReadField(props: {
   readonly onChange: (mode: ReadMode | undefined) => void;
 }) {
   const { command } = useText().dialogs;
-  const usual = useApp((state) => state.scenario.raft?.reads) ?? 'log';
-  const others = READ_MODES.filter((mode) => mode !== usual && mode !== 'lease');
+  const defaultMode = useAppState((state) => state.scenario.raft?.reads) ?? 'log';
+  const others = READ_MODES.filter((mode) => mode !== defaultMode && mode !== 'lease');
   return (
-    <ChoiceField
+    <SelectField
       label={command.read}
-      about={command.aboutModes[props.value ?? usual]}
+      about={command.aboutModes[props.value ?? defaultMode]}
       value={props.value ?? ''}
       options={[
-        { value: '', label: command.asSet(usual) },
+        { value: '', label: command.asSet(defaultMode) },
         ...others.map((mode) => ({ value: mode, label: command.modes[mode] })),
       ]}
       onChange={(chosen) => props.onChange(others.find((mode) => mode === chosen))}

@@ -1,5 +1,5 @@
 import { type ComponentProps, type ReactNode, useId } from 'react';
-import type { Field, Fields, Form, Labels, Written } from '../state/form.ts';
+import type { FormFieldSpec, FormLabels, FormSchema, RawFieldInput, RawFormInput } from '../state/form.ts';
 import { useText } from '../state/text.ts';
 
 interface FieldProps {
@@ -11,7 +11,7 @@ interface FieldProps {
 }
 
 /** A label with its field, and what there is to know about it. */
-function Labelled(props: Pick<FieldProps, 'label' | 'about'> & { readonly children: (ids: Ids) => ReactNode }) {
+function LabelledField(props: Pick<FieldProps, 'label' | 'about'> & { readonly children: (ids: Ids) => ReactNode }) {
   const id = useId();
   const aboutId = `${id}-about`;
   return (
@@ -42,18 +42,18 @@ export function TextField({
   ...input
 }: FieldProps & Omit<ComponentProps<'input'>, keyof FieldProps>) {
   return (
-    <Labelled label={label} about={about}>
+    <LabelledField label={label} about={about}>
       {(ids) => <input {...ids} {...input} autoComplete="off" onChange={(event) => onChange(event.target.value)} />}
-    </Labelled>
+    </LabelledField>
   );
 }
 
 /** One of several ways. */
-export function ChoiceField(
+export function SelectField(
   props: FieldProps & { readonly options: readonly { readonly value: string; readonly label: string }[] },
 ) {
   return (
-    <Labelled label={props.label} about={props.about}>
+    <LabelledField label={props.label} about={props.about}>
       {(ids) => (
         <select {...ids} value={props.value} onChange={(event) => props.onChange(event.target.value)}>
           {props.options.map(({ value, label }) => (
@@ -63,11 +63,11 @@ export function ChoiceField(
           ))}
         </select>
       )}
-    </Labelled>
+    </LabelledField>
   );
 }
 
-export function CheckField(props: {
+export function CheckboxField(props: {
   readonly label: string;
   readonly checked: boolean;
   readonly onChange: (checked: boolean) => void;
@@ -81,53 +81,53 @@ export function CheckField(props: {
 }
 
 /** The fields of a form, one under the other. */
-export function FormFields<F extends Fields>(props: {
+export function FormFields<F extends FormSchema>(props: {
   readonly fields: F;
   /** Some of them; absent: all. */
   readonly names?: readonly (keyof F & string)[];
-  readonly labels: Labels<F>;
-  readonly form: Form<F>;
-  readonly onChange: (form: Form<F>) => void;
+  readonly labels: FormLabels<F>;
+  readonly form: RawFormInput<F>;
+  readonly onChange: (form: RawFormInput<F>) => void;
 }) {
   const { fields, names = Object.keys(fields), labels, form, onChange } = props;
   return names.map((name: keyof F & string) => (
     <FormField
       key={name}
-      field={fields[name] as Field}
+      field={fields[name] as FormFieldSpec}
       label={labels[name]}
-      written={form[name]}
-      onChange={(written) => onChange({ ...form, [name]: written })}
+      value={form[name]}
+      onChange={(value) => onChange({ ...form, [name]: value })}
     />
   ));
 }
 
 function FormField(props: {
-  readonly field: Field;
+  readonly field: FormFieldSpec;
   readonly label: string;
-  readonly written: Written;
-  readonly onChange: (written: Written) => void;
+  readonly value: RawFieldInput;
+  readonly onChange: (value: RawFieldInput) => void;
 }) {
-  const { field, label, written, onChange } = props;
+  const { field, label, value, onChange } = props;
   const { settings } = useText().dialogs;
-  if (field.kind === 'flag') return <CheckField label={label} checked={written === true} onChange={onChange} />;
+  if (field.kind === 'flag') return <CheckboxField label={label} checked={value === true} onChange={onChange} />;
   if (field.kind === 'choice') {
     const options = field.options.map((value) => ({ value, label: settings.options[value] ?? value }));
-    return <ChoiceField label={label} value={String(written)} options={options} onChange={onChange} />;
+    return <SelectField label={label} value={String(value)} options={options} onChange={onChange} />;
   }
   const unit = field.unit !== undefined && <span className="unit">{settings[field.unit]}</span>;
-  if (typeof written !== 'object') {
+  if (typeof value !== 'object') {
     return (
-      <Labelled label={label}>
+      <LabelledField label={label}>
         {({ id }) => (
           <span>
-            <NumberInput id={id} value={String(written)} onChange={onChange} />
+            <NumberInput id={id} value={String(value)} onChange={onChange} />
             {unit}
           </span>
         )}
-      </Labelled>
+      </LabelledField>
     );
   }
-  const [low, high] = written;
+  const [low, high] = value;
   return (
     <fieldset className="field">
       <legend>{label}</legend>

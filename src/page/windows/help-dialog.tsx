@@ -1,29 +1,29 @@
-import { KEY_ROWS } from '../shell/keys.ts';
-import { appStore, useApp } from '../state/hooks.ts';
+import { KEYBOARD_SHORTCUTS } from '../shell/keyboard-shortcuts.ts';
+import { appStore, useAppState } from '../state/hooks.ts';
 import { useText } from '../state/text.ts';
-import { CheckField } from './fields.tsx';
-import { Window } from './window.tsx';
+import { CheckboxField } from './fields.tsx';
+import { ModalDialog } from './modal-dialog.tsx';
 
 type Row = readonly [keys: readonly string[], what: string];
 
 /** What each key does. */
-export default function HelpDialog() {
+export default function KeyboardHelpDialog() {
   const { title, groups, rows, singleKeys, changed, changes } = useText().dialogs.help;
-  const areOn = useApp((state) => state.preferences.singleKeys);
-  const rowsOf = (group: string): readonly Row[] =>
-    KEY_ROWS.filter((row) => row.group === group).map(({ keys, what }) => [Object.keys(keys), rows[what]]);
+  const areOn = useAppState((state) => state.preferences.singleKeys);
+  const getRows = (group: string): readonly Row[] =>
+    KEYBOARD_SHORTCUTS.filter((row) => row.group === group).map(({ keys, what }) => [Object.keys(keys), rows[what]]);
   return (
-    <Window title={title}>
+    <ModalDialog title={title}>
       {Object.entries(groups).map(([group, name]) => (
-        <KeyTable key={group} title={name} rows={rowsOf(group)} />
+        <KeyTable key={group} title={name} rows={getRows(group)} />
       ))}
       <KeyTable title={changed} rows={Object.entries(changes).map(([keys, what]) => [keys.split(' '), what])} />
-      <CheckField
+      <CheckboxField
         label={singleKeys}
         checked={areOn}
         onChange={(checked) => appStore.getState().setPreferences({ singleKeys: checked })}
       />
-    </Window>
+    </ModalDialog>
   );
 }
 

@@ -4,86 +4,95 @@ import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address, NetworkLink } from '../../engine/simulation/types.ts';
 import { majorityOf } from '../../raft/configuration.ts';
 import { percentToPpm, ppmToPercent, rangeToJson } from '../../run/scenario/units.ts';
-import { thingOf } from '../menus/commands.ts';
-import { isCut, linkAt, serversOf } from '../menus/who.ts';
-import { contextOf } from '../state/command.ts';
-import { type Fields, type Form, formOf, readForm, type Values } from '../state/form.ts';
-import { appStore, useApp, useMoment } from '../state/hooks.ts';
+import { describeMenuTarget } from '../menus/commands.ts';
+import { findLink, isLinkCut, listServerAddresses } from '../menus/topology.ts';
+import { createCommandContext } from '../state/command.ts';
+import { type FormSchema, type FormValues, parseFormInput, type RawFormInput, toRawFormInput } from '../state/form.ts';
+import { appStore, useAppState, useWorldAtCursor } from '../state/hooks.ts';
 import { closeDialog, type DialogRequest } from '../state/open-dialog.ts';
-import { LINK_FIELDS } from '../state/settings-form.ts';
-import { useNames, useText } from '../state/text.ts';
+import { NETWORK_LINK_FIELDS } from '../state/settings-form.ts';
+import { useHostNamer, useText } from '../state/text.ts';
 import { FormFields } from './fields.tsx';
-import { Foot, Problems, Window } from './window.tsx';
+import { DialogFooter, ModalDialog, ValidationErrorList } from './modal-dialog.tsx';
 
-const FIELDS = { ...LINK_FIELDS, cut: { kind: 'flag' } } as const satisfies Fields;
+const FIELDS = { ...NETWORK_LINK_FIELDS, cut: { kind: 'flag' } } as const satisfies FormSchema;
 
 /** One direction as it is being written. */
-interface WrittenDirection {
+interface DirectionDraft {
   readonly from: Address;
   readonly to: Address;
-  readonly form: Form<typeof FIELDS>;
+  readonly form: RawFormInput<typeof FIELDS>;
 }
 
-function directionOf(world: World, from: Address, to: Address): WrittenDirection {
-  const { lowUs = 0, highUs = 0, lossPpm = 0, duplicatePpm = 0, cut = false } = linkAt(world, from, to) ?? {};
+function createDraft(world: World, from: Address, to: Address): DirectionDraft {
+  const { lowUs = 0, highUs = 0, lossPpm = 0, duplicatePpm = 0, cut = false } = findLink(world, from, to) ?? {};
   const latency = rangeToJson({ lowUs, highUs });
   const values = { latency, loss: ppmToPercent(lossPpm), duplicates: ppmToPercent(duplicatePpm), cut };
-  return { from, to, form: formOf(FIELDS, values) };
+  return { from, to, form: toRawFormInput(FIELDS, values) };
 }
 
 /** Both directions of a link: latency, loss, duplicates, cut. */
-export default function LinkDialog({ request }: { readonly request: Extract<DialogRequest, { kind: 'link' }> }) {
+export default function LinkSettingsDialog({
+  request,
+}: {
+  readonly request: Extract<DialogRequest, { kind: 'link' }>;
+}) {
   const { from, to } = request;
   const text = useText();
-  const name = useNames();
-  const { world } = useMoment();
-  const [directions, setDirections] = useState(() => [directionOf(world, from, to), directionOf(world, to, from)]);
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
+  const [directions, setDirections] = useState(() => [createDraft(world, from, to), createDraft(world, to, from)]);
   const [problems, setProblems] = useState<readonly string[]>([]);
-  const words = text.dialogs.link;
-  const labels = { ...words, latency: text.dialogs.settings.latency };
-  const titleOf = (direction: WrittenDirection): string => words.direction(name(direction.from), name(direction.to));
+  const texts = text.dialogs.link;
+  const labels = { ...texts, latency: text.dialogs.settings.latency };
+  const getTitle = (direction: DirectionDraft): string => texts.direction(name(direction.from), name(direction.to));
   const apply = (event: SubmitEvent): void => {
     event.preventDefault();
-    const read = directions.map((direction) => ({ direction, ...readForm(FIELDS, direction.form, labels, text) }));
-    const wrong = read.flatMap(({ direction, ...outcome }) =>
-      'problems' in outcome ? outcome.problems.map((one) => titleOf(direction) + text.common.signs.part + one) : [],
+    const read = directions.map((direction) => ({
+      direction,
+      ...parseFormInput(FIELDS, direction.form, labels, text),
+    }));
+    const errors = read.flatMap(({ direction, ...outcome }) =>
+      'problems' in outcome ? outcome.problems.map((one) => getTitle(direction) + text.common.signs.part + one) : [],
     );
-    const actions = read.flatMap((one) => ('values' in one ? actionsFor(world, one.direction, one.values) : []));
-    if (wrong.length > 0) return setProblems(wrong);
-    if (actions.length === 0) return setProblems([words.nothing]);
+    const actions = read.flatMap((one) =>
+      'values' in one ? buildChangeActions(world, one.direction, one.values) : [],
+    );
+    if (errors.length > 0) return setProblems(errors);
+    if (actions.length === 0) return setProblems([texts.nothing]);
     closeDialog();
     appStore.getState().act(...actions);
   };
   return (
-    <Window title={words.title(name(from), name(to))} wide>
+    <ModalDialog title={texts.title(name(from), name(to))} wide>
       <form onSubmit={apply}>
         <div className="window-columns">
-          {directions.map((direction, place) => (
+          {directions.map((direction, index) => (
             <fieldset key={direction.from} className="window-group">
-              <legend>{titleOf(direction)}</legend>
+              <legend>{getTitle(direction)}</legend>
               <FormFields
                 fields={FIELDS}
                 labels={labels}
                 form={direction.form}
-                onChange={(form) => setDirections(directions.with(place, { ...direction, form }))}
+                onChange={(form) => setDirections(directions.with(index, { ...direction, form }))}
               />
             </fieldset>
           ))}
         </div>
-        <Problems problems={problems} />
-        <Foot apply={words.apply} />
+        <ValidationErrorList problems={problems} />
+        <DialogFooter submitLabel={texts.apply} />
       </form>
-    </Window>
+    </ModalDialog>
   );
 }
 
 /** What has to be done so that a direction is as written; only what differs. */
-function actionsFor(
+function buildChangeActions(
   world: World,
-  { from, to }: WrittenDirection,
-  { latency, loss, duplicates, cut }: Values<typeof FIELDS>,
+  { from, to }: DirectionDraft,
+  { latency, loss, duplicates, cut }: FormValues<typeof FIELDS>,
 ): ClusterAction[] {
-  const link = linkAt(world, from, to);
+  const link = findLink(world, from, to);
   const [low, high] = typeof latency === 'number' ? [latency, latency] : latency;
   const wanted: Partial<Omit<NetworkLink, 'cut'>> = {
     lowUs: Math.round(low * US_PER_MS),
@@ -97,32 +106,34 @@ function actionsFor(
   return actions;
 }
 
-const DELAY_FIELDS = { by: { kind: 'number', unit: 'ms', least: 0.001, most: 100_000 } } as const satisfies Fields;
+const DELAY_FIELDS = { by: { kind: 'number', unit: 'ms', least: 0.001, most: 100_000 } } as const satisfies FormSchema;
 
 /** A message takes longer on what is left of its road. */
-export function DelayDialog({ request }: { readonly request: Extract<DialogRequest, { kind: 'delay' }> }) {
+export function DelayMessageDialog({ request }: { readonly request: Extract<DialogRequest, { kind: 'delay' }> }) {
   const { message } = request;
   const text = useText();
-  const { world } = useMoment();
-  const store = useApp((state) => state);
-  const [form, setForm] = useState(() => formOf(DELAY_FIELDS, { by: 100 }));
+  const { world } = useWorldAtCursor();
+  const store = useAppState((state) => state);
+  const [form, setForm] = useState(() => toRawFormInput(DELAY_FIELDS, { by: 100 }));
   const [problems, setProblems] = useState<readonly string[]>([]);
-  const words = text.dialogs.delay;
+  const texts = text.dialogs.delay;
   const apply = (event: SubmitEvent): void => {
     event.preventDefault();
-    const read = readForm(DELAY_FIELDS, form, words, text);
+    const read = parseFormInput(DELAY_FIELDS, form, texts, text);
     if ('problems' in read) return setProblems(read.problems);
     closeDialog();
     appStore.getState().act({ do: 'delay', message, byUs: Math.round(read.values.by * US_PER_MS) });
   };
   return (
-    <Window title={words.title(thingOf({ kind: 'message', ref: message }, contextOf(world, store)))}>
+    <ModalDialog
+      title={texts.title(describeMenuTarget({ kind: 'message', ref: message }, createCommandContext(world, store)))}
+    >
       <form onSubmit={apply}>
-        <FormFields fields={DELAY_FIELDS} labels={words} form={form} onChange={setForm} />
-        <Problems problems={problems} />
-        <Foot apply={words.apply} />
+        <FormFields fields={DELAY_FIELDS} labels={texts} form={form} onChange={setForm} />
+        <ValidationErrorList problems={problems} />
+        <DialogFooter submitLabel={texts.apply} />
       </form>
-    </Window>
+    </ModalDialog>
   );
 }
 
@@ -131,24 +142,24 @@ type Group = (typeof GROUPS)[number];
 type Assignment = ReadonlyMap<Address, Group>;
 
 /** As the network is split now; where it is whole, the first two against the others. */
-function firstAssignment(world: World): Assignment {
-  const servers = serversOf(world);
+function getInitialAssignment(world: World): Assignment {
+  const servers = listServerAddresses(world);
   const sides: Address[][] = [];
   for (const server of servers) {
     const side = sides.find(
-      ([first]) => first !== undefined && !isCut(world, first, server) && !isCut(world, server, first),
+      ([first]) => first !== undefined && !isLinkCut(world, first, server) && !isLinkCut(world, server, first),
     );
     if (side === undefined) sides.push([server]);
     else side.push(server);
   }
   if (sides.length === 1 || sides.length > GROUPS.length) {
-    const few = servers.length - majorityOf(servers.length);
-    return new Map(servers.map((server, place) => [server, place < Math.max(1, few) ? 'A' : 'B']));
+    const minority = servers.length - majorityOf(servers.length);
+    return new Map(servers.map((server, index) => [server, index < Math.max(1, minority) ? 'A' : 'B']));
   }
   return new Map(servers.map((server) => [server, GROUPS[sides.findIndex((side) => side.includes(server))] ?? 'A']));
 }
 
-function groupsOf(assignment: Assignment): Address[][] {
+function toGroups(assignment: Assignment): Address[][] {
   return GROUPS.map((group) => [...assignment].filter(([, other]) => other === group).map(([server]) => server)).filter(
     (servers) => servers.length > 0,
   );
@@ -160,12 +171,12 @@ export function PartitionDialog() {
     dialogs,
     common: { signs },
   } = useText();
-  const name = useNames();
-  const { world } = useMoment();
-  const [assignment, setAssignment] = useState(() => firstAssignment(world));
-  const words = dialogs.partition;
-  const groups = groupsOf(assignment);
-  const servers = serversOf(world);
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
+  const [assignment, setAssignment] = useState(() => getInitialAssignment(world));
+  const texts = dialogs.partition;
+  const groups = toGroups(assignment);
+  const servers = listServerAddresses(world);
   const isWhole = groups.length === 1;
   const apply = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -173,9 +184,9 @@ export function PartitionDialog() {
     appStore.getState().act(isWhole ? { do: 'healAll' } : { do: 'partition', groups });
   };
   return (
-    <Window title={words.title}>
+    <ModalDialog title={texts.title}>
       <form onSubmit={apply}>
-        <p className="window-note">{words.about}</p>
+        <p className="window-note">{texts.about}</p>
         <div className="partition">
           {servers.map((server) => (
             <fieldset key={server}>
@@ -185,7 +196,7 @@ export function PartitionDialog() {
                   <input
                     type="radio"
                     name={`group-${server}`}
-                    aria-label={name(server) + signs.part + words.group(group)}
+                    aria-label={name(server) + signs.part + texts.group(group)}
                     checked={assignment.get(server) === group}
                     onChange={() => setAssignment(new Map(assignment).set(server, group))}
                   />
@@ -195,18 +206,20 @@ export function PartitionDialog() {
             </fieldset>
           ))}
         </div>
-        <section aria-label={words.preview} aria-live="polite" className="partition-preview">
+        <section aria-label={texts.preview} aria-live="polite" className="partition-preview">
           {isWhole ? (
-            <p>{words.whole}</p>
+            <p>{texts.whole}</p>
           ) : (
             groups.map((group) => {
-              const say = group.length * 2 > servers.length ? words.canLead : words.cannotLead;
-              return <p key={group.join('-')}>{say(group.map(name).join(signs.name), group.length, servers.length)}</p>;
+              const format = group.length * 2 > servers.length ? texts.canLead : texts.cannotLead;
+              return (
+                <p key={group.join('-')}>{format(group.map(name).join(signs.name), group.length, servers.length)}</p>
+              );
             })
           )}
         </section>
-        <Foot apply={isWhole ? words.heal : words.apply} />
+        <DialogFooter submitLabel={isWhole ? texts.heal : texts.apply} />
       </form>
-    </Window>
+    </ModalDialog>
   );
 }

@@ -5,53 +5,53 @@ import type { World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { getMessages } from '../../texts/index.ts';
-import { commandsFor, thingOf } from '../menus/commands.ts';
-import { type Findable, find, findableScene } from '../shared/find.ts';
-import { soonIfLong, useOwnTask } from '../shared/paced.ts';
-import { keepOrCompare } from '../shell/keys.ts';
-import { contextOf } from '../state/command.ts';
-import { appStore, useMoment } from '../state/hooks.ts';
+import { describeMenuTarget, listMenuCommands } from '../menus/commands.ts';
+import { type SearchableItem, searchItems, toSearchableScene } from '../shared/search.ts';
+import { deferIfRunIsLong, useDeferredMount } from '../shared/throttled-step.ts';
+import { toggleComparedEvent } from '../shell/keyboard-shortcuts.ts';
+import { createCommandContext } from '../state/command.ts';
+import { appStore, useWorldAtCursor } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
 import type { MenuTarget } from '../state/open-menu.ts';
-import { closePlace } from '../state/place.ts';
-import { openRef } from '../state/playlist.ts';
+import { openSceneByRef } from '../state/playlist.ts';
+import { closeRoute } from '../state/route.ts';
 import { useText } from '../state/text.ts';
-import { tools } from '../state/tool.ts';
+import { getTools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
-import { rateText, SPEEDS } from '../timeline-bar/timeline-bar.tsx';
-import { Window } from './window.tsx';
+import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../timeline-bar/timeline-bar.tsx';
+import { ModalDialog } from './modal-dialog.tsx';
 
-const SHOWN = 60;
+const MAX_RESULTS = 60;
 /** What all other items do is seen in the picture. */
-const ON_ANY_PAGE = /^(scene|broken|0\.(theme|language|help|share|search))/;
+const ROUTE_INDEPENDENT_IDS = /^(scene|broken|0\.(theme|language|help|share|search))/;
 
 /** Finds everything by its name: actions, scenes, jumps, events by number. */
-export default function PaletteDialog() {
+export default function CommandPaletteDialog() {
   const { palette } = useText();
-  const { world } = useMoment();
+  const { world } = useWorldAtCursor();
   const [query, setQuery] = useState('');
-  const [place, setPlace] = useState(0);
+  const [index, setIndex] = useState(0);
   const list = useId();
   // To open or close a window takes long over a page full of messages, so the list and the deed get tasks of their own.
-  const isListed = useOwnTask(true) || query !== '';
+  const isListed = useDeferredMount(true) || query !== '';
   const items = useMemo(() => (isListed ? paletteItems(world, appStore.getState()) : []), [world, isListed]);
-  const { found, isNear } = findItems(items, query, appStore.getState());
-  const current = Math.min(place, found.length - 1);
-  const take = (item: PaletteItem | undefined): void => {
+  const { found, isNear } = searchPaletteItems(items, query, appStore.getState());
+  const current = Math.min(index, found.length - 1);
+  const runItem = (item: PaletteItem | undefined): void => {
     if (item?.enabled !== true) return;
     closeDialog();
-    if (!ON_ANY_PAGE.test(item.id)) closePlace();
-    soonIfLong(item.run);
+    if (!ROUTE_INDEPENDENT_IDS.test(item.id)) closeRoute();
+    deferIfRunIsLong(item.run);
   };
   const onKey = (event: KeyboardEvent): void => {
-    if (event.key === 'ArrowDown') setPlace(Math.min(found.length - 1, current + 1));
-    else if (event.key === 'ArrowUp') setPlace(Math.max(0, current - 1));
-    else if (event.key === 'Enter') take(found[current]);
+    if (event.key === 'ArrowDown') setIndex(Math.min(found.length - 1, current + 1));
+    else if (event.key === 'ArrowUp') setIndex(Math.max(0, current - 1));
+    else if (event.key === 'Enter') runItem(found[current]);
     else return;
     event.preventDefault();
   };
   return (
-    <Window title={palette.title}>
+    <ModalDialog title={palette.title}>
       <input
         className="palette-input"
         role="combobox"
@@ -66,7 +66,7 @@ export default function PaletteDialog() {
         onKeyDown={onKey}
         onChange={(event) => {
           setQuery(event.target.value);
-          setPlace(0);
+          setIndex(0);
         }}
       />
       <p className={isNear ? 'window-note' : 'visually-hidden'} role="status">
@@ -89,19 +89,19 @@ export default function PaletteDialog() {
                 requestAnimationFrame(() => element.scrollIntoView({ block: 'nearest' }));
               }
             }}
-            onClick={() => take(item)}
+            onClick={() => runItem(item)}
           >
             <span>{item.label}</span>
             <small>{item.about}</small>
           </div>
         ))}
       </div>
-    </Window>
+    </ModalDialog>
   );
 }
 
 /** Something that the palette finds. */
-interface PaletteItem extends Findable {
+interface PaletteItem extends SearchableItem {
   readonly id: string;
   /** What it is, or why it is not possible now. */
   readonly about: string;
@@ -121,10 +121,10 @@ function paletteItems(world: World, store: AppStore): readonly PaletteItem[] {
 
 /** What only the tools know by name. */
 function toolItems(world: World, store: AppStore): PaletteItem[] {
-  const context = contextOf(world, store);
+  const context = createCommandContext(world, store);
   const { groups, also } = context.text.palette;
-  return tools()
-    .flatMap(({ finds }) => finds?.(context) ?? [])
+  return getTools()
+    .flatMap(({ paletteCommands }) => paletteCommands?.(context) ?? [])
     .map(({ id, label, run }) => item(id, label, groups.broken, run, also['broken']));
 }
 
@@ -133,31 +133,38 @@ function viewItems({ language, setSpeed }: AppStore): PaletteItem[] {
   const { palette } = getMessages(language);
   const { action } = palette.groups;
   return [
-    item('compare', palette.compare, action, () => keepOrCompare(appStore), palette.also['compare']),
-    ...SPEEDS.map((speed) =>
-      item(`speed.${speed}`, palette.speed(rateText(speed)), action, () => setSpeed(speed), palette.speedAlso),
+    item('compare', palette.compare, action, () => toggleComparedEvent(appStore), palette.also['compare']),
+    ...PLAYBACK_SPEEDS.map((speed) =>
+      item(
+        `speed.${speed}`,
+        palette.speed(formatPlaybackSpeed(speed)),
+        action,
+        () => setSpeed(speed),
+        palette.speedAlso,
+      ),
     ),
   ];
 }
 
 function commandItems(world: World, store: AppStore): PaletteItem[] {
-  const context = contextOf(world, store);
+  const context = createCommandContext(world, store);
   const { palette, menus } = context.text;
-  const things: MenuTarget[] = [{ kind: 'cluster' }];
-  for (const { address } of world.hosts) things.push({ kind: isClient(address) ? 'client' : 'server', id: address });
+  const targets: MenuTarget[] = [{ kind: 'cluster' }];
+  for (const { address } of world.hosts) targets.push({ kind: isClient(address) ? 'client' : 'server', id: address });
   for (const { from, to, ordinal, copy } of messagesInFlight(world)) {
-    things.push({ kind: 'message', ref: { from, to, ordinal, copy } });
+    targets.push({ kind: 'message', ref: { from, to, ordinal, copy } });
   }
   for (const { address: from } of world.hosts) {
     for (const { address: to } of world.hosts) {
-      if (from < to && !isClient(to)) things.push({ kind: 'link', from, to });
+      if (from < to && !isClient(to)) targets.push({ kind: 'link', from, to });
     }
   }
-  things.push(...uncommittedEntries(world));
-  return things.flatMap((target, place) =>
-    commandsFor(target, context).map((command) => ({
-      id: `${place}.${command.id}`,
-      label: target.kind === 'cluster' ? command.label : palette.onThing(command.label, thingOf(target, context)),
+  targets.push(...uncommittedEntries(world));
+  return targets.flatMap((target, index) =>
+    listMenuCommands(target, context).map((command) => ({
+      id: `${index}.${command.id}`,
+      label:
+        target.kind === 'cluster' ? command.label : palette.onThing(command.label, describeMenuTarget(target, context)),
       about: command.reasonIfNot === null ? palette.groups.action : menus.notNow(command.reasonIfNot),
       also: palette.also[command.id] ?? '',
       enabled: command.enabled,
@@ -166,7 +173,7 @@ function commandItems(world: World, store: AppStore): PaletteItem[] {
   );
 }
 
-const LISTED_ENTRIES = 5;
+const MAX_LISTED_ENTRIES = 5;
 
 /** What is not known to be committed yet, as the leaders have it: other entries are found in the logs. */
 function uncommittedEntries(world: World): MenuTarget[] {
@@ -174,7 +181,7 @@ function uncommittedEntries(world: World): MenuTarget[] {
   for (const { state } of world.hosts) {
     if (state.kind !== 'server' || state.raft.role !== 'leader') continue;
     const { log, commitIndex } = state.raft;
-    const last = Math.min(log.lastIndex, commitIndex + LISTED_ENTRIES);
+    const last = Math.min(log.lastIndex, commitIndex + MAX_LISTED_ENTRIES);
     for (let index = commitIndex + 1; index <= last; index++) {
       const term = log.termAt(index) ?? 0;
       found.set(`${index}.${term}`, { kind: 'entry', index, term });
@@ -185,16 +192,16 @@ function uncommittedEntries(world: World): MenuTarget[] {
 
 function sceneItems(store: AppStore): PaletteItem[] {
   const { palette, sayings } = getMessages(store.language);
-  const say = (text: string): string => sayings[text] ?? text;
+  const localize = (text: string): string => sayings[text] ?? text;
   return LIBRARY.flatMap((listed) => {
     const { id, title, variants } = listed;
     const scene = (variant: string | null, label: string): PaletteItem => {
-      const open = (): void => void openRef(appStore, { id, variant });
+      const open = (): void => void openSceneByRef(appStore, { id, variant });
       return item(`scene.${id}.${variant ?? ''}`, label, palette.groups.scene, open);
     };
     return [
-      { ...scene(null, title), ...findableScene(listed, say) },
-      ...variants.map((variant) => scene(variant.id, palette.variant(say(title), say(variant.title)))),
+      { ...scene(null, title), ...toSearchableScene(listed, localize) },
+      ...variants.map((variant) => scene(variant.id, palette.variant(localize(title), localize(variant.title)))),
     ];
   });
 }
@@ -208,14 +215,14 @@ const UNITS_MS = [
 /** A number is an event to go to, and a time. With its unit it is only a time. */
 function numberItems(query: string, store: AppStore): PaletteItem[] {
   const plain = query.normalize('NFKC').trim().toLowerCase();
-  const [, sign, written, unit = ''] = /^(?:go to )?(#|event )?(\d{1,9}(?:\.\d{1,3})?) *(\p{L}*)$/u.exec(plain) ?? [];
+  const [, sign, digits, unit = ''] = /^(?:go to )?(#|event )?(\d{1,9}(?:\.\d{1,3})?) *(\p{L}*)$/u.exec(plain) ?? [];
   const factor = UNITS_MS.find(([names]) => names.test(unit))?.[1];
-  if (written === undefined || factor === undefined) return [];
+  if (digits === undefined || factor === undefined) return [];
   const { palette } = getMessages(store.language);
   const about = palette.groups.event;
-  const ms = Number((Number(written) * factor).toFixed(3));
+  const ms = Number((Number(digits) * factor).toFixed(3));
   const us = sign === undefined ? msToUs(ms) : null;
-  const step = unit === '' && /^\d+$/.test(written) ? Number(written) : null;
+  const step = unit === '' && /^\d+$/.test(digits) ? Number(digits) : null;
   return [
     ...(step === null ? [] : [item('go.step', palette.goToEvent(step), about, () => store.seekStep(step))]),
     ...(us === null ? [] : [item('go.time', palette.goToTime(String(ms)), about, () => store.seekTime(us))]),
@@ -223,11 +230,11 @@ function numberItems(query: string, store: AppStore): PaletteItem[] {
 }
 
 /** What is possible now comes first. */
-export function findItems(items: readonly PaletteItem[], query: string, store: AppStore) {
+export function searchPaletteItems(items: readonly PaletteItem[], query: string, store: AppStore) {
   const numbers = numberItems(query, store);
   const described = items.map((one) => ({ ...one, said: `${one.about} ${one.said ?? ''}` }));
-  const { found, isNear } = find(described, query);
+  const { found, isNear } = searchItems(described, query);
   if (isNear && numbers.length > 0) return { found: numbers, isNear: false };
   found.sort((a, b) => Number(b.enabled) - Number(a.enabled));
-  return { found: [...numbers, ...found].slice(0, SHOWN), isNear };
+  return { found: [...numbers, ...found].slice(0, MAX_RESULTS), isNear };
 }

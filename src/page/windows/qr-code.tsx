@@ -1,15 +1,15 @@
 import { encode } from 'uqr';
-import { opensOnlyHere } from '../shared/page-address.ts';
+import { isLocalUrl } from '../shared/page-url.ts';
 import type { DialogRequest } from '../state/open-dialog.ts';
 import { useText } from '../state/text.ts';
-import { Window } from './window.tsx';
+import { ModalDialog } from './modal-dialog.tsx';
 
 /** Longer addresses make a code whose squares a phone cannot tell apart from a seat. In characters. */
 const MAX_LENGTH = 300;
 /** The white margin that readers need, in squares. */
 const MARGIN = 4;
 
-export function fitsCode(url: string): boolean {
+export function fitsInQrCode(url: string): boolean {
   return url.length <= MAX_LENGTH;
 }
 
@@ -19,13 +19,13 @@ export function QrCode({ url, label }: { readonly url: string; readonly label: s
   return (
     <svg className="qr" viewBox={`0 0 ${size} ${size}`} role="img" aria-label={label} shapeRendering="crispEdges">
       <path className="qr-paper" d={`M0 0h${size}v${size}H0z`} />
-      <path className="qr-ink" d={squares(data)} />
+      <path className="qr-ink" d={toSvgPath(data)} />
     </svg>
   );
 }
 
 /** One shape for all dark squares; those side by side are one. */
-function squares(rows: readonly (readonly boolean[])[]): string {
+function toSvgPath(rows: readonly (readonly boolean[])[]): string {
   const shapes: string[] = [];
   for (const [y, row] of rows.entries()) {
     let from = -1;
@@ -42,15 +42,15 @@ function squares(rows: readonly (readonly boolean[])[]): string {
 type CodeRequest = Extract<DialogRequest, { readonly kind: 'code' }>;
 
 /** The code of a link as large as the page allows, for a whole room; the link itself stands under it. */
-export default function CodeDialog({ request }: { readonly request: CodeRequest }) {
+export default function QrCodeDialog({ request }: { readonly request: CodeRequest }) {
   const { embed } = useText();
   return (
-    <Window title={embed.qrOf(request.title)} wide>
+    <ModalDialog title={embed.qrOf(request.title)} wide>
       <div className="code-large">
         <QrCode url={request.url} label={embed.qrImage(request.url)} />
         <p className="mono">{request.url}</p>
-        {opensOnlyHere(request.url) && <p className="window-note">{embed.onlyHere}</p>}
+        {isLocalUrl(request.url) && <p className="window-note">{embed.onlyHere}</p>}
       </div>
-    </Window>
+    </ModalDialog>
   );
 }

@@ -9,14 +9,14 @@ import { SWITCH_NAMES, SWITCHES } from '../../raft/switches.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
 import { findMatchingPreset, PRESETS } from '../../run/scenario/presets.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
-import { ToolParts } from '../shared/tool-parts.tsx';
-import { type Form, formOf, readForm } from '../state/form.ts';
-import { appStore, useApp } from '../state/hooks.ts';
+import { ToolSlot } from '../shared/tool-slot.tsx';
+import { parseFormInput, type RawFormInput, toRawFormInput } from '../state/form.ts';
+import { appStore, useAppState } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
-import { SETTINGS, settingsOf, withSettings } from '../state/settings-form.ts';
-import { useSay, useText } from '../state/text.ts';
-import { CheckField, ChoiceField, FormFields } from './fields.tsx';
-import { Foot, Problems, Window } from './window.tsx';
+import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, withSettings } from '../state/settings-form.ts';
+import { useSceneTextLocalizer, useText } from '../state/text.ts';
+import { CheckboxField, FormFields, SelectField } from './fields.tsx';
+import { DialogFooter, ModalDialog, ValidationErrorList } from './modal-dialog.tsx';
 
 const GROUPS = {
   cluster: ['servers', 'clients', 'load', 'seed'],
@@ -25,9 +25,9 @@ const GROUPS = {
   rules: SWITCH_NAMES,
 } as const;
 
-interface PartProps {
-  readonly form: Form<typeof SETTINGS>;
-  readonly onChange: (form: Form<typeof SETTINGS>) => void;
+interface FormProps {
+  readonly form: RawFormInput<typeof CLUSTER_SETTINGS_FIELDS>;
+  readonly onChange: (form: RawFormInput<typeof CLUSTER_SETTINGS_FIELDS>) => void;
 }
 
 function useLabels() {
@@ -36,16 +36,16 @@ function useLabels() {
 }
 
 /** How many servers, how fast, how reliable, by which rules. Applying starts the run again. */
-export default function SettingsDialog() {
+export default function ClusterSettingsDialog() {
   const text = useText();
   const labels = useLabels();
-  const scenario = useApp((state) => state.scenario);
-  const [form, setForm] = useState(() => formOf(SETTINGS, settingsOf(scenario)));
+  const scenario = useAppState((state) => state.scenario);
+  const [form, setForm] = useState(() => toRawFormInput(CLUSTER_SETTINGS_FIELDS, getScenarioSettings(scenario)));
   const [broken, setBroken] = useState(scenario.broken ?? []);
   const [problems, setProblems] = useState<readonly string[]>([]);
   const apply = (event: SubmitEvent): void => {
     event.preventDefault();
-    const read = readForm(SETTINGS, form, labels, text);
+    const read = parseFormInput(CLUSTER_SETTINGS_FIELDS, form, labels, text);
     if ('problems' in read) return setProblems(read.problems);
     const checked = parseScenario(withSettings(scenario, read.values, broken));
     if (!checked.ok) return setProblems(checked.error.map(formatScenarioProblem));
@@ -53,56 +53,56 @@ export default function SettingsDialog() {
     appStore.getState().changeScenario(() => checked.value);
     appStore.getState().play();
   };
-  const part: PartProps = { form, onChange: setForm };
+  const formProps: FormProps = { form, onChange: setForm };
   return (
-    <Window title={labels.title} wide>
+    <ModalDialog title={labels.title} wide>
       <form onSubmit={apply}>
         <p className="window-note">{labels.about}</p>
         <div className="window-columns">
           <div>
-            <Group name="cluster" {...part} />
-            <Group name="timers" {...part} />
+            <Group name="cluster" {...formProps} />
+            <Group name="timers" {...formProps} />
           </div>
           <div>
-            <Group name="network" {...part} />
-            <Group name="rules" {...part} />
+            <Group name="network" {...formProps} />
+            <Group name="rules" {...formProps} />
           </div>
         </div>
         {scenario.secret !== true && <BrokenRules broken={broken} onChange={setBroken} />}
-        <Problems problems={problems} />
-        <Foot apply={labels.apply} />
+        <ValidationErrorList problems={problems} />
+        <DialogFooter submitLabel={labels.apply} />
       </form>
-    </Window>
+    </ModalDialog>
   );
 }
 
-function Group({ name, ...part }: PartProps & { readonly name: keyof typeof GROUPS }) {
+function Group({ name, ...formProps }: FormProps & { readonly name: keyof typeof GROUPS }) {
   const labels = useLabels();
   return (
     <fieldset className="window-group">
       <legend>{labels[name]}</legend>
-      {name === 'rules' && <PresetField {...part} />}
-      <FormFields fields={SETTINGS} names={GROUPS[name]} labels={labels} {...part} />
+      {name === 'rules' && <PresetField {...formProps} />}
+      <FormFields fields={CLUSTER_SETTINGS_FIELDS} names={GROUPS[name]} labels={labels} {...formProps} />
     </fieldset>
   );
 }
 
 /** Chooses all switches at once. */
-function PresetField({ form, onChange }: PartProps) {
+function PresetField({ form, onChange }: FormProps) {
   const text = useText();
   const labels = useLabels();
-  const say = useSay();
-  const read = readForm(SWITCHES, form, labels, text);
+  const localize = useSceneTextLocalizer();
+  const read = parseFormInput(SWITCHES, form, labels, text);
   const preset = 'values' in read ? findMatchingPreset(read.values) : null;
-  const presets = PRESETS.map(({ id, title }) => ({ value: id, label: say(title) }));
+  const presets = PRESETS.map(({ id, title }) => ({ value: id, label: localize(title) }));
   return (
-    <ChoiceField
+    <SelectField
       label={labels.preset}
       value={preset?.id ?? ''}
       options={preset === null ? [{ value: '', label: labels.ownChoice }, ...presets] : presets}
       onChange={(id) => {
         const chosen = PRESETS.find((other) => other.id === id);
-        if (chosen !== undefined) onChange({ ...form, ...formOf(SWITCHES, chosen.raft) });
+        if (chosen !== undefined) onChange({ ...form, ...toRawFormInput(SWITCHES, chosen.raft) });
       }}
     />
   );
@@ -116,11 +116,11 @@ interface BrokenProps {
 type GroupName = keyof typeof BROKEN_RULE_GROUPS;
 
 function BrokenRules(props: BrokenProps) {
-  const words = useText().dialogs.settings;
+  const labels = useText().dialogs.settings;
   return (
     <fieldset className="window-group not-raft">
-      <legend>{words.broken}</legend>
-      <p className="window-note">{words.brokenAbout}</p>
+      <legend>{labels.broken}</legend>
+      <p className="window-note">{labels.brokenAbout}</p>
       {(Object.keys(BROKEN_RULE_GROUPS) as GroupName[]).map((group) => (
         <BrokenGroup key={group} group={group} {...props} />
       ))}
@@ -131,16 +131,16 @@ function BrokenRules(props: BrokenProps) {
 /** Closed at first, unless one of its rules is broken: all rules together are too many to go through by keys. */
 function BrokenGroup({ group, broken, onChange }: BrokenProps & { readonly group: GroupName }) {
   const text = useText();
-  const words = text.dialogs.settings;
+  const labels = text.dialogs.settings;
   const names = Object.keys(BROKEN_RULE_GROUPS[group]) as BrokenRuleName[];
   const [isOpen] = useState(() => names.some((name) => broken.includes(name)));
   return (
     <details open={isOpen}>
-      <summary>{words.brokenGroups[group]}</summary>
+      <summary>{labels.brokenGroups[group]}</summary>
       {names.map((name) => (
         <div key={name} className="broken-rule">
-          <CheckField
-            label={words.brokenRule(
+          <CheckboxField
+            label={labels.brokenRule(
               text.brokenRules[name],
               text.ruleTitle(getBrokenRule(name).breaks),
               text.costOf(name),
@@ -150,7 +150,7 @@ function BrokenGroup({ group, broken, onChange }: BrokenProps & { readonly group
               onChange(BROKEN_RULE_NAMES.filter((other) => (other === name ? checked : broken.includes(other))))
             }
           />
-          <ToolParts at="rule" goal={{ kind: 'anyRule' }} breaking={name} what={text.brokenRules[name]} />
+          <ToolSlot at="rule" goal={{ kind: 'anyRule' }} breaking={name} what={text.brokenRules[name]} />
         </div>
       ))}
     </details>

@@ -1,65 +1,65 @@
 import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { Button } from '../shared/button.tsx';
-import { frameCode, opensOnlyHere, pageAddress } from '../shared/page-address.ts';
-import { ToolParts } from '../shared/tool-parts.tsx';
-import { appStore, useTimeline } from '../state/hooks.ts';
+import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../shared/page-url.ts';
+import { ToolSlot } from '../shared/tool-slot.tsx';
+import { appStore, useCurrentTimeline } from '../state/hooks.ts';
 import { closeDialog, openDialog } from '../state/open-dialog.ts';
-import { type Address, openFile, shareAddress } from '../state/share.ts';
-import { useText, useTitle } from '../state/text.ts';
-import { CheckField, ChoiceField } from './fields.tsx';
-import { fitsCode, QrCode } from './qr-code.tsx';
-import { saveScenario } from './save-file.ts';
-import { FrameNote, Problems, Window } from './window.tsx';
+import { buildShareUrl, openScenarioFile, type ShareUrl } from '../state/share.ts';
+import { useScenarioTitle, useText } from '../state/text.ts';
+import { CheckboxField, SelectField } from './fields.tsx';
+import { ModalDialog, SandboxWarning, ValidationErrorList } from './modal-dialog.tsx';
+import { fitsInQrCode, QrCode } from './qr-code.tsx';
+import { downloadScenario } from './save-file.ts';
 
 /** This very moment as a link, a code, a frame or a file; and the way to open a file. */
 export default function ShareDialog() {
   const { dialogs, embed } = useText();
-  const words = dialogs.share;
-  const hasScenario = useTimeline().spec.recorded === undefined;
+  const labels = dialogs.share;
+  const hasScenario = useCurrentTimeline().spec.recorded === undefined;
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [inLanguage, setInLanguage] = useState(() => appStore.getState().languageOfLink);
-  const tell = useCallback((problem: string) => setProblems([problem]), []);
-  const address = useAddress(inLanguage ? { language: appStore.getState().language } : {}, tell);
+  const reportProblem = useCallback((problem: string) => setProblems([problem]), []);
+  const shareUrl = useShareUrl(inLanguage ? { language: appStore.getState().language } : {}, reportProblem);
   return (
-    <Window title={words.title}>
-      {hasScenario && <p className="window-note">{words.about}</p>}
-      {opensOnlyHere(pageAddress().url) && <p className="window-note">{embed.onlyHere}</p>}
+    <ModalDialog title={labels.title}>
+      {hasScenario && <p className="window-note">{labels.about}</p>}
+      {isLocalUrl(getPageBaseUrl().url) && <p className="window-note">{embed.onlyHere}</p>}
       <CopyField
-        label={words.link}
-        text={address?.url ?? words.making}
-        isReady={address !== null}
-        button={words.copy}
-        copied={words.copied}
-        onProblem={tell}
+        label={labels.link}
+        text={shareUrl?.url ?? labels.making}
+        isReady={shareUrl !== null}
+        button={labels.copy}
+        copied={labels.copied}
+        onProblem={reportProblem}
       >
-        {address?.tooLong === true && <p className="window-note">{words.tooLong}</p>}
+        {shareUrl?.tooLong === true && <p className="window-note">{labels.tooLong}</p>}
       </CopyField>
-      <CheckField label={words.inLanguage} checked={inLanguage} onChange={setInLanguage} />
-      <Problems problems={problems} />
-      {hasScenario && pageAddress().isPublic && address !== null && <QrPart address={address} />}
-      {hasScenario && pageAddress().isPublic && <FramePart onProblem={tell} />}
-      <ToolParts at="share" />
-      <h3>{words.file}</h3>
-      <FrameNote />
+      <CheckboxField label={labels.inLanguage} checked={inLanguage} onChange={setInLanguage} />
+      <ValidationErrorList problems={problems} />
+      {hasScenario && getPageBaseUrl().isPublic && shareUrl !== null && <QrSection shareUrl={shareUrl} />}
+      {hasScenario && getPageBaseUrl().isPublic && <EmbedSection onProblem={reportProblem} />}
+      <ToolSlot at="share" />
+      <h3>{labels.file}</h3>
+      <SandboxWarning />
       <div className="share-row">
-        <Button className="button" disabled={!hasScenario} onClick={saveScenario}>
-          {words.save}
+        <Button className="button" disabled={!hasScenario} onClick={downloadScenario}>
+          {labels.save}
         </Button>
-        <OpenFile onProblem={tell} />
+        <OpenFileButton onProblem={reportProblem} />
       </div>
-      <OneFile />
-    </Window>
+      <SingleFileDownload />
+    </ModalDialog>
   );
 }
 
-function OpenFile({ onProblem }: { readonly onProblem: (problem: string) => void }) {
+function OpenFileButton({ onProblem }: { readonly onProblem: (problem: string) => void }) {
   const { dialogs } = useText();
   const input = useRef<HTMLInputElement>(null);
   const open = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return;
-    const opening = await openFile(appStore, file);
-    if (opening.kind === 'problem') onProblem(opening.message);
+    const result = await openScenarioFile(appStore, file);
+    if (result.kind === 'problem') onProblem(result.message);
     else closeDialog();
   };
   return (
@@ -83,24 +83,24 @@ function OpenFile({ onProblem }: { readonly onProblem: (problem: string) => void
   );
 }
 
-type Tell = (problem: string) => void;
+type ProblemHandler = (problem: string) => void;
 
 /** The address of this moment, to be looked at in a way; null until it is made. */
-function useAddress({ mode, theme, language }: LinkViewOptions, onProblem: Tell): Address | null {
+function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: ProblemHandler): ShareUrl | null {
   const { failed } = useText().dialogs.share;
-  const [address, setAddress] = useState<Address | null>(null);
+  const [shareUrl, setShareUrl] = useState<ShareUrl | null>(null);
   useEffect(() => {
     let isOpen = true;
     const view = { ...(mode && { mode }), ...(theme && { theme }), ...(language && { language }) };
-    shareAddress(appStore, pageAddress().url, view).then(
-      (made) => isOpen && setAddress(made),
+    buildShareUrl(appStore, getPageBaseUrl().url, view).then(
+      (made) => isOpen && setShareUrl(made),
       () => isOpen && onProblem(failed),
     );
     return () => {
       isOpen = false;
     };
   }, [mode, theme, language, failed, onProblem]);
-  return address;
+  return shareUrl;
 }
 
 /** A text to be copied. Where the browser does not let the page copy, it is selected, to be copied by hand. */
@@ -113,7 +113,7 @@ function CopyField(props: {
   readonly button: ReactNode;
   /** What is said when it is copied. */
   readonly copied: string;
-  readonly onProblem: Tell;
+  readonly onProblem: ProblemHandler;
   readonly children?: ReactNode;
 }) {
   const { text, rows, isReady, copied, onProblem } = props;
@@ -158,14 +158,14 @@ function CopyField(props: {
 }
 
 /** The link as a code for phones, and the way to show it to a room. */
-function QrPart({ address }: { readonly address: Address }) {
+function QrSection({ shareUrl }: { readonly shareUrl: ShareUrl }) {
   const { embed } = useText();
-  const title = useTitle();
-  const { url } = address;
+  const title = useScenarioTitle();
+  const { url } = shareUrl;
   return (
     <section>
       <h3>{embed.qr}</h3>
-      {fitsCode(url) ? (
+      {fitsInQrCode(url) ? (
         <div className="share-row share-qr">
           <QrCode url={url} label={embed.qrImage(url)} />
           <Button className="button" onClick={() => openDialog({ kind: 'code', url, title })}>
@@ -183,16 +183,16 @@ const FRAME_THEMES = ['own', 'light', 'dark'] as const;
 type FrameTheme = (typeof FRAME_THEMES)[number];
 
 /** The code of a frame that shows this moment in another page (docs/embedding.md). */
-function FramePart({ onProblem }: { readonly onProblem: Tell }) {
+function EmbedSection({ onProblem }: { readonly onProblem: ProblemHandler }) {
   const { embed } = useText();
-  const title = useTitle();
+  const title = useScenarioTitle();
   const [theme, setTheme] = useState<FrameTheme>('own');
-  const address = useAddress({ mode: 'embed', ...(theme !== 'own' && { theme }) }, onProblem);
+  const shareUrl = useShareUrl({ mode: 'embed', ...(theme !== 'own' && { theme }) }, onProblem);
   return (
     <section>
       <h3>{embed.frame}</h3>
       <p className="window-note">{embed.aboutFrame}</p>
-      <ChoiceField
+      <SelectField
         label={embed.theme}
         value={theme}
         options={FRAME_THEMES.map((name) => ({ value: name, label: embed.themes[name] }))}
@@ -200,9 +200,9 @@ function FramePart({ onProblem }: { readonly onProblem: Tell }) {
       />
       <CopyField
         label={embed.code}
-        text={address === null ? '' : frameCode(address.url, embed.frameTitle(title))}
+        text={shareUrl === null ? '' : buildIframeHtml(shareUrl.url, embed.frameTitle(title))}
         rows={4}
-        isReady={address !== null}
+        isReady={shareUrl !== null}
         button={embed.copyCode}
         copied={embed.copied}
         onProblem={onProblem}
@@ -212,7 +212,7 @@ function FramePart({ onProblem }: { readonly onProblem: Tell }) {
 }
 
 /** The page itself to be taken along, where it is served together with its one file. */
-function OneFile() {
+function SingleFileDownload() {
   const { embed } = useText();
   if (document.querySelector('link[rel="manifest"]') === null) return null;
   return (

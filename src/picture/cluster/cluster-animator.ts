@@ -4,7 +4,7 @@ import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import { formatMessageName } from '../../engine/simulation/world.ts';
 import { subscribeFrame } from '../../page/state/frame.ts';
 import { appStore } from '../../page/state/hooks.ts';
-import type { Moment, Selection } from '../../page/state/types.ts';
+import type { AnimationFrameState, Selection } from '../../page/state/types.ts';
 import { type ClusterDrawContext, getGaugeDashArray, type TimeGauge } from '../figure/hosts.ts';
 import { roundToTenth } from '../figure/mark.ts';
 import { getGlyphHalfSize } from '../figure/message-glyph.ts';
@@ -80,7 +80,7 @@ export class ClusterAnimator {
   private readonly gauges = new Map<SVGElement, TimeGauge>();
   private setting: ClusterDrawContext | null = null;
   private taken: OccupiedAreas | null = null;
-  private moment: Moment | null = null;
+  private moment: AnimationFrameState | null = null;
   private marked: ReadonlySet<string> | undefined;
   /** Messages in a crowd stand still until the next event. */
   private isStatic = false;
@@ -110,7 +110,7 @@ export class ClusterAnimator {
   }
 
   /** `marked`: the names of messages that get an outline. */
-  show(moment: Moment, marked?: ReadonlySet<string>): void {
+  show(moment: AnimationFrameState, marked?: ReadonlySet<string>): void {
     const isSame = this.isStatic && moment.world === this.moment?.world && marked === this.marked;
     if (Math.abs(moment.world.step - (this.moment ?? moment).world.step) > FAR_JUMP_STEPS) this.showMessagesLater();
     this.moment = moment;

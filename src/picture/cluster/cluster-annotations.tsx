@@ -1,7 +1,7 @@
 import { memo, useLayoutEffect, useMemo } from 'react';
 import { createPortal } from 'react-dom';
-import type { Drawn } from '../../page/shared/drawn.ts';
-import { useApp } from '../../page/state/hooks.ts';
+import type { RenderedStep } from '../../page/shared/rendered-step.ts';
+import { useAppState } from '../../page/state/hooks.ts';
 import { buildClusterAnnotations, buildProcessFigure, listViolatingServers } from '../figure/cluster.ts';
 import { buildNetworkFigure, type LinkFigure, type NetworkFigure } from '../figure/connections.ts';
 import type { ClusterDrawContext } from '../figure/hosts.ts';
@@ -11,7 +11,7 @@ import type { ClusterAnimator } from './cluster-animator.ts';
 import { GaugeNode, HostNode } from './host-node.tsx';
 
 interface Props {
-  readonly drawn: Drawn;
+  readonly drawn: RenderedStep;
   readonly setting: ClusterDrawContext;
   readonly parts: ClusterAnimator;
   /** The layer over servers and roads. */
@@ -23,9 +23,9 @@ interface Props {
 export default function ClusterAnnotations({ drawn, setting, parts, above, isDragging }: Props) {
   const { world, timeline, step } = drawn;
   const network = useMemo(() => buildNetworkFigure(world.links, setting), [world.links, setting]);
-  const selected = useApp(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
+  const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
   // While the run plays, traces would flicker.
-  const events = useApp((state) => state.playing) ? [] : timeline.eventsOf(step);
+  const events = useAppState((state) => state.playing) ? [] : timeline.eventsOf(step);
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {
     atFault: listViolatingServers(drawn),
     events,

@@ -1,12 +1,12 @@
 import { type KeyboardEvent, type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { toMessageRef } from '../../engine/simulation/world.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { useDrawnCluster } from '../../page/shared/drawn.ts';
-import { later } from '../../page/shared/later.ts';
-import { useSize } from '../../page/shared/use-size.ts';
+import { lazyComponent } from '../../page/shared/lazy-component.ts';
+import { useClusterRenderedStep } from '../../page/shared/rendered-step.ts';
+import { useElementSize } from '../../page/shared/use-size.ts';
 import { appStore } from '../../page/state/hooks.ts';
-import { keepTrying } from '../../page/state/missing.ts';
 import { type MenuTarget, openMenu } from '../../page/state/open-menu.ts';
+import { loadWithRetry } from '../../page/state/resource-loading.ts';
 import { useText } from '../../page/state/text.ts';
 import type { Selection } from '../../page/state/types.ts';
 import type { ServerDrag } from '../gestures/drag-server.ts';
@@ -27,7 +27,7 @@ import { ClusterAnimator } from './cluster-animator.ts';
 import { ClusterRing, useClusterLayout } from './ring.tsx';
 import { handleTutorialClick } from './tutorial-actions.ts';
 
-const ServerDragLayer = later(() => import('./dragging.tsx'), 'picture');
+const ServerDragLayer = lazyComponent(() => import('./dragging.tsx'), 'picture');
 
 /** In a box that is larger than this, the whole picture grows, with its words and messages. */
 const MAX_UNSCALED_SIZE = { width: 640, height: 540 };
@@ -35,9 +35,9 @@ const MAX_UNSCALED_SIZE = { width: 640, height: 540 };
 /** Every server, client and message at the moment on show, in the box that the page gives. */
 export function ClusterView() {
   const text = useText();
-  const [box, size] = useSize<HTMLDivElement>();
+  const [box, size] = useElementSize<HTMLDivElement>();
   const zoom = Math.max(1, Math.min(size.width / MAX_UNSCALED_SIZE.width, size.height / MAX_UNSCALED_SIZE.height));
-  const drawn = useDrawnCluster();
+  const drawn = useClusterRenderedStep();
   const baseScene = useClusterLayout(drawn, { width: size.width / zoom, height: size.height / zoom });
   const svg = useRef<SVGSVGElement>(null);
   const drawing = useRef<SVGGElement>(null);
@@ -88,7 +88,7 @@ function useTouchGestures(svg: React.RefObject<SVGSVGElement | null>, drawing: R
   useEffect(() => {
     let isUnmounted = false;
     let stopPresses = (): void => undefined;
-    void keepTrying('picture', () => import('../gestures/zoom.ts')).then(({ watchZoom, watchLongPress }) => {
+    void loadWithRetry('picture', () => import('../gestures/zoom.ts')).then(({ watchZoom, watchLongPress }) => {
       if (isUnmounted || svg.current === null) return;
       stopPresses = watchLongPress(svg.current);
       zooming.current = watchZoom(svg.current, (transform, zoomed) => {

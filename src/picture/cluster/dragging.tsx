@@ -1,7 +1,7 @@
 import { type RefObject, useEffect } from 'react';
 import type { Address } from '../../engine/simulation/types.ts';
 import { appStore } from '../../page/state/hooks.ts';
-import { useNames, useText } from '../../page/state/text.ts';
+import { useHostNamer, useText } from '../../page/state/text.ts';
 import { drawPartitionRegion } from '../figure/connections.ts';
 import { labelAt } from '../figure/mark.ts';
 import { type ServerDrag, watchServerDrag } from '../gestures/drag-server.ts';
@@ -72,7 +72,7 @@ function toDrawing(drawing: SVGGElement | null, clientX: number, clientY: number
 /** The surfaces as they would be after the drop, and the words for it. */
 function DragPreview({ drag, scene }: { readonly drag: ServerDrag; readonly scene: ClusterLayout }) {
   const { cluster: text, common } = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const groups = getGroupsAfterDrop(scene, drag);
   const own = groups.find((group) => group.includes(drag.server)) ?? [];
   const others = own.filter((server) => server !== drag.server).map(name);

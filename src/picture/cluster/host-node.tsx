@@ -1,8 +1,8 @@
 import { memo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
-import { useConeClass } from '../../page/shared/cones.ts';
-import { useApp } from '../../page/state/hooks.ts';
+import { useCausalConeClassName } from '../../page/shared/cones.ts';
+import { useAppState } from '../../page/state/hooks.ts';
 import type { ClusterDrawContext, HostFigure, TimeGauge } from '../figure/hosts.ts';
 import { useSelectableProps } from '../gestures/pointing.ts';
 import { getHostPosition } from '../layout/cluster-layout.ts';
@@ -32,15 +32,15 @@ export const HostNode = memo(function HostNode({ host, setting, draw, parts }: P
   const [firstDisc, setFirstDisc] = useState<typeof disc | 'changed'>(disc);
   if (firstDisc !== disc && firstDisc !== 'changed') setFirstDisc('changed');
   const currentBet = useStore(leaderBetStore);
-  const isInviting = useApp((state) => disc === 'follower' && isLeaderBetOpen(state, currentBet));
-  const isFavourite = useApp((state) => getPredictedLeader(state, currentBet) === address);
-  const isTabStop = useApp(
+  const isInviting = useAppState((state) => disc === 'follower' && isLeaderBetOpen(state, currentBet));
+  const isFavourite = useAppState((state) => getPredictedLeader(state, currentBet) === address);
+  const isTabStop = useAppState(
     ({ selection }) =>
       address === (selection?.kind === 'server' && order.includes(selection.id) ? selection.id : order[0]),
   );
   const classes = [
     `${kind}-node`,
-    useConeClass(address),
+    useCausalConeClassName(address),
     isInviting && 'inviting',
     isFavourite && 'marked',
     firstDisc === 'changed' && 'role-changed',

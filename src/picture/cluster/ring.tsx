@@ -1,9 +1,9 @@
 import './cluster.css';
 import { useLayoutEffect, useMemo, useState } from 'react';
-import type { Drawn } from '../../page/shared/drawn.ts';
-import { later } from '../../page/shared/later.ts';
+import { lazyComponent } from '../../page/shared/lazy-component.ts';
+import type { RenderedStep } from '../../page/shared/rendered-step.ts';
 import { appStore } from '../../page/state/hooks.ts';
-import { useNames, useText } from '../../page/state/text.ts';
+import { useHostNamer, useText } from '../../page/state/text.ts';
 import { buildHostFigure, type ClusterDrawContext } from '../figure/hosts.ts';
 import { findSelectionForElement } from '../gestures/pointing.ts';
 import { type ClusterLayout, findHostByAddress, layOutCluster } from '../layout/cluster-layout.ts';
@@ -11,9 +11,9 @@ import type { Size } from '../layout/point.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { HostNode } from './host-node.tsx';
 
-const ClusterAnnotations = later(() => import('./cluster-annotations.tsx'), 'picture');
+const ClusterAnnotations = lazyComponent(() => import('./cluster-annotations.tsx'), 'picture');
 
-export function useClusterLayout({ world }: Drawn, { width, height }: Size): ClusterLayout {
+export function useClusterLayout({ world }: RenderedStep, { width, height }: Size): ClusterLayout {
   const addresses = world.hosts.map((host) => host.address).join();
   const { links } = world;
   return useMemo(
@@ -23,7 +23,7 @@ export function useClusterLayout({ world }: Drawn, { width, height }: Size): Clu
 }
 
 interface Props {
-  readonly drawn: Drawn;
+  readonly drawn: RenderedStep;
   readonly scene: ClusterLayout;
   readonly parts: ClusterAnimator;
   /** While a server is dragged, the partition that it would make is shown instead of the present one. */
@@ -33,7 +33,7 @@ interface Props {
 /** The layers of the cluster, from the lowest up. The first picture needs only servers, clients and messages. */
 export function ClusterRing({ drawn, scene, parts, isDragging = false }: Props) {
   const text = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const { spec } = drawn.timeline;
   const setting = useMemo((): ClusterDrawContext => ({ scene, spec, name, text }), [scene, spec, name, text]);
   const [above, setAbove] = useState<SVGGElement | null>(null);

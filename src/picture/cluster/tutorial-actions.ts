@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { appStore, worldOf } from '../../page/state/hooks.ts';
+import { appStore, getWorldAtCursor } from '../../page/state/hooks.ts';
 import { currentTimeline } from '../../page/state/store.ts';
 import type { AppState } from '../../page/state/types.ts';
 
@@ -59,7 +59,7 @@ export function getPredictedLeader(state: AppState, { after, server }: LeaderBet
 /** A click on a first visit. While the bet is open, a click on a follower bets on it, and crashes the leader. */
 export function handleTutorialClick(address: Address): void {
   const state = appStore.getState();
-  const world = worldOf(state);
+  const world = getWorldAtCursor(state);
   const leader = findCurrentLeader(world)?.host.address;
   let chosen = getTutorialAction(world, address);
   if (isLeaderBetOpen(state, leaderBetStore.getState())) {

@@ -1,7 +1,7 @@
 import type { AriaAttributes, AriaRole, MouseEvent, PointerEvent } from 'react';
-import { appStore, useApp } from '../../page/state/hooks.ts';
+import { appStore, useAppState } from '../../page/state/hooks.ts';
 import { isSelection, type MenuTarget, openMenu } from '../../page/state/open-menu.ts';
-import { sameSelection } from '../../page/state/store.ts';
+import { isSameSelection } from '../../page/state/store.ts';
 import type { Selection } from '../../page/state/types.ts';
 
 function parseNumbers(text: string): number[] {
@@ -99,8 +99,8 @@ export function hoverHighlightProps(item: Selection): {
 
 /** Whether a thing is selected, and what lights it in all views while it is, or while somebody points at it. */
 export function useSelectionHighlight(item: Selection, ...classes: readonly (string | false | null)[]) {
-  const isSelected = useApp(({ selection }) => sameSelection(selection, item));
-  const isHovered = useApp(({ hover }) => sameSelection(hover, item));
+  const isSelected = useAppState(({ selection }) => isSameSelection(selection, item));
+  const isHovered = useAppState(({ hover }) => isSameSelection(hover, item));
   const className = [...classes, isSelected && 'selected', isHovered && 'hovered'].filter(Boolean).join(' ');
   return { isSelected, lights: { className, ...hoverHighlightProps(item) } };
 }

@@ -13,17 +13,17 @@ import {
 import { useStore } from 'zustand';
 import { weakMemoize } from '../../base/memoize.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { useConeClass } from '../../page/shared/cones.ts';
-import { type Drawn, useDrawnLogs } from '../../page/shared/drawn.ts';
-import { useSize } from '../../page/shared/use-size.ts';
-import { passedBeat } from '../../page/state/beats.ts';
-import { appStore, useApp } from '../../page/state/hooks.ts';
+import { useCausalConeClassName } from '../../page/shared/cones.ts';
+import { type RenderedStep, useLogsRenderedStep } from '../../page/shared/rendered-step.ts';
+import { useElementSize } from '../../page/shared/use-size.ts';
+import { appStore, useAppState } from '../../page/state/hooks.ts';
 import { openMenu } from '../../page/state/open-menu.ts';
-import { chosenPanels, keptPanels } from '../../page/state/panels.ts';
-import { isAsking } from '../../page/state/quiz.ts';
-import { runToDifferingLogs } from '../../page/state/stepping.ts';
-import { isEmbedded, isInRoom } from '../../page/state/store.ts';
-import { useNames, useText } from '../../page/state/text.ts';
+import { panelOverridesStore, persistedOpenPanels } from '../../page/state/panels.ts';
+import { isAwaitingAnswer } from '../../page/state/quiz.ts';
+import { getLastReachedStop } from '../../page/state/scene-stops.ts';
+import { runToFirstLogDivergence } from '../../page/state/stepping.ts';
+import { isEmbedded, isPresentationMode } from '../../page/state/store.ts';
+import { useHostNamer, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import { listLogRows } from '../figure/log-facts.ts';
@@ -56,7 +56,7 @@ const TOOLBAR_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 24;
 
 /** All logs, aligned by index. They find their form from their box. */
 export function LogsView() {
-  const [box, size] = useSize<HTMLDivElement>();
+  const [box, size] = useElementSize<HTMLDivElement>();
   const isDebugging = useIsDebugging();
   useSvgPatterns();
   useEffect(() => (box.current === null ? undefined : watchLongPress(box.current)), [box]);
@@ -80,38 +80,40 @@ const getMentionedDetails = weakMemoize(({ text, question, because }: StopJson) 
 function sceneMentions(state: AppState, marks: 'hasState' | 'hasProgress'): boolean {
   const { beats = [] } = state.scenario;
   const mentioning = beats.filter((beat) => getMentionedDetails(beat)[marks]);
-  return mentioning.some((beat) => 3 * mentioning.length >= beats.length || beat === passedBeat(state));
+  return mentioning.some((beat) => 3 * mentioning.length >= beats.length || beat === getLastReachedStop(state));
 }
 
 /** Whether somebody looks into the run: after the first visit and at a desk, outside of a scene or with Details or Events open. */
 function useIsDebugging(): boolean {
-  const { chosen, latest } = useStore(chosenPanels);
-  const persisted = useSyncExternalStore(keptPanels.subscribe, keptPanels.get);
-  const open = useApp(isEmbedded) ? latest : [...latest, ...persisted];
+  const { chosen, latest } = useStore(panelOverridesStore);
+  const persisted = useSyncExternalStore(persistedOpenPanels.subscribe, persistedOpenPanels.get);
+  const open = useAppState(isEmbedded) ? latest : [...latest, ...persisted];
   const hasPanel = (['details', 'events'] as const).some((panel) => chosen[panel] ?? open.includes(panel));
-  return useApp((state) => !isInRoom(state) && !state.firstVisit && (hasPanel || state.scenario.beats === undefined));
+  return useAppState(
+    (state) => !isPresentationMode(state) && !state.firstVisit && (hasPanel || state.scenario.beats === undefined),
+  );
 }
 
 function useLogViewOptions(isDebugging: boolean, height: number): LogViewOptions {
-  const drawn = useDrawnLogs();
-  const scenario = useApp((state) => state.scenario);
-  const playing = useApp((state) => state.playing);
-  const selected = useApp(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
+  const drawn = useLogsRenderedStep();
+  const scenario = useAppState((state) => state.scenario);
+  const playing = useAppState((state) => state.playing);
+  const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
   // In a low box, the leader's indexes would take the room of the entries. A click on a server asks for them.
   const wantsProgress = isDebugging && (selected !== null || height >= listLogRows(drawn.world).length * 42 + 80);
   return {
     ...drawn,
-    hasState: useApp((state) => isDebugging || sceneMentions(state, 'hasState')),
-    hasProgress: useApp(
+    hasState: useAppState((state) => isDebugging || sceneMentions(state, 'hasState')),
+    hasProgress: useAppState(
       (state) => wantsProgress || scenario.raft?.pipelining === true || sceneMentions(state, 'hasProgress'),
     ),
-    name: useNames(),
+    name: useHostNamer(),
     text: useText(),
     events: useMemo(() => (playing ? [] : drawn.timeline.eventsOf(drawn.step)), [playing, drawn]),
     broken: drawn.timeline.violations.filter(({ step }) => step === drawn.step),
     selected,
     isWhole: scenario.beats !== undefined,
-    isAsking: useApp(isAsking),
+    isAsking: useAppState(isAwaitingAnswer),
   };
 }
 
@@ -131,8 +133,8 @@ function useFirstVisibleIndex() {
 function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boolean }) {
   const options = useLogViewOptions(isDebugging, height);
   const [from, setFrom] = useFirstVisibleIndex();
-  const hasTools = !useApp(isInRoom);
-  const isFrame = useApp(isEmbedded);
+  const hasTools = !useAppState(isPresentationMode);
+  const isFrame = useAppState(isEmbedded);
   // On a large screen the logs of a scene grow with the servers. A debugger uses the room for more entries.
   const zoom = isDebugging || isFrame ? 1 : Math.max(1, Math.min(1.5, width / 500, height / 360));
   const hasRoles = (isDebugging || isFrame) && width >= 640 && height >= options.world.hosts.length * 44 + 60;
@@ -172,7 +174,7 @@ function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boo
       </SvgCanvas>
       {hasTools && (
         <div className="log-tools">
-          {isDebugging && <Button onClick={() => runToDifferingLogs(appStore)}>{text.toDifference}</Button>}
+          {isDebugging && <Button onClick={() => runToFirstLogDivergence(appStore)}>{text.toDifference}</Button>}
           {lastFrom > 1 && (
             <input
               type="range"
@@ -236,8 +238,8 @@ function RowHeader(props: RowProps & { readonly grid: LogGrid }) {
   const role = isUp ? common.roles[member.raft.role] : common.down;
   const selectableProps = useSelectableProps({
     item: { kind: 'server', id: address },
-    label: [useNames()(address), role, cluster.term(member.raft.currentTerm)].join(common.signs.part),
-    classes: ['row-label', useConeClass(address)],
+    label: [useHostNamer()(address), role, cluster.term(member.raft.currentTerm)].join(common.signs.part),
+    classes: ['row-label', useCausalConeClassName(address)],
     isTabStop: true,
   });
   const { top, left, rowHeight } = props.grid;
@@ -271,7 +273,7 @@ const Cell = memo(function Cell(
 });
 
 /** When the run goes forward, the entries that were overwritten fall out of their cells. */
-function OverwrittenEntries(props: Omit<Drawn, 'world'> & { readonly picture: LogsDrawing }) {
+function OverwrittenEntries(props: Omit<RenderedStep, 'world'> & { readonly picture: LogsDrawing }) {
   const group = useRef<SVGGElement>(null);
   const last = useRef(props);
   const [fallen, setFallen] = useState<readonly LogCell[]>([]);
@@ -330,7 +332,7 @@ function useCellKeys({ grid, rows, lastIndex }: LogsDrawing, setFrom: (index: nu
     const item = findSelectionForElement(target);
     const move = event.shiftKey ? undefined : MOVES[event.key];
     const [row, index = 0] = target.dataset['cell']?.split(' ').map(Number) ?? [];
-    if (move !== undefined && row !== undefined && !isInRoom(appStore.getState()))
+    if (move !== undefined && row !== undefined && !isPresentationMode(appStore.getState()))
       moveTo(row + move[0], index + move[1]);
     else if (item === null) return;
     else if (isContextMenuKey(event)) openMenu(item, getElementCentre(target));

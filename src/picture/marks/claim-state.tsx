@@ -1,8 +1,8 @@
 import './claims.css';
 import { Button } from '../../page/shared/button.tsx';
-import { Looking, useScans } from '../../page/shared/looking.tsx';
-import { useGrowth } from '../../page/shared/paced.ts';
-import { appStore, useApp, useTimeline } from '../../page/state/hooks.ts';
+import { ScanProgressBar, useScans } from '../../page/shared/scan-progress.tsx';
+import { useRerenderOnRunGrowth } from '../../page/shared/throttled-step.ts';
+import { appStore, useAppState, useCurrentTimeline } from '../../page/state/hooks.ts';
 import { useText } from '../../page/state/text.ts';
 import type { Query } from '../../run/query/compile.ts';
 import { type ClaimScan, getClaimScan } from '../../run/query/scan.ts';
@@ -24,8 +24,8 @@ export function highlightsWhereClaimHolds({ claim }: Query): boolean {
 /** What can be said of a claim so far, the way there, and where in the run its condition holds or does not. */
 export function ClaimStatus({ claim, onSeek = () => undefined }: Props) {
   const { claims: labels, verdictText } = useText();
-  const timeline = useTimeline();
-  useGrowth();
+  const timeline = useCurrentTimeline();
+  useRerenderOnRunGrowth();
   const scan = getClaimScan(timeline, claim);
   const scanning = useScans([scan], timeline.steps);
   const { verdict } = scan;
@@ -49,7 +49,7 @@ export function ClaimStatus({ claim, onSeek = () => undefined }: Props) {
       )}
       <StepButtons scan={scan} onSeek={go} />
       <Strip scan={scan} />
-      <Looking scanning={scanning} />
+      <ScanProgressBar scanning={scanning} />
     </div>
   );
 }
@@ -57,7 +57,7 @@ export function ClaimStatus({ claim, onSeek = () => undefined }: Props) {
 /** To the next and the previous step from which on the condition is what the strip marks. */
 function StepButtons({ scan, onSeek }: { readonly scan: ClaimScan; readonly onSeek: (step: number) => void }) {
   const labels = useText().claims;
-  const currentStep = useApp((state) => state.cursor.step);
+  const currentStep = useAppState((state) => state.cursor.step);
   const { query, truths } = scan;
   const marked = truths.filter(({ holds }) => holds === highlightsWhereClaimHolds(query));
   const next = marked.find(({ step }) => step > currentStep)?.step;
@@ -84,7 +84,7 @@ function StepButtons({ scan, onSeek }: { readonly scan: ClaimScan; readonly onSe
 
 function Strip({ scan }: { readonly scan: ClaimScan }) {
   const labels = useText().claims;
-  const timeline = useTimeline();
+  const timeline = useCurrentTimeline();
   const { query, truths } = scan;
   const endUs = Math.max(1, timeline.endUs);
   const x = (step: number): number => (timeline.index.atUs(step) / endUs) * STRIP_SIZE.width;

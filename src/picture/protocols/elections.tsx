@@ -10,9 +10,9 @@ import {
   electionTimeLimitUs,
 } from '../../engine/safety/elections.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { useInSlices } from '../../page/shared/slices.ts';
-import { useSize } from '../../page/shared/use-size.ts';
-import { useTimeline } from '../../page/state/hooks.ts';
+import { useTimeSlicedWork } from '../../page/shared/time-slicing.ts';
+import { useElementSize } from '../../page/shared/use-size.ts';
+import { useCurrentTimeline } from '../../page/state/hooks.ts';
 import { useText } from '../../page/state/text.ts';
 import { getTermCssVariables, getTermPatternFill } from '../figure/term-pattern.ts';
 import { layOutElectionHistogram } from '../layout/elections.ts';
@@ -25,7 +25,7 @@ const LATENCIES_MS: readonly number[] = [15, 150];
 
 /** How long 200 starts of the cluster on show took to find a leader, for a timeout and a latency of one's choice. */
 export default function ElectionTimesDiagram({ isAsking }: SceneDiagramProps) {
-  const timeline = useTimeline();
+  const timeline = useCurrentTimeline();
   // Another scenario begins with its own times.
   return <ElectionExperiment key={getSpecKey(timeline.spec)} spec={timeline.spec} isAsking={isAsking} />;
 }
@@ -62,7 +62,7 @@ function ElectionExperiment({ spec, isAsking }: SceneDiagramProps & { readonly s
   const shown = getSeries(spec, times);
   const [stopped, setStopped] = useState<ElectionSeries | null>(null);
   const isStopped = stopped === shown;
-  useInSlices(shown, advanceSeries, isStopped || isAsking);
+  useTimeSlicedWork(shown, advanceSeries, isStopped || isAsking);
   if (isAsking) return null;
   const range = labels.range(String(timeoutMs), String(2 * timeoutMs));
   return (
@@ -146,7 +146,7 @@ interface PlotProps {
 function ElectionPlotView({ outcomes, times, limitUs }: PlotProps) {
   const fontSize = 12;
   const { elections: labels } = useText().pictures;
-  const [box, size] = useSize<HTMLDivElement>({ width: 600, height: 180 });
+  const [box, size] = useElementSize<HTMLDivElement>({ width: 600, height: 180 });
   useSvgPatterns();
   const plot = layOutElectionHistogram(outcomes, limitUs, size, fontSize);
   const [from, to] = [plot.xOf(times.timeoutUs), plot.xOf(2 * times.timeoutUs)];

@@ -1,11 +1,11 @@
 import './pictures.css';
 import { type ComponentType, type ReactNode, useEffect, useRef } from 'react';
-import { later } from '../../page/shared/later.ts';
-import { appStore, useApp, useMoment } from '../../page/state/hooks.ts';
-import { usePicture } from '../../page/state/picture.ts';
-import { isInRoom } from '../../page/state/store.ts';
-import { useNames, useText } from '../../page/state/text.ts';
-import { isWithheld } from '../../page/state/withheld.ts';
+import { lazyComponent } from '../../page/shared/lazy-component.ts';
+import { useSceneDiagram } from '../../page/state/diagram-options.ts';
+import { appStore, useAppState, useWorldAtCursor } from '../../page/state/hooks.ts';
+import { wouldDiagramSpoilQuestion } from '../../page/state/spoiler-guards.ts';
+import { isPresentationMode } from '../../page/state/store.ts';
+import { useHostNamer, useText } from '../../page/state/text.ts';
 import type { PictureName } from '../../run/scenario/types.ts';
 import { listLogRows } from '../figure/log-facts.ts';
 import { openMenuAtPointer, selectAndOpenMenu, useSelectionHighlight } from '../gestures/pointing.ts';
@@ -16,18 +16,18 @@ export interface SceneDiagramProps {
 }
 
 const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<SceneDiagramProps> } = {
-  elections: later(() => import('./elections.tsx')),
-  vote: later(() => import('./vote-code.tsx')),
-  clocks: later(() => import('./two-clocks.tsx')),
-  roles: later(() => import('./roles.tsx')),
+  elections: lazyComponent(() => import('./elections.tsx')),
+  vote: lazyComponent(() => import('./vote-code.tsx')),
+  clocks: lazyComponent(() => import('./two-clocks.tsx')),
+  roles: lazyComponent(() => import('./roles.tsx')),
 };
 
 /** The picture that a scene has of its own. */
 export default function SceneDiagramPanel() {
   const { pictures } = useText();
-  const picture = usePicture();
-  const isAsking = useApp(isWithheld);
-  const isPresenting = useApp(isInRoom);
+  const picture = useSceneDiagram();
+  const isAsking = useAppState(wouldDiagramSpoilQuestion);
+  const isPresenting = useAppState(isPresentationMode);
   if (picture === 'none') return null;
   const Picture = PICTURES[picture];
   return (
@@ -43,10 +43,10 @@ export default function SceneDiagramPanel() {
 
 /** In the room the listings take the place of the cluster, so the servers stand below them in words. */
 function Servers() {
-  const [{ common, cluster }, name] = [useText(), useNames()];
+  const [{ common, cluster }, name] = [useText(), useHostNamer()];
   return (
     <p className="picture-servers">
-      {listLogRows(useMoment().world).map(({ address, isUp, member: { raft } }) => {
+      {listLogRows(useWorldAtCursor().world).map(({ address, isUp, member: { raft } }) => {
         const state = isUp ? common.roles[raft.role] + common.signs.part + cluster.term(raft.currentTerm) : common.down;
         return <HostMenuButton key={address} id={address} label={`${name(address)} ${state}`} />;
       })}
@@ -56,7 +56,7 @@ function Servers() {
 
 /** Opens the menu of a server or process. `said` begins with its name. */
 export function HostMenuButton({ id, label }: { readonly id: number; readonly label: string }) {
-  const name = useNames()(id);
+  const name = useHostNamer()(id);
   const item = { kind: 'server', id } as const;
   return (
     <button

@@ -2,28 +2,32 @@ import { formatMs } from '../../base/time.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { listPaxosChosenValues } from '../../engine/protocols/process-state.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { useDrawnLogs } from '../../page/shared/drawn.ts';
-import { later } from '../../page/shared/later.ts';
-import { useApp } from '../../page/state/hooks.ts';
-import { isAsking } from '../../page/state/quiz.ts';
-import { isInRoom } from '../../page/state/store.ts';
-import { useNames, useText } from '../../page/state/text.ts';
-import { comparesFileSystems } from '../../page/state/withheld.ts';
+import { lazyComponent } from '../../page/shared/lazy-component.ts';
+import { useLogsRenderedStep } from '../../page/shared/rendered-step.ts';
+import { useAppState } from '../../page/state/hooks.ts';
+import { isAwaitingAnswer } from '../../page/state/quiz.ts';
+import { shouldShowFileSystemComparison } from '../../page/state/spoiler-guards.ts';
+import { isPresentationMode } from '../../page/state/store.ts';
+import { useHostNamer, useText } from '../../page/state/text.ts';
 import { drawLogEntry } from '../figure/log-row.ts';
 import { buildProcessTable } from '../figure/processes.ts';
 import { ariaRoleProps } from '../gestures/pointing.ts';
 import { SvgCanvas, SvgMarks } from '../marks/drawing.tsx';
 import { AutoFitBox, HostMenuButton } from './picture-panel.tsx';
 
-const FileSystemComparison = later(() => import('./file-systems.tsx'));
+const FileSystemComparison = lazyComponent(() => import('./file-systems.tsx'));
 
 /** What every process remembers, a row each. Stands where a cluster has its logs. */
 export default function ProcessesView() {
-  const [text, name] = [useText(), useNames()];
-  const { timeline, step, world } = useDrawnLogs();
-  const [isCompared, asking, isPresenting] = [useApp(comparesFileSystems), useApp(isAsking), useApp(isInRoom)];
+  const [text, name] = [useText(), useHostNamer()];
+  const { timeline, step, world } = useLogsRenderedStep();
+  const [isCompared, asking, isPresenting] = [
+    useAppState(shouldShowFileSystemComparison),
+    useAppState(isAwaitingAnswer),
+    useAppState(isPresentationMode),
+  ];
   // Between two events clocks run on.
-  const atUs = useApp((state) => (state.playing ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs)));
+  const atUs = useAppState((state) => (state.playing ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs)));
   const { hosts, clocks, columns } = buildProcessTable({ timeline, step, atUs, name, text });
   // Whom a process waits for gives way first. Beside finger tables, the arrows of the ring show who is next.
   const { pending, answers, fingers, successors, predecessor, accepted } = text.lessonTexts.fields;
@@ -74,7 +78,7 @@ function Accepted(props: {
   readonly label: string;
 }) {
   const { host, hosts, label } = props;
-  const [asking, height] = [useApp(isAsking), useApp(isInRoom) ? 20 : 30];
+  const [asking, height] = [useAppState(isAwaitingAnswer), useAppState(isPresentationMode) ? 20 : 30];
   const getProposal = ({ state }: ClusterHost) => (state.kind === 'process' ? state.values['accepted'] : null);
   const own = getProposal(host);
   if (typeof own !== 'object' || own === null) return label;

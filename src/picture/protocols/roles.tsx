@@ -1,5 +1,5 @@
-import { useEvents, useTimeline } from '../../page/state/hooks.ts';
-import { useNames, useText } from '../../page/state/text.ts';
+import { useCurrentTimeline, useEventsAtCursor } from '../../page/state/hooks.ts';
+import { useHostNamer, useText } from '../../page/state/text.ts';
 import type { RoleTransition } from '../../raft/notes.ts';
 import type { Role } from '../../raft/server.ts';
 import { drawRoleBadge } from '../figure/hosts.ts';
@@ -61,10 +61,10 @@ function arrowMarks(path: string, isHighlighted: boolean): FigureMark[] {
 /** The roles and how they change; the arrow that an event of this step took is lit. */
 export default function RoleTransitionDiagram() {
   const { roles: text, common, pictures } = useText();
-  const { raft, serverFlags = [] } = useTimeline().spec;
+  const { raft, serverFlags = [] } = useCurrentTimeline().spec;
   const hasPreVote = raft.preVote || serverFlags.some((flags) => flags?.preVote === true);
-  const events = useEvents();
-  const name = useNames();
+  const events = useEventsAtCursor();
+  const name = useHostNamer();
   const taken = events.flatMap(({ server, fact }) =>
     fact.type === 'RoleChanged' && server !== null
       ? [{ server, arrow: getArrow(fact.edge, fact.from, fact.to), edge: fact.edge, to: fact.to }]

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { Button } from '../../page/shared/button.tsx';
-import { usePacedStep } from '../../page/shared/paced.ts';
+import { useThrottledStep } from '../../page/shared/throttled-step.ts';
 import { appStore } from '../../page/state/hooks.ts';
-import { useNames, useText } from '../../page/state/text.ts';
+import { useHostNamer, useText } from '../../page/state/text.ts';
 import { type LamportAndTermRow, listLamportAndTermRows } from '../../run/timeline/two-clocks.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { getTermCssVariables } from '../figure/term-pattern.ts';
@@ -14,7 +14,7 @@ const MAX_ROWS = 80;
 /** What Lamport's clock and Raft's term make of the same events, up to the moment on show. */
 export default function LamportVersusTermTable({ isAsking }: SceneDiagramProps) {
   const { twoClocks: labels } = useText();
-  const { timeline, step } = usePacedStep();
+  const { timeline, step } = useThrottledStep();
   const from = Math.max(1, step - MAX_ROWS + 1);
   const rows = useMemo(() => listLamportAndTermRows(timeline, from, step), [timeline, from, step]);
   return (
@@ -47,7 +47,7 @@ export default function LamportVersusTermTable({ isAsking }: SceneDiagramProps) 
 
 function Row({ row, isCurrent }: { readonly row: LamportAndTermRow; readonly isCurrent: boolean }) {
   const text = useText();
-  const name = useNames();
+  const name = useHostNamer();
   const { twoClocks: labels } = text;
   const principal = pickPrincipalEvent(row.events);
   const title = principal === null ? name(row.address) : text.describe(principal, name).title;

@@ -8,8 +8,8 @@ import {
   traceSlideVoteCode,
   type VoteCodeTrace,
 } from '../../engine/cluster/vote-code.ts';
-import { usePacedStep } from '../../page/shared/paced.ts';
-import { useNames, useText } from '../../page/state/text.ts';
+import { useThrottledStep } from '../../page/shared/throttled-step.ts';
+import { useHostNamer, useText } from '../../page/state/text.ts';
 import type { VoteValues } from '../../raft/rules/basic.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import { findLastVoteDecision, type VoteDecisionStep } from '../../run/timeline/vote-step.ts';
@@ -30,8 +30,8 @@ const RULES: Partial<Record<RaftVoteCodeLine, RuleName>> = {
 /** RequestVote as a slide has it beside Raft's: lit is what the last request took in each, marked is where they part. */
 export default function RequestVoteComparison({ isAsking }: SceneDiagramProps) {
   const { voteCode: labels } = useText();
-  const { timeline, step } = usePacedStep();
-  const name = useNames();
+  const { timeline, step } = useThrottledStep();
+  const name = useHostNamer();
   const last = useMemo(() => (isAsking ? null : findLastVoteDecision(timeline, step)), [timeline, step, isAsking]);
   const isSlide = timeline.spec.broken.includes('voteInNewerTermOnly');
   const slide = last === null ? null : traceSlideVoteCode(last.asked);
@@ -102,7 +102,7 @@ const ANSWER_LINES: readonly string[] = ['grant', 'refuse', 'answer'];
 function Listing<L extends SlideVoteCodeLine | RaftVoteCodeLine>(props: ListingProps<L>) {
   const { title, isActive, lines, code, rules, last, trace, answersDiffer, children } = props;
   const { ruleTitle, voteCode: labels } = useText();
-  const name = useNames();
+  const name = useHostNamer();
   return (
     <section aria-label={title} className={isActive ? 'run' : undefined}>
       <h3>

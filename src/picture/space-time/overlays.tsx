@@ -1,11 +1,11 @@
 import { useEffect, useRef } from 'react';
 import { isClient } from '../../engine/simulation/types.ts';
-import { useScans } from '../../page/shared/looking.tsx';
-import type { PacedStep } from '../../page/shared/paced.ts';
+import { useScans } from '../../page/shared/scan-progress.tsx';
+import type { TimelineStep } from '../../page/shared/throttled-step.ts';
+import { useClaims } from '../../page/state/debug-queries.ts';
 import { subscribeFrame } from '../../page/state/frame.ts';
-import { useApp } from '../../page/state/hooks.ts';
-import { useClaims } from '../../page/state/questions.ts';
-import { sameSelection } from '../../page/state/store.ts';
+import { useAppState } from '../../page/state/hooks.ts';
+import { isSameSelection } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
 import { getClaimScan } from '../../run/query/scan.ts';
 import { getLogicalClocks, type LogicalTimestamp } from '../../run/timeline/causality.ts';
@@ -46,7 +46,7 @@ export function CausalConeArea({
   );
 }
 
-interface HighlightsProps extends FrameProps, PacedStep, Pick<SpaceTimeDrawing, 'slants'> {
+interface HighlightsProps extends FrameProps, TimelineStep, Pick<SpaceTimeDrawing, 'slants'> {
   readonly cones: CausalCones | null;
   /** The event that others are compared with. */
   readonly comparedStep: number | null;
@@ -54,7 +54,7 @@ interface HighlightsProps extends FrameProps, PacedStep, Pick<SpaceTimeDrawing, 
 
 /** In the accent: the event on show with its messages, the selected message, and the messages of causes and effects. */
 export function DiagramHighlights({ frame, timeline: { index }, step, slants, cones, comparedStep }: HighlightsProps) {
-  const selection = useApp((state) => state.selection);
+  const selection = useAppState((state) => state.selection);
   const highlight = (className: string, shouldHighlight: (passage: MessageTransit) => boolean) => {
     const paths = slants.filter(({ passage }) => shouldHighlight(passage)).map(formatMessageLinePath);
     return <path className={className} d={paths.join('')} />;
@@ -75,7 +75,7 @@ export function DiagramHighlights({ frame, timeline: { index }, step, slants, co
         highlight('st-effects', ({ envelope }) => envelope.sentStep >= (cones.future.get(envelope.from) ?? Infinity))}
       {highlight('st-lit', ({ envelope, endStep }) =>
         selection?.kind === 'message'
-          ? sameSelection(selection, { kind: 'message', ref: envelope })
+          ? isSameSelection(selection, { kind: 'message', ref: envelope })
           : endStep === step || envelope.sentStep === step,
       )}
       {step > 0 && ring('st-here', step)}
@@ -134,7 +134,7 @@ export function ClaimRows({ frame, timeline }: FrameProps) {
 const ORDER_SYMBOLS = { before: '<', after: '>', concurrent: '∥', same: '=' } as const;
 
 /** How the event on show stands to the one that was kept, and the comparison number by number. */
-export function CausalOrderVerdict({ timeline, step, comparedStep }: PacedStep & { readonly comparedStep: number }) {
+export function CausalOrderVerdict({ timeline, step, comparedStep }: TimelineStep & { readonly comparedStep: number }) {
   const nameOf = (other: number): string => nameOfStep(timeline, other);
   const { spacetime } = useText();
   const clocks = getLogicalClocks(timeline);

@@ -4,16 +4,16 @@ import { formatMs } from '../../base/time.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { conesIn, useSelectedCones } from '../../page/shared/cones.ts';
-import { type PacedStep, useInTurn, usePacedStep } from '../../page/shared/paced.ts';
-import { useSize } from '../../page/shared/use-size.ts';
-import { appStore, useApp } from '../../page/state/hooks.ts';
+import { getCausalCones, useSelectedCausalCones } from '../../page/shared/cones.ts';
+import { type TimelineStep, useDeferredIfRunIsLong, useThrottledStep } from '../../page/shared/throttled-step.ts';
+import { useElementSize } from '../../page/shared/use-size.ts';
+import { useClaims } from '../../page/state/debug-queries.ts';
+import { setTimestampMode, useTimestampMode } from '../../page/state/diagram-options.ts';
+import { appStore, useAppState } from '../../page/state/hooks.ts';
 import { openMenu } from '../../page/state/open-menu.ts';
-import { chooseStamps, useStamps } from '../../page/state/picture.ts';
-import { useClaims } from '../../page/state/questions.ts';
-import { isAsking } from '../../page/state/quiz.ts';
-import { currentTimeline, isInRoom } from '../../page/state/store.ts';
-import { useNames, useText } from '../../page/state/text.ts';
+import { isAwaitingAnswer } from '../../page/state/quiz.ts';
+import { currentTimeline, isPresentationMode } from '../../page/state/store.ts';
+import { useHostNamer, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
 import type { LogicalClockKind } from '../../run/scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -50,20 +50,20 @@ const MemoizedMarks = memo(SvgMarks);
 /** Who said what to whom, and when. Its cursor is the one of all views. */
 export default function SpaceTimeView() {
   // A scene that says what stretch it shows is shown that stretch whenever it is opened.
-  const resetKey = useApp(({ scenario }) => (scenario.view?.spanMs === undefined ? '' : scenario.title));
+  const resetKey = useAppState(({ scenario }) => (scenario.view?.spanMs === undefined ? '' : scenario.title));
   useSvgPatterns();
   return <Diagram key={resetKey} />;
 }
 
 function hidesFuture(state: AppState): boolean {
-  return isInRoom(state) || isAsking(state);
+  return isPresentationMode(state) || isAwaitingAnswer(state);
 }
 
 function useDiagram(size: Size) {
-  const [text, name, stamps] = [useText(), useNames(), useStamps()];
-  const paced = usePacedStep();
+  const [text, name, stamps] = [useText(), useHostNamer(), useTimestampMode()];
+  const paced = useThrottledStep();
   // While the run plays, a veil hides the future instead, because it can move in every frame.
-  const nowUs = useApp((state) => (!state.playing && hidesFuture(state) ? state.cursor.atUs : null));
+  const nowUs = useAppState((state) => (!state.playing && hidesFuture(state) ? state.cursor.atUs : null));
   const svg = useRef<SVGSVGElement>(null);
   const addresses = listLaneAddresses(paced);
   const [lanes, left] = [addresses.join(), computeLaneStartX(addresses.map((address) => name(address)))];
@@ -71,7 +71,7 @@ function useDiagram(size: Size) {
   const claims = useClaims().length;
   const { window: wanted, show, zoomBy } = useTimeWindow(svg, { left, right });
   const [lastStep, atUs] = nowUs === null ? [paced.timeline.steps, paced.timeline.endUs] : [paced.step, nowUs];
-  const shown = useInTurn({ ...paced, lastStep, atUs, window: wanted });
+  const shown = useDeferredIfRunIsLong({ ...paced, lastStep, atUs, window: wanted });
   const { timeline, step, window } = shown;
   const frame = useMemo(
     () => ({ ...createSpaceTimeFrame(size, lanes.split(',').map(Number), window, claims, 12), left, right }),
@@ -87,21 +87,25 @@ function useDiagram(size: Size) {
 }
 
 /** The causes and effects that are lit, and the event that was kept for comparison. */
-function useHighlights({ timeline, step }: PacedStep, stamps: LogicalClockKind, isEnabled: boolean) {
-  const selected = useSelectedCones();
+function useHighlights({ timeline, step }: TimelineStep, stamps: LogicalClockKind, isEnabled: boolean) {
+  const selected = useSelectedCausalCones();
   // Clocks count what an event could know of, so they come with its causes.
-  const cones = isEnabled ? (selected ?? (stamps === 'none' ? null : conesIn(timeline, step))) : null;
-  const compared = useApp((state) => (state.compared?.branchId === state.branchId ? state.compared.step : null));
+  const cones = isEnabled ? (selected ?? (stamps === 'none' ? null : getCausalCones(timeline, step))) : null;
+  const compared = useAppState((state) => (state.compared?.branchId === state.branchId ? state.compared.step : null));
   const comparedStep = isEnabled && compared !== null && compared <= timeline.steps ? compared : null;
   return { selected, cones, ofSelected: selected && cones, kept: comparedStep };
 }
 
 function Diagram() {
   const text = useText().spacetime;
-  const [box, size] = useSize<HTMLDivElement>();
+  const [box, size] = useElementSize<HTMLDivElement>();
   const { timeline, step, frame, svg, stamps, zoom, stretch: range, picture } = useDiagram(size);
   const { slants } = picture;
-  const [playing, asking, isPresenting] = [useApp((state) => state.playing), useApp(isAsking), useApp(isInRoom)];
+  const [playing, asking, isPresenting] = [
+    useAppState((state) => state.playing),
+    useAppState(isAwaitingAnswer),
+    useAppState(isPresentationMode),
+  ];
   const {
     selected,
     cones,
@@ -177,7 +181,7 @@ function Toolbar({
       <select
         aria-label={text.clocks}
         value={stamps}
-        onChange={({ target }) => chooseStamps(appStore.getState().scenario, target.value as LogicalClockKind)}
+        onChange={({ target }) => setTimestampMode(appStore.getState().scenario, target.value as LogicalClockKind)}
       >
         {Object.entries(text.stampNames).map(([name, label]) => (
           <option key={name} value={name}>
@@ -200,7 +204,7 @@ function Toolbar({
 function LaneHeader({ frame, host }: { readonly frame: SpaceTimeFrame; readonly host: ClusterHost }) {
   const id = host.address;
   const kind = isClient(id) ? 'client' : 'server';
-  const name = useNames()(id);
+  const name = useHostNamer()(id);
   const label = getLaneLabel(host, name, useText());
   const selectableProps = useSelectableProps({
     item: { kind, id },
@@ -298,7 +302,7 @@ function onKeyDown(event: KeyboardEvent<SVGSVGElement>, zoom: Zoom): void {
   if (event.ctrlKey || event.altKey || event.metaKey) return;
   const store = appStore.getState();
   // In the room, the arrows belong to the lecturer's remote control.
-  if (event.key.startsWith('Arrow') && (event.shiftKey || isInRoom(store))) return;
+  if (event.key.startsWith('Arrow') && (event.shiftKey || isPresentationMode(store))) return;
   const go = (direction: 1 | -1): void => {
     const step = findAdjacentStepOfHost(currentTimeline(store), item.id, store.cursor.step, direction);
     if (step !== null) store.seekStep(step);

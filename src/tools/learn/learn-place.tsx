@@ -1,19 +1,19 @@
 import { CHAPTERS, LIBRARY, type ListedScene, MYTHS } from 'virtual:library';
 import { useState, useSyncExternalStore } from 'react';
 import { Button } from '../../page/shared/button.tsx';
-import { find, findableScene } from '../../page/shared/find.ts';
-import { pageAddress } from '../../page/shared/page-address.ts';
-import { planOf, useSceneTitle } from '../../page/shared/playlist-plan.ts';
-import { ToolParts } from '../../page/shared/tool-parts.tsx';
-import { PlaceHead, PlacePicture } from '../../page/shell/place-page.tsx';
-import { PlaceLink } from '../../page/shell/top-bar.tsx';
-import { answers } from '../../page/state/answers.ts';
+import { getPageBaseUrl } from '../../page/shared/page-url.ts';
+import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist-schedule.ts';
+import { searchItems, toSearchableScene } from '../../page/shared/search.ts';
+import { ToolSlot } from '../../page/shared/tool-slot.tsx';
+import { LazySceneThumbnail, RoutePageHeader } from '../../page/shell/route-page.tsx';
+import { RouteLink } from '../../page/shell/top-bar.tsx';
+import { persistedAnswers } from '../../page/state/answers.ts';
 import { appStore } from '../../page/state/hooks.ts';
 import { openDialog } from '../../page/state/open-dialog.ts';
-import { openPlaylist, openRef } from '../../page/state/playlist.ts';
-import { fileNameOf } from '../../page/state/share.ts';
-import { useSay, useText } from '../../page/state/text.ts';
-import type { Slots } from '../../page/state/tool.ts';
+import { openPlaylist, openSceneByRef } from '../../page/state/playlist.ts';
+import { titleToFileName } from '../../page/state/share.ts';
+import { useSceneTextLocalizer, useText } from '../../page/state/text.ts';
+import type { ToolSlotProps } from '../../page/state/tool.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { AddButton, Playlists } from './playlists.tsx';
 
@@ -29,18 +29,21 @@ const isRaft = ({ isLesson }: ListedScene): boolean => !isLesson;
 const OTHER_PROTOCOLS = LIBRARY.filter(({ isLesson }) => isLesson);
 
 /** A path of ten scenes and all subjects; or the scenes of one subject; or those that a search has found. */
-export default function LearnPlace({ part }: Slots['learn']) {
+export default function LearnPlace({ part }: ToolSlotProps['learn']) {
   const { learn: words } = useText();
   const [sought, setSought] = useState('');
   const subjects = useSubjects();
   const subject = useFound(sought) ?? subjects.get(part);
-  const answered = useSyncExternalStore(answers.subscribe, answers.get);
+  const answered = useSyncExternalStore(persistedAnswers.subscribe, persistedAnswers.get);
   const done = NAMED_PLAYLISTS.path.map(({ id }) => id in answered);
-  const aboutPath = words.about(planOf(NAMED_PLAYLISTS.path).at(-1)?.to ?? 0, done.filter(Boolean).length);
+  const aboutPath = words.about(
+    buildPlaylistSchedule(NAMED_PLAYLISTS.path).at(-1)?.to ?? 0,
+    done.filter(Boolean).length,
+  );
   const about = <span role="status">{subject === undefined ? aboutPath : subject.about}</span>;
   return (
     <>
-      <PlaceHead title={subject?.title ?? words.title} about={about}>
+      <RoutePageHeader title={subject?.title ?? words.title} about={about}>
         <input
           type="search"
           className="palette-input"
@@ -52,18 +55,18 @@ export default function LearnPlace({ part }: Slots['learn']) {
             const [first] = sought.trim() === '' ? [] : (subject?.scenes ?? []);
             // While Chinese is being typed, Enter only confirms the letters.
             if (key === 'Enter' && !nativeEvent.isComposing && first)
-              void openRef(appStore, { id: first.id, variant: null });
+              void openSceneByRef(appStore, { id: first.id, variant: null });
           }}
         />
-      </PlaceHead>
+      </RoutePageHeader>
       {subject === undefined ? <Path done={done} /> : <Scenes {...subject} />}
       <h2>{words.subjects(LIBRARY.length)}</h2>
       <ul className="place-grid place-list learn-subjects">
         {[...subjects].map(([name, { title, scenes, myths }]) => (
           <li key={name}>
-            <PlaceLink place="learn" part={name} aria-current={name === part}>
+            <RouteLink route="learn" part={name} aria-current={name === part}>
               {title} <small>{(myths ?? scenes).length}</small>
-            </PlaceLink>
+            </RouteLink>
           </li>
         ))}
       </ul>
@@ -75,11 +78,15 @@ export default function LearnPlace({ part }: Slots['learn']) {
 /** By the name in their address. What follows the colon in the title of a chapter explains it. */
 function useSubjects(): ReadonlyMap<string, Subject> {
   const { learn: words } = useText();
-  const say = useSay();
+  const say = useSceneTextLocalizer();
   const subjects = new Map<string, Subject>();
   for (const chapter of CHAPTERS.filter(({ scenes }) => scenes.some(isRaft))) {
     const [title = '', about = ''] = say(chapter.title).split(/: |：/);
-    subjects.set(fileNameOf(chapter.title.replace(/:.*/, '')), { title, about, scenes: chapter.scenes.filter(isRaft) });
+    subjects.set(titleToFileName(chapter.title.replace(/:.*/, '')), {
+      title,
+      about,
+      scenes: chapter.scenes.filter(isRaft),
+    });
   }
   subjects.set('other-protocols', { title: words.others, about: words.aboutOthers, scenes: OTHER_PROTOCOLS });
   return subjects.set('beliefs', { title: words.myths, about: words.aboutMyths, scenes: [], myths: MYTHS });
@@ -87,13 +94,13 @@ function useSubjects(): ReadonlyMap<string, Subject> {
 
 function useFound(sought: string): Subject | null {
   const { learn: words, palette } = useText();
-  const say = useSay();
+  const say = useSceneTextLocalizer();
   if (sought.trim() === '') return null;
   const all = [
-    ...[...LIBRARY.filter(isRaft), ...OTHER_PROTOCOLS].map((scene) => ({ ...findableScene(scene, say), scene })),
+    ...[...LIBRARY.filter(isRaft), ...OTHER_PROTOCOLS].map((scene) => ({ ...toSearchableScene(scene, say), scene })),
     ...MYTHS.map((myth) => ({ label: '', said: say(myth.statement), myth })),
   ];
-  const { found, isNear } = find(all, sought);
+  const { found, isNear } = searchItems(all, sought);
   return {
     title: words.search,
     about: isNear ? (found.length > 0 ? palette.near : words.none) : palette.found(found.length),
@@ -114,7 +121,7 @@ function Path({ done }: { readonly done: readonly boolean[] }) {
             aria-current={place === done.indexOf(false)}
             onClick={() => void openPlaylist(appStore, NAMED_PLAYLISTS.path, place)}
           >
-            <PlacePicture scene={ref.id} />
+            <LazySceneThumbnail scene={ref.id} />
             <b>{done[place] ? '✓' : place + 1}</b> {titleOf(ref)}
           </Button>
         </li>
@@ -125,7 +132,7 @@ function Path({ done }: { readonly done: readonly boolean[] }) {
 
 function Scenes({ scenes, myths = [] }: Subject) {
   const { learn: words } = useText();
-  const say = useSay();
+  const say = useSceneTextLocalizer();
   return (
     <>
       <ul className="place-grid learn-scenes">
@@ -136,7 +143,9 @@ function Scenes({ scenes, myths = [] }: Subject) {
       <ul className="place-grid place-list">
         {myths.map(({ statement, scene: id, variant }) => (
           <li key={statement}>
-            <Button onClick={() => void openRef(appStore, { id, variant })}>{words.quoted(say(statement))}</Button>
+            <Button onClick={() => void openSceneByRef(appStore, { id, variant })}>
+              {words.quoted(say(statement))}
+            </Button>
           </li>
         ))}
       </ul>
@@ -146,16 +155,16 @@ function Scenes({ scenes, myths = [] }: Subject) {
 
 function SceneCard({ id, goal, minutes, slide, variants }: ListedScene) {
   const { learn: words, embed } = useText();
-  const say = useSay();
+  const say = useSceneTextLocalizer();
   const titleOf = useSceneTitle();
-  const { url, isPublic } = pageAddress();
+  const { url, isPublic } = getPageBaseUrl();
   const scene = { id, variant: null };
   const title = titleOf(scene);
   const showCode = (): void => openDialog({ kind: 'code', url: `${url}#/scene/${id}`, title });
   return (
     <li>
-      <Button className="place-card" onClick={() => void openRef(appStore, scene)}>
-        <PlacePicture scene={id} />
+      <Button className="place-card" onClick={() => void openSceneByRef(appStore, scene)}>
+        <LazySceneThumbnail scene={id} />
         {title}
       </Button>
       <small>{words.goal(say(goal), minutes, slide === undefined ? null : say(slide))}</small>
@@ -165,13 +174,13 @@ function SceneCard({ id, goal, minutes, slide, variants }: ListedScene) {
             key={variant}
             className="place-link"
             aria-label={titleOf({ id, variant })}
-            onClick={() => void openRef(appStore, { id, variant })}
+            onClick={() => void openSceneByRef(appStore, { id, variant })}
           >
             {say(own)}
           </Button>
         ))}
         <AddButton scene={scene} title={title} />
-        <ToolParts at="scenes" name={title} list={[scene]} />
+        <ToolSlot at="scenes" name={title} list={[scene]} />
         {isPublic && (
           <Button className="place-link" aria-label={embed.qrOf(title)} onClick={showCode}>
             {embed.qr}

@@ -1,12 +1,12 @@
 import { Button } from '../../page/shared/button.tsx';
-import { currentBeat } from '../../page/state/beats.ts';
-import { useApp } from '../../page/state/hooks.ts';
-import { openPlace } from '../../page/state/place.ts';
-import { placeOf } from '../../page/state/playlist.ts';
-import { isAtEnd } from '../../page/state/presenting.ts';
+import { useAppState } from '../../page/state/hooks.ts';
+import { getPlaylistPosition } from '../../page/state/playlist.ts';
+import { isAtSceneEnd } from '../../page/state/presenting.ts';
+import { openRoute } from '../../page/state/route.ts';
+import { getStopAtCursor } from '../../page/state/scene-stops.ts';
 import { isEmbedded } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
-import type { Tool } from '../../page/state/tool.ts';
+import type { ToolPlugin } from '../../page/state/tool.ts';
 import type { AppState } from '../../page/state/types.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { getMessages } from '../../texts/index.ts';
@@ -17,11 +17,11 @@ const { path: PATH } = NAMED_PLAYLISTS;
 function placeInPath(state: AppState): number | null {
   const { view, source, scenario } = state;
   const isPlanned = source.kind === 'scene' && source.variant === null && scenario.beats !== undefined;
-  return view.list === 'path' && isPlanned ? (placeOf(state)?.place ?? null) : null;
+  return view.list === 'path' && isPlanned ? (getPlaylistPosition(state)?.index ?? null) : null;
 }
 
 /** On the path, a scene opens with what is at stake, and its last stop hands over to the next scene. */
-export function pathHeadline(state: AppState): ReturnType<NonNullable<Tool['headline']>> {
+export function pathHeadline(state: AppState): ReturnType<NonNullable<ToolPlugin['headline']>> {
   const place = placeInPath(state);
   if (place === null || state.playing) return null;
   const { path, learn } = getMessages(state.language);
@@ -30,16 +30,18 @@ export function pathHeadline(state: AppState): ReturnType<NonNullable<Tool['head
   if (state.cursor.step === 0 && state.cursor.atUs === 0) {
     return { tag: learn.onPath(place + 1, PATH.length), above: story.before, main: story.stake };
   }
-  return currentBeat(state) !== null && isAtEnd(state) ? { below: story.handOver } : null;
+  return getStopAtCursor(state) !== null && isAtSceneEnd(state) ? { below: story.handOver } : null;
 }
 
 /** The last scene of the path hands over to Practise. */
 export function AfterPath() {
   const { learn } = useText();
-  const isDone = useApp((state) => placeInPath(state) === PATH.length - 1 && isAtEnd(state) && !isEmbedded(state));
+  const isDone = useAppState(
+    (state) => placeInPath(state) === PATH.length - 1 && isAtSceneEnd(state) && !isEmbedded(state),
+  );
   return (
     isDone && (
-      <Button className="way primary" onClick={() => openPlace('practise')}>
+      <Button className="way primary" onClick={() => openRoute('practise')}>
         {learn.toPractise}
       </Button>
     )

@@ -1,12 +1,19 @@
 import { useSyncExternalStore } from 'react';
 import { Button } from '../../page/shared/button.tsx';
-import { planOf, useSceneTitle } from '../../page/shared/playlist-plan.ts';
-import { ToolParts } from '../../page/shared/tool-parts.tsx';
-import { copyLink } from '../../page/shell/place-page.tsx';
-import { PlaceLink } from '../../page/shell/top-bar.tsx';
-import { appStore, useApp } from '../../page/state/hooks.ts';
-import { leavePlaylist, openPlaylist, openRef, ownPlaylist, placeOf, playlistLink } from '../../page/state/playlist.ts';
-import { present } from '../../page/state/presenting.ts';
+import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist-schedule.ts';
+import { ToolSlot } from '../../page/shared/tool-slot.tsx';
+import { copyLinkToClipboard } from '../../page/shell/route-page.tsx';
+import { RouteLink } from '../../page/shell/top-bar.tsx';
+import { appStore, useAppState } from '../../page/state/hooks.ts';
+import {
+  buildPlaylistHash,
+  getPlaylistPosition,
+  leavePlaylist,
+  openPlaylist,
+  openSceneByRef,
+  persistedUserPlaylist,
+} from '../../page/state/playlist.ts';
+import { startPresenting } from '../../page/state/presenting.ts';
 import { useText } from '../../page/state/text.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import {
@@ -19,7 +26,7 @@ import {
 } from '../../run/scenario/playlist.ts';
 
 function useOwnPlaylist(): Playlist {
-  return useSyncExternalStore(ownPlaylist.subscribe, ownPlaylist.get);
+  return useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
 }
 
 /** The lectures, and what the person puts together: each to be opened, presented and sent as a link. */
@@ -37,15 +44,15 @@ export function Playlists() {
 function List({ name, list, isOwn }: { readonly name: string; readonly list: Playlist; readonly isOwn: boolean }) {
   const { playlists: words } = useText();
   const titleOf = useSceneTitle();
-  const plan = planOf(list);
-  const isOpen = useApp(({ view }) => view.list === formatPlaylist(list));
+  const plan = buildPlaylistSchedule(list);
+  const isOpen = useAppState(({ view }) => view.list === formatPlaylist(list));
   const open = (place = 0) => openPlaylist(appStore, list, place);
   const deeds = [
     { label: words.openList(name), text: words.open, run: open },
-    { label: words.presentList(name), text: words.present, run: () => open().then(() => present('stage')) },
-    { label: words.copyList(name), text: words.copy, run: () => copyLink(playlistLink(list)) },
+    { label: words.presentList(name), text: words.present, run: () => open().then(() => startPresenting('stage')) },
+    { label: words.copyList(name), text: words.copy, run: () => copyLinkToClipboard(buildPlaylistHash(list)) },
     ...(isOpen ? [{ label: words.leave, text: words.leave, run: () => leavePlaylist(appStore) }] : []),
-    ...(isOwn ? [{ label: words.clear, text: words.clear, run: () => ownPlaylist.change(() => []) }] : []),
+    ...(isOwn ? [{ label: words.clear, text: words.clear, run: () => persistedUserPlaylist.update(() => []) }] : []),
   ];
   return (
     <div>
@@ -58,7 +65,7 @@ function List({ name, list, isOwn }: { readonly name: string; readonly list: Pla
               {text}
             </Button>
           ))}
-          <ToolParts at="scenes" name={name} list={list} />
+          <ToolSlot at="scenes" name={name} list={list} />
         </div>
         <details open={isOwn}>
           <summary>{words.about(list.length, plan.at(-1)?.to ?? 0)}</summary>
@@ -99,7 +106,7 @@ function indexIn(list: Playlist, scene: SceneRef): number {
 
 /** Moves a scene by so many places in the person's own list; null takes it out. Another tab may have done so already. */
 function move(scene: SceneRef, by: number | null): void {
-  ownPlaylist.change((list) => {
+  persistedUserPlaylist.update((list) => {
     const place = indexIn(list, scene);
     if (place < 0) return list;
     const others = list.toSpliced(place, 1);
@@ -119,7 +126,7 @@ export function AddButton({ scene, title }: { readonly scene: SceneRef; readonly
       aria-label={isIn ? words.isIn + common.signs.colon + title : words.addThis(title)}
       title={isFull ? words.full(MAX_PLAYLIST_LENGTH) : undefined}
       disabled={isIn || isFull}
-      onClick={() => ownPlaylist.change((list) => (indexIn(list, scene) < 0 ? [...list, scene] : list))}
+      onClick={() => persistedUserPlaylist.update((list) => (indexIn(list, scene) < 0 ? [...list, scene] : list))}
     >
       {isIn ? words.isIn : words.add}
     </Button>
@@ -129,18 +136,18 @@ export function AddButton({ scene, title }: { readonly scene: SceneRef; readonly
 /** Where in its playlist the page stands, and the ways to the scenes beside. */
 export default function PlaylistWay() {
   const { playlists: words } = useText();
-  const view = useApp((state) => state.view);
-  const source = useApp((state) => state.source);
-  const here = placeOf({ view, source });
+  const view = useAppState((state) => state.view);
+  const source = useAppState((state) => state.source);
+  const here = getPlaylistPosition({ view, source });
   if (here === null) return null;
-  const { list, place } = here;
+  const { list, index } = here;
   return (
     <nav aria-label={words.region}>
-      <Way list={list} to={place - 1} isNext={false} />
-      <PlaceLink place="learn" aria-label={words.placeSaid(place + 1, list.length)}>
-        {words.place(place + 1, list.length)}
-      </PlaceLink>
-      <Way list={list} to={place + 1} isNext />
+      <Way list={list} to={index - 1} isNext={false} />
+      <RouteLink route="learn" aria-label={words.placeSaid(index + 1, list.length)}>
+        {words.place(index + 1, list.length)}
+      </RouteLink>
+      <Way list={list} to={index + 1} isNext />
     </nav>
   );
 }
@@ -158,7 +165,7 @@ function Way(props: { readonly list: Playlist; readonly to: number; readonly isN
       aria-label={label}
       title={label}
       disabled={ref === undefined}
-      onClick={() => ref !== undefined && void openRef(appStore, ref)}
+      onClick={() => ref !== undefined && void openSceneByRef(appStore, ref)}
     >
       <Icon name={props.isNext ? 'next' : 'previous'} size={16} />
     </Button>

@@ -1,18 +1,18 @@
-import { later, soon } from '../../page/shared/later.ts';
-import { placeCommand } from '../../page/state/command.ts';
-import { useApp } from '../../page/state/hooks.ts';
-import type { Tool } from '../../page/state/tool.ts';
+import { lazyComponent, preload } from '../../page/shared/lazy-component.ts';
+import { createRouteCommand } from '../../page/state/command.ts';
+import { useAppState } from '../../page/state/hooks.ts';
+import type { ToolPlugin } from '../../page/state/tool.ts';
 import { AfterPath, pathHeadline } from './path.tsx';
 
-const PlaylistWay = later(() => import('./playlists.tsx'), 'rest');
+const PlaylistWay = lazyComponent(() => import('./playlists.tsx'), 'rest');
 
 /** The library of scenes, the path through it, and playlists. */
-export const learn: Tool = {
-  parts: { learn: soon(later(() => import('./learn-place.tsx'))), title: Playlist, nextQuestion: AfterPath },
+export const learn: ToolPlugin = {
+  parts: { learn: preload(lazyComponent(() => import('./learn-place.tsx'))), title: Playlist, nextQuestion: AfterPath },
   headline: pathHeadline,
-  commands: ({ kind }, { text }) => (kind === 'cluster' ? [placeCommand('learn', text)] : []),
+  commands: ({ kind }, { text }) => (kind === 'cluster' ? [createRouteCommand('learn', text)] : []),
 };
 
 function Playlist() {
-  return useApp(({ view }) => view.list !== undefined) && <PlaylistWay />;
+  return useAppState(({ view }) => view.list !== undefined) && <PlaylistWay />;
 }

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { Button } from '../../page/shared/button.tsx';
-import { useTimeline } from '../../page/state/hooks.ts';
+import { useCurrentTimeline } from '../../page/state/hooks.ts';
 import { useText } from '../../page/state/text.ts';
-import { ChoiceField } from '../../page/windows/fields.tsx';
+import { SelectField } from '../../page/windows/fields.tsx';
 import { parseQuestionQuery } from '../../run/questions/question.ts';
 import {
   type AnswerChoiceJson,
@@ -28,7 +28,7 @@ export function AnswerFields(props: { readonly beat: StopJson; readonly onChange
   const [written, setWritten] = useState<{ readonly [W in typeof way]?: Answers }>({});
   return (
     <>
-      <ChoiceField
+      <SelectField
         label={author.answeredBy}
         value={way}
         options={(['choices', 'servers', 'index'] as const).map((value) => ({ value, label: author.ways[value] }))}
@@ -220,7 +220,7 @@ interface ConditionProps {
 /** A condition or value of the run, and what is wrong with it while it is written. */
 function Condition({ label, value, example, kind, isOfEach, onChange }: ConditionProps) {
   const { queryProblem } = useText();
-  const { servers } = useTimeline().spec;
+  const { servers } = useCurrentTimeline().spec;
   const [written, setWritten] = useState(value);
   const read = (text: string) => parseQuestionQuery(text, servers, kind, isOfEach);
   const parsed = written === '' ? null : read(written);

@@ -3,15 +3,15 @@ import './author.css';
 import { useId, useState } from 'react';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { appStore, useApp } from '../../page/state/hooks.ts';
+import { appStore, useAppState } from '../../page/state/hooks.ts';
 import { closeDialog } from '../../page/state/open-dialog.ts';
-import { goToBeat } from '../../page/state/presenting.ts';
-import { scenarioOf } from '../../page/state/session.ts';
+import { seekToStop } from '../../page/state/presenting.ts';
+import { toScenarioWithActions } from '../../page/state/session.ts';
 import { type App, currentTimeline } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
-import { CheckField } from '../../page/windows/fields.tsx';
-import { saveScenario } from '../../page/windows/save-file.ts';
-import { Problems, Window } from '../../page/windows/window.tsx';
+import { CheckboxField } from '../../page/windows/fields.tsx';
+import { ModalDialog, ValidationErrorList } from '../../page/windows/modal-dialog.tsx';
+import { downloadScenario } from '../../page/windows/save-file.ts';
 import { type SceneProblem, validateScene } from '../../run/questions/check.ts';
 import { triggerFromJson } from '../../run/scenario/action-json.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
@@ -28,12 +28,12 @@ const NO_BEATS: readonly StopJson[] = [];
 export default function AuthorWindow() {
   const { author, sceneProblem } = useText();
   const placeText = usePlaceText();
-  const beats = useApp((state) => state.scenario.beats) ?? NO_BEATS;
-  const title = useApp((state) => state.scenario.title) ?? '';
+  const beats = useAppState((state) => state.scenario.beats) ?? NO_BEATS;
+  const title = useAppState((state) => state.scenario.title) ?? '';
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [told, setTold] = useState('');
   const [open, setOpen] = useState<number | null>(null);
-  const { broken = [], secret = false } = useApp((state) => state.scenario);
+  const { broken = [], secret = false } = useAppState((state) => state.scenario);
   const change = (next: readonly StopJson[], more?: Pick<Scenario, 'title' | 'secret'>): boolean => {
     const wrong = setBeats(appStore, next, more);
     setProblems(wrong);
@@ -52,14 +52,14 @@ export default function AuthorWindow() {
     setTold(found.length === 0 ? author.fine : '');
   };
   return (
-    <Window title={author.title} wide>
+    <ModalDialog title={author.title} wide>
       <p className="window-note">{author.about}</p>
       <label className="author-line">
         {author.sceneTitle}
         <input value={title} onChange={(event) => change(beats, { title: event.target.value })} />
       </label>
       {broken.length > 0 && (
-        <CheckField label={author.secret} checked={secret} onChange={(next) => change(beats, { secret: next })} />
+        <CheckboxField label={author.secret} checked={secret} onChange={(next) => change(beats, { secret: next })} />
       )}
       <div className="share-row">
         <Button className="button primary" onClick={add}>
@@ -68,11 +68,11 @@ export default function AuthorWindow() {
         <Button className="button" onClick={check}>
           {author.check}
         </Button>
-        <Button className="button" onClick={saveScenario}>
+        <Button className="button" onClick={downloadScenario}>
           {author.save}
         </Button>
       </div>
-      <Problems problems={problems} />
+      <ValidationErrorList problems={problems} />
       <p role="status">{told}</p>
       <h3>{author.stops}</h3>
       <ol className="author-beats">
@@ -86,7 +86,7 @@ export default function AuthorWindow() {
               <Button
                 onClick={() => {
                   closeDialog();
-                  goToBeat(appStore, place);
+                  seekToStop(appStore, place);
                 }}
               >
                 {author.go}
@@ -104,7 +104,7 @@ export default function AuthorWindow() {
           </li>
         ))}
       </ol>
-    </Window>
+    </ModalDialog>
   );
 }
 
@@ -236,7 +236,7 @@ function inOrder(timeline: Timeline, beats: readonly StopJson[]): readonly StopJ
 /** The branch on show as a scene of its own, and what is missing in it or not possible. */
 function checkScene(app: App): readonly SceneProblem[] {
   const state = app.getState();
-  const scenario: Scenario = scenarioOf(state.scenario, currentTimeline(state));
+  const scenario: Scenario = toScenarioWithActions(state.scenario, currentTimeline(state));
   return validateScene(Timeline.of(scenarioToSpec(scenario)), scenario);
 }
 

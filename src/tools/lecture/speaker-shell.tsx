@@ -1,21 +1,32 @@
 import './speaker.css';
 import { useEffect, useMemo, useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
-import { guessText, rightGuess, useWords } from '../../page/headline/said.ts';
-import { serversOf } from '../../page/menus/who.ts';
+import { formatGuess, toCorrectGuess, useTextContext } from '../../page/headline/headline-content.ts';
+import { listServerAddresses } from '../../page/menus/topology.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { pageAddress } from '../../page/shared/page-address.ts';
-import { planOf, useSceneTitle } from '../../page/shared/playlist-plan.ts';
-import { ToolParts } from '../../page/shared/tool-parts.tsx';
-import { RoomPicture } from '../../page/shell/room.tsx';
-import { joinWindows } from '../../page/state/audience.ts';
-import { planOf as restingPlan } from '../../page/state/branching.ts';
-import { display, setHand, useDisplay, wipeStrokes } from '../../page/state/display.ts';
-import { appStore, useApp, useMoment } from '../../page/state/hooks.ts';
-import { neighbourOf, openRef, presentedIn } from '../../page/state/playlist.ts';
-import { backToScene, goToBeat, lastStop, leaveRoom, turn } from '../../page/state/presenting.ts';
-import { rightAnswer } from '../../page/state/quiz.ts';
-import { useSay, useText } from '../../page/state/text.ts';
+import { getPageBaseUrl } from '../../page/shared/page-url.ts';
+import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist-schedule.ts';
+import { ToolSlot } from '../../page/shared/tool-slot.tsx';
+import { PresentationPicture } from '../../page/shell/presentation-view.tsx';
+import { syncPresentationWindows } from '../../page/state/audience.ts';
+import { findOriginalSceneBranch } from '../../page/state/branching.ts';
+import { appStore, useAppState, useWorldAtCursor } from '../../page/state/hooks.ts';
+import { getAdjacentScene, getPresentationPosition, openSceneByRef } from '../../page/state/playlist.ts';
+import {
+  clearPenStrokes,
+  overlayStore,
+  toggleAnnotationTool,
+  useOverlayState,
+} from '../../page/state/presentation-overlay.ts';
+import {
+  exitPresentationMode,
+  findStopAtOrBeforeCursor,
+  navigateByArrowKey,
+  returnToOriginalScene,
+  seekToStop,
+} from '../../page/state/presenting.ts';
+import { computeCorrectAnswer } from '../../page/state/quiz.ts';
+import { useSceneTextLocalizer, useText } from '../../page/state/text.ts';
 import { formatSceneRef } from '../../run/scenario/playlist.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import { fillTemplate } from '../../texts/text.ts';
@@ -23,20 +34,20 @@ import { fillTemplate } from '../../texts/text.ts';
 /** What only the speaker sees: the room's picture, small, notes, the expected answer, what comes next, and the clock. */
 export default function SpeakerShell() {
   const { leave, speaker } = useText().stage;
-  const isHeld = useDisplay((state) => state.frozen);
-  const isWhatIf = useApp((state) => restingPlan(state) !== null);
-  useEffect(() => joinWindows(appStore), []);
+  const isHeld = useOverlayState((state) => state.frozen);
+  const isWhatIf = useAppState((state) => findOriginalSceneBranch(state) !== null);
+  useEffect(() => syncPresentationWindows(appStore), []);
   return (
     <main className="speaker" aria-label={speaker.title}>
       <header className="speaker-head">
         <h1>{speaker.title}</h1>
-        <Button className="quiet" onClick={() => leaveRoom(appStore)}>
+        <Button className="quiet" onClick={() => exitPresentationMode(appStore)}>
           {leave}
         </Button>
       </header>
       <section className="speaker-picture">
         <div className={isHeld ? 'speaker-frame held' : 'speaker-frame'}>
-          <RoomPicture />
+          <PresentationPicture />
         </div>
         <Controls isHeld={isHeld} />
         <Overview />
@@ -44,7 +55,7 @@ export default function SpeakerShell() {
       <section className="speaker-side">
         <SpeakerClock />
         <SpeakerPlaylist />
-        <ToolParts at="speakerNotes" />
+        <ToolSlot at="speakerNotes" />
         {isWhatIf ? <p>{speaker.resting}</p> : <SpeakerNotes />}
       </section>
     </main>
@@ -54,23 +65,23 @@ export default function SpeakerShell() {
 function Controls({ isHeld }: { readonly isHeld: boolean }) {
   const { stage } = useText();
   const { speaker } = stage;
-  const isBlank = useDisplay((state) => state.blank);
-  const hand = useDisplay((state) => state.hand);
+  const isBlank = useOverlayState((state) => state.blank);
+  const hand = useOverlayState((state) => state.hand);
   const [told, setTold] = useState('');
   const openRoom = (): void => {
     const hash = '#/scene/first-election?m=stage&p=follow';
-    const opened = window.open(`${pageAddress().url.replace(/#.*$/, '')}${hash}`, 'raftlight-room', 'popup');
+    const opened = window.open(`${getPageBaseUrl().url.replace(/#.*$/, '')}${hash}`, 'raftlight-room', 'popup');
     setTold(opened === null ? speaker.refused : speaker.opened);
   };
   const controls: readonly (readonly [words: string, deed: () => void, isPressed?: boolean])[] = [
-    [speaker.previous, () => turn(appStore, -1)],
-    [speaker.next, () => turn(appStore, 1)],
-    [isBlank ? speaker.unblank : speaker.blank, () => display.setState({ blank: !isBlank }), isBlank],
-    [isHeld ? speaker.unhold : speaker.hold, () => display.setState({ frozen: !isHeld }), isHeld],
-    [speaker.pointer, () => setHand('pointer'), hand === 'pointer'],
-    [speaker.pen, () => setHand('pen'), hand === 'pen'],
-    [speaker.wipe, wipeStrokes],
-    [speaker.back, () => backToScene(appStore)],
+    [speaker.previous, () => navigateByArrowKey(appStore, -1)],
+    [speaker.next, () => navigateByArrowKey(appStore, 1)],
+    [isBlank ? speaker.unblank : speaker.blank, () => overlayStore.setState({ blank: !isBlank }), isBlank],
+    [isHeld ? speaker.unhold : speaker.hold, () => overlayStore.setState({ frozen: !isHeld }), isHeld],
+    [speaker.pointer, () => toggleAnnotationTool('pointer'), hand === 'pointer'],
+    [speaker.pen, () => toggleAnnotationTool('pen'), hand === 'pen'],
+    [speaker.wipe, clearPenStrokes],
+    [speaker.back, () => returnToOriginalScene(appStore)],
     [speaker.open, openRoom],
   ];
   return (
@@ -100,8 +111,8 @@ const NO_BEATS = [] as const;
 /** All stops, each a jump. */
 function Overview() {
   const { speaker } = useText().stage;
-  const say = useSay();
-  const beats = useApp((state) => state.scenario.beats) ?? NO_BEATS;
+  const say = useSceneTextLocalizer();
+  const beats = useAppState((state) => state.scenario.beats) ?? NO_BEATS;
   return (
     <nav aria-label={speaker.overview} className="speaker-overview">
       <h2>{speaker.overview}</h2>
@@ -109,7 +120,7 @@ function Overview() {
         {beats.map((beat, place) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a beat is its place
           <li key={place}>
-            <Button onClick={() => goToBeat(appStore, place)}>{say(beat.question ?? beat.text)}</Button>
+            <Button onClick={() => seekToStop(appStore, place)}>{say(beat.question ?? beat.text)}</Button>
           </li>
         ))}
       </ol>
@@ -174,24 +185,24 @@ function SpeakerClock() {
 function SpeakerPlaylist() {
   const { playlists: words } = useText();
   const titleOf = useSceneTitle();
-  const view = useApp((state) => state.view);
-  const source = useApp((state) => state.source);
-  const here = presentedIn({ view, source });
+  const view = useAppState((state) => state.view);
+  const source = useAppState((state) => state.source);
+  const here = getPresentationPosition({ view, source });
   if (here === null) return null;
-  const plan = planOf(here.list);
-  const due = plan[here.place];
+  const plan = buildPlaylistSchedule(here.list);
+  const due = plan[here.index];
   const all = plan[plan.length - 1]?.to ?? 0;
   return (
     <nav className="speaker-playlist" aria-label={words.region}>
       <p>{due !== undefined && words.planned(due.from, due.to, all)}</p>
       <details>
-        <summary>{words.placeSaid(here.place + 1, here.list.length)}</summary>
+        <summary>{words.placeSaid(here.index + 1, here.list.length)}</summary>
         <ol>
           {plan.map(({ ref, from }, place) => (
             <li key={formatSceneRef(ref)}>
               <Button
-                aria-current={place === here.place ? 'true' : undefined}
-                onClick={() => void openRef(appStore, ref)}
+                aria-current={place === here.index ? 'true' : undefined}
+                onClick={() => void openSceneByRef(appStore, ref)}
               >
                 {titleOf(ref)} <small>{words.from(from)}</small>
               </Button>
@@ -207,9 +218,9 @@ function SpeakerPlaylist() {
 function SpeakerNotes() {
   const { stage } = useText();
   const { speaker } = stage;
-  const say = useSay();
-  const beats = useApp((state) => state.scenario.beats) ?? [];
-  const place = useApp(() => lastStop(appStore)?.beat ?? -1);
+  const say = useSceneTextLocalizer();
+  const beats = useAppState((state) => state.scenario.beats) ?? [];
+  const place = useAppState(() => findStopAtOrBeforeCursor(appStore)?.beat ?? -1);
   const beat = beats[place];
   const next = beats[place + 1];
   const afterwards = useAfterwards();
@@ -228,14 +239,14 @@ function SpeakerNotes() {
 
 /** What a room is likely to ask about the first two servers that a stop names, each ready for one click. */
 function WhatIfs({ beat }: { readonly beat: StopJson }) {
-  const { text, name } = useWords();
-  const { world } = useMoment();
+  const { text, name } = useTextContext();
+  const { world } = useWorldAtCursor();
   const said = `${beat.question?.en ?? ''} ${beat.text.en}`.split(/\W+/);
   const named = world.hosts.filter(({ address, state }) => state.kind !== 'client' && said.includes(name(address)));
   const offers = named.slice(0, 2).flatMap(({ address: server, up }): (readonly [string, ClusterAction])[] => {
     const { crash, restart, cutOff } = text.firstSteps.next;
     const who = { who: name(server) };
-    const groups = [[server], serversOf(world).filter((other) => other !== server)];
+    const groups = [[server], listServerAddresses(world).filter((other) => other !== server)];
     if (!up) return [[fillTemplate(restart, who), { do: 'restart', server }]];
     const cuts = world.links.some(({ cut }) => cut)
       ? []
@@ -261,28 +272,28 @@ function WhatIfs({ beat }: { readonly beat: StopJson }) {
 function useAfterwards(): string {
   const { stage, playlists } = useText();
   const titleOf = useSceneTitle();
-  const view = useApp((state) => state.view);
-  const source = useApp((state) => state.source);
-  const next = neighbourOf({ view, source }, 1);
+  const view = useAppState((state) => state.view);
+  const source = useAppState((state) => state.source);
+  const next = getAdjacentScene({ view, source }, 1);
   return next === null ? stage.speaker.nothingNext : playlists.next(titleOf(next));
 }
 
 /** What the run will say. */
 function Expected({ beat, json }: { readonly beat: number; readonly json: StopJson }) {
   const { stage, quiz } = useText();
-  const say = useSay();
-  const words = useWords();
-  const branch = useApp((state) => state.branchId);
-  const scenario = useApp((state) => state.scenario);
+  const say = useSceneTextLocalizer();
+  const words = useTextContext();
+  const branch = useAppState((state) => state.branchId);
+  const scenario = useAppState((state) => state.scenario);
   const answer = useMemo(() => {
     const state = appStore.getState();
-    return state.branchId === branch && state.scenario === scenario ? rightAnswer(state, beat) : null;
+    return state.branchId === branch && state.scenario === scenario ? computeCorrectAnswer(state, beat) : null;
   }, [beat, branch, scenario]);
-  const right = rightGuess(answer);
+  const right = toCorrectGuess(answer);
   return (
     <>
       <p>
-        <b>{stage.speaker.expected}:</b> {right === null ? quiz.undecided : guessText(words, json, right)}
+        <b>{stage.speaker.expected}:</b> {right === null ? quiz.undecided : formatGuess(words, json, right)}
       </p>
       {json.because !== undefined && <p>{say(json.because)}</p>}
     </>

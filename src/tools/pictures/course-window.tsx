@@ -1,18 +1,18 @@
 import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { useWords, type Words } from '../../page/headline/said.ts';
+import { type TextContext, useTextContext } from '../../page/headline/headline-content.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { frameCode, inHtml, opensOnlyHere, pageAddress } from '../../page/shared/page-address.ts';
-import { planOf, useSceneTitle } from '../../page/shared/playlist-plan.ts';
+import { buildIframeHtml, escapeHtml, getPageBaseUrl, isLocalUrl } from '../../page/shared/page-url.ts';
+import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist-schedule.ts';
 import { appStore } from '../../page/state/hooks.ts';
-import { keepTrying } from '../../page/state/missing.ts';
 import type { DialogRequest } from '../../page/state/open-dialog.ts';
-import { quietPauses } from '../../page/state/patience.ts';
-import { inPlaceOf } from '../../page/state/quiz.ts';
-import { fileNameOf } from '../../page/state/share.ts';
-import { namesOf, useText } from '../../page/state/text.ts';
-import { saveFile } from '../../page/windows/save-file.ts';
-import { FrameNote, Window } from '../../page/windows/window.tsx';
+import { withReplacedScenario } from '../../page/state/quiz.ts';
+import { loadWithRetry } from '../../page/state/resource-loading.ts';
+import { titleToFileName } from '../../page/state/share.ts';
+import { getHostNamer, useText } from '../../page/state/text.ts';
+import { createBackgroundYielder } from '../../page/state/yielding.ts';
+import { ModalDialog, SandboxWarning } from '../../page/windows/modal-dialog.tsx';
+import { downloadFile } from '../../page/windows/save-file.ts';
 import { quizToCsv, quizToGift } from '../../run/questions/quiz-files.ts';
 import { formatPlaylist, formatSceneRef, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
@@ -42,27 +42,27 @@ export default function CourseWindow({ request: { name, list } }: { readonly req
   const titleOf = useSceneTitle();
   const stops = useStopsOf(list);
   const [paper, setPaper] = useState<Printed | null>(null);
-  const scenes = planOf(list).map(({ ref, from, to }, place): Planned => {
+  const scenes = buildPlaylistSchedule(list).map(({ ref, from, to }, place): Planned => {
     return { ref, title: titleOf(ref), minutes: `${from}–${to}`, stops: stops?.[place] ?? [] };
   });
-  const { url } = pageAddress();
+  const { url } = getPageBaseUrl();
   const [first] = list;
   const hash = first === undefined ? '' : hashOf(first, list.length > 1 ? { list: formatPlaylist(list) } : {});
-  const file = fileNameOf(name) || 'raftlight';
+  const file = titleToFileName(name) || 'raftlight';
   const frames = framesOf(scenes, text);
   const asking = scenes.filter((scene) => itemsOf(scene).length > 0);
   const gift = (): string => asking.map((scene) => quizToGift(scene.title, itemsOf(scene), quiz)).join('\n');
   const ways = [
-    [quiz.saveGift, () => saveFile(`${file}.gift.txt`, gift())],
-    [quiz.saveCsv, () => saveFile(`${file}.csv`, quizToCsv(quiz.columns, scenes.flatMap(itemsOf)), 'text/csv')],
+    [quiz.saveGift, () => downloadFile(`${file}.gift.txt`, gift())],
+    [quiz.saveCsv, () => downloadFile(`${file}.csv`, quizToCsv(quiz.columns, scenes.flatMap(itemsOf)), 'text/csv')],
     [handout.print.handout, () => setPaper({ kind: 'handout', title: name, hash, scenes })],
     [handout.print.key, () => setPaper({ kind: 'key', title: name, hash, scenes })],
   ] as const;
-  const savePage = (): void => saveFile(`${file}.html`, pageOf(name, url + hash, scenes, text), 'text/html');
+  const savePage = (): void => downloadFile(`${file}.html`, pageOf(name, url + hash, scenes, text), 'text/html');
   return (
-    <Window title={course.title + text.common.signs.colon + name} wide>
-      <FrameNote />
-      {opensOnlyHere(url) && <p className="window-note">{embed.onlyHere}</p>}
+    <ModalDialog title={course.title + text.common.signs.colon + name} wide>
+      <SandboxWarning />
+      {isLocalUrl(url) && <p className="window-note">{embed.onlyHere}</p>}
       <ToCopy label={course.link} value={url + hash} rows={1} />
       <ToCopy label={course.frames} value={frames} rows={2}>
         <Button className="button" onClick={savePage}>
@@ -83,7 +83,7 @@ export default function CourseWindow({ request: { name, list } }: { readonly req
       <h3>{course.plan}</h3>
       <Plan scenes={scenes} isCounted={stops !== null} />
       {paper !== null && <PrintedPaper paper={paper} />}
-    </Window>
+    </ModalDialog>
   );
 }
 
@@ -154,24 +154,24 @@ function ToCopy(props: {
 
 /** The stops of each scene, with its questions and their answers; null until all scenes have been played. */
 function useStopsOf(list: Playlist): readonly (readonly PrintedStop[])[] | null {
-  const [words] = useState(useWords());
+  const [words] = useState(useTextContext());
   const [stops, setStops] = useState<readonly (readonly PrintedStop[])[] | null>(null);
   useEffect(() => {
-    void keepTrying('scene', () => playAll(list, words)).then(setStops);
+    void loadWithRetry('scene', () => playAll(list, words)).then(setStops);
   }, [list, words]);
   return stops;
 }
 
-async function playAll(list: Playlist, words: Words): Promise<readonly (readonly PrintedStop[])[]> {
-  const pause = quietPauses();
+async function playAll(list: Playlist, words: TextContext): Promise<readonly (readonly PrintedStop[])[]> {
+  const pause = createBackgroundYielder();
   const all: (readonly PrintedStop[])[] = [];
   for (const ref of list) {
     const scene = await loadSceneScenario(ref.id, ref.variant);
     if (!scene.ok) throw new Error(`the library has no scene ${formatSceneRef(ref)}`);
     const state = appStore.getState();
     if (scene.value.lesson !== undefined) await loadLessonTexts(state.language);
-    const alone = { ...inPlaceOf(state, scene.value), source: { kind: 'scene', ...ref } as const };
-    all.push(await printedStops(alone, { ...words, name: namesOf(scene.value) }, null, false));
+    const alone = { ...withReplacedScenario(state, scene.value), source: { kind: 'scene', ...ref } as const };
+    all.push(await printedStops(alone, { ...words, name: getHostNamer(scene.value) }, null, false));
     await pause(0);
   }
   return all;
@@ -191,8 +191,8 @@ function hashOf({ id, variant }: SceneRef, view: LinkViewOptions): string {
 /** A frame shows one scene, so a list has a heading and a frame for each. */
 function framesOf(scenes: readonly Planned[], { embed }: Messages): string {
   const frames = scenes.map(({ ref, title }) => {
-    const frame = frameCode(pageAddress().url + hashOf(ref, { mode: 'embed' }), embed.frameTitle(title));
-    return scenes.length === 1 ? frame : `<h3>${inHtml(title)}</h3>\n${frame}`;
+    const frame = buildIframeHtml(getPageBaseUrl().url + hashOf(ref, { mode: 'embed' }), embed.frameTitle(title));
+    return scenes.length === 1 ? frame : `<h3>${escapeHtml(title)}</h3>\n${frame}`;
   });
   return frames.join('\n');
 }
@@ -201,13 +201,13 @@ function framesOf(scenes: readonly Planned[], { embed }: Messages): string {
 function pageOf(name: string, link: string, scenes: readonly Planned[], text: Messages): string {
   const { columns, plan } = text.figures.course;
   const row = (tag: string, cells: readonly string[]): string =>
-    `<tr>${cells.map((cell) => `<${tag}>${inHtml(cell)}</${tag}>`).join('')}</tr>`;
+    `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join('')}</tr>`;
   return [
     `<!doctype html>\n<html lang="${appStore.getState().language}">\n<meta charset="utf-8">`,
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    `<title>${inHtml(name)}</title>`,
+    `<title>${escapeHtml(name)}</title>`,
     '<style>body { max-width: 60em; margin: auto; padding: 1em; font-family: sans-serif } td, th { padding-right: 1em; text-align: left }</style>',
-    `<h1>${inHtml(name)}</h1>\n<p><a href="${inHtml(link)}">${inHtml(link)}</a></p>\n<h2>${inHtml(plan)}</h2>\n<table>`,
+    `<h1>${escapeHtml(name)}</h1>\n<p><a href="${escapeHtml(link)}">${escapeHtml(link)}</a></p>\n<h2>${escapeHtml(plan)}</h2>\n<table>`,
     row('th', columns.slice(0, 2)),
     ...scenes.map(({ minutes, title }) => row('td', [minutes, title])),
     `</table>\n${framesOf(scenes, text)}\n`,

@@ -1,14 +1,14 @@
 import './pictures.css';
 import { useEffect, useState } from 'react';
-import { useWords } from '../../page/headline/said.ts';
+import { useTextContext } from '../../page/headline/headline-content.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { opensOnlyHere, pageAddress } from '../../page/shared/page-address.ts';
-import { Paper, printPaper } from '../../page/shared/paper.tsx';
-import { hasQuestions } from '../../page/state/beats.ts';
-import { appStore, useApp } from '../../page/state/hooks.ts';
-import { useText, useTitle } from '../../page/state/text.ts';
-import { ChoiceField } from '../../page/windows/fields.tsx';
-import { fitsCode, QrCode } from '../../page/windows/qr-code.tsx';
+import { getPageBaseUrl, isLocalUrl } from '../../page/shared/page-url.ts';
+import { openPrintDialog, PrintOnlyContent } from '../../page/shared/print-layout.tsx';
+import { appStore, useAppState } from '../../page/state/hooks.ts';
+import { sceneHasQuestions } from '../../page/state/scene-stops.ts';
+import { useScenarioTitle, useText } from '../../page/state/text.ts';
+import { SelectField } from '../../page/windows/fields.tsx';
+import { fitsInQrCode, QrCode } from '../../page/windows/qr-code.tsx';
 import type { FigureName } from '../../picture/figure/picture.ts';
 import { formatSceneLink } from '../../run/scenario/scene-link.ts';
 import { figureNames } from './picture-settings.tsx';
@@ -27,11 +27,11 @@ export type Printed =
 
 /** The stops of the scene on show on paper. */
 export function HandoutPart({ onPrint }: { readonly onPrint: (paper: Printed) => void }) {
-  const words = useWords();
-  const title = useTitle();
+  const words = useTextContext();
+  const title = useScenarioTitle();
   const { handout } = words.text.figures;
   const [view, setView] = useState<FigureName | null>(null);
-  const kinds = useApp(hasQuestions) ? (['handout', 'key', 'strip'] as const) : (['strip'] as const);
+  const kinds = useAppState(sceneHasQuestions) ? (['handout', 'key', 'strip'] as const) : (['strip'] as const);
   const names = figureNames(words.text, words.name.isLesson === true);
   const print = async (kind: (typeof kinds)[number]): Promise<void> => {
     const state = appStore.getState();
@@ -49,7 +49,7 @@ export function HandoutPart({ onPrint }: { readonly onPrint: (paper: Printed) =>
     <>
       <h3>{handout.heading}</h3>
       <p className="window-note">{handout.about}</p>
-      <ChoiceField
+      <SelectField
         label={handout.of}
         value={view ?? ''}
         options={[
@@ -71,32 +71,32 @@ export function HandoutPart({ onPrint }: { readonly onPrint: (paper: Printed) =>
 
 /** Puts something on paper, and opens the print window of the browser for each new thing. */
 export function PrintedPaper({ paper }: { readonly paper: Printed }) {
-  useEffect(() => printPaper(paper.kind), [paper]);
+  useEffect(() => openPrintDialog(paper.kind), [paper]);
   if (paper.kind === 'slide') {
     return (
-      <Paper className="slide">
+      <PrintOnlyContent className="slide">
         <Drawn className="slide-picture" svg={paper.svg} />
-      </Paper>
+      </PrintOnlyContent>
     );
   }
   const parts = partsOf(paper.scenes);
   const isList = paper.scenes.length > 1;
   return (
-    <Paper className={paper.kind}>
+    <PrintOnlyContent className={paper.kind}>
       <Head {...paper} />
       {paper.kind === 'strip' && <Strip stops={paper.scenes.flatMap(({ stops }) => stops)} />}
       {paper.kind === 'key' && parts.flat().map((question) => <Key key={question.number} {...question} />)}
       {paper.kind === 'handout' &&
         parts.map((part, nth) => <Part key={part[0]?.number} questions={part} nth={nth} isList={isList} />)}
-    </Paper>
+    </PrintOnlyContent>
   );
 }
 
 /** The name of the scene or list, room for the student's, and the way to the scenes. */
 function Head({ kind, title, hash }: Exclude<Printed, { readonly kind: 'slide' }>) {
   const { quiz, embed, figures, common } = useText();
-  const { url } = pageAddress();
-  const link = opensOnlyHere(url) || hash === null ? null : url + hash;
+  const { url } = getPageBaseUrl();
+  const link = isLocalUrl(url) || hash === null ? null : url + hash;
   return (
     <header>
       <div>
@@ -104,7 +104,7 @@ function Head({ kind, title, hash }: Exclude<Printed, { readonly kind: 'slide' }
         {link !== null && <p>{link}</p>}
         {kind === 'handout' && <p className="printed-name">{quiz.sheetHead}</p>}
       </div>
-      {link !== null && fitsCode(link) && <QrCode url={link} label={embed.qrImage(link)} />}
+      {link !== null && fitsInQrCode(link) && <QrCode url={link} label={embed.qrImage(link)} />}
     </header>
   );
 }

@@ -1,9 +1,9 @@
 import { useEffect, useEffectEvent, useState } from 'react';
+import { getSceneDiagram, getTimestampMode } from '../../page/state/diagram-options.ts';
 import { appStore } from '../../page/state/hooks.ts';
-import { pictureOf, stampsOf } from '../../page/state/picture.ts';
 import { currentTimeline } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
-import { ChoiceField } from '../../page/windows/fields.tsx';
+import { SelectField } from '../../page/windows/fields.tsx';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import {
   DEFAULT_FIGURE_SPAN_US,
@@ -50,14 +50,14 @@ export function usePictureSettings() {
   const choice = choices[place] ?? { name: '', source: 'cluster' };
   const fields = (
     <>
-      <ChoiceField
+      <SelectField
         label={picture.of}
         value={String(place)}
         options={choices.map(({ name }, nth) => ({ value: String(nth), label: name }))}
         onChange={(value) => choose(Number(value))}
       />
       {choice.source !== OWN && (
-        <ChoiceField
+        <SelectField
           label={picture.ground}
           value={theme}
           options={THEMES.map((value) => ({ value, label: picture.grounds[value] }))}
@@ -65,7 +65,7 @@ export function usePictureSettings() {
         />
       )}
       {typeof choice.source === 'string' && (
-        <ChoiceField
+        <SelectField
           label={picture.stretch}
           value={shorter.includes(spanUs) ? String(spanUs) : 'all'}
           options={[...spans, { value: 'all', label: picture.all }]}
@@ -85,7 +85,7 @@ export function figureNames({ shell, lessons }: Messages, isLesson: boolean): { 
 
 function choicesNow(text: Messages): readonly Picturable[] {
   const names = figureNames(text, appStore.getState().scenario.lesson !== undefined);
-  const picture = pictureOf(appStore.getState().scenario);
+  const picture = getSceneDiagram(appStore.getState().scenario);
   const parts: Picturable[] =
     ownPicture() === null || picture === 'none' ? [] : [{ name: text.pictures.names[picture], source: OWN }];
   return [
@@ -123,5 +123,5 @@ export function subjectNow({ spanUs }: PictureSettings): FigureInput {
   const { scenario, language, cursor } = state;
   const fromUs = getSpanStartUs(cursor.atUs, spanUs);
   const subject = createFigureInput(scenario, currentTimeline(state), cursor, fromUs, getMessages(language));
-  return { ...subject, stamps: stampsOf(scenario) };
+  return { ...subject, stamps: getTimestampMode(scenario) };
 }

@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { Button } from '../../page/shared/button.tsx';
 import { appStore } from '../../page/state/hooks.ts';
 import { useText } from '../../page/state/text.ts';
-import { ChoiceField } from '../../page/windows/fields.tsx';
-import { saveFile } from '../../page/windows/save-file.ts';
-import { FrameNote, Problems, Window } from '../../page/windows/window.tsx';
+import { SelectField } from '../../page/windows/fields.tsx';
+import { ModalDialog, SandboxWarning, ValidationErrorList } from '../../page/windows/modal-dialog.tsx';
+import { downloadFile } from '../../page/windows/save-file.ts';
 import { type ExportFormatName, FIGURE_EXPORTERS } from '../../picture/figure/picture.ts';
 import { svgTextToPng } from '../../picture/marks/svg-file.ts';
 import { HandoutPart, type Printed, PrintedPaper } from './handout.tsx';
@@ -26,8 +26,8 @@ export default function PictureWindow() {
   const svg = useSvg(settings, () => tell(figures.picture.failed));
   const [paper, print] = useState<Printed | null>(null);
   return (
-    <Window title={figures.title} wide>
-      <FrameNote />
+    <ModalDialog title={figures.title} wide>
+      <SandboxWarning />
       <div className="picture-sides" data-first="">
         {svg === null ? (
           <div className="picture-shown" />
@@ -36,7 +36,7 @@ export default function PictureWindow() {
         )}
         <div>
           {fields}
-          <Problems problems={problem === null ? [] : [problem]} />
+          <ValidationErrorList problems={problem === null ? [] : [problem]} />
           {svg !== null && <PicturePart settings={settings} svg={svg} onProblem={tell} onPrint={print} />}
           {typeof source === 'string' && cursor.atUs > 0 && (
             <RecordingPart settings={settings} view={source} onProblem={tell} />
@@ -45,7 +45,7 @@ export default function PictureWindow() {
         </div>
       </div>
       {paper !== null && <PrintedPaper paper={paper} />}
-    </Window>
+    </ModalDialog>
   );
 }
 
@@ -73,12 +73,16 @@ function PicturePart({
   const textAs = (format: ExportFormatName): string =>
     isFigure && format !== 'svg' ? FIGURE_EXPORTERS[format](subjectNow(settings), { view: source, theme }) : svg;
   const saveText = (format: ExportFormatName): void =>
-    saveFile(`${fileNameOf(settings)}.${format}`, textAs(format), format === 'svg' ? 'image/svg+xml' : 'text/plain');
+    downloadFile(
+      `${fileNameOf(settings)}.${format}`,
+      textAs(format),
+      format === 'svg' ? 'image/svg+xml' : 'text/plain',
+    );
   const savePng = async (): Promise<void> => {
     onProblem(null);
     try {
       const png = await svgTextToPng(svg, width);
-      saveFile(`${fileNameOf(settings)}.png`, png, 'image/png');
+      downloadFile(`${fileNameOf(settings)}.png`, png, 'image/png');
     } catch {
       onProblem(picture.failed);
     }
@@ -88,7 +92,7 @@ function PicturePart({
     <>
       <h3>{picture.heading}</h3>
       {isFigure && <p className="window-note">{picture.about}</p>}
-      <ChoiceField
+      <SelectField
         label={picture.width}
         value={String(width)}
         options={WIDTHS.map((value) => ({ value: String(value), label: picture.pixels(value) }))}

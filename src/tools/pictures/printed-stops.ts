@@ -1,10 +1,10 @@
 import { formatMs } from '../../base/time.ts';
-import type { Words } from '../../page/headline/said.ts';
-import { stampsOf } from '../../page/state/picture.ts';
-import { sceneAlone, stopsOf } from '../../page/state/quiz.ts';
+import type { TextContext } from '../../page/headline/headline-content.ts';
+import { getTimestampMode } from '../../page/state/diagram-options.ts';
+import { findAllSceneStops, withUnmodifiedScene } from '../../page/state/quiz.ts';
 import { currentTimeline } from '../../page/state/store.ts';
 import type { AppState } from '../../page/state/types.ts';
-import { quizItems } from '../../page/windows/quiz-items.ts';
+import { buildQuizItems } from '../../page/windows/quiz-items.ts';
 import { listKnownPeers } from '../../picture/figure/connections.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from '../../picture/figure/picture.ts';
@@ -32,14 +32,14 @@ const STRIP_ROOM = 400;
 /** The stops of the scene on show, each as its own run has it. `view`: null for what each is about. A handout has pictures only at questions. */
 export async function printedStops(
   state: AppState,
-  words: Words,
+  words: TextContext,
   view: FigureName | null,
   isStrip: boolean,
 ): Promise<readonly PrintedStop[]> {
-  const scene = sceneAlone(state);
-  const stops = stopsOf(scene);
+  const scene = withUnmodifiedScene(state);
+  const stops = findAllSceneStops(scene);
   const timeline = currentTimeline(scene);
-  const items = await quizItems(state, words);
+  const items = await buildQuizItems(state, words);
   const viewsAt = (json: StopJson, subject: FigureInput): readonly FigureName[] => {
     if (!isStrip && json.question === undefined) return [];
     return view === null ? viewsOf(json, subject) : [view];
@@ -53,14 +53,14 @@ export async function printedStops(
     const fromUs = words.name.isLesson === true && step <= SHORT ? 0 : hasNews ? before : getSpanStartUs(atUs);
     const subject = {
       ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.text),
-      stamps: stampsOf(state.scenario),
+      stamps: getTimestampMode(state.scenario),
       isAsking: !isStrip && json.question !== undefined,
       ...(isStrip && { room: STRIP_ROOM }),
     };
     const views = viewsAt(json, subject);
     const pictures = views.map((name) => ({ view: name, svg: figureToSvg(FIGURE_BUILDERS[name](subject), 'light') }));
     const item = items.find((one) => one.beat === beat) ?? null;
-    return [{ beat, time: formatMs(atUs), text: words.say(json.text), pictures, item }];
+    return [{ beat, time: formatMs(atUs), text: words.localize(json.text), pictures, item }];
   });
 }
 

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../page/shared/button.tsx';
 import { useText } from '../../page/state/text.ts';
-import { ChoiceField } from '../../page/windows/fields.tsx';
-import { saveFile } from '../../page/windows/save-file.ts';
+import { SelectField } from '../../page/windows/fields.tsx';
+import { downloadFile } from '../../page/windows/save-file.ts';
 import type { FigureName } from '../../picture/figure/picture.ts';
 import { fileNameOf, type PictureSettings, subjectNow } from './picture-settings.tsx';
 import { lengthOf, record } from './recorder.ts';
@@ -52,7 +52,7 @@ export function RecordingPart({ settings, view, onProblem }: Props) {
     try {
       const [grain, open] = await filmOf(kind);
       const film = await record({ subject, view, theme: settings.theme, paceUs }, grain, open, onShare);
-      if (film instanceof Blob) saveFile(`${fileNameOf(settings)}.${kind}`, film, film.type);
+      if (film instanceof Blob) downloadFile(`${fileNameOf(settings)}.${kind}`, film, film.type);
       else if (film === 'impossible') onProblem(recording.impossible(KINDS[kind]));
     } catch {
       onProblem(recording.failed);
@@ -63,7 +63,7 @@ export function RecordingPart({ settings, view, onProblem }: Props) {
     <>
       <h3>{recording.heading}</h3>
       <p className="window-note">{recording.about(Math.round(lengthOf({ subject, paceUs })))}</p>
-      <ChoiceField
+      <SelectField
         label={recording.pace}
         value={String(paceUs)}
         options={possible.map((pace) => ({ value: String(pace), label: picture.ms(pace / 1000) }))}

@@ -1,5 +1,5 @@
 import { appStore } from '../../page/state/hooks.ts';
-import { isInRoom } from '../../page/state/store.ts';
+import { isPresentationMode } from '../../page/state/store.ts';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import { inlineComputedStyles, serializeSvg, setAttributes } from '../../picture/marks/svg-file.ts';
 
@@ -27,7 +27,7 @@ async function takePicture(theme: FigureTheme): Promise<string> {
   const state = appStore.getState();
   const { view } = state;
   document.body.classList.add('is-pictured');
-  appStore.setState({ view: { ...view, theme, ...(!isInRoom(state) && { mode: 'stage' }) } });
+  appStore.setState({ view: { ...view, theme, ...(!isPresentationMode(state) && { mode: 'stage' }) } });
   try {
     const [room, fonts] = await Promise.all([settledRoom(), fontFaces()]);
     return serializeSvg(drawingOfRoom(room, fonts));

@@ -1,30 +1,34 @@
 import { Button } from '../../page/shared/button.tsx';
-import { later } from '../../page/shared/later.ts';
-import { useApp } from '../../page/state/hooks.ts';
+import { lazyComponent } from '../../page/shared/lazy-component.ts';
+import { useAppState } from '../../page/state/hooks.ts';
 import { openDialog } from '../../page/state/open-dialog.ts';
-import { useText, useTitle } from '../../page/state/text.ts';
-import type { Slots, Tool } from '../../page/state/tool.ts';
+import { useScenarioTitle, useText } from '../../page/state/text.ts';
+import type { ToolPlugin, ToolSlotProps } from '../../page/state/tool.ts';
 
 declare module '../../page/state/open-dialog.ts' {
-  interface Windows {
+  interface DialogParams {
     picture: object;
-    course: Slots['scenes'];
+    course: ToolSlotProps['scenes'];
   }
 }
 
 const open = (): void => openDialog({ kind: 'picture' });
 
 /** Saves pictures, recordings and handouts, and all that a course needs of some scenes. */
-export const pictures: Tool = {
+export const pictures: ToolPlugin = {
   windows: {
-    picture: later(() => import('./picture-window.tsx'), 'window'),
-    course: later(() => import('./course-window.tsx'), 'window'),
+    picture: lazyComponent(() => import('./picture-window.tsx'), 'window'),
+    course: lazyComponent(() => import('./course-window.tsx'), 'window'),
   },
   parts: { share: WayToPictures, scenes: WayToCourse },
   commands: ({ kind }, { item }) => (kind === 'cluster' ? [item('picture', open)] : []),
 };
 
-function WayToCourse({ name, list, isButton = list.length > 1 }: Slots['scenes'] & { readonly isButton?: boolean }) {
+function WayToCourse({
+  name,
+  list,
+  isButton = list.length > 1,
+}: ToolSlotProps['scenes'] & { readonly isButton?: boolean }) {
   const { figures, common } = useText();
   return (
     <Button
@@ -39,8 +43,8 @@ function WayToCourse({ name, list, isButton = list.length > 1 }: Slots['scenes']
 
 function WayToPictures() {
   const { figures } = useText();
-  const source = useApp((state) => state.source);
-  const title = useTitle();
+  const source = useAppState((state) => state.source);
+  const title = useScenarioTitle();
   return (
     <>
       <h3>{figures.title}</h3>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Fact, World } from '../../../src/engine/cluster/types.ts';
-import { scenarioOf } from '../../../src/page/state/session.ts';
+import { toScenarioWithActions } from '../../../src/page/state/session.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
@@ -119,7 +119,7 @@ describe('an action that is repeated', () => {
     const branch = timeline.branch(step, [{ place: { afterStep: step }, action: { do: 'crash', server: 3 } }]);
     branch.extendTo({ atUs: 2_500_000 });
     expect(factsOf(branch, 'OrderGiven').length).toBe(51);
-    const scenario = scenarioOf({ raftlight: 1, servers: 3 }, branch);
+    const scenario = toScenarioWithActions({ raftlight: 1, servers: 3 }, branch);
     expect(scenario.actions?.map((action) => action.do)).toEqual(['submit', 'crash']);
   });
 

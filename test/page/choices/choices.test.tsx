@@ -2,7 +2,7 @@ import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
-import { startScheduling, stopScheduling } from '../../../src/page/choices/scheduling.ts';
+import { startManualScheduling, stopManualScheduling } from '../../../src/page/choices/scheduling.ts';
 import Inspector from '../../../src/page/details/inspector.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openRun, select, timeline } from '../page.tsx';
@@ -11,7 +11,7 @@ import { app, openRun, select, timeline } from '../page.tsx';
 beforeAll(() => import('../../../src/page/choices/choices-panel.tsx'));
 
 beforeEach(() => {
-  act(stopScheduling);
+  act(stopManualScheduling);
   openRun({ servers: 3 });
   render(<Inspector />);
 });
@@ -21,7 +21,7 @@ const panel = () => screen.findByRole('region', { name: en.choices.region });
 const deeds = () => timeline().appliedActions.map(({ action }) => action);
 
 async function scheduling(): Promise<HTMLElement> {
-  act(startScheduling);
+  act(startManualScheduling);
   return panel();
 }
 

@@ -2,7 +2,7 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import Inspector from '../../../src/page/details/inspector.tsx';
-import { selectCurrentEvent } from '../../../src/page/menus/commands.ts';
+import { toggleCurrentEventSelection } from '../../../src/page/menus/commands.ts';
 import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
 import { LogsView } from '../../../src/picture/logs/logs-view.tsx';
 import { computeCausalCones } from '../../../src/run/timeline/cones.ts';
@@ -26,7 +26,7 @@ it('the selected event lights who could have led to it and who knows of it, in t
       <Inspector />
     </>,
   );
-  act(() => selectCurrentEvent(app()));
+  act(() => toggleCurrentEventSelection(app()));
   const cones = computeCausalCones(timeline().index, 2, 6);
   seekStep(Math.max(...(cones?.future.values() ?? [])));
   const lit = (selector: string, side: string): number[] =>

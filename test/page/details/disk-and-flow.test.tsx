@@ -1,7 +1,7 @@
 import { act, render, screen, within } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import Inspector from '../../../src/page/details/inspector.tsx';
-import { showMoment } from '../../../src/page/state/frame.ts';
+import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { openSceneAt, seek, select, world } from '../page.tsx';
 
@@ -26,9 +26,9 @@ it('lists what is on its way to the disk, until when, and what waits for it', as
   expect(within(queue).getByText('AppendEntries to S2 waits for the disk')).toBeInTheDocument();
   expect(within(queue).getByText('AppendEntries to S3 waits for the disk')).toBeInTheDocument();
   const bar = queue.querySelector('progress');
-  act(() => showMoment({ world: world(), displayUs: 330_000 }));
+  act(() => notifyFrameListeners({ world: world(), displayUs: 330_000 }));
   expect(bar?.value).toBe(0.5);
-  act(() => showMoment({ world: world(), displayUs: 345_000 }));
+  act(() => notifyFrameListeners({ world: world(), displayUs: 345_000 }));
   expect(bar?.value).toBe(1);
   seek(400);
   expect(screen.queryByRole('region', { name: en.inspector.diskQueue })).toBeNull();

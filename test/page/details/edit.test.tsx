@@ -4,7 +4,7 @@ import { beforeAll, beforeEach, expect, it } from 'vitest';
 import Inspector from '../../../src/page/details/inspector.tsx';
 import NotRaft from '../../../src/page/shell/not-raft.tsx';
 import { openDialog } from '../../../src/page/state/open-dialog.ts';
-import { Dialogs } from '../../../src/page/windows/dialogs.tsx';
+import { DialogHost } from '../../../src/page/windows/dialogs.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, deeds, leader, openRun, raftOf, select } from '../page.tsx';
 
@@ -19,7 +19,7 @@ beforeEach(() => {
     <>
       <NotRaft />
       <Inspector />
-      <Dialogs />
+      <DialogHost />
     </>,
   );
 });

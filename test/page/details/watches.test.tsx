@@ -2,8 +2,8 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import Inspector from '../../../src/page/details/inspector.tsx';
-import { setWatches } from '../../../src/page/state/questions.ts';
-import { WatchesDialog } from '../../../src/page/windows/question-windows.tsx';
+import { setWatches } from '../../../src/page/state/debug-queries.ts';
+import { WatchExpressionsDialog } from '../../../src/page/windows/query-dialogs.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openRun, seekStep } from '../page.tsx';
 
@@ -13,7 +13,7 @@ beforeEach(() => {
   seekStep(60);
   render(
     <>
-      <WatchesDialog />
+      <WatchExpressionsDialog />
       <Inspector />
     </>,
   );

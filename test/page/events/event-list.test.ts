@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest';
-import { EventList, type Line, toldBy, withOpen } from '../../../src/page/events/event-list.ts';
+import {
+  EventList,
+  type EventListRow,
+  getPrincipalEvents,
+  withExpandedRows,
+} from '../../../src/page/events/event-list.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { StepMark } from '../../../src/run/timeline/step-index.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
@@ -13,7 +18,7 @@ const SCENARIO = { raftlight: 1, seed: 10, servers: 5, clients: 1, actions };
 const timeline = played(SCENARIO, { steps: 600 });
 const beats = (step: number): boolean => (timeline.index.marks(step) & StepMark.heartbeat) !== 0;
 
-function linesOf(list: EventList): Line[] {
+function linesOf(list: EventList): EventListRow[] {
   return Array.from({ length: list.count }, (_, place) => list.at(place));
 }
 
@@ -28,7 +33,7 @@ it('folds heartbeats that follow each other, and nothing else; every step is in 
     next = line.to + 1;
     if (line.to > line.from) for (let step = line.from; step <= line.to; step++) expect(beats(step)).toBe(true);
     if (beats(line.to) && line.to < 600) expect(beats(next)).toBe(false);
-    expect(list.placeOf(line.to)).toBe(lines.indexOf(line));
+    expect(list.findRowIndex(line.to)).toBe(lines.indexOf(line));
   }
   expect(next).toBe(601);
   expect(list.count).toBeLessThan(300);
@@ -38,7 +43,7 @@ it('lists the steps of a host or a kind, with heartbeats of that host in one lin
   const list = new EventList(timeline, { kind: 'all', host: 2, folds: true });
   list.growTo(600);
   const own = Array.from({ length: 601 }, (_, step) => step).filter((step) => timeline.index.server(step) === 2);
-  expect(linesOf(list).flatMap((line) => list.stepsOf(line))).toEqual(own);
+  expect(linesOf(list).flatMap((line) => list.listSteps(line))).toEqual(own);
   const roles = new EventList(timeline, { kind: 'roleChanged', host: null, folds: true });
   roles.growTo(600);
   for (const { from, to } of linesOf(roles)) {
@@ -52,15 +57,15 @@ it('what a line holds follows it when it is open', () => {
   list.growTo(600);
   const fold = linesOf(list).find(({ from, to }) => to > from + 3);
   if (fold === undefined) throw new Error('expected heartbeats');
-  const place = list.placeOf(fold.from);
-  const inner = list.stepsOf(fold).map((from) => ({ from, to: from, i: -1, isInner: true }));
-  const open = withOpen(list, new Map([[fold.from, inner]]));
+  const place = list.findRowIndex(fold.from);
+  const inner = list.listSteps(fold).map((from) => ({ from, to: from, i: -1, isInner: true }));
+  const open = withExpandedRows(list, new Map([[fold.from, inner]]));
   expect(open.count).toBe(list.count + inner.length);
   expect(open.at(place)).toEqual(fold);
   expect(inner.map((_, nth) => open.at(place + 1 + nth))).toEqual(inner);
   expect(open.at(place + 1 + inner.length)).toEqual(list.at(place + 1));
-  expect(open.placeOf(fold.from + 2)).toBe(place + 3);
-  expect(open.placeOf(fold.to + 1)).toBe(place + 1 + inner.length);
+  expect(open.findRowIndex(fold.from + 2)).toBe(place + 3);
+  expect(open.findRowIndex(fold.to + 1)).toBe(place + 1 + inner.length);
 });
 
 it('of what was found, every event has a line', () => {
@@ -70,10 +75,12 @@ it('of what was found, every event has a line', () => {
     { step: 3, i: 4 },
     { step: 90, i: 0 },
   ];
-  list.growBy(found.slice(0, 1));
-  list.growBy(found);
+  list.appendHits(found.slice(0, 1));
+  list.appendHits(found);
   expect(linesOf(list).map(({ from, i }) => ({ step: from, i }))).toEqual(found);
-  expect([list.placeOf(2), list.placeOf(3), list.placeOf(89), list.placeOf(500)]).toEqual([-1, 0, 0, 2]);
+  expect([list.findRowIndex(2), list.findRowIndex(3), list.findRowIndex(89), list.findRowIndex(500)]).toEqual([
+    -1, 0, 0, 2,
+  ]);
 });
 
 it('takes a hundred thousand steps in a fraction of a second', () => {
@@ -87,7 +94,7 @@ it('takes a hundred thousand steps in a fraction of a second', () => {
 const run = () => played(defaultScenario, { steps: 400 });
 
 const facts = (timeline: Timeline, steps: readonly number[]) =>
-  toldBy(timeline, steps).map((event) => event?.fact.type);
+  getPrincipalEvents(timeline, steps).map((event) => event?.fact.type);
 
 it('tells every step as it is told by itself, wherever the list is entered', () => {
   const timeline = run();
@@ -105,8 +112,8 @@ it('tells every step as it is told by itself, wherever the list is entered', () 
 
 it('gives the same event again, and null for a step that has not been played', () => {
   const timeline = run();
-  const [first] = toldBy(timeline, [12]);
+  const [first] = getPrincipalEvents(timeline, [12]);
   expect(first).not.toBeNull();
-  expect(toldBy(timeline, [11, 12])[1]).toBe(first);
-  expect(toldBy(timeline, [401])).toEqual([null]);
+  expect(getPrincipalEvents(timeline, [11, 12])[1]).toBe(first);
+  expect(getPrincipalEvents(timeline, [401])).toEqual([null]);
 });

@@ -2,7 +2,7 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { Shell } from '../../../src/page/shell/shell.tsx';
+import { AppShell } from '../../../src/page/shell/shell.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { app, openRun, seek, seekStep } from '../page.tsx';
 
@@ -44,7 +44,7 @@ it('says that recorded actions follow, until they have happened', () => {
 });
 
 it('shows a notice until it is closed', async () => {
-  render(<Shell />);
+  render(<AppShell />);
   act(() => app().setNotice({ kind: 'problem', text: 'The link is damaged.' }));
   expect(screen.getByRole('alert')).toHaveTextContent('The link is damaged.');
   await userEvent.click(screen.getByRole('button', { name: 'Close' }));

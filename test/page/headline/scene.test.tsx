@@ -3,12 +3,12 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
-import { headlineOf, type Words } from '../../../src/page/headline/said.ts';
+import { buildHeadline, type TextContext } from '../../../src/page/headline/headline-content.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { answers } from '../../../src/page/state/answers.ts';
+import { persistedAnswers } from '../../../src/page/state/answers.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { isAtEnd, presentNext } from '../../../src/page/state/presenting.ts';
-import { restoreSession, sessionOf } from '../../../src/page/state/session.ts';
+import { advanceScene, isAtSceneEnd } from '../../../src/page/state/presenting.ts';
+import { restoreSession, serializeSession } from '../../../src/page/state/session.ts';
 import { selectAndOpenMenu } from '../../../src/picture/gestures/pointing.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getMessages } from '../../../src/texts/index.ts';
@@ -94,7 +94,7 @@ it('takes an answer, plays to where the run decides, and says what is so and why
   expect(headline()).toHaveTextContent('Not right.');
   expect(right()).toHaveTextContent('7, because it is the last value that S1 has applied');
   expect(headline()).toHaveTextContent(/So S1 answers with 7/);
-  expect(answers.get()).toEqual({ 'stale-read': { 4: false } });
+  expect(persistedAnswers.get()).toEqual({ 'stale-read': { 4: false } });
 });
 
 it('keeps no answer in the browser of somebody who reads a frame', async () => {
@@ -102,7 +102,7 @@ it('keeps no answer in the browser of somebody who reads a frame', async () => {
   act(() => appStore.setState(({ view }) => ({ view: { ...view, mode: 'embed' } })));
   await userEvent.click(screen.getByRole('button', { name: /^9, because C2 wrote/ }));
   expect(app().guesses).toEqual({ 4: 0 });
-  expect(answers.get()).toEqual({});
+  expect(persistedAnswers.get()).toEqual({});
   act(() => appStore.setState({ view: {} }));
 });
 
@@ -115,7 +115,7 @@ it('asks again where it was asked', async () => {
   expect(app().cursor).toEqual(cursor);
   await userEvent.click(screen.getByRole('button', { name: /^No, because x is from an older term/ }));
   expect(headline()).toHaveTextContent('Right.');
-  expect(answers.get()).toEqual({ 'old-term-trap': { 6: true } });
+  expect(persistedAnswers.get()).toEqual({ 'old-term-trap': { 6: true } });
 });
 
 it('takes an index that is chosen in the logs or by its number', async () => {
@@ -134,7 +134,7 @@ it('keeps what was said over a reload', async () => {
   await openAt('figure-3-5', 0);
   await userEvent.click(screen.getByRole('button', { name: 'index 5' }));
   await userEvent.click(screen.getByRole('button', { name: 'This is my answer' }));
-  const kept: unknown = JSON.parse(JSON.stringify(sessionOf(app(), appStore.playhead.position())));
+  const kept: unknown = JSON.parse(JSON.stringify(serializeSession(app(), appStore.playhead.position())));
   const restored = restoreSession(kept);
   expect(restored?.guesses).toEqual({ 0: 5 });
 });
@@ -143,15 +143,15 @@ it.each(SCENES.filter((_, nth) => nth % many(8, 1) === 0))(
   'says every text of $id to somebody who only goes on',
   async ({ id }) => {
     const { beats = [] } = await openSceneAt(id);
-    const words: Words = {
+    const words: TextContext = {
       text: getMessages('en'),
       name: formatAddress,
-      say: (text) => (typeof text === 'string' ? text : text.en),
+      localize: (text) => (typeof text === 'string' ? text : text.en),
     };
-    const said = (): unknown[] => Object.values(headlineOf(app(), words, { timeline: timeline(), step: 0 }));
+    const said = (): unknown[] => Object.values(buildHeadline(app(), words, { timeline: timeline(), step: 0 }));
     const seen = said();
-    for (let press = 0; press < 60 && !isAtEnd(app()); press++) {
-      await presentNext(appStore);
+    for (let press = 0; press < 60 && !isAtSceneEnd(app()); press++) {
+      await advanceScene(appStore);
       seen.push(...said());
     }
     const texts = beats.flatMap(({ text, question, because }) =>

@@ -1,11 +1,11 @@
 import { act, render } from '@testing-library/react';
 import { beforeEach, describe, expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import Room from '../../../src/page/shell/room.tsx';
-import { currentBeat } from '../../../src/page/state/beats.ts';
+import Room from '../../../src/page/shell/presentation-view.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { presentNext } from '../../../src/page/state/presenting.ts';
-import { guess, questionAt, showWithoutGuess } from '../../../src/page/state/quiz.ts';
+import { advanceScene } from '../../../src/page/state/presenting.ts';
+import { getActiveQuestion, revealAnswerWithoutGuess, submitGuess } from '../../../src/page/state/quiz.ts';
+import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
 import type { StopJson } from '../../../src/run/scenario/types.ts';
 import { getChoiceText } from '../../../src/run/scenario/types.ts';
 import { everythingMeasures } from '../measured.ts';
@@ -55,7 +55,7 @@ describe.each(MODES)('on %s', (_, mode, View) => {
     await settle();
     const passed = new Set<StopJson>();
     for (let nth = 0; nth <= beats.length; nth++) {
-      const beat = currentBeat(app());
+      const beat = getStopAtCursor(app());
       const last = heard.at(-1) ?? '';
       if (beat !== null) {
         passed.add(beat);
@@ -78,16 +78,16 @@ describe.each(MODES)('on %s', (_, mode, View) => {
     const beats = await load(id, mode);
     const { heard, stop } = listen();
     render(<View />);
-    const asks = () => questionAt(app())?.stage === 'asked';
+    const asks = () => getActiveQuestion(app())?.stage === 'asked';
     for (let nth = 0; nth < beats.length && !asks(); nth++) toNextStop();
-    const on = questionAt(app());
+    const on = getActiveQuestion(app());
     if (on === null) throw new Error('nothing is asked');
-    act(() => guess(appStore, on.beat, guessed));
+    act(() => submitGuess(appStore, on.beat, guessed));
     watch();
     await settle();
     // Where a stop lies on the way, it goes on from there.
-    for (let nth = 0; nth < 3 && questionAt(app())?.stage === 'running'; nth++) {
-      act(() => showWithoutGuess(appStore, on.beat));
+    for (let nth = 0; nth < 3 && getActiveQuestion(app())?.stage === 'running'; nth++) {
+      act(() => revealAnswerWithoutGuess(appStore, on.beat));
       watch();
       await settle();
     }
@@ -105,7 +105,7 @@ it('in a room, the answer is told although nobody has given one here', async () 
   toNextStop(7);
   await settle();
   expect(heard.at(-1)).toContain('B: No, because x is from an older term');
-  await act(() => presentNext(appStore));
+  await act(() => advanceScene(appStore));
   await settle();
   stop();
   expect(heard.at(-1)).toMatch(

@@ -4,19 +4,19 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { type ClusterAction, ELECTION_TIMER, type World } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import { headlineOf, sentenceOf, type Words } from '../../../src/page/headline/said.ts';
-import { isCut, serversOf } from '../../../src/page/menus/who.ts';
+import { buildHeadline, describeStep, type TextContext } from '../../../src/page/headline/headline-content.ts';
+import { isLinkCut, listServerAddresses } from '../../../src/page/menus/topology.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { backToScene } from '../../../src/page/state/presenting.ts';
-import { stopsOf } from '../../../src/page/state/quiz.ts';
-import { goTo } from '../../../src/page/state/store.ts';
+import { returnToOriginalScene } from '../../../src/page/state/presenting.ts';
+import { findAllSceneStops } from '../../../src/page/state/quiz.ts';
+import { seekToCursor } from '../../../src/page/state/store.ts';
 import { getMessages } from '../../../src/texts/index.ts';
 import { many } from '../../whole.ts';
 import { app, openSceneAt, raftOf, timeline, world } from '../page.tsx';
 
 /** What a person may do in front of a room. */
 function drawAct(dice: RandomStream, now: World): ClusterAction {
-  const servers = serversOf(now);
+  const servers = listServerAddresses(now);
   const server = dice.pick(servers);
   const others = servers.filter((other) => other !== server);
   return dice.pick<ClusterAction>([
@@ -36,11 +36,11 @@ function drawAct(dice: RandomStream, now: World): ClusterAction {
 const hostOf = (id: number) => world().hosts[id - 1];
 const isUp = (id: number) => hostOf(id)?.up === true;
 const works = (id: number) => isUp(id) && hostOf(id)?.paused === false && hostOf(id)?.diskSpeed !== 'hangs';
-const all = () => serversOf(world());
+const all = () => listServerAddresses(world());
 const leaders = () => all().filter((id) => isUp(id) && raftOf(id).role === 'leader');
 const leads = (id: number, term: number) => leaders().includes(id) && raftOf(id).currentTerm === term;
 const near = (id: number) =>
-  all().filter((one) => one !== id && works(one) && !isCut(world(), id, one) && !isCut(world(), one, id));
+  all().filter((one) => one !== id && works(one) && !isLinkCut(world(), id, one) && !isLinkCut(world(), one, id));
 
 function isMajorityFor(id: number, group = [id, ...near(id)]): boolean {
   const { voters, old } = raftOf(id).configuration;
@@ -86,7 +86,10 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
     () => !all().some((id) => works(id) && isMajorityFor(id)),
   ],
   [/gets (answers only|no answer)/, (id, others) => others.join() === near(id).join()],
-  [/but does not hear/, (id, others) => others.every((one) => !isCut(world(), id, one) && isCut(world(), one, id))],
+  [
+    /but does not hear/,
+    (id, others) => others.every((one) => !isLinkCut(world(), id, one) && isLinkCut(world(), one, id)),
+  ],
   [/^Only .* a newer log/, (id, others) => isMajorityFor(id) && others.some((one) => hasNewerLog(one, id))],
   [/^So .* not vote for/, (id, others) => others.some((one) => hasNewerLog(id, one))],
   [/^No election begins/, each((id) => hostOf(id)?.frozen[ELECTION_TIMER] === true)],
@@ -106,14 +109,14 @@ function falseSentences(text: string): string[] {
 
 /** What is false in the headline of the moment on show. It has no way to say a text of the scene. */
 function falseHere(): string[] {
-  const words: Words = {
+  const words: TextContext = {
     text: getMessages('en'),
     name: formatAddress,
-    say: () => expect.unreachable('a planned text is said'),
+    localize: () => expect.unreachable('a planned text is said'),
   };
   const here = { timeline: timeline(), step: app().cursor.step };
-  const { kind, main, above = '' } = headlineOf(app(), words, here);
-  if (app().scenario.lesson !== undefined) return main === sentenceOf(here, words.text, formatAddress) ? [] : [main];
+  const { kind, main, above = '' } = buildHeadline(app(), words, here);
+  if (app().scenario.lesson !== undefined) return main === describeStep(here, words.text, formatAddress) ? [] : [main];
   return falseSentences(kind === 'broken' ? above : main);
 }
 
@@ -133,8 +136,8 @@ it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % man
     const dice = new RandomStream(SEED * 1000 + nth);
     const { beats } = await openSceneAt(id);
     const wrong = new Set<string>();
-    for (const stop of stopsOf(app())) {
-      goTo(appStore, stop);
+    for (const stop of findAllSceneStops(app())) {
+      seekToCursor(appStore, stop);
       const { cursor } = app();
       for (let acts = dice.between(1, 2); acts > 0; acts--) app().act(drawAct(dice, world()));
       const { step, atUs } = app().cursor;
@@ -144,7 +147,7 @@ it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % man
       }
       const planned = timeline().appliedActions.filter((deed) => deed.step > step && deed.action.do !== 'tell');
       expect(planned, 'planned crashes and cuts').toEqual([]);
-      backToScene(appStore);
+      returnToOriginalScene(appStore);
       expect([app().scenario.beats, app().cursor]).toEqual([beats, cursor]);
     }
     expect([...wrong]).toEqual([]);

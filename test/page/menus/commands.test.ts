@@ -2,9 +2,14 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { encodeWorld } from '../../../src/engine/cluster/encode.ts';
 import type { FactType } from '../../../src/engine/cluster/types.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import { type Command, commandsFor, copyState, thingOf } from '../../../src/page/menus/commands.ts';
-import { contextOf } from '../../../src/page/state/command.ts';
-import { closeDialog, openedDialog } from '../../../src/page/state/open-dialog.ts';
+import {
+  copyStateToClipboard,
+  describeMenuTarget,
+  listMenuCommands,
+  type MenuCommand,
+} from '../../../src/page/menus/commands.ts';
+import { createCommandContext } from '../../../src/page/state/command.ts';
+import { closeDialog, openDialogStore } from '../../../src/page/state/open-dialog.ts';
 import type { MenuTarget } from '../../../src/page/state/open-menu.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, deeds, factsNow, openRun, seek, seekStep, world } from '../page.tsx';
@@ -12,9 +17,10 @@ import { app, deeds, factsNow, openRun, seek, seekStep, world } from '../page.ts
 /** Leader S1 has just sent heartbeats, and they are on their way. */
 const HEARTBEATS_MS = 286;
 
-const commands = (target: MenuTarget): readonly Command[] => commandsFor(target, contextOf(world(), app()));
+const commands = (target: MenuTarget): readonly MenuCommand[] =>
+  listMenuCommands(target, createCommandContext(world(), app()));
 const idsOf = (target: MenuTarget): string[] => commands(target).map(({ id }) => id);
-const find = (target: MenuTarget, id: string): Command => {
+const find = (target: MenuTarget, id: string): MenuCommand => {
   const found = commands(target).find((command) => command.id === id);
   if (found === undefined) throw new Error(`there is no ${id} in ${idsOf(target).join()}`);
   return found;
@@ -145,7 +151,7 @@ describe('what can be done to a message', () => {
   ];
   it.each(outcomes)('%s happens', (id, fact) => {
     const message = messageTarget();
-    expect(thingOf(message, contextOf(world(), app()))).toMatch(/^the heartbeat from S1 to S\d$/);
+    expect(describeMenuTarget(message, createCommandContext(world(), app()))).toMatch(/^the heartbeat from S1 to S\d$/);
     find(message, id).run();
     expect(factsNow()).toContain(fact);
   });
@@ -203,7 +209,7 @@ describe('reading at a server', () => {
     expect(idsOf(target)).not.toContain('readHere');
     openRun({ raft: { reads: 'readIndex' } });
     find(target, 'readHere').run();
-    expect(openedDialog.getState()).toEqual({ kind: 'command', client: null, server: 3, written: 'get x' });
+    expect(openDialogStore.getState()).toEqual({ kind: 'command', client: null, server: 3, written: 'get x' });
     closeDialog();
     openRun({ clients: 0, actions: [], raft: { reads: 'local' } });
     expect(find(target, 'readHere')).toMatchObject({ enabled: false, reasonIfNot: en.menus.why.noClient });
@@ -211,7 +217,7 @@ describe('reading at a server', () => {
 });
 
 describe('copying the state', () => {
-  const copy = (): Promise<void> => copyState(contextOf(world(), app()));
+  const copy = (): Promise<void> => copyStateToClipboard(createCommandContext(world(), app()));
 
   beforeEach(() => {
     openRun();

@@ -2,21 +2,21 @@ import { LIBRARY } from 'virtual:library';
 import { expect, it } from 'vitest';
 import { isClient } from '../../../src/engine/simulation/types.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import { commandsFor } from '../../../src/page/menus/commands.ts';
-import { type Entry, entriesFor } from '../../../src/page/menus/entries.ts';
-import { serversOf } from '../../../src/page/menus/who.ts';
-import { contextOf } from '../../../src/page/state/command.ts';
+import { listMenuCommands } from '../../../src/page/menus/commands.ts';
+import { buildMenuEntries, type MenuEntry } from '../../../src/page/menus/entries.ts';
+import { listServerAddresses } from '../../../src/page/menus/topology.ts';
+import { createCommandContext } from '../../../src/page/state/command.ts';
 import { isSelection, type MenuTarget } from '../../../src/page/state/open-menu.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, deeds, openRun, openSceneAt, seek, toNextStop, world } from '../page.tsx';
 
 const { menus } = en;
-const context = () => contextOf(world(), app());
-const small = (target: MenuTarget) => entriesFor(target, context(), { isSmall: true });
+const context = () => createCommandContext(world(), app());
+const small = (target: MenuTarget) => buildMenuEntries(target, context(), { isSmall: true });
 const labels = (target: MenuTarget) => small(target).map(({ label }) => label);
 
 /** The ids of all commands, in whatever group. An open group has one more entry, for the way back. */
-function idsIn(entries: readonly Entry[], most = 12): string[] {
+function idsIn(entries: readonly MenuEntry[], most = 12): string[] {
   expect(entries.length).toBeLessThanOrEqual(most);
   return entries.flatMap((entry) => ('entries' in entry ? idsIn(entry.entries, 11) : entry.id));
 }
@@ -33,9 +33,9 @@ function expectShortAndWhole(): void {
     { kind: 'event', step: app().cursor.step, i: 0 },
   ];
   for (const target of targets) {
-    const ids = idsIn(entriesFor(target, context(), { hasPlaces: true }));
+    const ids = idsIn(buildMenuEntries(target, context(), { hasPlaces: true }));
     if (isSelection(target) || target.kind === 'cluster') expect(small(target).length).toBeLessThanOrEqual(5);
-    if (isSelection(target)) for (const { id } of commandsFor(target, context())) expect(ids).toContain(id);
+    if (isSelection(target)) for (const { id } of listMenuCommands(target, context())) expect(ids).toContain(id);
   }
 }
 
@@ -81,6 +81,6 @@ it.each(['off', 'single'] as const)('adds a server from the empty ground, with m
   openRun({ raft: { membership } }, 300);
   const add = small({ kind: 'cluster' })[2];
   if (add !== undefined && 'run' in add) add.run();
-  expect(serversOf(world())).toHaveLength(6);
+  expect(listServerAddresses(world())).toHaveLength(6);
   expect(app().cursor.step === 0).toBe(membership === 'off');
 });

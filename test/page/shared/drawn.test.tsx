@@ -1,17 +1,17 @@
 import { act, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { useDrawnCluster, useDrawnLogs } from '../../../src/page/shared/drawn.ts';
-import { showMoment } from '../../../src/page/state/frame.ts';
+import { useClusterRenderedStep, useLogsRenderedStep } from '../../../src/page/shared/rendered-step.ts';
+import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { app, deeds, openRun, seekStep, timeline, world } from '../page.tsx';
 
 function Cluster() {
-  const { step, world } = useDrawnCluster();
+  const { step, world } = useClusterRenderedStep();
   return <li>{`${step} ${world.step}`}</li>;
 }
 
 function Logs() {
-  const { step, world } = useDrawnLogs();
+  const { step, world } = useLogsRenderedStep();
   return <li>{`${step} ${world.step}`}</li>;
 }
 
@@ -30,7 +30,7 @@ function goTo(step: number): void {
 }
 
 function emptyFrame(): void {
-  act(() => showMoment({ world: world(), displayUs: 0 }));
+  act(() => notifyFrameListeners({ world: world(), displayUs: 0 }));
 }
 
 beforeEach(() => {

@@ -1,13 +1,13 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { later } from '../../../src/page/shared/later.ts';
-import { Part } from '../../../src/page/shared/part.tsx';
+import { ErrorBoundary } from '../../../src/page/shared/error-boundary.tsx';
+import { lazyComponent } from '../../../src/page/shared/lazy-component.ts';
 
 /** Parts that come when `isOnline` says so. */
 let isOnline = false;
 const partOf = (text: string) =>
-  later(async () => {
+  lazyComponent(async () => {
     if (!isOnline) throw new Error('no network');
     return Promise.resolve({ default: () => <p>{text}</p> });
   });
@@ -61,7 +61,7 @@ it('offers to load the page again where the host has the page, but not this part
 it('says what is missing when the network neither brings it nor fails', async () => {
   vi.useFakeTimers();
   let arrive = (): void => undefined;
-  const Slow = later(
+  const Slow = lazyComponent(
     () =>
       new Promise<{ default: () => null }>((resolve) => {
         arrive = () => resolve({ default: () => null });
@@ -86,12 +86,12 @@ it('takes no other part with it when it cannot be drawn, and is drawn again', as
   };
   render(
     <>
-      <Part>
+      <ErrorBoundary>
         <Picture />
-      </Part>
-      <Part>
+      </ErrorBoundary>
+      <ErrorBoundary>
         <p>The rest</p>
-      </Part>
+      </ErrorBoundary>
     </>,
   );
   expect(screen.getByRole('alert')).toHaveTextContent('Something went wrong while this part was drawn.');

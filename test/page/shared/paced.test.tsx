@@ -1,19 +1,19 @@
 import { act, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { useDrawnCluster, useDrawnLogs } from '../../../src/page/shared/drawn.ts';
-import { usePacedStep } from '../../../src/page/shared/paced.ts';
-import { showMoment } from '../../../src/page/state/frame.ts';
+import { useClusterRenderedStep, useLogsRenderedStep } from '../../../src/page/shared/rendered-step.ts';
+import { useThrottledStep } from '../../../src/page/shared/throttled-step.ts';
+import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { app, openRun, seekStep, timeline } from '../page.tsx';
 
 /** A moment with another world is a frame that carried a step. */
 function frame(step: number): void {
   const world = timeline().worldAt(step);
-  act(() => showMoment({ world, displayUs: 0 }));
+  act(() => notifyFrameListeners({ world, displayUs: 0 }));
 }
 
 function Words() {
-  return <li>{usePacedStep().step}</li>;
+  return <li>{useThrottledStep().step}</li>;
 }
 
 function shown(): string[] {
@@ -81,11 +81,11 @@ it('catches up with everyone who waits for a turn when the run stops at the step
 });
 
 function Cluster() {
-  return <li>{useDrawnCluster().step}</li>;
+  return <li>{useClusterRenderedStep().step}</li>;
 }
 
 function Logs() {
-  return <li>{useDrawnLogs().step}</li>;
+  return <li>{useLogsRenderedStep().step}</li>;
 }
 
 it('draws no more than one view in a frame, be it of words or a half of the page', () => {

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import FirstSteps from '../../../src/page/shell/first-steps.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { keptPanels } from '../../../src/page/state/panels.ts';
+import { persistedOpenPanels } from '../../../src/page/state/panels.ts';
 import { handleTutorialClick, leaderBetStore } from '../../../src/picture/cluster/tutorial-actions.ts';
 import { app, factsNow, leader, openRun } from '../page.tsx';
 
@@ -85,5 +85,5 @@ it('leads from an election back to its first event, with the details beside it',
   until(/takes over\./);
   await press(/^See the vote step by step$/);
   expect(factsNow()).toContain('RoleChanged');
-  expect([leader(), app().firstVisit, keptPanels.get()]).toEqual([0, false, ['details']]);
+  expect([leader(), app().firstVisit, persistedOpenPanels.get()]).toEqual([0, false, ['details']]);
 });

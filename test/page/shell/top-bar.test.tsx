@@ -2,8 +2,8 @@ import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { TopBar } from '../../../src/page/shell/top-bar.tsx';
-import { openedDialog } from '../../../src/page/state/open-dialog.ts';
-import { openedMenu } from '../../../src/page/state/open-menu.ts';
+import { openDialogStore } from '../../../src/page/state/open-dialog.ts';
+import { openMenuStore } from '../../../src/page/state/open-menu.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openRun } from '../page.tsx';
 
@@ -23,7 +23,7 @@ it('says that a rule is broken on purpose, for as long as one is', async () => {
 it('leads to sharing and to the menu', async () => {
   render(<TopBar />);
   await userEvent.click(screen.getByRole('button', { name: en.topbar.share }));
-  expect(openedDialog.getState()).toEqual({ kind: 'share' });
+  expect(openDialogStore.getState()).toEqual({ kind: 'share' });
   await userEvent.click(screen.getByRole('button', { name: en.topbar.more }));
-  expect(openedMenu.getState()?.target).toEqual({ kind: 'page' });
+  expect(openMenuStore.getState()?.target).toEqual({ kind: 'page' });
 });

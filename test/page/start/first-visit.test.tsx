@@ -7,14 +7,14 @@ everythingMeasures(620, 460);
 /** The page as a first visit gets it: the engine is not loaded yet. */
 async function firstVisit() {
   const { appStore } = await import('../../../src/page/state/hooks.ts');
-  const { startFresh, takeOver } = await import('../../../src/page/start/first-visit.ts');
+  const { startFirstVisitRun, handOverToEngine } = await import('../../../src/page/start/first-visit.ts');
   const { ClusterView } = await import('../../../src/picture/cluster/cluster-view.tsx');
   appStore.playhead.reducedMotion = () => true;
-  startFresh(appStore);
+  startFirstVisitRun(appStore);
   const { container } = render(<ClusterView />);
   const drawn = () =>
     [...container.querySelectorAll('.server-node, .client-node, .message')].map(({ outerHTML }) => outerHTML);
-  return { appStore, takeOver: () => takeOver(appStore), drawn };
+  return { appStore, takeOver: () => handOverToEngine(appStore), drawn };
 }
 
 beforeEach(() => {

@@ -1,9 +1,9 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { listenToKeys } from '../../../src/page/shell/keys.ts';
+import { installKeyboardShortcuts } from '../../../src/page/shell/keyboard-shortcuts.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { closeDialog, openedDialog } from '../../../src/page/state/open-dialog.ts';
+import { closeDialog, openDialogStore } from '../../../src/page/state/open-dialog.ts';
 import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
 import { everythingMeasures } from '../measured.ts';
 import { app, openRun } from '../page.tsx';
@@ -13,7 +13,7 @@ everythingMeasures(620, 460);
 let stop: () => void;
 beforeEach(() => {
   openRun({}, 300);
-  stop = listenToKeys(appStore);
+  stop = installKeyboardShortcuts(appStore);
 });
 afterEach(() => {
   stop();
@@ -23,17 +23,17 @@ afterEach(() => {
 it('finds things also while somebody searches elsewhere, and leaves the letters to them', async () => {
   render(<input type="search" />);
   await userEvent.type(screen.getByRole('searchbox'), 'k');
-  expect(openedDialog.getState()).toBeNull();
+  expect(openDialogStore.getState()).toBeNull();
   await userEvent.keyboard('{Control>}k{/Control}');
-  expect(openedDialog.getState()).toEqual({ kind: 'palette' });
+  expect(openDialogStore.getState()).toEqual({ kind: 'palette' });
 });
 
 it('does nothing for letters that are written for a window while it is being loaded', async () => {
   await userEvent.keyboard('{Control>}k{/Control}?');
-  expect(openedDialog.getState()).toEqual({ kind: 'palette' });
+  expect(openDialogStore.getState()).toEqual({ kind: 'palette' });
   closeDialog();
   await userEvent.keyboard('?');
-  expect(openedDialog.getState()).toEqual({ kind: 'help' });
+  expect(openDialogStore.getState()).toEqual({ kind: 'help' });
 });
 
 it('steps through the events after a server was clicked', async () => {

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { answers, keepAnswer } from '../../../src/page/state/answers.ts';
+import { persistedAnswers, saveAnswerResult } from '../../../src/page/state/answers.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { keptValue } from '../../../src/page/state/kept.ts';
-import { ownPlaylist } from '../../../src/page/state/playlist.ts';
+import { persistedValue } from '../../../src/page/state/persisted.ts';
+import { persistedUserPlaylist } from '../../../src/page/state/playlist.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -20,15 +20,15 @@ function writeElsewhere(key: string, text: string): void {
 }
 
 it('adds to what another tab has written in the meantime', () => {
-  ownPlaylist.change(() => [{ id: 'lease', variant: null }]);
+  persistedUserPlaylist.update(() => [{ id: 'lease', variant: null }]);
   localStorage.setItem('raftlight.playlist', 'lease,bully');
-  ownPlaylist.change((list) => [...list, { id: 'ring', variant: null }]);
+  persistedUserPlaylist.update((list) => [...list, { id: 'ring', variant: null }]);
   expect(localStorage.getItem('raftlight.playlist')).toBe('lease,bully,ring');
 
-  keepAnswer('lease', null, 1, true);
+  saveAnswerResult('lease', null, 1, true);
   localStorage.setItem('raftlight.answers', '{"lease":{"1":true},"ring":{"0":false}}');
-  keepAnswer('lease', null, 2, false);
-  expect(answers.get()).toEqual({ lease: { 1: true, 2: false }, ring: { 0: false } });
+  saveAnswerResult('lease', null, 2, false);
+  expect(persistedAnswers.get()).toEqual({ lease: { 1: true, 2: false }, ring: { 0: false } });
 
   localStorage.setItem('raftlight.preferences', '{"theme":"dark"}');
   appStore.getState().setPreferences({ singleKeys: false });
@@ -38,28 +38,28 @@ it('adds to what another tab has written in the meantime', () => {
 
 it('tells who shows it of what another tab writes', () => {
   const listener = vi.fn();
-  const stop = ownPlaylist.subscribe(listener);
+  const stop = persistedUserPlaylist.subscribe(listener);
   writeElsewhere('raftlight.playlist', 'ring');
   expect(listener).toHaveBeenCalledTimes(1);
-  expect(ownPlaylist.get()).toEqual([{ id: 'ring', variant: null }]);
+  expect(persistedUserPlaylist.get()).toEqual([{ id: 'ring', variant: null }]);
   stop();
 });
 
 it('belongs to the folder of the page, and begins with what all pages of the host once shared', () => {
   localStorage.setItem('raftlight.playlist', 'lease');
   history.replaceState(null, '', '/course-a/index.html');
-  ownPlaylist.change((list) => [...list, { id: 'bully', variant: null }]);
-  expect(ownPlaylist.get().map(({ id }) => id)).toEqual(['lease', 'bully']);
+  persistedUserPlaylist.update((list) => [...list, { id: 'bully', variant: null }]);
+  expect(persistedUserPlaylist.get().map(({ id }) => id)).toEqual(['lease', 'bully']);
   history.replaceState(null, '', '/course-b/');
-  expect(ownPlaylist.get().map(({ id }) => id)).toEqual(['lease']);
+  expect(persistedUserPlaylist.get().map(({ id }) => id)).toEqual(['lease']);
 });
 
 it('holds for this visit where nothing can be stored', () => {
   vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError');
   });
-  const own = keptValue<number>('own', Number, String);
-  own.change((number) => number + 1);
-  own.change((number) => number + 1);
+  const own = persistedValue<number>('own', Number, String);
+  own.update((number) => number + 1);
+  own.update((number) => number + 1);
   expect(own.get()).toBe(2);
 });

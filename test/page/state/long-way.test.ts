@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { restoreSession, sessionOf } from '../../../src/page/state/session.ts';
+import { restoreSession, serializeSession } from '../../../src/page/state/session.ts';
 import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
 import type { Branch } from '../../../src/page/state/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -53,7 +53,7 @@ it('a session holds the actions of a scenario once, and still gives each branch 
   state().seekTime(900_000);
   state().seekStep(5);
   state().act({ do: 'crash', server: 1 });
-  const kept = sessionOf(state(), state().cursor);
+  const kept = serializeSession(state(), state().cursor);
   expect(JSON.stringify(kept).match(/"at":777\b/g)).toHaveLength(1);
   const actionsIn = (branches: readonly Branch[] = []) => branches.map(({ timeline }) => timeline.spec.actions);
   expect(actionsIn(restoreSession(kept)?.branches)).toEqual(actionsIn(state().branches));

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { linkHash, type Opening, openFile, openHash } from '../../../src/page/state/share.ts';
+import { buildLinkHash, type OpenLinkResult, openScenarioFile, openUrlHash } from '../../../src/page/state/share.ts';
 import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { many } from '../../whole.ts';
@@ -20,12 +20,12 @@ beforeAll(() => {
 afterAll(() => vi.restoreAllMocks());
 
 /** Opens it frame by frame, and stops what is still on its way after some frames. */
-async function open(app: App, arrival: Arrival): Promise<Opening> {
+async function open(app: App, arrival: Arrival): Promise<OpenLinkResult> {
   let isOver = false;
   const opening = (
     'link' in arrival
-      ? openHash(app, arrival.link)
-      : openFile(app, {
+      ? openUrlHash(app, arrival.link)
+      : openScenarioFile(app, {
           name: 'mutated.json',
           size: arrival.file.length,
           arrayBuffer: () => Promise.resolve(Uint8Array.from(arrival.file).buffer),
@@ -53,10 +53,10 @@ async function expectAlive(app: App): Promise<void> {
   expect(timeline.worldAt(cursor.step).queue.length).toBeLessThan(20_000);
   seekStep(cursor.step + 50);
   timeline.eventsOf(app.getState().cursor.step);
-  expect(await linkHash(app)).toMatch(/^#\/(run|scene)\//);
+  expect(await buildLinkHash(app)).toMatch(/^#\/(run|scene)\//);
 }
 
-async function check(nth: number): Promise<Opening['kind']> {
+async function check(nth: number): Promise<OpenLinkResult['kind']> {
   const arrival = mutated(nth);
   const app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
   try {

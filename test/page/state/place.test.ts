@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { placeAt } from '../../../src/page/state/place.ts';
+import { parseRouteHash } from '../../../src/page/state/route.ts';
 
 it.each([
   '#%2Fpractise%2Fdrawn-logs',
@@ -7,5 +7,5 @@ it.each([
   '#/practise/drawn\\-logs',
   '#/practise/drawn-logs|here>',
 ])('finds the route in %s, as chat programs write it', (hash) =>
-  expect(placeAt(hash)).toEqual({ place: 'practise', part: 'drawn-logs' }),
+  expect(parseRouteHash(hash)).toEqual({ place: 'practise', part: 'drawn-logs' }),
 );

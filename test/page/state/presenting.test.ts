@@ -1,10 +1,15 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { beatsOf, passedBeat } from '../../../src/page/state/beats.ts';
-import { leavePlaylist, openPlaylist, openRef, sceneAfter } from '../../../src/page/state/playlist.ts';
-import { presentNext, presentPrevious } from '../../../src/page/state/presenting.ts';
-import { questionAt } from '../../../src/page/state/quiz.ts';
-import { prepareSession, restoreSession, sessionOf } from '../../../src/page/state/session.ts';
-import { linkHash, openHash } from '../../../src/page/state/share.ts';
+import {
+  getNextSceneForReader,
+  leavePlaylist,
+  openPlaylist,
+  openSceneByRef,
+} from '../../../src/page/state/playlist.ts';
+import { advanceScene, rewindToPreviousStop } from '../../../src/page/state/presenting.ts';
+import { getActiveQuestion } from '../../../src/page/state/quiz.ts';
+import { getLastReachedStop, getStopFinder } from '../../../src/page/state/scene-stops.ts';
+import { loadSessionDependencies, restoreSession, serializeSession } from '../../../src/page/state/session.ts';
+import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import { type App, createApp } from '../../../src/page/state/store.ts';
 import { LECTURE_PLAYLIST } from '../../../src/run/scenario/playlist.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -20,7 +25,7 @@ beforeEach(() => {
 /** The scene and the stop on show, as `same-log 2`; a stop is -1 between two. */
 function where(): string {
   const { source } = app.getState();
-  const beat = beatsOf(app.getState()).at(app.playhead.position());
+  const beat = getStopFinder(app.getState()).at(app.playhead.position());
   return `${source.kind === 'scene' ? source.id : source.kind} ${beat ?? -1}`;
 }
 
@@ -37,7 +42,7 @@ async function stopsOf(id: string): Promise<string[]> {
   const beats = scene.beats ?? [];
   const stops: number[] = [];
   for (let nth = 0; nth <= beats.length + 1; nth++) {
-    const at = beatsOf(alone.getState()).at(alone.playhead.position());
+    const at = getStopFinder(alone.getState()).at(alone.playhead.position());
     if (at !== null && stops[stops.length - 1] !== at) stops.push(at);
     alone.getState().jumpBeat(1);
   }
@@ -64,50 +69,50 @@ describe('the lecture of ninety minutes', () => {
     await openPlaylist(app, LECTURE_PLAYLIST);
     const seen = [where()];
     const last = wanted[wanted.length - 1];
-    for (let nth = 0; nth < MOST_PRESSES && seen[seen.length - 1] !== last; nth++) seen.push(await press(presentNext));
+    for (let nth = 0; nth < MOST_PRESSES && seen[seen.length - 1] !== last; nth++) seen.push(await press(advanceScene));
     expect(stopsIn(seen)).toEqual(wanted);
   });
 
   it('tells an answer first, and then what the stop at which it was decided has to say', async () => {
-    await openRef(app, { id: 'how-many-may-die', variant: null });
+    await openSceneByRef(app, { id: 'how-many-may-die', variant: null });
     const now = (): string => {
       const { told } = app.getState();
-      return `${where()} ${questionAt(app.getState())?.stage ?? ''} ${told === null ? '' : 'told'}`.trim();
+      return `${where()} ${getActiveQuestion(app.getState())?.stage ?? ''} ${told === null ? '' : 'told'}`.trim();
     };
-    for (let nth = 0; nth < 9 && now() !== 'how-many-may-die 1 resolved'; nth++) await press(presentNext);
-    await press(presentNext);
+    for (let nth = 0; nth < 9 && now() !== 'how-many-may-die 1 resolved'; nth++) await press(advanceScene);
+    await press(advanceScene);
     expect(now()).toBe('how-many-may-die 1 resolved told');
-    await press(presentNext);
+    await press(advanceScene);
     expect(app.getState().playing).toBe(true);
-    await press(presentPrevious);
+    await press(rewindToPreviousStop);
     expect([now(), app.getState().playing]).toEqual(['how-many-may-die 1 resolved told', false]);
-    await press(presentPrevious);
+    await press(rewindToPreviousStop);
     expect(now()).toBe('how-many-may-die 1 resolved');
-    expect(await press(presentPrevious)).toBe('how-many-may-die 0');
+    expect(await press(rewindToPreviousStop)).toBe('how-many-may-die 0');
   });
 
   it('keeps the sentence of a stop while the run plays on from there', async () => {
-    await openRef(app, { id: 'chord', variant: null });
-    for (let nth = 0; nth < 9 && where() !== 'chord 1'; nth++) await press(presentNext);
-    await press(presentNext);
+    await openSceneByRef(app, { id: 'chord', variant: null });
+    for (let nth = 0; nth < 9 && where() !== 'chord 1'; nth++) await press(advanceScene);
+    await press(advanceScene);
     expect([where(), app.getState().playing]).toEqual(['chord 1', true]);
-    expect(passedBeat(app.getState())).toBe(app.getState().scenario.beats?.[1]);
+    expect(getLastReachedStop(app.getState())).toBe(app.getState().scenario.beats?.[1]);
   });
 
   it('comes back to the same stop from what a reload keeps, at every stop', { timeout: 120_000 }, async () => {
     await openPlaylist(app, LECTURE_PLAYLIST.slice(17, 20), 0);
     const seen = new Set<string>();
     for (let nth = 0; nth < 120; nth++) {
-      await press(presentNext);
-      await press(presentNext);
-      const before = [where(), questionAt(app.getState()), app.getState().told, app.getState().view];
-      const kept: unknown = structuredClone(sessionOf(app.getState(), app.playhead.position()));
-      await prepareSession(kept);
+      await press(advanceScene);
+      await press(advanceScene);
+      const before = [where(), getActiveQuestion(app.getState()), app.getState().told, app.getState().view];
+      const kept: unknown = structuredClone(serializeSession(app.getState(), app.playhead.position()));
+      await loadSessionDependencies(kept);
       const restored = restoreSession(kept);
       if (restored === null) throw new Error('a session was not read');
       app = createApp({ raftlight: 1, seed: 1, servers: 3 }, () => en.shell);
       app.getState().openSession(restored);
-      expect([where(), questionAt(app.getState()), app.getState().told, app.getState().view]).toEqual(before);
+      expect([where(), getActiveQuestion(app.getState()), app.getState().told, app.getState().view]).toEqual(before);
       seen.add(where());
     }
     expect([...seen].filter((stop) => stop.startsWith('safe-to-apply'))).not.toEqual([]);
@@ -116,12 +121,12 @@ describe('the lecture of ninety minutes', () => {
 });
 
 it('leads a reader through the variants that continue a scene, and then to the next scene', async () => {
-  await openRef(app, { id: 'who-has-the-file', variant: null });
+  await openSceneByRef(app, { id: 'who-has-the-file', variant: null });
   const seen: string[] = [];
   while (seen.length < 5) {
-    const next = sceneAfter(app.getState());
+    const next = getNextSceneForReader(app.getState());
     if (next === null) break;
-    await openRef(app, next);
+    await openSceneByRef(app, next);
     seen.push([next.id, next.variant ?? []].flat().join('/'));
   }
   const file = 'who-has-the-file';
@@ -137,25 +142,25 @@ describe('a playlist', () => {
   it('leads on to the next scene and back to the last stop of the one before', async () => {
     await openPlaylist(app, LIST);
     for (let nth = 0; nth < 60 && app.getState().source.kind === 'scene' && !where().startsWith('old'); nth++) {
-      await press(presentNext);
+      await press(advanceScene);
     }
     expect(app.getState().source).toEqual({ kind: 'scene', id: 'old-term-trap', variant: 'off' });
     const wanted = (await stopsOf('best-leader')).pop();
     app.getState().seekStep(0);
-    for (let nth = 0; nth < 10 && where() !== wanted; nth++) await press(presentPrevious);
+    for (let nth = 0; nth < 10 && where() !== wanted; nth++) await press(rewindToPreviousStop);
     expect(where()).toBe(wanted);
   });
 
   it('opens the next scene once, however often the key is pressed until it is there', async () => {
     await openPlaylist(app, LIST);
     const last = (await stopsOf('best-leader')).pop();
-    for (let nth = 0; nth < 60 && where() !== last; nth++) await press(presentNext);
+    for (let nth = 0; nth < 60 && where() !== last; nth++) await press(advanceScene);
     let opened = 0;
     app.subscribe(({ source }, before) => {
       if (source !== before.source) opened++;
     });
     for (let nth = 0; nth < 4 && opened === 0; nth++) {
-      await Promise.all([presentNext(app), presentNext(app), presentPrevious(app), presentNext(app)]);
+      await Promise.all([advanceScene(app), advanceScene(app), rewindToPreviousStop(app), advanceScene(app)]);
     }
     expect(opened).toBe(1);
     expect(app.getState().source).toMatchObject({ id: 'old-term-trap' });
@@ -163,12 +168,12 @@ describe('a playlist', () => {
 
   it('stands in the address of its scenes, not in that of others, until it is left', async () => {
     await openPlaylist(app, LIST);
-    expect(await linkHash(app)).toBe('#/scene/best-leader?list=best-leader,old-term-trap/off');
-    await openRef(app, { id: 'same-log', variant: null });
-    expect(await linkHash(app)).toBe('#/scene/same-log');
-    await openHash(app, '#/scene/old-term-trap/off?list=best-leader,old-term-trap/off');
+    expect(await buildLinkHash(app)).toBe('#/scene/best-leader?list=best-leader,old-term-trap/off');
+    await openSceneByRef(app, { id: 'same-log', variant: null });
+    expect(await buildLinkHash(app)).toBe('#/scene/same-log');
+    await openUrlHash(app, '#/scene/old-term-trap/off?list=best-leader,old-term-trap/off');
     expect(app.getState().view.list).toBe('best-leader,old-term-trap/off');
     leavePlaylist(app);
-    expect(await linkHash(app)).toBe('#/scene/old-term-trap/off');
+    expect(await buildLinkHash(app)).toBe('#/scene/old-term-trap/off');
   });
 });

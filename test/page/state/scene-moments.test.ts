@@ -1,24 +1,24 @@
 import { expect, it } from 'vitest';
-import { currentBeat } from '../../../src/page/state/beats.ts';
-import { linkHash, openHash } from '../../../src/page/state/share.ts';
+import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
+import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import { createApp } from '../../../src/page/state/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
 
 it('tells whether the moment of a scene is the one that was sent', async () => {
   const app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
-  expect(await openHash(app, '#/scene/first-election?s=12')).toEqual({ kind: 'fine' });
-  const hash = await linkHash(app);
+  expect(await openUrlHash(app, '#/scene/first-election?s=12')).toEqual({ kind: 'fine' });
+  const hash = await buildLinkHash(app);
   expect(hash).toMatch(/^#\/scene\/first-election\?s=12&h=[0-9a-f]{8}$/);
-  expect(await openHash(app, hash)).toEqual({ kind: 'fine' });
+  expect(await openUrlHash(app, hash)).toEqual({ kind: 'fine' });
   // An older link to a scene whose rule was wrong then.
-  expect(await openHash(app, '#/scene/legal-logs/hole?s=3')).toEqual({ kind: 'differs', step: 3 });
-  expect(await openHash(app, hash.replace(/h=.*/, 'h=00000000'))).toEqual({ kind: 'differs', step: 12 });
+  expect(await openUrlHash(app, '#/scene/legal-logs/hole?s=3')).toEqual({ kind: 'differs', step: 3 });
+  expect(await openUrlHash(app, hash.replace(/h=.*/, 'h=00000000'))).toEqual({ kind: 'differs', step: 12 });
 });
 
 it('opens links to a run that a scene no longer plays in the variant that still does', async () => {
   const app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
   const shown = async (link: string): Promise<unknown> => {
-    expect(await openHash(app, `#/scene/${link}`)).toEqual({ kind: 'fine' });
+    expect(await openUrlHash(app, `#/scene/${link}`)).toEqual({ kind: 'fine' });
     const { source, cursor } = app.getState();
     return source.kind === 'scene' && [source.variant, cursor.step];
   };
@@ -29,16 +29,16 @@ it('opens links to a run that a scene no longer plays in the variant that still 
   expect(await shown('old-term-trap?s=75&h=1c31b355')).toEqual([null, 75]);
   expect(await shown('old-term-trap?s=75')).toEqual([null, 75]);
   await shown('old-term-trap/d1?s=150');
-  const [, place] = (await linkHash(app)).split('?');
+  const [, place] = (await buildLinkHash(app)).split('?');
   expect(await shown(`old-term-trap?${place}`)).toEqual([null, 150]);
 });
 
 it('goes from each stop to the next one, also where a stop shows what is done at its time', async () => {
   const app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
-  await openHash(app, '#/scene/old-term-trap');
+  await openUrlHash(app, '#/scene/old-term-trap');
   const { scenario } = app.getState();
   for (const beat of scenario.beats ?? []) {
     app.getState().jumpBeat(1);
-    expect(currentBeat(app.getState())).toBe(beat);
+    expect(getStopAtCursor(app.getState())).toBe(beat);
   }
 });

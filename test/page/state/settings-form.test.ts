@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { settingsOf, withAnotherServer, withSettings } from '../../../src/page/state/settings-form.ts';
+import { getScenarioSettings, withAnotherServer, withSettings } from '../../../src/page/state/settings-form.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { played } from '../../played.ts';
@@ -7,12 +7,12 @@ import { played } from '../../played.ts';
 const PLAIN: Scenario = { raftlight: 1, servers: 3 };
 
 it('sends a steady load, which is the only thing it changes when it is taken away again', () => {
-  const loaded = withSettings(PLAIN, { ...settingsOf(PLAIN), load: 50 }, []);
-  expect(settingsOf(loaded).load).toBe(50);
+  const loaded = withSettings(PLAIN, { ...getScenarioSettings(PLAIN), load: 50 }, []);
+  expect(getScenarioSettings(loaded).load).toBe(50);
   const run = played(loaded, { atUs: 2_000_000 });
   const [first] = run.worldAt(run.steps).hosts;
   expect(first?.state.kind === 'server' && first.state.raft.commitIndex).toBeGreaterThan(60);
-  expect(withSettings(loaded, { ...settingsOf(loaded), load: 0 }, []).actions).toEqual([]);
+  expect(withSettings(loaded, { ...getScenarioSettings(loaded), load: 0 }, []).actions).toEqual([]);
 });
 
 it('adds an empty server after those that have a state of their own', () => {

@@ -1,7 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { hash64 } from '../../../src/base/hash.ts';
-import { linkHash, type Opening, openHash } from '../../../src/page/state/share.ts';
+import { buildLinkHash, type OpenLinkResult, openUrlHash } from '../../../src/page/state/share.ts';
 import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
 import { toBase64url } from '../../../src/run/scenario/link.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -24,9 +24,9 @@ function packed(payload: object, version: 1 | 2): string {
 }
 
 /** Opens a link frame by frame, as the page does. `each` is asked after every frame. */
-async function frames(hash: string, each: (nth: number) => void = () => undefined): Promise<[Opening, number]> {
+async function frames(hash: string, each: (nth: number) => void = () => undefined): Promise<[OpenLinkResult, number]> {
   let isOver = false;
-  const opening = openHash(app, hash).finally(() => {
+  const opening = openUrlHash(app, hash).finally(() => {
     isOver = true;
   });
   const isOpening = (): boolean => !isOver;
@@ -80,6 +80,6 @@ describe('a link that takes long', () => {
     const timeline = currentTimeline(app.getState());
     expect(timeline.isFull).toBe(true);
     expect(app.getState().cursor.step).toBe(timeline.steps);
-    expect(await linkHash(app)).toMatch(/^#\/run\/v1\./);
+    expect(await buildLinkHash(app)).toMatch(/^#\/run\/v1\./);
   });
 });

@@ -1,11 +1,11 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterPlacedAction } from '../../../src/engine/cluster/types.ts';
-import { breakpointOf } from '../../../src/page/state/breakpoints.ts';
+import { createBreakpoint } from '../../../src/page/state/breakpoints.ts';
 import { subscribeFrame } from '../../../src/page/state/frame.ts';
-import { restoreSession, sessionOf } from '../../../src/page/state/session.ts';
-import { openFile } from '../../../src/page/state/share.ts';
-import { runTo } from '../../../src/page/state/stepping.ts';
+import { restoreSession, serializeSession } from '../../../src/page/state/session.ts';
+import { openScenarioFile } from '../../../src/page/state/share.ts';
+import { runToBreakpointHit } from '../../../src/page/state/stepping.ts';
 import { type App, createApp, currentBranch, currentTimeline } from '../../../src/page/state/store.ts';
 import type { AppState, Breakpoint } from '../../../src/page/state/types.ts';
 import { parseCondition } from '../../../src/run/query/compile.ts';
@@ -157,7 +157,7 @@ describe('playing', () => {
 function at(source: string, fromHit = 1): Breakpoint {
   const parsed = parseCondition(source);
   if ('problem' in parsed) throw new Error(source);
-  return breakpointOf(parsed.query, true, fromHit);
+  return createBreakpoint(parsed.query, true, fromHit);
 }
 
 describe('breakpoints', () => {
@@ -179,13 +179,13 @@ describe('breakpoints', () => {
 
   it('are run to, forward beyond what was played, and back', () => {
     state().setBreakpoints([at('S1.commitIndex > 99'), at('any(role == "leader")')]);
-    runTo(app, 1);
+    runToBreakpointHit(app, 1);
     const { step } = state().cursor;
     const leader = [1, 2, 3, 4, 5].find((id) => leads(step, id)) ?? 0;
     expect(leader).toBeGreaterThan(0);
     expect(leads(step - 1, leader)).toBe(false);
     state().seekStep(step + 200);
-    runTo(app, -1);
+    runToBreakpointHit(app, -1);
     expect(state().cursor.step).toBe(step);
   });
 
@@ -202,7 +202,7 @@ describe('breakpoints', () => {
 
   it('stop from the hit on that is asked for, run to and played', () => {
     state().setBreakpoints([at('event.type == "VoteDecided"', 3)]);
-    runTo(app, 1);
+    runToBreakpointHit(app, 1);
     const { step } = state().cursor;
     const votesBefore = Array.from({ length: step }, (_, before) => factsAt(before)).flat();
     expect(factsAt(step)).toContain('VoteDecided');
@@ -212,14 +212,14 @@ describe('breakpoints', () => {
     state().play();
     for (let nth = 0; nth < 200 && state().playing; nth++) app.playhead.frame(16);
     expect(state().cursor.step).toBe(step);
-    runTo(app, -1);
+    runToBreakpointHit(app, -1);
     expect([state().cursor.step, state().notice?.text]).toEqual([step, words.noneBefore]);
   });
 
   it('a long search goes on frame by frame, says how far it is, and can be stopped', () => {
     tickMs = 5;
     state().setBreakpoints([at('event.type == "OperationFinished"')]);
-    runTo(app, 1);
+    runToBreakpointHit(app, 1);
     expect(state().progress).toBe(0);
     app.playhead.frame(16);
     expect(state().progress).toBeGreaterThan(0);
@@ -228,21 +228,21 @@ describe('breakpoints', () => {
     const { steps } = currentTimeline(state());
     app.playhead.frame(16);
     expect(currentTimeline(state()).steps).toBe(steps);
-    runTo(app, 1);
+    runToBreakpointHit(app, 1);
     for (let nth = 0; nth < 2000 && state().progress !== null; nth++) app.playhead.frame(16);
     expect(state().notice?.text).toBe(words.noneAhead);
   });
 
   it('say so when none is on or none is hit, and the cursor stays', () => {
-    runTo(app, 1);
+    runToBreakpointHit(app, 1);
     expect(state().notice?.text).toBe(words.noneOn);
     state().setBreakpoints([at('S1.currentTerm > 900')]);
-    runTo(app, 1);
+    runToBreakpointHit(app, 1);
     expect([state().notice?.text, state().cursor.step]).toEqual([words.noneAhead, 0]);
-    runTo(app, -1);
+    runToBreakpointHit(app, -1);
     expect(state().notice?.text).toBe(words.noneBefore);
     state().setBreakpoints([{ ...at('any(up)'), isOn: false }]);
-    runTo(app, 1);
+    runToBreakpointHit(app, 1);
     expect(state().notice?.text).toBe(words.noneOn);
   });
 
@@ -361,7 +361,7 @@ describe('a session', () => {
     state().seekStep(60);
     state().act({ do: 'crash', server: 1 });
     state().seekStep(150);
-    const kept: unknown = JSON.parse(JSON.stringify(sessionOf(state(), state().cursor)));
+    const kept: unknown = JSON.parse(JSON.stringify(serializeSession(state(), state().cursor)));
     const hash = stateHash(currentTimeline(state()).worldAt(150));
     const other = createApp(SCENARIO, () => TEXTS);
     const restored = restoreSession(kept);
@@ -382,7 +382,7 @@ describe('a file with a question that cannot be read', () => {
   it('is not opened, and the place is named', async () => {
     const choices = ['leader(S1)', 'leadr(S2)'].map((holds) => ({ says: { en: 'x' }, holds }));
     const beats = [{ at: 0, text: { en: '' }, question: { en: 'Who?' }, choices }];
-    const opening = await openFile(app, new File([JSON.stringify({ ...SCENARIO, beats })], 'mine.json'));
+    const opening = await openScenarioFile(app, new File([JSON.stringify({ ...SCENARIO, beats })], 'mine.json'));
     expect(opening).toEqual({
       kind: 'problem',
       message: 'beats[0].choices[1].holds, “leadr(S2)”: There is no “leadr”. Did you mean “leader”?',

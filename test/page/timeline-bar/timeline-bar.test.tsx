@@ -2,16 +2,16 @@ import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
-import { currentBeat } from '../../../src/page/state/beats.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { TransportBar } from '../../../src/page/timeline-bar/timeline-bar.tsx';
+import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
+import { PlaybackBar } from '../../../src/page/timeline-bar/timeline-bar.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, deeds, openRun, openSceneAt, seek, timeline } from '../page.tsx';
 
 beforeEach(() => openRun());
 
 it('steps forward and back, and says where it is', async () => {
-  render(<TransportBar />);
+  render(<PlaybackBar />);
   await userEvent.click(screen.getByRole('button', { name: en.transport.stepForward }));
   await userEvent.click(screen.getByRole('button', { name: en.transport.stepForward }));
   expect(app().cursor.step).toBe(2);
@@ -21,7 +21,7 @@ it('steps forward and back, and says where it is', async () => {
 });
 
 it('plays and pauses with one button that changes its name', async () => {
-  render(<TransportBar />);
+  render(<PlaybackBar />);
   await userEvent.click(screen.getByRole('button', { name: en.transport.play }));
   expect(app().playing).toBe(true);
   await userEvent.click(screen.getByRole('button', { name: en.transport.pause }));
@@ -31,7 +31,7 @@ it('plays and pauses with one button that changes its name', async () => {
 it('is a slider that arrows, pages, Home and End move', async () => {
   seek(800);
   const last = app().cursor.step;
-  render(<TransportBar />);
+  render(<PlaybackBar />);
   const slider = screen.getByRole('slider', { name: en.transport.scrubber });
   slider.focus();
   await userEvent.keyboard('{ArrowLeft}');
@@ -50,11 +50,11 @@ const clickStop = (place: number) => fireEvent.pointerDown(at(all('.scrub-stop')
 
 it('shows all stops of a scene without playing its run, and goes to each by a click', async () => {
   const { beats = [] } = await openSceneAt('old-term-trap');
-  render(<TransportBar />);
+  render(<PlaybackBar />);
   expect(timeline().steps).toBe(0);
   for (const place of [...beats.keys()].reverse()) {
     clickStop(place);
-    expect(currentBeat(app())).toBe(beats[place]);
+    expect(getStopAtCursor(app())).toBe(beats[place]);
     expect(screen.getByText(en.transport.stop(place + 1, beats.length, true), { selector: 'b' })).toBeVisible();
   }
 });
@@ -62,7 +62,7 @@ it('shows all stops of a scene without playing its run, and goes to each by a cl
 it('shows no term that comes after an open question', async () => {
   const { beats = [] } = await openSceneAt('old-term-trap');
   const asked = beats.findLastIndex(({ question }) => question !== undefined);
-  render(<TransportBar />);
+  render(<PlaybackBar />);
   clickStop(asked);
   const shown = all('.scrub-term').length;
   act(() => appStore.setState({ guesses: { [asked]: 0 } }));
@@ -71,11 +71,11 @@ it('shows no term that comes after an open question', async () => {
 
 it('keeps the plan in a what-if, and its stops lead back to the scene', async () => {
   const { beats = [] } = await openSceneAt('old-term-trap');
-  render(<TransportBar />);
+  render(<PlaybackBar />);
   clickStop(1);
   deeds({ do: 'crash', server: 2 });
   expect(all('.scrub-plan')).toHaveLength(1);
   clickStop(3);
-  expect(currentBeat(app())).toBe(beats[3]);
+  expect(getStopAtCursor(app())).toBe(beats[3]);
   expect(all('.scrub-plan')).toHaveLength(0);
 });

@@ -4,13 +4,13 @@ import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import Inspector from '../../../src/page/details/inspector.tsx';
-import { commandsFor } from '../../../src/page/menus/commands.ts';
+import { listMenuCommands } from '../../../src/page/menus/commands.ts';
 import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
-import { listenToKeys } from '../../../src/page/shell/keys.ts';
-import { contextOf } from '../../../src/page/state/command.ts';
+import { installKeyboardShortcuts } from '../../../src/page/shell/keyboard-shortcuts.ts';
+import { createCommandContext } from '../../../src/page/state/command.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import type { Selection } from '../../../src/page/state/types.ts';
-import { closeAnswer } from '../../../src/page/why-not/questions.ts';
+import { closeWhyNotPanel } from '../../../src/page/why-not/questions.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, deeds, leader, openRun, openSceneAt, seek, seekStep, select, world } from '../page.tsx';
 
@@ -20,7 +20,7 @@ const CLIENT = CLIENT_ADDRESS_BASE + 1;
 beforeAll(() => import('../../../src/page/why-not/why-not-panel.tsx'));
 
 beforeEach(() => {
-  act(closeAnswer);
+  act(closeWhyNotPanel);
   openRun({}, 300);
   render(<Inspector />);
 });
@@ -28,7 +28,9 @@ beforeEach(() => {
 const answer = () => screen.findByRole('region', { name: en.whyNot.region, busy: false });
 
 function askAbout(thing: Selection, question: string): void {
-  const asking = commandsFor(thing, contextOf(world(), app())).filter(({ label }) => label === question);
+  const asking = listMenuCommands(thing, createCommandContext(world(), app())).filter(
+    ({ label }) => label === question,
+  );
   act(at(asking, 0).run);
 }
 
@@ -117,7 +119,7 @@ it('explains a refused vote where it was refused', async () => {
 });
 
 it('is asked by a key about what is selected, and closed by Esc or another selection', async () => {
-  onTestFinished(listenToKeys(appStore));
+  onTestFinished(installKeyboardShortcuts(appStore));
   select({ kind: 'server', id: leader() === 1 ? 2 : 1 });
   await userEvent.keyboard('w');
   await answer();
@@ -131,7 +133,7 @@ it('is asked by a key about what is selected, and closed by Esc or another selec
 });
 
 it('says so where nothing is open', async () => {
-  onTestFinished(listenToKeys(appStore));
+  onTestFinished(installKeyboardShortcuts(appStore));
   await userEvent.keyboard('w');
   await screen.findByRole('complementary');
   expect(app().notice?.text).toBe(en.whyNot.nothingOpen);

@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { openDialog } from '../../../src/page/state/open-dialog.ts';
-import { findItems } from '../../../src/page/windows/palette-dialog.tsx';
+import { searchPaletteItems } from '../../../src/page/windows/palette-dialog.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, firstFound, openRun, openWindow, seek, timeline, world, write } from '../page.tsx';
 
@@ -137,7 +137,7 @@ it.each([
 it('finds first what is called as it was written, before what has the same letters in other words', () => {
   const called = (label: string) => ({ id: label, label, about: '', enabled: true, run: () => undefined });
   const items = ['A server writes its vote, as in a scene', 'Write a scene'].map(called);
-  const found = findItems(items, 'write a scene', app()).found.map(({ label }) => label);
+  const found = searchPaletteItems(items, 'write a scene', app()).found.map(({ label }) => label);
   expect(found).toEqual(['Write a scene', 'A server writes its vote, as in a scene']);
 });
 

@@ -1,7 +1,7 @@
 import { act, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { showMoment } from '../../../src/page/state/frame.ts';
+import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
 import Roles from '../../../src/picture/protocols/roles.tsx';
@@ -39,10 +39,10 @@ it('moves a message with virtual time, on the same node', () => {
   const heartbeat = screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1' });
   const place = () => heartbeat.getAttribute('transform');
   const before = place();
-  act(() => showMoment({ world: world(), displayUs: 190_000 }));
+  act(() => notifyFrameListeners({ world: world(), displayUs: 190_000 }));
   expect(place()).not.toBe(before);
   expect(screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1' })).toBe(heartbeat);
-  act(() => showMoment({ world: world(), displayUs: 188_000 }));
+  act(() => notifyFrameListeners({ world: world(), displayUs: 188_000 }));
   expect(place()).toBe(before);
 });
 
@@ -152,7 +152,7 @@ it('draws a lease around the leader’s timer, and takes it along with time', as
   const shown = () => Number.parseInt(arc?.parentElement?.getAttribute('stroke-dasharray') ?? '', 10);
   const before = shown();
   expect(before).toBeGreaterThan(0);
-  act(() => showMoment({ world: world(), displayUs: 330_000 }));
+  act(() => notifyFrameListeners({ world: world(), displayUs: 330_000 }));
   expect(shown()).toBeLessThan(before);
   expect(document.querySelectorAll('.lease-arc')).toHaveLength(1);
 });

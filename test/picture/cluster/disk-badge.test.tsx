@@ -1,6 +1,6 @@
 import { act, render, screen, waitFor } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
-import { showMoment } from '../../../src/page/state/frame.ts';
+import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
 import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { everythingMeasures } from '../../page/measured.ts';
@@ -52,7 +52,7 @@ it('fills with virtual time, frame by frame, on the same node', () => {
   seek(320);
   const node = document.querySelector('.disk-fill');
   const shown = [315, 330, 345].map((ms) => {
-    act(() => showMoment({ world: world(), displayUs: ms * 1000 }));
+    act(() => notifyFrameListeners({ world: world(), displayUs: ms * 1000 }));
     return filled();
   });
   expect(shown).toEqual([0, 6, 12]);
@@ -62,7 +62,7 @@ it('fills with virtual time, frame by frame, on the same node', () => {
 it('is as full as it should be when it comes after the frame that it belongs to, and no other follows', () => {
   seek(310);
   timeline().extendTo({ atUs: 330_000 });
-  act(() => showMoment({ world: timeline().worldAt(timeline().steps), displayUs: 330_000 }));
+  act(() => notifyFrameListeners({ world: timeline().worldAt(timeline().steps), displayUs: 330_000 }));
   expect(badge('S1')).toBeNull();
   seek(330);
   expect(filled()).toBe(6);

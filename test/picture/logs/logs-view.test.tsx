@@ -2,7 +2,7 @@ import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { openedMenu } from '../../../src/page/state/open-menu.ts';
+import { openMenuStore } from '../../../src/page/state/open-menu.ts';
 import { openPanel } from '../../../src/page/state/panels.ts';
 import { LogsView } from '../../../src/picture/logs/logs-view.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
@@ -100,7 +100,7 @@ it('selects a server by its name, and opens its small menu', async () => {
   render(<LogsView />);
   await userEvent.click(screen.getByRole('button', { name: 'S2, follower, term 3' }));
   expect(app().selection).toEqual({ kind: 'server', id: 2 });
-  expect(openedMenu.getState()).toMatchObject({ target: app().selection, isSmall: true });
+  expect(openMenuStore.getState()).toMatchObject({ target: app().selection, isSmall: true });
 });
 
 it.each([

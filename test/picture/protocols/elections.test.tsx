@@ -1,7 +1,7 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { choosePicture } from '../../../src/page/state/picture.ts';
+import { setSceneDiagram } from '../../../src/page/state/diagram-options.ts';
 import PicturePanel from '../../../src/picture/protocols/picture-panel.tsx';
 import { everythingMeasures } from '../../page/measured.ts';
 import { app, openSceneAt, toNextStop } from '../../page/page.tsx';
@@ -33,7 +33,7 @@ it('withholds what would answer the question of its scene, and then counts with 
 
 it('counts anew for another timeout and another latency, stops and goes on', async () => {
   await openSceneAt('first-election');
-  act(() => choosePicture(app().scenario, 'elections'));
+  act(() => setSceneDiagram(app().scenario, 'elections'));
   render(<PicturePanel />);
   const slider = await screen.findByRole('slider');
   fireEvent.change(slider, { target: { value: '0' } });

@@ -1,11 +1,11 @@
 import { act, render, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { commandsFor } from '../../../src/page/menus/commands.ts';
-import { contextOf } from '../../../src/page/state/command.ts';
+import { listMenuCommands } from '../../../src/page/menus/commands.ts';
+import { createCommandContext } from '../../../src/page/state/command.ts';
 import ProcessesView from '../../../src/picture/protocols/processes-view.tsx';
 import { app, openSceneAt, timeline, toNextStop, world } from '../../page/page.tsx';
 
-const commandsOf = (id: number) => commandsFor({ kind: 'server', id }, contextOf(world(), app()));
+const commandsOf = (id: number) => listMenuCommands({ kind: 'server', id }, createCommandContext(world(), app()));
 
 it('offers a node outside the ring of Chord to join, and a node inside to look up every key', async () => {
   await openSceneAt('chord', null, 10);

@@ -2,7 +2,7 @@ import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { openedMenu } from '../../../src/page/state/open-menu.ts';
+import { openMenuStore } from '../../../src/page/state/open-menu.ts';
 import SpaceTimeView from '../../../src/picture/space-time/space-time-view.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { everythingMeasures } from '../../page/measured.ts';
@@ -77,7 +77,7 @@ describe('the space-time diagram', () => {
     seekStep(60);
     fireEvent.click(screen.getByRole('group'), { clientX: (x1 + x2) / 2, clientY: (y1 + y2) / 2 });
     expect(app().cursor.step).toBe(arrival - 1);
-    expect(openedMenu.getState()?.target).toMatchObject({
+    expect(openMenuStore.getState()?.target).toMatchObject({
       kind: 'message',
       ref: { to: timeline().index.server(arrival) },
     });

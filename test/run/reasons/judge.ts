@@ -9,7 +9,7 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { ClusterRun, ClusterSpec, TraceEvent } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { reasonOf } from '../../../src/page/details/reason.ts';
+import { explainEvent } from '../../../src/page/details/reason.ts';
 import type { Decision } from '../../../src/raft/rules.ts';
 import type { Switches } from '../../../src/raft/switches.ts';
 import { traceEventToJson } from '../../../src/run/scenario/trace-json.ts';
@@ -134,7 +134,9 @@ export function judgeReasons(timeline: Timeline): Judged {
     if (!mistakes.has(kind)) mistakes.set(kind, step);
   };
   const names = (event: TraceEvent): boolean =>
-    reasonOf(event, timeline, en, formatAddress).broken.some((line) => labels.every((label) => line.includes(label)));
+    explainEvent(event, timeline, en, formatAddress).broken.some((line) =>
+      labels.every((label) => line.includes(label)),
+    );
   const toBeNamed: TraceEvent[] = [];
   let decisions = 0;
   const visit = (run: ClusterRun): undefined => {

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { Fact } from '../../../src/engine/cluster/types.ts';
-import { type EventReason, reasonOf } from '../../../src/page/details/reason.ts';
+import { type EventExplanation, explainEvent } from '../../../src/page/details/reason.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { played } from '../../played.ts';
 import { many } from '../../whole.ts';
 import { brokenRunOf, judgeReasons } from './judge.ts';
 
 /** What Details says of each such event in the first second. */
-function reasons(members: object, isMeant: (fact: Fact) => boolean): EventReason[] {
+function reasons(members: object, isMeant: (fact: Fact) => boolean): EventExplanation[] {
   const timeline = played({ raftlight: 1, servers: 3, network: { latencyMs: 10 }, ...members }, { atUs: 1_000_000 });
   const events = Array.from({ length: timeline.steps }, (_, before) => timeline.eventsOf(before + 1)).flat();
-  return events.filter(({ fact }) => isMeant(fact)).map((event) => reasonOf(event, timeline, en, formatAddress));
+  return events.filter(({ fact }) => isMeant(fact)).map((event) => explainEvent(event, timeline, en, formatAddress));
 }
 
 const wins = (fact: Fact): boolean => fact.type === 'RoleChanged' && fact.to === 'leader';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { compression } from '../../../src/page/state/compression.ts';
+import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { parseLink } from '../../../src/run/scenario/link.ts';
 
 /** What is read of a text behind the address: the link, or why there is none. */
 async function read(hash: string): Promise<unknown> {
-  const outcome = await parseLink(hash, compression);
+  const outcome = await parseLink(hash, deflateCompression);
   return outcome.ok ? outcome.value : outcome.error.kind;
 }
 
@@ -109,7 +109,7 @@ describe('a link that cannot be opened', () => {
 
 it('a scene that there is not is answered with the nearest one', async () => {
   const meant = async (hash: string): Promise<unknown> => {
-    const outcome = await parseLink(hash, compression);
+    const outcome = await parseLink(hash, deflateCompression);
     return outcome.ok || outcome.error.kind !== 'noScene' ? null : outcome.error.meant;
   };
   expect(await meant('#/scene/old-term-trp')).toBe('old-term-trap');

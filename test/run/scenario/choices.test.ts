@@ -7,7 +7,7 @@ import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterAction } from '../../../src/engine/cluster/types.ts';
 import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import { compression } from '../../../src/page/state/compression.ts';
+import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
 import { encodeRunLink, fromBase64url, parseLink, type RunLink, toBase64url } from '../../../src/run/scenario/link.ts';
@@ -79,16 +79,16 @@ describe('a run whose steps are chosen by hand', () => {
         const again = parseScenario(formatScenario(run.scenario));
         expect(again.ok && endOf(again.value, run.steps)).toBe(run.hash);
 
-        const link = await encodeRunLink(momentOf(run), compression);
+        const link = await encodeRunLink(momentOf(run), deflateCompression);
         expect(link).toMatch(/^#\/run\/v2\./);
-        const opened = await parseLink(link, compression);
+        const opened = await parseLink(link, deflateCompression);
         expect(opened).toEqual({ ok: true, value: { kind: 'run', engine: 1, ...momentOf(run) } });
 
         // A command is written out, so the runs compared have the same ones.
         const others = (run.scenario.actions ?? []).filter((action) => !action.do.startsWith('take'));
         const bare = await encodeRunLink(
           { ...momentOf(run), scenario: { ...run.scenario, actions: others } },
-          compression,
+          deflateCompression,
         );
         const choices = (run.scenario.actions ?? []).length - others.length;
         expect(choices).toBeGreaterThanOrEqual(CHOICES - 3);
@@ -135,7 +135,10 @@ describe('a link whose choices do not fit', () => {
   );
 
   async function sentenceOf(change: Parameters<typeof changed>[1]): Promise<string> {
-    const outcome = await parseLink(changed(await encodeRunLink(momentOf(run), compression), change), compression);
+    const outcome = await parseLink(
+      changed(await encodeRunLink(momentOf(run), deflateCompression), change),
+      deflateCompression,
+    );
     return outcome.ok ? 'opened' : outcome.error.message;
   }
 
@@ -161,17 +164,17 @@ describe('a link whose choices do not fit', () => {
 
   test('opens, and says that it differs, when the state after them is another', async () => {
     const link = changed(
-      await encodeRunLink(momentOf(run), compression),
+      await encodeRunLink(momentOf(run), deflateCompression),
       ({ choices }) => (choices.after = '00000000'),
     );
-    expect(await parseLink(link, compression)).toMatchObject({ ok: true, value: { choicesDiffer: true } });
+    expect(await parseLink(link, deflateCompression)).toMatchObject({ ok: true, value: { choicesDiffer: true } });
   });
 
   test('is written out when something that was chosen was not there', async () => {
     const wrong: ScheduledActionJson = { afterStep: run.steps, do: 'takeWrite', server: 'S1', write: 99 };
     const scenario = { ...run.scenario, actions: [...(run.scenario.actions ?? []), wrong] };
-    const link = await encodeRunLink({ ...momentOf(run), scenario }, compression);
+    const link = await encodeRunLink({ ...momentOf(run), scenario }, deflateCompression);
     expect(link).toMatch(/^#\/run\/v1\./);
-    expect(await parseLink(link, compression)).toMatchObject({ ok: true, value: { scenario } });
+    expect(await parseLink(link, deflateCompression)).toMatchObject({ ok: true, value: { scenario } });
   });
 });

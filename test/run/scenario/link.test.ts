@@ -2,7 +2,7 @@ import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hash64 } from '../../../src/base/hash.ts';
-import { compression } from '../../../src/page/state/compression.ts';
+import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { canonicalScenario } from '../../../src/run/scenario/format.ts';
 import {
@@ -31,7 +31,7 @@ function linkOf(payload: string | Uint8Array): string {
 }
 
 async function kindOf(hash: string): Promise<string> {
-  const outcome = await parseLink(hash, compression);
+  const outcome = await parseLink(hash, deflateCompression);
   if (outcome.ok) return 'ok';
   expect(outcome.error.message).toMatch(/^[A-Z].*[^ ]$/);
   return outcome.error.kind;
@@ -58,10 +58,10 @@ describe('run links', () => {
   it('bring back everything', async () => {
     await fc.assert(
       fc.asyncProperty(anyScenario, fc.nat(1_000_000), async (scenario, step) => {
-        const hash = await encodeRunLink({ ...moment, scenario, position: { step, offsetUs: 0 } }, compression);
+        const hash = await encodeRunLink({ ...moment, scenario, position: { step, offsetUs: 0 } }, deflateCompression);
         expect(hash).toMatch(/^#\/run\/v1\.[A-Za-z0-9_-]+\.[0-9a-f]{8}$/);
         const expected = { ...moment, kind: 'run', engine: 1, position: { step, offsetUs: 0 } };
-        expect(await parseLink(hash, compression)).toEqual({
+        expect(await parseLink(hash, deflateCompression)).toEqual({
           ok: true,
           value: { ...expected, scenario: canonicalScenario(scenario) },
         });
@@ -71,12 +71,14 @@ describe('run links', () => {
   });
 
   it('are short for the first page', async () => {
-    expect(isLinkTooLong(`https://example.org/raftlight/${await encodeRunLink(moment, compression)}`)).toBe(false);
+    expect(isLinkTooLong(`https://example.org/raftlight/${await encodeRunLink(moment, deflateCompression)}`)).toBe(
+      false,
+    );
     expect(isLinkTooLong('x'.repeat(2001))).toBe(true);
   });
 
   it('notice every single change', async () => {
-    const hash = await encodeRunLink(moment, compression);
+    const hash = await encodeRunLink(moment, deflateCompression);
     for (let place = '#/run/v1.'.length; place < hash.length; place++) {
       const other = hash[place] === 'A' ? 'B' : 'A';
       const changed = hash.slice(0, place) + other + hash.slice(place + 1);
@@ -96,7 +98,7 @@ describe('run links', () => {
           `#/scene/${noise}`,
           linkOf(noise),
         ]) {
-          expect(typeof (await parseLink(hash, compression)).ok).toBe('boolean');
+          expect(typeof (await parseLink(hash, deflateCompression)).ok).toBe('boolean');
         }
       }),
       { seed: 5, numRuns: 200 },
@@ -152,7 +154,7 @@ describe('run links', () => {
 
   it('home is where nothing is said', async () => {
     for (const hash of ['', '#', '#/'])
-      expect(await parseLink(hash, compression)).toEqual({ ok: true, value: { kind: 'home' } });
+      expect(await parseLink(hash, deflateCompression)).toEqual({ ok: true, value: { kind: 'home' } });
   });
 });
 
@@ -172,7 +174,7 @@ describe('scene links', () => {
     [{ ...scene, view: { mode: 'embed', theme: 'dark' } }, '#/scene/figure-8?m=embed&t=dark'],
   ])('%j is %s', async (link, hash) => {
     expect(formatSceneLink(link)).toBe(hash);
-    expect(await parseLink(hash, compression)).toEqual({ ok: true, value: link });
+    expect(await parseLink(hash, deflateCompression)).toEqual({ ok: true, value: link });
   });
 
   it.each([

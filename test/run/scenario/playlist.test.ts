@@ -1,7 +1,7 @@
 import { LIBRARY } from 'virtual:library';
 import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
-import { compression } from '../../../src/page/state/compression.ts';
+import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { parseLink } from '../../../src/run/scenario/link.ts';
 import {
   formatPlaylist,
@@ -75,15 +75,15 @@ describe('in a link', () => {
     const view = { list: 'same-log,old-term-trap/off', mode: 'stage' };
     const hash = formatSceneLink({ scene: 'same-log', variant: null, position: null, view });
     expect(hash).toBe('#/scene/same-log?m=stage&list=same-log,old-term-trap/off');
-    expect(await parseLink(hash, compression)).toMatchObject({ ok: true, value: { scene: 'same-log', view } });
-    expect(await parseLink(hash.replace(',', '%2C').replace('trap/', 'trap%2f'), compression)).toMatchObject({
+    expect(await parseLink(hash, deflateCompression)).toMatchObject({ ok: true, value: { scene: 'same-log', view } });
+    expect(await parseLink(hash.replace(',', '%2C').replace('trap/', 'trap%2f'), deflateCompression)).toMatchObject({
       ok: true,
       value: { view },
     });
   });
 
   it('a scene that the library does not have is named, and nothing is opened', async () => {
-    const read = await parseLink('#/scene/same-log?list=same-log,gone', compression);
+    const read = await parseLink('#/scene/same-log?list=same-log,gone', deflateCompression);
     expect(read.ok ? null : read.error.kind).toBe('scenario');
     expect(read.ok ? '' : read.error.message).toContain('“gone”');
   });

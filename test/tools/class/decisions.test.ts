@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { compression } from '../../../src/page/state/compression.ts';
+import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
 import { encodeRunLink, parseLink } from '../../../src/run/scenario/link.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
@@ -22,7 +22,7 @@ async function hashByLink(scenario: Scenario, timeline: Timeline, step: number):
     branch: null,
     view: {},
   };
-  const read = await parseLink(await encodeRunLink(link, compression), compression);
+  const read = await parseLink(await encodeRunLink(link, deflateCompression), deflateCompression);
   if (!read.ok || read.value.kind !== 'run') throw new Error(`the link cannot be read: ${JSON.stringify(read)}`);
   const again = Timeline.of(scenarioToSpec(read.value.scenario));
   again.extendTo({ steps: step });

@@ -1,9 +1,9 @@
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import { planOf } from '../../../src/page/state/branching.ts';
+import { findOriginalSceneBranch } from '../../../src/page/state/branching.ts';
 import { loadEngine } from '../../../src/page/state/engine.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { openRef } from '../../../src/page/state/playlist.ts';
-import { currentTimeline, goTo } from '../../../src/page/state/store.ts';
+import { openSceneByRef } from '../../../src/page/state/playlist.ts';
+import { currentTimeline, seekToCursor } from '../../../src/page/state/store.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
 import { NO, placeOfRound, YES } from '../../../src/tools/class/model/decisions.ts';
 import type { Counts } from '../../../src/tools/class/model/wire.ts';
@@ -16,12 +16,12 @@ afterEach(() => shared.setState(NO_CLASS));
 const headline = () => serversHeadline(appStore.getState(), shared.getState());
 
 async function open(id: string): Promise<void> {
-  await openRef(appStore, { id, variant: null });
+  await openSceneByRef(appStore, { id, variant: null });
   shared.setState({ ...NO_CLASS, salt: 'salt', playsServers: true });
 }
 
 function toNextRound() {
-  goTo(appStore, placeOfRound(comingRound(appStore.getState(), shared.getState())) ?? { step: 0, atUs: 0 });
+  seekToCursor(appStore, placeOfRound(comingRound(appStore.getState(), shared.getState())) ?? { step: 0, atUs: 0 });
   return openRound(appStore.getState(), shared.getState());
 }
 
@@ -72,7 +72,7 @@ it('keeps the stops of the scene for the class after a mistake, and lets those o
   const isWhatIf = async (id: string): Promise<boolean> => {
     await open(id);
     decide({}, { [NO]: 9 });
-    return planOf(appStore.getState()) !== null;
+    return findOriginalSceneBranch(appStore.getState()) !== null;
   };
   expect([await isWhatIf('class-is-the-cluster'), await isWhatIf('first-election')]).toEqual([false, true]);
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { compression } from '../../../src/page/state/compression.ts';
+import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { parseLink } from '../../../src/run/scenario/link.ts';
 import { combinationsOf } from '../../../src/tools/experiment/model/experiment.ts';
@@ -23,7 +23,7 @@ it.each([...SETTING_NAMES, 'S1-S2'])('offers values for %s that can be played', 
 
 it('opens the same question from its link', async () => {
   const written = { ...readQuestion(undefined), question: 'latency', along: 'writeMs', alongValues: '1, 5' } as const;
-  const link = await parseLink(await experimentHash(written, NETWORKS.threeRegions), compression);
+  const link = await parseLink(await experimentHash(written, NETWORKS.threeRegions), deflateCompression);
   if (!link.ok || link.value.kind !== 'run') throw new Error('expected the link of a run');
   expect(readQuestion(link.value.view.experiment)).toEqual(written);
   expect(link.value.scenario.servers).toHaveLength(3);

@@ -2,13 +2,18 @@ import { LIBRARY, MYTHS } from 'virtual:library';
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { planOf } from '../../../src/page/shared/playlist-plan.ts';
-import { answers, keepAnswer } from '../../../src/page/state/answers.ts';
-import { currentBeat } from '../../../src/page/state/beats.ts';
+import { buildPlaylistSchedule } from '../../../src/page/shared/playlist-schedule.ts';
+import { persistedAnswers, saveAnswerResult } from '../../../src/page/state/answers.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { openedPlace } from '../../../src/page/state/place.ts';
-import { leavePlaylist, openPlaylist, openRef, sceneAfter } from '../../../src/page/state/playlist.ts';
-import { goToBeat } from '../../../src/page/state/presenting.ts';
+import {
+  getNextSceneForReader,
+  leavePlaylist,
+  openPlaylist,
+  openSceneByRef,
+} from '../../../src/page/state/playlist.ts';
+import { seekToStop } from '../../../src/page/state/presenting.ts';
+import { routeStore } from '../../../src/page/state/route.ts';
+import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { AfterPath, pathHeadline } from '../../../src/tools/learn/path.tsx';
@@ -36,10 +41,10 @@ it('leads through ten scenes of Raft, each to the next', async () => {
   await showPlace('learn');
   await userEvent.click(screen.getByRole('button', { current: true }));
   await expect.poll(() => app().view.list).toBe('path');
-  expect(openedPlace.getState()).toBeNull();
+  expect(routeStore.getState()).toBeNull();
   const seen = [app().source];
-  for (let next = sceneAfter(app()); next !== null; next = sceneAfter(app())) {
-    await openRef(appStore, next);
+  for (let next = getNextSceneForReader(app()); next !== null; next = getNextSceneForReader(app())) {
+    await openSceneByRef(appStore, next);
     expect(app().scenario.lesson).toBeUndefined();
     seen.push(app().source);
   }
@@ -54,36 +59,36 @@ it('says on the path what is at stake, hands over at the last stop, and ends at 
   for (const [place, { before, stake, handOver }] of Object.values(en.path).entries()) {
     expect(screen.queryByRole('button')).toBeNull();
     await act(() => openPlaylist(appStore, NAMED_PLAYLISTS.path, place));
-    expect(currentBeat(app())).toBeNull();
+    expect(getStopAtCursor(app())).toBeNull();
     expect(pathHeadline(app())).toMatchObject({ above: before, main: stake });
     const [first, last] = [0, (app().scenario.beats?.length ?? 0) - 1];
-    act(() => goToBeat(appStore, first));
+    act(() => seekToStop(appStore, first));
     expect(pathHeadline(app())).toBeNull();
-    act(() => goToBeat(appStore, last));
+    act(() => seekToStop(appStore, last));
     expect(pathHeadline(app())).toEqual({ below: handOver });
   }
   await userEvent.click(screen.getByRole('button', { name: words.toPractise }));
-  expect(openedPlace.getState()).toMatchObject({ place: 'practise' });
+  expect(routeStore.getState()).toMatchObject({ place: 'practise' });
   act(() => leavePlaylist(appStore));
   expect(pathHeadline(app())).toBeNull();
 });
 
 it('keeps the answers to a scene that has become a variant', () => {
   localStorage.setItem('raftlight.answers', '{"backing-up":{"0":true}}');
-  keepAnswer('bully', null, 2, true);
-  expect(answers.get()).toEqual({ 'repairing-logs/three': { 0: true }, bully: { 2: true } });
+  saveAnswerResult('bully', null, 2, true);
+  expect(persistedAnswers.get()).toEqual({ 'repairing-logs/three': { 0: true }, bully: { 2: true } });
 });
 
 it('marks where a person has got to', async () => {
   await showPlace('learn');
-  act(() => keepAnswer('same-log', null, 2, false));
+  act(() => saveAnswerResult('same-log', null, 2, false));
   expect(screen.getByRole('button', { current: true })).toHaveTextContent('The first election');
 });
 
 it('has lectures that take as long as they say', () => {
-  expect([NAMED_PLAYLISTS['lecture-45'], NAMED_PLAYLISTS.lecture].map((list) => planOf(list).at(-1)?.to)).toEqual([
-    45, 90,
-  ]);
+  expect(
+    [NAMED_PLAYLISTS['lecture-45'], NAMED_PLAYLISTS.lecture].map((list) => buildPlaylistSchedule(list).at(-1)?.to),
+  ).toEqual([45, 90]);
 });
 
 it('has every scene under exactly one subject', async () => {

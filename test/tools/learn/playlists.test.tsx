@@ -2,8 +2,8 @@ import { render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { leavePlaylist, openPlaylist, ownPlaylist } from '../../../src/page/state/playlist.ts';
-import { linkHash } from '../../../src/page/state/share.ts';
+import { leavePlaylist, openPlaylist, persistedUserPlaylist } from '../../../src/page/state/playlist.ts';
+import { buildLinkHash } from '../../../src/page/state/share.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import PlaylistWay from '../../../src/tools/learn/playlists.tsx';
 import { app, openRun, showPlace } from '../../page/page.tsx';
@@ -34,9 +34,9 @@ it('is put together in the library, put in order, and kept', async () => {
   await userEvent.click(screen.getByRole('button', { name: 'Vector clocks later' }));
   await userEvent.click(screen.getByRole('button', { name: 'Remove Clocks drift' }));
   expect(listed()).toEqual(['The bully algorithm', 'Vector clocks']);
-  expect(ownPlaylist.get().map(({ id }) => id)).toEqual(['bully', 'vector-clocks']);
+  expect(persistedUserPlaylist.get().map(({ id }) => id)).toEqual(['bully', 'vector-clocks']);
   await userEvent.click(screen.getByRole('button', { name: 'Empty it' }));
-  expect([listed(), ownPlaylist.get()]).toEqual([[], []]);
+  expect([listed(), persistedUserPlaylist.get()]).toEqual([[], []]);
 });
 
 it('is sent as a link', async () => {
@@ -62,8 +62,8 @@ it('leads from scene to scene in the bar at the head of the page', async () => {
 it('stays in the link of each of its scenes, until somebody changes the cluster', async () => {
   for (const [place, { id }] of NAMED_PLAYLISTS.lecture.entries()) {
     await openPlaylist(appStore, NAMED_PLAYLISTS.lecture, place);
-    expect(await linkHash(appStore)).toBe(`#/scene/${id}?list=lecture`);
+    expect(await buildLinkHash(appStore)).toBe(`#/scene/${id}?list=lecture`);
   }
   app().changeScenario((scenario) => ({ ...scenario, seed: 99 }));
-  expect(await linkHash(appStore)).toMatch(/^#\/run\//);
+  expect(await buildLinkHash(appStore)).toMatch(/^#\/run\//);
 });

@@ -2,7 +2,7 @@ import { render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { fileOf } from '../../../src/page/state/share.ts';
+import { buildScenarioFile } from '../../../src/page/state/share.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import AuthorWindow from '../../../src/tools/lecture/author-window.tsx';
 import { app, deeds, openRun, seek, write } from '../../page/page.tsx';
@@ -33,7 +33,7 @@ it('makes a scene of what was played: stops where the cursor stands, a question 
   await write(b, 'count(role == "leader") == 0');
   await userEvent.click(screen.getByRole('button', { name: 'Play it and check' }));
   expect(screen.getByText(/^Nothing is missing/)).toBeInTheDocument();
-  const saved = parseScenario(fileOf(appStore).text);
+  const saved = parseScenario(buildScenarioFile(appStore).text);
   expect(saved.ok && saved.value.beats?.[0]).toMatchObject({
     text: { en: 'Somebody leads.' },
     question: { en: 'Who?' },
@@ -95,7 +95,9 @@ it('lets people find out which rule is broken', async () => {
   render(<AuthorWindow />);
   const secret = screen.getByRole('checkbox', { name: /^Do not say which rules/ });
   await userEvent.click(secret);
-  expect(parseScenario(fileOf(appStore).text)).toMatchObject({ value: { secret: true, broken: ['voteTwice'] } });
+  expect(parseScenario(buildScenarioFile(appStore).text)).toMatchObject({
+    value: { secret: true, broken: ['voteTwice'] },
+  });
   await userEvent.click(secret);
-  expect(fileOf(appStore).text).not.toContain('secret');
+  expect(buildScenarioFile(appStore).text).not.toContain('secret');
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { namesOf } from '../../../src/page/state/text.ts';
+import { getHostNamer } from '../../../src/page/state/text.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { loadLessonTexts } from '../../../src/texts/lessons.ts';
 import { type PrintedStop, partsOf, printedStops } from '../../../src/tools/pictures/printed-stops.ts';
@@ -8,7 +8,7 @@ import { app, openSceneAt } from '../../page/page.tsx';
 async function stripOf(id: string) {
   await openSceneAt(id);
   await loadLessonTexts('en');
-  const words = { text: en, say: (text: unknown) => String(text), name: namesOf(app().scenario) };
+  const words = { text: en, localize: (text: unknown) => String(text), name: getHostNamer(app().scenario) };
   const stops = await printedStops(app(), words, null, true);
   return stops.flatMap(({ pictures }) => pictures.slice(-1));
 }
@@ -31,7 +31,7 @@ it('does not tell a long story again at each stop', async () => {
 
 async function handoutOf(id: string): Promise<readonly PrintedStop[]> {
   await openSceneAt(id);
-  const words = { text: en, say: (text: unknown) => JSON.stringify(text), name: namesOf(app().scenario) };
+  const words = { text: en, localize: (text: unknown) => JSON.stringify(text), name: getHostNamer(app().scenario) };
   return printedStops(app(), words, 'logs', false);
 }
 

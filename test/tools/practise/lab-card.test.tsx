@@ -85,7 +85,7 @@ it.each(LAB_RULES)('%s: a safety rule falls after the acts to try, but not witho
 });
 
 it('begins with a rule that fails after one act, says which act, and goes on when it is found', async () => {
-  foundRules.change(() => []);
+  foundRules.update(() => []);
   act(() => openLab(appStore));
   expect(screen.getByText(lab.toTry.forgetVoteOnRestart)).toBeInTheDocument();
   act(() => app().act({ do: 'restart', server: 5 }));

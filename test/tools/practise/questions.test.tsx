@@ -1,9 +1,9 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { setClaims } from '../../../src/page/state/questions.ts';
+import { setClaims } from '../../../src/page/state/debug-queries.ts';
 import BreakpointsDialog from '../../../src/page/windows/breakpoints-dialog.tsx';
-import { PropertiesDialog } from '../../../src/page/windows/question-windows.tsx';
+import { RunPropertiesDialog } from '../../../src/page/windows/query-dialogs.tsx';
 import { app, factsAt, openRun, seekStep, timeline, write } from '../../page/page.tsx';
 
 beforeEach(() => {
@@ -46,7 +46,7 @@ it('a wrong word is marked where it stands, and nothing is added', async () => {
 });
 
 it('a property has a verdict in words that leads to its event, and a strip', async () => {
-  render(<PropertiesDialog />);
+  render(<RunPropertiesDialog />);
   await add('Claim', 'sometimes any(role == "leader")');
   const first = Array.from({ length: 121 }, (_, step) => step).find((step) =>
     timeline()

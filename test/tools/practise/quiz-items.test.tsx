@@ -3,11 +3,11 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { questionAt } from '../../../src/page/state/quiz.ts';
-import { openHash } from '../../../src/page/state/share.ts';
-import { namesOf } from '../../../src/page/state/text.ts';
-import { quizItems } from '../../../src/page/windows/quiz-items.ts';
-import { saveFile } from '../../../src/page/windows/save-file.ts';
+import { getActiveQuestion } from '../../../src/page/state/quiz.ts';
+import { openUrlHash } from '../../../src/page/state/share.ts';
+import { getHostNamer } from '../../../src/page/state/text.ts';
+import { buildQuizItems } from '../../../src/page/windows/quiz-items.ts';
+import { downloadFile } from '../../../src/page/windows/save-file.ts';
 import type { QuizItem } from '../../../src/run/questions/answer.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { getMessages } from '../../../src/texts/index.ts';
@@ -17,15 +17,15 @@ import { app, deeds, openSceneAt, timeline, toNextStop } from '../../page/page.t
 function items() {
   const words = {
     text: getMessages('en'),
-    say: (text: string | { en: string }) => (typeof text === 'string' ? text : text.en),
+    localize: (text: string | { en: string }) => (typeof text === 'string' ? text : text.en),
   };
-  return quizItems(app(), { ...words, name: namesOf(app().scenario) });
+  return buildQuizItems(app(), { ...words, name: getHostNamer(app().scenario) });
 }
 
 /** Opens the link of a question, and tells which one is asked there. */
-async function askedAt({ link }: Pick<QuizItem, 'link'>): Promise<ReturnType<typeof questionAt>> {
-  expect(await openHash(appStore, new URL(link).hash)).toEqual({ kind: 'fine' });
-  return questionAt(app());
+async function askedAt({ link }: Pick<QuizItem, 'link'>): Promise<ReturnType<typeof getActiveQuestion>> {
+  expect(await openUrlHash(appStore, new URL(link).hash)).toEqual({ kind: 'fine' });
+  return getActiveQuestion(app());
 }
 
 it('has every answer right after the scene was opened, and links to where each question is asked', async () => {
@@ -86,7 +86,7 @@ afterEach(() => {
 
 it('keeps a saved file until a browser that asks first has read it', () => {
   vi.useFakeTimers();
-  saveFile('a.txt', 'text');
+  downloadFile('a.txt', 'text');
   vi.advanceTimersByTime(30_000);
   expect(forgotten).not.toHaveBeenCalled();
   vi.runAllTimers();

@@ -3,9 +3,9 @@ import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { presentNext } from '../../../src/page/state/presenting.ts';
-import { guess, questionAt, rightAnswer } from '../../../src/page/state/quiz.ts';
-import { linkHash, openHash } from '../../../src/page/state/share.ts';
+import { advanceScene } from '../../../src/page/state/presenting.ts';
+import { computeCorrectAnswer, getActiveQuestion, submitGuess } from '../../../src/page/state/quiz.ts';
+import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
 import { isClaimChoice } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -25,7 +25,7 @@ async function ask(kind: string): Promise<void> {
 it('asks at once, says what is wrong about a wrong answer, and goes on with another question', async () => {
   await ask(words.legalLog.title);
   render(<LivePicture />);
-  expect(questionAt(app())).toEqual({ beat: 0, stage: 'asked' });
+  expect(getActiveQuestion(app())).toEqual({ beat: 0, stage: 'asked' });
   const [beat] = app().scenario.beats ?? [];
   const wrong = (beat?.choices ?? []).filter(isClaimChoice).find(({ reply }) => reply !== undefined);
   await userEvent.click(screen.getByRole('button', { name: wrong?.says.en ?? '' }));
@@ -38,22 +38,23 @@ it('asks at once, says what is wrong about a wrong answer, and goes on with anot
   await userEvent.click(card.getByRole('button', { name: words.next }));
   await expect.poll(() => app().scenario).not.toBe(scenario);
   expect(app().scenario.title).toBe(scenario.title);
-  expect(questionAt(app())).toEqual({ beat: 0, stage: 'asked' });
+  expect(getActiveQuestion(app())).toEqual({ beat: 0, stage: 'asked' });
 });
 
 it('has a link that asks the same question', async () => {
   await ask(words.winners.title);
-  const right = rightAnswer(app(), 0);
+  const right = computeCorrectAnswer(app(), 0);
   const { scenario } = app();
-  expect(await openHash(appStore, await linkHash(appStore))).toEqual({ kind: 'fine' });
+  expect(await openUrlHash(appStore, await buildLinkHash(appStore))).toEqual({ kind: 'fine' });
   expect(formatScenario(app().scenario)).toBe(formatScenario(scenario));
-  expect(questionAt(app())).toEqual({ beat: 0, stage: 'asked' });
-  expect(rightAnswer(app(), 0)).toEqual(right);
+  expect(getActiveQuestion(app())).toEqual({ beat: 0, stage: 'asked' });
+  expect(computeCorrectAnswer(app(), 0)).toEqual(right);
 });
 
 it('goes on with the next question on the stage, too', async () => {
   await ask(words.window);
-  for (let press = 0; press < 20 && app().scenario.title === words.legalLog.title; press++) await presentNext(appStore);
+  for (let press = 0; press < 20 && app().scenario.title === words.legalLog.title; press++)
+    await advanceScene(appStore);
   expect(app().scenario.title).toBe(words.followerLog.title);
 });
 
@@ -76,12 +77,12 @@ it('asks the questions of scenes and random ones in one row, each once', async (
   const asked: string[] = [];
   const kinds: string[] = [];
   while (asked.length < 3) {
-    await expect.poll(() => app().source !== before && questionAt(app())?.stage).toBe('asked');
-    const { beat = 0 } = questionAt(app()) ?? {};
+    await expect.poll(() => app().source !== before && getActiveQuestion(app())?.stage).toBe('asked');
+    const { beat = 0 } = getActiveQuestion(app()) ?? {};
     before = app().source;
     asked.push(`${app().scenario.title ?? ''} ${beat}`);
     kinds.push(before.kind);
-    act(() => guess(appStore, beat, app().scenario.beats?.[beat]?.choices === undefined ? [] : 0));
+    act(() => submitGuess(appStore, beat, app().scenario.beats?.[beat]?.choices === undefined ? [] : 0));
     await userEvent.click(await screen.findByRole('button', { name: words.next }));
   }
   expect(new Set(asked).size).toBe(3);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { compression } from '../../../src/page/state/compression.ts';
+import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { encodeRunLink, isLinkTooLong } from '../../../src/run/scenario/link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
@@ -73,7 +73,7 @@ describe.each(EACH)('a random question of %s, level %i', (kind, level) => {
     const position = { step: 0, offsetUs: 1000 };
     const link = await encodeRunLink(
       { scenario: scene, position, fingerprint: '0123456789abcdef', branch: null, view: {} },
-      compression,
+      deflateCompression,
     );
     expect(isLinkTooLong(`https://raft.example.org/raftlight/${link}`)).toBe(false);
   });

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
-import { linkHash, openHash } from '../../../src/page/state/share.ts';
+import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import type { LinkParamWarning } from '../../../src/run/scenario/handwritten-link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -68,13 +68,13 @@ describe('the judge', () => {
 });
 
 async function follow(hash: string): Promise<string | null | undefined> {
-  const opening = await act(() => openHash(appStore, hash));
+  const opening = await act(() => openUrlHash(appStore, hash));
   const request = opening.kind === 'written' ? opening.request : null;
   return act(async () => practise.openLink?.(app().view, request));
 }
 
 describe('a task on the page', () => {
-  beforeEach(() => solvedTasks.change(() => ({})));
+  beforeEach(() => solvedTasks.update(() => ({})));
 
   it('stops where it is solved, keeps the result, and has a link that plays it for others', async () => {
     act(() => openTask(appStore, task('two-leaders')));
@@ -93,7 +93,7 @@ describe('a task on the page', () => {
     const { hash } = new URL(screen.getByLabelText<HTMLInputElement>(words.link).value);
     expect(hash).toBe('#/task/two-leaders?do=time-out-S3@e0,freeze-S3@100.5ms');
 
-    solvedTasks.change(() => ({}));
+    solvedTasks.update(() => ({}));
     expect(await follow(hash)).toBe('');
     watch();
     expect(app().cursor.step).toBe(step);
@@ -106,7 +106,7 @@ describe('a task on the page', () => {
     seek(55);
     deeds({ do: 'delay', message: { from: 1, to: 2, ordinal: 1, copy: 0 }, byUs: 5000 });
     const { step } = app().cursor;
-    const hash = await linkHash(appStore);
+    const hash = await buildLinkHash(appStore);
     expect(hash).toMatch(/^#\/run\/v1\./);
     await follow(hash);
     expect(tryOf(app())).toMatchObject({ task: { name: 'two-leaders' }, given: 1 });

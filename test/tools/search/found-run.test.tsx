@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { currentBeat } from '../../../src/page/state/beats.ts';
-import { fileOf } from '../../../src/page/state/share.ts';
+import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
+import { buildScenarioFile } from '../../../src/page/state/share.ts';
 import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
@@ -51,14 +51,14 @@ it('tells the run to whoever opens its file, and what the next event breaks', as
   await show(app, taskFor(app.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
   const { step } = app.getState().cursor;
   const other = newApp(cluster);
-  const file = parseScenario(fileOf(app).text);
+  const file = parseScenario(buildScenarioFile(app).text);
   if (file.ok) other.getState().openScenario(file.value, { kind: 'link' });
   other.getState().seekStep(step);
-  expect(currentBeat(other.getState())?.text.en).toMatch(
+  expect(getStopAtCursor(other.getState())?.text.en).toMatch(
     /^S\d starts an election\. The next event breaks the safety rule “Terms and votes”\. S\d votes for S\d\. Raft would refuse the vote, but S\d gives it\.$/,
   );
   other.getState().jumpBeat(-1);
-  expect(currentBeat(other.getState())?.text.en).toMatch(/^S\d starts an election\. S\d votes for S\d\.$/);
+  expect(getStopAtCursor(other.getState())?.text.en).toMatch(/^S\d starts an election\. S\d votes for S\d\.$/);
   other.getState().stepForward();
   other.getState().stepForward();
   expect(currentTimeline(other.getState()).violations).toHaveLength(1);

@@ -1,10 +1,10 @@
-import { isFollowing, takeLead } from '../../../page/state/audience.ts';
-import { display } from '../../../page/state/display.ts';
+import { isAudienceWindow, takeWindowSyncLead } from '../../../page/state/audience.ts';
 import { appStore } from '../../../page/state/hooks.ts';
-import { isTooSoon } from '../../../page/state/presenting.ts';
-import { comparePlaces } from '../../../page/state/quiz.ts';
-import { currentTimeline, isInRoom } from '../../../page/state/store.ts';
-import { toolsChanged } from '../../../page/state/tool.ts';
+import { overlayStore } from '../../../page/state/presentation-overlay.ts';
+import { hasJustAutoPaused } from '../../../page/state/presenting.ts';
+import { compareCursors } from '../../../page/state/quiz.ts';
+import { currentTimeline, isPresentationMode } from '../../../page/state/store.ts';
+import { notifyToolsChanged } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { getMessages } from '../../../texts/index.ts';
 import { placeOfRound } from '../model/decisions.ts';
@@ -27,7 +27,7 @@ const READING_MS = 4_000;
 
 function turn(direction: 1 | -1): boolean {
   const [state, now] = [appStore.getState(), shared.getState()];
-  if (now.isCodeLarge && isInRoom(state)) {
+  if (now.isCodeLarge && isPresentationMode(state)) {
     change({ isCodeLarge: false });
     return true;
   }
@@ -35,7 +35,7 @@ function turn(direction: 1 | -1): boolean {
   if (poll?.stage === 'asked') return turnPoll(state, now, poll, direction);
   if (direction === -1 || !playsServers(state, now)) return false;
   if (openRound(state, now).length > 0) {
-    if (now.deciding !== null && !isTooSoon(appStore)) change({ deciding: { ...now.deciding, isOver: true } });
+    if (now.deciding !== null && !hasJustAutoPaused(appStore)) change({ deciding: { ...now.deciding, isOver: true } });
     return true;
   }
   if (state.scenario.beats !== undefined) return false;
@@ -56,7 +56,7 @@ function stopAtNextRound(state: AppState): void {
   if (!state.playing || !playsServers(state, shared.getState())) return;
   const round = placeOfRound(comingRound(state, shared.getState()));
   const broken = currentTimeline(state).violations.find(({ step }) => step > state.cursor.step);
-  const [first] = [state.playUntil, broken, round].flatMap((place) => place ?? []).sort(comparePlaces);
+  const [first] = [state.playUntil, broken, round].flatMap((place) => place ?? []).sort(compareCursors);
   if (first !== undefined && first !== state.playUntil)
     appStore.setState({ playUntil: { step: first.step, atUs: first.atUs } });
 }
@@ -66,9 +66,9 @@ let isSettling = false;
 /** Opens a round of decisions when the run has reached it, and ends it when it is over. */
 async function keepRound(): Promise<void> {
   const [state, now] = [appStore.getState(), shared.getState()];
-  if (isSettling || display.getState().frozen) return;
+  if (isSettling || overlayStore.getState().frozen) return;
   // The lecturer has gone back, so the groups decide again.
-  if (now.decided !== null && comparePlaces(state.cursor, now.decided.at) < 0) change({ decided: null });
+  if (now.decided !== null && compareCursors(state.cursor, now.decided.at) < 0) change({ decided: null });
   const round = openRound(state, now);
   const { deciding } = now;
   const poll = pollNameOf(now, round);
@@ -95,7 +95,7 @@ async function endRound(deciding: NonNullable<Shared['deciding']>): Promise<void
   if (deciding.isOver || decided?.verdicts.some(({ answer, raft }) => answer !== raft) !== false) return;
   setTimeout(() => {
     if (shownVerdicts(appStore.getState(), shared.getState()) !== decided) return;
-    takeLead();
+    takeWindowSyncLead();
     appStore.getState().play();
   }, READING_MS);
 }
@@ -106,9 +106,9 @@ let isLeading = false;
 export function leadClass(): void {
   if (isLeading) return;
   isLeading = true;
-  running.hooks = { turn, headline };
-  toolsChanged();
-  const isOwner = !isFollowing(appStore.getState());
+  running.hooks = { onArrowKey: turn, headline };
+  notifyToolsChanged();
+  const isOwner = !isAudienceWindow(appStore.getState());
   let isDue = false;
   const soon = (): void => {
     if (!isOwner || isDue) return;
@@ -139,7 +139,7 @@ export function leadClass(): void {
       running.hooks = {};
       isLeading = false;
     }
-    if (hasChanged('salt', 'progress', 'decided', 'playsServers')) toolsChanged();
+    if (hasChanged('salt', 'progress', 'decided', 'playsServers')) notifyToolsChanged();
     if (hasChanged('key', 'progress', 'deciding', 'isDoorOpen', 'playsServers')) soon();
     if (isOwner && hasChanged('deciding') && now.deciding?.isOver === true) void keepRound();
   });

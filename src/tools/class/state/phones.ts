@@ -1,12 +1,12 @@
 import { stateHash } from '../../../engine/cluster/encode.ts';
-import { beatsOf } from '../../../page/state/beats.ts';
-import { compression } from '../../../page/state/compression.ts';
-import { display } from '../../../page/state/display.ts';
+import { deflateCompression } from '../../../page/state/compression.ts';
 import { appStore } from '../../../page/state/hooks.ts';
-import { comparePlaces } from '../../../page/state/quiz.ts';
-import { scenarioOf } from '../../../page/state/session.ts';
+import { overlayStore } from '../../../page/state/presentation-overlay.ts';
+import { compareCursors } from '../../../page/state/quiz.ts';
+import { getStopFinder } from '../../../page/state/scene-stops.ts';
+import { toScenarioWithActions } from '../../../page/state/session.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
-import { sayIn } from '../../../page/state/text.ts';
+import { createSceneTextLocalizer } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { encodeRunLink, isLinkTooLong } from '../../../run/scenario/link.ts';
 import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
@@ -29,28 +29,31 @@ async function homeLink(state: AppState): Promise<string | null> {
   const whole = currentTimeline(state);
   if (whole.spec.recorded !== undefined) return null;
   const { beats = [] } = state.scenario;
-  const passed = beatsOf(state)
+  const passed = getStopFinder(state)
     .all()
-    .filter((stop) => comparePlaces(stop, cursor) <= 0);
+    .filter((stop) => compareCursors(stop, cursor) <= 0);
   const isAnswered = (beat: number): boolean =>
     passed.some((stop) => stop.beat === beat) && state.guesses[beat] !== undefined;
   const coming = beats.findLastIndex((json, beat) => json.question !== undefined && !isAnswered(beat));
   const last = beats.findLastIndex((_, beat) => isAnswered(beat));
   // The summary of a scene tells its answers, too.
   const { about: _, ...told } = { ...state.scenario, beats: beats.slice(0, last + 1) };
-  const scenario = coming > last ? scenarioOf(told, whole.branch(cursor.step, [])) : scenarioOf(state.scenario, whole);
+  const scenario =
+    coming > last
+      ? toScenarioWithActions(told, whole.branch(cursor.step, []))
+      : toScenarioWithActions(state.scenario, whole);
   const position = { step: cursor.step, offsetUs: cursor.atUs - whole.index.atUs(cursor.step) };
   const fingerprint = stateHash(whole.worldAt(cursor.step));
   const link = { scenario, position, fingerprint, branch: null, view: {} };
-  const hash = await encodeRunLink(link, compression);
+  const hash = await encodeRunLink(link, deflateCompression);
   if (isLinkTooLong(hash)) return null;
   if (state.language === 'en') return hash;
-  return encodeRunLink({ ...link, scenario: withTranslations(scenario, state.language) }, compression);
+  return encodeRunLink({ ...link, scenario: withTranslations(scenario, state.language) }, deflateCompression);
 }
 
 /** Embeds the translations of a scenario's texts, because the class server withholds those of the library from phones. */
 function withTranslations(scenario: Scenario, language: Language): Scenario {
-  const translate = sayIn(language);
+  const translate = createSceneTextLocalizer(language);
   const { title, about, beats } = scenario;
   const embed = (_: string, value: unknown): unknown =>
     typeof value === 'object' && value !== null && 'en' in value
@@ -126,7 +129,7 @@ async function exchangeNow(): Promise<void> {
   const { key, isDoorOpen } = shared.getState();
   if (key === null) return;
   // What the speaker tries behind a frozen picture is not for the phones either.
-  const kept = display.getState().frozen ? shownScreen : null;
+  const kept = overlayStore.getState().frozen ? shownScreen : null;
   const screen = kept ?? (await screenOf(appStore.getState(), shared.getState()));
   shownScreen = screen;
   const heard = await post({ key, isDoorOpen, screen });

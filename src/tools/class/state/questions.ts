@@ -1,11 +1,11 @@
 import { hash64 } from '../../../base/hash.ts';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import type { World } from '../../../engine/cluster/types.ts';
-import { rightGuess } from '../../../page/headline/said.ts';
-import { beatsOf, stopOf } from '../../../page/state/beats.ts';
-import { rightAnswer, type ShownQuestion, shownQuestion } from '../../../page/state/quiz.ts';
+import { toCorrectGuess } from '../../../page/headline/headline-content.ts';
+import { computeCorrectAnswer, type DisplayedQuestion, getDisplayedQuestion } from '../../../page/state/quiz.ts';
+import { findStopByIndex, getStopFinder } from '../../../page/state/scene-stops.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
-import { namesOf, sayIn } from '../../../page/state/text.ts';
+import { createSceneTextLocalizer, getHostNamer } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import type { Server } from '../../../raft/server.ts';
 import { getChoiceText, type StopJson } from '../../../run/scenario/types.ts';
@@ -17,7 +17,7 @@ import { change, type Progress, type Shared } from './shared.ts';
 /** Peer instruction: the class answers alone, perhaps talks and answers again, sees the bars, and then sees the run. */
 
 /** The question on show, as the class gets it. */
-export interface Poll extends ShownQuestion, Progress {
+export interface Poll extends DisplayedQuestion, Progress {
   readonly question: string;
   /** The name of the round that is on. */
   readonly name: string;
@@ -42,7 +42,7 @@ export function logsOf(state: AppState, servers: ReturnType<typeof serversIn>): 
   const firstIndex = Math.max(1, ...servers.map(({ raft }) => raft.log.lastIndex - MOST_CELLS + 1));
   const isShort = servers.every(({ raft }) => raft.log.lastIndex - firstIndex < MOST_WITH_COMMANDS);
   const rows = servers.map(({ raft: { id, role, currentTerm, log }, up }) => ({
-    name: namesOf(state.scenario)(id),
+    name: getHostNamer(state.scenario)(id),
     state: up ? theClass.inTerm(common.roles[role], currentTerm) : common.down,
     cells: Array.from({ length: Math.max(0, log.lastIndex - firstIndex + 1) }, (_, nth) => {
       const entry = log.entryAt(firstIndex + nth);
@@ -54,15 +54,15 @@ export function logsOf(state: AppState, servers: ReturnType<typeof serversIn>): 
   return { firstIndex, rows };
 }
 
-function viewOf(state: AppState, { beat, json }: ShownQuestion): View {
-  const say = sayIn(state.language);
-  const servers = serversIn(currentTimeline(state).worldAt(stopOf(beatsOf(state), beat)?.step ?? 0));
+function viewOf(state: AppState, { beat, json }: DisplayedQuestion): View {
+  const say = createSceneTextLocalizer(state.language);
+  const servers = serversIn(currentTimeline(state).worldAt(findStopByIndex(getStopFinder(state), beat)?.step ?? 0));
   const view = { title: '', above: say(json.text), question: say(json.question ?? ''), logs: logsOf(state, servers) };
   if (json.tap === undefined) {
     return { ...view, kind: 'letters', options: (json.choices ?? []).map((choice) => say(getChoiceText(choice))) };
   }
   if ('servers' in json.tap) {
-    return { ...view, kind: 'many', options: servers.map(({ raft }) => namesOf(state.scenario)(raft.id)) };
+    return { ...view, kind: 'many', options: servers.map(({ raft }) => getHostNamer(state.scenario)(raft.id)) };
   }
   const { noEntry } = getMessages(state.language).theClass;
   const count = Math.max(0, ...servers.map(({ raft }) => raft.log.lastIndex)) + 1;
@@ -74,7 +74,7 @@ function viewOf(state: AppState, { beat, json }: ShownQuestion): View {
 const known = new WeakMap<StopJson, { readonly language: string; readonly question: string; readonly view: View }>();
 
 export function pollOf(state: AppState, { salt, progress, typed, heard }: Shared): Poll | null {
-  const shown = shownQuestion(state);
+  const shown = getDisplayedQuestion(state);
   if (salt === null || shown === null) return null;
   const { language, scenario } = state;
   let seen = known.get(shown.json);
@@ -94,7 +94,7 @@ export function pollOf(state: AppState, { salt, progress, typed, heard }: Shared
 
 /** The right answer as a phone would send it. Null where nobody can be right. */
 export function rightOf(state: AppState, { beat }: Poll): number | null {
-  const guess = rightGuess(rightAnswer(state, beat));
+  const guess = toCorrectGuess(computeCorrectAnswer(state, beat));
   return guess === null ? null : answerOfGuess(guess);
 }
 

@@ -3,15 +3,15 @@ import { weakMemoize } from '../../../base/memoize.ts';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import { formatMessageRef } from '../../../engine/cluster/names.ts';
 import type { Violation } from '../../../engine/safety/invariants.ts';
-import { lastBroken } from '../../../page/headline/said.ts';
-import { takeLead } from '../../../page/state/audience.ts';
-import { currentBeat } from '../../../page/state/beats.ts';
-import { withBranch } from '../../../page/state/branching.ts';
-import { appStore, worldOf } from '../../../page/state/hooks.ts';
-import { comparePlaces } from '../../../page/state/quiz.ts';
+import { findLatestViolation } from '../../../page/headline/headline-content.ts';
+import { takeWindowSyncLead } from '../../../page/state/audience.ts';
+import { withNewBranch } from '../../../page/state/branching.ts';
+import { appStore, getWorldAtCursor } from '../../../page/state/hooks.ts';
+import { compareCursors } from '../../../page/state/quiz.ts';
+import { getStopAtCursor } from '../../../page/state/scene-stops.ts';
 import { currentBranch, currentTimeline } from '../../../page/state/store.ts';
-import { namesOf } from '../../../page/state/text.ts';
-import type { Tool } from '../../../page/state/tool.ts';
+import { getHostNamer } from '../../../page/state/text.ts';
+import type { ToolPlugin } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { entriesOf } from '../../../raft/log.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
@@ -63,7 +63,7 @@ export function comingRound(state: AppState, now: Shared): readonly Choice[] {
 export function openRound(state: AppState, now: Shared): readonly Choice[] {
   const round = state.playing ? [] : comingRound(state, now);
   const place = placeOfRound(round);
-  return place !== null && comparePlaces(place, state.cursor) === 0 ? round : [];
+  return place !== null && compareCursors(place, state.cursor) === 0 ? round : [];
 }
 
 export function pollNameOf({ salt, attempt }: Shared, round: readonly Choice[]): string {
@@ -72,7 +72,7 @@ export function pollNameOf({ salt, attempt }: Shared, round: readonly Choice[]):
 
 /** What the groups have just decided, until the run goes on. */
 export function shownVerdicts(state: AppState, { decided }: Shared): Shared['decided'] {
-  return decided !== null && !state.playing && comparePlaces(decided.at, state.cursor) === 0 ? decided : null;
+  return decided !== null && !state.playing && compareCursors(decided.at, state.cursor) === 0 ? decided : null;
 }
 
 function verdictOf({ deciding, heard }: Shared, { message, raft }: Choice): Verdict {
@@ -108,21 +108,21 @@ export function settle(now: Shared, round: readonly Choice[]): void {
 function show(state: AppState, timeline: Timeline): void {
   const { cursor } = state;
   const branch = currentBranch(state);
-  takeLead();
+  takeWindowSyncLead();
   if (branch.parent !== null) {
     appStore.setState({ branches: state.branches.map((one) => (one === branch ? { ...one, timeline } : one)) });
     return;
   }
   const fresh = { timeline, forkStep: cursor.step, name: getMessages(state.language).theClass.servers, cursor };
-  appStore.setState(withBranch(state, fresh, isSceneForClass(state) ? undefined : []));
+  appStore.setState(withNewBranch(state, fresh, isSceneForClass(state) ? undefined : []));
 }
 
 /** What the group of each server sees: its own state, and what it has to decide. */
 export function groupViews(state: AppState, round: readonly Choice[]): View[] {
   const words = getMessages(state.language).theClass;
-  return serversIn(worldOf(state)).map(({ raft, up }): View => {
+  return serversIn(getWorldAtCursor(state)).map(({ raft, up }): View => {
     const choice = round.find(({ message }) => message.to === raft.id);
-    const title = words.youAre(namesOf(state.scenario)(raft.id));
+    const title = words.youAre(getHostNamer(state.scenario)(raft.id));
     const own = { title, kind: 'one', logs: logsOf(state, [{ raft: choice?.server ?? raft, up }]) } as const;
     if (choice === undefined) return { ...own, above: '', question: up ? words.idle : words.crashed, options: [] };
     const above = situationOf(state, choice).join(getMessages(state.language).betweenSentences);
@@ -132,7 +132,7 @@ export function groupViews(state: AppState, round: readonly Choice[]): View[] {
 
 function situationOf(state: AppState, choice: Choice): string[] {
   const { theClass: words, common } = getMessages(state.language);
-  const name = namesOf(state.scenario);
+  const name = getHostNamer(state.scenario);
   const { id, log, votedFor, currentTerm, configuration } = choice.server;
   const sender = name(choice.message.from);
   if (choice.kind === 'commit') {
@@ -159,7 +159,7 @@ const culpritsFor = weakMemoize((violation: Violation) => culpritsOf(currentTime
 /** Which decisions broke a safety rule. Null if none did, and empty if only small groups made them. */
 export function blameOf(state: AppState, now: Shared, violation: Violation): string | null {
   const { theClass, betweenSentences } = getMessages(state.language);
-  const name = namesOf(state.scenario);
+  const name = getHostNamer(state.scenario);
   const culprits = culpritsFor(violation);
   const sentences = culprits
     .filter(({ message }) => now.named.includes(formatMessageRef(message)))
@@ -176,9 +176,9 @@ function numberIn(choice: Choice): number {
   return choice.kind === 'vote' ? choice.request.term : choice.request.prevLogIndex + 1;
 }
 
-export function serversHeadline(state: AppState, now: Shared): ReturnType<NonNullable<Tool['headline']>> {
+export function serversHeadline(state: AppState, now: Shared): ReturnType<NonNullable<ToolPlugin['headline']>> {
   const { theClass: words, betweenSentences, common } = getMessages(state.language);
-  const name = namesOf(state.scenario);
+  const name = getHostNamer(state.scenario);
   const plain = { kind: 'question', tag: '', below: '' } as const;
   const [first] = openRound(state, now);
   if (first !== undefined) {
@@ -198,8 +198,10 @@ export function serversHeadline(state: AppState, now: Shared): ReturnType<NonNul
     const above = wrong.length === 0 ? words.likeRaft : wrong.some(({ isNamed }) => isNamed) ? words.unlikeRaft : '';
     return { ...plain, above, main: sentences.join(betweenSentences) };
   }
-  const broken = playsServers(state, now) ? lastBroken(state) : null;
+  const broken = playsServers(state, now) ? findLatestViolation(state) : null;
   const blame = broken === null ? null : blameOf(state, now, broken);
   // The page's own line below names the server at fault. The text of a stop stands there instead, and stays.
-  return blame === null ? null : { above: blame, ...(blame === '' && currentBeat(state) === null && { below: '' }) };
+  return blame === null
+    ? null
+    : { above: blame, ...(blame === '' && getStopAtCursor(state) === null && { below: '' }) };
 }

@@ -1,10 +1,10 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { display } from '../../../page/state/display.ts';
 import { appStore } from '../../../page/state/hooks.ts';
-import { keyOf } from '../../../page/state/kept.ts';
-import type { Tool } from '../../../page/state/tool.ts';
-import type { Cursor } from '../../../page/state/types.ts';
+import { getStorageKey } from '../../../page/state/persisted.ts';
+import { overlayStore } from '../../../page/state/presentation-overlay.ts';
+import type { ToolPlugin } from '../../../page/state/tool.ts';
+import type { RunCursor } from '../../../page/state/types.ts';
 import type { Choice } from '../model/decisions.ts';
 import type { Counts, LecturerHears } from '../model/wire.ts';
 
@@ -56,7 +56,7 @@ export interface Shared {
     readonly hands: { readonly [server: number]: boolean };
   } | null;
   readonly decided: {
-    readonly at: Cursor;
+    readonly at: RunCursor;
     readonly kind: Choice['kind'];
     readonly verdicts: readonly Verdict[];
   } | null;
@@ -83,7 +83,7 @@ export const NO_CLASS: Shared = {
   named: [],
 };
 
-const NAME = keyOf('class');
+const NAME = getStorageKey('class');
 
 function recalled(): Shared {
   try {
@@ -109,7 +109,7 @@ export function useShared<T>(selector: (state: Shared) => T): T {
 }
 
 /** What the class does to headline and arrows. Empty until its program has been loaded. */
-export const running: { hooks: Pick<Tool, 'headline' | 'turn'> } = { hooks: {} };
+export const running: { hooks: Pick<ToolPlugin, 'headline' | 'onArrowKey'> } = { hooks: {} };
 
 function secret(): string {
   return [...crypto.getRandomValues(new Uint32Array(4))].map((part) => part.toString(16).padStart(8, '0')).join('');
@@ -127,7 +127,7 @@ let channel: BroadcastChannel | null = null;
 /** Changes the class in this window and the other one. A frozen room hears of it later. */
 export function change(part: Partial<Shared>): void {
   shared.setState(part);
-  if (!display.getState().frozen) channel?.postMessage(part);
+  if (!overlayStore.getState().frozen) channel?.postMessage(part);
 }
 
 /** Each window tells the other what it changes. The speaker's also tells everything when the room's needs it. Returns how to stop. */
@@ -139,7 +139,7 @@ export function shareWithOtherWindow(isSpeaker: boolean): () => void {
     if (data !== 'hello') shared.setState(data);
     else if (isSpeaker) tellAll();
   };
-  const stop = display.subscribe(({ frozen }, before) => before.frozen && !frozen && tellAll());
+  const stop = overlayStore.subscribe(({ frozen }, before) => before.frozen && !frozen && tellAll());
   tellAll();
   return () => {
     stop();

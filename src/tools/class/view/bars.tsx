@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { appStore } from '../../../page/state/hooks.ts';
-import { turn } from '../../../page/state/presenting.ts';
+import { navigateByArrowKey } from '../../../page/state/presenting.ts';
 import { useText } from '../../../page/state/text.ts';
 import { barsOf, hasAnswers, includes } from '../model/poll.ts';
 import type { Poll } from '../state/questions.ts';
@@ -88,7 +88,7 @@ function Count({ poll, place, name }: { readonly poll: Poll; readonly place: num
     else if (direction === undefined) return;
     else {
       field.blur();
-      turn(appStore, direction);
+      navigateByArrowKey(appStore, direction);
     }
     event.preventDefault();
   };

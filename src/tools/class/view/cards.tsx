@@ -1,9 +1,9 @@
 import './class.css';
 import { useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { Paper } from '../../../page/shared/paper.tsx';
+import { PrintOnlyContent } from '../../../page/shared/print-layout.tsx';
 import { useText } from '../../../page/state/text.ts';
-import { Window } from '../../../page/windows/window.tsx';
+import { ModalDialog } from '../../../page/windows/modal-dialog.tsx';
 
 /** Each letter has a colour, so that a lecturer can judge a full room at a glance. */
 const LETTERS = ['A', 'B', 'C', 'D', 'E'] as const;
@@ -11,14 +11,14 @@ const LETTERS = ['A', 'B', 'C', 'D', 'E'] as const;
 /** One sheet to fold. The style sheet can also give each letter a page of its own. */
 export function PrintedCards() {
   return (
-    <Paper className="class-sheet">
+    <PrintOnlyContent className="class-sheet">
       {LETTERS.map((letter) => (
         <b key={letter} className="class-card" data-letter={letter}>
           {letter}
         </b>
       ))}
       <p>{useText().theClass.fold}</p>
-    </Paper>
+    </PrintOnlyContent>
   );
 }
 
@@ -27,7 +27,7 @@ export default function CardsWindow() {
   const words = useText().theClass;
   const [shown, setShown] = useState('');
   return (
-    <Window title={words.cardsLink} full>
+    <ModalDialog title={words.cardsLink} full>
       <div className="class-card class-held" data-letter={shown} role="status">
         {shown === '' ? <small>{words.holdUp}</small> : shown}
       </div>
@@ -38,6 +38,6 @@ export default function CardsWindow() {
           </Button>
         ))}
       </div>
-    </Window>
+    </ModalDialog>
   );
 }

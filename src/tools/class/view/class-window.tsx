@@ -1,17 +1,17 @@
 import './class.css';
 import { useEffect, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { pageAddress } from '../../../page/shared/page-address.ts';
-import { printPaper } from '../../../page/shared/paper.tsx';
-import { appStore, useApp } from '../../../page/state/hooks.ts';
+import { getPageBaseUrl } from '../../../page/shared/page-url.ts';
+import { openPrintDialog } from '../../../page/shared/print-layout.tsx';
+import { appStore, useAppState } from '../../../page/state/hooks.ts';
 import { closeDialog, openDialog } from '../../../page/state/open-dialog.ts';
-import { openRef } from '../../../page/state/playlist.ts';
-import { present } from '../../../page/state/presenting.ts';
-import { isInRoom } from '../../../page/state/store.ts';
+import { openSceneByRef } from '../../../page/state/playlist.ts';
+import { startPresenting } from '../../../page/state/presenting.ts';
+import { isPresentationMode } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
-import { CheckField } from '../../../page/windows/fields.tsx';
+import { CheckboxField } from '../../../page/windows/fields.tsx';
+import { ModalDialog, ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';
 import { QrCode } from '../../../page/windows/qr-code.tsx';
-import { Problems, Window } from '../../../page/windows/window.tsx';
 import { addressesOf, addressOf, endClass } from '../state/phones.ts';
 import { canPlayServers, playsServers } from '../state/servers.ts';
 import { beginClass, change, useShared } from '../state/shared.ts';
@@ -21,13 +21,13 @@ import { PrintedCards } from './cards.tsx';
 export default function ClassWindow() {
   const { theClass: words, menus } = useText();
   const isOn = useShared(({ salt }) => salt !== null);
-  const isRoom = useApp(isInRoom);
+  const isRoom = useAppState(isPresentationMode);
   const goTo = (mode: 'stage' | 'speaker'): void => {
     closeDialog();
-    present(mode);
+    startPresenting(mode);
   };
   return (
-    <Window title={words.title} wide>
+    <ModalDialog title={words.title} wide>
       <p className="window-note">{words.about}</p>
       <Phones />
       <Cards />
@@ -43,7 +43,7 @@ export default function ClassWindow() {
           )}
         </footer>
       )}
-    </Window>
+    </ModalDialog>
   );
 }
 
@@ -87,7 +87,7 @@ function Phones() {
   return (
     <section>
       <h3>{words.phones}</h3>
-      <Problems problems={trouble === null ? [] : [words[trouble]]} />
+      <ValidationErrorList problems={trouble === null ? [] : [words[trouble]]} />
       {server === null ? (
         <>
           <p className="window-note">{words.phonesAbout}</p>
@@ -108,7 +108,7 @@ function Phones() {
               </select>
             </label>
           )}
-          <CheckField
+          <CheckboxField
             label={words.door}
             checked={!now.isDoorOpen}
             onChange={(isClosed) => change({ isDoorOpen: !isClosed })}
@@ -123,7 +123,7 @@ function Phones() {
 function Cards() {
   const words = useText().theClass;
   const isOn = useShared(({ salt }) => salt !== null);
-  const { url, isPublic } = pageAddress();
+  const { url, isPublic } = getPageBaseUrl();
   const link = `${url}#/scene/first-election?p=cards`;
   return (
     <section>
@@ -137,10 +137,10 @@ function Cards() {
             {words.count}
           </Button>
         )}
-        <Button className="button" onClick={() => printPaper('cards')}>
+        <Button className="button" onClick={() => openPrintDialog('cards')}>
           {words.print}
         </Button>
-        <Button className="button" onClick={() => printPaper('letters')}>
+        <Button className="button" onClick={() => openPrintDialog('letters')}>
           {words.printPages}
         </Button>
         {isPublic && (
@@ -157,21 +157,21 @@ function Cards() {
 function Servers() {
   const words = useText().theClass;
   const now = useShared((all) => all);
-  const isPossible = useApp(canPlayServers);
-  const plays = useApp((state) => playsServers(state, now));
+  const isPossible = useAppState(canPlayServers);
+  const plays = useAppState((state) => playsServers(state, now));
   const choose = (wanted: boolean): void => {
     beginClass(false);
     change({ playsServers: wanted });
   };
   const openScene = async (): Promise<void> => {
-    await openRef(appStore, { id: 'class-is-the-cluster', variant: null });
+    await openSceneByRef(appStore, { id: 'class-is-the-cluster', variant: null });
     choose(true);
   };
   return (
     <section>
       <h3>{words.servers}</h3>
       <p className="window-note">{isPossible ? words.playsAbout : words.onlyRaft}</p>
-      {isPossible && <CheckField label={words.plays} checked={plays} onChange={choose} />}
+      {isPossible && <CheckboxField label={words.plays} checked={plays} onChange={choose} />}
       <Button className="button" onClick={() => void openScene()}>
         {words.openScene}
       </Button>

@@ -1,12 +1,12 @@
 import './class.css';
 import { useEffect, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { isFollowing } from '../../../page/state/audience.ts';
-import { useApp } from '../../../page/state/hooks.ts';
+import { isAudienceWindow } from '../../../page/state/audience.ts';
+import { useAppState } from '../../../page/state/hooks.ts';
 import { openDialog } from '../../../page/state/open-dialog.ts';
-import { currentTimeline, isInRoom } from '../../../page/state/store.ts';
-import { useNames, useText } from '../../../page/state/text.ts';
-import type { Slots } from '../../../page/state/tool.ts';
+import { currentTimeline, isPresentationMode } from '../../../page/state/store.ts';
+import { useHostNamer, useText } from '../../../page/state/text.ts';
+import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { QrCode } from '../../../page/windows/qr-code.tsx';
 import type { Choice } from '../model/decisions.ts';
@@ -22,7 +22,7 @@ import { Invitation } from './class-window.tsx';
 /** What the class adds to the picture, and to the speaker's window. */
 
 function useLecture(): { readonly state: AppState; readonly now: Shared; readonly poll: Poll | null } {
-  const state = useApp((all) => all);
+  const state = useAppState((all) => all);
   const now = useShared((all) => all);
   const poll = pollOf(state, now);
   return { state, now, poll: poll !== null && poll.view.options.length > 0 ? poll : null };
@@ -35,7 +35,7 @@ export function ClassHead() {
   useEffect(leadClass, []);
   const { server, trouble } = now;
   const address = addressOf(now);
-  const isRoom = isInRoom(state);
+  const isRoom = isPresentationMode(state);
   if (server === null) return null;
   const groups = now.heard[poll?.isOpen === true ? poll.name : (now.deciding?.poll ?? '')];
   const answers = groups?.reduce((sum, group) => sum + totalOf(group), 0);
@@ -66,11 +66,11 @@ export function ClassHead() {
 }
 
 /** A question gets bars and fields, and decisions get a line for each group. Everything else stays as the page has it. */
-export function ClassAnswers({ children }: Slots['answers']) {
+export function ClassAnswers({ children }: ToolSlotProps['answers']) {
   const { state, now, poll } = useLecture();
   if (poll !== null) {
     // With a speaker's window the counts are typed there, where the room does not see them before it has talked.
-    const hasFields = poll.isOpen && now.key === null && state.view.mode !== 'speaker' && !isFollowing(state);
+    const hasFields = poll.isOpen && now.key === null && state.view.mode !== 'speaker' && !isAudienceWindow(state);
     const right = poll.stage === 'resolved' ? rightOf(state, poll) : null;
     return <Bars poll={poll} hasBars={poll.hasBars} hasFields={hasFields} right={right} />;
   }
@@ -82,7 +82,7 @@ export function ClassAnswers({ children }: Slots['answers']) {
 
 function Groups({ round, now: { deciding, heard, key } }: { readonly round: readonly Choice[]; readonly now: Shared }) {
   const words = useText().theClass;
-  const name = useNames();
+  const name = useHostNamer();
   const enter = (server: number, answer: boolean): void => {
     if (deciding !== null) change({ deciding: { ...deciding, hands: { ...deciding.hands, [server]: answer } } });
   };
@@ -122,7 +122,7 @@ function Countdown({ endsAtMs }: { readonly endsAtMs: number }) {
 /** Small groups are left out. */
 function Verdicts({ verdicts }: { readonly verdicts: readonly Verdict[] }) {
   const words = useText().theClass;
-  const name = useNames();
+  const name = useHostNamer();
   return (
     <fieldset className="answers class-groups" aria-label={words.servers}>
       {verdicts

@@ -1,4 +1,4 @@
-import type { Running } from '../../../page/shared/work.ts';
+import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
 import { investigate } from '../model/conclusions/investigate.ts';
 import type { LogReport } from '../model/conclusions/report.ts';
 import type { LogFormat } from '../model/formats/described-format.ts';
@@ -169,7 +169,7 @@ export type WorkerMessage =
 const PARTS = 100;
 
 /** Needs no slices: between two parts of a file the browser draws and answers. */
-export function readAndTell(task: Task, _sliceMs: number, tell: (message: WorkerMessage) => void): Running {
+export function readAndTell(task: Task, _sliceMs: number, tell: (message: WorkerMessage) => void): BackgroundJobHandle {
   let told = -1;
   readFiles(task, (share) => {
     if (Math.floor(share * PARTS) !== told) tell({ kind: 'progress', share });

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { fail, ok, type Result } from '../../../base/result.ts';
-import { startWork } from '../../../page/shared/work.ts';
+import { startBackgroundJob } from '../../../page/shared/background-job.ts';
 import { appStore } from '../../../page/state/hooks.ts';
 import { parseLenientJsonFile } from '../../../run/scenario/json-text.ts';
 import { formatScenarioProblem } from '../../../run/scenario/problem.ts';
@@ -83,7 +83,7 @@ export function readDescribed(format: LogFormat): void {
 function read(task: Task): void {
   stop();
   show({ kind: 'reading', names: task.files.map(({ name }) => name), share: 0 });
-  stop = startWork(import('./worker.ts?worker&inline'), () => Promise.resolve(readAndTell), task, take).stop;
+  stop = startBackgroundJob(import('./worker.ts?worker&inline'), () => Promise.resolve(readAndTell), task, take).stop;
 }
 
 /** Whether a file calls itself a log, describes logs, or has a line at its beginning that a Raft server wrote. */

@@ -1,8 +1,8 @@
 import { appStore } from '../../../page/state/hooks.ts';
-import { withProgress } from '../../../page/state/patience.ts';
-import { closePlace, openedPlace } from '../../../page/state/place.ts';
+import { closeRoute, routeStore } from '../../../page/state/route.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import type { AppState } from '../../../page/state/types.ts';
+import { runWithProgress } from '../../../page/state/yielding.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { getMessages, loadMessages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
@@ -27,7 +27,7 @@ export function traceOf(state: AppState): OpenedTrace | undefined {
 function reading<T>(files: readonly File[], read: (sources: TraceSource[], others: string[]) => Promise<T>) {
   const total = files.reduce((sum, { size }) => sum + size, 1);
   const progress = { bytes: 0, isWanted: true };
-  return withProgress(appStore, async (pause) => {
+  return runWithProgress(appStore, async (pause) => {
     const rest = async (): Promise<boolean> => {
       progress.isWanted &&= await pause(Math.min(0.99, progress.bytes / total));
       return progress.isWanted;
@@ -57,7 +57,7 @@ function reading<T>(files: readonly File[], read: (sources: TraceSource[], other
 /** Opens traces at their first dangerous step, or at the line that the address names. False if no file is a trace. */
 export async function openIfTrace(files: readonly File[]): Promise<boolean> {
   const { language, setNotice } = appStore.getState();
-  const linked = Number(/^trace-(\d+)$/.exec(openedPlace.getState()?.part ?? '')?.[1]);
+  const linked = Number(/^trace-(\d+)$/.exec(routeStore.getState()?.part ?? '')?.[1]);
   const found = await reading(files, async (sources, others) => {
     const clusters = others.length === 0 ? await checkTraces(sources) : [];
     return { others, clusters, cutOff: sources.find(({ error }) => error !== null)?.name };
@@ -102,12 +102,12 @@ export async function showLine({ files, clusters }: Checked, cluster: ClusterRes
   traces.set(spec.recorded, { ...run, files, clusters, cluster });
   appStore.getState().openScenario(scenario, { kind: 'trace', openedMs: Date.now() }, timeline);
   appStore.getState().seekStep(stepOfLine(run.played, nth));
-  closePlace();
+  closeRoute();
 }
 
 function playedToEnd(spec: Timeline['spec'], steps: number): Promise<Timeline> {
   const timeline = Timeline.of(spec);
-  return withProgress(appStore, async (pause) => {
+  return runWithProgress(appStore, async (pause) => {
     while (timeline.extendTo({ maxSteps: SLICE.steps }) > 0) if (!(await pause(timeline.steps / steps))) break;
     return timeline;
   });

@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { Button } from '../../../page/shared/button.tsx';
 import { useText } from '../../../page/state/text.ts';
-import { saveFile } from '../../../page/windows/save-file.ts';
+import { downloadFile } from '../../../page/windows/save-file.ts';
 import { SvgCanvas } from '../../../picture/marks/drawing.tsx';
 import { SVG_PATTERN_DEFS } from '../../../picture/marks/patterns.ts';
 import { inlineComputedStyles, svgElementToPng } from '../../../picture/marks/svg-file.ts';
@@ -22,8 +22,8 @@ export function CopyReport(shown: LanesShown) {
     const markdown = markdownReport(ticketText(shown, text), report.files, `${name}.png`);
     // First, as a browser allows it only right after the click.
     const isCopied = await copied(markdown);
-    if (!isCopied) saveFile(`${name}.md`, markdown, 'text/markdown');
-    saveFile(`${name}.png`, await pictureOf(shown), 'image/png');
+    if (!isCopied) downloadFile(`${name}.md`, markdown, 'text/markdown');
+    downloadFile(`${name}.png`, await pictureOf(shown), 'image/png');
     say(isCopied ? words.copied(`${name}.png`) : words.savedInstead(`${name}.md`, `${name}.png`));
   };
   return (

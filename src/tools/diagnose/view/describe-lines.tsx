@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { useText } from '../../../page/state/text.ts';
-import { ChoiceField, TextField } from '../../../page/windows/fields.tsx';
-import { saveFile } from '../../../page/windows/save-file.ts';
+import { SelectField, TextField } from '../../../page/windows/fields.tsx';
+import { downloadFile } from '../../../page/windows/save-file.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import {
   DEFAULT_UNIT,
@@ -60,7 +60,7 @@ export function DescribeLines(props: {
       </ul>
       {draft !== null && <LineForm draft={draft} lines={lines} onChange={setDraft} />}
       {isTimed && (
-        <ChoiceField
+        <SelectField
           label={words.unit}
           value={timeUnit}
           options={optionsOf(Object.keys(TIME_UNITS) as TimeUnit[], words.units)}
@@ -88,7 +88,9 @@ export function DescribeLines(props: {
         {all.length > 0 && (
           <Button
             className="button"
-            onClick={() => saveFile('log-format.json', logFormatText(timeUnit, all.map(written)), 'application/json')}
+            onClick={() =>
+              downloadFile('log-format.json', logFormatText(timeUnit, all.map(written)), 'application/json')
+            }
           >
             {words.save}
           </Button>
@@ -131,7 +133,7 @@ function LineForm(props: {
           </Button>
         ))}
       </fieldset>
-      <ChoiceField
+      <SelectField
         label={words.means}
         value={draft.means}
         options={optionsOf(Object.keys(MEANINGS) as Meaning[], words.meanings)}

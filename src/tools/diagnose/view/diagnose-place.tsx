@@ -2,7 +2,7 @@ import { Code, FirstTrace, OneOf } from './first-trace.tsx';
 import './diagnose.css';
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { PlaceHead } from '../../../page/shell/place-page.tsx';
+import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
 import { useText } from '../../../page/state/text.ts';
 import type { Incident } from '../state/incident.ts';
 import { closeLogs, type OpenedLogs, openLogs, useOpenedLogs } from '../state/opened-logs.ts';
@@ -67,7 +67,7 @@ function Opening({ now }: { readonly now: OpenedLogs }) {
   const namesOf = (names: readonly string[]): string => names.join(common.signs.name);
   return (
     <>
-      <PlaceHead title={words.title} about={words.about} />
+      <RoutePageHeader title={words.title} about={words.about} />
       <div className={now.kind === 'ready' ? undefined : 'place-sides'}>
         <section>
           {now.kind !== 'ready' && <h2>{words.ofCluster}</h2>}

@@ -1,7 +1,7 @@
 import './own-raft.css';
 import { type ReactNode, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { usePlace } from '../../../page/state/place.ts';
+import { useRoute } from '../../../page/state/route.ts';
 import { useText } from '../../../page/state/text.ts';
 
 /** The loggers belong to the manual. */
@@ -18,7 +18,7 @@ export function FirstTrace() {
   return (
     <section className="first-trace">
       <h2>{words.title}</h2>
-      <p role="status">{usePlace()?.part.startsWith('trace-') ? <b>{words.wanted}</b> : words.about}</p>
+      <p role="status">{useRoute()?.part.startsWith('trace-') ? <b>{words.wanted}</b> : words.about}</p>
       <OneOf all={LANGUAGES}>
         {([logger, calls, test]) => (
           <ol>

@@ -1,9 +1,9 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { appStore } from '../../../page/state/hooks.ts';
-import { closePlace } from '../../../page/state/place.ts';
+import { closeRoute } from '../../../page/state/route.ts';
 import { useText } from '../../../page/state/text.ts';
-import { CheckField } from '../../../page/windows/fields.tsx';
+import { CheckboxField } from '../../../page/windows/fields.tsx';
 import { parseScenario } from '../../../run/scenario/parse.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import {
@@ -101,7 +101,7 @@ export function IncidentView({ incident, quoted, children }: Props) {
         </p>
         <div className="place-row">
           {children}
-          <CheckField label={words.neutral} checked={isNeutral} onChange={setNeutral} />
+          <CheckboxField label={words.neutral} checked={isNeutral} onChange={setNeutral} />
         </div>
       </section>
       <LanesPicture report={report} lanes={lanes} {...time}>
@@ -251,5 +251,5 @@ function play(incident: Incident, atUs: number, time: string, { logsWindow }: Re
   store.openScenario(read.value, { kind: 'custom' });
   const left = Math.max(0, membersAt(incident.report, atUs).length - MOST_SERVERS);
   store.setNotice({ kind: 'info', text: logsWindow.playNote(left) });
-  closePlace();
+  closeRoute();
 }

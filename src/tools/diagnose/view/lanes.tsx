@@ -10,7 +10,7 @@ import {
   useRef,
 } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { useSize } from '../../../page/shared/use-size.ts';
+import { useElementSize } from '../../../page/shared/use-size.ts';
 import { useText } from '../../../page/state/text.ts';
 import { drawLanes } from '../../../picture/figure/lanes.ts';
 import { ariaRoleProps } from '../../../picture/gestures/pointing.ts';
@@ -44,7 +44,7 @@ const ZOOM_STEP = 2;
 /** The lanes of all servers: a click chooses a moment, the wheel zooms, and dragging moves through time. */
 export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow, children }: Props) {
   const { logsWindow, spacetime } = useText();
-  const [box, size] = useSize<HTMLDivElement>();
+  const [box, size] = useElementSize<HTMLDivElement>();
   const svg = useRef<SVGSVGElement>(null);
   useSvgPatterns();
   const frame = useMemo(() => logFrame(size, { report, window }), [size, report, window]);

@@ -1,4 +1,4 @@
-import { useSize } from '../../../page/shared/use-size.ts';
+import { useElementSize } from '../../../page/shared/use-size.ts';
 import { useText } from '../../../page/state/text.ts';
 import { drawFrozenBadge } from '../../../picture/figure/annotations.ts';
 import { drawRoleBadge, drawServerDisc } from '../../../picture/figure/hosts.ts';
@@ -19,7 +19,7 @@ interface Props {
 /** The members as they stood at a moment: above the leader, or those who were cut off, and below the others. */
 export function MomentPicture({ report, lanes, atUs }: Props) {
   const { cluster, common, logsWindow } = useText();
-  const [box, size] = useSize<HTMLDivElement>();
+  const [box, size] = useElementSize<HTMLDivElement>();
   const [standings, members] = [standingsAt(lanes, atUs), membersAt(report, atUs)];
   const { rows, isCut } = sidesOf(
     members,

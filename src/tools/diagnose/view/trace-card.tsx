@@ -2,10 +2,10 @@ import './own-raft.css';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 
 import { Button } from '../../../page/shared/button.tsx';
-import { appStore, useApp } from '../../../page/state/hooks.ts';
-import { showRule } from '../../../page/state/panels.ts';
+import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { showRuleInSummary } from '../../../page/state/panels.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
-import { useNames, useText } from '../../../page/state/text.ts';
+import { useHostNamer, useText } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { drawLogEntry } from '../../../picture/figure/log-row.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
@@ -45,8 +45,8 @@ export function headlineOf(state: AppState) {
 export function TraceCard() {
   const text = useText();
   const { ownRaft: words } = text;
-  const [trace, place] = [useApp(traceOf), useApp(placeOf)];
-  if (useApp(isWhatIf) || trace === undefined) return null;
+  const [trace, place] = [useAppState(traceOf), useAppState(placeOf)];
+  if (useAppState(isWhatIf) || trace === undefined) return null;
   const { cluster, played, part } = trace;
   const here = [...cluster.dangers, ...cluster.harmless].find((one) => one.place.nth === place?.nth);
   const said = here && differenceText(here, cluster, text);
@@ -72,7 +72,7 @@ export function TraceCard() {
             <tbody>
               <tr>
                 <th colSpan={2}>
-                  <Button className="quiet" onClick={() => showRule(said.rule)}>
+                  <Button className="quiet" onClick={() => showRuleInSummary(said.rule)}>
                     {text.ruleAndSource(said.rule)}
                   </Button>
                 </th>
@@ -127,7 +127,7 @@ function Outcome({
   readonly side: 'own' | 'raft';
   readonly title?: string;
 }) {
-  const [{ ownRaft: words, roleNames, decisions }, name] = [useText(), useNames()];
+  const [{ ownRaft: words, roleNames, decisions }, name] = [useText(), useHostNamer()];
   const { role, currentTerm: term, votedFor, commitIndex, log, id } = of[side];
   const last = of.values.index ?? (of.own.commitIndex === of.raft.commitIndex ? log.lastIndex : of.own.commitIndex);
   const indexes = Array.from({ length: CELLS }, (_, nth) => Math.max(1, last - CELLS + 1) + nth);
@@ -169,7 +169,7 @@ export function PlayOn() {
     state.play();
   };
   return (
-    !useApp(isWhatIf) && (
+    !useAppState(isWhatIf) && (
       <Button className="way" onClick={begin}>
         {playOn}
       </Button>
@@ -178,7 +178,7 @@ export function PlayOn() {
 }
 
 export function ClusterChoice() {
-  const [text, trace] = [useText(), useApp(traceOf)];
+  const [text, trace] = [useText(), useAppState(traceOf)];
   if (trace === undefined || trace.clusters.length < 2) return null;
   const { clusters, cluster } = trace;
   const choose = (nth: string): void => void showLine(trace, clusters[Number(nth)] ?? cluster);

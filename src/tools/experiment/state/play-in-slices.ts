@@ -1,4 +1,4 @@
-import type { Running } from '../../../page/shared/work.ts';
+import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
 import { combinationsOf, type Experiment, play } from '../model/experiment.ts';
 
 /** Which of the runs to play: every so many, from one on. So several workers share them without asking each other. */
@@ -14,7 +14,11 @@ export type MeasuredRuns = Float64Array;
 const TOLD_EVERY_MS = 200;
 
 /** Plays the runs of a share, all combinations in turn, so that the whole picture is there early. */
-export function playInSlices(share: WorkerShare, sliceMs: number, tell: (results: MeasuredRuns) => void): Running {
+export function playInSlices(
+  share: WorkerShare,
+  sliceMs: number,
+  tell: (results: MeasuredRuns) => void,
+): BackgroundJobHandle {
   const { experiment, first, every } = share;
   const combinations = combinationsOf(experiment);
   let run = first;

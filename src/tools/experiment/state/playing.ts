@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { type Running, startWork } from '../../../page/shared/work.ts';
+import { type BackgroundJobHandle, startBackgroundJob } from '../../../page/shared/background-job.ts';
 import { combinationsOf, type Experiment } from '../model/experiment.ts';
 import type { ExperimentProblem } from '../model/settings.ts';
 import type { MeasuredRuns } from './play-in-slices.ts';
@@ -28,7 +28,7 @@ export function usePlaying(): State {
 /** The page needs a part of the machine, too. */
 const MOST_WORKERS = 8;
 
-let works: readonly Running[] = [];
+let works: readonly BackgroundJobHandle[] = [];
 
 /** Plays an experiment beside the page. One that was under way ends. */
 export function beginExperiment(experiment: Experiment): void {
@@ -43,7 +43,7 @@ export function beginExperiment(experiment: Experiment): void {
   const every = Math.max(1, Math.min(MOST_WORKERS, navigator.hardwareConcurrency || 1));
   const load = async () => (await import('./play-in-slices.ts')).playInSlices;
   works = Array.from({ length: every }, (_, first) =>
-    startWork(import('./worker.ts?worker&inline'), load, { experiment, first, every }, take),
+    startBackgroundJob(import('./worker.ts?worker&inline'), load, { experiment, first, every }, take),
   );
 }
 

@@ -1,4 +1,4 @@
-import { serve } from '../../../page/shared/work.ts';
+import { serveJobInWorker } from '../../../page/shared/background-job.ts';
 import { playInSlices } from './play-in-slices.ts';
 
-serve(playInSlices);
+serveJobInWorker(playInSlices);

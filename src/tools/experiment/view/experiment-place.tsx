@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { PlaceHead } from '../../../page/shell/place-page.tsx';
-import { appStore, useApp } from '../../../page/state/hooks.ts';
+import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
+import { appStore, useAppState } from '../../../page/state/hooks.ts';
 import { useText } from '../../../page/state/text.ts';
-import { ChoiceField, TextField } from '../../../page/windows/fields.tsx';
-import { Problems } from '../../../page/windows/window.tsx';
+import { SelectField, TextField } from '../../../page/windows/fields.tsx';
+import { ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { type Scenario, serverCount } from '../../../run/scenario/types.ts';
 import type { Messages } from '../../../texts/index.ts';
@@ -38,7 +38,7 @@ export default function ExperimentPlace() {
   /** A new object begins anew, also if it says the same. */
   const [asked, setAsked] = useState(written);
   // A small protocol has no settings to measure.
-  const own = useApp(({ scenario }) => (scenario.lesson === undefined ? scenario : defaultScenario));
+  const own = useAppState(({ scenario }) => (scenario.lesson === undefined ? scenario : defaultScenario));
   const hasRuns = isCount(written);
   const begin = (next: WrittenQuestion): void => {
     setWritten(next);
@@ -60,11 +60,11 @@ export default function ExperimentPlace() {
   };
   return (
     <section>
-      <PlaceHead title={current?.title ?? ''} about={current?.about} />
+      <RoutePageHeader title={current?.title ?? ''} about={current?.about} />
       {figureOf(written) === null && (
         <QuestionForm written={written} own={own} onChange={setWritten} onChoice={begin} />
       )}
-      <Problems problems={problems} />
+      <ValidationErrorList problems={problems} />
       {now !== null && <Results playing={now} written={asked} own={own} />}
       <h2>{words.others}</h2>
       <ul className="place-grid place-list experiment-questions">
@@ -127,7 +127,7 @@ function QuestionForm({ written, own, onChange, onChoice }: Props) {
         onChoice(written);
       }}
     >
-      <ChoiceField
+      <SelectField
         label={words.cluster}
         value={cluster}
         options={clusters}
@@ -154,7 +154,7 @@ function Details({ written, onChange, own }: Pick<Props, 'written' | 'onChange' 
   ];
   return (
     <>
-      <ChoiceField
+      <SelectField
         label={words.vary}
         value={written.along}
         options={options}
@@ -168,7 +168,7 @@ function Details({ written, onChange, own }: Pick<Props, 'written' | 'onChange' 
           onChange={(alongValues) => onChange({ ...written, alongValues })}
         />
       )}
-      <ChoiceField
+      <SelectField
         label={words.varyAlso}
         value={written.curves}
         options={options}

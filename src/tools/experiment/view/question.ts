@@ -1,7 +1,7 @@
 import { omit } from '../../../base/omit.ts';
 import { openClusterRun } from '../../../engine/cluster/cluster.ts';
 import { stateHash } from '../../../engine/cluster/encode.ts';
-import { compression } from '../../../page/state/compression.ts';
+import { deflateCompression } from '../../../page/state/compression.ts';
 import { SWITCH_NAMES, SWITCHES, type Switch } from '../../../raft/switches.ts';
 import { encodeRunLink } from '../../../run/scenario/link.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
@@ -40,7 +40,7 @@ export async function experimentHash(written: WrittenQuestion, scenario: Scenari
   const view = { experiment: JSON.stringify(written) };
   const position = { step: 0, offsetUs: 0 };
   const fingerprint = stateHash(openClusterRun(scenarioToSpec(cluster)).world());
-  return encodeRunLink({ scenario: cluster, position, fingerprint, branch: null, view }, compression);
+  return encodeRunLink({ scenario: cluster, position, fingerprint, branch: null, view }, deflateCompression);
 }
 
 /** The question that a link asks. What it does not say, or says in another way than this page, is as at first. */

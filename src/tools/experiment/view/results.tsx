@@ -1,12 +1,12 @@
 import { type MouseEvent, useMemo, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { useSize } from '../../../page/shared/use-size.ts';
-import { copyLink } from '../../../page/shell/place-page.tsx';
+import { useElementSize } from '../../../page/shared/use-size.ts';
+import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
 import { appStore } from '../../../page/state/hooks.ts';
-import { closePlace } from '../../../page/state/place.ts';
+import { closeRoute } from '../../../page/state/route.ts';
 import { useText } from '../../../page/state/text.ts';
-import { ChoiceField } from '../../../page/windows/fields.tsx';
-import { cellSeparator, saveFile } from '../../../page/windows/save-file.ts';
+import { SelectField } from '../../../page/windows/fields.tsx';
+import { downloadFile, getCsvSeparator } from '../../../page/windows/save-file.ts';
 import { figureToSvg } from '../../../picture/figure/svg.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { svgTextToPng } from '../../../picture/marks/svg-file.ts';
@@ -112,7 +112,7 @@ function Costs({ advice: { tried, recommended }, chosenMs, onChoice }: CostsProp
   return (
     <>
       <div className="experiment-form">
-        <ChoiceField
+        <SelectField
           label={words.tryAnother}
           value={String(shown.timeoutMs)}
           options={tried.map(({ timeoutMs }) => ({ value: String(timeoutMs), label: `${timeoutMs} ms` }))}
@@ -133,19 +133,19 @@ function Ways(props: Props & { readonly found: Measured; readonly combinations: 
   const { experiment } = found;
   const name = `raftlight-${experiment.measure}`;
   const svgNow = (): string => figureToSvg(enlarged(experimentPlot(found, text), SIZE, 1.4), 'light');
-  const savePng = async (): Promise<void> => saveFile(`${name}.png`, await svgTextToPng(svgNow()), 'image/png');
-  const copy = () => experimentHash({ ...written, cluster: 'own' }, clusterOf(written, own)).then(copyLink);
+  const savePng = async (): Promise<void> => downloadFile(`${name}.png`, await svgTextToPng(svgNow()), 'image/png');
+  const copy = () => experimentHash({ ...written, cluster: 'own' }, clusterOf(written, own)).then(copyLinkToClipboard);
   return (
     <div className="place-row">
       <Button
         className="button"
         onClick={() =>
-          saveFile(`${name}.csv`, csvOf(experiment, combinations, playing.numbers, cellSeparator()), 'text/csv')
+          downloadFile(`${name}.csv`, csvOf(experiment, combinations, playing.numbers, getCsvSeparator()), 'text/csv')
         }
       >
         {words.saveCsv}
       </Button>
-      <Button className="button" onClick={() => saveFile(`${name}.svg`, svgNow(), 'image/svg+xml')}>
+      <Button className="button" onClick={() => downloadFile(`${name}.svg`, svgNow(), 'image/svg+xml')}>
         {words.saveSvg}
       </Button>
       <Button className="button" onClick={() => void savePng()}>
@@ -172,7 +172,7 @@ function showSlowest({ experiment, numbers }: Playing, combinations: readonly Co
   const combination = combinations[slowest.place];
   if (combination === undefined) return;
   const { scenario, atUs } = oneRun(combination, experiment.measure, slowest.run);
-  closePlace();
+  closeRoute();
   appStore.getState().openScenario(scenario, { kind: 'link' });
   appStore.getState().seekTime(atUs);
 }
@@ -236,7 +236,7 @@ const LARGER = 1.4;
 
 /** A plot as wide as its place, in the colours of the page. */
 function PlotView({ plot, onChoice }: { readonly plot: Plot; readonly onChoice: (value: number) => void }) {
-  const [place, { width }] = useSize<HTMLDivElement>();
+  const [place, { width }] = useElementSize<HTMLDivElement>();
   const height = Math.max(300, Math.min(innerHeight * 0.5, Math.round(width * 0.6)));
   const figure = width === 0 ? null : enlarged(plot, { width, height }, width >= WIDE ? LARGER : 1);
   const click = ({ target }: MouseEvent): void => {

@@ -1,12 +1,12 @@
 import { CHAPTERS, LIBRARY, type ListedScene } from 'virtual:library';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { answers } from '../../../page/state/answers.ts';
-import { naming } from '../../../page/state/missing.ts';
-import { closePlace } from '../../../page/state/place.ts';
-import { goToBeat } from '../../../page/state/presenting.ts';
+import { persistedAnswers } from '../../../page/state/answers.ts';
+import { seekToStop } from '../../../page/state/presenting.ts';
+import { withLoadError } from '../../../page/state/resource-loading.ts';
+import { closeRoute } from '../../../page/state/route.ts';
 import type { App } from '../../../page/state/store.ts';
-import type { Source } from '../../../page/state/types.ts';
+import type { ScenarioOrigin } from '../../../page/state/types.ts';
 import { loadSceneScenario } from '../../../run/scenario/scene.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { getMessages, listLanguages, loadMessages } from '../../../texts/index.ts';
@@ -44,19 +44,19 @@ let count = 0;
 let lastRandom: RandomSource | null = null;
 
 function openIn({ id, questions }: ListedScene): number | undefined {
-  return questions.find((beat) => answers.get()[id]?.[beat] !== true && !asked.has(`${id} ${beat}`));
+  return questions.find((beat) => persistedAnswers.get()[id]?.[beat] !== true && !asked.has(`${id} ${beat}`));
 }
 
 /** Opens a scene at its first question that is still open. */
 export async function askScene(app: App, scene: ListedScene): Promise<void> {
   const beat = openIn(scene) ?? scene.questions[0] ?? 0;
-  const found = await naming('scene', loadSceneScenario(scene.id));
+  const found = await withLoadError('scene', loadSceneScenario(scene.id));
   if (!found.ok) return;
   asked.add(`${scene.id} ${beat}`);
   const source = { kind: 'scene', id: scene.id, variant: null, isPractised: true } as const;
   app.getState().openScenario(found.value, source);
-  goToBeat(app, beat);
-  closePlace();
+  seekToStop(app, beat);
+  closeRoute();
 }
 
 export async function askNext(app: App): Promise<void> {
@@ -69,15 +69,15 @@ export async function askNext(app: App): Promise<void> {
   const kind = RANDOM_KINDS.find((one) => one === about) ?? null;
   const goesOn = lastRandom?.inTurn === true && kind === null && lastRandom.order.level === level;
   const source = goesOn && lastRandom !== null ? nextRandom(lastRandom) : randomNow(kind, level);
-  app.getState().openScenario(await naming('scene', randomScenario(source.order)), source);
+  app.getState().openScenario(await withLoadError('scene', randomScenario(source.order)), source);
   lastRandom = source;
-  goToBeat(app, 0);
-  closePlace();
+  seekToStop(app, 0);
+  closeRoute();
 }
 
 const SEEDS = 2 ** 32;
 
-export type RandomSource = Extract<Source, { readonly kind: 'random' }>;
+export type RandomSource = Extract<ScenarioOrigin, { readonly kind: 'random' }>;
 
 /** A question that nobody has seen yet. */
 export function randomNow(kind: RandomOrder['kind'] | null, level: RandomOrder['level']): RandomSource {
@@ -106,7 +106,7 @@ export async function randomScenario(order: RandomOrder): Promise<Scenario> {
 const answered = createStore<ReadonlyMap<string, boolean>>()(() => new Map());
 
 /** The first answer to a question counts. */
-export function countAnswer(source: Source, isRight: boolean): void {
+export function countAnswer(source: ScenarioOrigin, isRight: boolean): void {
   const name = `${JSON.stringify(source)} ${asked.size}`;
   const before = answered.getState();
   if (!before.has(name)) answered.setState(new Map(before).set(name, isRight), true);

@@ -1,10 +1,10 @@
 import { usToMs } from '../../../base/time.ts';
 import { appStore } from '../../../page/state/hooks.ts';
-import { keptValue } from '../../../page/state/kept.ts';
-import { closePlace, openPlace } from '../../../page/state/place.ts';
-import { goToMoment, plainHash } from '../../../page/state/share.ts';
+import { persistedValue } from '../../../page/state/persisted.ts';
+import { closeRoute, openRoute } from '../../../page/state/route.ts';
+import { buildScenarioLinkHash, seekToLinkPosition } from '../../../page/state/share.ts';
 import { type App, currentTimeline } from '../../../page/state/store.ts';
-import type { Tool } from '../../../page/state/tool.ts';
+import type { ToolPlugin } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { scheduledActionToJson } from '../../../run/scenario/action-json.ts';
 import { formatActionsShorthand } from '../../../run/scenario/action-shorthand.ts';
@@ -20,7 +20,7 @@ import { nearestTask, startOf, TASKS, type Task, taskNamed } from '../model/task
 /** A task on the page: how it opens, how the try stands, and its links. */
 
 /** With how few acts the person has solved each task, by its name. */
-export const solvedTasks = keptValue<{ readonly [name: string]: number }>(
+export const solvedTasks = persistedValue<{ readonly [name: string]: number }>(
   'tasks',
   (text) => {
     const kept = Object.entries({ ...(JSON.parse(text ?? '{}') as Record<string, number>) });
@@ -59,7 +59,7 @@ appStore.subscribe((state, before) => {
   if (now === null || now.reachedAt === null) return;
   const { task, acts, reachedAt } = now;
   if (now.state === 'solved' && now.given === 0 && acts.length < (solvedTasks.get()[task.name] ?? Infinity))
-    solvedTasks.change((all) => ({ ...all, [task.name]: acts.length }));
+    solvedTasks.update((all) => ({ ...all, [task.name]: acts.length }));
   if (state.playing && before.playing && before.cursor.step < reachedAt) state.seekStep(reachedAt);
 });
 
@@ -67,7 +67,7 @@ appStore.subscribe((state, before) => {
 export function openTask(app: App, task: Task, start: Scenario = startOf(task)): void {
   const title = getMessages(app.getState().language).tasks.number(task.number, TASKS.length);
   app.getState().openScenario({ ...start, title }, { kind: 'task', name: task.name });
-  closePlace();
+  closeRoute();
   if (start.actions !== undefined) app.getState().play();
 }
 
@@ -82,7 +82,7 @@ export async function openTaskLink(
   const name = request?.kind === 'task' ? request.name : (view.task ?? '');
   const task = taskNamed(name);
   if (task === undefined) {
-    if (request !== null) openPlace('practise');
+    if (request !== null) openRoute('practise');
     return name === '' ? null : tasks.noTask(name, nearestTask(name));
   }
   if (request?.kind !== 'task') {
@@ -91,12 +91,12 @@ export async function openTaskLink(
     const read = parseScenario({ ...startOf(task), ...(scenario.actions && { actions: scenario.actions }) });
     if (!read.ok) return null;
     openTask(app, task, read.value);
-    if (cursor.step > 0) await goToMoment(app, { event: cursor.step });
+    if (cursor.step > 0) await seekToLinkPosition(app, { event: cursor.step });
     return null;
   }
   const slips: LinkParamWarning[] = [];
   openTask(app, task, scenarioWith(task, request.acts, slips));
-  if (request.moment !== null) await goToMoment(app, request.moment);
+  if (request.moment !== null) await seekToLinkPosition(app, request.moment);
   return slipsText(slips);
 }
 
@@ -112,7 +112,7 @@ export function hashInWords(state: AppState, name: string, until?: number): stri
 export async function hashOfTry(app: App, name: string, view: LinkViewOptions): Promise<string> {
   const state = app.getState();
   const hash = hashInWords(state, name);
-  if (hash === null) return plainHash(app, { ...view, task: name });
+  if (hash === null) return buildScenarioLinkHash(app, { ...view, task: name });
   const { step, atUs } = app.playhead.position();
   const isAtEvent = atUs === currentTimeline(state).index.atUs(step);
   const moment = isAtEvent ? `event=${step}` : `at=${usToMs(atUs)}ms`;
@@ -126,7 +126,7 @@ function inLanguage(text: TranslatedTextJson, language: Language): string {
 }
 
 /** The goal is the headline, and what the page would say otherwise stands below it. */
-export const headlineOf: NonNullable<Tool['headline']> = (state, said) => {
+export const headlineOf: NonNullable<ToolPlugin['headline']> = (state, said) => {
   const now = tryOf(state);
   if (now === null) return null;
   const { tasks, betweenSentences } = getMessages(state.language);

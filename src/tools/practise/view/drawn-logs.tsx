@@ -1,13 +1,13 @@
 import { type SubmitEvent, useState } from 'react';
 import type { World } from '../../../engine/cluster/types.ts';
 import { Button } from '../../../page/shared/button.tsx';
-import { PlaceHead } from '../../../page/shell/place-page.tsx';
-import { appStore, useMoment } from '../../../page/state/hooks.ts';
-import { closePlace } from '../../../page/state/place.ts';
+import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
+import { appStore, useWorldAtCursor } from '../../../page/state/hooks.ts';
+import { closeRoute } from '../../../page/state/route.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
-import { ChoiceField, TextField } from '../../../page/windows/fields.tsx';
-import { Problems } from '../../../page/windows/window.tsx';
+import { SelectField, TextField } from '../../../page/windows/fields.tsx';
+import { ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';
 import { getTermCssVariables } from '../../../picture/figure/term-pattern.ts';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
@@ -30,7 +30,7 @@ interface Answer {
 export function DrawnLogs() {
   const text = useText();
   const words = text.drawnLogs;
-  const { world } = useMoment();
+  const { world } = useWorldAtCursor();
   const [drawing, setDrawing] = useState(() => firstDrawing(world));
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [answer, setAnswer] = useState<Answer | null>(null);
@@ -51,8 +51,8 @@ export function DrawnLogs() {
   ];
   return (
     <form className="place-narrow" onSubmit={look}>
-      <PlaceHead title={words.title} about={words.about} />
-      <ChoiceField
+      <RoutePageHeader title={words.title} about={words.about} />
+      <SelectField
         label={words.servers}
         value={String(logs.length)}
         options={Array.from({ length: MOST_SERVERS }, (_, place) => String(place + 1)).map((value) => ({
@@ -79,7 +79,7 @@ export function DrawnLogs() {
           onChange={(value) => change({ logs: logs.map((old, other) => (other === place ? value : old)) })}
         />
       ))}
-      <ChoiceField
+      <SelectField
         label={words.leader}
         value={String(leader.who)}
         options={whoOptions(words.anybody, (server) => server)}
@@ -93,7 +93,7 @@ export function DrawnLogs() {
           onChange={(term) => change({ leader: { ...leader, term } })}
         />
       )}
-      <ChoiceField
+      <SelectField
         label={words.committed}
         value={String(committed.who)}
         options={whoOptions(words.anything, (server) => fillTemplate(words.upTo, { server }))}
@@ -112,7 +112,7 @@ export function DrawnLogs() {
           {words.look}
         </button>
       </div>
-      <Problems problems={problems} />
+      <ValidationErrorList problems={problems} />
       <section aria-live="polite">{answer !== null && <AnswerPart {...answer} />}</section>
     </form>
   );
@@ -183,7 +183,7 @@ function show(drawn: DrawnMoment, terms: Parameters<typeof playPlan>[1]): void {
   const { title: _, ...ordinary } = defaultScenario;
   const scenario = { ...ordinary, servers: drawn.logs.length };
   const spec = playPlan(scenarioToSpec(scenario), terms, drawn);
-  closePlace();
+  closeRoute();
   const { changeScenario, seekStep } = appStore.getState();
   const steps = spec.actions.length;
   changeScenario(() => mergeSpecIntoScenario(scenario, spec));

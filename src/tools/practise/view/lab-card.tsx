@@ -4,14 +4,14 @@ import '../../../page/windows/dialogs.css';
 import { useEffect, useState } from 'react';
 import { at } from '../../../base/assert.ts';
 import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
-import { appStore, useApp } from '../../../page/state/hooks.ts';
-import { keptValue } from '../../../page/state/kept.ts';
-import { showRule } from '../../../page/state/panels.ts';
-import { restoreSession, sessionOf } from '../../../page/state/session.ts';
+import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { showRuleInSummary } from '../../../page/state/panels.ts';
+import { persistedValue } from '../../../page/state/persisted.ts';
+import { restoreSession, serializeSession } from '../../../page/state/session.ts';
 import { type App, currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import { ChoiceField } from '../../../page/windows/fields.tsx';
+import { SelectField } from '../../../page/windows/fields.tsx';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { findFirstManualEditStep } from '../../../run/timeline/edit.ts';
 import { getMessages } from '../../../texts/index.ts';
@@ -26,7 +26,7 @@ import {
 } from '../model/lab.ts';
 
 /** The rules that the person has found. */
-export const foundRules = keptValue<readonly LabRule[]>(
+export const foundRules = persistedValue<readonly LabRule[]>(
   'lab',
   (text) => LAB_RULES.filter((rule) => text?.split(',').includes(rule) === true),
   String,
@@ -38,8 +38,8 @@ const CHOICES = LAB_RULES.toSorted();
 /** One rule of Raft is broken, and the user finds out which. */
 export default function LabCard() {
   const { lab } = useText();
-  const isSecret = useApp(({ scenario }) => scenario.secret === true);
-  const end = useApp(({ source }) => (source.kind === 'lab' ? source.end : null));
+  const isSecret = useAppState(({ scenario }) => scenario.secret === true);
+  const end = useAppState(({ source }) => (source.kind === 'lab' ? source.end : null));
   return (
     <aside style={{ minWidth: 0 }} aria-label={lab.title}>
       <div role="status">{!isSecret && end !== null && <Told end={end} />}</div>
@@ -52,9 +52,9 @@ function Guessing() {
   const { lab, brokenRules } = useText();
   const [guess, setGuess] = useState<BrokenRuleName>('alwaysTruncate');
   // What to try is known only for the cluster of the lab.
-  const rule = useApp(({ scenario, source }) => (source.kind === 'lab' ? labRuleOf(scenario) : undefined));
+  const rule = useAppState(({ scenario, source }) => (source.kind === 'lab' ? labRuleOf(scenario) : undefined));
   const [wrong, setWrong] = useState<BrokenRuleName | null>(null);
-  const isBroken = useApp(hasFallen);
+  const isBroken = useAppState(hasFallen);
   useEffect(() => {
     if (isBroken) tellSecret(appStore, 'found');
   }, [isBroken]);
@@ -68,7 +68,7 @@ function Guessing() {
       <p>
         <b>{rule === undefined ? lab.tryAnything : lab.toTry[rule]}</b>
       </p>
-      <ChoiceField
+      <SelectField
         label={lab.guess}
         value={guess}
         options={CHOICES.map((value) => ({ value, label: brokenRules[value] }))}
@@ -89,9 +89,9 @@ function Guessing() {
 
 function Told({ end }: { readonly end: LabEnd }) {
   const { lab, brokenRules, ruleTitle } = useText();
-  const broken = useApp(({ scenario }) => scenario.broken) ?? [];
+  const broken = useAppState(({ scenario }) => scenario.broken) ?? [];
   const [first] = broken;
-  const rule = useApp(({ scenario }) => labRuleOf(scenario));
+  const rule = useAppState(({ scenario }) => labRuleOf(scenario));
   // Each rule that the lab breaks has its sentence; a scenario that somebody wrote can break others.
   const instead: Record<LabRule, string> & Partial<Record<BrokenRuleName, string>> = lab.instead;
   return (
@@ -105,7 +105,7 @@ function Told({ end }: { readonly end: LabEnd }) {
       ))}
       <div className="ways">
         {first !== undefined && (
-          <Button className="way" onClick={() => showRule(getBrokenRule(first).breaks)}>
+          <Button className="way" onClick={() => showRuleInSummary(getBrokenRule(first).breaks)}>
             {lab.rule}
           </Button>
         )}
@@ -156,8 +156,10 @@ function hasFallen(state: AppState): boolean {
 function tellSecret(app: App, end: LabEnd): void {
   const state = app.getState();
   const { secret: _, ...scenario }: Scenario = state.scenario;
-  const told = restoreSession(sessionOf({ ...state, scenario, source: { kind: 'lab', end } }, app.playhead.settle()));
+  const told = restoreSession(
+    serializeSession({ ...state, scenario, source: { kind: 'lab', end } }, app.playhead.settle()),
+  );
   if (told !== null) state.openSession(told);
   const rule = labRuleOf(scenario);
-  if (rule !== undefined && end !== 'gaveUp') foundRules.change((found) => [...new Set([...found, rule])]);
+  if (rule !== undefined && end !== 'gaveUp') foundRules.update((found) => [...new Set([...found, rule])]);
 }

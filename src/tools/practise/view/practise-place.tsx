@@ -2,14 +2,14 @@ import './practise.css';
 import { LIBRARY, type ListedScene } from 'virtual:library';
 import { useMemo, useSyncExternalStore } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { PlaceHead } from '../../../page/shell/place-page.tsx';
-import { PlaceLink } from '../../../page/shell/top-bar.tsx';
-import { answers } from '../../../page/state/answers.ts';
-import { hasQuestions } from '../../../page/state/beats.ts';
-import { appStore, useApp } from '../../../page/state/hooks.ts';
-import { openPlace } from '../../../page/state/place.ts';
-import { useSay, useText } from '../../../page/state/text.ts';
-import type { Slots } from '../../../page/state/tool.ts';
+import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
+import { RouteLink } from '../../../page/shell/top-bar.tsx';
+import { persistedAnswers } from '../../../page/state/answers.ts';
+import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { openRoute } from '../../../page/state/route.ts';
+import { sceneHasQuestions } from '../../../page/state/scene-stops.ts';
+import { useSceneTextLocalizer, useText } from '../../../page/state/text.ts';
+import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import { buildClusterFigure } from '../../../picture/figure/cluster.ts';
 import { createFigureInput } from '../../../picture/figure/subject.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
@@ -24,7 +24,7 @@ import { DrawnLogs } from './drawn-logs.tsx';
 import { foundRules, openLab } from './lab-card.tsx';
 import { SceneQuestions } from './questions.tsx';
 
-export default function PractisePlace({ part }: Slots['practise']) {
+export default function PractisePlace({ part }: ToolSlotProps['practise']) {
   if (part === 'logs') return <DrawnLogs />;
   return part === 'questions' ? <Questions /> : <Tasks />;
 }
@@ -32,13 +32,13 @@ export default function PractisePlace({ part }: Slots['practise']) {
 /** The next task, the other ways to practise, and all tasks by their level. */
 function Tasks() {
   const { tasks } = useText();
-  const say = useSay();
+  const say = useSceneTextLocalizer();
   const solved = useSyncExternalStore(solvedTasks.subscribe, solvedTasks.get);
   const open = TASKS.filter(({ name }) => solved[name] === undefined);
   const next = open[0] ?? TASKS.at(-1);
   return (
     <>
-      <PlaceHead title={tasks.title(TASKS.length)} about={tasks.about(TASKS.length - open.length)} />
+      <RoutePageHeader title={tasks.title(TASKS.length)} about={tasks.about(TASKS.length - open.length)} />
       <div className="place-sides practise-top">
         {next !== undefined && <NextTask task={next} />}
         <OtherWays />
@@ -72,7 +72,7 @@ const PICTURE = { width: 420, height: 290 };
 
 function NextTask({ task }: { readonly task: Task }) {
   const text = useText();
-  const say = useSay();
+  const say = useSceneTextLocalizer();
   const { marks, width, height } = useMemo(() => {
     const start = { ...startOf(task), clients: 0 };
     return buildClusterFigure(
@@ -102,7 +102,7 @@ function NextTask({ task }: { readonly task: Task }) {
 /** Which questions of a scene were answered right, and what the place says of all of them. */
 function useAnswers() {
   const { practise } = useText();
-  const given = useSyncExternalStore(answers.subscribe, answers.get);
+  const given = useSyncExternalStore(persistedAnswers.subscribe, persistedAnswers.get);
   const rightIn = ({ id, questions }: ListedScene) => questions.filter((beat) => given[id]?.[beat] === true);
   const all = LIBRARY.flatMap(({ questions }) => questions).length;
   return { rightIn, about: practise.about(LIBRARY.flatMap(rightIn).length, all) };
@@ -115,7 +115,7 @@ function OtherWays() {
   const ways = [
     { title: words.questions, about: useAnswers().about, start: words.answer, open: () => void askNext(appStore) },
     { title: lab.title, about: aboutLab, start: words.lab.start, open: () => openLab(appStore) },
-    { title: drawnLogs.title, ...words.logs, open: () => openPlace('practise', 'logs') },
+    { title: drawnLogs.title, ...words.logs, open: () => openRoute('practise', 'logs') },
   ];
   return (
     <section className="practise-other">
@@ -125,9 +125,9 @@ function OtherWays() {
             <h2>{title}</h2>
             <p>{about}</p>
             {title === words.questions && (
-              <PlaceLink place="practise" part="questions" className="quiet place-link">
+              <RouteLink route="practise" part="questions" className="quiet place-link">
                 {words.choose}
-              </PlaceLink>
+              </RouteLink>
             )}
           </div>
           <Button className="button" onClick={open}>
@@ -142,12 +142,12 @@ function OtherWays() {
 /** All questions: what to be asked about, those of the scene on show, and those of every other scene. */
 function Questions() {
   const { practise: words } = useText();
-  const say = useSay();
+  const say = useSceneTextLocalizer();
   const { rightIn, about } = useAnswers();
-  const isQuiz = useApp(hasQuestions);
+  const isQuiz = useAppState(sceneHasQuestions);
   return (
     <>
-      <PlaceHead title={words.questions} about={about} />
+      <RoutePageHeader title={words.questions} about={about} />
       <div className="place-grid practise-questions">
         <AskMe />
         {isQuiz && <SceneQuestions />}

@@ -3,16 +3,16 @@ import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { Button } from '../../../page/shared/button.tsx';
-import { Paper, printPaper } from '../../../page/shared/paper.tsx';
-import { answers, nameOfScene } from '../../../page/state/answers.ts';
+import { openPrintDialog, PrintOnlyContent } from '../../../page/shared/print-layout.tsx';
+import { getSceneAnswerKey, persistedAnswers } from '../../../page/state/answers.ts';
 import { appStore } from '../../../page/state/hooks.ts';
-import { closePlace } from '../../../page/state/place.ts';
-import { goToBeat } from '../../../page/state/presenting.ts';
-import { fileNameOf } from '../../../page/state/share.ts';
-import { useNames, useSay, useText, useTitle } from '../../../page/state/text.ts';
-import { quizItems } from '../../../page/windows/quiz-items.ts';
-import { cellSeparator, saveFile } from '../../../page/windows/save-file.ts';
-import { FrameNote } from '../../../page/windows/window.tsx';
+import { seekToStop } from '../../../page/state/presenting.ts';
+import { closeRoute } from '../../../page/state/route.ts';
+import { titleToFileName } from '../../../page/state/share.ts';
+import { useHostNamer, useScenarioTitle, useSceneTextLocalizer, useText } from '../../../page/state/text.ts';
+import { SandboxWarning } from '../../../page/windows/modal-dialog.tsx';
+import { buildQuizItems } from '../../../page/windows/quiz-items.ts';
+import { downloadFile, getCsvSeparator } from '../../../page/windows/save-file.ts';
 import type { QuizItem } from '../../../run/questions/answer.ts';
 import { quizToCsv, quizToGift } from '../../../run/questions/quiz-files.ts';
 
@@ -26,7 +26,7 @@ export interface Listed extends QuizItem {
 export function SceneQuestions() {
   const { quiz, common } = useText();
   const items = useQuestions() ?? [];
-  const title = useTitle();
+  const title = useScenarioTitle();
   const answered = items.filter(({ wasRight }) => wasRight !== null);
   const right = answered.filter(({ wasRight }) => wasRight === true).length;
   return (
@@ -38,8 +38,8 @@ export function SceneQuestions() {
           <li key={beat}>
             <Button
               onClick={() => {
-                closePlace();
-                goToBeat(appStore, beat);
+                closeRoute();
+                seekToStop(appStore, beat);
               }}
             >
               {question}
@@ -57,18 +57,18 @@ const printed = createStore<string | null>()(() => null);
 
 export function Ways({ title, items }: { readonly title: string; readonly items: readonly Listed[] }) {
   const { quiz } = useText();
-  const base = fileNameOf(title) || 'questions';
+  const base = titleToFileName(title) || 'questions';
   // The page can offer two sheets, and the browser prints every paper that is there.
   const id = useId();
   const isOnPaper = useStore(printed) === id;
   const print = (what: 'sheet' | 'key'): void => {
     flushSync(() => printed.setState(id, true));
-    printPaper(what);
+    openPrintDialog(what);
   };
   return (
     <>
       <p className="window-note">{quiz.ways}</p>
-      <FrameNote />
+      <SandboxWarning />
       <div className="place-row">
         <Button className="button" onClick={() => print('sheet')}>
           {quiz.printSheet}
@@ -76,12 +76,12 @@ export function Ways({ title, items }: { readonly title: string; readonly items:
         <Button className="button" onClick={() => print('key')}>
           {quiz.printKey}
         </Button>
-        <Button className="button" onClick={() => saveFile(`${base}.gift.txt`, quizToGift(title, items, quiz))}>
+        <Button className="button" onClick={() => downloadFile(`${base}.gift.txt`, quizToGift(title, items, quiz))}>
           {quiz.saveGift}
         </Button>
         <Button
           className="button"
-          onClick={() => saveFile(`${base}.csv`, quizToCsv(quiz.columns, items, cellSeparator()), 'text/csv')}
+          onClick={() => downloadFile(`${base}.csv`, quizToCsv(quiz.columns, items, getCsvSeparator()), 'text/csv')}
         >
           {quiz.saveCsv}
         </Button>
@@ -94,7 +94,7 @@ export function Ways({ title, items }: { readonly title: string; readonly items:
 function Sheet({ title, items }: { readonly title: string; readonly items: readonly Listed[] }) {
   const { quiz, stage } = useText();
   return (
-    <Paper className="quiz-sheet">
+    <PrintOnlyContent className="quiz-sheet">
       <h1>{title}</h1>
       <p>{quiz.sheetHead}</p>
       <ol>
@@ -119,18 +119,19 @@ function Sheet({ title, items }: { readonly title: string; readonly items: reado
           </li>
         ))}
       </ol>
-    </Paper>
+    </PrintOnlyContent>
   );
 }
 
 /** Null until they are found. */
 function useQuestions(): readonly Listed[] | null {
-  const words = { text: useText(), say: useSay(), name: useNames() };
-  const [finding] = useState(() => quizItems(appStore.getState(), words));
+  const words = { text: useText(), localize: useSceneTextLocalizer(), name: useHostNamer() };
+  const [finding] = useState(() => buildQuizItems(appStore.getState(), words));
   const [items, setItems] = useState<readonly Listed[] | null>(null);
   useEffect(() => {
     const { source } = appStore.getState();
-    const kept = source.kind === 'scene' ? answers.get()[nameOfScene(source.id, source.variant)] : undefined;
+    const kept =
+      source.kind === 'scene' ? persistedAnswers.get()[getSceneAnswerKey(source.id, source.variant)] : undefined;
     void finding.then((found) => setItems(found.map((item) => ({ ...item, wasRight: kept?.[item.beat] ?? null }))));
   }, [finding]);
   return items;

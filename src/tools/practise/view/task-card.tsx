@@ -2,11 +2,11 @@ import './practise.css';
 import { useEffect, useState } from 'react';
 import { usToMs } from '../../../base/time.ts';
 import { Button } from '../../../page/shared/button.tsx';
-import { pageAddress } from '../../../page/shared/page-address.ts';
-import { copyLink } from '../../../page/shell/place-page.tsx';
-import { appStore, useApp, useTimeline } from '../../../page/state/hooks.ts';
-import { openPlace } from '../../../page/state/place.ts';
-import { useNames, useSay, useText } from '../../../page/state/text.ts';
+import { getPageBaseUrl } from '../../../page/shared/page-url.ts';
+import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
+import { appStore, useAppState, useCurrentTimeline } from '../../../page/state/hooks.ts';
+import { openRoute } from '../../../page/state/route.ts';
+import { useHostNamer, useSceneTextLocalizer, useText } from '../../../page/state/text.ts';
 import { TextField } from '../../../page/windows/fields.tsx';
 import { type Act, fewestActs, isAllowed, scenarioWith, timeOf } from '../model/judge.ts';
 import { TASKS } from '../model/tasks.ts';
@@ -15,7 +15,7 @@ import { hashInWords, hashOfTry, openTask, type Try, tryOf } from '../state/tryi
 /** Beside the cluster of a task: the acts so far, and how to go on. */
 export default function TaskCard() {
   const { tasks } = useText();
-  const now = useApp(tryOf);
+  const now = useAppState(tryOf);
   if (now === null) return null;
   return (
     <aside className="task-card" aria-label={tasks.region}>
@@ -27,8 +27,8 @@ export default function TaskCard() {
 
 function Acts({ task, acts, state, given }: Try) {
   const { tasks, actionText, common } = useText();
-  const name = useNames();
-  const timeline = useTimeline();
+  const name = useHostNamer();
+  const timeline = useCurrentTimeline();
   const isOpen = state === 'open' && given === 0 && acts.length < task.acts;
   const textOf = (act: Act): string => act.map(({ action }) => actionText(action, name)).join(common.signs.saying);
   return (
@@ -57,8 +57,8 @@ function Acts({ task, acts, state, given }: Try) {
 
 function Trying({ task, state, given }: Try) {
   const { tasks, menus } = useText();
-  const say = useSay();
-  const playing = useApp((app) => app.playing);
+  const say = useSceneTextLocalizer();
+  const playing = useAppState((app) => app.playing);
   const [isHinted, setHinted] = useState(false);
   const { play, pause, undo } = appStore.getState();
   const showSolution = (): void => openTask(appStore, task, scenarioWith(task, task.solution));
@@ -90,7 +90,7 @@ function Trying({ task, state, given }: Try) {
 
 function Solved({ task, acts, given, reachedAt }: Try) {
   const { tasks } = useText();
-  const say = useSay();
+  const say = useSceneTextLocalizer();
   const hash = useSolutionHash(task.name, reachedAt ?? 0);
   const fewest = fewestActs(task);
   const next = TASKS[task.number];
@@ -101,7 +101,7 @@ function Solved({ task, acts, given, reachedAt }: Try) {
         {isLonger ? tasks.canBeShorter(fewest) : acts.length === fewest ? tasks.isShortest : tasks.isRecord(fewest)}
       </p>
       <div className="ways">
-        <Button className="way primary" onClick={() => (next ? openTask(appStore, next) : openPlace('practise'))}>
+        <Button className="way primary" onClick={() => (next ? openTask(appStore, next) : openRoute('practise'))}>
           {next ? tasks.next(say(next.title)) : tasks.all}
         </Button>
         <Button className="way" onClick={() => openTask(appStore, task)}>
@@ -109,8 +109,14 @@ function Solved({ task, acts, given, reachedAt }: Try) {
         </Button>
       </div>
       <div className="task-link">
-        <TextField label={tasks.link} className="mono" readOnly value={pageAddress().url + hash} onChange={() => {}} />
-        <Button className="quiet" onClick={() => void copyLink(hash)}>
+        <TextField
+          label={tasks.link}
+          className="mono"
+          readOnly
+          value={getPageBaseUrl().url + hash}
+          onChange={() => {}}
+        />
+        <Button className="quiet" onClick={() => void copyLinkToClipboard(hash)}>
           {tasks.copy}
         </Button>
       </div>
@@ -120,7 +126,7 @@ function Solved({ task, acts, given, reachedAt }: Try) {
 
 /** A solution that cannot be said in words has the packed link of its run. */
 function useSolutionHash(name: string, reachedAt: number): string {
-  const inWords = useApp((state) => hashInWords(state, name, reachedAt));
+  const inWords = useAppState((state) => hashInWords(state, name, reachedAt));
   const [packed, setPacked] = useState('');
   useEffect(() => {
     if (inWords === null) void hashOfTry(appStore, name, {}).then(setPacked);

@@ -1,4 +1,4 @@
-import type { Running } from '../../../page/shared/work.ts';
+import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { METHODS } from '../model/methods.ts';
@@ -16,7 +16,7 @@ export function searchInSlices(
   { way, ...task }: SearchTask & { readonly way: Way },
   sliceMs: number,
   tell: (report: SearchReport) => void,
-): Required<Running> {
+): Required<BackgroundJobHandle> {
   const search = searchFor(way, task);
   let spentMs = 0;
   let toldMs = -Infinity;
@@ -43,7 +43,7 @@ export function searchInSlices(
   go();
   return {
     stop,
-    rest: (isResting) => {
+    setPaused: (isResting) => {
       stop();
       if (!isResting && !search.progress.isComplete) go();
     },

@@ -1,10 +1,10 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { type Running, startWork } from '../../../page/shared/work.ts';
+import { type BackgroundJobHandle, startBackgroundJob } from '../../../page/shared/background-job.ts';
 import { closeDialog } from '../../../page/state/open-dialog.ts';
-import { openedPlace, openPlace } from '../../../page/state/place.ts';
-import { scenarioOf } from '../../../page/state/session.ts';
+import { openRoute, routeStore } from '../../../page/state/route.ts';
+import { toScenarioWithActions } from '../../../page/state/session.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import type { Aim, SearchTask } from './task.ts';
@@ -17,7 +17,7 @@ export type Seconds = (typeof LENGTHS)[number];
 /** What there is to do to find a run from the moment on show, or in a new cluster that breaks a rule. */
 export function taskFor(state: AppState, aim: Aim, breaking: BrokenRuleName | null): SearchTask {
   if (breaking !== null) return taskWithout(breaking, aim);
-  const scenario = scenarioOf(state.scenario, currentTimeline(state));
+  const scenario = toScenarioWithActions(state.scenario, currentTimeline(state));
   return { aim, breaking, seed: FIRST_SEED, scenario, step: state.cursor.step };
 }
 
@@ -29,12 +29,12 @@ export interface Wanted {
 
 /** It is about the moment on show, so it ends when the person leaves the page on which it stands. */
 export const wanted = createStore<Wanted | null>()(() => null);
-openedPlace.subscribe(() => wanted.setState(null, true));
+routeStore.subscribe(() => wanted.setState(null, true));
 
 /** Begins a search on a page of its own. */
 export function openSearch(request: Wanted): void {
   closeDialog();
-  openPlace('experiment', 'search');
+  openRoute('experiment', 'search');
   wanted.setState(request, true);
 }
 
@@ -52,7 +52,7 @@ export function useSearching(): Searching | null {
   return useStore(searching, ({ now }) => now);
 }
 
-let work: Required<Running> | null = null;
+let work: Required<BackgroundJobHandle> | null = null;
 
 /** All ways to search at the same time, beside the page. */
 export function beginSearch(task: SearchTask, seconds: Seconds): void {
@@ -74,7 +74,7 @@ export function setLength(seconds: Seconds): void {
 export function restSearch(isResting: boolean): void {
   const { now } = searching.getState();
   if (now === null || now.state === 'ended') return;
-  work?.rest(isResting);
+  work?.setPaused(isResting);
   searching.setState({ now: { ...now, state: isResting ? 'resting' : 'running' } });
 }
 
@@ -91,5 +91,5 @@ export function forgetSearch(): void {
 
 export const startSearch: StartWay = (task, tell) => {
   const load = async () => (await import('./search-in-slices.ts')).searchInSlices;
-  return startWork(import('./worker.ts?worker&inline'), load, task, tell);
+  return startBackgroundJob(import('./worker.ts?worker&inline'), load, task, tell);
 };

@@ -1,5 +1,5 @@
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import type { Running } from '../../../page/shared/work.ts';
+import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
 import { isHarmless } from '../model/methods.ts';
@@ -23,7 +23,10 @@ export function taskWithout(breaking: BrokenRuleName, aim: Aim): SearchTask {
 export type Reports = { readonly [way in Way]?: SearchReport };
 
 /** Starts one way to search beside the caller. */
-export type StartWay = (task: SearchTask & { readonly way: Way }, tell: (report: SearchReport) => void) => Running;
+export type StartWay = (
+  task: SearchTask & { readonly way: Way },
+  tell: (report: SearchReport) => void,
+) => BackgroundJobHandle;
 
 /** Two at once, as most devices have as many processors. */
 function waysTo({ aim, scenario, breaking }: SearchTask): readonly Way[] {
@@ -39,9 +42,9 @@ export function searchAllWays(
   task: SearchTask,
   startWay: StartWay,
   tell: (reports: Reports, isDone: boolean) => void,
-): Required<Running> {
+): Required<BackgroundJobHandle> {
   const ways = waysTo(task);
-  const works = new Map<Way, Running>();
+  const works = new Map<Way, BackgroundJobHandle>();
   let reports: Reports = {};
   const start = (way: Way): void =>
     void works.set(
@@ -66,8 +69,8 @@ export function searchAllWays(
     stop: () => {
       for (const { stop } of works.values()) stop();
     },
-    rest: (isResting) => {
-      for (const { rest } of works.values()) rest?.(isResting);
+    setPaused: (isResting) => {
+      for (const { setPaused } of works.values()) setPaused?.(isResting);
     },
   };
 }

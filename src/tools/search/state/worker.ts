@@ -1,4 +1,4 @@
-import { serve } from '../../../page/shared/work.ts';
+import { serveJobInWorker } from '../../../page/shared/background-job.ts';
 import { searchInSlices } from './search-in-slices.ts';
 
-serve(searchInSlices);
+serveJobInWorker(searchInSlices);

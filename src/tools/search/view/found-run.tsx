@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { type Field, type Fields, formOf, type Written } from '../../../page/state/form.ts';
+import { type FormFieldSpec, type FormSchema, type RawFieldInput, toRawFormInput } from '../../../page/state/form.ts';
 import { appStore } from '../../../page/state/hooks.ts';
-import { SETTINGS, settingsOf } from '../../../page/state/settings-form.ts';
+import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '../../../page/state/settings-form.ts';
 import { type App, currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
@@ -53,27 +53,32 @@ export function ToldRun({ task, found }: { readonly task: SearchTask; readonly f
 export function specialSettings(scenario: Scenario, { dialogs, findRun }: Messages): readonly string[] {
   const words = dialogs.settings;
   const labels: Readonly<Record<string, unknown>> = { ...words, ...words.switches };
-  const own = formOf(SETTINGS, settingsOf(scenario));
-  const ordinary = formOf(SETTINGS, settingsOf(emptyClusterScenario(serverCount(scenario))));
-  const settings = Object.entries<Field>(SETTINGS satisfies Fields).flatMap(([name, field]) => {
-    const value = own[name as keyof typeof own];
-    if (String(value) === String(ordinary[name as keyof typeof own])) return [];
-    const label = String(labels[name]);
-    return field.kind === 'flag' ? [label] : [`${label}: ${valueText(field, value, words)}`];
-  });
+  const own = toRawFormInput(CLUSTER_SETTINGS_FIELDS, getScenarioSettings(scenario));
+  const ordinary = toRawFormInput(
+    CLUSTER_SETTINGS_FIELDS,
+    getScenarioSettings(emptyClusterScenario(serverCount(scenario))),
+  );
+  const settings = Object.entries<FormFieldSpec>(CLUSTER_SETTINGS_FIELDS satisfies FormSchema).flatMap(
+    ([name, field]) => {
+      const value = own[name as keyof typeof own];
+      if (String(value) === String(ordinary[name as keyof typeof own])) return [];
+      const label = String(labels[name]);
+      return field.kind === 'flag' ? [label] : [`${label}: ${valueText(field, value, words)}`];
+    },
+  );
   const { configuration: voters } = scenario;
   return voters === undefined ? settings : [findRun.voters(voters), ...settings];
 }
 
 /** `joint consensus`, `5` or `150 to 160 ms`. */
-function valueText(field: Field, value: Written, words: Messages['dialogs']['settings']): string {
+function valueText(field: FormFieldSpec, value: RawFieldInput, words: Messages['dialogs']['settings']): string {
   if (typeof value === 'boolean') return '';
   if (typeof value === 'string') return [words.options[value] ?? value, unitOf(field, words)].join('');
   const [low, high] = value;
   return `${low === high ? low : `${low} ${words.to} ${high}`}${unitOf(field, words)}`;
 }
 
-function unitOf(field: Field, words: Messages['dialogs']['settings']): string {
+function unitOf(field: FormFieldSpec, words: Messages['dialogs']['settings']): string {
   return 'unit' in field ? ` ${words[field.unit]}` : '';
 }
 

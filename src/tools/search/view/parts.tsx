@@ -1,12 +1,12 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
+import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
 import { Button } from '../../../page/shared/button.tsx';
-import type { Running } from '../../../page/shared/work.ts';
-import { appStore, useTimeline } from '../../../page/state/hooks.ts';
+import { appStore, useCurrentTimeline } from '../../../page/state/hooks.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
-import type { Slots } from '../../../page/state/tool.ts';
+import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
@@ -29,7 +29,7 @@ interface Deciding {
 
 const deciding = createStore<{ readonly now: Deciding | null }>()(() => ({ now: null }));
 
-let work: Running | null = null;
+let work: BackgroundJobHandle | null = null;
 
 /** What is known for this run by now. */
 function useDeciding(timeline: Timeline): Deciding | null {
@@ -54,7 +54,7 @@ export function stopDeciding(): void {
 }
 
 /** Beside a safety rule that has fallen: asks since when that could hardly be avoided, and leads to that event. */
-export function DecisionButton({ timeline, rule, step }: Slots['violation']) {
+export function DecisionButton({ timeline, rule, step }: ToolSlotProps['violation']) {
   const text = useText();
   const { findRun: words } = text;
   const now = useDeciding(timeline);
@@ -78,7 +78,7 @@ export function DecisionButton({ timeline, rule, step }: Slots['violation']) {
 }
 
 /** At the event that decided that a safety rule would fall: how much more likely it has made this. */
-export function DecisionNote({ timeline, step }: Slots['sentence']) {
+export function DecisionNote({ timeline, step }: ToolSlotProps['sentence']) {
   const text = useText();
   const now = useDeciding(timeline);
   const decision = now === null ? null : decisionIn(now.chances);
@@ -88,7 +88,7 @@ export function DecisionNote({ timeline, step }: Slots['sentence']) {
 }
 
 /** How many of the random futures after each event break the rule, as a step line over the run. 0 is at `base`, 1 at the top. */
-export function ChancesStrip({ timeline, span, width, base }: Slots['timeline']) {
+export function ChancesStrip({ timeline, span, width, base }: ToolSlotProps['timeline']) {
   const chances = useDeciding(timeline)?.chances ?? [];
   const [first] = chances;
   if (first === undefined) return null;
@@ -107,10 +107,10 @@ export function ChancesStrip({ timeline, span, width, base }: Slots['timeline'])
 }
 
 /** Stands beside a rule or a property. `what`: its name, for those who hear the button alone. */
-export function FindRunButton({ goal, breaking, what, isShort = false }: Slots['rule']) {
+export function FindRunButton({ goal, breaking, what, isShort = false }: ToolSlotProps['rule']) {
   const { findRun: words } = useText();
   const { label, named } = wordsFor(goal, words);
-  if (useTimeline().spec.recorded !== undefined && breaking === undefined) return null;
+  if (useCurrentTimeline().spec.recorded !== undefined && breaking === undefined) return null;
   return (
     <Button className="quiet" aria-label={named(what)} onClick={() => openSearch({ aim: goal, breaking })}>
       {isShort ? words.buttonShort : label}
@@ -139,7 +139,7 @@ export function announce(last: Announced): void {
 }
 
 /** The way to this event, right before it. A stop of the run says what it will do. */
-export function AnnouncedEvent({ timeline, step }: Slots['event']) {
+export function AnnouncedEvent({ timeline, step }: ToolSlotProps['event']) {
   const { findRun: words } = useText();
   const { last } = useStore(announced);
   if (last?.timeline !== timeline || last.step !== step + 1) return null;

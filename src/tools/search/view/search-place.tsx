@@ -3,14 +3,14 @@ import { useStore } from 'zustand';
 import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '../../../engine/broken-rules/broken-rules.ts';
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
 import { Button } from '../../../page/shared/button.tsx';
-import { PlaceHead } from '../../../page/shell/place-page.tsx';
-import { appStore, useApp } from '../../../page/state/hooks.ts';
+import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
+import { appStore, useAppState } from '../../../page/state/hooks.ts';
 import { openDialog } from '../../../page/state/open-dialog.ts';
-import { closePlace } from '../../../page/state/place.ts';
+import { closeRoute } from '../../../page/state/route.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
-import type { Slots } from '../../../page/state/tool.ts';
-import { ChoiceField } from '../../../page/windows/fields.tsx';
+import type { ToolSlotProps } from '../../../page/state/tool.ts';
+import { SelectField } from '../../../page/windows/fields.tsx';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { getHostLabel } from '../../../run/scenario/types.ts';
 import type { Messages } from '../../../texts/index.ts';
@@ -35,7 +35,7 @@ import { bestIn, randomEventsIn, spentMsOf } from '../state/ways.ts';
 import { openFound, ToldRun } from './found-run.tsx';
 
 /** Beside the measurements, or on a page of its own for whoever came with a question. */
-export default function SearchPlace({ part }: Slots['experiment']) {
+export default function SearchPlace({ part }: ToolSlotProps['experiment']) {
   const { findRun: words } = useText();
   const request = useStore(wanted);
   const search = request !== null && <Search key={JSON.stringify(request)} {...request} />;
@@ -47,7 +47,7 @@ export default function SearchPlace({ part }: Slots['experiment']) {
   ) : (
     <section className="place-sides">
       <div>
-        <PlaceHead title={words.alone} />
+        <RoutePageHeader title={words.alone} />
         {search}
       </div>
       <div className="place-box">
@@ -61,8 +61,8 @@ export default function SearchPlace({ part }: Slots['experiment']) {
 function Aims() {
   const { findRun: words, brokenRules } = useText();
   const request = useStore(wanted);
-  const isRaft = useApp(({ scenario }) => scenario.lesson === undefined);
-  const hasBegun = useApp(({ cursor }) => cursor.step > 0);
+  const isRaft = useAppState(({ scenario }) => scenario.lesson === undefined);
+  const hasBegun = useAppState(({ cursor }) => cursor.step > 0);
   const aims: readonly (readonly [string, Aim])[] = [
     [words.aims.twoLeaders, { kind: 'sometimes', source: TWO_LEADERS }],
     [words.aims.lostEntry, { kind: 'rule', rule: 'committedStays' }],
@@ -91,7 +91,7 @@ function Aims() {
           <Button onClick={() => openDialog({ kind: 'properties' })}>{words.aims.own}</Button>
         </li>
       </ul>
-      <ChoiceField label={words.breakRule} value={request?.breaking ?? ''} options={rules} onChange={breakRule} />
+      <SelectField label={words.breakRule} value={request?.breaking ?? ''} options={rules} onChange={breakRule} />
     </div>
   );
 }
@@ -216,7 +216,7 @@ function Found(props: { readonly task: SearchTask; readonly found: FoundScenario
         ref={button}
         className="button primary"
         onClick={() => {
-          closePlace();
+          closeRoute();
           openFound(appStore, task, found, branchText(task.aim, found.broken, text));
         }}
       >

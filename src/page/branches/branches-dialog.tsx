@@ -1,0 +1,356 @@
+import { Button } from '../shared/button.tsx';
+import './branches.css';
+import { type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
+import { formatMs, usToMs } from '../../base/time.ts';
+import type { ClusterPlacedAction } from '../../engine/cluster/types.ts';
+import { ariaRoleProps } from '../../picture/gestures/pointing.ts';
+import { type BranchMap, type BranchMapLine, layOutBranchMap } from '../../picture/layout/branch-map.ts';
+import { SvgCanvas } from '../../picture/marks/drawing.tsx';
+import { scheduledActionsFromJson, scheduledActionToJson } from '../../run/scenario/action-json.ts';
+import { parseScenario } from '../../run/scenario/parse.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import type { ScheduledActionJson } from '../../run/scenario/types.ts';
+import { listActionsInRunOrder, type PlannedAction, replaceActionInRun } from '../../run/timeline/edit.ts';
+import type { Messages } from '../../texts/index.ts';
+import type { HostNamer } from '../../texts/types.ts';
+import { isRunLong, useDeferredMount } from '../shared/throttled-step.ts';
+import { useElementSize } from '../shared/use-size.ts';
+import { appStore, useAppState } from '../state/hooks.ts';
+import { openDialog } from '../state/open-dialog.ts';
+import { toScenarioWithActions } from '../state/session.ts';
+import { currentBranch } from '../state/store.ts';
+import { useHostNamer, useText } from '../state/text.ts';
+import type { Branch } from '../state/types.ts';
+import { ModalDialog, ValidationErrorList } from '../windows/modal-dialog.tsx';
+
+/** The tree of what-ifs as a map over time, and what was done in the branch on show. */
+export default function BranchesDialog() {
+  const labels = useText().branches;
+  const branches = useAppState((state) => state.branches);
+  const currentId = useAppState((state) => state.branchId);
+  const current = branches.find(({ id }) => id === currentId);
+  const [status, setStatus] = useState('');
+  const isListed = useDeferredMount(isRunLong());
+  return (
+    <ModalDialog title={labels.title} wide>
+      <p className="window-note">{labels.about}</p>
+      <BranchLines branches={branches} shown={currentId} />
+      <p role="status" className="window-note">
+        {status}
+      </p>
+      {current !== undefined && isListed && <ActionList branch={current} onEdited={setStatus} />}
+    </ModalDialog>
+  );
+}
+
+function BranchRow({ branch }: { readonly branch: Branch }) {
+  const labels = useText().branches;
+  const { id, name, parent, forkStep, timeline } = branch;
+  const parentName = useAppState((state) => state.branches.find((other) => other.id === parent)?.name);
+  const isShown = useAppState((state) => state.branchId === id);
+  const { renameBranch, switchBranch, removeBranch } = appStore.getState();
+  return (
+    <div className="branch-row">
+      <input
+        className="text-input"
+        aria-label={labels.name(name)}
+        value={name}
+        onChange={(event) => renameBranch(id, event.target.value)}
+        aria-current={isShown ? 'true' : undefined}
+      />
+      {isShown ? (
+        <span>{labels.current}</span>
+      ) : (
+        <span className="text-buttons">
+          <Button
+            aria-label={labels.switchToName(name)}
+            onClick={(event) => {
+              // The button is about to go: the focus stays in its row.
+              event.currentTarget.closest('.branch-row')?.querySelector('input')?.focus();
+              switchBranch(id);
+            }}
+          >
+            {labels.switchTo}
+          </Button>
+          <Button aria-label={labels.compareName(name)} onClick={() => openDialog({ kind: 'sideBySide', other: id })}>
+            {labels.compare}
+          </Button>
+          <Button
+            aria-label={labels.removeName(name)}
+            onClick={(event) => {
+              event.currentTarget.closest('ul')?.querySelector('input')?.focus();
+              removeBranch(id);
+            }}
+          >
+            {labels.remove}
+          </Button>
+        </span>
+      )}
+      <small>
+        {parentName === undefined ? labels.root(timeline.steps) : labels.fork(parentName, forkStep, timeline.steps)}
+      </small>
+    </div>
+  );
+}
+
+/** In CSS pixels. Names and ways stand one under the other where the map is narrow. */
+const ROW_HEIGHT = 58;
+const TALL_ROW_HEIGHT = 124;
+const NARROW_MAP_WIDTH = 160;
+
+/** Branches as the lines of a transit map: what was done is a station, and a broken safety rule a red bar. */
+function BranchLines({ branches, shown: currentId }: { readonly branches: readonly Branch[]; readonly shown: number }) {
+  const labels = useText().branches;
+  const [box, size] = useElementSize<HTMLDivElement>();
+  const rowHeight = size.width < NARROW_MAP_WIDTH ? TALL_ROW_HEIGHT : ROW_HEIGHT;
+  const map = layOutBranchMap(branches.map(toBranchSpan), size.width, rowHeight);
+  const rows = map.lines.flatMap((line) =>
+    branches.filter(({ id }) => id === line.id).map((branch) => ({ id: branch.id, line, branch })),
+  );
+  return (
+    <div className="branch-map">
+      <ul>
+        {rows.map(({ id, branch }) => (
+          <li key={id} style={{ height: rowHeight }}>
+            <BranchRow branch={branch} />
+          </li>
+        ))}
+      </ul>
+      <div ref={box} style={{ height: map.height }}>
+        <SvgCanvas width={size.width} height={map.height} {...ariaRoleProps('img', labels.map(branches.length))}>
+          {rows.map(({ id, line, branch }) => (
+            <Line key={id} map={map} line={line} branch={branch} isShown={id === currentId} />
+          ))}
+        </SvgCanvas>
+      </div>
+    </div>
+  );
+}
+
+function toBranchSpan({ id, parent, forkStep, timeline }: Branch) {
+  const forkUs = parent === null ? 0 : timeline.index.atUs(Math.min(forkStep, timeline.steps));
+  return { id, parent, forkUs, endUs: timeline.endUs };
+}
+
+interface LineProps {
+  readonly map: BranchMap;
+  readonly line: BranchMapLine;
+  readonly branch: Branch;
+  readonly isShown: boolean;
+}
+
+function Line({ map, line, branch, isShown }: LineProps) {
+  const { timeline, forkStep, parent } = branch;
+  const y = line.y;
+  // Thousands of commands fall on the same few hundred pixels.
+  const distinctXPositions = (items: readonly { readonly step: number }[]): number[] => {
+    const own = items.filter(({ step }) => parent === null || step > forkStep);
+    return [...new Set(own.map(({ step }) => Math.round(map.xOf(timeline.index.atUs(step)))))];
+  };
+  return (
+    <g className={isShown ? 'branch-line shown' : 'branch-line'}>
+      <path d={line.path} />
+      {distinctXPositions(timeline.appliedActions).map((x) => (
+        <circle key={x} cx={x} cy={y} r={4} />
+      ))}
+      {distinctXPositions(timeline.violations).map((x) => (
+        <rect key={x} className="branch-broken" x={x - 2} y={y - 9} width={4} height={18} />
+      ))}
+      {isShown && <circle className="branch-end" cx={line.endX} cy={y} r={6} />}
+    </g>
+  );
+}
+
+/** A run can have thousands of actions; the list holds the last ones. */
+const MAX_LISTED_ACTIONS = 200;
+
+interface ActionListProps {
+  readonly branch: Branch;
+  /** Tells in a sentence what came of an edit. */
+  readonly onEdited: (status: string) => void;
+}
+
+/** Everything that was done in a run, each to be turned off, changed, moved or left out: which opens a branch. */
+function ActionList({ branch, onEdited }: ActionListProps) {
+  const text = useText();
+  const labels = text.branches;
+  const name = useHostNamer();
+  const { timeline } = branch;
+  const planned = listActionsInRunOrder(timeline);
+  const section = useRef<HTMLElement>(null);
+  // What was pressed may be gone with its row.
+  useEffect(() => {
+    if (document.activeElement === document.body) section.current?.focus();
+  });
+  const run = (target: ClusterPlacedAction, replacement: readonly ClusterPlacedAction[], title: string): void => {
+    const { timeline: next, sharedStep } = replaceActionInRun(timeline, target, replacement);
+    appStore.getState().openBranch(next, sharedStep, title);
+    onEdited(labels.opened(currentBranch(appStore.getState()).name, sharedStep, branch.name));
+  };
+  return (
+    <section ref={section} tabIndex={-1} aria-label={labels.deeds(branch.name)}>
+      <h3>{labels.deeds(branch.name)}</h3>
+      {planned.length === 0 && <p className="window-note">{labels.noDeeds}</p>}
+      <ol className="window-list">
+        {planned.slice(-MAX_LISTED_ACTIONS).map((item, index) => (
+          <ActionRow
+            // biome-ignore lint/suspicious/noArrayIndexKey: two deeds may read the same; their places tell them apart.
+            key={index}
+            item={item}
+            description={describeAction(item.placed, text, name)}
+            branch={branch}
+            onRun={(replacement, title) => run(item.placed, replacement, title)}
+          />
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function describeAction({ place, action }: ClusterPlacedAction, text: Messages, name: HostNamer): string {
+  const description = text.actionText(action, name);
+  const repeat = 'atUs' in place ? place.repeat : undefined;
+  return repeat === undefined
+    ? description
+    : text.branches.repeated(description, formatMs(repeat.everyUs), formatMs(repeat.untilUs));
+}
+
+interface RowProps {
+  readonly item: PlannedAction;
+  readonly description: string;
+  readonly branch: Branch;
+  readonly onRun: (replacement: readonly ClusterPlacedAction[], title: string) => void;
+}
+
+function ActionRow({ item, description, branch, onRun }: RowProps) {
+  const labels = useText().branches;
+  const [isEditing, setEditing] = useState(false);
+  const { placed, step } = item;
+  const isOff = placed.off === true;
+  const { off: _, ...on } = placed;
+  return (
+    <li className={isOff ? 'deed off' : 'deed'}>
+      <label>
+        <input
+          type="checkbox"
+          aria-label={labels.isOn(description)}
+          checked={!isOff}
+          onChange={() =>
+            isOff
+              ? onRun([on], labels.with(description))
+              : onRun([{ ...placed, off: true }], labels.without(description))
+          }
+        />
+        <ActionTime item={item} branch={branch} />
+        <span className="deed-name">{description}</span>
+      </label>
+      <span className="text-buttons">
+        {step !== null && <Button onClick={() => appStore.getState().seekStep(step)}>{labels.goTo(step)}</Button>}
+        <Button
+          aria-expanded={isEditing}
+          aria-label={labels.editThis(description)}
+          onClick={() => setEditing(!isEditing)}
+        >
+          {labels.edit}
+        </Button>
+        {placed.action.do !== 'join' && (
+          <Button aria-label={labels.leaveOutThis(description)} onClick={() => onRun([], labels.without(description))}>
+            {labels.leaveOut}
+          </Button>
+        )}
+      </span>
+      {isEditing && (
+        <ActionEditor
+          placed={placed}
+          branch={branch}
+          onApply={(replacement) => {
+            setEditing(false);
+            onRun(replacement, labels.changed(description));
+          }}
+        />
+      )}
+    </li>
+  );
+}
+
+/** When it was done, or why it was not. */
+function ActionTime({ item, branch }: { readonly item: PlannedAction; readonly branch: Branch }) {
+  const labels = useText().branches;
+  const { placed, step } = item;
+  const { place } = placed;
+  if (step !== null) return <time>{labels.at(formatMs(branch.timeline.index.atUs(step)))}</time>;
+  if (placed.off === true) return <time>{labels.off}</time>;
+  if ('atUs' in place) return <time>{labels.at(formatMs(place.atUs))}</time>;
+  return <time>{'when' in place ? labels.waits : labels.toCome}</time>;
+}
+
+interface EditorProps {
+  readonly placed: ClusterPlacedAction;
+  readonly branch: Branch;
+  readonly onApply: (replacement: readonly ClusterPlacedAction[]) => void;
+}
+
+/** An action as it would stand in a scenario file: whatever can be written there can be done here. */
+function ActionEditor({ placed, branch, onApply }: EditorProps) {
+  const labels = useText().branches;
+  const id = useId();
+  const [draft, setDraft] = useState(() => formatActionJson(scheduledActionToJson(placed)));
+  const [problems, setProblems] = useState<readonly string[]>([]);
+  const atUs = useAppState((state) => state.cursor.atUs);
+  const apply = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const result = parseEditedAction(draft, placed, branch, labels.notJson);
+    if ('problems' in result) setProblems(result.problems);
+    else onApply(result.replacement);
+  };
+  const moveHere = (): void => {
+    const { afterStep: _, when: __, at: ___, ...rest } = scheduledActionToJson(placed);
+    setDraft(formatActionJson({ at: usToMs(atUs), ...rest }));
+  };
+  return (
+    <form className="deed-editor" onSubmit={apply}>
+      <label htmlFor={id}>{labels.written}</label>
+      <textarea
+        id={id}
+        rows={2}
+        className="share-link share-code"
+        spellCheck={false}
+        value={draft}
+        onChange={(event) => setDraft(event.target.value)}
+        aria-invalid={problems.length > 0}
+      />
+      <ValidationErrorList problems={problems} />
+      <span className="text-buttons">
+        <Button onClick={moveHere}>{labels.moveHere}</Button>
+        <button type="submit">{labels.apply}</button>
+      </span>
+    </form>
+  );
+}
+
+function formatActionJson(json: ScheduledActionJson): string {
+  return JSON.stringify(json, null, 1).replace(/\n\s*/g, ' ');
+}
+
+type ParsedAction = { readonly replacement: readonly ClusterPlacedAction[] } | { readonly problems: readonly string[] };
+
+/** The action must be sound among all the others, as in a file. */
+function parseEditedAction(draft: string, placed: ClusterPlacedAction, branch: Branch, notJson: string): ParsedAction {
+  let json: unknown;
+  try {
+    json = JSON.parse(draft);
+  } catch {
+    json = null;
+  }
+  if (typeof json !== 'object' || json === null || Array.isArray(json)) return { problems: [notJson] };
+  const { scenario } = appStore.getState();
+  const index = branch.timeline.spec.actions.indexOf(placed);
+  const actions = (toScenarioWithActions(scenario, branch.timeline).actions ?? []).with(
+    index,
+    json as ScheduledActionJson,
+  );
+  const parsed = parseScenario({ ...scenario, actions });
+  if (!parsed.ok) return { problems: parsed.error.map(formatScenarioProblem) };
+  const accepted = parsed.value.actions?.[index];
+  return accepted === undefined ? { problems: [notJson] } : { replacement: scheduledActionsFromJson(accepted) };
+}

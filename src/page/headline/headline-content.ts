@@ -1,0 +1,243 @@
+import { US_PER_SECOND } from '../../base/time.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
+import type { TraceEvent, World } from '../../engine/cluster/types.ts';
+import type { Violation } from '../../engine/safety/invariants.ts';
+import { type CorrectAnswer, isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
+import { getChoiceText, isClaimChoice, type StopJson } from '../../run/scenario/types.ts';
+import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
+import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
+import type { Messages } from '../../texts/index.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
+import type { HostNamer } from '../../texts/types.ts';
+import type { TimelineStep } from '../shared/throttled-step.ts';
+import { findOriginalSceneBranch } from '../state/branching.ts';
+import { getWorldAtCursor } from '../state/hooks.ts';
+import {
+  computeCorrectAnswer,
+  type DisplayedQuestion,
+  getDisplayedQuestion,
+  REVEALED_WITHOUT_GUESS,
+} from '../state/quiz.ts';
+import { getStopAtCursor, sceneHasQuestions } from '../state/scene-stops.ts';
+import { currentTimeline, isPresentationMode } from '../state/store.ts';
+import { useHostNamer, useSceneTextLocalizer, useText } from '../state/text.ts';
+import { getTools } from '../state/tool.ts';
+import type { AppState, AppStore } from '../state/types.ts';
+
+/** The page's words, the scene's, and what servers are called. */
+export interface TextContext {
+  readonly text: Messages;
+  readonly localize: ReturnType<typeof useSceneTextLocalizer>;
+  readonly name: HostNamer;
+}
+
+export function useTextContext(): TextContext {
+  return { text: useText(), localize: useSceneTextLocalizer(), name: useHostNamer() };
+}
+
+/** A guess, in words. */
+export function formatGuess(
+  { text: { quiz, common }, localize, name }: TextContext,
+  json: StopJson,
+  guessed: QuestionGuess,
+): string {
+  if (typeof guessed !== 'number')
+    return guessed.length === 0 ? quiz.noServer : guessed.map(name).join(common.signs.name);
+  const choice = json.choices?.[guessed];
+  return choice === undefined ? quiz.index(guessed) : localize(getChoiceText(choice));
+}
+
+/** What is right, as if somebody had guessed it; null where the run does not decide. */
+export function toCorrectGuess(answer: CorrectAnswer | null): QuestionGuess | null {
+  if (answer === null) return null;
+  if (answer.kind === 'choice') return answer.right;
+  return answer.kind === 'index' ? answer.index : answer.servers;
+}
+
+/** What the scene replies to a wrong guess, and the broken rule with which it would be right. */
+export function listWrongGuessFeedback(
+  { text, localize }: TextContext,
+  { choices = [], tap }: StopJson,
+  guessed: QuestionGuess,
+): string[] {
+  const choice = typeof guessed === 'number' ? choices[guessed] : undefined;
+  const given = String(typeof guessed === 'number' ? guessed : guessed.map(formatAddress));
+  const claim = choice !== undefined && isClaimChoice(choice) ? choice : undefined;
+  const reply = claim?.reply ?? tap?.replies?.find(({ to }) => String(to) === given)?.says;
+  return [
+    ...(reply === undefined ? [] : [localize(reply)]),
+    ...(claim?.mistake === undefined ? [] : [text.quiz.mistake(text.brokenRules[claim.mistake])]),
+  ];
+}
+
+/** What the page says about the moment on show: one large text, and smaller ones above and below it. */
+export interface HeadlineContent {
+  readonly kind: 'broken' | 'question' | 'answer' | 'whatIf' | 'opening' | 'stop' | 'event' | 'state';
+  /** A word or two before the text above. */
+  readonly tag?: string;
+  readonly above?: string;
+  readonly main: string;
+  readonly below?: string;
+}
+
+/**
+ * The headline. The text of a stop is true only at its stop, and single events pass too fast to be read. So while the run
+ * plays, the headline says who leads. `paced` is the event to tell where there are no leaders to speak of.
+ */
+export function buildHeadline(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
+  return getTools().reduce(
+    (content, { headline }) => Object.assign(content, headline?.(state, content)),
+    buildBaseHeadline(state, texts, paced),
+  );
+}
+
+function buildBaseHeadline(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
+  const content = describeScene(state, texts) ?? describeRun(state, texts, paced);
+  const broken = findLatestViolation(state);
+  if (broken === null) return content;
+  const { narration, invariants, findingOf } = texts.text;
+  const { title } = invariants[broken.invariant];
+  const main = broken.step === 0 ? narration.atStart(title) : narration.brokenAt(title, broken.step);
+  // A scene that breaks a rule on purpose may go on to ask about it. The row of the panels still says what is broken.
+  if (content.kind === 'question' || content.kind === 'answer' || content.kind === 'opening') return content;
+  if (content.kind === 'stop') return { kind: 'broken', main, below: content.main };
+  return { kind: 'broken', above: content.main, main, below: findingOf(broken, texts.name) };
+}
+
+/** The safety rule that was broken last, up to the moment on show. */
+export function findLatestViolation(state: AppState): Violation | null {
+  return currentTimeline(state).violations.findLast(({ step }) => step <= state.cursor.step) ?? null;
+}
+
+/** What a scene has planned to say here. */
+function describeScene(state: AppStore, texts: TextContext): HeadlineContent | null {
+  const { localize, text } = texts;
+  const { scenario, cursor, playing } = state;
+  const question = getDisplayedQuestion(state);
+  const beat = getStopAtCursor(state);
+  if (question !== null) return describeQuestion(state, texts, question);
+  if (beat !== null) return { kind: 'stop', main: localize(beat.text) };
+  if (scenario.beats === undefined || playing || cursor.step > 0 || cursor.atUs > 0) return null;
+  const { title = text.topbar.untitled, about } = scenario;
+  // A room has no bar with the title, and the summary of a scene may tell what its speaker wants to ask.
+  if (isPresentationMode(state)) return { kind: 'opening', main: localize(title) };
+  const main = describeStep({ timeline: currentTimeline(state), step: 0 }, text, texts.name);
+  if (about === undefined) return { kind: 'opening', main };
+  // A summary begins with the situation. What follows would answer the questions.
+  const [situation = ''] = localize(about).split(/(?<=\. |。)/);
+  const asks = scenario.beats.some((one) => one.question !== undefined);
+  return { kind: 'opening', main, tag: text.beat.ahead, above: asks ? situation : localize(about) };
+}
+
+function describeQuestion(
+  state: AppState,
+  { localize, text }: TextContext,
+  { beat, json, stage }: DisplayedQuestion,
+): HeadlineContent {
+  const question = localize(json.question ?? '');
+  if (stage === 'asked') return { kind: 'question', above: localize(json.text), main: question };
+  if (stage === 'running') {
+    const onTheWay = getStopAtCursor(state);
+    return onTheWay === null || onTheWay === json
+      ? { kind: 'question', main: question }
+      : { kind: 'stop', above: question, main: localize(onTheWay.text) };
+  }
+  const guessed = state.guesses[beat] ?? REVEALED_WITHOUT_GUESS;
+  const answer = guessed === REVEALED_WITHOUT_GUESS ? null : computeCorrectAnswer(state, beat);
+  const tag = answer === null ? '' : text.quiz[isGuessCorrect(answer, guessed) ? 'right' : 'wrong'];
+  if (json.because === undefined) return { kind: 'answer', tag, main: question };
+  return { kind: 'answer', tag, above: question, main: localize(json.because) };
+}
+
+/** A recorded run does not tell which connections are cut, so nobody knows whether its leader can commit. */
+function isRecordedRun(state: AppState): boolean {
+  return currentTimeline(state).spec.recorded !== undefined && findOriginalSceneBranch(state) === null;
+}
+
+/** What the run itself shows. */
+function describeRun(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
+  const { text, name } = texts;
+  const { playing, scenario } = state;
+  const timeline = currentTimeline(state);
+  const { step } = state.cursor;
+  if (timeline.isFull && step === timeline.steps) return { kind: 'stop', main: text.narration.full };
+  const whatIf = describeUserChanges(state, texts);
+  const event = (): string => describeStep(playing ? paced : { timeline, step }, text, name);
+  if (scenario.lesson !== undefined) return { kind: 'event', ...whatIf, main: event() };
+  // Whether a leader can commit may be what the scene is about to ask.
+  if (scenario.beats !== undefined || isRecordedRun(state)) {
+    const above = sceneHasQuestions(state) ? '' : describeStall({ timeline, step }, texts);
+    return playing
+      ? { kind: 'state', above, main: describeRoles(getWorldAtCursor(state), texts) }
+      : { kind: 'event', above, main: event() };
+  }
+  const leadership = getLeadershipStatus(timeline.spec, getWorldAtCursor(state));
+  const truth = text.leadershipText(leadership, name);
+  if (whatIf !== null) {
+    const isUserAction = timeline.appliedActions.some((action) => action.step === step);
+    return { ...whatIf, main: truth, below: playing || isUserAction ? '' : event() };
+  }
+  const waiting = describeStall({ timeline, step }, texts);
+  if (playing) return { kind: 'state', above: waiting, main: truth };
+  const ahead = timeline.spec.actions.length - timeline.actionsUntil(step).length;
+  const isInTrouble = leadership.cause !== null || leadership.leaders.some(({ state }) => state !== 'followed');
+  const above = `${waiting} ${isInTrouble && step > 0 ? truth : ''}`.trim();
+  return { kind: 'event', above, main: event(), below: ahead > 0 ? text.narration.ahead(ahead) : '' };
+}
+
+/** Of a long row of changes only the last ones are named. */
+const MAX_NAMED_CHANGES = 3;
+
+/** What a person has changed in a scene up to the moment on show. Null in the scene itself. */
+function describeUserChanges(state: AppState, { text, name }: TextContext): Omit<HeadlineContent, 'main'> | null {
+  const plan = findOriginalSceneBranch(state);
+  if (plan === null) return null;
+  const timeline = currentTimeline(state);
+  const own = timeline.appliedActions.filter(({ step }) => step > plan.cursor.step && step <= state.cursor.step);
+  const named = own.slice(-MAX_NAMED_CHANGES).map(({ action, step }) => {
+    const facts = 'message' in action ? timeline.eventsOf(step).map(({ fact }) => fact) : [];
+    return text.actionText(action, name, facts.find((fact) => 'envelope' in fact)?.envelope.message);
+  });
+  return {
+    kind: 'whatIf',
+    tag: text.beat.whatIf,
+    above: own.length === 0 ? '' : text.beat.changes([...new Set(named)]),
+  };
+}
+
+function describeRoles({ hosts }: World, { text, name }: Omit<TextContext, 'localize'>): string {
+  const servers = hosts.flatMap(({ state, up }) => (up && state.kind === 'server' ? [state.raft] : []));
+  const leaders = servers.filter(({ role }) => role === 'leader');
+  const candidates = servers.filter(({ role }) => role === 'candidate').map(({ id }) => name(id));
+  return [
+    ...(leaders.length === 0 ? [text.whyNotTexts.notHappened.anyLeader] : []),
+    ...leaders.map(({ id, currentTerm }) => text.narration.leads(name(id), currentTerm)),
+    ...(candidates.length === 0 ? [] : [text.narration.candidates(candidates)]),
+  ].join(text.betweenSentences);
+}
+
+/** That the cluster or a client has waited for long; empty if nobody has. */
+function describeStall({ timeline, step }: TimelineStep, { text, name }: TextContext): string {
+  const found = detectStallAt(timeline, step);
+  if (found === null) return '';
+  const { answer, leader } = text.narration.standstill;
+  const seconds = ((timeline.index.atUs(step) - found.sinceUs) / US_PER_SECOND).toFixed(1);
+  return found.question.kind === 'answer' ? answer(name(found.question.client), seconds) : leader(seconds);
+}
+
+/** An event, in one sentence. */
+export function describeStep(
+  { timeline, step }: TimelineStep,
+  text: Messages,
+  name: HostNamer,
+  event: TraceEvent | null = pickPrincipalEvent(timeline.eventsOf(step)),
+): string {
+  if (step > 0)
+    return event === null ? '' : text.describe(event, name, getGuaranteeCaveatsAt(timeline, event)).sentence;
+  if (timeline.spec.lesson !== undefined) return text.lessons.start;
+  const areFollowers = timeline
+    .worldAt(0)
+    .hosts.every(({ state, up }) => state.kind !== 'server' || (up && state.raft.role === 'follower'));
+  if (areFollowers) return text.narration.start;
+  return text.narration.startExplicit + text.betweenSentences + describeRoles(timeline.worldAt(0), { text, name });
+}

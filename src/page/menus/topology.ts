@@ -1,0 +1,22 @@
+import type { World } from '../../engine/cluster/types.ts';
+import { type Address, isClient, type NetworkLink } from '../../engine/simulation/types.ts';
+
+export function listServerAddresses(world: World): Address[] {
+  return world.hosts.map((host) => host.address).filter((address) => !isClient(address));
+}
+
+/** One direction of a link; null when there is no such link. */
+export function findLink(world: World, from: Address, to: Address): NetworkLink | null {
+  const { hosts, links } = world;
+  const hostIndex = (address: Address): number => hosts.findIndex((host) => host.address === address);
+  return links[hostIndex(from) * hosts.length + hostIndex(to)] ?? null;
+}
+
+/** Whether messages from one address to another are cut off. */
+export function isLinkCut(world: World, from: Address, to: Address): boolean {
+  return findLink(world, from, to)?.cut === true;
+}
+
+export function listClientAddresses(world: World): Address[] {
+  return world.hosts.map((host) => host.address).filter(isClient);
+}

@@ -1,0 +1,56 @@
+import { useEffect, useReducer, useState } from 'react';
+import type { IncrementalScan } from '../../run/query/scan.ts';
+import { useText } from '../state/text.ts';
+import { Button } from './button.tsx';
+import { PROGRESS_RENDER_INTERVAL_MS, runTimeSlice } from './time-slicing.ts';
+
+/** How far a run has been looked through, and a way out; nothing when all of it has. */
+export function ScanProgressBar({ scanning }: { readonly scanning: ScanProgress }) {
+  const labels = useText().dialogs.breakpoints;
+  const { progress, isStopped, stop, resume } = scanning;
+  if (progress === 1) return null;
+  const status = labels.looking(Math.floor(progress * 100));
+  return (
+    <p className="looking" role="status">
+      <progress value={progress} aria-label={status} /> <span>{status}</span>{' '}
+      <Button className="button" onClick={isStopped ? resume : stop}>
+        {isStopped ? labels.goOnLooking : labels.stopLooking}
+      </Button>
+    </p>
+  );
+}
+
+/** So many steps take a few milliseconds, and a run that has grown by no more is looked at without a rest. */
+function getBatchSize({ query }: IncrementalScan): number {
+  return query.usesEvents ? 64 : 512;
+}
+
+export interface ScanProgress {
+  /** 0 to 1; 1 when all of them are there. */
+  readonly progress: number;
+  readonly isStopped: boolean;
+  readonly stop: () => void;
+  readonly resume: () => void;
+}
+
+/** Brings scans up to a step, a slice at a time with rests in between, so that the page stays alive. */
+export function useScans(scans: readonly IncrementalScan[], step: number): ScanProgress {
+  const [, forceRender] = useReducer((count: number) => count + 1, 0);
+  const [isStopped, setStopped] = useState(false);
+  for (const scan of scans) if (!isStopped && step - scan.step <= 4 * getBatchSize(scan)) scan.scanTo(step, Infinity);
+  const behind = scans.find((scan) => scan.step < step);
+  const minStep = Math.min(step, ...scans.map((scan) => scan.step));
+  useEffect(() => {
+    if (behind === undefined || isStopped) return;
+    const showAtMs = performance.now() + PROGRESS_RENDER_INTERVAL_MS;
+    const slice = (): void => {
+      runTimeSlice(() => behind.scanTo(step, getBatchSize(behind)));
+      if (behind.step >= step || performance.now() > showAtMs) forceRender();
+      else timer = setTimeout(slice);
+    };
+    let timer = setTimeout(slice);
+    return () => clearTimeout(timer);
+  });
+  const progress = step <= 0 || behind === undefined ? 1 : (minStep + 1) / (step + 1);
+  return { progress, isStopped, stop: () => setStopped(true), resume: () => setStopped(false) };
+}

@@ -1,0 +1,74 @@
+import type { ListedScene } from 'virtual:library';
+import { findClosestName } from '../../base/closest-name.ts';
+
+/** Something that people look for. */
+export interface SearchableItem {
+  readonly label: string;
+  /** Other names for it, which count like its label. */
+  readonly also?: string;
+  /** What else is said of it. */
+  readonly said?: string;
+}
+
+/** Learn and "Find or do" know a scene by the same words. */
+export function toSearchableScene(scene: ListedScene, localize: (text: string) => string): SearchableItem {
+  const { id, title, goal, slide = '', aliases = [], words = [], variants } = scene;
+  const description = [id, goal, slide, ...variants.map((variant) => variant.title)].map(localize).join(' ');
+  return { label: localize(title), also: [...aliases, ...words].join(' '), said: description };
+}
+
+const STOP_WORDS = /^(a|an|the|of|in|to|is|are|do|does|what|when|how|why|section|raft)$/;
+
+/** The words of a text. A figure and its number are one word, so that Figure 7 is neither Figure 3.7 nor §7. */
+function tokenize(text: string): string[] {
+  const plain = text.normalize('NFKC').toLowerCase();
+  const joined = plain.replace(/(?:\bfig(?:ure)?|图)[. -]*(\d+)(?:[.-](\d+))?/g, ' figure$1.$2 ');
+  return joined.match(/\p{sc=Han}+|[\p{sc=Latin}\d]+(?:\.\d+)*|\p{L}+/gu) ?? [];
+}
+
+/** A number has to be whole; a word may be part of a longer one, or have another ending. */
+function toWordPattern(word: string): RegExp {
+  if (/\d$/.test(word)) return new RegExp(` ${word.replaceAll('.', '\\.')}[ .]`);
+  return new RegExp(word.replace(/(?<=.{4})(ing|ed|ion|ies|ence|le|e|y)?s?$/, ''));
+}
+
+/**
+ * The items that have all words of the query, first those that are called so. If there are none, `isNear` is set, and the
+ * items are those with most of the words, spelling mistakes forgiven.
+ */
+export function searchItems<T extends SearchableItem>(
+  items: readonly T[],
+  query: string,
+): { found: T[]; isNear: boolean } {
+  const tokens = tokenize(query);
+  const significant = tokens.filter((word) => !STOP_WORDS.test(word));
+  const words = significant.length > 0 ? significant : tokens;
+  const phrase = ` ${tokens.join(' ')}`;
+  const spaced = (text = ''): string => ` ${tokenize(text).join(' ')} `;
+  const indexed = items.map((item) => {
+    const [label, aliasText] = [spaced(item.label), spaced(item.also)];
+    const fits = [label === `${phrase} `, label.includes(phrase) || aliasText.includes(`${phrase} `)];
+    return {
+      item,
+      names: label + aliasText,
+      all: label + aliasText + spaced(item.said),
+      fit: fits.filter(Boolean).length,
+    };
+  });
+  const findMatches = (minMatches: number, terms: readonly string[]): T[] => {
+    const patterns = terms.map(toWordPattern);
+    const countIn = (text: string): number => patterns.filter((pattern) => pattern.test(text)).length;
+    return indexed
+      .filter(({ all }) => countIn(all) >= minMatches)
+      .map(({ item, names, all, fit }) => ({ item, score: fit + countIn(all) + countIn(names) }))
+      .sort((a, b) => b.score - a.score)
+      .map(({ item }) => item);
+  };
+  const found = findMatches(words.length, words);
+  if (found.length > 0) return { found, isNear: false };
+  const vocabulary = [...new Set(indexed.flatMap(({ all }) => all.trim().split(' ')))];
+  const corrected = words.map((word) => findClosestName(word, vocabulary) ?? word);
+  return { found: findMatches(1, corrected).slice(0, MAX_FUZZY_RESULTS), isNear: true };
+}
+
+const MAX_FUZZY_RESULTS = 8;

@@ -1,0 +1,200 @@
+import { loadMessages } from '../../texts/index.ts';
+import type { Messages } from '../../texts/table.ts';
+import { manualSchedulingStore, startManualScheduling, stopManualScheduling } from '../choices/scheduling.ts';
+import { toggleCurrentEventSelection } from '../menus/commands.ts';
+import { isAudienceWindow } from '../state/audience.ts';
+import { openDialog, openDialogStore } from '../state/open-dialog.ts';
+import { DEBUGGER_PANELS, openEventSearch, searchFocusRequestStore } from '../state/panels.ts';
+import { overlayStore, toggleAnnotationTool } from '../state/presentation-overlay.ts';
+import {
+  exitPresentationMode,
+  isAtSceneEnd,
+  navigateByArrowKey,
+  returnToOriginalScene,
+  togglePresentationMode,
+} from '../state/presenting.ts';
+import { getAnswerKeyHandler } from '../state/quiz.ts';
+import { closeRoute, routeStore } from '../state/route.ts';
+import { runToBreakpointHit, stepOut, stepOver } from '../state/stepping.ts';
+import { type App, isPresentationMode } from '../state/store.ts';
+import { PLAYBACK_SPEEDS } from '../timeline-bar/timeline-bar.tsx';
+import { askWhyNotAboutSelection, closeWhyNotPanel, whyNotStore } from '../why-not/questions.ts';
+import { togglePanels } from './panels.tsx';
+
+type Help = Messages['dialogs']['help'];
+type Handler = (app: App) => void;
+
+/** The keys that do one thing, as the list of keys shows them. */
+interface ShortcutRow {
+  /** The keys of the panels act outside of the room, those of the room only there, and all others everywhere. */
+  readonly group: keyof Help['groups'];
+  readonly what: keyof Help['rows'];
+  /** By the key as it is written: `Shift F8`, `K`. Null if something else listens to it. */
+  readonly keys: { readonly [key: string]: Handler | null };
+}
+
+const row = (group: ShortcutRow['group'], what: ShortcutRow['what'], keys: ShortcutRow['keys']): ShortcutRow => ({
+  group,
+  what,
+  keys,
+});
+
+const forward: Handler = (app) => navigateByArrowKey(app, 1);
+const back: Handler = (app) => navigateByArrowKey(app, -1);
+const redo: Handler = (app) => app.getState().redo();
+const toggleBlank: Handler = () => overlayStore.setState(({ blank }) => ({ blank: !blank }));
+
+/** Every key of the page as a whole, in the order in which the list of keys shows them. */
+export const KEYBOARD_SHORTCUTS: readonly ShortcutRow[] = [
+  row('time', 'play', { Space: togglePlay, K: togglePlay }),
+  row('time', 'forward', { '→': forward, PageDown: forward }),
+  row('time', 'back', { '←': back, PageUp: back }),
+  row('time', 'event', {
+    'Shift →': (app) => app.getState().stepForward(),
+    'Shift ←': (app) => app.getState().stepBack(),
+  }),
+  row('time', 'answer', { 'A … E': null, '1 … 5': null }),
+  row('time', 'toScene', { R: returnToOriginalScene }),
+  row('time', 'branch', { O: switchToOtherBranch }),
+  row('time', 'start', { Home: (app) => app.getState().seekStep(0) }),
+  row('time', 'end', { End: (app) => app.getState().seekStep(Number.MAX_SAFE_INTEGER) }),
+  row('time', 'speed', { '[': changeSpeed(-1), ']': changeSpeed(1) }),
+  row('time', 'breakpoint', { F8: runToBreakpoint(1), 'Shift F8': runToBreakpoint(-1) }),
+  row('time', 'over', { F10: stepOver }),
+  row('time', 'out', { 'Shift F11': stepOut }),
+
+  row('page', 'present', { F: togglePresentationMode }),
+  row('page', 'blank', { B: toggleBlank, '.': toggleBlank }),
+  row('page', 'around', { Tab: null, '← ↑ → ↓': null }),
+  row('page', 'menu', { 'Shift F10': null }),
+  row('page', 'undo', { 'Ctrl Z': (app) => app.getState().undo(), 'Ctrl Y': redo, 'Ctrl Shift Z': redo }),
+  row('page', 'palette', { 'Ctrl K': () => openDialog({ kind: 'palette' }) }),
+  row('page', 'help', { '?': () => openDialog({ kind: 'help' }) }),
+  row('page', 'escape', { Esc: closeOrLeave }),
+
+  row('panels', 'panels', { P: () => togglePanels(DEBUGGER_PANELS) }),
+  row('panels', 'summary', { S: () => togglePanels(['rules']) }),
+  row('panels', 'whyNot', {
+    W: (app) => void loadMessages(app.getState().language).then(() => askWhyNotAboutSelection(app.getState())),
+  }),
+  row('panels', 'searchEvents', { E: openEventSearch }),
+  row('panels', 'choose', {
+    N: () => (manualSchedulingStore.getState() ? stopManualScheduling() : startManualScheduling()),
+  }),
+  row('panels', 'lightCones', { L: (app) => toggleCurrentEventSelection(app.getState()) }),
+  row('panels', 'compare', { '=': toggleComparedEvent }),
+
+  row('room', 'clicker', { Enter: forward, Backspace: back }),
+  row('room', 'pen', { I: () => toggleAnnotationTool('pen'), L: () => toggleAnnotationTool('pointer') }),
+  row('room', 'leave', { Q: exitPresentationMode }),
+];
+
+/**
+ * A view that uses a key itself (arrows in the cluster, in the logs, on the timeline) calls preventDefault, and the page
+ * leaves the key alone. Returns how to stop listening.
+ */
+export function installKeyboardShortcuts(app: App): () => void {
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const key = formatKey(event);
+    const handle =
+      event.defaultPrevented || event.altKey || isHandledByTarget(key, event.target) ? null : findHandler(key, app);
+    if (handle === null) return;
+    // With Esc the browser closes what it has opened itself.
+    if (key !== 'Esc') event.preventDefault();
+    // The key of a clicker that is held down counts once.
+    if (!event.repeat || !isPresentationMode(app.getState())) handle(app);
+  };
+  document.addEventListener('keydown', onKeyDown);
+  return () => document.removeEventListener('keydown', onKeyDown);
+}
+
+const KEY_LABELS: { readonly [key: string]: string } = { ' ': 'Space', ArrowRight: '→', ArrowLeft: '←', Escape: 'Esc' };
+
+const isCharacter = (key: string): boolean => /^[!-~]$/.test(key);
+
+function formatKey({ key: pressed, ctrlKey, metaKey, shiftKey }: KeyboardEvent): string {
+  const key = KEY_LABELS[pressed] ?? (isCharacter(pressed) ? pressed.toUpperCase() : pressed);
+  // Signs such as "?" need Shift on some keyboards, and not on others.
+  const isShifted = shiftKey && (!isCharacter(key) || /[A-Z]/.test(key));
+  return `${ctrlKey || metaKey ? 'Ctrl ' : ''}${isShifted ? 'Shift ' : ''}${key}`;
+}
+
+/** Whether a key is meant for a window, also one that is still being loaded, for a field or for a button. */
+function isHandledByTarget(key: string, target: EventTarget | null): boolean {
+  const isIn = (what: string): boolean => target instanceof Element && target.closest(what) !== null;
+  if (isIn('dialog[open]')) return true;
+  if (key === 'Ctrl K') return false;
+  if (isIn('textarea, select, input:not([type="button"], [type="checkbox"], [type="radio"], [type="range"])'))
+    return true;
+  if (
+    (isCharacter(key) || key === 'Space') &&
+    (openDialogStore.getState() !== null || searchFocusRequestStore.getState())
+  )
+    return true;
+  return (key === 'Space' || key === 'Enter') && isIn('button, [role="button"], a, summary, input');
+}
+
+function findHandler(key: string, app: App): Handler | null {
+  const state = app.getState();
+  const isPresenting = isPresentationMode(state);
+  // Single characters can be switched off (WCAG 2.1.4).
+  if (isCharacter(key) && !state.preferences.singleKeys) return null;
+  if (routeStore.getState() !== null && !['Ctrl K', '?', 'Esc'].includes(key)) return null;
+  // A clicker's start button must not throw the page away in the full screen.
+  if (key === 'F5' && isPresenting && document.fullscreenElement !== null) return () => undefined;
+  if (isAudienceWindow(state) && overlayStore.getState().frozen && key !== 'F') return null;
+  const answer = getAnswerKeyHandler(app, isCharacter(key) ? 'ABCDEFGHI'.indexOf(key) + 1 || Number(key) : 0);
+  const found = KEYBOARD_SHORTCUTS.find(
+    ({ group, keys }) => group !== (isPresenting ? 'panels' : 'room') && key in keys,
+  );
+  return answer ?? found?.keys[key] ?? null;
+}
+
+/** In a scene that stands still, it goes on as the arrow does: an answer is not passed over. */
+function togglePlay(app: App): void {
+  const state = app.getState();
+  if (state.playing) state.pause();
+  else if (isPresentationMode(state) ? state.scenario.beats === undefined : isAtSceneEnd(state)) state.play();
+  else navigateByArrowKey(app, 1);
+}
+
+function changeSpeed(direction: 1 | -1) {
+  return (app: App): void => {
+    const { speed, setSpeed } = app.getState();
+    const next =
+      PLAYBACK_SPEEDS[
+        Math.max(
+          0,
+          PLAYBACK_SPEEDS.findIndex((other) => other >= speed),
+        ) + direction
+      ];
+    if (next !== undefined) setSpeed(next);
+  };
+}
+
+function runToBreakpoint(direction: 1 | -1) {
+  return (app: App): void => void loadMessages(app.getState().language).then(() => runToBreakpointHit(app, direction));
+}
+
+/** From a branch to the one that it came from, and from there to the newest. */
+function switchToOtherBranch(app: App): void {
+  const { branches, branchId, switchBranch } = app.getState();
+  const current = branches.find((branch) => branch.id === branchId);
+  const target = current?.parent ?? branches.at(-1)?.id;
+  if (target !== undefined) switchBranch(target);
+}
+
+/** Keeps the event on show for comparison. If it is the kept one, lets it go. */
+export function toggleComparedEvent(app: App): void {
+  const { compared, branchId, cursor, setCompared } = app.getState();
+  const isCurrent = compared?.branchId === branchId && compared.step === cursor.step;
+  setCompared(isCurrent ? null : { branchId, step: cursor.step });
+}
+
+function closeOrLeave(app: App): void {
+  if (routeStore.getState() !== null) closeRoute();
+  else if (overlayStore.getState().blank) toggleBlank(app);
+  else if (isPresentationMode(app.getState())) exitPresentationMode(app);
+  else app.getState().select(null);
+  if (whyNotStore.getState() !== null) closeWhyNotPanel();
+}

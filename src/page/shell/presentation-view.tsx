@@ -1,0 +1,113 @@
+import { type PointerEvent, useEffect, useRef } from 'react';
+import { Button } from '../shared/button.tsx';
+import { useElementSize } from '../shared/use-size.ts';
+import { isAudienceWindow, syncPresentationWindows } from '../state/audience.ts';
+import { appStore, useAppState } from '../state/hooks.ts';
+import { clearPenStrokes, type OverlayPoint, overlayStore, useOverlayState } from '../state/presentation-overlay.ts';
+import { exitPresentationMode, navigateByArrowKey } from '../state/presenting.ts';
+import { useScenarioTitle, useText } from '../state/text.ts';
+import { PlaybackBar } from '../timeline-bar/timeline-bar.tsx';
+import LivePicture from './live-picture.tsx';
+// After the styles of the live picture, some of which it changes.
+import './room.css';
+
+/** The picture for a room fills the window. Phones have no keys, so they get buttons. */
+export default function PresentationView() {
+  const { fullScreen, leave, speaker } = useText().stage;
+  const isSecond = useAppState(isAudienceWindow);
+  const isFrozen = useOverlayState((state) => state.frozen);
+  useEffect(() => (isSecond ? syncPresentationWindows(appStore) : undefined), [isSecond]);
+  return (
+    <main className="stage" inert={isFrozen}>
+      <h1 className="visually-hidden">{useScenarioTitle()}</h1>
+      <PresentationPicture />
+      <PlaybackBar />
+      <div className="ways stage-foot">
+        {document.fullscreenEnabled && <p>{fullScreen}</p>}
+        <Button className="quiet stage-touch" onClick={() => navigateByArrowKey(appStore, 1)}>
+          {speaker.next}
+        </Button>
+        {!isSecond && (
+          <Button className="quiet" onClick={() => exitPresentationMode(appStore)}>
+            {leave}
+          </Button>
+        )}
+      </div>
+    </main>
+  );
+}
+
+/** The picture is laid out so many px high and then enlarged, so that its smallest text of 12 px is 3 % of the height. */
+const LAYOUT_HEIGHT = 400;
+/** On a phone that is held upright there is no back row, and the width decides. */
+const MIN_LAYOUT_WIDTH = 390;
+
+/** The live picture, as large as the back row needs it. The speaker's window shows the same in a smaller box. */
+export function PresentationPicture() {
+  const [box, size] = useElementSize<HTMLDivElement>();
+  const zoom = Math.min(size.height / LAYOUT_HEIGHT, size.width / MIN_LAYOUT_WIDTH);
+  const style = { width: size.width / zoom, height: size.height / zoom, transform: `scale(${zoom})` };
+  return (
+    <div ref={box} className="stage-box">
+      {zoom > 0 && (
+        <div className="stage-enlarged" style={style}>
+          <LivePicture layout={size.width < size.height ? 'phone' : 'room'} />
+        </div>
+      )}
+      <InkLayer />
+    </div>
+  );
+}
+
+/** What the speaker points at and draws, over the picture: with a mouse, a finger or a pen. */
+function InkLayer() {
+  const hand = useOverlayState((state) => state.hand);
+  const pointer = useOverlayState((state) => state.pointer);
+  const strokes = useOverlayState((state) => state.strokes);
+  const isDown = useRef(false);
+  useEffect(
+    () => appStore.subscribe(({ cursor }, before) => cursor.step !== before.cursor.step && clearPenStrokes()),
+    [],
+  );
+  const toInkPoint = (event: PointerEvent): OverlayPoint => {
+    const { left, top, width, height } = event.currentTarget.getBoundingClientRect();
+    return [Math.round(((event.clientX - left) / width) * 1000), Math.round(((event.clientY - top) / height) * 1000)];
+  };
+  const onDown = (event: PointerEvent): void => {
+    isDown.current = true;
+    const point = toInkPoint(event);
+    if (hand === 'pen') overlayStore.setState((state) => ({ strokes: [...state.strokes, [point]] }));
+  };
+  const onMove = (event: PointerEvent): void => {
+    const point = toInkPoint(event);
+    if (hand === 'pointer') overlayStore.setState({ pointer: point });
+    else if (hand === 'pen' && isDown.current) {
+      overlayStore.setState((state) => {
+        const last = state.strokes[state.strokes.length - 1] ?? [];
+        return { strokes: [...state.strokes.slice(0, -1), [...last, point]] };
+      });
+    }
+  };
+  return (
+    <svg
+      className={hand === 'none' ? 'ink' : 'ink active'}
+      viewBox="0 0 1000 1000"
+      preserveAspectRatio="none"
+      aria-hidden="true"
+      onPointerDown={onDown}
+      onPointerMove={onMove}
+      onPointerUp={() => {
+        isDown.current = false;
+      }}
+      onPointerLeave={() => {
+        isDown.current = false;
+        if (hand === 'pointer') overlayStore.setState({ pointer: null });
+      }}
+    >
+      {strokes.map((stroke) => (
+        <polyline key={stroke.join(' ')} points={stroke.map(([x, y]) => `${x},${y}`).join(' ')} />
+      ))}
+      {pointer !== null && <ellipse className="ink-pointer" cx={pointer[0]} cy={pointer[1]} rx={9} ry={16} />}
+    </svg>
+  );
+}

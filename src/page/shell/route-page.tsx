@@ -1,0 +1,73 @@
+import '../windows/controls.css';
+import '../windows/dialogs.css';
+import './places.css';
+import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
+import { getMessages } from '../../texts/index.ts';
+import { lazyComponent } from '../shared/lazy-component.ts';
+import { getPageBaseUrl } from '../shared/page-url.ts';
+import { ToolSlot } from '../shared/tool-slot.tsx';
+import { appStore, useAppState } from '../state/hooks.ts';
+import { formatRouteHash, type RouteLocation, useRoute } from '../state/route.ts';
+import { useText } from '../state/text.ts';
+
+/** The place that is open, filled by the tools. It stands under the bar, instead of picture and timeline. */
+export default function RoutePage() {
+  const opened = useRoute();
+  const language = useAppState((state) => state.language);
+  return opened !== null && <Page key={formatRouteHash(opened) + language} {...opened} />;
+}
+
+function Page({ place, part }: RouteLocation) {
+  const { places } = useText().topbar;
+  const page = useRef<HTMLElement>(null);
+  // Keys and screen readers go on in the page that has opened, unless a part of it has taken the focus.
+  useEffect(() => {
+    if (page.current?.contains(document.activeElement) === false) page.current.focus();
+  }, []);
+  return (
+    <main ref={page} className={`place place-${place}`} aria-label={places[place]} tabIndex={-1}>
+      <ToolSlot at={place} part={part} />
+    </main>
+  );
+}
+
+/** The headline of a place with a line under it, and what stands beside them. */
+export function RoutePageHeader(props: {
+  readonly title: string;
+  readonly about?: ReactNode;
+  readonly children?: ReactNode;
+}) {
+  return (
+    <div className="place-head">
+      <hgroup>
+        <h1>{props.title}</h1>
+        <p>{props.about}</p>
+      </hgroup>
+      {props.children}
+    </div>
+  );
+}
+
+const SceneThumbnail = lazyComponent(() => import('./scene-thumbnail.tsx'), 'rest');
+
+/** Keeps room for a small picture, so that a place opens without waiting for it. */
+export function LazySceneThumbnail(props: ComponentProps<typeof SceneThumbnail>) {
+  return (
+    <span className="place-picture" aria-hidden="true">
+      <SceneThumbnail {...props} />
+    </span>
+  );
+}
+
+/** Copies a link into this page, and says so; where the browser forbids that, the notice shows the link. */
+export async function copyLinkToClipboard(hash: string): Promise<void> {
+  const { language, setNotice } = appStore.getState();
+  const { playlists: labels } = getMessages(language);
+  const link = getPageBaseUrl().url + hash;
+  try {
+    await navigator.clipboard.writeText(link);
+    setNotice({ kind: 'info', text: labels.copied });
+  } catch {
+    setNotice({ kind: 'info', text: labels.notCopied(link) });
+  }
+}

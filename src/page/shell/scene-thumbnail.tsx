@@ -1,0 +1,87 @@
+import { useEffect, useState } from 'react';
+import { US_PER_SECOND } from '../../base/time.ts';
+import { buildClusterFigure } from '../../picture/figure/cluster.ts';
+import { buildSpaceTimeFigure } from '../../picture/figure/diagram.ts';
+import { drawLogs, flattenLogsDrawing } from '../../picture/figure/logs.ts';
+import type { FigureMark } from '../../picture/figure/mark.ts';
+import { createFigureInput, type FigureInput } from '../../picture/figure/subject.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
+import { useSvgPatterns } from '../../picture/marks/patterns.ts';
+import { triggerFromJson } from '../../run/scenario/action-json.ts';
+import { loadSceneScenario } from '../../run/scenario/scene.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { StopFinder } from '../../run/timeline/stop-finder.ts';
+import { Timeline } from '../../run/timeline/timeline.ts';
+import type { Messages } from '../../texts/index.ts';
+import { useText } from '../state/text.ts';
+
+/** Pictures are made one after the other, and the page answers in between. */
+let queue: Promise<unknown> = Promise.resolve();
+
+/** A scene at its first question. It only adorns the title beside it, so it stays empty if the scene does not come. */
+export default function SceneThumbnail({ scene }: { readonly scene: string }) {
+  const text = useText();
+  const [marks, setMarks] = useState<readonly FigureMark[] | null>(null);
+  useSvgPatterns();
+  useEffect(() => {
+    let isWanted = true;
+    queue = queue
+      .then(() => new Promise((resolve) => setTimeout(resolve)))
+      .then(() => (isWanted ? buildThumbnailMarks(scene, text) : null))
+      .then(setMarks, () => undefined);
+    return () => {
+      isWanted = false;
+    };
+  }, [scene, text]);
+  if (marks === null) return null;
+  return (
+    <SvgCanvas width="100%" height="100%" ref={(svg) => crop(svg)}>
+      <SvgMarks marks={marks} />
+    </SvgCanvas>
+  );
+}
+
+/** Every scene asks its first question within this time. */
+const MAX_SEARCH_US = 60 * US_PER_SECOND;
+
+async function buildThumbnailMarks(scene: string, text: Messages): Promise<FigureMark[] | null> {
+  const opened = await loadSceneScenario(scene);
+  if (!opened.ok) return null;
+  const { beats = [] } = opened.value;
+  const beat = beats.find(({ question }) => question !== undefined) ?? { at: 0 };
+  const timeline = Timeline.of(scenarioToSpec(opened.value));
+  const finder = new StopFinder(timeline, [triggerFromJson(beat)], () => true);
+  for (let atUs = US_PER_SECOND / 4; atUs < MAX_SEARCH_US; atUs *= 2) {
+    timeline.extendTo({ atUs });
+    const [stop] = finder.all();
+    if (stop !== undefined) return drawThumbnail(createFigureInput(opened.value, timeline, stop, 0, text));
+  }
+  return null;
+}
+
+/** The logs where they have something to tell, else the cluster. Nothing in them gives the answer away. */
+function drawThumbnail(subject: FigureInput): FigureMark[] {
+  const world = subject.timeline.worldAt(subject.step);
+  const isText = ({ kind }: FigureMark): boolean => kind === 'text';
+  // A few processes look alike in every small protocol, but what they have sent does not.
+  if (subject.name.isLesson && world.hosts.length <= 5 && subject.step > 2)
+    return omitMarks(buildSpaceTimeFigure({ ...subject, room: 380 }).marks, isText);
+  const hasLogs = world.hosts.some(({ state }) => state.kind === 'server' && state.raft.log.lastIndex >= 3);
+  if (!hasLogs) return omitMarks(buildClusterFigure(subject, { width: 520, height: 290 }).marks, isText);
+  const logs = drawLogs({ ...subject, world, isWhole: true, isAsking: true }, { width: 380, height: 220 });
+  const cells = flattenLogsDrawing({ ...logs, marks: [], rows: logs.rows.map((row) => ({ ...row, head: [] })) });
+  return omitMarks(cells, (mark) => mark.kind === 'text' && !/^\d+$/.test(mark.text));
+}
+
+/** Leaves out what would be too small to read. */
+function omitMarks(marks: readonly FigureMark[], isSmall: (mark: FigureMark) => boolean): FigureMark[] {
+  return marks
+    .filter((mark) => !isSmall(mark) && !/ring-note|role-badge/.test(mark.className ?? ''))
+    .map((mark) => (mark.kind === 'group' ? { ...mark, marks: omitMarks(mark.marks, isSmall) } : mark));
+}
+
+/** What is drawn fills the picture. */
+function crop(svg: SVGSVGElement | null): void {
+  const box = svg?.getBBox();
+  if (box) svg?.setAttribute('viewBox', `${box.x - 6} ${box.y - 6} ${box.width + 12} ${box.height + 12}`);
+}

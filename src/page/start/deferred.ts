@@ -1,0 +1,77 @@
+import { getMessages } from '../../texts/index.ts';
+import { loadTextsForLanguage } from '../../texts/lessons.ts';
+import { persistedPreferences } from '../state/preferences.ts';
+import { type LoadableResource, loadWithRetry, ResourceLoadError } from '../state/resource-loading.ts';
+import { openScenarioFile } from '../state/share.ts';
+import { type App, isEmbedded } from '../state/store.ts';
+import { getTools } from '../state/tool.ts';
+
+/** What the page loads after its first picture, in one piece. */
+
+export { installKeyboardShortcuts } from '../shell/keyboard-shortcuts.ts';
+export { installConsoleApi } from './console.ts';
+export { listenToEmbeddingPage } from './embed-host.ts';
+export { registerServiceWorker } from './offline.ts';
+export { startUrlSync } from './url-sync.ts';
+
+/**
+ * What a person does may need files that come only then: a scene, a language, the protocol of a lesson. If they do not
+ * come, nothing has changed, and the page says so. This is for everything that nobody else waits for.
+ */
+export function reportFailedLoads(app: App): void {
+  // Vite tells of each import that failed, and then throws the same error.
+  const failed = new WeakSet<Error>();
+  addEventListener('vite:preloadError', ({ payload }) => failed.add(payload));
+  addEventListener('unhandledrejection', (event) => {
+    const resource = getFailedResource(event.reason, failed);
+    if (resource === null) return;
+    event.preventDefault();
+    const { things, tryLater } = getMessages(app.getState().language).missing;
+    app.getState().setNotice({ kind: 'problem', text: `${things[resource]} ${tryLater}` });
+  });
+}
+
+function getFailedResource(reason: unknown, failed: WeakSet<Error>): LoadableResource | null {
+  if (reason instanceof ResourceLoadError) return reason.resource;
+  return reason instanceof Error && failed.has(reason) ? 'file' : null;
+}
+
+/** Files dropped anywhere on the page are opened: a scenario, or what a tool knows. */
+export function listenToFileDrops(app: App): void {
+  const carriesFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
+  document.addEventListener('dragover', (event) => {
+    if (carriesFile(event)) event.preventDefault();
+  });
+  document.addEventListener('drop', (event) => {
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length === 0) return;
+    event.preventDefault();
+    void openDroppedFiles(app, files);
+  });
+}
+
+/** A single file may be a scenario; what cannot be read is answered with a sentence. */
+async function openDroppedFiles(app: App, files: readonly File[]): Promise<void> {
+  const [file, ...more] = files;
+  const outcome = file === undefined || more.length > 0 ? null : await openScenarioFile(app, file);
+  if (outcome !== null && outcome.kind !== 'problem') return;
+  for (const { openFiles } of getTools()) if ((await openFiles?.(files)) === true) return;
+  if (file === undefined || outcome === null) return;
+  app.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
+}
+
+/** What a person chooses in one tab holds in all. Returns how to stop following. */
+export function syncPreferencesAcrossTabs(app: App): () => void {
+  const follow = (): void => {
+    if (isEmbedded(app.getState())) return;
+    const { preferences: before, languageOfLink } = app.getState();
+    const preferences = persistedPreferences.get();
+    if (preferences === before) return;
+    app.setState({ preferences });
+    const { language } = preferences;
+    if (language === null || language === before.language || languageOfLink) return;
+    void loadWithRetry('language', () => loadTextsForLanguage(language)).then(() => app.setState({ language }));
+  };
+  addEventListener('storage', follow);
+  return () => removeEventListener('storage', follow);
+}

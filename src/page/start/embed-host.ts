@@ -1,0 +1,116 @@
+import { US_PER_MS, US_PER_SECOND, usToMs } from '../../base/time.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
+import { INVARIANTS } from '../../engine/safety/invariants.ts';
+import { scheduledActionsFromJson } from '../../run/scenario/action-json.ts';
+import { parseScenario } from '../../run/scenario/parse.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import type { ScheduledActionJson } from '../../run/scenario/types.ts';
+import { isActionRefusal } from '../../run/timeline/changes.ts';
+import { getMessages, loadMessages } from '../../texts/index.ts';
+import { openScenarioFile, waitForSeekToFinish } from '../state/share.ts';
+import { type App, currentTimeline, isEmbedded } from '../state/store.ts';
+import { getHostNamer } from '../state/text.ts';
+
+/** What the page around a frame can ask for (docs/element.md). src/package/element.ts asks in its name. */
+interface HostCommand {
+  readonly raftlight: 'open' | 'play' | 'pause' | 'seek' | 'act' | 'controls';
+  readonly text?: unknown;
+  /** The scenario is the one that the frame is there for. Without it, the frame has nothing to show. */
+  readonly isFirst?: unknown;
+  readonly step?: unknown;
+  readonly ms?: unknown;
+  readonly action?: unknown;
+  readonly shown?: unknown;
+}
+
+/** How far behind the end of what was played a time may be: the way there is played at once. */
+const MAX_SEEK_AHEAD_US = 600 * US_PER_SECOND;
+
+/** In a frame: does what the page around it asks for, and tells it which moment is on show. */
+export function listenToEmbeddingPage(app: App): void {
+  if (window.parent === window) return;
+  const post = (type: string, payload: object = {}): void => {
+    window.parent.postMessage({ raftlight: type, ...payload }, '*');
+  };
+  const { firstVisit, notice } = app.getState();
+  if (firstVisit || !isEmbedded(app.getState())) return post('refused', { message: notice?.text });
+  // One after the other: a moment can only be found in a scenario that has been opened.
+  let last = Promise.resolve();
+  addEventListener('message', ({ source, data }: MessageEvent<unknown>) => {
+    if (source !== window.parent || typeof data !== 'object' || data === null || !('raftlight' in data)) return;
+    last = last.then(async () => {
+      const message = await runHostCommand(app, data as HostCommand).catch(String);
+      if (message !== null) post((data as HostCommand).isFirst === true ? 'refused' : 'problem', { message });
+      await waitForSeekToFinish(app);
+    });
+  });
+  let reported = { timeline: currentTimeline(app.getState()), step: -1, playing: false };
+  const reportMoment = (): void => {
+    const state = app.getState();
+    const { playing, cursor } = state;
+    const timeline = currentTimeline(state);
+    const isSameRun = timeline === reported.timeline;
+    if (isSameRun && cursor.step === reported.step && playing === reported.playing) return;
+    const from = isSameRun ? reported.step : -1;
+    reported = { timeline, step: cursor.step, playing };
+    post('moment', { step: cursor.step, ms: usToMs(cursor.atUs), playing });
+    for (const { invariant, step, atUs, servers } of timeline.violations) {
+      if (step <= from || step > cursor.step) continue;
+      const { title } = INVARIANTS[invariant];
+      post('violation', { rule: invariant, title, step, ms: usToMs(atUs), servers: servers.map(formatAddress) });
+    }
+  };
+  app.subscribe(reportMoment);
+  post('ready');
+  reportMoment();
+}
+
+/** Does what was asked for. What is wrong with it, or null. */
+async function runHostCommand(
+  app: App,
+  { raftlight, text, step, ms, action, shown }: HostCommand,
+): Promise<string | null> {
+  const state = app.getState();
+  switch (raftlight) {
+    case 'open': {
+      if (typeof text !== 'string') return 'open() expects a scenario, as an object or as the text of a file.';
+      const opening = await openScenarioFile(app, new File([text], 'scenario.json'));
+      return opening.kind === 'problem' ? opening.message : null;
+    }
+    case 'play':
+      state.play();
+      return null;
+    case 'pause':
+      state.pause();
+      return null;
+    case 'seek':
+      if (Number.isSafeInteger(step) && (step as number) >= 0) state.openAt(step as number, 0);
+      else if (
+        typeof ms === 'number' &&
+        ms >= 0 &&
+        ms * US_PER_MS <= currentTimeline(state).endUs + MAX_SEEK_AHEAD_US
+      ) {
+        state.seekTime(Math.round(ms * US_PER_MS));
+      } else return 'A moment is { step } or { ms }, at most ten minutes after what was played.';
+      return null;
+    case 'controls':
+      document.documentElement.classList.toggle('without-controls', shown === false);
+      return null;
+    case 'act': {
+      const placed = { ...(action as object), at: 0 } as ScheduledActionJson;
+      const checked = parseScenario({ ...state.scenario, actions: [placed] });
+      if (!checked.ok) return checked.error.map(formatScenarioProblem).join('\n');
+      state.act(...scheduledActionsFromJson(placed).map((one) => one.action));
+      return describeRefusal(app);
+    }
+  }
+}
+
+/** Why the action that was done last had no effect. Null if it had one. */
+async function describeRefusal(app: App): Promise<string | null> {
+  const { cursor, language, scenario } = app.getState();
+  const refusal = currentTimeline(app.getState()).eventsOf(cursor.step).find(isActionRefusal);
+  if (refusal === undefined) return null;
+  await loadMessages(language);
+  return getMessages(language).describe(refusal, getHostNamer(scenario)).sentence;
+}

@@ -1,0 +1,24 @@
+import { parseClaim, parseCondition, parseQuery, type Query, type QueryParseResult } from '../../run/query/compile.ts';
+import { createBreakpoint } from './breakpoints.ts';
+import { type SerializedDebugQueries, setClaims, setWatches } from './debug-queries.ts';
+import type { App } from './store.ts';
+
+/** Asks again what was asked before a reload. What this version of the page cannot read is left out. */
+export function restoreDebugQueries(app: App, { breakpoints, watches, claims }: SerializedDebugQueries): void {
+  app
+    .getState()
+    .setBreakpoints(
+      breakpoints.flatMap(({ source, isOn, fromHit }) =>
+        parseAll([source], parseCondition).map((query) => createBreakpoint(query, isOn, fromHit)),
+      ),
+    );
+  setWatches(parseAll(watches, parseQuery));
+  setClaims(parseAll(claims, parseClaim));
+}
+
+function parseAll(sources: readonly string[], parse: (source: string) => QueryParseResult): readonly Query[] {
+  return sources.flatMap((source) => {
+    const parsed = parse(source);
+    return 'query' in parsed ? [parsed.query] : [];
+  });
+}

@@ -1,0 +1,28 @@
+import { getSceneDiagram } from './diagram-options.ts';
+import { compareCursors } from './quiz.ts';
+import { findStopByIndex, getStopFinder } from './scene-stops.ts';
+import type { AppState } from './types.ts';
+
+/** Whether the scene has yet to ask what the picture that it shows by itself would give away. */
+export function wouldDiagramSpoilQuestion(state: AppState): boolean {
+  const { scenario, guesses } = state;
+  const defaultDiagram = scenario.view?.picture;
+  if (defaultDiagram === undefined || defaultDiagram !== getSceneDiagram(scenario)) return false;
+  const first = (scenario.beats ?? []).findIndex(({ question }) => question !== undefined);
+  return first >= 0 && guesses[first] === undefined && !hasPassed(state, first);
+}
+
+function hasPassed(state: AppState, stopIndex: number): boolean {
+  const stop = findStopByIndex(getStopFinder(state), stopIndex);
+  return stop !== null && compareCursors(state.cursor, stop) > 0;
+}
+
+const FILE_PROTOCOLS: readonly unknown[] = ['file-search', 'file-parts'];
+
+/** Whether the systems that find files are compared: at the last stop of a scene about one of them, and not before. */
+export function shouldShowFileSystemComparison(state: AppState): boolean {
+  const { beats = [], lesson } = state.scenario;
+  if (!FILE_PROTOCOLS.includes(lesson?.protocol)) return false;
+  const stop = beats.length === 0 ? state.cursor : findStopByIndex(getStopFinder(state), beats.length - 1);
+  return stop !== null && compareCursors(state.cursor, stop) >= 0;
+}
