@@ -45,10 +45,10 @@ interface FrameMessage {
 declare const USED_AS: 'module' | 'script' | 'bundled';
 
 /** A script is told its own address only while it first runs. */
-const SCRIPT = USED_AS === 'script' ? (document.currentScript as HTMLScriptElement).src : '';
+const SCRIPT_URL = USED_AS === 'script' ? (document.currentScript as HTMLScriptElement).src : '';
 let bundledPage: string | undefined;
 
-async function ownPage(): Promise<string> {
+async function getDefaultPageUrl(): Promise<string> {
   if (USED_AS === 'bundled') {
     // A bundler takes modules along and leaves other files behind, so the page comes as a module.
     const { default: html } = await import('virtual:one-file');
@@ -57,13 +57,13 @@ async function ownPage(): Promise<string> {
   }
   // From a disk, browsers run only the page in one file.
   const file = location.protocol === 'file:' ? 'raftlight.html' : 'index.html';
-  return new URL(`../dist/${file}`, USED_AS === 'script' ? SCRIPT : import.meta.url).href;
+  return new URL(`../dist/${file}`, USED_AS === 'script' ? SCRIPT_URL : import.meta.url).href;
 }
 
 /** By this name a page finds out that it was loaded in place of Raftlight's, as sites do for addresses that they lack. */
 const FRAME_NAME = 'raft-light';
 /** How long the page may take to give a first sign once its frame is loaded. If it answers later, it is shown all the same. */
-const PATIENCE_MS = 10_000;
+const RESPONSE_TIMEOUT_MS = 10_000;
 
 const STYLES = `
   :host { display: block; position: relative }
@@ -164,7 +164,7 @@ export class RaftLight extends Element {
     const frame = this.empty();
     const scenario = this.getAttribute('scenario');
     const isInline = scenario === null || /^\s*(\{|```)/.test(scenario);
-    const [page, text] = await Promise.all([this.pageUrl(), isInline ? scenario : textAt(scenario)]);
+    const [page, text] = await Promise.all([this.pageUrl(), isInline ? scenario : fetchScenarioText(scenario)]);
     if (frame !== this.frame) return;
     if (scenario !== null && text === null)
       this.fail(`The scenario at ${scenario} could not be loaded. Check its address.`);
@@ -172,7 +172,7 @@ export class RaftLight extends Element {
   }
 
   private async pageUrl(): Promise<string | null> {
-    return this.getAttribute('page') ?? ownPage().catch(() => null);
+    return this.getAttribute('page') ?? getDefaultPageUrl().catch(() => null);
   }
 
   /** Shows a message in place of the cluster. An empty frame keeps the element's size. */
@@ -199,7 +199,7 @@ export class RaftLight extends Element {
   /** `text` is that of the scenario, if the element has one. */
   private load(frame: HTMLIFrameElement, page: string | null, text: string | null, at: string): void {
     if (page === null) return this.fail('Raftlight could not be loaded. Check the connection and reload this page.');
-    const place = placeOf(at);
+    const place = parsePosition(at);
     if (place === null && at !== '')
       this.say(`at="${at}" cannot be read. Write the number of an event, such as 84, or a time, such as 500ms.`);
     this.opening = [
@@ -208,12 +208,12 @@ export class RaftLight extends Element {
       ...(place === null ? [] : [{ raftlight: 'seek', ...place }]),
     ];
     const scene = (text === null && this.getAttribute('scene')) || 'first-election';
-    frame.onload = () => setTimeout(() => frame === this.frame && this.sayNoAnswer(), PATIENCE_MS);
+    frame.onload = () => setTimeout(() => frame === this.frame && this.sayNoAnswer(), RESPONSE_TIMEOUT_MS);
     frame.src = `${page}#/scene/${scene}?m=embed`;
   }
 
-  private ask(what: string, more: object = {}): void {
-    const message = { raftlight: what, ...more };
+  private ask(type: string, payload: object = {}): void {
+    const message = { raftlight: type, ...payload };
     if (this.waiting !== null) return void this.waiting.push(message);
     this.sentence.hidden = true;
     this.frame?.contentWindow?.postMessage(message, '*');
@@ -260,14 +260,14 @@ export class RaftLight extends Element {
 }
 
 /** `84`, `500ms` or `2 s`. Null for anything else. */
-function placeOf(at: string): FramePlace | null {
+function parsePosition(at: string): FramePlace | null {
   if (/^\d+$/.test(at)) return { step: Number(at) };
   const [, number, unit = ''] = /^(\d*\.?\d+) *(ms|s)$/i.exec(at) ?? [];
   return number === undefined ? null : { ms: Number(number) * (unit.length === 1 ? 1000 : 1) };
 }
 
 /** Null also where the site answers with a page of its own, as many do for an address that they lack. */
-async function textAt(address: string): Promise<string | null> {
+async function fetchScenarioText(address: string): Promise<string | null> {
   try {
     const response = await fetch(new URL(address, document.baseURI));
     const text = await response.text();

@@ -2,7 +2,7 @@ import { formatScenario } from '../run/scenario/format.ts';
 import { loadLesson } from '../run/scenario/lessons.ts';
 import { parseScenarioFile, parseScenarioText } from '../run/scenario/parse.ts';
 import { loadSceneScenario } from '../run/scenario/scene.ts';
-import { playedRun } from './played-run.ts';
+import { createPlayedRun } from './played-run.ts';
 import { type PlayedRun, type Problem, type Scenario, ScenarioError } from './run.ts';
 
 /** The engine of Raftlight for other programs: `import { openRun } from 'raftlight'`. docs/package.md describes it. */
@@ -55,5 +55,5 @@ export async function openRun(source: ScenarioSource): Promise<PlayedRun> {
 
 async function openScenario(scenario: Scenario): Promise<PlayedRun> {
   await loadLesson(scenario);
-  return playedRun(scenario);
+  return createPlayedRun(scenario);
 }

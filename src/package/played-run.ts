@@ -11,13 +11,16 @@ import type { Scenario, ScheduledActionJson } from '../run/scenario/types.ts';
 import { Timeline } from '../run/timeline/timeline.ts';
 import { type ClusterState, type PlayedMoment, type PlayedRun, type RunEvent, ScenarioError } from './run.ts';
 
-export function playedRun(scenario: Scenario, timeline: Timeline = Timeline.of(scenarioToSpec(scenario))): PlayedRun {
-  const endOf = (): PlayedMoment => ({ step: timeline.steps, ms: usToMs(timeline.endUs) });
+export function createPlayedRun(
+  scenario: Scenario,
+  timeline: Timeline = Timeline.of(scenarioToSpec(scenario)),
+): PlayedRun {
+  const getEnd = (): PlayedMoment => ({ step: timeline.steps, ms: usToMs(timeline.endUs) });
   /** How far the caller has let time pass. That may be later than the last event. */
   let passedUs = 0;
   return {
     get end() {
-      return endOf();
+      return getEnd();
     },
     get violations() {
       return timeline.violations.map(({ invariant: rule, step, atUs, servers, values }) => {
@@ -40,10 +43,10 @@ export function playedRun(scenario: Scenario, timeline: Timeline = Timeline.of(s
           `play expects { ms: ${String(until)} } for a time, or { step: ${String(until)} } for an event`,
         );
       const { ms, step } = until;
-      const atUs = ms === undefined ? Infinity : timeOf(ms);
+      const atUs = ms === undefined ? Infinity : toMicroseconds(ms);
       timeline.extendTo(ms === undefined && step === undefined ? { maxSteps: 1 } : { atUs, steps: step ?? Infinity });
       if (timeline.steps !== step && timeline.nextAtUs > atUs) passedUs = Math.max(passedUs, atUs);
-      return endOf();
+      return getEnd();
     },
     state(step = timeline.steps) {
       const world = timeline.worldAt(step);
@@ -63,12 +66,12 @@ export function playedRun(scenario: Scenario, timeline: Timeline = Timeline.of(s
       const actions = [...timeline.spec.actions, ...scheduledActionsFromJson(placed)];
       const branch = timeline.branchWithActionList(timeline.steps, actions);
       branch.extendTo({ maxSteps: 1 });
-      return playedRun(changed.value, branch);
+      return createPlayedRun(changed.value, branch);
     },
   };
 }
 
-function timeOf(ms: number): number {
+function toMicroseconds(ms: number): number {
   const us = msToUs(ms);
   if (us === null) throw new RangeError(`expected milliseconds with at most three decimals, found ${ms}`);
   return us;

@@ -1,4 +1,4 @@
-import type { Verb } from '../package/cli/verb.ts';
+import type { Subcommand } from '../package/cli/subcommand.ts';
 import { theClass } from './class/command.ts';
 import { logs } from './diagnose/command.ts';
 import { experiment } from './experiment/command.ts';
@@ -6,4 +6,4 @@ import { picture } from './pictures/command.ts';
 import { search } from './search/command.ts';
 
 /** What the tools add to the command line, in the order of --help. */
-export const COMMANDS: readonly Verb[] = [picture, experiment, search, logs, theClass];
+export const COMMANDS: readonly Subcommand[] = [picture, experiment, search, logs, theClass];

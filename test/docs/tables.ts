@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { type BrokenRuleName, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
 import { INVARIANTS } from '../../src/engine/safety/invariants.ts';
-import { helpOf } from '../../src/package/cli/command.ts';
+import { buildHelpText } from '../../src/package/cli/command.ts';
 import { getRuleCode, getRuleSources, type RuleName } from '../../src/raft/rules/catalog.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
 import { FACT_FIELDS } from '../../src/run/scenario/facts.ts';
@@ -18,7 +18,7 @@ const TABLES: { readonly [name: string]: () => string } = {
   broken: brokenTable,
   switches: switchesTable,
   events: eventsTable,
-  usage: () => `\`\`\`\n${helpOf(COMMANDS)}\n\`\`\``,
+  usage: () => `\`\`\`\n${buildHelpText(COMMANDS)}\n\`\`\``,
 };
 
 /** The pages that have such tables. */

@@ -9,8 +9,8 @@ import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
-import { Exit, type Io, showRunProgress } from './io.ts';
-import { fileIn, Misuse, type Verb } from './verb.ts';
+import { type CliIo, ExitCode, showRunProgress } from './io.ts';
+import { getFileArgument, type Subcommand, UsageError } from './subcommand.ts';
 
 interface CheckArguments {
   readonly firstSeed: number;
@@ -20,13 +20,13 @@ interface CheckArguments {
   readonly json: boolean;
 }
 
-export const check: Verb = {
+export const checkSubcommand: Subcommand = {
   name: 'check',
   help: `raftlight check FILE --seeds 1..100    plays a scenario once for each seed, with random faults
     --no-faults      adds no faults and no commands
     --out FOLDER     saves every run that failed as a scenario
     --json           prints one JSON object instead of text`,
-  read: (argv) => {
+  parse: (argv) => {
     const { values, positionals } = parseArgs({
       args: argv,
       options: {
@@ -38,16 +38,16 @@ export const check: Verb = {
       },
       allowPositionals: true,
     });
-    const file = fileIn(positionals);
+    const file = getFileArgument(positionals);
     const seeds = /^(\d{1,10})(?:\.\.(\d{1,10}))?$/.exec(values.seeds ?? '');
     const [, first, last = first] = seeds ?? [];
     if (first === undefined || Number(first) > Number(last) || Number(last) > 0xffffffff) {
       const found = values.seeds === undefined ? 'nothing' : `"${values.seeds}"`;
-      throw new Misuse(`--seeds: expected A..B with A <= B <= 4294967295, such as 1..100, found ${found}`);
+      throw new UsageError(`--seeds: expected A..B with A <= B <= 4294967295, such as 1..100, found ${found}`);
     }
     const { 'no-faults': noFaults = false, out = null, json = false, strict = false } = values;
     const args = { firstSeed: Number(first), lastSeed: Number(last), faults: !noFaults, out, json };
-    return { file, strict, carryOut: (io, scenario) => checkCommand(scenario, args, io) };
+    return { file, strict, execute: (io, scenario) => executeCheck(scenario, args, io) };
   },
 };
 
@@ -63,32 +63,32 @@ interface SeedOutcome {
  * `check`: plays the scenario under many seeds, with random faults and commands besides its own actions, then heals
  * everything and demands a leader within 20 election timeouts and a command that commits.
  */
-function checkCommand(scenario: Scenario, args: CheckArguments, io: Io): Exit {
+function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): ExitCode {
   const spec = scenarioToSpec(scenario);
   const failures: SeedOutcome[] = [];
   for (let seed = args.firstSeed; seed <= args.lastSeed; seed++) {
     io.progress?.(`Seed ${seed} of ${args.firstSeed}..${args.lastSeed}, ${failures.length} failed`);
-    const outcome = args.faults ? withFaults(spec, seed) : withoutFaults(spec, seed, io);
+    const outcome = args.faults ? runWithFaults(spec, seed) : runWithoutFaults(spec, seed, io);
     if (outcome.violations.length === 0 && outcome.healing.ok) continue;
     failures.push(outcome);
     if (!args.json) io.out(`${failureText(outcome)}\n`);
-    if (args.out !== null && !saveCounterexample(scenario, outcome, args.out, io)) return Exit.badInput;
+    if (args.out !== null && !saveCounterexample(scenario, outcome, args.out, io)) return ExitCode.badInput;
   }
   const unsafe = failures.filter((outcome) => outcome.violations.length > 0).length;
   const total = args.lastSeed - args.firstSeed + 1;
   const stuck = failures.length - unsafe;
-  if (args.json) io.out(`${JSON.stringify(report(args, total, failures), null, 2)}\n`);
-  else io.out(`${summary(args, total, unsafe, stuck)}\n`);
-  return unsafe > 0 ? Exit.unsafe : stuck > 0 ? Exit.stuck : Exit.ok;
+  if (args.json) io.out(`${JSON.stringify(buildJsonReport(args, total, failures), null, 2)}\n`);
+  else io.out(`${formatSummary(args, total, unsafe, stuck)}\n`);
+  return unsafe > 0 ? ExitCode.unsafe : stuck > 0 ? ExitCode.stuck : ExitCode.ok;
 }
 
-function withFaults(spec: ClusterSpec, seed: number): SeedOutcome {
+function runWithFaults(spec: ClusterSpec, seed: number): SeedOutcome {
   const { violations, healing, spec: played } = runSwarm(seed, () => ({ ...spec, seed }));
   return { seed, violations, healing, faults: played.actions };
 }
 
 /** The scenario's own actions are all there is; it is healed ten election timeouts after the last of them that is timed. */
-function withoutFaults(spec: ClusterSpec, seed: number, io: Io): SeedOutcome {
+function runWithoutFaults(spec: ClusterSpec, seed: number, io: CliIo): SeedOutcome {
   const own = { ...spec, seed };
   const run = openClusterRun(own);
   const monitor = createInvariantMonitor(own, run.world());
@@ -119,12 +119,12 @@ function stuckText({ leader, committed, equalLogs }: RecoveryResult): string {
   return `within ${RECOVERY_LIMIT_IN_TIMEOUTS} election timeouts of healing: ${missing.join(' and ')}`;
 }
 
-function summary(args: CheckArguments, total: number, unsafe: number, stuck: number): string {
+function formatSummary(args: CheckArguments, total: number, unsafe: number, stuck: number): string {
   const passed = total - unsafe - stuck;
   return `seeds ${args.firstSeed}..${args.lastSeed}: ${passed} passed, ${unsafe} unsafe, ${stuck} without progress`;
 }
 
-function report(args: CheckArguments, total: number, failures: readonly SeedOutcome[]): unknown {
+function buildJsonReport(args: CheckArguments, total: number, failures: readonly SeedOutcome[]): unknown {
   return {
     seeds: [args.firstSeed, args.lastSeed],
     faults: args.faults,
@@ -148,7 +148,7 @@ function report(args: CheckArguments, total: number, failures: readonly SeedOutc
 }
 
 /** The failed seed as a scenario of its own: the faults have become actions, so that it opens in the page. */
-function saveCounterexample(scenario: Scenario, outcome: SeedOutcome, folder: string, io: Io): boolean {
+function saveCounterexample(scenario: Scenario, outcome: SeedOutcome, folder: string, io: CliIo): boolean {
   const { seed, faults } = outcome;
   const actions = [...(scenario.actions ?? []), ...faults.map(scheduledActionToJson)];
   const path = `${folder}/seed-${seed}.json`;

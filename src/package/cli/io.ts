@@ -3,14 +3,14 @@ import type { Scenario } from '../../run/scenario/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 
 /** How the page is to be shown. */
-export interface PageArguments {
+export interface ServePageOptions {
   /** Null: any that is free. */
   readonly port: number | null;
   readonly opens: boolean;
 }
 
 /** What a command may do to the world outside: print, and read and write files. */
-export interface Io {
+export interface CliIo {
   out(text: string): void;
   err(text: string): void;
   /** Replaces the progress line. Calls are throttled, and any output clears the line. Absent without a terminal. */
@@ -18,13 +18,17 @@ export interface Io {
   /** Reads a whole file. Throws an error with a `code` if it is missing or larger than `MAX_FILE_BYTES`. */
   read(path: string): Uint8Array;
   /** The bytes of a file or, for `-`, of the standard input, part by part; a file compressed with gzip is unpacked. */
-  parts(path: string): AsyncIterable<Uint8Array>;
+  readChunks(path: string): AsyncIterable<Uint8Array>;
   /** Opens a file for writing. */
-  open(path: string): Sink;
+  open(path: string): OutputSink;
   /** Lets a verb do its `work` on another processor. Task and news are plain data. Absent where there are no threads. */
-  readonly beside?: (verb: string, task: object, hear: (news: unknown) => void) => { readonly stop: () => void };
+  readonly spawnWorker?: (
+    verb: string,
+    task: object,
+    onUpdate: (update: unknown) => void,
+  ) => { readonly stop: () => void };
   /** Shows the page in a browser, with this scenario if there is one. Absent where the page is not at hand. */
-  readonly showPage?: (args: PageArguments, scenario: Scenario | null) => Promise<Exit>;
+  readonly showPage?: (args: ServePageOptions, scenario: Scenario | null) => Promise<ExitCode>;
   /** Where the built page is, if it is at hand. */
   readonly pageFolder?: string;
 }
@@ -36,7 +40,7 @@ export const MAX_FILE_BYTES = 24_000_000;
 const EVENTS_PER_PROGRESS = 256;
 
 /** Shows how far a simulation is. To be called after every event; `untilUs` may be infinite. */
-export function showRunProgress({ progress }: Io, step: number, nowUs: number, untilUs: number): void {
+export function showRunProgress({ progress }: CliIo, step: number, nowUs: number, untilUs: number): void {
   if (progress === undefined || step % EVENTS_PER_PROGRESS !== 0) return;
   const seconds = (us: number): string => Math.floor(us / US_PER_SECOND).toLocaleString('en');
   const end = untilUs < Infinity ? ` of ${seconds(untilUs)}` : '';
@@ -47,28 +51,28 @@ export function showRunProgress({ progress }: Io, step: number, nowUs: number, u
 export function extendWithProgress(
   timeline: Timeline,
   limit: { readonly atUs: number; readonly steps?: number },
-  io: Io,
+  io: CliIo,
 ): void {
   while (timeline.extendTo({ ...limit, maxSteps: EVENTS_PER_PROGRESS }) > 0)
     showRunProgress(io, timeline.steps, timeline.endUs, limit.atUs);
 }
 
-export interface Sink {
+export interface OutputSink {
   write(text: string): void;
   close(): void;
 }
 
-export const Exit = { ok: 0, badInput: 2, unsafe: 3, stuck: 4, undone: 5 } as const;
-export type Exit = (typeof Exit)[keyof typeof Exit];
+export const ExitCode = { ok: 0, badInput: 2, unsafe: 3, stuck: 4, undone: 5 } as const;
+export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
 
 /** Prints what a command has found. What was `saved` to the standard output is not mixed with it. */
-export function tell(text: string, saved: readonly (string | null)[], io: Io): void {
+export function printResult(text: string, saved: readonly (string | null)[], io: CliIo): void {
   if (saved.includes('-')) io.err(`${text}\n`);
   else io.out(`${text}\n`);
 }
 
 /** Writes what `-o` asked for; `-` is the standard output. False if that is impossible, which has been said then. */
-export function save(text: string, path: string, io: Io): boolean {
+export function writeOutputFile(text: string, path: string, io: CliIo): boolean {
   if (path === '-') {
     io.out(text);
     return true;

@@ -5,25 +5,25 @@ import { fileURLToPath } from 'node:url';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { createGunzip } from 'node:zlib';
 import { COMMANDS } from '../../tools/commands.ts';
-import { command } from './command.ts';
-import { type Io, MAX_FILE_BYTES, type Sink } from './io.ts';
-import { showPage } from './page.ts';
+import { runCommandLine } from './command.ts';
+import { type CliIo, MAX_FILE_BYTES, type OutputSink } from './io.ts';
+import { servePage } from './page.ts';
 import { createTerminal } from './terminal.ts';
 
 /** Lines are collected before they go to the disk. */
-const CHUNK = 65_536;
+const WRITE_BUFFER_SIZE = 65_536;
 
-function openFile(path: string): Sink {
+function openFile(path: string): OutputSink {
   const file = openSync(path, 'w');
-  let waiting = '';
+  let buffer = '';
   const flush = (): void => {
-    if (waiting !== '') writeSync(file, waiting);
-    waiting = '';
+    if (buffer !== '') writeSync(file, buffer);
+    buffer = '';
   };
   return {
     write: (text) => {
-      waiting += text;
-      if (waiting.length >= CHUNK) flush();
+      buffer += text;
+      if (buffer.length >= WRITE_BUFFER_SIZE) flush();
     },
     close: () => {
       flush();
@@ -51,22 +51,22 @@ function readSmallFile(path: string): Uint8Array {
 }
 
 /** Large enough that the number of parts does not matter, and small beside the memory. */
-const PART = 1 << 20;
+const READ_CHUNK_SIZE = 1 << 20;
 
 /** The bytes of a file or of the standard input. The first two bytes tell whether they are compressed with gzip. */
-async function* readParts(path: string): AsyncIterable<Uint8Array> {
+async function* readChunks(path: string): AsyncIterable<Uint8Array> {
   const source: AsyncIterable<Uint8Array> =
-    path === '-' ? process.stdin : createReadStream(path, { highWaterMark: PART });
-  const parts = source[Symbol.asyncIterator]();
-  const begin: IteratorResult<Uint8Array, unknown> = await parts.next();
+    path === '-' ? process.stdin : createReadStream(path, { highWaterMark: READ_CHUNK_SIZE });
+  const chunks = source[Symbol.asyncIterator]();
+  const begin: IteratorResult<Uint8Array, unknown> = await chunks.next();
   if (begin.done === true) return;
   const first = begin.value;
-  const all = chained(first, parts);
+  const all = prepend(first, chunks);
   if (first[0] !== 0x1f || first[1] !== 0x8b) {
     yield* all;
     return;
   }
-  const unpacked = createGunzip({ chunkSize: PART });
+  const unpacked = createGunzip({ chunkSize: READ_CHUNK_SIZE });
   // An error of the source or of the data also ends `unpacked`, so the loop of the caller meets it.
   pipeline(Readable.from(all), unpacked).catch(() => undefined);
   yield* unpacked as AsyncIterable<Uint8Array>;
@@ -74,14 +74,14 @@ async function* readParts(path: string): AsyncIterable<Uint8Array> {
 
 async function* readPartsWithProgress(path: string): AsyncIterable<Uint8Array> {
   let bytes = 0;
-  for await (const part of readParts(path)) {
+  for await (const part of readChunks(path)) {
     bytes += part.length;
     terminal.progress?.(`Reading ${path === '-' ? 'standard input' : path}: ${Math.floor(bytes / 1e6)} MB`);
     yield part;
   }
 }
 
-async function* chained(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncIterable<Uint8Array> {
+async function* prepend(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncIterable<Uint8Array> {
   yield first;
   for (let next = await rest.next(); next.done !== true; next = await rest.next()) yield next.value;
 }
@@ -90,22 +90,22 @@ async function* chained(first: Uint8Array, rest: AsyncIterator<Uint8Array>): Asy
 const pageFolder = fileURLToPath(new URL(/* @vite-ignore */ '../dist', import.meta.url));
 
 /** The thread runs this same program, which is one file. An error in it ends the whole program, as nobody listens for one. */
-const beside: NonNullable<Io['beside']> = (verb, task, hear) => {
-  const worker = new Worker(fileURLToPath(import.meta.url), { workerData: { verb, task } }).on('message', hear);
-  return { stop: () => void worker.off('message', hear).terminate() };
+const spawnWorker: NonNullable<CliIo['spawnWorker']> = (verb, task, onUpdate) => {
+  const worker = new Worker(fileURLToPath(import.meta.url), { workerData: { verb, task } }).on('message', onUpdate);
+  return { stop: () => void worker.off('message', onUpdate).terminate() };
 };
 
 const terminal = createTerminal(process.stdout, process.stderr, () => performance.now());
 
-const io: Io = {
+const io: CliIo = {
   ...terminal,
   read: readSmallFile,
-  parts: readPartsWithProgress,
+  readChunks: readPartsWithProgress,
   open: openFile,
-  beside,
+  spawnWorker,
   ...(existsSync(`${pageFolder}/index.html`) && {
     pageFolder,
-    showPage: (args, scenario) => showPage(pageFolder, args, scenario, io),
+    showPage: (args, scenario) => servePage(pageFolder, args, scenario, io),
   }),
 };
 
@@ -116,9 +116,9 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 });
 
 if (parentPort === null) {
-  process.exitCode = await command(process.argv.slice(2), io, COMMANDS);
+  process.exitCode = await runCommandLine(process.argv.slice(2), io, COMMANDS);
   terminal.clearProgress();
 } else {
   const { verb, task } = workerData as { readonly verb: string; readonly task: unknown };
-  COMMANDS.find(({ name }) => name === verb)?.work?.(task, (news) => parentPort?.postMessage(news));
+  COMMANDS.find(({ name }) => name === verb)?.runInWorker?.(task, (update) => parentPort?.postMessage(update));
 }

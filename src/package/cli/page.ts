@@ -8,31 +8,31 @@ import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { listen, type RequestHandler, requestPath, sendFile, withErrorHandling } from './http.ts';
-import { Exit, type Io, type PageArguments } from './io.ts';
+import { type CliIo, ExitCode, type ServePageOptions } from './io.ts';
 import { launchPage } from './launch-page.ts';
 
 /** What browsers have stored for the page belongs to its port, so it is the same one every time if it is free. */
-export const USUAL_PORT = 4175;
+export const DEFAULT_PORT = 4175;
 
 /** Serves the page to this machine only, and opens it in a browser. It ends with Ctrl+C. */
-export async function showPage(
+export async function servePage(
   folder: string,
-  { port, opens }: PageArguments,
+  { port, opens }: ServePageOptions,
   scenario: Scenario | null,
-  io: Io,
-): Promise<Exit> {
-  const hash = scenario === null ? '' : await linkOf(scenario);
+  io: CliIo,
+): Promise<ExitCode> {
+  const hash = scenario === null ? '' : await buildScenarioHash(scenario);
   const server = createServer(withErrorHandling(pageHandler(folder, hash)));
-  const used = await listen(server, port ?? USUAL_PORT, port === null);
+  const used = await listen(server, port ?? DEFAULT_PORT, port === null);
   if (used === null) {
     io.err(`--port: the port ${port} is in use or not allowed; expected another one\n`);
-    return Exit.badInput;
+    return ExitCode.badInput;
   }
   const address = `http://127.0.0.1:${used}/open`;
   io.out(`Raftlight is at ${address} (Ctrl+C stops it)\n`);
   if (opens) openInBrowser(address);
   await new Promise((resolve) => server.on('close', resolve));
-  return Exit.ok;
+  return ExitCode.ok;
 }
 
 /** Serves the files of the page. `/open` leads to the link `hash`. */
@@ -49,7 +49,7 @@ export function pageHandler(folder: string, hash: string): RequestHandler {
   };
 }
 
-export async function linkOf(scenario: Scenario, view: LinkViewOptions = {}): Promise<string> {
+export async function buildScenarioHash(scenario: Scenario, view: LinkViewOptions = {}): Promise<string> {
   const world = openClusterRun(scenarioToSpec(scenario)).world();
   const position = { step: 0, offsetUs: 0 };
   return encodeRunLink(

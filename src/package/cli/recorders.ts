@@ -4,17 +4,17 @@ import { traceEventToJson } from '../../run/scenario/trace-json.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { createTextFormatters } from '../../texts/formatters.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
-import type { Io, Sink } from './io.ts';
+import type { CliIo, OutputSink } from './io.ts';
 
 /** Writes down each step of a run. */
-export interface Recorder {
+export interface StepRecorder {
   write(run: ClusterRun): void;
   close(): void;
 }
 
 /** Opens the files in which the run is written down; null if that is impossible, which has been said then. */
-export function openRecorders(trace: string | null, shiviz: string | null, io: Io): readonly Recorder[] | null {
-  const recorders: Recorder[] = [];
+export function openRecorders(trace: string | null, shiviz: string | null, io: CliIo): readonly StepRecorder[] | null {
+  const recorders: StepRecorder[] = [];
   for (const [option, path] of [['--trace', trace] as const, ['--shiviz', shiviz] as const]) {
     if (path === null) continue;
     const sink = openSink(option, path, io);
@@ -24,10 +24,10 @@ export function openRecorders(trace: string | null, shiviz: string | null, io: I
   return recorders;
 }
 
-class TraceWriter implements Recorder {
-  private readonly sink: Sink;
+class TraceWriter implements StepRecorder {
+  private readonly sink: OutputSink;
 
-  constructor(sink: Sink) {
+  constructor(sink: OutputSink) {
     this.sink = sink;
   }
 
@@ -40,7 +40,7 @@ class TraceWriter implements Recorder {
   }
 }
 
-function openSink(option: string, path: string, io: Io): Sink | null {
+function openSink(option: string, path: string, io: CliIo): OutputSink | null {
   if (path === '-') return { write: (text) => io.out(text), close: () => undefined };
   try {
     return io.open(path);
@@ -64,12 +64,12 @@ const speech = createTextFormatters(texts);
  * messages that arrived; that the network lost one, nobody notices.
  */
 class ShivizWriter {
-  private readonly sink: Sink;
+  private readonly sink: OutputSink;
   private readonly clocks = new Map<string, VectorClock>();
   /** The clocks with which messages left, by step and event. */
   private readonly sent = new Map<string, VectorClock>();
 
-  constructor(sink: Sink) {
+  constructor(sink: OutputSink) {
     this.sink = sink;
     // The second line would separate several runs.
     sink.write(`${HEADER}\n\n`);
@@ -92,7 +92,7 @@ class ShivizWriter {
       if (host === undefined || principal === null) continue;
       const sentence = speech.describe(principal, formatAddress).sentence.replace(/\s+/g, ' ');
       const clock = JSON.stringify(this.clockAfter(formatAddress(server), events));
-      this.sink.write(`${sentence} [${stateOf(host)} atUs=${run.nowUs}]\n${formatAddress(server)} ${clock}\n`);
+      this.sink.write(`${sentence} [${formatHostState(host)} atUs=${run.nowUs}]\n${formatAddress(server)} ${clock}\n`);
     }
   }
 
@@ -116,7 +116,7 @@ class ShivizWriter {
 }
 
 /** A client, and a process of a small protocol, have no state of Raft. */
-function stateOf({ state, up }: ClusterHost): string {
+function formatHostState({ state, up }: ClusterHost): string {
   if (state.kind !== 'server') return `${state.kind} term= commit= log=`;
   const { role, currentTerm, commitIndex, log } = state.raft;
   return `${up ? role : 'crashed'} term=${currentTerm} commit=${commitIndex} log=${log.lastIndex}`;

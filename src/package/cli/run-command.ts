@@ -18,10 +18,10 @@ import { Timeline } from '../../run/timeline/timeline.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { createTextFormatters } from '../../texts/formatters.ts';
 import { describeViolationDetails } from '../../texts/say/violations.ts';
-import { Exit, extendWithProgress, type Io, showRunProgress, tell } from './io.ts';
+import { type CliIo, ExitCode, extendWithProgress, printResult, showRunProgress } from './io.ts';
 import { openRecorders } from './recorders.ts';
-import { stateText } from './state.ts';
-import { DEFAULT_UNTIL_US, fileIn, Misuse, readTime, type Verb } from './verb.ts';
+import { formatClusterState } from './state.ts';
+import { DEFAULT_UNTIL_US, getFileArgument, parseTimeOption, type Subcommand, UsageError } from './subcommand.ts';
 
 interface RunArguments {
   /** Infinity when only --steps limits the run. */
@@ -35,7 +35,7 @@ interface RunArguments {
   readonly strict: boolean;
 }
 
-export const run: Verb = {
+export const runSubcommand: Subcommand = {
   name: 'run',
   help: `raftlight run FILE                     plays a scenario and tells where it ended
     --until 5s       plays until this virtual time; 1.5s and 500ms are times, too
@@ -44,7 +44,7 @@ export const run: Verb = {
     --trace OUT      writes every event as a line of JSON; with - to the standard output
     --shiviz OUT     writes the run as a log for ShiViz, with a vector clock for each event
     --json           prints one JSON object instead of text`,
-  read: (argv) => {
+  parse: (argv) => {
     const { values, positionals } = parseArgs({
       args: argv,
       options: {
@@ -58,34 +58,34 @@ export const run: Verb = {
       },
       allowPositionals: true,
     });
-    const file = fileIn(positionals);
-    const untilUs = readTime('--until', values.until, values.steps === undefined ? DEFAULT_UNTIL_US : Infinity);
+    const file = getFileArgument(positionals);
+    const untilUs = parseTimeOption('--until', values.until, values.steps === undefined ? DEFAULT_UNTIL_US : Infinity);
     const { steps, trace = null, shiviz = null, state = false, json = false, strict = false } = values;
     if (steps !== undefined && !/^\d{1,9}$/.test(steps)) {
-      throw new Misuse(`--steps: expected a whole number up to 999999999, found "${steps}"`);
+      throw new UsageError(`--steps: expected a whole number up to 999999999, found "${steps}"`);
     }
     if (trace === '-' && shiviz === '-')
-      throw new Misuse('only one of --trace and --shiviz can be -, the standard output');
+      throw new UsageError('only one of --trace and --shiviz can be -, the standard output');
     const args = { untilUs, steps: Number(steps ?? Infinity), trace, shiviz, state, json, strict };
-    return { file, strict, carryOut: (io, scenario) => runCommand(scenario, args, io) };
+    return { file, strict, execute: (io, scenario) => executeRun(scenario, args, io) };
   },
 };
 
 /** `run`: plays a scenario up to a time or a step, watched by all invariants. */
-function runCommand(scenario: Scenario, args: RunArguments, io: Io): Exit {
+function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode {
   const spec = scenarioToSpec(scenario);
   const recorders = openRecorders(args.trace, args.shiviz, io);
-  if (recorders === null) return Exit.badInput;
+  if (recorders === null) return ExitCode.badInput;
   const run = openClusterRun(spec, null, recorders.length > 0);
   const monitor = createInvariantMonitor(spec, run.world());
   const violations: Violation[] = [...monitor.atStart];
   for (const recorder of recorders) recorder.write(run);
-  const actions = new UndoneActions(scenario, run);
+  const actions = new RefusedActionTracker(scenario, run);
   while (run.step < args.steps) {
-    actions.next(run);
+    actions.beforeStep(run);
     if (!run.advance(args.untilUs)) break;
     showRunProgress(io, run.step, run.nowUs, args.untilUs);
-    actions.see(run);
+    actions.afterStep(run);
     for (const recorder of recorders) recorder.write(run);
     violations.push(...monitor.observe(run));
   }
@@ -93,24 +93,26 @@ function runCommand(scenario: Scenario, args: RunArguments, io: Io): Exit {
   const world = run.world();
   const { broken } = spec;
   const found: RunFindings = { violations, staleReads: monitor.staleReads, broken };
-  const undone: Undone = {
+  const undone: UnfinishedItems = {
     undone: actions.found,
-    unreachedStops: unreachedStops(scenario, { atUs: run.nowUs, steps: run.step }, io),
+    unreachedStops: findUnreachedStops(scenario, { atUs: run.nowUs, steps: run.step }, io),
   };
-  const told = args.json
-    ? JSON.stringify({ ...report(scenario, world, found), ...undone }, null, 2)
-    : [scenario.title ?? [], undoneLines(undone), reportText(scenario, world, found, args.state)].flat().join('\n');
-  tell(told, [args.trace, args.shiviz], io);
-  if (violations.length > 0) return Exit.unsafe;
-  return args.strict && undone.undone.length + undone.unreachedStops.length > 0 ? Exit.undone : Exit.ok;
+  const output = args.json
+    ? JSON.stringify({ ...buildJsonReport(scenario, world, found), ...undone }, null, 2)
+    : [scenario.title ?? [], formatUnfinished(undone), reportText(scenario, world, found, args.state)]
+        .flat()
+        .join('\n');
+  printResult(output, [args.trace, args.shiviz], io);
+  if (violations.length > 0) return ExitCode.unsafe;
+  return args.strict && undone.undone.length + undone.unreachedStops.length > 0 ? ExitCode.undone : ExitCode.ok;
 }
 
-interface Undone {
+interface UnfinishedItems {
   readonly undone: readonly string[];
   readonly unreachedStops: readonly number[];
 }
 
-function undoneLines({ undone, unreachedStops: stops }: Undone): string[] {
+function formatUnfinished({ undone, unreachedStops: stops }: UnfinishedItems): string[] {
   return [
     ...undone.map((sentence) => `NOT DONE ${sentence}`),
     ...stops.map((stop) => `NOT REACHED the run does not come to stop ${stop}`),
@@ -123,7 +125,7 @@ interface RunFindings {
   readonly broken: readonly string[];
 }
 
-function report(
+function buildJsonReport(
   scenario: Scenario,
   world: World,
   { violations, staleReads, broken }: RunFindings,
@@ -157,15 +159,15 @@ function reportText(
   const seed = scenario.seed ?? SCENARIO_DEFAULTS.seed;
   return [
     ...(broken.length === 0 ? [] : [`NOT RAFT: broken on purpose: ${broken.join(', ')}`]),
-    ...(state ? [stateText(scenario, world)] : []),
+    ...(state ? [formatClusterState(scenario, world)] : []),
     ...violations.map((violation) => `VIOLATION ${describeViolation(violation)}`),
-    ...staleText(staleReads),
+    ...formatStaleReads(staleReads),
     `seed ${seed}, step ${world.step}, ${formatMs(world.nowUs)} ms, stateHash ${stateHash(world)}`,
   ].join('\n');
 }
 
 /** The first old value that a client was told although the settings allow it, and how many there were. */
-function staleText([first, ...others]: readonly Violation[]): string[] {
+function formatStaleReads([first, ...others]: readonly Violation[]): string[] {
   if (first?.allowedBy === undefined) return [];
   const more = others.length === 0 ? '' : ` Later answers that were stale, too: ${others.length}.`;
   return [
@@ -176,7 +178,7 @@ function staleText([first, ...others]: readonly Violation[]): string[] {
 const speech = createTextFormatters(texts);
 
 /** Finds the actions of a run that could not be done. `next` is to be called before each step, `see` after it. */
-class UndoneActions {
+class RefusedActionTracker {
   /** Each in a sentence with its place. */
   readonly found: string[] = [];
   private readonly name: (address: number) => string;
@@ -188,11 +190,11 @@ class UndoneActions {
     this.explains = run.explaining;
   }
 
-  next(run: ClusterRun): void {
+  beforeStep(run: ClusterRun): void {
     run.explaining = this.explains || run.nextAction() !== null;
   }
 
-  see({ record, events }: ClusterRun): void {
+  afterStep({ record, events }: ClusterRun): void {
     if (record.action === null) return;
     for (const event of events) {
       if (!isActionRefusal(event)) continue;
@@ -203,10 +205,10 @@ class UndoneActions {
 }
 
 /** The stops of a story that a run does not reach by then, counted from 1. */
-function unreachedStops(
+function findUnreachedStops(
   scenario: Scenario,
   until: { readonly atUs: number; readonly steps: number },
-  io: Io,
+  io: CliIo,
 ): number[] {
   const { beats = [] } = scenario;
   if (beats.length === 0) return [];

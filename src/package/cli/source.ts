@@ -4,39 +4,39 @@ import { parseScenarioFile } from '../../run/scenario/parse.ts';
 import { formatScenarioProblem, type ScenarioProblem } from '../../run/scenario/problem.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
-import type { Io } from './io.ts';
-import type { Verb } from './verb.ts';
+import type { CliIo } from './io.ts';
+import type { Subcommand } from './subcommand.ts';
 
 /**
  * Reads the scenario that FILE names: a path, `scene:<id>`, `scene:<id>/<variant>`, or one of `ready`, such as
  * `network:threeRegions`. The error is ready to print. Warnings are printed and do no harm, unless `strict`: then they are
  * errors.
  */
-export async function readScenario(
+export async function loadScenarioArgument(
   file: string,
   strict: boolean,
-  io: Io,
-  ready: NonNullable<Verb['scenarios']>,
+  io: CliIo,
+  builtIn: NonNullable<Subcommand['scenarios']>,
 ): Promise<Result<Scenario, string>> {
   const scene = /^scene:([^/]*)(?:\/(.*))?$/.exec(file);
   if (scene !== null) {
     const opened = await loadSceneScenario(scene[1] ?? '', scene[2] ?? null);
-    return opened.ok ? opened : fail(linesOf(file, opened.error));
+    return opened.ok ? opened : fail(formatScenarioProblems(file, opened.error));
   }
   const [, kind = '', name = ''] = /^(\w+):(.*)$/.exec(file) ?? [];
-  const named = Object.hasOwn(ready, kind) ? ready[kind] : undefined;
-  if (named !== undefined) return readyScenario(name, named, kind);
+  const named = Object.hasOwn(builtIn, kind) ? builtIn[kind] : undefined;
+  if (named !== undefined) return findBuiltInScenario(name, named, kind);
   let bytes: Uint8Array;
   try {
     bytes = io.read(file);
   } catch (error) {
-    return fail(`${file}: ${reasonOf(error)}\nexpected the path of a scenario file, or scene:<id>`);
+    return fail(`${file}: ${describeReadError(error)}\nexpected the path of a scenario file, or scene:<id>`);
   }
   const read = parseScenarioFile(bytes);
-  if (!read.ok) return fail(linesOf(file, read.error));
+  if (!read.ok) return fail(formatScenarioProblems(file, read.error));
   const { scenario, warnings } = read.value;
   if (warnings.length > 0) {
-    const lines = linesOf(file, warnings);
+    const lines = formatScenarioProblems(file, warnings);
     if (strict) return fail(lines);
     io.err(`${lines.replace(/^/gm, 'warning: ')}\n`);
   }
@@ -45,19 +45,19 @@ export async function readScenario(
 }
 
 /** One of the scenarios of a kind that FILE can name. */
-function readyScenario(
+function findBuiltInScenario(
   name: string,
-  ready: { readonly [name: string]: Scenario },
+  builtIn: { readonly [name: string]: Scenario },
   kind: string,
 ): Result<Scenario, string> {
-  const scenario = Object.hasOwn(ready, name) ? ready[name] : undefined;
+  const scenario = Object.hasOwn(builtIn, name) ? builtIn[name] : undefined;
   return scenario === undefined
-    ? fail(`there is no ${kind} "${name}": expected ${kind}:${Object.keys(ready).join(`, ${kind}:`)}`)
+    ? fail(`there is no ${kind} "${name}": expected ${kind}:${Object.keys(builtIn).join(`, ${kind}:`)}`)
     : ok(scenario);
 }
 
 /** Why a file cannot be read, in a few words. */
-export function reasonOf(error: unknown): string {
+export function describeReadError(error: unknown): string {
   const code = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
   if (code === 'ENOENT') return 'there is no such file';
   if (code === 'EFBIG') return 'this file is too large: the limit is 8 MB';
@@ -68,11 +68,11 @@ export function reasonOf(error: unknown): string {
 }
 
 /** One line a problem, the file and the place in it first, as editors and terminals know it. */
-export function linesOf(file: string, problems: readonly ScenarioProblem[]): string {
+export function formatScenarioProblems(file: string, problems: readonly ScenarioProblem[]): string {
   return problems
     .map(({ line, column, ...problem }) => {
-      const place = line === undefined ? file : `${file}:${line}:${column}`;
-      return `${place}: ${formatScenarioProblem(problem)}`;
+      const location = line === undefined ? file : `${file}:${line}:${column}`;
+      return `${location}: ${formatScenarioProblem(problem)}`;
     })
     .join('\n');
 }

@@ -24,7 +24,7 @@ function messageFields(envelope: ClusterEnvelope): string {
 }
 
 /** Every server with the names of the paper, every client, and the messages in flight, as `--state` prints them. */
-export function stateText(scenario: Scenario, world: World): string {
+export function formatClusterState(scenario: Scenario, world: World): string {
   const hosts = world.hosts.flatMap((host) => [
     ...serverLines(scenario, host),
     ...processLines(scenario, host),
@@ -45,8 +45,8 @@ export function stateText(scenario: Scenario, world: World): string {
 function headLine(scenario: Scenario, { address, up, paused }: ClusterHost, role: string): string {
   const name = formatAddress(address);
   const label = getHostLabel(scenario, address);
-  const standing = up ? `${role}${paused ? ' (paused)' : ''}` : 'down';
-  return `${name}${label === name ? '' : ` "${label}"`} ${standing}`;
+  const status = up ? `${role}${paused ? ' (paused)' : ''}` : 'down';
+  return `${name}${label === name ? '' : ` "${label}"`} ${status}`;
 }
 
 /** What a process of a small protocol remembers, in the words of the page. */
@@ -92,13 +92,15 @@ function snapshotLines({ snapshot }: Server): string[] {
 /** What each client was told, and what it still waits for. */
 function clientLines({ address, state }: ClusterHost): string[] {
   if (state.kind !== 'client') return [];
-  const told = state.finished.toArray().map(({ request, operation, outcome, result, finishedAtUs }) => {
+  const answered = state.finished.toArray().map(({ request, operation, outcome, result, finishedAtUs }) => {
     const value = result === null ? '' : ` ${JSON.stringify(result.ok ? result.value : result.error)}`;
     return `  ${request}: ${formatOperation(operation)}, ${outcome}${value} at ${formatMs(finishedAtUs)} ms`;
   });
   const waiting = [...state.pending, ...state.queued.map(({ request, order }) => ({ request, ...order }))];
-  const asked = waiting.map(({ request, operation }) => `  ${request}: ${formatOperation(operation)}, no answer yet`);
-  return told.length + asked.length === 0 ? [] : [formatAddress(address), ...told, ...asked];
+  const unanswered = waiting.map(
+    ({ request, operation }) => `  ${request}: ${formatOperation(operation)}, no answer yet`,
+  );
+  return answered.length + unanswered.length === 0 ? [] : [formatAddress(address), ...answered, ...unanswered];
 }
 
 function durableText({ currentTerm, votedFor }: Durable): string {
@@ -109,7 +111,7 @@ function durableText({ currentTerm, votedFor }: Durable): string {
 function logText({ log }: Durable): string {
   const entries = log
     .toArray()
-    .map(({ term, command }, place) => `${log.baseIndex + place + 1}:${term} ${formatCommand(command)}`);
+    .map(({ term, command }, offset) => `${log.baseIndex + offset + 1}:${term} ${formatCommand(command)}`);
   return entries.length === 0 ? '(empty)' : entries.join(' | ');
 }
 

@@ -1,4 +1,4 @@
-import type { Io } from './io.ts';
+import type { CliIo } from './io.ts';
 
 export interface OutputStream {
   readonly isTTY?: boolean;
@@ -21,7 +21,7 @@ export function createTerminal(
   stdout: OutputStream,
   stderr: OutputStream,
   now: () => number,
-): Pick<Io, 'out' | 'err' | 'progress'> & { readonly clearProgress: () => void } {
+): Pick<CliIo, 'out' | 'err' | 'progress'> & { readonly clearProgress: () => void } {
   let isProgressShown = false;
   let nextProgressMs = PROGRESS_DELAY_MS;
   const clearProgress = (): void => {

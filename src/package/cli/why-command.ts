@@ -20,8 +20,8 @@ import { answerWhyNotQuestion, createQuestionForLogIndex, type WhyNotQuestion } 
 import { whyNot as words } from '../../texts/en/questions.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { createTextFormatters } from '../../texts/formatters.ts';
-import { Exit, type Io, showRunProgress } from './io.ts';
-import { DEFAULT_UNTIL_US, fileIn, readTime, type Verb } from './verb.ts';
+import { type CliIo, ExitCode, showRunProgress } from './io.ts';
+import { DEFAULT_UNTIL_US, getFileArgument, parseTimeOption, type Subcommand } from './subcommand.ts';
 
 const speech = createTextFormatters(texts);
 
@@ -32,12 +32,12 @@ interface WhyArguments {
   readonly json: boolean;
 }
 
-export const why: Verb = {
+export const whySubcommand: Subcommand = {
   name: 'why',
   help: `raftlight why FILE --at 2s             says why no server leads at this time, and what would help
     --about S1       asks why this server does not lead; C1 asks for its answer, 3 for the entry at index 3
     --json           prints one JSON object instead of text`,
-  read: (argv) => {
+  parse: (argv) => {
     const { values, positionals } = parseArgs({
       args: argv,
       options: {
@@ -48,16 +48,16 @@ export const why: Verb = {
       },
       allowPositionals: true,
     });
-    const file = fileIn(positionals);
-    const atUs = readTime('--at', values.at, DEFAULT_UNTIL_US);
+    const file = getFileArgument(positionals);
+    const atUs = parseTimeOption('--at', values.at, DEFAULT_UNTIL_US);
     const { about = null, json = false, strict = false } = values;
     const args = { atUs, about, json };
-    return { file, strict, carryOut: (io, scenario) => whyCommand(scenario, args, io) };
+    return { file, strict, execute: (io, scenario) => executeWhy(scenario, args, io) };
   },
 };
 
 /** `why`: why nobody leads at a moment, or why a server does not, an entry is not committed, or a client has no answer. */
-function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
+function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode {
   const spec = scenarioToSpec(scenario);
   const run = openClusterRun(spec);
   const commitments = CommitHistory.of(run.world());
@@ -67,10 +67,10 @@ function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
   }
   const world = run.world();
   const name = (address: number): string => getHostLabel(scenario, address);
-  const question = questionAbout(args.about, world, name);
+  const question = parseQuestion(args.about, world, name);
   if (!question.ok) {
     io.err(`--about: ${question.error}\n`);
-    return Exit.badInput;
+    return ExitCode.badInput;
   }
   const answer = answerWhyNotQuestion(spec, world, question.value);
   const outlook = new WhyNotForecast(spec, world, question.value);
@@ -91,46 +91,48 @@ function whyCommand(scenario: Scenario, args: WhyArguments, io: Io): Exit {
         text: speech.repairText(actions, name),
         actions: actions.map((action) => scheduledActionToJson({ place: { atUs: world.nowUs }, action })),
       }));
-  const conditions = answer.conditions.map((condition) => toldOf(condition, name));
+  const conditions = answer.conditions.map((condition) => describeCondition(condition, name));
   if (args.json) {
     const { causes, waiting } = outlook;
     const found = { answer: sentence, cause: causes[0] ?? null, causes, waiting, repairs, conditions };
     io.out(`${JSON.stringify({ step: world.step, atUs: world.nowUs, ...found }, null, 2)}\n`);
-    return Exit.ok;
+    return ExitCode.ok;
   }
   const help = isOpen ? getRepairsHeadingKey(outlook) : null;
   const lines = [
     sentence,
     ...(help === null ? [] : [words.outlook[help], ...repairs.map(({ text }) => `  ${text}`)]),
-    ...(args.about === null || conditions.length === 0 ? [] : [`${words.conditions}:`, ...linesOf(conditions)]),
+    ...(args.about === null || conditions.length === 0
+      ? []
+      : [`${words.conditions}:`, ...formatConditions(conditions)]),
   ];
   io.out(`${lines.join('\n')}\n`);
-  return Exit.ok;
+  return ExitCode.ok;
 }
 
 /** A condition as the page lists it. */
-interface ToldCondition {
+interface DescribedCondition {
   readonly state: ReturnType<typeof getConditionDisplayState>;
   readonly text: string;
-  readonly parts: readonly ToldCondition[];
+  readonly parts: readonly DescribedCondition[];
 }
 
-function toldOf(condition: WhyNotCondition, name: (address: number) => string): ToldCondition {
+function describeCondition(condition: WhyNotCondition, name: (address: number) => string): DescribedCondition {
   const { claim, holds } = condition;
   const chosen = getServersNeededForMajority(condition);
   const enough = chosen.length === 0 ? '' : ` ${words.enough(speech.namesText(chosen, name))}`;
-  const parts = getVisibleSubconditions(condition).map((part) => toldOf(part, name));
+  const parts = getVisibleSubconditions(condition).map((part) => describeCondition(part, name));
   return { state: getConditionDisplayState(condition), text: speech.claimText(claim, holds, name) + enough, parts };
 }
 
-function linesOf(conditions: readonly ToldCondition[]): string[] {
+function formatConditions(conditions: readonly DescribedCondition[]): string[] {
   return conditions
-    .flatMap(({ state, text, parts }) => [`${words[state]} ${text}`, ...linesOf(parts)])
+    .flatMap(({ state, text, parts }) => [`${words[state]} ${text}`, ...formatConditions(parts)])
     .map((line) => `  ${line}`);
 }
 
 /** Whom or what `--about` names: a server or client by name or label, or the index of an entry. */
-function questionAbout(
+function parseQuestion(
   about: string | null,
   world: World,
   name: (address: number) => string,

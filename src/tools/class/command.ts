@@ -4,9 +4,9 @@ import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { parseArgs } from 'node:util';
 import { listen } from '../../package/cli/http.ts';
-import { Exit, type Io } from '../../package/cli/io.ts';
-import { linkOf, openInBrowser, USUAL_PORT } from '../../package/cli/page.ts';
-import { fileIn, Misuse, readPort, type Verb } from '../../package/cli/verb.ts';
+import { type CliIo, ExitCode } from '../../package/cli/io.ts';
+import { buildScenarioHash, DEFAULT_PORT, openInBrowser } from '../../package/cli/page.ts';
+import { getFileArgument, parsePortOption, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import { formatSceneLink } from '../../run/scenario/scene-link.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { Classes } from './command/classes.ts';
@@ -29,7 +29,7 @@ interface ClassArguments {
   readonly opens: boolean;
 }
 
-export const theClass: Verb = {
+export const theClass: Subcommand = {
   name: 'class',
   help: `raftlight class [FILE]                 opens the page, and lets a class answer on its phones
     --port N         phones reach this port of your machine; without it, ${PHONES_PORT}
@@ -40,7 +40,7 @@ export const theClass: Verb = {
     --page FOLDER    the built page; in a copy of the project, dist
     --no-open        says where the page is and opens nothing
     With RAFTLIGHT_PASSWORD in the environment, lecturers on other machines get the page at /lecture/.`,
-  read: (argv) => {
+  parse: (argv) => {
     const text = { type: 'string' } as const;
     const flag = { type: 'boolean' } as const;
     const { values, positionals } = parseArgs({
@@ -58,25 +58,25 @@ export const theClass: Verb = {
       allowPositionals: true,
     });
     const { host = EVERY_NETWORK } = values;
-    if (isIP(host) === 0) throw new Misuse(`--host: expected an address such as 192.168.1.20, found "${host}"`);
+    if (isIP(host) === 0) throw new UsageError(`--host: expected an address such as 192.168.1.20, found "${host}"`);
     const args: ClassArguments = {
       host,
-      port: readPort('--port', values.port) ?? PHONES_PORT,
-      pagePort: readPort('--page-port', values['page-port']),
+      port: parsePortOption('--port', values.port) ?? PHONES_PORT,
+      pagePort: parsePortOption('--page-port', values['page-port']),
       address: readAddress('--address', values.address)?.replace(/\/?$/, '/') ?? null,
       home: readAddress('--home', values.home),
       folder: values.page ?? null,
       opens: values['no-open'] !== true,
     };
-    if (positionals.length === 0) return { file: null, carryOut: (io) => serveClasses(args, null, io) };
+    if (positionals.length === 0) return { file: null, execute: (io) => serveClasses(args, null, io) };
     const strict = values.strict === true;
-    return { file: fileIn(positionals), strict, carryOut: (io, scenario) => serveClasses(args, scenario, io) };
+    return { file: getFileArgument(positionals), strict, execute: (io, scenario) => serveClasses(args, scenario, io) };
   },
 };
 
 function readAddress(option: string, text: string | undefined): string | null {
   if (text === undefined || /^https?:\/\/[^?#\s]+$/.test(text)) return text ?? null;
-  throw new Misuse(`${option}: expected an address such as https://example.org/raft/, found "${text}"`);
+  throw new UsageError(`${option}: expected an address such as https://example.org/raft/, found "${text}"`);
 }
 
 /** Networks that exist only inside this computer, or lead out of the lecture room. */
@@ -111,11 +111,11 @@ export function greetingOf(
   ].join('\n');
 }
 
-async function serveClasses(args: ClassArguments, scenario: Scenario | null, io: Io): Promise<Exit> {
+async function serveClasses(args: ClassArguments, scenario: Scenario | null, io: CliIo): Promise<ExitCode> {
   const { host, pagePort, address } = args;
-  const refuse = (sentence: string): Exit => {
+  const refuse = (sentence: string): ExitCode => {
     io.err(`${sentence}\n`);
-    return Exit.badInput;
+    return ExitCode.badInput;
   };
   const folder = args.folder ?? io.pageFolder ?? 'dist';
   if (!existsSync(`${folder}/assets`)) {
@@ -127,7 +127,7 @@ async function serveClasses(args: ClassArguments, scenario: Scenario | null, io:
   }
   const view = { panels: ['class'] };
   const first = formatSceneLink({ scene: 'first-election', variant: null, position: null, view });
-  const hash = scenario === null ? first : await linkOf(scenario, view);
+  const hash = scenario === null ? first : await buildScenarioHash(scenario, view);
   const classes = new Classes(Date.now, args.home);
   // A laptop changes its network between the office and the lecture room, so they are looked up each time.
   const addresses = (): string[] => (address === null ? addressesOf(host, port ?? 0) : [address]);
@@ -137,7 +137,7 @@ async function serveClasses(args: ClassArguments, scenario: Scenario | null, io:
   const port = await listen(phones, args.port, false, host);
   if (port === null)
     return refuse(`--port: ${host} cannot listen on port ${args.port}; expected another port or --host`);
-  const ownPort = await listen(own, pagePort ?? USUAL_PORT, pagePort === null);
+  const ownPort = await listen(own, pagePort ?? DEFAULT_PORT, pagePort === null);
   if (ownPort === null) {
     phones.close();
     return refuse(`--page-port: the port ${pagePort} is in use or not allowed; expected another one`);
@@ -147,5 +147,5 @@ async function serveClasses(args: ClassArguments, scenario: Scenario | null, io:
   if (args.opens) openInBrowser(page);
   setInterval(() => classes.forgetUnused(), TIDY_EVERY_MS).unref();
   await new Promise((resolve) => phones.on('close', resolve));
-  return Exit.ok;
+  return ExitCode.ok;
 }

@@ -1,4 +1,4 @@
-import { Exit, type Io } from '../../package/cli/io.ts';
+import { type CliIo, ExitCode } from '../../package/cli/io.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { byUrgency, type ClusterResult, type Counted, type Kind, tally } from './model/own-raft/findings.ts';
@@ -11,23 +11,23 @@ type Wanted = { readonly files: readonly string[] } & Readonly<Record<'json' | '
 const { ownRaft: words } = texts;
 
 /** Checks traces of somebody's own Raft. For other files it gives a way to read them again, also from a pipe. */
-export async function checkIfTrace({ files, json, markdown, neutral }: Wanted, io: Io): Promise<Exit | Io> {
+export async function checkIfTrace({ files, json, markdown, neutral }: Wanted, io: CliIo): Promise<ExitCode | CliIo> {
   const sources = files.map(
-    (path) => new TraceSource(path === '-' ? 'standard input' : shortName(path), io.parts(path)),
+    (path) => new TraceSource(path === '-' ? 'standard input' : shortName(path), io.readChunks(path)),
   );
   const others: TraceSource[] = [];
   for (const source of sources) if (!(await source.begin())) others.push(source);
   const unread = new Map(files.map((path, nth) => [path, sources[nth]?.allParts()]));
-  if (others.length === sources.length) return { ...io, parts: (path) => unread.get(path) ?? io.parts(path) };
+  if (others.length === sources.length) return { ...io, readChunks: (path) => unread.get(path) ?? io.readChunks(path) };
   for (const { name } of others) io.err(`${fillTemplate(words.noTrace, { file: name })}\n`);
-  if (others.length > 0) return Exit.badInput;
+  if (others.length > 0) return ExitCode.badInput;
   const found = await checkTraces(sources);
   const clusters = neutral ? found.map((one) => ({ ...one, names: one.names.map((_, nth) => `${nth + 1}`) })) : found;
   for (const { name, error } of sources) if (error !== null) io.err(`${fillTemplate(words.cutOff, { file: name })}\n`);
   const lines = linesOf(clusters, !neutral).map((line) => (markdown ? '    ' : '') + line.replace(/\p{Cc}/gu, ' '));
   io.out(`${json ? JSON.stringify(asJson(clusters), null, 2) : lines.join('\n')}\n`);
-  if (clusters.some(({ dangers }) => dangers.length > 0)) return Exit.unsafe;
-  return clusters.every(({ isJudged }) => isJudged) ? Exit.ok : Exit.badInput;
+  if (clusters.some(({ dangers }) => dangers.length > 0)) return ExitCode.unsafe;
+  return clusters.every(({ isJudged }) => isJudged) ? ExitCode.ok : ExitCode.badInput;
 }
 
 /** What matters most comes last, where the output of a test ends. */

@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { Exit, type Io } from '../../package/cli/io.ts';
-import { linesOf, reasonOf } from '../../package/cli/source.ts';
-import { Misuse, type Verb } from '../../package/cli/verb.ts';
+import { type CliIo, ExitCode } from '../../package/cli/io.ts';
+import { describeReadError, formatScenarioProblems } from '../../package/cli/source.ts';
+import { type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import { parseLenientJsonFile } from '../../run/scenario/json-text.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { fillTemplate } from '../../texts/text.ts';
@@ -26,14 +26,14 @@ interface LogsArguments {
   readonly format: string | null;
 }
 
-export const logs: Verb = {
+export const logs: Subcommand = {
   name: 'logs',
   help: `raftlight logs FILE...                 tells from the logs of a real cluster why it had no leader, and what else happened
     --markdown       writes the report for a ticket or a wiki
     --json           prints one JSON object instead of text
     --neutral        replaces the names, addresses and ids of servers
     --format FORMAT  also reads lines of your own program, which the file FORMAT describes`,
-  read: (argv) => {
+  parse: (argv) => {
     const { values, positionals: files } = parseArgs({
       args: argv,
       options: {
@@ -45,21 +45,21 @@ export const logs: Verb = {
       allowPositionals: true,
     });
     if (files.length === 0)
-      throw new Misuse('FILE is missing: expected the paths of logs, or - for the standard input');
+      throw new UsageError('FILE is missing: expected the paths of logs, or - for the standard input');
     const { json = false, markdown = false, neutral = false, format = null } = values;
-    return { file: null, carryOut: (io) => logsCommand({ files, json, markdown, neutral, format }, io) };
+    return { file: null, execute: (io) => logsCommand({ files, json, markdown, neutral, format }, io) };
   },
 };
 
 /** `logs`: tells from the logs of a real cluster what happened to it. */
-async function logsCommand(args: LogsArguments, given: Io): Promise<Exit> {
+async function logsCommand(args: LogsArguments, given: CliIo): Promise<ExitCode> {
   const io = args.format === null ? await checkIfTrace(args, given) : given;
   if (typeof io === 'number') return io;
   const format = args.format === null ? ok(null) : readFormat(args.format, io);
   const read = format.ok ? await readLogs(args.files, format.value, io) : format;
   if (!read.ok) {
     io.err(`${read.error}\n`);
-    return Exit.badInput;
+    return ExitCode.badInput;
   }
   const unknown = read.value.files.filter(({ telling }) => telling === 0);
   for (const { name, lines } of unknown) {
@@ -69,30 +69,32 @@ async function logsCommand(args: LogsArguments, given: Io): Promise<Exit> {
     const { describe, noneFits } = texts.logFormat;
     io.err(`${args.format === null ? describe : fillTemplate(noneFits, { format: args.format })}\n`);
   }
-  if (unknown.length === read.value.files.length) return Exit.badInput;
+  if (unknown.length === read.value.files.length) return ExitCode.badInput;
   io.progress?.('Looking for what happened');
   const report = investigate(args.neutral ? neutral(read.value) : read.value);
   const text = reportText(report, texts);
   if (args.json) io.out(`${JSON.stringify(asJson(report, text), null, 2)}\n`);
   else io.out((args.markdown ? markdownReport : plainReport)(text, report.files));
-  return report.safety.violations.length > 0 ? Exit.unsafe : Exit.ok;
+  return report.safety.violations.length > 0 ? ExitCode.unsafe : ExitCode.ok;
 }
 
-function readFormat(path: string, io: Io): Result<LogFormat, string> {
+function readFormat(path: string, io: CliIo): Result<LogFormat, string> {
   let bytes: Uint8Array;
   try {
     bytes = io.read(path);
   } catch (error) {
-    return fail(`${path}: ${reasonOf(error)}\nexpected the path of a file that describes the lines of your logs`);
+    return fail(
+      `${path}: ${describeReadError(error)}\nexpected the path of a file that describes the lines of your logs`,
+    );
   }
   const read = parseLenientJsonFile(bytes, (json) => readFormatJson(json, texts));
-  return read.ok ? read : fail(linesOf(path, read.error));
+  return read.ok ? read : fail(formatScenarioProblems(path, read.error));
 }
 
 async function readLogs(
   paths: readonly string[],
   format: LogFormat | null,
-  io: Io,
+  io: CliIo,
 ): Promise<Result<Recording, string>> {
   const reader = new LogReader(format);
   for (const path of paths) {
@@ -103,14 +105,15 @@ async function readLogs(
     });
     let isEmpty = true;
     try {
-      for await (const bytes of io.parts(path)) {
+      for await (const bytes of io.readChunks(path)) {
         file.push(bytes);
         isEmpty = false;
       }
     } catch (error) {
       // A compressed file that was copied while it was written ends too early. What came before is good.
-      if (isEmpty) return fail(`${path}: ${reasonOf(error)}\nexpected the path of a log, or - for the standard input`);
-      io.err(`${path}: only the first part could be read: ${reasonOf(error)}\n`);
+      if (isEmpty)
+        return fail(`${path}: ${describeReadError(error)}\nexpected the path of a log, or - for the standard input`);
+      io.err(`${path}: only the first part could be read: ${describeReadError(error)}\n`);
     }
     file.end();
   }

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { findClosestName } from '../../base/closest-name.ts';
-import { Exit, type Io, save, tell } from '../../package/cli/io.ts';
-import { fileIn, Misuse, type Verb } from '../../package/cli/verb.ts';
+import { type CliIo, ExitCode, printResult, writeOutputFile } from '../../package/cli/io.ts';
+import { getFileArgument, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import { figureToSvg } from '../../picture/figure/svg.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { en } from '../../texts/en/index.ts';
@@ -34,7 +34,7 @@ interface ExperimentArguments {
   readonly json: boolean;
 }
 
-export const experiment: Verb = {
+export const experiment: Subcommand = {
   name: 'experiment',
   help: `raftlight experiment FILE              plays thousands of runs, and says which election timeout suits the network
     --measure NAME   measures something else: newLeader, newLeaderHeard, splitVotes, firstLeader, firstSplitVotes,
@@ -49,7 +49,7 @@ export const experiment: Verb = {
     network: NETWORKS,
     figure: Object.fromEntries(FIGURE_NAMES.map((name) => [name, FIGURES[name].experiment.scenario])),
   },
-  read: (argv) => {
+  parse: (argv) => {
     const { values, positionals } = parseArgs({
       args: argv,
       options: {
@@ -63,7 +63,7 @@ export const experiment: Verb = {
       },
       allowPositionals: true,
     });
-    const file = fileIn(positionals);
+    const file = getFileArgument(positionals);
     const { csv = null, out = null, json = false, strict = false } = values;
     const args = {
       measure: values.measure === undefined ? null : readMeasure(values.measure),
@@ -74,8 +74,8 @@ export const experiment: Verb = {
       out,
       json,
     };
-    if (csv === '-' && out === '-') throw new Misuse('only one of --csv and -o can be -, the standard output');
-    return { file, strict, carryOut: (io, scenario) => experimentCommand(scenario, args, io) };
+    if (csv === '-' && out === '-') throw new UsageError('only one of --csv and -o can be -, the standard output');
+    return { file, strict, execute: (io, scenario) => experimentCommand(scenario, args, io) };
   },
 };
 
@@ -84,17 +84,19 @@ function readMeasure(name: string): MeasureName {
   if (known !== undefined) return known;
   const near = findClosestName(name, MEASURE_NAMES);
   const meant = near === null ? '' : `; did you mean "${near}"?`;
-  throw new Misuse(`--measure: expected one of ${MEASURE_NAMES.join(', ')}, found "${name}"${meant}`);
+  throw new UsageError(`--measure: expected one of ${MEASURE_NAMES.join(', ')}, found "${name}"${meant}`);
 }
 
 /** Two settings make a picture; a third one would need more of them. */
 const MOST_VARIED = 2;
 
 function readVaried(written: readonly string[]): readonly Varied[] {
-  if (written.length > MOST_VARIED) throw new Misuse(`--vary: at most ${MOST_VARIED} settings can be varied together`);
+  if (written.length > MOST_VARIED)
+    throw new UsageError(`--vary: at most ${MOST_VARIED} settings can be varied together`);
   return written.map((text) => {
     const [, setting = '', values = ''] = /^\s*([^=]*?)\s*=(.*)$/s.exec(text) ?? [];
-    if (setting === '') throw new Misuse(`--vary: expected NAME=VALUES, such as timeoutMs=50,100,200, found "${text}"`);
+    if (setting === '')
+      throw new UsageError(`--vary: expected NAME=VALUES, such as timeoutMs=50,100,200, found "${text}"`);
     return { setting, values: readValues(values) };
   });
 }
@@ -102,30 +104,31 @@ function readVaried(written: readonly string[]): readonly Varied[] {
 function readRuns(written: string): number {
   const runs = Number(written.replaceAll(',', ''));
   if (Number.isInteger(runs) && runs >= 1 && runs <= MOST_RUNS) return runs;
-  throw new Misuse(`--runs: expected a whole number from 1 to ${MOST_RUNS}, found "${written}"`);
+  throw new UsageError(`--runs: expected a whole number from 1 to ${MOST_RUNS}, found "${written}"`);
 }
 
 /** `experiment`: plays thousands of runs and tells what they measure. */
-function experimentCommand(scenario: Scenario, args: ExperimentArguments, io: Io): Exit {
+function experimentCommand(scenario: Scenario, args: ExperimentArguments, io: CliIo): ExitCode {
   const figure: PublishedFigure | null = args.figure === null ? null : FIGURES[args.figure];
   const asksTimeout = figure === null && args.measure === null && args.vary === null;
   const experiment = experimentOf(scenario, args, figure, asksTimeout);
   const combinations = combinationsOf(experiment);
   if (!combinations.ok) {
     io.err(`${experimentProblemText(combinations.error, en)}\n`);
-    return Exit.badInput;
+    return ExitCode.badInput;
   }
   const numbers = playAll(experiment, combinations.value, io);
   const summaries = numbers.map(summaryOf);
   const advice = asksTimeout ? adviceIn(experiment, summaries) : null;
   const saved = savedByPreVote(experiment, combinations.value, numbers);
   const { csv, out, json } = args;
-  if (csv !== null && !save(csvOf(experiment, combinations.value, numbers), csv, io)) return Exit.badInput;
+  if (csv !== null && !writeOutputFile(csvOf(experiment, combinations.value, numbers), csv, io))
+    return ExitCode.badInput;
   const isAsPublished = figure !== null && args.vary === null && args.measure === null;
   const published = isAsPublished ? figure.published : undefined;
   const plot = (): string =>
     figureToSvg(plotFigure(experimentPlot({ experiment, numbers, published, advice }, en), SIZE), 'light');
-  if (out !== null && !save(plot(), out, io)) return Exit.badInput;
+  if (out !== null && !writeOutputFile(plot(), out, io)) return ExitCode.badInput;
   const head = [
     ...(saved === null ? [] : [...savedText(saved, en), '']),
     ...headLines(experiment, args.figure, advice),
@@ -133,8 +136,8 @@ function experimentCommand(scenario: Scenario, args: ExperimentArguments, io: Io
   const told = json
     ? JSON.stringify(report(experiment, combinations.value, summaries, advice), null, 2)
     : [...head, ...tableOf(experiment, combinations.value, summaries)].join('\n');
-  tell(told, [csv, out], io);
-  return Exit.ok;
+  printResult(told, [csv, out], io);
+  return ExitCode.ok;
 }
 
 function experimentOf(
@@ -149,7 +152,11 @@ function experimentOf(
   return { ...base, measure: measure ?? base.measure, vary: vary ?? base.vary, runs: runs ?? base.runs };
 }
 
-function playAll({ measure, runs }: Experiment, combinations: readonly Combination[], io: Io): readonly Float64Array[] {
+function playAll(
+  { measure, runs }: Experiment,
+  combinations: readonly Combination[],
+  io: CliIo,
+): readonly Float64Array[] {
   const all = combinations.length * runs;
   const numbers = combinations.map((combination, place) => {
     const own = new Float64Array(runs);

@@ -1,7 +1,13 @@
 import { parseArgs } from 'node:util';
 import { formatMs } from '../../base/time.ts';
-import { Exit, extendWithProgress, type Io, save } from '../../package/cli/io.ts';
-import { DEFAULT_UNTIL_US, fileIn, Misuse, readTime, type Verb } from '../../package/cli/verb.ts';
+import { type CliIo, ExitCode, extendWithProgress, writeOutputFile } from '../../package/cli/io.ts';
+import {
+  DEFAULT_UNTIL_US,
+  getFileArgument,
+  parseTimeOption,
+  type Subcommand,
+  UsageError,
+} from '../../package/cli/subcommand.ts';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import {
   type ExportFormatName,
@@ -23,7 +29,7 @@ interface PictureArguments extends PictureLook {
   readonly fromUs: number | null;
 }
 
-export const picture: Verb = {
+export const picture: Subcommand = {
   name: 'picture',
   help: `raftlight picture FILE --at 2s -o OUT  draws a moment as SVG (.svg) or TikZ (.tex), or lists messages as Mermaid (.mmd)
                                        or Markdown (.md): the ending of OUT chooses
@@ -31,7 +37,7 @@ export const picture: Verb = {
     --from 1.5s      where diagrams and messages begin; without it, half a second earlier
     --theme dark     draws an SVG in light colours on a dark ground
     --language TAG   writes the words in a language of the page, such as zh-Hans`,
-  read: (argv) => {
+  parse: (argv) => {
     const { values, positionals } = parseArgs({
       args: argv,
       options: {
@@ -45,17 +51,17 @@ export const picture: Verb = {
       },
       allowPositionals: true,
     });
-    const file = fileIn(positionals);
-    const atUs = readTime('--at', values.at, DEFAULT_UNTIL_US);
-    const fromUs = readTime('--from', values.from, null);
-    if (fromUs !== null && fromUs >= atUs) throw new Misuse('--from: expected a time before that of --at');
+    const file = getFileArgument(positionals);
+    const atUs = parseTimeOption('--at', values.at, DEFAULT_UNTIL_US);
+    const fromUs = parseTimeOption('--from', values.from, null);
+    if (fromUs !== null && fromUs >= atUs) throw new UsageError('--from: expected a time before that of --at');
     const args = { atUs, fromUs, ...readLook(values) };
-    return { file, strict: values.strict === true, carryOut: (io, scenario) => pictureCommand(scenario, args, io) };
+    return { file, strict: values.strict === true, execute: (io, scenario) => pictureCommand(scenario, args, io) };
   },
 };
 
 /** `picture`: draws a moment of a run, with the same bytes as the page. */
-async function pictureCommand(scenario: Scenario, args: PictureArguments, io: Io): Promise<Exit> {
+async function pictureCommand(scenario: Scenario, args: PictureArguments, io: CliIo): Promise<ExitCode> {
   const { atUs, theme, language, format, out } = args;
   const isLesson = scenario.lesson !== undefined;
   const view = args.view ?? (isLesson ? 'cluster' : 'logs');
@@ -63,7 +69,7 @@ async function pictureCommand(scenario: Scenario, args: PictureArguments, io: Io
   extendWithProgress(timeline, { atUs }, io);
   if (timeline.isFull) {
     io.err(`--at: the run has become too large at ${formatMs(timeline.endUs)} ms; expected an earlier time\n`);
-    return Exit.badInput;
+    return ExitCode.badInput;
   }
   await (isLesson ? loadLessonTexts(language) : loadMessages(language));
   const moment = { step: timeline.steps, atUs };
@@ -74,7 +80,7 @@ async function pictureCommand(scenario: Scenario, args: PictureArguments, io: Io
     args.fromUs ?? getSpanStartUs(atUs),
     getMessages(language),
   );
-  return save(FIGURE_EXPORTERS[format](subject, { view, theme }), out, io) ? Exit.ok : Exit.badInput;
+  return writeOutputFile(FIGURE_EXPORTERS[format](subject, { view, theme }), out, io) ? ExitCode.ok : ExitCode.badInput;
 }
 
 /** What a picture shows, how it looks, and where it goes. */
@@ -98,14 +104,14 @@ interface WrittenLook {
 /** Reads the options of `picture` that are not about time. */
 function readLook({ view, theme = 'light', language: tag = 'en', out = '-' }: WrittenLook): PictureLook {
   if (view !== undefined && !isIn(FIGURE_BUILDERS, view)) {
-    throw new Misuse(`--view: expected ${Object.keys(FIGURE_BUILDERS).join(', ')}, found "${view}"`);
+    throw new UsageError(`--view: expected ${Object.keys(FIGURE_BUILDERS).join(', ')}, found "${view}"`);
   }
-  if (theme !== 'light' && theme !== 'dark') throw new Misuse(`--theme: expected light or dark, found "${theme}"`);
+  if (theme !== 'light' && theme !== 'dark') throw new UsageError(`--theme: expected light or dark, found "${theme}"`);
   const language = matchLanguageTag(tag);
-  if (language === null) throw new Misuse(`--language: expected ${listLanguages().join(' or ')}, found "${tag}"`);
+  if (language === null) throw new UsageError(`--language: expected ${listLanguages().join(' or ')}, found "${tag}"`);
   const format = out === '-' ? 'svg' : out.slice(out.lastIndexOf('.') + 1).toLowerCase();
   if (!isIn(FIGURE_EXPORTERS, format)) {
-    throw new Misuse(
+    throw new UsageError(
       `-o: expected a name that ends with .svg, .tex, .mmd or .md, found "${out}"; the page also saves PNG, GIF and videos`,
     );
   }

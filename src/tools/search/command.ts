@@ -3,8 +3,8 @@ import { findClosestName } from '../../base/closest-name.ts';
 import { BROKEN_RULE_NAMES, type BrokenRuleName, preservesLiveness } from '../../engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
-import { Exit, type Io, save, showRunProgress, tell } from '../../package/cli/io.ts';
-import { fileIn, Misuse, readTime, type Verb } from '../../package/cli/verb.ts';
+import { type CliIo, ExitCode, printResult, showRunProgress, writeOutputFile } from '../../package/cli/io.ts';
+import { getFileArgument, parseTimeOption, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import { parseClaim } from '../../run/query/compile.ts';
 import { claimToSearchGoal, createGoalChecker, type SearchGoal } from '../../run/query/goal.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
@@ -51,7 +51,7 @@ interface SearchArguments {
   readonly json: boolean;
 }
 
-export const search: Verb = {
+export const search: Subcommand = {
   name: 'search',
   help: `raftlight search FILE                  looks for a run that breaks a safety rule, and makes it short
     --break NAME     breaks this rule of Raft on purpose
@@ -62,7 +62,7 @@ export const search: Verb = {
     --seed N         tries other random runs; without it, those that the page tries first
     -o OUT           saves the run as a scenario
     --json           prints one JSON object instead of text`,
-  read: (argv) => {
+  parse: (argv) => {
     const { values, positionals } = parseArgs({
       args: argv,
       options: {
@@ -78,27 +78,27 @@ export const search: Verb = {
       },
       allowPositionals: true,
     });
-    const file = fileIn(positionals);
+    const file = getFileArgument(positionals);
     const { seconds = DEFAULT_SECONDS, seed = String(FIRST_SEED), out = null, json = false, strict = false } = values;
     const args = {
       goal: readGoal(values.rule, values.property),
       breaking: values.break === undefined ? null : readBroken(values.break),
       seconds: readCount('--seconds', seconds, 99_999),
       seed: readCount('--seed', seed, MOST_SEEDS),
-      atUs: readTime('--at', values.at, null),
+      atUs: parseTimeOption('--at', values.at, null),
       out,
       json,
     };
-    return { file, strict, carryOut: (io, scenario) => searchCommand(scenario, args, io) };
+    return { file, strict, execute: (io, scenario) => searchCommand(scenario, args, io) };
   },
-  work: (task, report) => void searchInSlices(task as Parameters<StartWay>[0], SLICE_MS, report),
+  runInWorker: (task, report) => void searchInSlices(task as Parameters<StartWay>[0], SLICE_MS, report),
 };
 
 const MOST_SEEDS = 999;
 
 function readCount(option: string, text: string, most: number): number {
   if (/^[1-9]\d*$/.test(text) && Number(text) <= most) return Number(text);
-  throw new Misuse(`${option}: expected a whole number from 1 to ${most}, found "${text}"`);
+  throw new UsageError(`${option}: expected a whole number from 1 to ${most}, found "${text}"`);
 }
 
 function meant(name: string, names: readonly string[]): string {
@@ -109,38 +109,39 @@ function meant(name: string, names: readonly string[]): string {
 function readBroken(name: string): BrokenRuleName {
   const known = BROKEN_RULE_NAMES.find((other) => other === name);
   if (known !== undefined) return known;
-  throw new Misuse(`--break: there is no rule "${name}" to break; ${meant(name, BROKEN_RULE_NAMES)}`);
+  throw new UsageError(`--break: there is no rule "${name}" to break; ${meant(name, BROKEN_RULE_NAMES)}`);
 }
 
 function readGoal(name: string | undefined, property: string | undefined): SearchGoal {
   if (name === undefined) return property === undefined ? { kind: 'anyRule' } : readProperty(property);
-  if (property !== undefined) throw new Misuse('expected --rule or --property, found both');
+  if (property !== undefined) throw new UsageError('expected --rule or --property, found both');
   const names = Object.keys(INVARIANTS) as InvariantName[];
   const rule = names.find((other) => other === name || INVARIANTS[other].code === name);
   if (rule !== undefined) return { kind: 'rule', rule };
-  throw new Misuse(`--rule: there is no safety rule "${name}"; ${meant(name, names)}`);
+  throw new UsageError(`--rule: there is no safety rule "${name}"; ${meant(name, names)}`);
 }
 
 function readProperty(source: string): SearchGoal {
   const parsed = parseClaim(source);
-  if ('problem' in parsed) throw new Misuse(`--property: ${describeQueryError(parsed.problem, en)}`);
+  if ('problem' in parsed) throw new UsageError(`--property: ${describeQueryError(parsed.problem, en)}`);
   const goal = claimToSearchGoal(parsed.query);
-  if (goal === null) throw new Misuse('--property: no run that ends can break "eventually"; use always or sometimes');
+  if (goal === null)
+    throw new UsageError('--property: no run that ends can break "eventually"; use always or sometimes');
   return goal;
 }
 
 /** `search`: looks for a run that breaks a rule or a property, and tells how it goes. */
-async function searchCommand(scenario: Scenario, args: SearchArguments, io: Io): Promise<Exit> {
+async function searchCommand(scenario: Scenario, args: SearchArguments, io: CliIo): Promise<ExitCode> {
   const { goal, json, out } = args;
   const task = taskOf(scenario, args, io);
   if (task === null) {
     io.err(`${'source' in goal ? words.already[goal.kind] : ''}\n`);
-    return Exit.unsafe;
+    return ExitCode.unsafe;
   }
   if (task.breaking !== null && preservesLiveness(task.breaking)) {
     const reason = `${words.recovers} ${words.whyRecovers[task.breaking]}`;
     io.out(`${json ? JSON.stringify({ ...report({}, null), reason }, null, 2) : reason}\n`);
-    return Exit.ok;
+    return ExitCode.ok;
   }
   let firstText = null as string | null;
   const reports = await searchFor(task, args.seconds, io, (first) => {
@@ -151,11 +152,12 @@ async function searchCommand(scenario: Scenario, args: SearchArguments, io: Io):
   });
   const best = bestIn(reports);
   const found = best && printed(task, best, goal);
-  if (found !== null && out !== null && !save(formatScenario(found.scenario), out, io)) return Exit.badInput;
+  if (found !== null && out !== null && !writeOutputFile(formatScenario(found.scenario), out, io))
+    return ExitCode.badInput;
   const text = found === null ? noneText(task, goal, reports).join('\n') : runText(found);
-  if (json) tell(JSON.stringify(report(reports, found), null, 2), [out], io);
-  else tell(text === firstText && out !== '-' ? words.noFurtherHarm : text, [out], io);
-  return found === null ? Exit.ok : Exit.unsafe;
+  if (json) printResult(JSON.stringify(report(reports, found), null, 2), [out], io);
+  else printResult(text === firstText && out !== '-' ? words.noFurtherHarm : text, [out], io);
+  return found === null ? ExitCode.ok : ExitCode.unsafe;
 }
 
 function runText({ head, events, settings }: PrintedRun): string {
@@ -163,7 +165,7 @@ function runText({ head, events, settings }: PrintedRun): string {
 }
 
 /** Null if there is nothing to look for, as what is to be found is there already. */
-function taskOf(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArguments, io: Io): SearchTask | null {
+function taskOf(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArguments, io: CliIo): SearchTask | null {
   // Whoever says what to find, or from where on, means this run. Else the search may choose the settings that a rule needs.
   const mayChoose = atUs === null && (aim.kind === 'anyRule' || (aim.kind === 'rule' && !isHarmless(breaking)));
   if (breaking !== null && mayChoose) return { ...taskWithout(breaking, aim), seed };
@@ -182,11 +184,11 @@ function taskOf(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArgum
 function searchFor(
   task: SearchTask,
   seconds: number,
-  { beside, progress }: Io,
+  { spawnWorker, progress }: CliIo,
   onFirstViolation: (found: FoundScenario) => void,
 ): Promise<Reports> {
   const startWay: StartWay = (way, hear) =>
-    beside?.(search.name, way, (news) => hear(news as SearchReport)) ?? searchInSlices(way, SLICE_MS, hear);
+    spawnWorker?.(search.name, way, (news) => hear(news as SearchReport)) ?? searchInSlices(way, SLICE_MS, hear);
   let awaitsFirst = task.aim.kind === 'anyRule' && !isHarmless(task.breaking);
   return new Promise((resolve) => {
     const work = searchAllWays(task, startWay, (reports, isDone) => {

@@ -1,9 +1,9 @@
-import { command } from '../../../src/package/cli/command.ts';
-import type { Io } from '../../../src/package/cli/io.ts';
+import { runCommandLine } from '../../../src/package/cli/command.ts';
+import type { CliIo } from '../../../src/package/cli/io.ts';
 import { COMMANDS } from '../../../src/tools/commands.ts';
 
 /** A terminal and a disk in memory. */
-class Desk implements Io {
+class Desk implements CliIo {
   output = '';
   errors = '';
   readonly files = new Map<string, string>();
@@ -23,7 +23,7 @@ class Desk implements Io {
     if (text === undefined) throw Object.assign(new Error(path), { code: 'ENOENT' });
     return new TextEncoder().encode(text);
   }
-  async *parts(path: string): AsyncIterable<Uint8Array> {
+  async *readChunks(path: string): AsyncIterable<Uint8Array> {
     yield await Promise.resolve(this.read(path));
   }
 
@@ -51,7 +51,7 @@ export async function sim(
       typeof value === 'string' ? value : JSON.stringify({ raftlight: 1, servers: 3, ...(value as object) }),
     );
   }
-  const exit = await command(
+  const exit = await runCommandLine(
     typeof line === 'string' ? line.split(' ').filter((word) => word !== '') : line,
     desk,
     COMMANDS,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { command } from '../../../src/package/cli/command.ts';
-import type { Io } from '../../../src/package/cli/io.ts';
+import { runCommandLine } from '../../../src/package/cli/command.ts';
+import type { CliIo } from '../../../src/package/cli/io.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import { COMMANDS } from '../../../src/tools/commands.ts';
 import { reportText } from '../../../src/tools/diagnose/say/report.ts';
@@ -15,7 +15,7 @@ async function logs(line: string, files: Readonly<Record<string, string>> = {}) 
     if (text === undefined) throw Object.assign(new Error(path), { code: 'ENOENT' });
     return utf8(text);
   };
-  const io: Io = {
+  const io: CliIo = {
     out: (text) => {
       output += text;
     },
@@ -23,14 +23,14 @@ async function logs(line: string, files: Readonly<Record<string, string>> = {}) 
       errors += text;
     },
     read,
-    async *parts(path) {
+    async *readChunks(path) {
       // Parts end anywhere, also inside of a line.
       const bytes = await Promise.resolve(read(path));
       for (let at = 0; at < bytes.length; at += 1000) yield bytes.subarray(at, at + 1000);
     },
     open: () => ({ write: () => undefined, close: () => undefined }),
   };
-  const exit = await command(['logs', ...line.split(' ').filter((word) => word !== '')], io, COMMANDS);
+  const exit = await runCommandLine(['logs', ...line.split(' ').filter((word) => word !== '')], io, COMMANDS);
   return { exit, output, errors };
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { command } from '../../../../src/package/cli/command.ts';
+import { runCommandLine } from '../../../../src/package/cli/command.ts';
 import { Timeline } from '../../../../src/run/timeline/timeline.ts';
 import { en } from '../../../../src/texts/en/index.ts';
 import { COMMANDS } from '../../../../src/tools/commands.ts';
@@ -15,9 +15,9 @@ async function logs(content: string | Uint8Array, ...flags: string[]) {
     output += text;
   };
   const never = (): never => expect.unreachable();
-  const exit = await command(
+  const exit = await runCommandLine(
     ['logs', '-', ...flags],
-    { out, err: out, read: never, open: never, parts: () => partsOf(content) },
+    { out, err: out, read: never, open: never, readChunks: () => partsOf(content) },
     COMMANDS,
   );
   return { exit, output };
