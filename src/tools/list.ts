@@ -1,6 +1,6 @@
 import type { ToolPlugin } from '../page/state/tool.ts';
 import { theClass } from './class/tool.tsx';
-import { diagnose } from './diagnose/tool.tsx';
+import { diagnoseTool } from './diagnose/tool.tsx';
 import { experiment } from './experiment/tool.tsx';
 import { learn } from './learn/tool.tsx';
 import { lecture } from './lecture/tool.tsx';
@@ -12,7 +12,7 @@ import { search } from './search/tool.tsx';
 export const TOOLS: readonly ToolPlugin[] = [
   learn,
   practise,
-  diagnose,
+  diagnoseTool,
   experiment,
   search,
   lecture,

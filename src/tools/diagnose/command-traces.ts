@@ -1,76 +1,97 @@
 import { type CliIo, ExitCode } from '../../package/cli/io.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { fillTemplate } from '../../texts/text.ts';
-import { byUrgency, type ClusterResult, type Counted, type Kind, tally } from './model/own-raft/findings.ts';
-import { checkTraces, TraceSource } from './model/own-raft/read-trace.ts';
-import { shortName } from './model/read/file-lines.ts';
-import { clusterName, differenceText, mistakeText, verdictOf } from './say/own-raft.ts';
+import {
+  type ClusterTraceResult,
+  compareResultsBySeverity,
+  countDeviation,
+  type DeviationWithCount,
+  type RaftDeviationKind,
+} from './model/own-raft/findings.ts';
+import { checkTraces, TraceFileReader } from './model/own-raft/read-trace.ts';
+import { getShortLogFileName } from './model/read/file-lines.ts';
+import {
+  describeRaftDeviation,
+  describeTraceDefect,
+  formatTracedClusterName,
+  summarizeTraceResult,
+} from './say/own-raft.ts';
 
-type Wanted = { readonly files: readonly string[] } & Readonly<Record<'json' | 'markdown' | 'neutral', boolean>>;
+type TraceCheckOptions = { readonly files: readonly string[] } & Readonly<
+  Record<'json' | 'markdown' | 'neutral', boolean>
+>;
 
-const { ownRaft: words } = texts;
+const { ownRaft: messages } = texts;
 
 /** Checks traces of somebody's own Raft. For other files it gives a way to read them again, also from a pipe. */
-export async function checkIfTrace({ files, json, markdown, neutral }: Wanted, io: CliIo): Promise<ExitCode | CliIo> {
+export async function checkFilesIfTraces(
+  { files, json, markdown, neutral }: TraceCheckOptions,
+  io: CliIo,
+): Promise<ExitCode | CliIo> {
   const sources = files.map(
-    (path) => new TraceSource(path === '-' ? 'standard input' : shortName(path), io.readChunks(path)),
+    (path) => new TraceFileReader(path === '-' ? 'standard input' : getShortLogFileName(path), io.readChunks(path)),
   );
-  const others: TraceSource[] = [];
+  const others: TraceFileReader[] = [];
   for (const source of sources) if (!(await source.begin())) others.push(source);
   const unread = new Map(files.map((path, nth) => [path, sources[nth]?.allParts()]));
   if (others.length === sources.length) return { ...io, readChunks: (path) => unread.get(path) ?? io.readChunks(path) };
-  for (const { name } of others) io.err(`${fillTemplate(words.noTrace, { file: name })}\n`);
+  for (const { name } of others) io.err(`${fillTemplate(messages.noTrace, { file: name })}\n`);
   if (others.length > 0) return ExitCode.badInput;
   const found = await checkTraces(sources);
   const clusters = neutral ? found.map((one) => ({ ...one, names: one.names.map((_, nth) => `${nth + 1}`) })) : found;
-  for (const { name, error } of sources) if (error !== null) io.err(`${fillTemplate(words.cutOff, { file: name })}\n`);
-  const lines = linesOf(clusters, !neutral).map((line) => (markdown ? '    ' : '') + line.replace(/\p{Cc}/gu, ' '));
-  io.out(`${json ? JSON.stringify(asJson(clusters), null, 2) : lines.join('\n')}\n`);
+  for (const { name, error } of sources)
+    if (error !== null) io.err(`${fillTemplate(messages.cutOff, { file: name })}\n`);
+  const lines = formatReportLines(clusters, !neutral).map(
+    (line) => (markdown ? '    ' : '') + line.replace(/\p{Cc}/gu, ' '),
+  );
+  io.out(`${json ? JSON.stringify(toJsonReport(clusters), null, 2) : lines.join('\n')}\n`);
   if (clusters.some(({ dangers }) => dangers.length > 0)) return ExitCode.unsafe;
   return clusters.every(({ isJudged }) => isJudged) ? ExitCode.ok : ExitCode.badInput;
 }
 
 /** What matters most comes last, where the output of a test ends. */
-function linesOf(clusters: readonly ClusterResult[], quotes: boolean): string[] {
-  const [main] = clusters.toSorted(byUrgency);
+function formatReportLines(clusters: readonly ClusterTraceResult[], includesTraceText: boolean): string[] {
+  const [main] = clusters.toSorted(compareResultsBySeverity);
   if (main === undefined) return [];
   const [first] = main.dangers;
-  const name = (cluster: ClusterResult): string => clusterName(cluster, clusters.indexOf(cluster), texts);
+  const name = (cluster: ClusterTraceResult): string =>
+    formatTracedClusterName(cluster, clusters.indexOf(cluster), texts);
   const others = clusters.filter((one) => clusters.length > 1 && (one !== main || first === undefined));
-  const lines = others.map((cluster) => `${name(cluster)}: ${verdictOf(cluster, texts)}`);
+  const lines = others.map((cluster) => `${name(cluster)}: ${summarizeTraceResult(cluster, texts)}`);
   const sum = (what: 'outlived' | 'lines'): number => clusters.reduce((all, cluster) => all + cluster[what], 0);
-  if (sum('outlived') > 0) lines.push(fillTemplate(words.outlived, { count: sum('outlived') }));
-  const harmless = new Map<Kind, Counted>();
-  for (const one of clusters.flatMap((cluster) => cluster.harmless)) tally(harmless, one, one.count);
-  if (harmless.size > 0) lines.push(`${words.harmlessTitle}:`);
+  if (sum('outlived') > 0) lines.push(fillTemplate(messages.outlived, { count: sum('outlived') }));
+  const harmless = new Map<RaftDeviationKind, DeviationWithCount>();
+  for (const one of clusters.flatMap((cluster) => cluster.harmless)) countDeviation(harmless, one, one.count);
+  if (harmless.size > 0) lines.push(`${messages.harmlessTitle}:`);
   for (const one of harmless.values())
     lines.push(
-      `  ${fillTemplate(words.times, { ...one.place, count: one.count })}: ${differenceText(one, main, texts).did}`,
+      `  ${fillTemplate(messages.times, { ...one.place, count: one.count })}: ${describeRaftDeviation(one, main, texts).did}`,
     );
   if (lines.length > 0) lines.push('');
-  if (main.mistakes.length > 0) return [...lines, words.flawed, ...main.mistakes.map((one) => mistakeText(one, texts))];
-  if (first === undefined) return [...lines, fillTemplate(words.fine, { lines: sum('lines') })];
-  const { did, raft, rule, rows } = differenceText(first, main, texts);
-  lines.push(`${name(main)}: ${fillTemplate(words.first, { place: fillTemplate(words.line, first.place) })}`);
+  if (main.mistakes.length > 0)
+    return [...lines, messages.flawed, ...main.mistakes.map((one) => describeTraceDefect(one, texts))];
+  if (first === undefined) return [...lines, fillTemplate(messages.fine, { lines: sum('lines') })];
+  const { did, raft, rule, rows } = describeRaftDeviation(first, main, texts);
+  lines.push(`${name(main)}: ${fillTemplate(messages.first, { place: fillTemplate(messages.line, first.place) })}`);
   lines.push(`  ${did}`, `  ${raft}`, `  ${texts.ruleAndSource(rule)} (${rule}):`);
   for (const { label, value, inTrace } of rows)
-    lines.push(`    ${label.padEnd(34)}${value}${inTrace === null ? '' : `  (${inTrace} ${words.fromZero})`}`);
-  return [...lines, ...(quotes ? [`  ${first.place.text}`] : []), words.inPage];
+    lines.push(`    ${label.padEnd(34)}${value}${inTrace === null ? '' : `  (${inTrace} ${messages.fromZero})`}`);
+  return [...lines, ...(includesTraceText ? [`  ${first.place.text}`] : []), messages.inPage];
 }
 
-function asJson(results: readonly ClusterResult[]) {
+function toJsonReport(results: readonly ClusterTraceResult[]) {
   const clusters = results.map((cluster) => {
     const { name, names: servers, lines, outlived, isJudged } = cluster;
-    const told = (difference: Counted) => {
+    const differenceToJson = (difference: DeviationWithCount) => {
       const { kind, count, place, server } = difference;
-      const { rows, ...said } = differenceText(difference, cluster, texts);
+      const { rows, ...description } = describeRaftDeviation(difference, cluster, texts);
       const compared = Object.fromEntries(rows.map((row) => [row.name, row.value]));
-      return { file: place.file, line: place.line, server: servers[server - 1], kind, count, ...said, compared };
+      return { file: place.file, line: place.line, server: servers[server - 1], kind, count, ...description, compared };
     };
     const mistakes = cluster.mistakes.map(({ place, ...flaw }) => {
-      return { file: place.file, line: place.line, ...flaw, text: mistakeText({ place, ...flaw }, texts) };
+      return { file: place.file, line: place.line, ...flaw, text: describeTraceDefect({ place, ...flaw }, texts) };
     });
-    const [dangers, harmless] = [cluster.dangers.map(told), cluster.harmless.map(told)];
+    const [dangers, harmless] = [cluster.dangers.map(differenceToJson), cluster.harmless.map(differenceToJson)];
     return { name, servers, lines, outlived, isJudged, dangers, harmless, mistakes };
   });
   return { first: clusters.flatMap(({ dangers }) => dangers)[0] ?? null, clusters };

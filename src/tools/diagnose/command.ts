@@ -6,16 +6,21 @@ import { type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import { parseLenientJsonFile } from '../../run/scenario/json-text.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { fillTemplate } from '../../texts/text.ts';
-import { checkIfTrace } from './command-traces.ts';
-import { investigate } from './model/conclusions/investigate.ts';
-import type { LogReport } from './model/conclusions/report.ts';
-import type { LogFormat } from './model/formats/described-format.ts';
-import { shortName } from './model/read/file-lines.ts';
-import { LogReader } from './model/read/log-reader.ts';
-import { type LinePlace, neutral, type Recording } from './model/recording.ts';
-import { readFormatJson } from './say/described-format.ts';
-import { outagesAsJson, timeText } from './say/outages.ts';
-import { markdownReport, plainReport, type ReportText, reportText } from './say/report.ts';
+import { checkFilesIfTraces } from './command-traces.ts';
+import { diagnoseClusterLogs } from './model/conclusions/investigate.ts';
+import type { ClusterLogReport } from './model/conclusions/report.ts';
+import type { CustomLogFormat } from './model/formats/custom-format.ts';
+import { getShortLogFileName } from './model/read/file-lines.ts';
+import { ClusterLogReader } from './model/read/log-reader.ts';
+import { anonymizeLogs, type LogLineLocation, type ParsedClusterLogs } from './model/recording.ts';
+import { parseLogFormatWithMessages } from './say/custom-format.ts';
+import { formatIsoTimestamp, outagesToJson } from './say/outages.ts';
+import {
+  formatReportAsMarkdown,
+  formatReportAsPlainText,
+  type LocalizedLogReport,
+  localizeLogReport,
+} from './say/report.ts';
 
 interface LogsArguments {
   readonly files: readonly string[];
@@ -26,7 +31,7 @@ interface LogsArguments {
   readonly format: string | null;
 }
 
-export const logs: Subcommand = {
+export const logsCliCommand: Subcommand = {
   name: 'logs',
   help: `raftlight logs FILE...                 tells from the logs of a real cluster why it had no leader, and what else happened
     --markdown       writes the report for a ticket or a wiki
@@ -47,13 +52,13 @@ export const logs: Subcommand = {
     if (files.length === 0)
       throw new UsageError('FILE is missing: expected the paths of logs, or - for the standard input');
     const { json = false, markdown = false, neutral = false, format = null } = values;
-    return { file: null, execute: (io) => logsCommand({ files, json, markdown, neutral, format }, io) };
+    return { file: null, execute: (io) => runLogsCommand({ files, json, markdown, neutral, format }, io) };
   },
 };
 
 /** `logs`: tells from the logs of a real cluster what happened to it. */
-async function logsCommand(args: LogsArguments, given: CliIo): Promise<ExitCode> {
-  const io = args.format === null ? await checkIfTrace(args, given) : given;
+async function runLogsCommand(args: LogsArguments, originalIo: CliIo): Promise<ExitCode> {
+  const io = args.format === null ? await checkFilesIfTraces(args, originalIo) : originalIo;
   if (typeof io === 'number') return io;
   const format = args.format === null ? ok(null) : readFormat(args.format, io);
   const read = format.ok ? await readLogs(args.files, format.value, io) : format;
@@ -71,14 +76,14 @@ async function logsCommand(args: LogsArguments, given: CliIo): Promise<ExitCode>
   }
   if (unknown.length === read.value.files.length) return ExitCode.badInput;
   io.progress?.('Looking for what happened');
-  const report = investigate(args.neutral ? neutral(read.value) : read.value);
-  const text = reportText(report, texts);
-  if (args.json) io.out(`${JSON.stringify(asJson(report, text), null, 2)}\n`);
-  else io.out((args.markdown ? markdownReport : plainReport)(text, report.files));
+  const report = diagnoseClusterLogs(args.neutral ? anonymizeLogs(read.value) : read.value);
+  const text = localizeLogReport(report, texts);
+  if (args.json) io.out(`${JSON.stringify(toJsonReport(report, text), null, 2)}\n`);
+  else io.out((args.markdown ? formatReportAsMarkdown : formatReportAsPlainText)(text, report.files));
   return report.safety.violations.length > 0 ? ExitCode.unsafe : ExitCode.ok;
 }
 
-function readFormat(path: string, io: CliIo): Result<LogFormat, string> {
+function readFormat(path: string, io: CliIo): Result<CustomLogFormat, string> {
   let bytes: Uint8Array;
   try {
     bytes = io.read(path);
@@ -87,18 +92,18 @@ function readFormat(path: string, io: CliIo): Result<LogFormat, string> {
       `${path}: ${describeReadError(error)}\nexpected the path of a file that describes the lines of your logs`,
     );
   }
-  const read = parseLenientJsonFile(bytes, (json) => readFormatJson(json, texts));
+  const read = parseLenientJsonFile(bytes, (json) => parseLogFormatWithMessages(json, texts));
   return read.ok ? read : fail(formatScenarioProblems(path, read.error));
 }
 
 async function readLogs(
   paths: readonly string[],
-  format: LogFormat | null,
+  format: CustomLogFormat | null,
   io: CliIo,
-): Promise<Result<Recording, string>> {
-  const reader = new LogReader(format);
+): Promise<Result<ParsedClusterLogs, string>> {
+  const reader = new ClusterLogReader(format);
   for (const path of paths) {
-    const file = reader.open(path === '-' ? 'standard input' : shortName(path), {
+    const file = reader.open(path === '-' ? 'standard input' : getShortLogFileName(path), {
       onProgress: (name, lines) => io.progress?.(`Reading ${name}: ${lines.toLocaleString('en')} lines`),
       onDamaged: (name) =>
         io.err(`${path}: only the first part of ${name} could be read: its compressed data is damaged\n`),
@@ -121,33 +126,34 @@ async function readLogs(
 }
 
 /** Times as text, files by name, and each finding with its sentence. */
-function asJson(report: LogReport, text: ReportText) {
+function toJsonReport(report: ClusterLogReport, text: LocalizedLogReport) {
   const { files, servers, fromUs, toUs, lastLeader, showsEveryGap, areClocksKnown, findings, safety } = report;
-  const placesOf = (lines: readonly LinePlace[]) => lines.map(({ file, line }) => ({ file: files[file]?.name, line }));
+  const toLocations = (lines: readonly LogLineLocation[]) =>
+    lines.map(({ file, line }) => ({ file: files[file]?.name, line }));
   return {
     files,
     servers,
-    from: timeText(fromUs),
-    to: timeText(toUs),
+    from: formatIsoTimestamp(fromUs),
+    to: formatIsoTimestamp(toUs),
     lastLeader,
     summary: text.summary,
     about: text.about,
-    outages: outagesAsJson(report),
+    outages: outagesToJson(report),
     showsEveryGap,
     areClocksKnown,
     findings: findings.map(({ fromUs: beginUs, toUs: endUs, evidence, ...finding }, nth) => ({
-      from: timeText(beginUs),
-      to: timeText(endUs),
+      from: formatIsoTimestamp(beginUs),
+      to: formatIsoTimestamp(endUs),
       text: text.findings[nth]?.text,
       ...finding,
-      evidence: placesOf(evidence),
+      evidence: toLocations(evidence),
     })),
     violations: safety.violations.map(({ atUs, evidence, ...violation }, nth) => ({
-      at: timeText(atUs),
+      at: formatIsoTimestamp(atUs),
       text: text.violations[nth]?.text,
       ...violation,
-      evidence: placesOf(evidence),
+      evidence: toLocations(evidence),
     })),
-    gaps: safety.mismatches.map(({ evidence, ...gap }) => ({ ...gap, evidence: placesOf(evidence) })),
+    gaps: safety.mismatches.map(({ evidence, ...gap }) => ({ ...gap, evidence: toLocations(evidence) })),
   };
 }

@@ -11,39 +11,39 @@ declare module '../../page/state/types.ts' {
   }
 }
 
-const traceView = () => import('./view/trace-card.tsx');
-let loaded: Awaited<ReturnType<typeof traceView>> | null = null;
+const loadTraceComponents = () => import('./view/trace-card.tsx');
+let traceComponents: Awaited<ReturnType<typeof loadTraceComponents>> | null = null;
 
 /** A part that only the run of a trace has. */
-function ofTrace(name: 'TraceCard' | 'PlayOn' | 'ClusterChoice' | 'ShareNote') {
-  const Part = lazyComponent(async () => {
-    loaded = await traceView();
+function lazyTraceComponent(name: 'TraceCard' | 'PlayOn' | 'ClusterChoice' | 'ShareNote') {
+  const Component = lazyComponent(async () => {
+    traceComponents = await loadTraceComponents();
     appStore.setState(({ revision }) => ({ revision: revision + 1 }));
-    return { default: loaded[name] };
+    return { default: traceComponents[name] };
   }, 'story');
-  return () => useAppState(({ source }) => source.kind === 'trace') && <Part />;
+  return () => useAppState(({ source }) => source.kind === 'trace') && <Component />;
 }
 
 /** Tells from the logs of a real cluster what happened to it. */
-export const diagnose: ToolPlugin = {
+export const diagnoseTool: ToolPlugin = {
   parts: {
-    diagnose: lazyComponent(() => import('./view/diagnose-place.tsx')),
-    card: ofTrace('TraceCard'),
-    event: ofTrace('PlayOn'),
-    title: ofTrace('ClusterChoice'),
-    share: ofTrace('ShareNote'),
+    diagnose: lazyComponent(() => import('./view/diagnose-page.tsx')),
+    card: lazyTraceComponent('TraceCard'),
+    event: lazyTraceComponent('PlayOn'),
+    title: lazyTraceComponent('ClusterChoice'),
+    share: lazyTraceComponent('ShareNote'),
   },
-  headline: (state) => loaded?.headlineOf(state) ?? null,
+  headline: (state) => traceComponents?.getTraceHeadline(state) ?? null,
   commands: ({ kind }, { text }) => (kind === 'cluster' ? [createRouteCommand('diagnose', text)] : []),
   openFiles: async (files) => {
-    if (await (await import('./state/opened-trace.ts')).openIfTrace(files)) return true;
-    const { looksLikeLog, openLogs } = await import('./state/opened-logs.ts');
+    if (await (await import('./state/opened-trace.ts')).openFilesIfTraces(files)) return true;
+    const { looksLikeLogFile, openLogFiles } = await import('./state/opened-logs.ts');
     const [file, ...more] = files;
     const isMeant = more.length > 0 || routeStore.getState()?.place === 'diagnose';
-    if (file === undefined || !(isMeant || (await looksLikeLog(file)))) return false;
+    if (file === undefined || !(isMeant || (await looksLikeLogFile(file)))) return false;
     closeDialog();
     openRoute('diagnose');
-    await openLogs(files);
+    await openLogFiles(files);
     return true;
   },
 };

@@ -1,13 +1,17 @@
-import type { LostElections } from '../../../src/tools/diagnose/model/conclusions/lost-elections.ts';
+import type { LostElectionStreak } from '../../../src/tools/diagnose/model/conclusions/lost-elections.ts';
 import {
-  type EndCause,
+  type ClusterLogReport,
+  type ElectionWinner,
+  type LeadershipEndCause,
   type LogFinding,
-  type LogReport,
-  leaderlessTimes,
-  outages,
-  type Winner,
+  listLeaderlessPeriods,
+  listOutages,
 } from '../../../src/tools/diagnose/model/conclusions/report.ts';
-import { hasEnded, type Trouble, type TroubleKind } from '../../../src/tools/diagnose/model/conclusions/troubles.ts';
+import {
+  isProcessExit,
+  type ServerFault,
+  type ServerFaultKind,
+} from '../../../src/tools/diagnose/model/conclusions/server-faults.ts';
 import type { ServerKey } from '../../../src/tools/diagnose/model/recording.ts';
 import { isNear, isWithin, type Truth, truthFor, type Whole } from './truth.ts';
 
@@ -22,7 +26,7 @@ export interface Wrong {
 }
 
 /** Compares a report about some lines with the one about all of them: it may say less, but nothing else. */
-export function wrongIn(less: LogReport, whole: Whole): Wrong[] {
+export function wrongIn(less: ClusterLogReport, whole: Whole): Wrong[] {
   const truth = truthFor(less, whole);
   const summary = wrongInSummary(truth).map((kind) => ({ kind, nth: -1 }));
   const findings = truth.less.findings.flatMap((finding, nth) => {
@@ -72,7 +76,7 @@ function wrongOf(finding: LogFinding, truth: Truth): string | null {
 
 function clockDifferenceUs(
   { server, peer }: Readonly<Record<'server' | 'peer', ServerKey>>,
-  { clocksAheadUs }: LogReport,
+  { clocksAheadUs }: ClusterLogReport,
 ) {
   return Math.abs((clocksAheadUs.get(server) ?? 0) - (clocksAheadUs.get(peer) ?? 0));
 }
@@ -86,23 +90,27 @@ function isSame(one: LogFinding, other: LogFinding, truth: Truth): boolean {
 }
 
 /** When the server started; `isAgain`: only where it had run before. */
-function startsOf({ findings, troubles }: LogReport, server: ServerKey, isAgain = false): number[] {
+function startsOf({ findings, troubles }: ClusterLogReport, server: ServerKey, isAgain = false): number[] {
   const firsts = findings.flatMap((finding) =>
     finding.type === 'started' && finding.servers.includes(server) ? [finding.fromUs, finding.toUs ?? 0] : [],
   );
   const others = troubles.flatMap((trouble) =>
-    trouble.server === server && hasEnded(trouble) && trouble.toUs !== null ? [trouble.toUs] : [],
+    trouble.server === server && isProcessExit(trouble) && trouble.toUs !== null ? [trouble.toUs] : [],
   );
   return isAgain ? others : [...firsts, ...others];
 }
 
 type Change = Extract<LogFinding, { readonly type: 'leaderChange' }>;
 
-function changesIn({ findings }: LogReport): Change[] {
+function changesIn({ findings }: ClusterLogReport): Change[] {
   return findings.flatMap((finding) => (finding.type === 'leaderChange' ? [finding] : []));
 }
 
-function wrongWinner({ leader, term, isElected, votes, voters }: Winner, atUs: number, truth: Truth): string | null {
+function wrongWinner(
+  { leader, term, isElected, votes, voters }: ElectionWinner,
+  atUs: number,
+  truth: Truth,
+): string | null {
   const reigns = truth.whole.reigns.filter((one) => one.leader === leader && (one.term === term || term === null));
   if (reigns.length === 0) return 'leader';
   if (isElected && !reigns.some((reign) => isNear(reign.fromUs, atUs, truth))) return 'election time';
@@ -139,7 +147,7 @@ function hasEndedBefore({ before }: Change, endUs: number, { whole, nearUs }: Tr
 
 function isCause({ cause, before, fromUs, toUs }: Change, gaps: readonly Change[], truth: Truth): boolean {
   const during = { fromUs, toUs: toUs ?? truth.less.toUs };
-  const isMissing = (server: ServerKey | null, isKind: (trouble: Trouble) => boolean): boolean =>
+  const isMissing = (server: ServerKey | null, isKind: (trouble: ServerFault) => boolean): boolean =>
     truth.whole.troubles.some(
       (trouble) => trouble.server === server && isKind(trouble) && overlaps(trouble, during, truth.nearUs),
     );
@@ -151,7 +159,7 @@ function isCause({ cause, before, fromUs, toUs }: Change, gaps: readonly Change[
     case 'majorityGone':
       return (
         cause.peers.every((peer) => isMissing(peer, () => true)) &&
-        cause.ended.every((peer) => isMissing(peer, hasEnded)) &&
+        cause.ended.every((peer) => isMissing(peer, isProcessExit)) &&
         gaps.some((gap) => gap.before === before && ['majorityGone', 'shutdown', 'cutOff'].includes(gap.cause.kind))
       );
     // The leader was silent, so nobody had deposed it, and it had not handed over.
@@ -160,7 +168,7 @@ function isCause({ cause, before, fromUs, toUs }: Change, gaps: readonly Change[
     case 'cutOff':
       // A leader also loses contact with servers that do not run.
       if (
-        cause.peers.every((peer) => isMissing(peer, hasEnded)) &&
+        cause.peers.every((peer) => isMissing(peer, isProcessExit)) &&
         gaps.some((gap) => ['majorityGone', 'shutdown'].includes(gap.cause.kind))
       )
         return true;
@@ -176,7 +184,7 @@ function isCause({ cause, before, fromUs, toUs }: Change, gaps: readonly Change[
       return isMissing(before, ({ kind }) => kind === cause.kind);
     case 'vanished':
     case 'ended':
-      return isMissing(before, (trouble) => hasEnded(trouble) && isSameEnd(trouble, cause.kind));
+      return isMissing(before, (trouble) => isProcessExit(trouble) && isSameEnd(trouble, cause.kind));
     case 'challenged':
       return cause.peer === null || hasTried(cause.peer, fromUs, truth);
     default:
@@ -196,7 +204,7 @@ function hasTried(server: ServerKey, us: number, truth: Truth): boolean {
   );
 }
 
-function isSameCause(one: EndCause, other: EndCause): boolean {
+function isSameCause(one: LeadershipEndCause, other: LeadershipEndCause): boolean {
   if (one.kind === 'handOver' && one.isOrdered === null) return other.kind === one.kind;
   return JSON.stringify(one) === JSON.stringify(other);
 }
@@ -210,7 +218,7 @@ function overlaps(one: Time, other: Time, nearUs: number): boolean {
   return one.fromUs < (other.toUs ?? Infinity) + nearUs && (one.toUs ?? Infinity) > other.fromUs - nearUs;
 }
 
-function wrongElections(lost: LostElections, truth: Truth): string | null {
+function wrongElections(lost: LostElectionStreak, truth: Truth): string | null {
   const { server, terms, why, isPre, count } = lost;
   const { whole } = truth;
   if (!isPre && whole.reigns.some((reign) => reign.leader === server && terms.includes(reign.term ?? -1)))
@@ -226,7 +234,7 @@ function wrongElections(lost: LostElections, truth: Truth): string | null {
 }
 
 /** Whether the elections were lost for this reason, too, besides the one that the report about all lines names. */
-function isReason(why: NonNullable<LostElections['why']>, lost: LostElections, truth: Truth): boolean {
+function isReason(why: NonNullable<LostElectionStreak['why']>, lost: LostElectionStreak, truth: Truth): boolean {
   const { reigns, refusals, files, clocksAheadUs, troubles, servers } = truth.whole;
   const gone = new Set(troubles.flatMap(({ server, ...time }) => (overlaps(time, lost, 0) ? [server] : [])));
   if (why === 'noAnswer' && 2 * gone.size >= servers.length) return true;
@@ -270,7 +278,7 @@ function isTrouble(server: ServerKey, finding: TroubleFinding, truth: Truth): bo
 }
 
 /** Whether the trouble is what the finding says of this server. */
-function tells(trouble: Trouble, server: ServerKey, finding: TroubleFinding, truth: Truth): boolean {
+function tells(trouble: ServerFault, server: ServerKey, finding: TroubleFinding, truth: Truth): boolean {
   const { type, fromUs, peers } = finding;
   const isMeant = trouble.server === server;
   // Whoever others could not reach was in trouble, or the one that missed it. Only its own log tells why.
@@ -278,12 +286,12 @@ function tells(trouble: Trouble, server: ServerKey, finding: TroubleFinding, tru
     return (isMeant || peers.includes(trouble.server)) && overlaps(trouble, finding, truth.nearUs);
   const hasBegun = fromUs > trouble.fromUs - truth.nearUs && fromUs < (trouble.toUs ?? Infinity) + truth.nearUs;
   if (!hasBegun || !endsLike(trouble, finding, truth)) return false;
-  if (hasEnded(trouble))
+  if (isProcessExit(trouble))
     return isMeant && isSameEnd(trouble, type) && (type === 'ended' || isNear(fromUs, trouble.fromUs, truth));
   return type === 'cutOff' ? hasLost(trouble, server, peers) : isMeant && trouble.kind === type;
 }
 
-function hasLost({ kind, ...trouble }: Trouble, server: ServerKey, peers: readonly ServerKey[]): boolean {
+function hasLost({ kind, ...trouble }: ServerFault, server: ServerKey, peers: readonly ServerKey[]): boolean {
   const isMeant = trouble.server === server;
   // Nobody had contact with a frozen server, either.
   if (kind === 'frozen') return isMeant;
@@ -294,16 +302,16 @@ function hasLost({ kind, ...trouble }: Trouble, server: ServerKey, peers: readon
   return kind === 'cutOff' && isTold;
 }
 
-function endsLike(trouble: Trouble, { toUs, isEndUnknown }: TroubleFinding, { less, nearUs }: Truth): boolean {
+function endsLike(trouble: ServerFault, { toUs, isEndUnknown }: TroubleFinding, { less, nearUs }: Truth): boolean {
   const endUs = trouble.toUs ?? Infinity;
   if (isEndUnknown === true) return true;
-  if (toUs === null) return hasEnded(trouble) || endUs > (less.toUs ?? 0) - nearUs;
+  if (toUs === null) return isProcessExit(trouble) || endUs > (less.toUs ?? 0) - nearUs;
   // Messages of one direction may have arrived before.
   return Math.abs(toUs - endUs) < nearUs || (trouble.isOneWay === true && toUs < endUs);
 }
 
 /** A process has ended for whatever reason if its log does not say why. */
-function isSameEnd({ kind }: Trouble, type: TroubleKind): boolean {
+function isSameEnd({ kind }: ServerFault, type: ServerFaultKind): boolean {
   return kind === type || type === 'ended' || type === 'vanished';
 }
 
@@ -312,9 +320,9 @@ function wrongInSummary({ less, whole, nearUs }: Truth): string[] {
   const wrong: string[] = [];
   const [fromUs, toUs] = [less.fromUs ?? 0, less.toUs ?? 0];
   if (less.safety.violations.length > 0) wrong.push('violations');
-  const told = outages(less);
-  const all = leaderlessTimes(whole).filter((gap) => gap.toUs > fromUs - nearUs && gap.fromUs < toUs + nearUs);
-  const toExplain = new Set(outages(whole).map(({ finding }) => finding));
+  const told = listOutages(less);
+  const all = listLeaderlessPeriods(whole).filter((gap) => gap.toUs > fromUs - nearUs && gap.fromUs < toUs + nearUs);
+  const toExplain = new Set(listOutages(whole).map(({ finding }) => finding));
   const sure = all.filter(
     (gap) =>
       toExplain.has(gap.finding) &&

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
+import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import {
-  differentLines,
-  logFormatText,
-  readLogFormat,
-  suggestedLine,
-  type WrittenLine,
-} from '../../../src/tools/diagnose/model/formats/described-format.ts';
-import { readPattern, valuesIn } from '../../../src/tools/diagnose/model/formats/line-pattern.ts';
-import { LogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
-import type { Recording } from '../../../src/tools/diagnose/model/recording.ts';
+  type LogLineRuleSource,
+  parseCustomLogFormat,
+  pickDistinctSampleLines,
+  serializeCustomLogFormat,
+  suggestLogLineRule,
+} from '../../../src/tools/diagnose/model/formats/custom-format.ts';
+import { compileLogLinePattern, matchLogLinePattern } from '../../../src/tools/diagnose/model/formats/line-pattern.ts';
+import { ClusterLogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
+import type { ParsedClusterLogs } from '../../../src/tools/diagnose/model/recording.ts';
 import { cpuMs } from '../../cpu-ms.ts';
 import { sentencesOf, utf8 } from './samples.ts';
 
-const ELECTED: WrittenLine = { line: 'S{server} became leader in T{term}', means: 'became leader' };
+const ELECTED: LogLineRuleSource = { line: 'S{server} became leader in T{term}', means: 'became leader' };
 
 /** The recording of files in memory, with a description that went through its file. */
-function read(described: readonly WrittenLine[], files: Readonly<Record<string, string>>): Recording {
-  const format = readLogFormat(JSON.parse(logFormatText('ms', described)));
+function read(described: readonly LogLineRuleSource[], files: Readonly<Record<string, string>>): ParsedClusterLogs {
+  const format = parseCustomLogFormat(JSON.parse(serializeCustomLogFormat('ms', described)));
   if (!format.ok) throw new Error(JSON.stringify(format.error));
-  const reader = new LogReader(format.value);
+  const reader = new ClusterLogReader(format.value);
   for (const [name, text] of Object.entries(files)) {
     const file = reader.open(name);
     file.push(utf8(text));
@@ -29,8 +29,8 @@ function read(described: readonly WrittenLine[], files: Readonly<Record<string, 
 }
 
 function valuesOf(pattern: string, line: string) {
-  const parsed = readPattern(pattern);
-  return parsed.ok ? valuesIn(line, parsed.value) : parsed.error;
+  const parsed = compileLogLinePattern(pattern);
+  return parsed.ok ? matchLogLinePattern(line, parsed.value) : parsed.error;
 }
 
 describe('a sample line', () => {
@@ -95,7 +95,7 @@ describe('the time of a line', () => {
 });
 
 it('takes a file for the log of one server if its lines name none', () => {
-  const described: WrittenLine[] = [
+  const described: LogLineRuleSource[] = [
     { line: 'I lead term {term}', means: 'became leader' },
     { line: 'leader is {peer} in term {term}', means: 'follows leader' },
   ];
@@ -107,7 +107,7 @@ it('takes a file for the log of one server if its lines name none', () => {
 });
 
 it('knows who wrote a line that names nobody, if other lines of the file do', () => {
-  const described: WrittenLine[] = [
+  const described: LogLineRuleSource[] = [
     { line: '{time} Vote granted for Node {peer} in term {term}', means: 'vote given' },
     { line: '{time} Node {server} became the leader for term {term}', means: 'became leader' },
   ];
@@ -118,22 +118,22 @@ it('knows who wrote a line that names nobody, if other lines of the file do', ()
 });
 
 it('keeps the clusters of several tests apart, as their terms start again', () => {
-  const described: WrittenLine[] = [
+  const described: LogLineRuleSource[] = [
     { line: 'Test ({any}):', means: 'new cluster' },
     { line: '{time} S{server} follows', means: 'became follower' },
     { ...ELECTED, line: `{time} ${ELECTED.line}` },
   ];
   const tests =
     'Test (3A): a\n1 S2 follows\n9 S1 became leader in T1\nTest (3B): b\n50 S1 follows\n90 S2 became leader in T1\n';
-  const report = investigate(read(described, { 'out.log': tests }));
+  const report = diagnoseClusterLogs(read(described, { 'out.log': tests }));
   expect(report.servers.map(({ key }) => key)).toEqual(['S1', 'S1 (2)', 'S2', 'S2 (2)']);
   expect(report.safety.violations).toEqual([]);
-  const mixed = investigate(read(described.slice(1), { 'out.log': tests }));
+  const mixed = diagnoseClusterLogs(read(described.slice(1), { 'out.log': tests }));
   expect(mixed.safety.violations).toHaveLength(1);
 });
 
 it('tells of lost contact, as the servers of one file are the whole cluster', () => {
-  const described: WrittenLine[] = [
+  const described: LogLineRuleSource[] = [
     { ...ELECTED, line: `{time} ${ELECTED.line}` },
     { line: '{time} S{server} cannot reach S{peer}', means: 'contact lost' },
     { line: '{time} S{server} reaches S{peer}', means: 'contact restored' },
@@ -142,7 +142,7 @@ it('tells of lost contact, as the servers of one file are the whole cluster', ()
   const lines = ['1 S0 follows', '2 S2 follows', '9 S1 became leader in T1', '5000 S1 cannot reach S0'];
   const more = ['5001 S1 cannot reach S2', '5400 S2 became leader in T2', '9000 S1 reaches S0', '9001 S1 follows'];
   const recording = read(described, { 'out.log': [...lines, ...more].join('\n') });
-  expect(sentencesOf(investigate(recording)).join('\n')).toContain(
+  expect(sentencesOf(diagnoseClusterLogs(recording)).join('\n')).toContain(
     'S1 had no contact with S0 and S2 until 00:00:09.0.',
   );
 });
@@ -159,18 +159,18 @@ describe('the first description of a line', () => {
     ['Node 1: vote denied for Node 2, S3', 'Node {server}: vote denied for Node {peer}, S{any}', 'vote refused'],
     ['S1 commitIndex: 12', 'S{server} commitIndex: {index}', 'committed'],
   ])('of "%s" is a good guess, and fits it', (line, described, means) => {
-    expect(suggestedLine(line)).toEqual({ line: described, means });
+    expect(suggestLogLineRule(line)).toEqual({ line: described, means });
     expect(valuesOf(described, line)).toMatchObject({ server: expect.stringMatching(/^[01]$/) as string });
   });
 
   it('of the beginning of a test fits every test', () => {
-    const { line, means } = suggestedLine('Test (3A): initial election ...');
+    const { line, means } = suggestLogLineRule('Test (3A): initial election ...');
     expect(means).toBe('new cluster');
     expect(valuesOf(line, 'Test (3B): basic agreement ...')).toEqual({});
   });
 
   it('is offered for lines of different kinds, those about Raft first', () => {
     const lines = ['--- PASS', 'S1 T1 leader', '', 'S2 T2 leader', 'S1 killed'];
-    expect(differentLines(lines, 3)).toEqual(['S1 T1 leader', 'S1 killed', '--- PASS']);
+    expect(pickDistinctSampleLines(lines, 3)).toEqual(['S1 T1 leader', 'S1 killed', '--- PASS']);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Fact } from '../../../src/tools/diagnose/model/recording.ts';
+import type { LogFact } from '../../../src/tools/diagnose/model/recording.ts';
 import { cpuMs } from '../../cpu-ms.ts';
 import { recordingOf } from './samples.ts';
 
@@ -8,7 +8,7 @@ function read(...lines: string[]) {
   return { facts: observations.map(({ fact }) => fact), observations, servers, files };
 }
 
-const LEADS: Fact = { type: 'role', role: 'leader', term: 4 };
+const LEADS: LogFact = { type: 'role', role: 'leader', term: 4 };
 const TEXT = '8e9e05c52164694d became leader at term 4';
 const JSON_LINE = `{"level":"info","ts":"2026-01-02T03:04:05.678Z","caller":"raft/raft.go:771","msg":"${TEXT}"}`;
 const CONSOLE = `2026-01-02T03:04:05.678Z\tinfo\traft\tetcdserver/zap_raft.go:77\t${TEXT}`;
@@ -96,7 +96,7 @@ it('reads times in other zones, and the leap day', () => {
 });
 
 describe('hashicorp/raft says the same', () => {
-  const candidate: Fact = { type: 'role', role: 'candidate', term: 7 };
+  const candidate: LogFact = { type: 'role', role: 'candidate', term: 7 };
   it.each([
     [
       'in Consul',

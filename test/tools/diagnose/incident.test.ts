@@ -1,15 +1,15 @@
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
-import { LogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
+import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
+import { ClusterLogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
 import {
-  addBatch,
-  batchesOf,
-  readFiles,
-  readQuotedLines,
-  withoutLists,
-} from '../../../src/tools/diagnose/state/incident.ts';
-import { lanesOf } from '../../../src/tools/diagnose/state/lanes.ts';
+  analyzeLogFiles,
+  appendResultBatch,
+  readEvidenceLines,
+  splitResultIntoBatches,
+  withEmptyResultLists,
+} from '../../../src/tools/diagnose/state/analyze-logs.ts';
+import { buildClusterDiagramData } from '../../../src/tools/diagnose/state/lanes.ts';
 import { type Log, logsOf, recordingOf, reportOf, sentencesOf, utf8 } from './samples.ts';
 
 const LOGS = logsOf('hashicorp-cluster');
@@ -41,11 +41,11 @@ const ARCHIVE = new Uint8Array(
 function readArchive(members: readonly Uint8Array[][], size = 1_000_000) {
   const archive = Buffer.concat(members.flat());
   const damaged: string[] = [];
-  const reader = new LogReader();
+  const reader = new ClusterLogReader();
   const file = reader.open('logs.tar', { onDamaged: (name) => damaged.push(name) });
   for (let at = 0; at < archive.length; at += size) file.push(archive.subarray(at, at + size));
   file.end();
-  return { report: investigate(reader.finish()), damaged };
+  return { report: diagnoseClusterLogs(reader.finish()), damaged };
 }
 
 it.each([7, 1_000_000])('gzipped members of an archive are unpacked, in parts of %i bytes', (size) => {
@@ -77,11 +77,11 @@ it('control characters in the name of a member are replaced', () => {
 });
 
 it.each([1, 511, 1000, 1_000_000])('the logs in an archive are read like files, in parts of %i bytes', (size) => {
-  const reader = new LogReader();
+  const reader = new ClusterLogReader();
   const file = reader.open('logs.tar');
   for (let at = 0; at < ARCHIVE.length; at += size) file.push(ARCHIVE.subarray(at, at + size));
   file.end();
-  const report = investigate(reader.finish());
+  const report = diagnoseClusterLogs(reader.finish());
   expect(report.files.map(({ name }) => name)).toEqual(LOGS.map(({ name }) => name));
   expect(sentencesOf(report)).toEqual(sentencesOf(reportOf(LOGS)));
 });
@@ -89,8 +89,8 @@ it.each([1, 511, 1000, 1_000_000])('the logs in an archive are read like files, 
 it('the page finds the lines of a finding in an archive and in the files beside it', async () => {
   const [first, ...others] = LOGS.map((log) => new File([textOf(log)], log.name));
   const files = [new File([ARCHIVE], 'logs.tar'), ...(first === undefined ? [] : [first]), ...others];
-  const { report } = await readFiles({ files, format: null }, () => undefined);
-  const evidence = await readQuotedLines(files, report);
+  const { report } = await analyzeLogFiles({ files, format: null }, () => undefined);
+  const evidence = await readEvidenceLines(files, report);
   expect(evidence.size).toBeGreaterThan(20);
   for (const [place, text] of evidence) {
     const [file = 0, line = 0] = place.split(' ').map(Number);
@@ -100,9 +100,9 @@ it('the page finds the lines of a finding in an archive and in the files beside 
 
 it('an incident that came in batches is the same', () => {
   const recording = recordingOf(logsOf('etcd-cluster'));
-  const report = investigate(recording);
-  const incident = { report, lanes: lanesOf(recording, report) };
-  const copy = structuredClone(withoutLists(incident));
-  for (const batch of batchesOf(incident)) addBatch(copy, structuredClone(batch));
+  const report = diagnoseClusterLogs(recording);
+  const incident = { report, lanes: buildClusterDiagramData(recording, report) };
+  const copy = structuredClone(withEmptyResultLists(incident));
+  for (const batch of splitResultIntoBatches(incident)) appendResultBatch(copy, structuredClone(batch));
   expect(copy).toEqual(incident);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { texts as en } from '../../../src/texts/en/texts.ts';
 import type { TextTemplates } from '../../../src/texts/texts.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
-import { reportText } from '../../../src/tools/diagnose/say/report.ts';
+import { localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
 import { many } from '../../whole.ts';
 import { wrongIn } from './compare.ts';
 import { damaged, damages } from './damage.ts';
@@ -109,7 +109,7 @@ it('counts what the log tells, in both languages, and not what happened', () => 
       lines: lines.filter((line, nth) => !line.includes('slow fdatasync') || nth % 2 === 0),
     }));
   const textIn = (texts: TextTemplates): string =>
-    reportText(reportOf(log), texts)
+    localizeLogReport(reportOf(log), texts)
       .findings.map(({ text }) => text)
       .join('\n');
   expect(textIn(en)).toMatch(/The disk of n1 was slow: the log reports [23] writes that took too long\./);

@@ -1,11 +1,11 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { getMessages } from '../../../src/texts/index.ts';
-import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
-import { LogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
-import { lanesOf } from '../../../src/tools/diagnose/state/lanes.ts';
-import { ticketText } from '../../../src/tools/diagnose/view/copy-report.tsx';
-import { LanesDrawing, logFrame } from '../../../src/tools/diagnose/view/lanes.tsx';
+import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
+import { ClusterLogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
+import { buildClusterDiagramData } from '../../../src/tools/diagnose/state/lanes.ts';
+import { localizeReportForTicket } from '../../../src/tools/diagnose/view/copy-report.tsx';
+import { computeLogDiagramFrame, LogDiagramSvg } from '../../../src/tools/diagnose/view/lanes.tsx';
 import { firstFound, openRun } from '../../page/page.tsx';
 
 const SERVERS = ['s1', 's2', 's3'].map((id, nth) => `{Suffrage:Voter ID:${id} Address:10.0.0.${nth + 1}:83}`).join(' ');
@@ -22,21 +22,24 @@ const IS_CUT_OFF = [
 ];
 
 function incidentOf(lines: readonly string[]) {
-  const reader = new LogReader();
+  const reader = new ClusterLogReader();
   const file = reader.open('s1.log');
   file.push(new TextEncoder().encode(lines.map((line) => `2026-01-02T03:04:${line}\n`).join('')));
   file.end();
   const recording = reader.finish();
-  const report = investigate(recording);
-  return { report, lanes: lanesOf(recording, report) };
+  const report = diagnoseClusterLogs(recording);
+  return { report, lanes: buildClusterDiagramData(recording, report) };
 }
 
 function draw(lines: readonly string[]): void {
   const { report, lanes } = incidentOf(lines);
-  const frame = logFrame({ width: 800, height: 300 }, { report, window: { fromUs: 0, spanUs: lanes.endUs } });
+  const frame = computeLogDiagramFrame(
+    { width: 800, height: 300 },
+    { report, window: { fromUs: 0, spanUs: lanes.endUs } },
+  );
   render(
     <svg role="img" aria-label="lanes">
-      <LanesDrawing report={report} lanes={lanes} frame={frame} />
+      <LogDiagramSvg report={report} lanes={lanes} frame={frame} />
     </svg>,
   );
 }
@@ -55,12 +58,15 @@ it('copies for a ticket the 500 events around the time in sight, and says that t
     .slice(0, 1)
     .flatMap((first) => Array.from({ length: 2000 }, (_, nth) => ({ ...first, fromUs: startUs + nth * 1_000_000 })));
   const copied = (fromUs: number) =>
-    ticketText({ report: { ...report, findings }, window: { fromUs, spanUs: 2_000_000 } }, getMessages('en'));
+    localizeReportForTicket(
+      { report: { ...report, findings }, window: { fromUs, spanUs: 2_000_000 } },
+      getMessages('en'),
+    );
   const times = copied(999_000_000).findings.map(({ time }) => time);
   expect([times.length, times[0], times.at(-1)]).toEqual([500, '03:16:40.0', '03:24:59.0']);
   expect(copied(0).findings).toHaveLength(500);
   expect(copied(0).about).toContain('The logs hold 2000 events. This text lists the 500');
-  expect(ticketText({ report, window: { fromUs: 0, spanUs: 1 } }, getMessages('en')).about).not.toContain(
+  expect(localizeReportForTicket({ report, window: { fromUs: 0, spanUs: 1 } }, getMessages('en')).about).not.toContain(
     'This text lists',
   );
 });

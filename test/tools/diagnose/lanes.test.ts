@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
-import { cutAt, lanesOf, standingsAt } from '../../../src/tools/diagnose/state/lanes.ts';
-import { scenarioAt } from '../../../src/tools/diagnose/state/scenario.ts';
+import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
+import { buildClusterDiagramData, getCutLinksAt, getLaneStatesAt } from '../../../src/tools/diagnose/state/lanes.ts';
+import { createScenarioFromLogsAt } from '../../../src/tools/diagnose/state/scenario.ts';
 import { played } from '../../played.ts';
 import { CLUSTERS, type Cluster, logsOf, recordingOf } from './samples.ts';
 
 function incidentOf(cluster: Cluster, without = '') {
   const recording = recordingOf(logsOf(cluster).filter(({ name }) => name !== without));
-  const report = investigate(recording);
-  return { report, lanes: lanesOf(recording, report) };
+  const report = diagnoseClusterLogs(recording);
+  return { report, lanes: buildClusterDiagramData(recording, report) };
 }
 
 describe.each(CLUSTERS)('the logs of %s', (cluster) => {
@@ -20,7 +20,7 @@ describe.each(CLUSTERS)('the logs of %s', (cluster) => {
     const addresses = new Map(report.servers.map(({ key }, nth) => [key, nth + 1]));
     expect(report.reigns.length > 0).toBe(!/alone|certificates/.test(cluster));
     for (const { leader, fromUs, term } of report.reigns) {
-      const standing = standingsAt(lanes, fromUs - startUs).get(addresses.get(leader) ?? 0);
+      const standing = getLaneStatesAt(lanes, fromUs - startUs).get(addresses.get(leader) ?? 0);
       // Of a leader without a log of its own nothing is drawn.
       if (standing !== undefined) expect(standing).toMatchObject({ role: 'leader', ...(term !== null && { term }) });
     }
@@ -28,7 +28,7 @@ describe.each(CLUSTERS)('the logs of %s', (cluster) => {
 
   it('become a scenario that plays, at every moment of the report', () => {
     for (const { fromUs } of report.findings) {
-      const scenario = scenarioAt(incident, fromUs - startUs, 'A moment');
+      const scenario = createScenarioFromLogsAt(incident, fromUs - startUs, 'A moment');
       // Nothing happens where no server runs.
       const { servers } = scenario;
       const isRunning = typeof servers === 'number' || servers.some(({ state }) => state?.down !== true);
@@ -43,17 +43,21 @@ it('shows who was cut off from whom for as long as it lasted', () => {
   const { fromUs = 0, toUs } = cut ?? {};
   const endUs = toUs ?? 0;
   const startUs = report.fromUs ?? 0;
-  const pairs = [...cutAt(lanes, (fromUs + endUs) / 2 - startUs)];
+  const pairs = [...getCutLinksAt(lanes, (fromUs + endUs) / 2 - startUs)];
   expect(pairs).toEqual(expect.arrayContaining(['1-5', '2-5', '3-5', '1-4', '3-4']));
   expect(pairs).not.toContain('1-2');
-  expect([...cutAt(lanes, endUs - startUs)]).toEqual([]);
+  expect([...getCutLinksAt(lanes, endUs - startUs)]).toEqual([]);
 });
 
 it('plays on with the members of that moment, and takes a server without a log to run', () => {
   const incident = incidentOf('etcd-cluster', 'n2.log');
   const runningAt = (time: string) => {
     const day = new Date((incident.report.fromUs ?? 0) / 1000).toISOString().slice(0, 11);
-    const { servers } = scenarioAt(incident, Date.parse(`${day}${time}Z`) * 1000 - (incident.report.fromUs ?? 0), '');
+    const { servers } = createScenarioFromLogsAt(
+      incident,
+      Date.parse(`${day}${time}Z`) * 1000 - (incident.report.fromUs ?? 0),
+      '',
+    );
     return typeof servers === 'number' ? [] : servers.map(({ label, state }) => (state?.down ? 'down' : label));
   };
   expect(runningAt('03:41:35')).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);

@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { createSpaceTimeFrame, getLaneSegments } from '../../../src/picture/layout/space-time.ts';
 import type { LaneChange } from '../../../src/run/timeline/changes.ts';
-import { barsPath, cellsFor, clockTicks, wholeWindow, windowAbout } from '../../../src/tools/diagnose/view/layout.ts';
+import {
+  buildTimeRangeBarsPath,
+  computeWallClockTicks,
+  fitTimeWindowToRange,
+  getFullTimeWindow,
+  layOutServerGrid,
+} from '../../../src/tools/diagnose/view/layout.ts';
 
 const HOUR_US = 3_600_000_000;
 const size = { width: 900, height: 300 };
@@ -36,24 +42,24 @@ describe('a day of logs', () => {
 
   it('shows a short time without a leader as a bar that can be seen', () => {
     const bar = /^M([\d.]+) 0H([\d.]+)V/.exec(
-      barsPath(frameOf(0, 24 * HOUR_US), [{ fromUs: HOUR_US, toUs: HOUR_US + 1 }]),
+      buildTimeRangeBarsPath(frameOf(0, 24 * HOUR_US), [{ fromUs: HOUR_US, toUs: HOUR_US + 1 }]),
     );
     expect(Number(bar?.[2]) - Number(bar?.[1])).toBeGreaterThanOrEqual(2);
   });
 
   it('gets a closer look at what would be too small', () => {
-    const whole = wholeWindow(24 * HOUR_US);
+    const whole = getFullTimeWindow(24 * HOUR_US);
     const second = { fromUs: 5 * HOUR_US, toUs: 5 * HOUR_US + 1_000_000 };
-    const close = windowAbout(whole, second);
+    const close = fitTimeWindowToRange(whole, second);
     expect(close.spanUs).toBeLessThan(120_000_000);
     expect(close.fromUs).toBeLessThan(second.fromUs);
-    expect(windowAbout(close, second)).toBe(close);
+    expect(fitTimeWindowToRange(close, second)).toBe(close);
   });
 });
 
 describe('the clock below the lanes', () => {
   const labelsOf = (fromUs: number, spanUs: number): string[] =>
-    clockTicks(frameOf(fromUs, spanUs), startUs).map(({ label }) => label);
+    computeWallClockTicks(frameOf(fromUs, spanUs), startUs).map(({ label }) => label);
 
   it('tells round times, as exactly as they differ', () => {
     expect(labelsOf(0, HOUR_US)).toContain('23:00');
@@ -70,11 +76,11 @@ it.each([
   ['a wide place', { width: 740, height: 130 }, 1],
   ['a phone', { width: 330, height: 280 }, 2],
 ])('six servers stand in %s without covering each other', (_, size, rows) => {
-  const { places, scale } = cellsFor(size, 6);
-  expect(new Set(places.map(({ y }) => y)).size).toBe(rows);
+  const { centres, scale } = layOutServerGrid(size, 6);
+  expect(new Set(centres.map(({ y }) => y)).size).toBe(rows);
   expect(scale).toBeGreaterThan(0.6);
-  for (const [nth, { x, y }] of places.entries()) {
-    for (const other of places.slice(nth + 1)) {
+  for (const [nth, { x, y }] of centres.entries()) {
+    for (const other of centres.slice(nth + 1)) {
       expect(Math.hypot(x - other.x, y - other.y)).toBeGreaterThan(2 * 36 * scale);
     }
   }

@@ -4,7 +4,7 @@ import { runCommandLine } from '../../../src/package/cli/command.ts';
 import type { CliIo } from '../../../src/package/cli/io.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import { COMMANDS } from '../../../src/tools/commands.ts';
-import { reportText } from '../../../src/tools/diagnose/say/report.ts';
+import { localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
 import { CLUSTERS, logsOf, reportOf, utf8 } from './samples.ts';
 
 /** Carries out `logs` with files in memory. */
@@ -140,7 +140,7 @@ describe('bad input', () => {
 });
 
 it.each(CLUSTERS)('tells everything about %s in Chinese, too', (cluster) => {
-  const { summary, findings } = reportText(reportOf(logsOf(cluster)), zhHans);
+  const { summary, findings } = localizeLogReport(reportOf(logsOf(cluster)), zhHans);
   for (const text of [summary, ...findings.map((finding) => finding.text)]) {
     expect(text).toMatch(/\p{Script=Han}.*。$/u);
     expect(text).not.toMatch(/undefined|null|NaN|[{}]/);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
-import { worstOutages } from '../../../src/tools/diagnose/model/conclusions/report.ts';
-import { MOST_FACTS } from '../../../src/tools/diagnose/model/read/repeats.ts';
+import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
+import { listOutagesBySeverity } from '../../../src/tools/diagnose/model/conclusions/report.ts';
+import { MAX_UNSAMPLED_LOG_FACTS } from '../../../src/tools/diagnose/model/read/long-log-sampler.ts';
 import { recordingOf, wordsOf } from './samples.ts';
 
 const IDS = ['aa01', 'bb02', 'cc03'];
@@ -40,9 +40,9 @@ function flappingLogs() {
 
 it('of logs that are too long, the report tells the longest failure and what is rare, and counts the rest', () => {
   const recording = recordingOf(flappingLogs());
-  expect(recording.observations.length).toBeLessThan(MOST_FACTS / 3);
-  const report = investigate(recording);
-  const [longest] = worstOutages(report);
+  expect(recording.observations.length).toBeLessThan(MAX_UNSAMPLED_LOG_FACTS / 3);
+  const report = diagnoseClusterLogs(recording);
+  const [longest] = listOutagesBySeverity(report);
   expect(((longest?.toUs ?? 0) - (longest?.fromUs ?? 0)) / 1e6).toBeCloseTo(LOST * 1.5, -1);
   expect(report.findings.filter(({ type }) => type === 'slow')).toHaveLength(1);
   const [counted] = report.findings.filter((finding) => finding.type === 'counted');

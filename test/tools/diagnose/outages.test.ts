@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { outagesAsJson } from '../../../src/tools/diagnose/say/outages.ts';
+import { outagesToJson } from '../../../src/tools/diagnose/say/outages.ts';
 import { type Log, logsOf, recordingOf, reportOf, sentencesOf, wordsOf } from './samples.ts';
 
 type Line = readonly [second: number, text: string];
@@ -53,7 +53,7 @@ it('tells why no other server could win', () => {
     journal('n3', [1, 'raft.node: c3 elected leader a1 at term 2'], [5, KILLED], [17, 'starting an etcd server']),
   ]);
   expect(wordsOf(report).summary).toContain('No other server could win, because c3 did not run either.');
-  expect(outagesAsJson(report)).toEqual([
+  expect(outagesToJson(report)).toEqual([
     {
       from: '2026-03-01T08:00:10.000Z',
       to: '2026-03-01T08:00:17.500Z',
@@ -90,7 +90,7 @@ describe('where all servers end without a word', () => {
     expect(wordsOf(report).summary).toMatch(
       /no leader for 2 s to 1 min 41 s.*a1, the leader, and of b2 and c3 ended together/,
     );
-    expect(outagesAsJson(report)).toMatchObject([{ cause: ['power loss', 'killed'], who: ['a1', 'b2', 'c3'] }]);
+    expect(outagesToJson(report)).toMatchObject([{ cause: ['power loss', 'killed'], who: ['a1', 'b2', 'c3'] }]);
   });
 
   it('any line of the leader shows that it still ran', () => {
@@ -149,7 +149,7 @@ it('tells that nobody led where all logs begin with a start after which the serv
     journal('n2', ...again('b2', term)),
   ];
   expect(summaryOf(...logsAt(7))).toContain('no leader for at least 1.5 s');
-  expect(outagesAsJson(reportOf(logsAt(0)))).toEqual([]);
+  expect(outagesToJson(reportOf(logsAt(0)))).toEqual([]);
 });
 
 it('finds the end of the first leader where a follower only names it as the one before', () => {
@@ -262,7 +262,7 @@ it('tells what a single leader says outright, also in its last line', () => {
 describe('the outages stay', () => {
   const logs = logsOf('hashicorp-cluster');
   const outagesIn = (change: (lines: readonly string[]) => readonly string[]) =>
-    outagesAsJson(reportOf(logs.map(({ name, lines }) => ({ name, lines: change(lines) })))).map(({ to, who }) => ({
+    outagesToJson(reportOf(logs.map(({ name, lines }) => ({ name, lines: change(lines) })))).map(({ to, who }) => ({
       to,
       who,
     }));

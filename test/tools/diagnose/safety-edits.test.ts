@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
-import { checkSafety } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
+import { checkLogsForViolations } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
 import { many } from '../../whole.ts';
 import { recordingOf, traceOf } from './samples.ts';
 
@@ -87,7 +87,7 @@ it('finds a single changed value of a legal trace, or nobody can', () => {
   const missed: string[] = [];
   for (const seed of seeds) {
     const { recording, line, what, event } = edited(seed);
-    const { violations, mismatches: gaps } = checkSafety(recording);
+    const { violations, mismatches: gaps } = checkLogsForViolations(recording);
     // What a changed message breaks shows where it arrives, or in the next line of the server.
     const isHere = ({ evidence }: { readonly evidence: readonly { readonly line: number }[] }): boolean =>
       evidence.some((place) => place.line >= line);

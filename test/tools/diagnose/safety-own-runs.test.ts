@@ -3,8 +3,8 @@ import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rul
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { traceEventToJson } from '../../../src/run/scenario/trace-json.ts';
-import { checkSafety } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
-import type { Breach } from '../../../src/tools/diagnose/model/safety/violations.ts';
+import { checkLogsForViolations } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
+import type { LoggedViolationDetail } from '../../../src/tools/diagnose/model/safety/violations.ts';
 import { breaking } from '../../engine/safety/spec.ts';
 import { many } from '../../whole.ts';
 import { recordingOf } from './samples.ts';
@@ -20,10 +20,10 @@ function traceOf(seed: number, ...broken: BrokenRuleName[]): string[] {
 }
 
 function violationsIn(lines: readonly string[]) {
-  return checkSafety(recordingOf([{ name: 'trace.jsonl', lines }])).violations;
+  return checkLogsForViolations(recordingOf([{ name: 'trace.jsonl', lines }])).violations;
 }
 
-it.each<readonly [BrokenRuleName, seed: number, Breach['type']]>([
+it.each<readonly [BrokenRuleName, seed: number, LoggedViolationDetail['type']]>([
   ['voteTwice', 28, 'twoLeaders'],
   ['longerLogWins', 107, 'olderLogElected'],
   ['alwaysTruncate', 72, 'committedMissing'],

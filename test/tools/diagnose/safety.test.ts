@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
-import { checkSafety } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
+import { checkLogsForViolations } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
 import { many } from '../../whole.ts';
 import { CLUSTERS, INTERACTIONS, type Log, logsOf, recordingOf, traceOf } from './samples.ts';
 
 function violationsOf(logs: readonly Log[]) {
-  return checkSafety(recordingOf(logs)).violations;
+  return checkLogsForViolations(recordingOf(logs)).violations;
 }
 
 /** Leaves out lines, writes some twice, and cuts off an end. */

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { texts } from '../../../src/texts/en/texts.ts';
-import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
-import type { LogReport } from '../../../src/tools/diagnose/model/conclusions/report.ts';
-import { LogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
-import type { Recording } from '../../../src/tools/diagnose/model/recording.ts';
-import { type ReportText, reportText } from '../../../src/tools/diagnose/say/report.ts';
+import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
+import type { ClusterLogReport } from '../../../src/tools/diagnose/model/conclusions/report.ts';
+import { ClusterLogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
+import type { ParsedClusterLogs } from '../../../src/tools/diagnose/model/recording.ts';
+import { type LocalizedLogReport, localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
 
 export const CLUSTERS = [
   'etcd-cluster',
@@ -36,8 +36,8 @@ export function logsOf(cluster: Cluster): Log[] {
   return names.map((name) => ({ name, lines: readFileSync(new URL(name, folder), 'utf8').trimEnd().split('\n') }));
 }
 
-export function recordingOf(logs: readonly Log[], encode: (text: string) => Uint8Array = utf8): Recording {
-  const reader = new LogReader();
+export function recordingOf(logs: readonly Log[], encode: (text: string) => Uint8Array = utf8): ParsedClusterLogs {
+  const reader = new ClusterLogReader();
   for (const { name, lines, isCut } of logs) {
     const file = reader.open(name);
     file.push(encode(lines.join('\n') + (isCut === true ? '' : '\n')));
@@ -46,16 +46,16 @@ export function recordingOf(logs: readonly Log[], encode: (text: string) => Uint
   return reader.finish();
 }
 
-export function reportOf(logs: readonly Log[], encode?: (text: string) => Uint8Array): LogReport {
-  return investigate(recordingOf(logs, encode));
+export function reportOf(logs: readonly Log[], encode?: (text: string) => Uint8Array): ClusterLogReport {
+  return diagnoseClusterLogs(recordingOf(logs, encode));
 }
 
-export function wordsOf(report: LogReport): ReportText {
-  return reportText(report, texts);
+export function wordsOf(report: ClusterLogReport): LocalizedLogReport {
+  return localizeLogReport(report, texts);
 }
 
 /** `03:41:36.1 n1 started again.` for each finding. */
-export function sentencesOf(report: LogReport): string[] {
+export function sentencesOf(report: ClusterLogReport): string[] {
   return wordsOf(report).findings.map(({ time, text }) => `${time} ${text}`);
 }
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Observation } from '../../../src/tools/diagnose/model/recording.ts';
-import { sendingsOf } from '../../../src/tools/diagnose/model/traces/messages.ts';
+import type { LogObservation } from '../../../src/tools/diagnose/model/recording.ts';
+import { matchReceivesToSends } from '../../../src/tools/diagnose/model/traces/messages.ts';
 import { INTERACTIONS, recordingOf, traceOf } from './samples.ts';
 
 /** Where the log of each server ends, by what was appended and removed, beside what the server itself says. */
-function lengthsOf(observations: readonly Observation[]) {
+function lengthsOf(observations: readonly LogObservation[]) {
   const known = new Map<string, number>();
   return observations.flatMap(({ server, fact, own }) => {
     if (fact.type === 'appended') known.set(server, fact.entries.at(-1)?.index ?? 0);
@@ -23,7 +23,7 @@ describe("the trace of etcd's Raft library", () => {
 
   it('tells where each message that arrived was sent', () => {
     const received = observations.filter(({ fact }) => fact.type === 'received');
-    const sendings = sendingsOf(observations);
+    const sendings = matchReceivesToSends(observations);
     expect(received.length).toBe(50);
     expect(new Set(sendings.values()).size).toBe(received.length);
     for (const [arrival, sending] of sendings) expect(sending.atUs ?? 0).toBeLessThan(arrival.atUs ?? 0);
@@ -54,7 +54,7 @@ describe.each(INTERACTIONS)('the interaction test %s', (name) => {
     expect(files[0]).toMatchObject({ format: 'interaction' });
     const received = observations.filter(({ fact }) => fact.type === 'received');
     // One of them does not show what was sent at first.
-    expect(received.length - sendingsOf(observations).size).toBe(name === 'lagging_commit.txt' ? 4 : 0);
+    expect(received.length - matchReceivesToSends(observations).size).toBe(name === 'lagging_commit.txt' ? 4 : 0);
     expect(received.length).toBeGreaterThan(5);
   });
 });

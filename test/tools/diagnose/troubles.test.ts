@@ -1,11 +1,15 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isIn, Times, type Trouble } from '../../../src/tools/diagnose/model/conclusions/troubles.ts';
+import {
+  IntervalIndex,
+  isFaultActiveAt,
+  type ServerFault,
+} from '../../../src/tools/diagnose/model/conclusions/server-faults.ts';
 
 const time = fc.nat(100);
 const troubles = fc.array(
   fc.record({ fromUs: time, lengthUs: fc.option(time) }).map(
-    ({ fromUs, lengthUs }): Trouble => ({
+    ({ fromUs, lengthUs }): ServerFault => ({
       kind: 'vanished',
       server: 'n1',
       fromUs,
@@ -20,9 +24,9 @@ const troubles = fc.array(
 it('finds the same troubles as a search through all of them, by time', () => {
   fc.assert(
     fc.property(troubles, time, time, (mixed, us, laterUs) => {
-      const times = new Times(mixed);
+      const times = new IntervalIndex(mixed);
       const all = mixed.toSorted((a, b) => a.fromUs - b.fromUs);
-      expect(times.at(us)).toEqual(all.filter((trouble) => isIn(trouble, us)));
+      expect(times.at(us)).toEqual(all.filter((trouble) => isFaultActiveAt(trouble, us)));
       expect(times.during(us, us + laterUs)).toEqual(
         all.filter(({ fromUs, toUs }) => fromUs <= us + laterUs && (toUs ?? Infinity) >= us),
       );

@@ -1,32 +1,32 @@
-import { investigate } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
-import type { LogReport } from '../../../src/tools/diagnose/model/conclusions/report.ts';
-import { hasEnded } from '../../../src/tools/diagnose/model/conclusions/troubles.ts';
-import type { LinePlace, Observation } from '../../../src/tools/diagnose/model/recording.ts';
+import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
+import type { ClusterLogReport } from '../../../src/tools/diagnose/model/conclusions/report.ts';
+import { isProcessExit } from '../../../src/tools/diagnose/model/conclusions/server-faults.ts';
+import type { LogLineLocation, LogObservation } from '../../../src/tools/diagnose/model/recording.ts';
 import { type Log, recordingOf } from './samples.ts';
 
 /** Times that are known to a second, and some lines that are missing. */
 const NEAR_US = 1_700_000;
 
 /** What happened to a cluster, from logs that lack nothing. */
-export interface Whole extends LogReport {
-  readonly refusals: readonly Observation[];
+export interface Whole extends ClusterLogReport {
+  readonly refusals: readonly LogObservation[];
 }
 
 export function wholeOf(logs: readonly Log[]): Whole {
   const recording = recordingOf(logs);
   const refusals = recording.observations.filter(({ fact }) => fact.type === 'voteRefused');
-  return { ...investigate(recording), refusals };
+  return { ...diagnoseClusterLogs(recording), refusals };
 }
 
 /** A report about fewer lines, and the one about all of them, with the same names and by the same clock. */
 export interface Truth {
-  readonly less: LogReport;
+  readonly less: ClusterLogReport;
   readonly whole: Whole;
   /** How far times of the two may be from each other. */
   readonly nearUs: number;
 }
 
-export function truthFor(less: LogReport, whole: Whole): Truth {
+export function truthFor(less: ClusterLogReport, whole: Whole): Truth {
   const keyOf = keysFor(less, whole);
   const aheadUs = new Map([...less.clocksAheadUs].map(([server, us]) => [keyOf(server), us]));
   const shifts = less.servers
@@ -42,12 +42,12 @@ export function truthFor(less: LogReport, whole: Whole): Truth {
       ? value - shiftUs
       : value;
   };
-  const plain = JSON.parse(JSON.stringify({ ...less, clocksAheadUs: undefined }), adapted) as LogReport;
+  const plain = JSON.parse(JSON.stringify({ ...less, clocksAheadUs: undefined }), adapted) as ClusterLogReport;
   return { less: { ...plain, clocksAheadUs: aheadUs }, whole, nearUs: NEAR_US + unknownUs };
 }
 
 /** Fewer lines may know a server only by its address, by its name, or by the file of its log. */
-function keysFor(less: LogReport, whole: LogReport): (name: string) => string {
+function keysFor(less: ClusterLogReport, whole: ClusterLogReport): (name: string) => string {
   const keys = new Map(
     whole.servers.flatMap(({ key, label, addresses }) => [label, ...addresses].map((name) => [name, key])),
   );
@@ -65,12 +65,12 @@ function writersIn({
   files,
   reigns,
   troubles,
-}: LogReport): (readonly [server: string, file: string | undefined])[] {
-  const nameOf = (line: LinePlace | undefined): string | undefined => files[line?.file ?? -1]?.name;
+}: ClusterLogReport): (readonly [server: string, file: string | undefined])[] {
+  const nameOf = (line: LogLineLocation | undefined): string | undefined => files[line?.file ?? -1]?.name;
   return [
     ...reigns.flatMap(({ leader, isHearsay, evidence }) => (isHearsay ? [] : [[leader, nameOf(evidence[0])] as const])),
     ...troubles.flatMap((trouble) =>
-      hasEnded(trouble) ? [[trouble.server, nameOf(trouble.evidence[0])] as const] : [],
+      isProcessExit(trouble) ? [[trouble.server, nameOf(trouble.evidence[0])] as const] : [],
     ),
     ...findings.flatMap((finding) =>
       finding.type === 'started'

@@ -22,17 +22,17 @@
  */
 export type ServerKey = string;
 
-export interface Recording {
-  readonly files: readonly SourceFile[];
+export interface ParsedClusterLogs {
+  readonly files: readonly LogFileInfo[];
   /** By label. */
-  readonly servers: readonly ServerNames[];
-  readonly observations: readonly Observation[];
+  readonly servers: readonly LoggedServerIdentity[];
+  readonly observations: readonly LogObservation[];
 }
 
-export interface SourceFile {
+export interface LogFileInfo {
   /** The name under which the file was opened, without its folder. */
   readonly name: string;
-  readonly format: Format;
+  readonly format: LogFileFormat;
   /** All lines of the file, and those among them that say something about Raft. */
   readonly lines: number;
   readonly telling: number;
@@ -45,7 +45,7 @@ export interface SourceFile {
 }
 
 /** Null: no line of the file is known. */
-export type Format =
+export type LogFileFormat =
   | 'etcd'
   | 'hashicorp'
   | 'kafka'
@@ -60,7 +60,7 @@ export type Format =
   | null;
 
 /** The names of one server. A log may use any of them; the observations use only the key. */
-export interface ServerNames {
+export interface LoggedServerIdentity {
   readonly key: ServerKey;
   /** What people call it: the name that its owner gave it, or else its address, its id or the file of its log. */
   readonly label: string;
@@ -73,28 +73,28 @@ export interface ServerNames {
 }
 
 /** Where a line stands. */
-export interface LinePlace {
+export interface LogLineLocation {
   /** Index into `Recording.files`. */
   readonly file: number;
   /** Counted from 1, as editors do. */
   readonly line: number;
 }
 
-export interface Observation extends LinePlace {
+export interface LogObservation extends LogLineLocation {
   /** Microseconds since 1970 in UTC, by the clock of the server's machine. Null if the line has no time. */
   readonly atUs: number | null;
   readonly server: ServerKey;
-  readonly fact: Fact;
+  readonly fact: LogFact;
   /**
    * The server's own state. If the fact is a message that arrived, or a vote given or refused, it is the state in which
    * the server judged the message. Otherwise it is the state after the fact.
    */
-  readonly own?: OwnState;
+  readonly own?: SelfReportedState;
 }
 
 /** What a line says about the state of the server that wrote it. What it does not say is absent. */
-export interface OwnState {
-  readonly role?: Role;
+export interface SelfReportedState {
+  readonly role?: LoggedRaftRole;
   readonly term?: number;
   /** Null: the line says that the server has voted for nobody in this term. */
   readonly votedFor?: ServerKey | null;
@@ -103,10 +103,10 @@ export interface OwnState {
   readonly lastTerm?: number;
 }
 
-export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
+export type LoggedRaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 /** In every fact, `peer` is the other server that it is about. */
-export type Fact = ProcessFact | RoleFact | VoteFact | MemberFact | ContactFact | LogFact | MessageFact;
+export type LogFact = ProcessFact | RoleFact | VoteFact | MemberFact | ContactFact | ReplicationFact | MessageFact;
 
 type ProcessFact =
   | { readonly type: 'started' }
@@ -115,23 +115,28 @@ type ProcessFact =
   /** After its start, the server has read term, vote and log from its disk. `own` tells them. */
   | { readonly type: 'stateRead' }
   /** `ordered`: it was told to stop; otherwise the process or its manager may tell why it ended. */
-  | { readonly type: 'stopped'; readonly ordered: boolean; readonly why?: EndReason; readonly exitCode?: number }
+  | {
+      readonly type: 'stopped';
+      readonly ordered: boolean;
+      readonly why?: ProcessExitReason;
+      readonly exitCode?: number;
+    }
   /** The machine has started again since the line before. */
   | { readonly type: 'booted' }
   | { readonly type: 'timeoutSet'; readonly timeoutUs: number }
-  | { readonly type: 'complaint'; readonly what: Complaint }
-  | SlowFact
+  | { readonly type: 'complaint'; readonly what: LoggedErrorKind }
+  | SlownessFact
   /** For so long from here on, the lines of all servers were only counted. */
-  | ({ readonly type: 'counted'; readonly lengthUs: number } & Readonly<Count>)
+  | ({ readonly type: 'counted'; readonly lengthUs: number } & Readonly<ElectionLineCounts>)
   /** The server measured that its clock and the one of the peer differ by this much. */
   | { readonly type: 'clockDiffers'; readonly peer: ServerKey; readonly byUs: number };
 
 /** What lines say that were only counted. `longestUs`: the longest search for a leader that ended in them. */
-export type Count = Record<'elections' | 'won' | 'leadersFound' | 'starts' | 'longestUs', number>;
+export type ElectionLineCounts = Record<'elections' | 'won' | 'leadersFound' | 'starts' | 'longestUs', number>;
 
-export function sumOf(counts: readonly Count[]): Count {
-  const sum = (name: keyof Count): number => counts.reduce((all, count) => all + count[name], 0);
-  const longestUs = counts.reduce((most, count) => Math.max(most, count.longestUs), 0);
+export function sumElectionLineCounts(counts: readonly ElectionLineCounts[]): ElectionLineCounts {
+  const sum = (name: keyof ElectionLineCounts): number => counts.reduce((all, count) => all + count[name], 0);
+  const longestUs = counts.reduce((max, count) => Math.max(max, count.longestUs), 0);
   return {
     elections: sum('elections'),
     won: sum('won'),
@@ -142,10 +147,14 @@ export function sumOf(counts: readonly Count[]): Count {
 }
 
 /** `dataLost`: its disk lacks what it had. `damaged`: it cannot read it. `shutDown`: in good order, for whatever reason. */
-export type EndReason = 'diskFull' | 'killed' | 'outOfMemory' | 'removed' | 'dataLost' | 'damaged' | 'shutDown';
+export type ProcessExitReason = 'diskFull' | 'killed' | 'outOfMemory' | 'removed' | 'dataLost' | 'damaged' | 'shutDown';
 
 /** What a running server says outright to be wrong. */
-export type Complaint = `certificate${'' | 'Address' | 'Expired'}` | 'wrongCluster' | 'unknownHost' | StateComplaint;
+export type LoggedErrorKind =
+  | `certificate${'' | 'Address' | 'Expired'}`
+  | 'wrongCluster'
+  | 'unknownHost'
+  | StateComplaint;
 type StateComplaint = 'quota' | 'corrupt' | 'removedPeer' | 'pendingChange';
 
 /**
@@ -153,7 +162,7 @@ type StateComplaint = 'quota' | 'corrupt' | 'removedPeer' | 'pendingChange';
  * heartbeats as a leader. Or it could not write to its disk at all, because that was full or failed. Such a machine writes a
  * great many lines about it, so one fact stands for all of a second.
  */
-export interface SlowFact {
+export interface SlownessFact {
   readonly type: 'slow';
   readonly what: 'disk' | 'diskFull' | 'diskFailed' | 'apply' | 'process' | 'heartbeat';
   readonly count: number;
@@ -163,7 +172,7 @@ export interface SlowFact {
 
 type RoleFact =
   /** The server took this role. A term that the line lacks is null. */
-  | { readonly type: 'role'; readonly role: Role; readonly term: number | null }
+  | { readonly type: 'role'; readonly role: LoggedRaftRole; readonly term: number | null }
   /** The server learned of a term higher than its own, from a message of `peer`. `isAnswer`: this message answers one. */
   | {
       readonly type: 'newerTerm';
@@ -193,8 +202,8 @@ type RoleFact =
 type VoteFact =
   | { readonly type: 'voteAsked'; readonly peer: ServerKey; readonly term: number | null; readonly isPre: boolean }
   /** The server decided about the request of `peer`, whose log ended with the last index and term given here. */
-  | ({ readonly type: 'voteGranted' } & VoteDecision)
-  | ({ readonly type: 'voteRefused'; readonly reason: RefusalReason | null } & VoteDecision)
+  | ({ readonly type: 'voteGranted' } & LoggedVoteDecision)
+  | ({ readonly type: 'voteRefused'; readonly reason: VoteRefusalReason | null } & LoggedVoteDecision)
   /** The candidate that wrote the line got this answer from `peer`. */
   | {
       readonly type: 'voteCounted';
@@ -204,7 +213,7 @@ type VoteFact =
       readonly isGranted: boolean;
     };
 
-export interface VoteDecision {
+export interface LoggedVoteDecision {
   readonly peer: ServerKey | null;
   readonly term: number | null;
   readonly isPre: boolean;
@@ -213,7 +222,7 @@ export interface VoteDecision {
 }
 
 /** `hasLeader`: the voter still hears from a leader. `olderLog`: the log of the candidate is behind the voter's. */
-export type RefusalReason = 'hasLeader' | 'olderLog' | 'votedForOther' | 'olderTerm' | 'notMember';
+export type VoteRefusalReason = 'hasLeader' | 'olderLog' | 'votedForOther' | 'olderTerm' | 'notMember';
 
 type MemberFact =
   /**
@@ -227,15 +236,15 @@ type MemberFact =
       readonly learners: readonly ServerKey[];
       readonly outgoing: readonly ServerKey[];
     }
-  | { readonly type: 'memberChanged'; readonly change: MemberChange; readonly peer: ServerKey };
+  | { readonly type: 'memberChanged'; readonly change: MembershipChangeKind; readonly peer: ServerKey };
 
-export type MemberChange = 'added' | 'addedAsLearner' | 'promoted' | 'demoted' | 'removed';
+export type MembershipChangeKind = 'added' | 'addedAsLearner' | 'promoted' | 'demoted' | 'removed';
 
 type ContactFact =
   | {
       readonly type: 'contactLost';
       readonly peer: ServerKey;
-      readonly why: ContactProblem | null;
+      readonly why: ConnectionErrorKind | null;
       /** For how long the peer has been silent already, where the line says it. */
       readonly silentUs?: number;
       /** A leader counts from its election, so the peer may have been silent for longer. */
@@ -253,13 +262,13 @@ type ContactFact =
  * when its process stops. `unreachable`: nothing answers. `certificate`: one of the two does not accept the certificate of
  * the other.
  */
-export type ContactProblem = 'refused' | 'closed' | 'unreachable' | 'certificate';
+export type ConnectionErrorKind = 'refused' | 'closed' | 'unreachable' | 'certificate';
 
-type LogFact =
+type ReplicationFact =
   | { readonly type: 'snapshotSent'; readonly peer: ServerKey }
   | { readonly type: 'snapshotReceived'; readonly peer: ServerKey | null; readonly index?: number }
   /** Entries that the server added at the end of its log. */
-  | { readonly type: 'appended'; readonly entries: readonly EntryId[] }
+  | { readonly type: 'appended'; readonly entries: readonly TracedLogEntry[] }
   /** The server deleted its entries from this index on, as they differ from the leader's. */
   | { readonly type: 'truncated'; readonly fromIndex: number }
   /** The commit index rose to this index. `term` is the one of the entry there, where the trace tells it. */
@@ -270,7 +279,7 @@ type LogFact =
   | { readonly type: 'stateTold' };
 
 /** An entry as Raft knows it: two logs with the same term at an index hold the same entry there. */
-export interface EntryId {
+export interface TracedLogEntry {
   readonly index: number;
   readonly term: number | null;
   /** What the entry holds, as the trace writes it. */
@@ -279,12 +288,12 @@ export interface EntryId {
 }
 
 type MessageFact =
-  | { readonly type: 'sent'; readonly message: Message }
-  | { readonly type: 'received'; readonly message: Message };
+  | { readonly type: 'sent'; readonly message: TracedMessage }
+  | { readonly type: 'received'; readonly message: TracedMessage };
 
 /** A message of a trace. What its kind does not have, or the trace does not say, is absent. */
-export interface Message {
-  readonly kind: MessageKind;
+export interface TracedMessage {
+  readonly kind: TracedMessageKind;
   readonly from: ServerKey;
   readonly to: ServerKey;
   readonly term: number | null;
@@ -299,7 +308,7 @@ export interface Message {
   readonly isRejected?: boolean;
 }
 
-export type MessageKind =
+export type TracedMessageKind =
   | 'appendRequest'
   | 'appendResponse'
   | 'heartbeatRequest'
@@ -312,65 +321,70 @@ export type MessageKind =
   | 'timeoutNow'
   | 'other';
 
-export function placeOf({ file, line }: LinePlace): LinePlace {
+export function toLineLocation({ file, line }: LogLineLocation): LogLineLocation {
   return { file, line };
 }
 
 /** The places of those lines that are there, each once. */
-export function placesOf(...lines: readonly (LinePlace | null | undefined)[]): LinePlace[] {
-  return [...new Map(lines.flatMap((one) => (one ? [[`${one.file} ${one.line}`, placeOf(one)]] : []))).values()];
+export function toUniqueLineLocations(...lines: readonly (LogLineLocation | null | undefined)[]): LogLineLocation[] {
+  return [...new Map(lines.flatMap((one) => (one ? [[`${one.file} ${one.line}`, toLineLocation(one)]] : []))).values()];
 }
 
 /** The value under a key, which is made if there is none yet. */
-export function kept<Key, Value>(map: Map<Key, Value>, key: Key, make: () => NoInfer<Value>): Value {
+export function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: () => NoInfer<Value>): Value {
   const known = map.get(key);
   if (known !== undefined) return known;
-  const value = make();
+  const value = create();
   map.set(key, value);
   return value;
 }
 
-type KeyOf = (key: ServerKey) => ServerKey;
+type KeyMapper = (key: ServerKey) => ServerKey;
 
 /** The observation with other keys for all servers in it. */
-export function withKeys(observation: Observation, keyOf: KeyOf): Observation {
+export function mapServerKeys(observation: LogObservation, mapKey: KeyMapper): LogObservation {
   const { own } = observation;
-  const changed = { ...observation, server: keyOf(observation.server), fact: factWithKeys(observation.fact, keyOf) };
+  const changed = { ...observation, server: mapKey(observation.server), fact: mapFactKeys(observation.fact, mapKey) };
   if (typeof own?.votedFor !== 'string') return changed;
-  return { ...changed, own: { ...own, votedFor: keyOf(own.votedFor) } };
+  return { ...changed, own: { ...own, votedFor: mapKey(own.votedFor) } };
 }
 
-function factWithKeys(fact: Fact, keyOf: KeyOf): Fact {
+function mapFactKeys(fact: LogFact, mapKey: KeyMapper): LogFact {
   switch (fact.type) {
     case 'configuration': {
       const { voters, learners, outgoing } = fact;
-      return { ...fact, voters: voters.map(keyOf), learners: learners.map(keyOf), outgoing: outgoing.map(keyOf) };
+      return { ...fact, voters: voters.map(mapKey), learners: learners.map(mapKey), outgoing: outgoing.map(mapKey) };
     }
     case 'electionTimeout':
-      return fact.lastLeader === null ? fact : { ...fact, lastLeader: keyOf(fact.lastLeader) };
+      return fact.lastLeader === null ? fact : { ...fact, lastLeader: mapKey(fact.lastLeader) };
     case 'sent':
     case 'received': {
       const { from, to } = fact.message;
-      return { ...fact, message: { ...fact.message, from: keyOf(from), to: keyOf(to) } };
+      return { ...fact, message: { ...fact.message, from: mapKey(from), to: mapKey(to) } };
     }
     default:
-      return 'peer' in fact && fact.peer !== null ? { ...fact, peer: keyOf(fact.peer) } : fact;
+      return 'peer' in fact && fact.peer !== null ? { ...fact, peer: mapKey(fact.peer) } : fact;
   }
 }
 
 /** The same recording without names, addresses and ids, so that it can be shown to others. */
-export function neutral({ files, servers, observations }: Recording): Recording {
+export function anonymizeLogs({ files, servers, observations }: ParsedClusterLogs): ParsedClusterLogs {
   const keys = new Map(servers.map(({ key }, nth) => [key, `S${nth + 1}`]));
-  const keyOf: KeyOf = (key) => keys.get(key) ?? key;
+  const mapKey: KeyMapper = (key) => keys.get(key) ?? key;
   return {
     files: files.map((file, nth) => ({ ...file, name: `log ${nth + 1}` })),
-    servers: servers.map((server) => ({ ...server, key: keyOf(server.key), label: keyOf(server.key), addresses: [] })),
-    observations: observations.map((observation) => withKeys(observation, keyOf)),
+    servers: servers.map((server) => ({
+      ...server,
+      key: mapKey(server.key),
+      label: mapKey(server.key),
+      addresses: [],
+    })),
+    observations: observations.map((observation) => mapServerKeys(observation, mapKey)),
   };
 }
 
 /** A report without names and addresses. Its keys stay: no sentence shows them. */
-export function neutralReport<R extends Pick<Recording, 'files' | 'servers'>>(report: R): R {
+export function anonymizeReport<R extends Pick<ParsedClusterLogs, 'files' | 'servers'>>(report: R): R {
   return {
     ...report,
     files: report.files.map((file, nth) => ({ ...file, name: `log ${nth + 1}` })),

@@ -1,50 +1,56 @@
 import { fillTemplate } from '../../../texts/text.ts';
 import type { TextTemplates } from '../../../texts/texts.ts';
-import type { LostElections } from '../model/conclusions/lost-elections.ts';
-import { BRIEF_US, isOutage, type LeaderChange, type LogFinding, type Winner } from '../model/conclusions/report.ts';
-import { hasEnded, type Trouble } from '../model/conclusions/troubles.ts';
-import type { LinePlace, ServerKey } from '../model/recording.ts';
+import type { LostElectionStreak } from '../model/conclusions/lost-elections.ts';
+import {
+  type ElectionWinner,
+  isReportableOutage,
+  type LeaderChangeFinding,
+  type LogFinding,
+  MIN_OUTAGE_US,
+} from '../model/conclusions/report.ts';
+import { isProcessExit, type ServerFault } from '../model/conclusions/server-faults.ts';
+import type { LogLineLocation, ServerKey } from '../model/recording.ts';
 
 /** One finding of the report about the logs of a cluster. */
-export interface FindingText {
+export interface FormattedFinding {
   /** When it began; empty if the logs have no times. */
   readonly time: string;
   readonly text: string;
-  readonly evidence: readonly LinePlace[];
+  readonly evidence: readonly LogLineLocation[];
 }
 
 /** What the sentences of a report need: the texts, and the names and times that the report uses. */
-export interface Speaker {
+export interface ReportFormatContext {
   readonly texts: TextTemplates;
   readonly name: (server: ServerKey) => string;
   readonly names: (servers: readonly ServerKey[]) => string;
   readonly clock: (us: number) => string;
 }
 
-export function findingText(finding: LogFinding, speaker: Speaker): string {
-  const { texts, name, names } = speaker;
+export function describeLogFinding(finding: LogFinding, context: ReportFormatContext): string {
+  const { texts, name, names } = context;
   const { found, members } = texts.clusterLogs;
   switch (finding.type) {
     case 'started':
       return fillTemplate(found.started, { servers: names(finding.servers) });
     case 'firstLeader':
-      return winnerText(finding.after, speaker);
+      return describeWinner(finding.after, context);
     case 'neverLed':
       return finding.hasElections ? found.neverLed : found.noneKnown;
     case 'leaderChange':
-      return changeText(finding, speaker);
+      return describeLeaderChange(finding, context);
     case 'complaint':
       return fillTemplate(texts.clusterLogs.complaints[finding.what], { servers: names(finding.servers) });
     case 'electionsLost':
-      return electionsText(finding.lost, speaker);
+      return describeLostElections(finding.lost, context);
     case 'memberChanged':
       return fillTemplate(members[finding.change], { peer: name(finding.peer) });
     case 'snapshotSent':
       return fillTemplate(found.snapshotSent, { server: name(finding.server), peer: name(finding.peer) });
     case 'slow':
-      return slowText(finding, speaker);
+      return describeSlowness(finding, context);
     case 'clockAhead': {
-      const by = durationText(Math.abs(finding.byUs));
+      const by = formatReportDuration(Math.abs(finding.byUs));
       return fillTemplate(finding.byUs > 0 ? found.clockAhead : found.clockBehind, {
         server: name(finding.server),
         by,
@@ -52,58 +58,61 @@ export function findingText(finding: LogFinding, speaker: Speaker): string {
     }
     case 'clocksDiffer':
     case 'clockMeasured': {
-      const by = durationText(finding.byUs);
+      const by = formatReportDuration(finding.byUs);
       return fillTemplate(found[finding.type], { server: name(finding.server), peer: name(finding.peer), by });
     }
     case 'counted':
-      return countedText(finding, texts);
+      return describeCountedLines(finding, texts);
     case 'startedAgain':
     case 'outsider':
       return fillTemplate(found[finding.type], { server: name(finding.server) });
     default:
-      return troubleText(finding, speaker);
+      return describeFault(finding, context);
   }
 }
 
-type Of<Type extends LogFinding['type']> = Extract<LogFinding, { readonly type: Type }>;
+type FindingOfType<Type extends LogFinding['type']> = Extract<LogFinding, { readonly type: Type }>;
 
-function countedText({ times, elections, won, starts, longestUs }: Of<'counted'>, texts: TextTemplates): string {
+function describeCountedLines(
+  { times, elections, won, starts, longestUs }: FindingOfType<'counted'>,
+  texts: TextTemplates,
+): string {
   const { counted } = texts.clusterLogs;
-  const duration = durationText(times.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0));
+  const duration = formatReportDuration(times.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0));
   return [
     fillTemplate(counted.times, { duration }),
     won > 0 ? fillTemplate(counted.elections, { elections, won }) : fillTemplate(counted.noneWon, { elections }),
     ...(starts > 0 ? [fillTemplate(counted.starts, { starts })] : []),
-    ...(longestUs > 0 ? [fillTemplate(counted.longest, { duration: durationText(longestUs) })] : []),
+    ...(longestUs > 0 ? [fillTemplate(counted.longest, { duration: formatReportDuration(longestUs) })] : []),
   ].join(texts.betweenSentences);
 }
 
-type TroubleFinding = Extract<LogFinding, { readonly servers: unknown; readonly peers: unknown }>;
+type FaultFinding = Extract<LogFinding, { readonly servers: unknown; readonly peers: unknown }>;
 
-function troubleText(finding: TroubleFinding, { texts, name, names, clock }: Speaker): string {
+function describeFault(finding: FaultFinding, { texts, name, names, clock }: ReportFormatContext): string {
   const { found } = texts.clusterLogs;
   const servers = names(finding.servers);
   const { type, fromUs, toUs } = finding;
   const to = toUs === null ? '' : clock(toUs);
   if (type === 'frozen')
-    return fillTemplate(found.frozen, { servers, duration: durationText((toUs ?? fromUs) - fromUs), to });
-  if (type === 'cutOff') return cutText(finding, to, { texts, name, names, clock });
+    return fillTemplate(found.frozen, { servers, duration: formatReportDuration((toUs ?? fromUs) - fromUs), to });
+  if (type === 'cutOff') return describePartition(finding, to, { texts, name, names, clock });
   const [missing] = finding.peers;
   const head =
     type === 'neverSeen' && missing !== undefined
       ? fillTemplate(found.neverReached, { servers, missing: name(missing), count: finding.servers.length })
-      : fillTemplate(reasonOf(finding, texts) === null ? found[type] : found.endedFor, {
+      : fillTemplate(describeExitReason(finding, texts) === null ? found[type] : found.endedFor, {
           servers,
           count: finding.servers.length,
-          reason: reasonOf(finding, texts) ?? '',
+          reason: describeExitReason(finding, texts) ?? '',
         });
   const back =
     toUs === null || finding.isEndUnknown === true ? [] : [fillTemplate(found.startedAgainAt, { servers, to })];
   const refused = type === 'neverSeen' && finding.why === 'closed' ? [found.refused] : [];
-  return [head, ...refused, ...failedStartsText(finding, servers, texts), ...back].join(texts.betweenSentences);
+  return [head, ...refused, ...describeFailedStarts(finding, servers, texts), ...back].join(texts.betweenSentences);
 }
 
-function cutText(finding: TroubleFinding, to: string, { texts, names }: Speaker): string {
+function describePartition(finding: FaultFinding, to: string, { texts, names }: ReportFormatContext): string {
   const { found } = texts.clusterLogs;
   const [lost, lasting, over] =
     finding.peers.length === 0
@@ -118,8 +127,8 @@ function cutText(finding: TroubleFinding, to: string, { texts, names }: Speaker)
 }
 
 /** Why a process ended, where a line says it. */
-function reasonOf(
-  { why, exitCode }: { why?: Trouble['why'] | null; exitCode?: number },
+function describeExitReason(
+  { why, exitCode }: { why?: ServerFault['why'] | null; exitCode?: number },
   texts: TextTemplates,
 ): string | null {
   const { reasons } = texts.clusterLogs;
@@ -127,8 +136,8 @@ function reasonOf(
   return why ? reasons[why] : exitCode === undefined ? null : fillTemplate(reasons.exit, { code: exitCode });
 }
 
-function failedStartsText(
-  { failedStarts }: Pick<Trouble, 'failedStarts'>,
+function describeFailedStarts(
+  { failedStarts }: Pick<ServerFault, 'failedStarts'>,
   servers: string,
   texts: TextTemplates,
 ): string[] {
@@ -138,62 +147,62 @@ function failedStartsText(
     fillTemplate(found.failedStarts, {
       servers,
       count: failedStarts.count,
-      reason: reasonOf(failedStarts, texts) ?? reasons.error,
+      reason: describeExitReason(failedStarts, texts) ?? reasons.error,
     }),
   ];
 }
 
 /** Lengths that differ by less are told as one. */
-const ABOUT_US = 500_000;
+const NEGLIGIBLE_RANGE_US = 500_000;
 
 /** `3.3 s`, `11 to 13 s`, `at least 2.5 s` */
-export function lengthText(change: LeaderChange, endUs: number, texts: TextTemplates): string {
+export function formatOutageDuration(change: LeaderChangeFinding, endUs: number, texts: TextTemplates): string {
   const { fromUs, toUs, earliestUs, latestUs, before } = change;
   const { lengths } = texts.clusterLogs;
-  const [leastUs, mostUs] = [(toUs ?? endUs) - fromUs, (latestUs ?? Infinity) - earliestUs];
-  const least = durationText(leastUs);
+  const [minUs, maxUs] = [(toUs ?? endUs) - fromUs, (latestUs ?? Infinity) - earliestUs];
+  const least = formatReportDuration(minUs);
   if (latestUs === null || (before === null && earliestUs === fromUs))
-    return leastUs < BRIEF_US ? lengths.unknown : fillTemplate(lengths.atLeast, { least });
-  const most = durationText(mostUs);
-  if (mostUs - leastUs < ABOUT_US || most === least) return least;
-  if (leastUs < BRIEF_US) return fillTemplate(lengths.atMost, { most });
+    return minUs < MIN_OUTAGE_US ? lengths.unknown : fillTemplate(lengths.atLeast, { least });
+  const most = formatReportDuration(maxUs);
+  if (maxUs - minUs < NEGLIGIBLE_RANGE_US || most === least) return least;
+  if (minUs < MIN_OUTAGE_US) return fillTemplate(lengths.atMost, { most });
   return fillTemplate(lengths.between, { least: /^\S+ s$/.test(most) ? least.replace(/ s$/, '') : least, most });
 }
 
-function changeText(change: LeaderChange, speaker: Speaker): string {
-  const { texts, clock } = speaker;
+function describeLeaderChange(change: LeaderChangeFinding, context: ReportFormatContext): string {
+  const { texts, clock } = context;
   const { found } = texts.clusterLogs;
   const { toUs, latestUs } = change;
   const head =
     toUs === null
       ? found.noLeaderToTheEnd
       : fillTemplate(toUs === latestUs ? found.noLeader : found.noLeaderFor, {
-          duration: lengthText(change, toUs, texts),
+          duration: formatOutageDuration(change, toUs, texts),
           to: clock(toUs),
         });
-  const gap = toUs === null || isOutage(change, toUs) ? [head] : [];
+  const gap = toUs === null || isReportableOutage(change, toUs) ? [head] : [];
   return [
     ...gap,
-    causeText(change, speaker),
-    ...sequelText(gap.length > 0 ? change : { ...change, lacksMajority: false }, speaker),
+    describeOutageCause(change, context),
+    ...describeOutageRecovery(gap.length > 0 ? change : { ...change, lacksMajority: false }, context),
   ].join(texts.betweenSentences);
 }
 
 /** Who led next, and why that took so long. */
-export function sequelText(change: LeaderChange, speaker: Speaker): string[] {
+export function describeOutageRecovery(change: LeaderChangeFinding, context: ReportFormatContext): string[] {
   const { after, elections } = change;
-  const obstacles = obstacleText(change, speaker);
-  const tried = elections === null || obstacles.length > 0 ? [] : [electionsText(elections, speaker)];
+  const obstacles = describeElectionObstacles(change, context);
+  const tried = elections === null || obstacles.length > 0 ? [] : [describeLostElections(elections, context)];
   const lost = tried.map((text) =>
-    after === null ? text : fillTemplate(speaker.texts.clusterLogs.found.before, { text }),
+    after === null ? text : fillTemplate(context.texts.clusterLogs.found.before, { text }),
   );
-  return [...obstacles, ...(after === null ? [] : [winnerText(after, speaker)]), ...lost];
+  return [...obstacles, ...(after === null ? [] : [describeWinner(after, context)]), ...lost];
 }
 
 /** What else kept the cluster from having a leader, and how the processes ended that the cause only names. */
-export function obstacleText(
-  { absent, lacksMajority, before, cause }: LeaderChange,
-  { texts, name, names }: Speaker,
+export function describeElectionObstacles(
+  { absent, lacksMajority, before, cause }: LeaderChangeFinding,
+  { texts, name, names }: ReportFormatContext,
 ): string[] {
   const { found } = texts.clusterLogs;
   const named = [before, ...('peers' in cause ? cause.peers : [])];
@@ -202,23 +211,23 @@ export function obstacleText(
   const details = absent
     .filter(({ server }) => lacksMajority || cause.kind === 'cutOff' || server === before)
     .slice(0, 9)
-    .flatMap((trouble) => {
-      const [servers, reason] = [name(trouble.server), trouble.server === before ? null : reasonOf(trouble, texts)];
+    .flatMap((fault) => {
+      const [servers, reason] = [name(fault.server), fault.server === before ? null : describeExitReason(fault, texts)];
       const paused =
-        trouble.kind === 'frozen' && trouble.server !== before ? [fillTemplate(found.paused, { servers })] : [];
+        fault.kind === 'frozen' && fault.server !== before ? [fillTemplate(found.paused, { servers })] : [];
       return [
         ...(reason === null ? paused : [fillTemplate(found.endedFor, { servers, count: 1, reason })]),
-        ...failedStartsText(trouble, servers, texts),
+        ...describeFailedStarts(fault, servers, texts),
       ];
     });
-  const areDown = absent.every((one) => !others.includes(one.server) || hasEnded(one));
+  const areDown = absent.every((one) => !others.includes(one.server) || isProcessExit(one));
   return [
     ...(isMore ? [fillTemplate(areDown ? found.othersDown : found.othersAway, { servers: names(others) })] : []),
     ...new Set(details),
   ];
 }
 
-const SLOW_LEADER = {
+const SLOW_LEADER_TEXT_KEYS = {
   disk: 'slowDisk',
   diskFull: 'fullDisk',
   diskFailed: 'failedDisk',
@@ -226,7 +235,10 @@ const SLOW_LEADER = {
   heartbeat: 'slowHeartbeat',
 } as const;
 
-export function causeText({ cause, before, absent }: LeaderChange, { texts, name, names }: Speaker): string {
+export function describeOutageCause(
+  { cause, before, absent }: LeaderChangeFinding,
+  { texts, name, names }: ReportFormatContext,
+): string {
   const { causes } = texts.clusterLogs;
   if (cause.kind === 'challenged' && cause.peer !== null && (before ?? cause.peer) === cause.peer)
     return fillTemplate(causes.cameBack, { peer: name(cause.peer) });
@@ -253,7 +265,7 @@ export function causeText({ cause, before, absent }: LeaderChange, { texts, name
       if (cause.peers.length === 0) break;
       return fillTemplate(causes.endedTogether, { leader, peers: names(cause.peers) });
     case 'slow':
-      return fillTemplate(causes[SLOW_LEADER[cause.what]], { leader });
+      return fillTemplate(causes[SLOW_LEADER_TEXT_KEYS[cause.what]], { leader });
     case 'returned':
     case 'timeouts':
     case 'unheard':
@@ -263,13 +275,19 @@ export function causeText({ cause, before, absent }: LeaderChange, { texts, name
       return fillTemplate(causes.challenged, { leader, peer: name(cause.peer) });
     default:
   }
-  const reason = reasonOf(absent.find(({ server, kind }) => server === before && kind === cause.kind) ?? {}, texts);
+  const reason = describeExitReason(
+    absent.find(({ server, kind }) => server === before && kind === cause.kind) ?? {},
+    texts,
+  );
   return reason === null
     ? fillTemplate(causes[cause.kind], { leader })
     : fillTemplate(causes.endedFor, { leader, reason });
 }
 
-function winnerText({ leader: key, isElected, term, votes, voters }: Winner, { texts, name }: Speaker): string {
+function describeWinner(
+  { leader: key, isElected, term, votes, voters }: ElectionWinner,
+  { texts, name }: ReportFormatContext,
+): string {
   const { found } = texts.clusterLogs;
   const leader = name(key);
   if (!isElected)
@@ -279,7 +297,10 @@ function winnerText({ leader: key, isElected, term, votes, voters }: Winner, { t
   return fillTemplate(found.electedWithVotes, { leader, term, votes, voters });
 }
 
-function electionsText({ server: key, count, terms, isPre, why }: LostElections, { texts, name }: Speaker): string {
+function describeLostElections(
+  { server: key, count, terms, isPre, why }: LostElectionStreak,
+  { texts, name }: ReportFormatContext,
+): string {
   const { elections, losses } = texts.clusterLogs;
   const server = name(key);
   const [term, last] = [terms[0], terms.at(-1)];
@@ -296,16 +317,19 @@ function electionsText({ server: key, count, terms, isPre, why }: LostElections,
   return why === null ? head : head + texts.betweenSentences + fillTemplate(losses[why], { server });
 }
 
-function slowText({ what, server, count, worstUs }: Of<'slow'>, { texts, name }: Speaker): string {
+function describeSlowness(
+  { what, server, count, worstUs }: FindingOfType<'slow'>,
+  { texts, name }: ReportFormatContext,
+): string {
   const { slow } = texts.clusterLogs;
   const head = fillTemplate(slow[what], { server: name(server), count });
   if (worstUs === null) return head;
   const worst = what === 'heartbeat' ? slow.latest : slow.worst;
-  return head + texts.betweenSentences + fillTemplate(worst, { worst: durationText(worstUs) });
+  return head + texts.betweenSentences + fillTemplate(worst, { worst: formatReportDuration(worstUs) });
 }
 
 /** `17 ms`, `1.4 s`, `2 min 5 s`, `5 h 30 min` */
-export function durationText(us: number): string {
+export function formatReportDuration(us: number): string {
   const ms = Math.round(us / 1000);
   if (ms < 1000) return `${ms} ms`;
   const tenths = Math.round(ms / 100);

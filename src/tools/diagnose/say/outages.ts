@@ -1,16 +1,16 @@
-import { type LeaderChange, type LogReport, leaderlessTimes } from '../model/conclusions/report.ts';
-import { Times, type Trouble } from '../model/conclusions/troubles.ts';
+import { type ClusterLogReport, type LeaderChangeFinding, listLeaderlessPeriods } from '../model/conclusions/report.ts';
+import { IntervalIndex, type ServerFault } from '../model/conclusions/server-faults.ts';
 import type { ServerKey } from '../model/recording.ts';
 
 /** The times without a leader as programs get them: with one likely time for each end, and the causes in a few fixed words. */
-export function outagesAsJson(report: LogReport) {
+export function outagesToJson(report: ClusterLogReport) {
   const { servers, timeoutUs, files } = report;
   const isCoarse = files.some((file) => file.isCoarse);
-  const cutOff = (us: number): number => (isCoarse && us % 1e6 === 0 ? 500_000 : 0);
-  const lost = new Times(report.findings.flatMap((finding) => ('lost' in finding ? finding.lost : [])));
-  return leaderlessTimes(report).map(({ finding, fromUs, toUs }) => {
+  const truncationOffsetUs = (us: number): number => (isCoarse && us % 1e6 === 0 ? 500_000 : 0);
+  const lost = new IntervalIndex(report.findings.flatMap((finding) => ('lost' in finding ? finding.lost : [])));
+  return listLeaderlessPeriods(report).map(({ finding, fromUs, toUs }) => {
     const { earliestUs, latestUs } = finding;
-    const [cause, blamed] = blameOf(finding);
+    const [cause, blamed] = attributeOutage(finding);
     // A higher term may have gone through several servers that were alone together.
     const alone = cause[0] === 'returned' ? lost.during(fromUs - 2 * timeoutUs, fromUs - 1) : [];
     const who = [
@@ -20,13 +20,13 @@ export function outagesAsJson(report: LogReport) {
       ...alone.map(({ server }) => server),
       ...(finding.lacksMajority ? finding.absent.map(({ server }) => server) : []),
     ];
-    const afterUs = Math.max(cutOff(toUs), likelyPart((latestUs ?? report.toUs ?? toUs) - toUs));
+    const afterUs = Math.max(truncationOffsetUs(toUs), estimateExtraUs((latestUs ?? report.toUs ?? toUs) - toUs));
     return {
-      from: timeText(fromUs + cutOff(fromUs) - likelyBeforeUs(finding, timeoutUs)),
+      from: formatIsoTimestamp(fromUs + truncationOffsetUs(fromUs) - estimateEarlierStartUs(finding, timeoutUs)),
       to:
         finding.toUs === null || (latestUs === null && Number(report.toUs) - toUs < timeoutUs / 2)
           ? null
-          : timeText(toUs + afterUs),
+          : formatIsoTimestamp(toUs + afterUs),
       leastSeconds: (toUs - fromUs) / 1e6,
       mostSeconds: latestUs === null ? null : (latestUs - earliestUs) / 1e6,
       cause: [...new Set(cause)].slice(0, 2),
@@ -36,39 +36,42 @@ export function outagesAsJson(report: LogReport) {
 }
 
 /** Where the logs leave room, the true time mostly lies near the proven one. */
-const likelyPart = (roomUs: number): number => Math.min(roomUs / 2, 800_000);
+const estimateExtraUs = (uncertaintyUs: number): number => Math.min(uncertaintyUs / 2, 800_000);
 
 /** How long before the first proof a time without a leader probably began. */
-function likelyBeforeUs({ cause, before, after, fromUs, earliestUs }: LeaderChange, timeoutUs: number): number {
-  const roomUs = fromUs - earliestUs;
+function estimateEarlierStartUs(
+  { cause, before, after, fromUs, earliestUs }: LeaderChangeFinding,
+  timeoutUs: number,
+): number {
+  const uncertaintyUs = fromUs - earliestUs;
   // Had the others gone on meanwhile, they would have refused a server that came back with an older log.
-  if (cause.kind === 'challenged' && cause.peer === after?.leader && before !== null) return roomUs;
+  if (cause.kind === 'challenged' && cause.peer === after?.leader && before !== null) return uncertaintyUs;
   // Where nobody was left to notice the end, two thirds of the room fitted test clusters best. The logs do not tell.
-  const isLost = ['ended', 'unknown', 'majorityGone'].includes(cause.kind) && roomUs > 2 * timeoutUs;
-  return isLost ? Math.min((roomUs * 2) / 3, 15 * timeoutUs) : likelyPart(roomUs);
+  const isLost = ['ended', 'unknown', 'majorityGone'].includes(cause.kind) && uncertaintyUs > 2 * timeoutUs;
+  return isLost ? Math.min((uncertaintyUs * 2) / 3, 15 * timeoutUs) : estimateExtraUs(uncertaintyUs);
 }
 
-export function timeText(us: number | null): string | null {
+export function formatIsoTimestamp(us: number | null): string | null {
   return us === null ? null : new Date(us / 1000).toISOString();
 }
 
-type Blame = readonly [causes: readonly string[], who: readonly (ServerKey | null)[]];
+type Attribution = readonly [causes: readonly string[], who: readonly (ServerKey | null)[]];
 
 /** The likelier cause comes first. There are two where two things happened, or where they leave the same lines. */
-function blameOf({ cause, before, absent }: LeaderChange): Blame {
-  const troublesOf = (who: Blame[1]): Blame => {
-    const words = absent.filter(({ server, kind }) => who.includes(server) && kind !== 'cutOff').map(wordsFor);
-    const otherwise = words.length > 0 ? [] : cause.kind === 'ended' ? ['killed', 'stopped'] : ['unknown'];
-    return [[...words.flatMap((some) => some.slice(0, 1)), ...words.flat(), ...otherwise], who];
+function attributeOutage({ cause, before, absent }: LeaderChangeFinding): Attribution {
+  const attributeToFaults = (who: Attribution[1]): Attribution => {
+    const labels = absent.filter(({ server, kind }) => who.includes(server) && kind !== 'cutOff').map(getCauseLabels);
+    const otherwise = labels.length > 0 ? [] : cause.kind === 'ended' ? ['killed', 'stopped'] : ['unknown'];
+    return [[...labels.flatMap((some) => some.slice(0, 1)), ...labels.flat(), ...otherwise], who];
   };
   switch (cause.kind) {
     case 'shutdown':
     case 'majorityGone':
-      return troublesOf(cause.peers);
+      return attributeToFaults(cause.peers);
     case 'cutOff': {
       const others = absent.filter(({ kind, server }) => kind !== 'cutOff' && server !== before);
       return [
-        ['network', ...others.flatMap(wordsFor), ...(cause.isHearsay ? ['paused'] : [])],
+        ['network', ...others.flatMap(getCauseLabels), ...(cause.isHearsay ? ['paused'] : [])],
         [before, ...others.map(({ server }) => server)],
       ];
     }
@@ -86,14 +89,14 @@ function blameOf({ cause, before, absent }: LeaderChange): Blame {
     case 'timeouts':
       return [['timeouts'], [cause.peer]];
     case 'unknown':
-      return troublesOf([before, ...absent.map(({ server }) => server)]);
+      return attributeToFaults([before, ...absent.map(({ server }) => server)]);
     default:
-      return troublesOf([before]);
+      return attributeToFaults([before]);
   }
 }
 
 /** By the kind of a trouble, or else by how the process ended. */
-const WORDS: Partial<Record<Trouble['kind'] | NonNullable<Trouble['why']>, string[]>> = {
+const CAUSE_LABELS: Partial<Record<ServerFault['kind'] | NonNullable<ServerFault['why']>, string[]>> = {
   stopped: ['stopped'],
   frozen: ['paused'],
   diskFull: ['disk full'],
@@ -106,9 +109,9 @@ const WORDS: Partial<Record<Trouble['kind'] | NonNullable<Trouble['why']>, strin
   outOfMemory: ['killed'],
 };
 
-function wordsFor({ kind, why, failedStarts, fromUs, toUs, peers }: Trouble): string[] {
-  const told = WORDS[kind] ?? (failedStarts && why !== 'removed' ? ['crash loop'] : why && WORDS[why]);
-  if (told !== undefined || kind === 'failed') return told ?? ['unknown'];
+function getCauseLabels({ kind, why, failedStarts, fromUs, toUs, peers }: ServerFault): string[] {
+  const labels = CAUSE_LABELS[kind] ?? (failedStarts && why !== 'removed' ? ['crash loop'] : why && CAUSE_LABELS[why]);
+  if (labels !== undefined || kind === 'failed') return labels ?? ['unknown'];
   // No machine is back so soon.
   const isBrief = peers.length === 0 && toUs !== null && (toUs > fromUs || kind === 'vanished') && toUs - fromUs < 2e6;
   return isBrief ? ['stopped', 'killed'] : ['power loss', 'killed'];

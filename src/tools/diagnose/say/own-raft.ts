@@ -1,50 +1,64 @@
 import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
 import type { TextTemplates } from '../../../texts/texts.ts';
-import { type ClusterResult, type Difference, isDanger, KINDS, type Mistake } from '../model/own-raft/findings.ts';
+import {
+  type ClusterTraceResult,
+  isDangerousDeviation,
+  type LocatedTraceDefect,
+  RAFT_DEVIATION_KINDS,
+  type RaftDeviation,
+} from '../model/own-raft/findings.ts';
 
-const SERVERS = ['peer', 'votedFor', 'newVote', 'savedVote'];
-const INDEXES = /index$|commit$|^(majorityHas|confirmed|lastApplied)$/i;
+const SERVER_VALUE_NAMES = ['peer', 'votedFor', 'newVote', 'savedVote'];
+const INDEX_VALUE_NAME = /index$|commit$|^(majorityHas|confirmed|lastApplied)$/i;
 
 /** Server 0 of a trace is S0. */
-export function serverName({ names }: ClusterResult, id: number): string {
+export function formatTracedServerName({ names }: ClusterTraceResult, id: number): string {
   return (names[id - 1] ?? '?').replace(/^\d+$/, 'S$&');
 }
 
-export function clusterName({ name }: ClusterResult, nth: number, { ownRaft }: TextTemplates): string {
+export function formatTracedClusterName({ name }: ClusterTraceResult, nth: number, { ownRaft }: TextTemplates): string {
   return `${fillTemplate(ownRaft.cluster, { nth: nth + 1 })}${name === '' ? '' : ` (${name})`}`;
 }
 
-export function differenceText({ kind, server, values }: Difference, cluster: ClusterResult, texts: TextTemplates) {
-  const { ownRaft: words, decisions } = texts;
-  const [rule, ...names] = KINDS[kind];
-  const said = Object.fromEntries(
+export function describeRaftDeviation(
+  { kind, server, values }: RaftDeviation,
+  cluster: ClusterTraceResult,
+  texts: TextTemplates,
+) {
+  const { ownRaft: messages, decisions } = texts;
+  const [rule, ...names] = RAFT_DEVIATION_KINDS[kind];
+  const displayValues = Object.fromEntries(
     Object.entries(values).map(([name, value]) => [
       name,
-      value && SERVERS.includes(name) ? serverName(cluster, value) : (value ?? decisions.none),
+      value && SERVER_VALUE_NAMES.includes(name) ? formatTracedServerName(cluster, value) : (value ?? decisions.none),
     ]),
   );
   const sentence = (who: string, does: string): string =>
-    fillTemplate(words.sentence, { who, does: fillTemplateUnchecked(does, said) });
-  const did = isDanger(kind) ? sentence(serverName(cluster, server), words.dangers[kind].did) : words.harmless[kind];
+    fillTemplate(messages.sentence, { who, does: fillTemplateUnchecked(does, displayValues) });
+  const did = isDangerousDeviation(kind)
+    ? sentence(formatTracedServerName(cluster, server), messages.dangers[kind].did)
+    : messages.harmless[kind];
   const rows = names.flatMap((name) => {
-    const inTrace = cluster.shift > 0 && INDEXES.test(name) ? Number(values[name]) - cluster.shift : null;
-    return values[name] === undefined ? [] : { name, label: words.values[name], value: said[name], inTrace };
+    const inTrace = cluster.shift > 0 && INDEX_VALUE_NAME.test(name) ? Number(values[name]) - cluster.shift : null;
+    return values[name] === undefined
+      ? []
+      : { name, label: messages.values[name], value: displayValues[name], inTrace };
   });
-  return { rule, did, raft: isDanger(kind) ? sentence('Raft', words.dangers[kind].raft) : null, rows };
+  return { rule, did, raft: isDangerousDeviation(kind) ? sentence('Raft', messages.dangers[kind].raft) : null, rows };
 }
 
-export function mistakeText(mistake: Mistake, { ownRaft: words }: TextTemplates): string {
+export function describeTraceDefect(mistake: LocatedTraceDefect, { ownRaft: messages }: TextTemplates): string {
   const values = {
-    call: 'call' in mistake ? words.calls[mistake.call] : '',
+    call: 'call' in mistake ? messages.calls[mistake.call] : '',
     name: 'name' in mistake ? mistake.name : '',
   };
-  return `${fillTemplate(words.line, mistake.place)}: ${fillTemplateUnchecked(words.mistakes[mistake.kind], values)}`;
+  return `${fillTemplate(messages.line, mistake.place)}: ${fillTemplateUnchecked(messages.mistakes[mistake.kind], values)}`;
 }
 
 /** What was found in a cluster, in one line. */
-export function verdictOf(cluster: ClusterResult, texts: TextTemplates): string {
+export function summarizeTraceResult(cluster: ClusterTraceResult, texts: TextTemplates): string {
   const [first] = cluster.dangers;
   if (first !== undefined)
-    return `${fillTemplate(texts.ownRaft.line, first.place)}: ${differenceText(first, cluster, texts).did}`;
+    return `${fillTemplate(texts.ownRaft.line, first.place)}: ${describeRaftDeviation(first, cluster, texts).did}`;
   return cluster.isJudged ? fillTemplate(texts.ownRaft.fine, cluster) : texts.ownRaft.unjudged;
 }

@@ -1,56 +1,71 @@
 import { formatListWithAnd } from '../../../texts/say/event-context.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import type { TextTemplates } from '../../../texts/texts.ts';
-import { isOrdered, type LogFinding, type LogReport, outages, worstOutages } from '../model/conclusions/report.ts';
-import type { LinePlace, ServerKey, SourceFile } from '../model/recording.ts';
 import {
-  causeText,
-  durationText,
-  type FindingText,
-  findingText,
-  lengthText,
-  obstacleText,
-  type Speaker,
-  sequelText,
+  type ClusterLogReport,
+  isPlannedOutage,
+  type LogFinding,
+  listOutages,
+  listOutagesBySeverity,
+} from '../model/conclusions/report.ts';
+import type { LogFileInfo, LogLineLocation, ServerKey } from '../model/recording.ts';
+import {
+  describeElectionObstacles,
+  describeLogFinding,
+  describeOutageCause,
+  describeOutageRecovery,
+  type FormattedFinding,
+  formatOutageDuration,
+  formatReportDuration,
+  type ReportFormatContext,
 } from './findings.ts';
-import { safetySummary, violationTexts } from './violations.ts';
+import { describeLoggedViolations, summarizeLogSafety } from './violations.ts';
 
 /** A report in words: what stands above it, and one text for each finding. */
-export interface ReportText {
+export interface LocalizedLogReport {
   readonly title: string;
   /** When there was no leader, and why. */
   readonly summary: string;
   /** What the logs are, and how far their times can be trusted. */
   readonly about: string;
   /** What Raft does not allow. */
-  readonly violations: readonly FindingText[];
-  readonly findings: readonly FindingText[];
+  readonly violations: readonly FormattedFinding[];
+  readonly findings: readonly FormattedFinding[];
 }
 
 const DAY_US = 86_400_000_000;
 const YEAR_US = 365 * DAY_US;
 
 /** A report in the words of a language: with all of its findings, or with those that are wanted. */
-export function reportText(
-  report: LogReport,
+export function localizeLogReport(
+  report: ClusterLogReport,
   texts: TextTemplates,
   wanted: readonly LogFinding[] = report.findings,
-): ReportText {
-  const speaker = speakerOf(report, texts);
+): LocalizedLogReport {
+  const context = createReportFormatContext(report, texts);
   const findings = wanted.map((finding) => ({
-    time: speaker.clock(finding.fromUs),
-    text: findingText(finding, speaker),
+    time: context.clock(finding.fromUs),
+    text: describeLogFinding(finding, context),
     evidence: finding.evidence,
   }));
-  const violations = violationTexts(report.safety, speaker);
+  const violations = describeLoggedViolations(report.safety, context);
   const { title } = texts.clusterLogs.summary;
-  return { title, summary: summaryText(report, speaker), about: aboutText(report, speaker), violations, findings };
+  return {
+    title,
+    summary: formatReportSummary(report, context),
+    about: describeLogCoverage(report, context),
+    violations,
+    findings,
+  };
 }
 
-export function speakerOf({ servers, fromUs, toUs }: LogReport, texts: TextTemplates): Speaker {
+export function createReportFormatContext(
+  { servers, fromUs, toUs }: ClusterLogReport,
+  texts: TextTemplates,
+): ReportFormatContext {
   const labels = new Map(servers.map(({ key, label }) => [key, label]));
   const name = (server: ServerKey): string => labels.get(server) ?? server;
-  const isLong = dayOf(fromUs ?? 0) !== dayOf(toUs ?? 0);
+  const isLong = getDayNumber(fromUs ?? 0) !== getDayNumber(toUs ?? 0);
   return {
     texts,
     name,
@@ -59,34 +74,34 @@ export function speakerOf({ servers, fromUs, toUs }: LogReport, texts: TextTempl
         servers.flatMap(({ key, label }) => (some.includes(key) ? [label] : [])),
         texts,
       ),
-    clock: (us) => (toUs === 0 ? '' : isLong ? `${dateText(us)} ${clockText(us)}` : clockText(us)),
+    clock: (us) => (toUs === 0 ? '' : isLong ? `${formatDate(us)} ${formatTimeOfDay(us)}` : formatTimeOfDay(us)),
   };
 }
 
-export function summaryText(report: LogReport, speaker: Speaker): string {
-  const { texts } = speaker;
+export function formatReportSummary(report: ClusterLogReport, context: ReportFormatContext): string {
+  const { texts } = context;
   const { summary } = texts.clusterLogs;
-  const safety = safetySummary(report, texts);
+  const safety = summarizeLogSafety(report, texts);
   if (report.fromUs === null) return safety.length === 0 ? summary.nothing : safety.join(texts.betweenSentences);
-  const never = neverLedText(report, speaker);
-  const last = lastText(report, speaker);
-  const alarms = alarmsOf(report).map((finding) => findingText(finding, speaker));
-  const leaderless = leaderlessText(report, speaker);
-  const rest = outages(report).length > 0 ? [...leaderless, ...alarms] : [...alarms, ...leaderless];
-  const told = never.length > 0 ? [...new Set([...never.slice(0, 1), ...alarms, ...never])] : [...rest, last];
-  return [...told, ...safety].join(texts.betweenSentences);
+  const never = describeNeverLed(report, context);
+  const last = describeFinalState(report, context);
+  const alarms = selectUrgentFindings(report).map((finding) => describeLogFinding(finding, context));
+  const leaderless = describeOutages(report, context);
+  const rest = listOutages(report).length > 0 ? [...leaderless, ...alarms] : [...alarms, ...leaderless];
+  const parts = never.length > 0 ? [...new Set([...never.slice(0, 1), ...alarms, ...never])] : [...rest, last];
+  return [...parts, ...safety].join(texts.betweenSentences);
 }
 
-export function aboutText(report: LogReport, { texts, names }: Speaker): string {
+export function describeLogCoverage(report: ClusterLogReport, { texts, names }: ReportFormatContext): string {
   const { summary } = texts.clusterLogs;
   const { fromUs, toUs, servers, files, areClocksKnown } = report;
-  if (fromUs === null || toUs === null) return safetySummary(report, texts).length === 0 ? '' : summary.noTimes;
+  if (fromUs === null || toUs === null) return summarizeLogSafety(report, texts).length === 0 ? '' : summary.noTimes;
   if (toUs === 0) return summary.timeless;
   const logs = names(servers.flatMap(({ key, hasLog }) => (hasLog ? [key] : [])));
   // Times that count from the start of a program, or from midnight, have no date.
   const isDated = fromUs >= YEAR_US;
   const [from = '', to = ''] = [fromUs, toUs].map((us) =>
-    isDated ? `${dateText(us)} ${clockText(us)}` : clockText(us),
+    isDated ? `${formatDate(us)} ${formatTimeOfDay(us)}` : formatTimeOfDay(us),
   );
   const hasZones = files.every(({ telling, hasZone }) => telling === 0 || hasZone);
   const sentences = [
@@ -99,12 +114,12 @@ export function aboutText(report: LogReport, { texts, names }: Speaker): string 
 }
 
 /** What lines say outright to be wrong, besides what the times without a leader tell. It belongs to the answer. */
-export function alarmsOf(report: LogReport): LogFinding[] {
-  const [main] = worstOutages(report);
+export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
+  const [main] = listOutagesBySeverity(report);
   const isOpen = main === undefined || ['unknown', 'unheard', 'challenged'].includes(main.finding.cause.kind);
   const isAlarm = (finding: LogFinding): boolean => {
     if (finding.type === 'leaderChange')
-      return main === undefined && !isOrdered({ finding }) && finding.cause.kind !== 'handOver';
+      return main === undefined && !isPlannedOutage({ finding }) && finding.cause.kind !== 'handOver';
     if (['neverSeen', 'cutOff'].includes(finding.type)) return main === undefined && finding.toUs === null;
     if (finding.type === 'slow')
       return isOpen && finding.what !== 'apply' && (finding.worstUs ?? Infinity) > report.timeoutUs / 2;
@@ -114,45 +129,49 @@ export function alarmsOf(report: LogReport): LogFinding[] {
       return finding.what !== 'removedPeer' || (finding.toUs ?? 0) - finding.fromUs > 5 * report.timeoutUs;
     return finding.type === 'counted' || (finding.type === 'outsider' && report.reigns.length === 0);
   };
-  const rankOf = ({ type }: LogFinding): number => (type === 'complaint' ? 0 : type === 'counted' ? -1 : 1);
+  const getRank = ({ type }: LogFinding): number => (type === 'complaint' ? 0 : type === 'counted' ? -1 : 1);
   return report.findings
     .filter(isAlarm)
-    .sort((a, b) => rankOf(a) - rankOf(b))
+    .sort((a, b) => getRank(a) - getRank(b))
     .slice(0, 3);
 }
 
 /** If nobody ever led: that, and who is missing. */
-function neverLedText({ findings }: LogReport, speaker: Speaker): string[] {
+function describeNeverLed({ findings }: ClusterLogReport, context: ReportFormatContext): string[] {
   const never = findings.find(({ type }) => type === 'neverLed');
   if (never === undefined) return [];
   const missing = findings.filter((finding) => 'servers' in finding && 'peers' in finding && finding.toUs === null);
-  return [never, ...missing].map((finding) => findingText(finding, speaker));
+  return [never, ...missing].map((finding) => describeLogFinding(finding, context));
 }
 
 /** How often there was no leader, and why there was none in the time that matters most. */
-function leaderlessText(report: LogReport, speaker: Speaker): string[] {
-  const { summary } = speaker.texts.clusterLogs;
+function describeOutages(report: ClusterLogReport, context: ReportFormatContext): string[] {
+  const { summary } = context.texts.clusterLogs;
   const { findings, showsEveryGap, shutdownFromUs } = report;
-  const times = outages(report);
-  const [main] = worstOutages(report);
+  const times = listOutages(report);
+  const [main] = listOutagesBySeverity(report);
   if (main === undefined) {
     const isKnown = findings.some(({ type }) => type === 'leaderChange' || type === 'firstLeader');
     if (!isKnown) return [];
     return [showsEveryGap ? (shutdownFromUs === null ? summary.alwaysLed : summary.noOutage) : summary.perhapsLed];
   }
   const { finding, fromUs, toUs } = main;
-  const time = { from: speaker.clock(fromUs), duration: lengthText(finding, toUs, speaker.texts) };
-  const cause = causeText(finding, speaker);
-  const whole = [cause, ...(finding.latestUs === null ? sequelText : obstacleText)(finding, speaker)];
+  const time = { from: context.clock(fromUs), duration: formatOutageDuration(finding, toUs, context.texts) };
+  const cause = describeOutageCause(finding, context);
+  const whole = [
+    cause,
+    ...(finding.latestUs === null ? describeOutageRecovery : describeElectionObstacles)(finding, context),
+  ];
   if (times.length === 1)
     return [fillTemplate(summary.leaderlessOnce, time), ...whole, ...(showsEveryGap ? [] : [summary.more])];
   const total = times.reduce((sum, one) => sum + one.toUs - one.fromUs, 0);
-  const again = times.filter(({ finding: other }) => causeText(other, speaker) === cause).length;
-  const which = finding.toUs === null ? summary.lasting : isOrdered(main) ? summary.longest : summary.longestFailure;
+  const again = times.filter(({ finding: other }) => describeOutageCause(other, context) === cause).length;
+  const which =
+    finding.toUs === null ? summary.lasting : isPlannedOutage(main) ? summary.longest : summary.longestFailure;
   return [
     fillTemplate(showsEveryGap ? summary.leaderless : summary.leaderlessAtLeast, {
       count: times.length,
-      total: durationText(total),
+      total: formatReportDuration(total),
     }),
     fillTemplate(which, time),
     ...whole,
@@ -160,7 +179,10 @@ function leaderlessText(report: LogReport, speaker: Speaker): string[] {
   ];
 }
 
-function lastText({ lastLeader: last, shutdownFromUs, troubles }: LogReport, { texts, name, names }: Speaker): string {
+function describeFinalState(
+  { lastLeader: last, shutdownFromUs, troubles }: ClusterLogReport,
+  { texts, name, names }: ReportFormatContext,
+): string {
   const { summary } = texts.clusterLogs;
   if (last === null) return summary.unknownLeader;
   if (last === 'nobody') {
@@ -176,61 +198,65 @@ function lastText({ lastLeader: last, shutdownFromUs, troubles }: LogReport, { t
     : fillTemplate(summary.leadsInTerm, { leader, term: last.term });
 }
 
-function dayOf(us: number): number {
+function getDayNumber(us: number): number {
   return Math.floor(us / DAY_US);
 }
 
-function dateText(us: number): string {
+function formatDate(us: number): string {
   return new Date(us / 1000).toISOString().slice(0, 10);
 }
 
 /** `14:02:11.4` */
-function clockText(us: number): string {
+function formatTimeOfDay(us: number): string {
   return new Date(Math.round(us / 100_000) * 100).toISOString().slice(11, 21);
 }
 
 /** What a terminal would obey instead of showing it. Names come from the logs. */
-const CONTROL = /\p{Cc}/gu;
-const MARKDOWN = /[\\`*_[\]<>#|~&]/g;
+const CONTROL_CHARACTERS = /\p{Cc}/gu;
+const MARKDOWN_SPECIAL_CHARACTERS = /[\\`*_[\]<>#|~&]/g;
 
 /** A report for a terminal: each finding with its time, and below it the lines that it rests on. The answer comes last. */
-export function plainReport(
-  { title, summary, about, violations, findings }: ReportText,
-  files: readonly SourceFile[],
+export function formatReportAsPlainText(
+  { title, summary, about, violations, findings }: LocalizedLogReport,
+  files: readonly LogFileInfo[],
 ): string {
   const all = [...findings, ...violations];
   const width = Math.max(0, ...all.map(({ time }) => time.length)) + 2;
   const paragraphs = all.map(({ time, text, evidence }) => {
-    const places = placesOf(evidence, files).map(([file, lines]) => `${file}:${lines.join(',')}`);
-    return `${time.padEnd(width)}${text}\n${' '.repeat(width)}${places.join('  ')}`;
+    const locations = groupLinesByFile(evidence, files).map(([file, lines]) => `${file}:${lines.join(',')}`);
+    return `${time.padEnd(width)}${text}\n${' '.repeat(width)}${locations.join('  ')}`;
   });
-  const told = [title, about, ...paragraphs, summary].filter((text) => text !== '');
-  return `${told.map((text) => text.replace(/[^\n]+/g, visible)).join('\n\n')}\n`;
+  const parts = [title, about, ...paragraphs, summary].filter((text) => text !== '');
+  return `${parts.map((text) => text.replace(/[^\n]+/g, replaceControlCharacters)).join('\n\n')}\n`;
 }
 
 /** The same for a ticket or a wiki, with a picture that lies beside it. */
-export function markdownReport(
-  { title, summary, about, violations, findings }: ReportText,
-  files: readonly SourceFile[],
+export function formatReportAsMarkdown(
+  { title, summary, about, violations, findings }: LocalizedLogReport,
+  files: readonly LogFileInfo[],
   picture?: string,
 ): string {
-  const written = (text: string): string => visible(text).replace(MARKDOWN, '\\$&');
+  const escapeMarkdown = (text: string): string =>
+    replaceControlCharacters(text).replace(MARKDOWN_SPECIAL_CHARACTERS, '\\$&');
   const items = [...violations, ...findings].map(({ time, text, evidence }) => {
-    const places = placesOf(evidence, files).map(
-      ([file, lines]) => `\`${visible(file).replaceAll('`', "'")}:${lines.join(',')}\``,
+    const locations = groupLinesByFile(evidence, files).map(
+      ([file, lines]) => `\`${replaceControlCharacters(file).replaceAll('`', "'")}:${lines.join(',')}\``,
     );
-    return `- ${time === '' ? '' : `**${time}** `}${written(text)} (${places.join(', ')})`;
+    return `- ${time === '' ? '' : `**${time}** `}${escapeMarkdown(text)} (${locations.join(', ')})`;
   });
   const shown = picture === undefined ? '' : `![${title}](${picture})\n\n`;
-  return `# ${title}\n\n${written(summary)}\n\n${written(about)}\n\n${shown}${items.join('\n')}\n`;
+  return `# ${title}\n\n${escapeMarkdown(summary)}\n\n${escapeMarkdown(about)}\n\n${shown}${items.join('\n')}\n`;
 }
 
-function visible(text: string): string {
-  return text.replace(CONTROL, '\uFFFD');
+function replaceControlCharacters(text: string): string {
+  return text.replace(CONTROL_CHARACTERS, '\uFFFD');
 }
 
 /** The lines by file, each once. */
-function placesOf(evidence: readonly LinePlace[], files: readonly SourceFile[]): [file: string, lines: number[]][] {
+function groupLinesByFile(
+  evidence: readonly LogLineLocation[],
+  files: readonly LogFileInfo[],
+): [file: string, lines: number[]][] {
   const byFile = new Map<number, Set<number>>();
   for (const { file, line } of evidence) byFile.set(file, (byFile.get(file) ?? new Set()).add(line));
   return [...byFile].map(([file, lines]) => [files[file]?.name ?? '', [...lines].sort((a, b) => a - b)]);

@@ -1,80 +1,83 @@
 import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
 import type { TextTemplates } from '../../../texts/texts.ts';
-import type { LogReport } from '../model/conclusions/report.ts';
-import type { Breach, SafetyReport, SentValue } from '../model/safety/violations.ts';
-import type { FindingText, Speaker } from './findings.ts';
+import type { ClusterLogReport } from '../model/conclusions/report.ts';
+import type { LoggedViolationDetail, LogSafetyReport, SentStateField } from '../model/safety/violations.ts';
+import type { FormattedFinding, ReportFormatContext } from './findings.ts';
 
 /** Mismatches are told in one sentence, with the first of them. */
 const SHOWN_MISMATCHES = 5;
 
 /** Each violation in a sentence, and then whether lines of the trace do not fit together. */
-export function violationTexts({ violations, mismatches }: SafetyReport, speaker: Speaker): readonly FindingText[] {
-  const { texts, clock } = speaker;
-  const told = violations.map((violation) => ({
+export function describeLoggedViolations(
+  { violations, mismatches }: LogSafetyReport,
+  context: ReportFormatContext,
+): readonly FormattedFinding[] {
+  const { texts, clock } = context;
+  const descriptions = violations.map((violation) => ({
     time: violation.atUs === null ? '' : clock(violation.atUs),
-    text: breachText(violation, speaker),
+    text: describeViolation(violation, context),
     evidence: violation.evidence,
   }));
-  if (mismatches.length === 0) return told;
+  if (mismatches.length === 0) return descriptions;
   const text = fillTemplate(texts.clusterLogs.violations.gaps, { count: mismatches.length });
   return [
-    ...told,
+    ...descriptions,
     { time: '', text, evidence: mismatches.slice(0, SHOWN_MISMATCHES).flatMap(({ evidence }) => evidence) },
   ];
 }
 
 /** Logs say little about safety, so that nothing was found is told only for traces. */
-export function safetySummary(
-  { safety, files }: LogReport,
+export function summarizeLogSafety(
+  { safety, files }: ClusterLogReport,
   { clusterLogs: { summary } }: TextTemplates,
 ): readonly string[] {
   const count = safety.violations.length;
   if (count > 0) return [fillTemplate(summary.illegal, { count })];
-  const isTrace = files.some(({ format }) => format !== null && TRACES.includes(format));
+  const isTrace = files.some(({ format }) => format !== null && TRACE_FORMATS.includes(format));
   return isTrace ? [summary.legal] : [];
 }
 
-const TRACES: readonly string[] = ['etcdRaftTrace', 'interaction', 'shiviz', 'raftlight'];
+const TRACE_FORMATS: readonly string[] = ['etcdRaftTrace', 'interaction', 'shiviz', 'raftlight'];
 
-function breachText(breach: Breach, { texts, name }: Speaker): string {
+function describeViolation(detail: LoggedViolationDetail, { texts, name }: ReportFormatContext): string {
   const { violations } = texts.clusterLogs;
-  switch (breach.type) {
+  switch (detail.type) {
     case 'twoLeaders': {
-      const [server, peer] = breach.servers;
-      return fillTemplate(violations.twoLeaders, { server: name(server), peer: name(peer), term: breach.term });
+      const [server, peer] = detail.servers;
+      return fillTemplate(violations.twoLeaders, { server: name(server), peer: name(peer), term: detail.term });
     }
     case 'twoVotes': {
-      const [candidate, peer] = breach.candidates;
-      const voter = { server: name(breach.server), term: breach.term };
+      const [candidate, peer] = detail.candidates;
+      const voter = { server: name(detail.server), term: detail.term };
       return fillTemplate(violations.twoVotes, { ...voter, candidate: name(candidate), peer: name(peer) });
     }
     case 'voteForgotten':
     case 'olderLogElected':
-      return fillTemplate(violations[breach.type], { ...breach, server: name(breach.server), peer: name(breach.peer) });
+      return fillTemplate(violations[detail.type], { ...detail, server: name(detail.server), peer: name(detail.peer) });
     case 'entriesDiffer':
-      return fillTemplate(violations.entriesDiffer, breach);
+      return fillTemplate(violations.entriesDiffer, detail);
     case 'twoCommitted':
       return fillTemplate(violations.twoCommitted, {
-        index: breach.index,
-        term: breach.terms[0],
-        other: breach.terms[1],
+        index: detail.index,
+        term: detail.terms[0],
+        other: detail.terms[1],
       });
     case 'commitBeyondLog':
       return fillTemplate(violations.commitBeyondLog, {
-        ...breach,
-        server: name(breach.server),
-        last: breach.lastIndex,
+        ...detail,
+        server: name(detail.server),
+        last: detail.lastIndex,
       });
     case 'saidOther':
-      return fillTemplate(violations[SAID[breach.what]], { ...breach, server: name(breach.server) });
+      return fillTemplate(violations[SENT_VALUE_TEXT_KEYS[detail.what]], { ...detail, server: name(detail.server) });
     // The other sentences call their numbers as the breach does.
     default:
-      return fillTemplateUnchecked(violations[breach.type], { ...breach, server: name(breach.server) });
+      return fillTemplateUnchecked(violations[detail.type], { ...detail, server: name(detail.server) });
   }
 }
 
-const SAID = {
+const SENT_VALUE_TEXT_KEYS = {
   term: 'saidTerm',
   lastIndex: 'saidLastIndex',
   commitIndex: 'saidCommitIndex',
-} as const satisfies { readonly [What in SentValue]: string };
+} as const satisfies { readonly [What in SentStateField]: string };

@@ -1,27 +1,27 @@
 import { type CutChange, getServerPairKey, type LaneChange } from '../../../run/timeline/changes.ts';
-import type { LogReport } from '../model/conclusions/report.ts';
-import { Times, type Trouble } from '../model/conclusions/troubles.ts';
-import { logsOf } from '../model/evidence/events.ts';
-import type { Observation, Recording, ServerKey } from '../model/recording.ts';
+import type { ClusterLogReport } from '../model/conclusions/report.ts';
+import { IntervalIndex, type ServerFault } from '../model/conclusions/server-faults.ts';
+import { groupEventsByServer } from '../model/evidence/events.ts';
+import type { LogObservation, ParsedClusterLogs, ServerKey } from '../model/recording.ts';
 
 /**
  * A real cluster as its diagram shows it: servers have the numbers 1, 2, ... in the order of the report, and times count
  * from the first line. An unknown term is 0.
  */
-export interface ClusterLanes {
+export interface ClusterDiagramData {
   readonly laneChanges: readonly LaneChange[];
   readonly cutChanges: readonly CutChange[];
   /** By server: when its log ends. A server of which nothing is known has no entry. */
   readonly endsUs: ReadonlyMap<number, number>;
   readonly endUs: number;
   /** What servers said about the end of their logs, by time. */
-  readonly logEnds: readonly LogEnd[];
+  readonly logEnds: readonly ReportedLastEntry[];
   /** Whether the servers ask before they start an election, and whether a leader steps down without a majority. */
   readonly options: { readonly preVote: boolean; readonly checkQuorum: boolean };
 }
 
 /** The last entry of a server's log. */
-export interface LogEnd {
+export interface ReportedLastEntry {
   readonly atUs: number;
   readonly address: number;
   readonly index: number;
@@ -30,52 +30,60 @@ export interface LogEnd {
 
 type TermAndRole = Pick<LaneChange, 'term' | 'role'>;
 
-export function lanesOf(recording: Recording, report: LogReport): ClusterLanes {
+export function buildClusterDiagramData(recording: ParsedClusterLogs, report: ClusterLogReport): ClusterDiagramData {
   const startUs = report.fromUs ?? 0;
   const endUs = (report.toUs ?? startUs) - startUs;
-  const logs = logsOf(recording, report.clocksAheadUs);
+  const logs = groupEventsByServer(recording, report.clocksAheadUs);
   const endsUs = new Map<number, number>();
   const laneChanges = report.servers.flatMap(({ key }, nth) => {
-    const log = withReigns(logs.get(key) ?? [], key, report);
+    const log = addInferredLeadership(logs.get(key) ?? [], key, report);
     const last = log.at(-1);
-    if (last !== undefined) endsUs.set(nth + 1, lastSignOf(report, key, last.us) - startUs);
-    return changesOf(report, key, log).map((change) => ({ ...change, atUs: change.atUs - startUs, address: nth + 1 }));
+    if (last !== undefined) endsUs.set(nth + 1, getLaneEndUs(report, key, last.us) - startUs);
+    return listLaneChanges(report, key, log).map((change) => ({
+      ...change,
+      atUs: change.atUs - startUs,
+      address: nth + 1,
+    }));
   });
   return {
     laneChanges: laneChanges.map((change, step) => ({ ...change, step })),
-    cutChanges: cutsOf(report, startUs),
+    cutChanges: listCutChanges(report, startUs),
     endsUs,
     endUs,
     options: {
       preVote: laneChanges.some(({ role }) => role === 'pre-candidate'),
       checkQuorum: report.files.some(({ format }) => format === 'etcd' || format === 'hashicorp'),
     },
-    logEnds: report.servers.flatMap(({ key }, nth) => logEndsOf(logs.get(key) ?? [], nth + 1, startUs)),
+    logEnds: report.servers.flatMap(({ key }, nth) => listLastEntries(logs.get(key) ?? [], nth + 1, startUs)),
   };
 }
 
 /** An observation on the common clock. */
-type StatedFact = Pick<Observation, 'fact' | 'own'> & { readonly us: number; readonly ledTerm?: number };
+type StatedFact = Pick<LogObservation, 'fact' | 'own'> & { readonly us: number; readonly ledTerm?: number };
 
 /** Adds what other logs tell about a server: that it led, and the term of a leader that it followed without a word. */
-function withReigns(log: readonly StatedFact[], server: ServerKey, { reigns }: LogReport): StatedFact[] {
-  const told = reigns.flatMap(({ leader, term, fromUs: us, toUs, isHearsay }, nth): StatedFact[] => {
+function addInferredLeadership(
+  log: readonly StatedFact[],
+  server: ServerKey,
+  { reigns }: ClusterLogReport,
+): StatedFact[] {
+  const inferred = reigns.flatMap(({ leader, term, fromUs: us, toUs, isHearsay }, nth): StatedFact[] => {
     if (leader !== server)
       return term === null || (log[0]?.us ?? us) >= us
         ? []
-        : [{ us: us + SOON_US, fact: { type: 'stateTold' }, ledTerm: term }];
+        : [{ us: us + LEADER_DISCOVERY_US, fact: { type: 'stateTold' }, ledTerm: term }];
     const next = toUs === null ? reigns[nth + 1] : undefined;
     const end: StatedFact[] =
       next && next.leader !== server ? [{ us: next.fromUs, fact: { type: 'role', role: 'follower', term: null } }] : [];
     return isHearsay ? [{ us, fact: { type: 'role', role: 'leader', term } }, ...end] : [];
   });
-  return [...log, ...told].sort((a, b) => a.us - b.us);
+  return [...log, ...inferred].sort((a, b) => a.us - b.us);
 }
 
 /** Followers hear of a new leader within this time. */
-const SOON_US = 50_000;
+const LEADER_DISCOVERY_US = 50_000;
 
-function logEndsOf(log: readonly StatedFact[], address: number, startUs: number): LogEnd[] {
+function listLastEntries(log: readonly StatedFact[], address: number, startUs: number): ReportedLastEntry[] {
   return log.flatMap(({ us, own }) =>
     own?.lastIndex === undefined || own.lastTerm === undefined
       ? []
@@ -84,8 +92,12 @@ function logEndsOf(log: readonly StatedFact[], address: number, startUs: number)
 }
 
 /** That a process is gone is known also after the last line of its log, and a healthy server has nothing to write. */
-function lastSignOf({ troubles, toUs, lastLeader, servers }: LogReport, server: ServerKey, lastUs: number): number {
-  const isGone = troubles.some((trouble) => trouble.server === server && trouble.toUs === null);
+function getLaneEndUs(
+  { troubles, toUs, lastLeader, servers }: ClusterLogReport,
+  server: ServerKey,
+  lastUs: number,
+): number {
+  const isGone = troubles.some((fault) => fault.server === server && fault.toUs === null);
   const isQuiet = lastLeader !== null && servers.some(({ key, hasLog }) => key === server && hasLog);
   return isGone || isQuiet ? (toUs ?? lastUs) : lastUs;
 }
@@ -93,37 +105,36 @@ function lastSignOf({ troubles, toUs, lastLeader, servers }: LogReport, server: 
 type OwnChange = Omit<LaneChange, 'step' | 'address'>;
 
 /** How a server stood from when on: its role and term from its own lines, and whether it ran from what the report found. */
-function changesOf({ troubles }: LogReport, server: ServerKey, log: readonly StatedFact[]): OwnChange[] {
+function listLaneChanges({ troubles }: ClusterLogReport, server: ServerKey, log: readonly StatedFact[]): OwnChange[] {
   const own = troubles.filter(
-    (trouble) =>
-      trouble.server === server && trouble.kind !== 'neverSeen' && (log.length > 0 || trouble.kind !== 'cutOff'),
+    (fault) => fault.server === server && fault.kind !== 'neverSeen' && (log.length > 0 || fault.kind !== 'cutOff'),
   );
-  const edges = edgesOf(own).map((us) => ({ us, fact: null }));
-  const times = new Times(own);
+  const edges = listFaultBoundaries(own).map((us) => ({ us, fact: null }));
+  const times = new IntervalIndex(own);
   const changes: OwnChange[] = [];
-  let standing: TermAndRole = { term: 0, role: 'follower' };
+  let termAndRole: TermAndRole = { term: 0, role: 'follower' };
   for (const event of [...log, ...edges].sort((a, b) => a.us - b.us)) {
     const { us, fact } = event;
-    if (fact !== null) standing = standingAfter(standing, event, server);
+    if (fact !== null) termAndRole = applyFact(termAndRole, event, server);
     const now = times.at(us);
-    if (fact !== null && now.length === 0 && standing.role === 'follower')
-      standing = { ...standing, term: Math.max(standing.term, event.ledTerm ?? 0) };
-    const trouble = now.find(({ kind }) => kind !== 'cutOff');
-    const state = trouble === undefined ? 'up' : trouble.kind === 'frozen' ? 'paused' : 'down';
+    if (fact !== null && now.length === 0 && termAndRole.role === 'follower')
+      termAndRole = { ...termAndRole, term: Math.max(termAndRole.term, event.ledTerm ?? 0) };
+    const fault = now.find(({ kind }) => kind !== 'cutOff');
+    const state = fault === undefined ? 'up' : fault.kind === 'frozen' ? 'paused' : 'down';
     const last = changes.at(-1);
-    if (last?.state === state && last.term === standing.term && last.role === standing.role) continue;
+    if (last?.state === state && last.term === termAndRole.term && last.role === termAndRole.role) continue;
     if (last?.atUs === us) changes.pop();
-    changes.push({ atUs: us, state, ...standing });
+    changes.push({ atUs: us, state, ...termAndRole });
   }
   return changes;
 }
 
 /** When troubles begin and end. */
-function edgesOf(troubles: readonly Trouble[]): number[] {
+function listFaultBoundaries(troubles: readonly ServerFault[]): number[] {
   return troubles.flatMap(({ fromUs, toUs }) => (toUs === null ? [fromUs] : [fromUs, toUs]));
 }
 
-function standingAfter({ term, role }: TermAndRole, { fact, own }: StatedFact, server: ServerKey): TermAndRole {
+function applyFact({ term, role }: TermAndRole, { fact, own }: StatedFact, server: ServerKey): TermAndRole {
   const now = { term: own?.term ?? term, role: own?.role ?? role };
   switch (fact.type) {
     case 'started':
@@ -140,11 +151,11 @@ function standingAfter({ term, role }: TermAndRole, { fact, own }: StatedFact, s
 }
 
 /** Which pairs of servers could not talk, from when on. */
-function cutsOf({ servers, troubles }: LogReport, startUs: number): CutChange[] {
+function listCutChanges({ servers, troubles }: ClusterLogReport, startUs: number): CutChange[] {
   const addresses = new Map(servers.map(({ key }, nth) => [key, nth + 1]));
   const cuts = troubles.filter(({ kind }) => kind === 'cutOff');
-  const times = new Times(cuts);
-  return [...new Set(edgesOf(cuts))]
+  const times = new IntervalIndex(cuts);
+  return [...new Set(listFaultBoundaries(cuts))]
     .sort((a, b) => a - b)
     .map((us, step): CutChange => {
       const pairs = times.at(us).flatMap(({ server, peers }) =>
@@ -158,25 +169,25 @@ function cutsOf({ servers, troubles }: LogReport, startUs: number): CutChange[] 
 }
 
 /** How each server stood at a time; a server of which nothing is known yet is absent. */
-export function standingsAt({ laneChanges }: ClusterLanes, atUs: number): ReadonlyMap<number, LaneChange> {
-  const standings = new Map<number, LaneChange>();
-  for (const change of laneChanges) if (change.atUs <= atUs) standings.set(change.address, change);
-  return standings;
+export function getLaneStatesAt({ laneChanges }: ClusterDiagramData, atUs: number): ReadonlyMap<number, LaneChange> {
+  const states = new Map<number, LaneChange>();
+  for (const change of laneChanges) if (change.atUs <= atUs) states.set(change.address, change);
+  return states;
 }
 
 /** Who could not talk to whom at a time. */
-export function cutAt({ cutChanges }: ClusterLanes, atUs: number): ReadonlySet<string> {
+export function getCutLinksAt({ cutChanges }: ClusterDiagramData, atUs: number): ReadonlySet<string> {
   return cutChanges.findLast((change) => change.atUs <= atUs)?.cut ?? new Set();
 }
 
 /** From when to when; times count from the first line of the logs. */
-export interface TimeSpan {
+export interface LogTimeRange {
   readonly fromUs: number;
   readonly toUs: number;
 }
 
 /** The members of the cluster at a time, with their numbers. All servers, if no line tells the configuration. */
-export function membersAt({ servers, configurations, fromUs }: LogReport, atUs: number) {
+export function getClusterMembersAt({ servers, configurations, fromUs }: ClusterLogReport, atUs: number) {
   const { now } = configurations.findLast(({ us }) => us <= (fromUs ?? 0) + atUs) ?? configurations[0] ?? {};
   const all = servers.map((server, nth) => ({
     ...server,

@@ -6,22 +6,22 @@ import { appStore } from '../../../page/state/hooks.ts';
 import { parseLenientJsonFile } from '../../../run/scenario/json-text.ts';
 import { formatScenarioProblem } from '../../../run/scenario/problem.ts';
 import { getMessages, loadMessages } from '../../../texts/index.ts';
-import type { LogFormat } from '../model/formats/described-format.ts';
-import { readFormatJson } from '../say/described-format.ts';
+import type { CustomLogFormat } from '../model/formats/custom-format.ts';
+import { parseLogFormatWithMessages } from '../say/custom-format.ts';
 import {
-  addBatch,
-  beginningOf,
-  type Incident,
-  type QuotedLines,
-  readAndTell,
-  readFiles,
-  type Task,
-  type WorkerMessage,
-} from './incident.ts';
-import { openIfTrace } from './opened-trace.ts';
+  analyzeLogFiles,
+  appendResultBatch,
+  type LogAnalysisResult,
+  type LogAnalysisTask,
+  type LogLineTextByLocation,
+  type LogWorkerMessage,
+  runLogAnalysisTask,
+  sliceFileHead,
+} from './analyze-logs.ts';
+import { openFilesIfTraces } from './opened-trace.ts';
 
 /** The logs of a real cluster that somebody opened, from the first byte to the report. */
-export type OpenedLogs =
+export type OpenedLogsState =
   | { readonly kind: 'none' }
   | { readonly kind: 'reading'; readonly names: readonly string[]; readonly share: number }
   | { readonly kind: 'failed'; readonly message: string }
@@ -31,109 +31,115 @@ export type OpenedLogs =
   | { readonly kind: 'described' }
   | {
       readonly kind: 'ready';
-      readonly incident: Incident;
-      readonly quoted: QuotedLines | null;
+      readonly incident: LogAnalysisResult;
+      readonly quoted: LogLineTextByLocation | null;
       readonly files: readonly File[];
     };
 
-const openedLogs = createStore<{ readonly now: OpenedLogs }>()(() => ({ now: { kind: 'none' } }));
+const openedLogsStore = createStore<{ readonly now: OpenedLogsState }>()(() => ({ now: { kind: 'none' } }));
 
-const show = (now: OpenedLogs): void => openedLogs.setState({ now });
+const setLogsState = (now: OpenedLogsState): void => openedLogsStore.setState({ now });
 
 /** Ends what reads at the moment. */
-let stop = (): void => undefined;
+let stopReading = (): void => undefined;
 
 /** What was opened last. A description that comes later is for these logs, and serves for the next ones, too. */
-let opened: Task = { files: [], format: null };
+let lastTask: LogAnalysisTask = { files: [], format: null };
 
-export function lastDescription(): LogFormat | null {
-  return opened.format;
+export function getLastCustomLogFormat(): CustomLogFormat | null {
+  return lastTask.format;
 }
 
-export function useOpenedLogs(): OpenedLogs {
-  return useStore(openedLogs, ({ now }) => now);
+export function useOpenedLogs(): OpenedLogsState {
+  return useStore(openedLogsStore, ({ now }) => now);
 }
 
 export function closeLogs(): void {
-  stop();
-  show({ kind: 'none' });
+  stopReading();
+  setLogsState({ kind: 'none' });
 }
 
 /** Reads files beside the page, which shows how far it is. Other files that are being read are given up. */
-export async function openLogs(files: readonly File[]): Promise<void> {
-  if (await openIfTrace(files)) return;
-  stop();
-  const sorted = await sortedOut(files);
+export async function openLogFiles(files: readonly File[]): Promise<void> {
+  if (await openFilesIfTraces(files)) return;
+  stopReading();
+  const sorted = await classifyFiles(files);
   if (!sorted.ok) {
-    show({ kind: 'badDescription', message: sorted.error });
+    setLogsState({ kind: 'badDescription', message: sorted.error });
     return;
   }
   const { logs, format } = sorted.value;
-  opened = { files: logs.length > 0 ? logs : opened.files, format: format ?? opened.format };
-  if (opened.files.length > 0) read(opened);
-  else show({ kind: 'described' });
+  lastTask = { files: logs.length > 0 ? logs : lastTask.files, format: format ?? lastTask.format };
+  if (lastTask.files.length > 0) startAnalysis(lastTask);
+  else setLogsState({ kind: 'described' });
 }
 
 /** Reads the logs that were opened last once more, by this description. */
-export function readDescribed(format: LogFormat): void {
-  opened = { ...opened, format };
-  read(opened);
+export function reanalyzeLogsWithFormat(format: CustomLogFormat): void {
+  lastTask = { ...lastTask, format };
+  startAnalysis(lastTask);
 }
 
-function read(task: Task): void {
-  stop();
-  show({ kind: 'reading', names: task.files.map(({ name }) => name), share: 0 });
-  stop = startBackgroundJob(import('./worker.ts?worker&inline'), () => Promise.resolve(readAndTell), task, take).stop;
+function startAnalysis(task: LogAnalysisTask): void {
+  stopReading();
+  setLogsState({ kind: 'reading', names: task.files.map(({ name }) => name), share: 0 });
+  stopReading = startBackgroundJob(
+    import('./worker.ts?worker&inline'),
+    () => Promise.resolve(runLogAnalysisTask),
+    task,
+    handleWorkerMessage,
+  ).stop;
 }
 
 /** Whether a file calls itself a log, describes logs, or has a line at its beginning that a Raft server wrote. */
-export async function looksLikeLog(file: File): Promise<boolean> {
+export async function looksLikeLogFile(file: File): Promise<boolean> {
   if (/\.log(?:\.gz|\.\d+)*$/i.test(file.name)) return true;
-  const sorted = await sortedOut([file]);
+  const sorted = await classifyFiles([file]);
   if (!sorted.ok || sorted.value.format !== null) return true;
-  const { report } = await readFiles({ files: [beginningOf(file)], format: opened.format }, () => undefined);
+  const { report } = await analyzeLogFiles({ files: [sliceFileHead(file)], format: lastTask.format }, () => undefined);
   return report.files.some(({ telling }) => telling > 0);
 }
 
 /** What has come of an incident that is not whole yet. */
-let coming: Incident | null = null;
+let partialResult: LogAnalysisResult | null = null;
 
-function take(message: WorkerMessage): void {
-  if (message.kind === 'quoted' || message.kind === 'failed') stop();
-  const { now } = openedLogs.getState();
-  if (message.kind === 'progress' && now.kind === 'reading') show({ ...now, share: message.share });
-  if (message.kind === 'incident') coming = message.incident;
-  if (message.kind === 'batch' && coming) addBatch(coming, message.batch);
-  if (message.kind === 'whole' && coming) show({ kind: 'ready', incident: coming, quoted: null, files: opened.files });
-  if (message.kind === 'quoted' && now.kind === 'ready') show({ ...now, quoted: message.quoted });
-  if (message.kind === 'failed') show(message);
+function handleWorkerMessage(message: LogWorkerMessage): void {
+  if (message.kind === 'quoted' || message.kind === 'failed') stopReading();
+  const { now } = openedLogsStore.getState();
+  if (message.kind === 'progress' && now.kind === 'reading') setLogsState({ ...now, share: message.share });
+  if (message.kind === 'incident') partialResult = message.incident;
+  if (message.kind === 'batch' && partialResult) appendResultBatch(partialResult, message.batch);
+  if (message.kind === 'whole' && partialResult)
+    setLogsState({ kind: 'ready', incident: partialResult, quoted: null, files: lastTask.files });
+  if (message.kind === 'quoted' && now.kind === 'ready') setLogsState({ ...now, quoted: message.quoted });
+  if (message.kind === 'failed') setLogsState(message);
 }
 
-interface Sorted {
+interface ClassifiedFiles {
   readonly logs: readonly File[];
   /** The last one, if there are several. */
-  readonly format: LogFormat | null;
+  readonly format: CustomLogFormat | null;
 }
 
 /** No description is larger. */
-const MOST_BYTES = 200_000;
-const MARK = /"logFormat"\s*:/i;
+const MAX_FORMAT_FILE_BYTES = 200_000;
+const FORMAT_FILE_MARKER = /"logFormat"\s*:/i;
 
 /** Tells descriptions of logs apart from the logs. The error is a sentence. */
-async function sortedOut(files: readonly File[]): Promise<Result<Sorted, string>> {
+async function classifyFiles(files: readonly File[]): Promise<Result<ClassifiedFiles, string>> {
   const logs: File[] = [];
-  let format: LogFormat | null = null;
+  let format: CustomLogFormat | null = null;
   for (const file of files) {
-    const bytes = file.size > MOST_BYTES ? null : new Uint8Array(await file.arrayBuffer());
+    const bytes = file.size > MAX_FORMAT_FILE_BYTES ? null : new Uint8Array(await file.arrayBuffer());
     // In UTF-16, a zero stands beside each letter.
-    if (bytes === null || !MARK.test(new TextDecoder().decode(bytes).replaceAll('\0', ''))) {
+    if (bytes === null || !FORMAT_FILE_MARKER.test(new TextDecoder().decode(bytes).replaceAll('\0', ''))) {
       logs.push(file);
       continue;
     }
     const { language } = appStore.getState();
     await loadMessages(language);
     const texts = getMessages(language);
-    const read = parseLenientJsonFile(bytes, (json) => readFormatJson(json, texts));
+    const read = parseLenientJsonFile(bytes, (json) => parseLogFormatWithMessages(json, texts));
     if (!read.ok) return fail(`${file.name}: ${read.error.map(formatScenarioProblem).join(' ')}`);
     format = read.value;
   }

@@ -6,47 +6,51 @@ import { runWithProgress } from '../../../page/state/yielding.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { getMessages, loadMessages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
-import { byUrgency, type ClusterResult } from '../model/own-raft/findings.ts';
-import { checkTraces, TraceSource } from '../model/own-raft/read-trace.ts';
-import { recordedRun, stepOfLine } from '../model/own-raft/recorded-run.ts';
-import { serverName } from '../say/own-raft.ts';
+import { type ClusterTraceResult, compareResultsBySeverity } from '../model/own-raft/findings.ts';
+import { checkTraces, TraceFileReader } from '../model/own-raft/read-trace.ts';
+import { buildRunFromTrace, findStepOfTraceLine } from '../model/own-raft/recorded-run.ts';
+import { formatTracedServerName } from '../say/own-raft.ts';
 
-type Checked = { readonly files: readonly File[]; readonly clusters: readonly ClusterResult[] };
-export type OpenedTrace = Checked & Awaited<ReturnType<typeof recordedRun>> & { readonly cluster: ClusterResult };
+type CheckedTraceFiles = { readonly files: readonly File[]; readonly clusters: readonly ClusterTraceResult[] };
+export type OpenedTrace = CheckedTraceFiles &
+  Awaited<ReturnType<typeof buildRunFromTrace>> & { readonly cluster: ClusterTraceResult };
 
 /** By the record of a run, so that undo brings back both. */
-const traces = new WeakMap<object, OpenedTrace>();
+const tracesByRecording = new WeakMap<object, OpenedTrace>();
 /** The page can draw after so many bytes, or so many steps. */
-const SLICE = { bytes: 32_768, steps: 200 };
+const SLICE_SIZE = { bytes: 32_768, steps: 200 };
 
-export function traceOf(state: AppState): OpenedTrace | undefined {
-  return traces.get(currentTimeline(state).spec.recorded ?? state);
+export function getOpenedTrace(state: AppState): OpenedTrace | undefined {
+  return tracesByRecording.get(currentTimeline(state).spec.recorded ?? state);
 }
 
 /** Reads files while the page shows how far that is. Null if somebody has stopped it. */
-function reading<T>(files: readonly File[], read: (sources: TraceSource[], others: string[]) => Promise<T>) {
+function readWithProgress<T>(
+  files: readonly File[],
+  read: (sources: TraceFileReader[], others: string[]) => Promise<T>,
+) {
   const total = files.reduce((sum, { size }) => sum + size, 1);
   const progress = { bytes: 0, isWanted: true };
   return runWithProgress(appStore, async (pause) => {
-    const rest = async (): Promise<boolean> => {
+    const yieldToPage = async (): Promise<boolean> => {
       progress.isWanted &&= await pause(Math.min(0.99, progress.bytes / total));
       return progress.isWanted;
     };
-    async function* partsOf(file: File): AsyncIterable<Uint8Array> {
+    async function* readChunks(file: File): AsyncIterable<Uint8Array> {
       const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
-      const isPacked = first === 0x1f && second === 0x8b;
+      const isGzipped = first === 0x1f && second === 0x8b;
       const reader = (
-        isPacked ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream()
+        isGzipped ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream()
       ).getReader();
       for (let part = await reader.read(); !part.done && progress.isWanted; part = await reader.read()) {
         // A trace shrinks to about a thirtieth.
-        progress.bytes += part.value.length / (isPacked ? 30 : 1);
-        for (let from = 0; from < part.value.length && (await rest()); from += SLICE.bytes) {
-          yield part.value.subarray(from, from + SLICE.bytes);
+        progress.bytes += part.value.length / (isGzipped ? 30 : 1);
+        for (let from = 0; from < part.value.length && (await yieldToPage()); from += SLICE_SIZE.bytes) {
+          yield part.value.subarray(from, from + SLICE_SIZE.bytes);
         }
       }
     }
-    const sources = files.map((file) => new TraceSource(file.name, partsOf(file), rest));
+    const sources = files.map((file) => new TraceFileReader(file.name, readChunks(file), yieldToPage));
     const others: string[] = [];
     for (const source of sources) if (!(await source.begin())) others.push(source.name);
     const result = await read(sources, others);
@@ -55,10 +59,10 @@ function reading<T>(files: readonly File[], read: (sources: TraceSource[], other
 }
 
 /** Opens traces at their first dangerous step, or at the line that the address names. False if no file is a trace. */
-export async function openIfTrace(files: readonly File[]): Promise<boolean> {
+export async function openFilesIfTraces(files: readonly File[]): Promise<boolean> {
   const { language, setNotice } = appStore.getState();
   const linked = Number(/^trace-(\d+)$/.exec(routeStore.getState()?.part ?? '')?.[1]);
-  const found = await reading(files, async (sources, others) => {
+  const found = await readWithProgress(files, async (sources, others) => {
     const clusters = others.length === 0 ? await checkTraces(sources) : [];
     return { others, clusters, cutOff: sources.find(({ error }) => error !== null)?.name };
   });
@@ -66,20 +70,27 @@ export async function openIfTrace(files: readonly File[]): Promise<boolean> {
   await loadMessages(language);
   const { clusters, others, cutOff } = found;
   const named = clusters.find(({ place, lines }) => place.nth <= linked && linked < place.nth + lines);
-  const cluster = named ?? clusters.toSorted(byUrgency)[0];
-  if (cluster !== undefined) await showLine({ files, clusters }, cluster, named && linked);
+  const cluster = named ?? clusters.toSorted(compareResultsBySeverity)[0];
+  if (cluster !== undefined) await openTraceAtLine({ files, clusters }, cluster, named && linked);
   const file = others[0] ?? cutOff;
-  const { ownRaft: words } = getMessages(language);
+  const { ownRaft: messages } = getMessages(language);
   if (file !== undefined)
-    setNotice({ kind: 'problem', text: fillTemplate(others.length > 0 ? words.noTrace : words.cutOff, { file }) });
+    setNotice({
+      kind: 'problem',
+      text: fillTemplate(others.length > 0 ? messages.noTrace : messages.cutOff, { file }),
+    });
   return true;
 }
 
-export async function showLine({ files, clusters }: Checked, cluster: ClusterResult, wanted?: number): Promise<void> {
+export async function openTraceAtLine(
+  { files, clusters }: CheckedTraceFiles,
+  cluster: ClusterTraceResult,
+  wanted?: number,
+): Promise<void> {
   const nth = wanted ?? (cluster.dangers[0] ?? cluster.mistakes[0] ?? cluster).place.nth;
-  const servers = cluster.names.map((_, place) => ({
-    id: `S${place + 1}`,
-    label: serverName(cluster, place + 1).slice(-16),
+  const servers = cluster.names.map((_, index) => ({
+    id: `S${index + 1}`,
+    label: formatTracedServerName(cluster, index + 1).slice(-16),
   }));
   const scenario = {
     raftlight: 1,
@@ -87,28 +98,28 @@ export async function showLine({ files, clusters }: Checked, cluster: ClusterRes
     servers: servers.length > 0 ? servers : 1,
     clients: 0,
   } as const;
-  const run = await reading(files, (sources) => recordedRun(sources, cluster, nth, scenario));
+  const run = await readWithProgress(files, (sources) => buildRunFromTrace(sources, cluster, nth, scenario));
   if (run === null) return;
   const { spec, played } = run;
-  let timeline = await playedToEnd(spec, played.length);
-  const safeSteps = stepOfLine(played, cluster.dangers[0]?.place.nth ?? 0) || Infinity;
+  let timeline = await replayToEnd(spec, played.length);
+  const safeSteps = findStepOfTraceLine(played, cluster.dangers[0]?.place.nth ?? 0) || Infinity;
   // The safety rules are those of the engine, which has none of the harmless differences.
   if (timeline.violations.some(({ step }) => step < safeSteps)) {
     spec.recorded.isWhole = false;
-    timeline = await playedToEnd(spec, played.length);
+    timeline = await replayToEnd(spec, played.length);
   }
   // The page is drawn in a task of its own, not in that of the last slice.
   await new Promise((resolve) => setTimeout(resolve));
-  traces.set(spec.recorded, { ...run, files, clusters, cluster });
+  tracesByRecording.set(spec.recorded, { ...run, files, clusters, cluster });
   appStore.getState().openScenario(scenario, { kind: 'trace', openedMs: Date.now() }, timeline);
-  appStore.getState().seekStep(stepOfLine(run.played, nth));
+  appStore.getState().seekStep(findStepOfTraceLine(run.played, nth));
   closeRoute();
 }
 
-function playedToEnd(spec: Timeline['spec'], steps: number): Promise<Timeline> {
+function replayToEnd(spec: Timeline['spec'], steps: number): Promise<Timeline> {
   const timeline = Timeline.of(spec);
   return runWithProgress(appStore, async (pause) => {
-    while (timeline.extendTo({ maxSteps: SLICE.steps }) > 0) if (!(await pause(timeline.steps / steps))) break;
+    while (timeline.extendTo({ maxSteps: SLICE_SIZE.steps }) > 0) if (!(await pause(timeline.steps / steps))) break;
     return timeline;
   });
 }

@@ -1,14 +1,20 @@
 import { majorityOf } from '../../../raft/configuration.ts';
 import type { Scenario, ScheduledActionJson, ServerJson } from '../../../run/scenario/types.ts';
 import { getServerPairKey } from '../../../run/timeline/changes.ts';
-import type { Incident } from './incident.ts';
-import { type ClusterLanes, cutAt, type LogEnd, membersAt, standingsAt } from './lanes.ts';
+import type { LogAnalysisResult } from './analyze-logs.ts';
+import {
+  type ClusterDiagramData,
+  getClusterMembersAt,
+  getCutLinksAt,
+  getLaneStatesAt,
+  type ReportedLastEntry,
+} from './lanes.ts';
 
 /** Scenarios have no more servers, and no longer names. */
-export const MOST_SERVERS = 9;
-const LONGEST_LABEL = 16;
+export const MAX_SCENARIO_SERVERS = 9;
+const MAX_LABEL_LENGTH = 16;
 /** So many entries at most tell one log from another: only which one is ahead matters for a vote. */
-const MOST_ENTRIES = 8;
+const MAX_EXTRA_ENTRIES = 8;
 
 type State = NonNullable<ServerJson['state']>;
 
@@ -16,13 +22,13 @@ type State = NonNullable<ServerJson['state']>;
  * A run that starts as the cluster stood at a moment: members, options, terms, roles, who ran, who reached whom and, as far as the logs tell
  * it, whose log was ahead. What came before in the logs is one entry.
  */
-export function scenarioAt({ report, lanes }: Incident, atUs: number, title: string): Scenario {
-  const standings = standingsAt(lanes, atUs);
-  const servers = membersAt(report, atUs)
-    .slice(0, MOST_SERVERS)
-    .map((member, nth) => ({ ...member, id: `S${nth + 1}`, standing: standings.get(member.address) }));
-  const ends = logEndsAt(lanes, atUs);
-  const highest = Math.max(1, ...[...standings.values(), ...ends.values()].map(({ term }) => term));
+export function createScenarioFromLogsAt({ report, lanes }: LogAnalysisResult, atUs: number, title: string): Scenario {
+  const laneStates = getLaneStatesAt(lanes, atUs);
+  const servers = getClusterMembersAt(report, atUs)
+    .slice(0, MAX_SCENARIO_SERVERS)
+    .map((member, nth) => ({ ...member, id: `S${nth + 1}`, standing: laneStates.get(member.address) }));
+  const ends = getLastEntriesAt(lanes, atUs);
+  const highest = Math.max(1, ...[...laneStates.values(), ...ends.values()].map(({ term }) => term));
   const leader = servers
     .filter(({ standing, isVoter }) => isVoter && standing?.role === 'leader' && standing.state !== 'down')
     .sort((a, b) => (b.standing?.term ?? 0) - (a.standing?.term ?? 0))[0];
@@ -31,7 +37,7 @@ export function scenarioAt({ report, lanes }: Incident, atUs: number, title: str
   const votes = voters.filter(({ standing }) => (standing?.term || ledTerm) === ledTerm).map(({ id }) => id);
   // Whoever is still in an older term cannot have voted. Too few in the term of the leader: the logs miss something.
   const isElected = leader !== undefined && votes.length >= majorityOf(voters.length);
-  const cut = cutAt(lanes, atUs);
+  const cut = getCutLinksAt(lanes, atUs);
   const neverSeen = report.troubles.flatMap(({ kind, server }) => (kind === 'neverSeen' ? [server] : []));
   return {
     raftlight: 1,
@@ -39,7 +45,7 @@ export function scenarioAt({ report, lanes }: Incident, atUs: number, title: str
     servers: servers.map(({ id, key, label, address, standing }) => {
       // A follower seldom says where its log ends, but has what its leader has.
       const isUpToDate = isElected && votes.includes(id) && standing?.state !== 'down';
-      const log = logOf(isUpToDate ? newestOf(ends, ledTerm) : ends.get(address), ends);
+      const log = buildEquivalentLog(isUpToDate ? findNewestEntry(ends, ledTerm) : ends.get(address), ends);
       const state: State = {
         currentTerm: Math.max(standing?.term || ledTerm, ...log.map(({ term }) => term)),
         log,
@@ -47,7 +53,7 @@ export function scenarioAt({ report, lanes }: Incident, atUs: number, title: str
         ...(isElected && votes.includes(id) && { votedFor: leader.id }),
         ...(isElected && leader.id === id && { role: 'leader', votes }),
       };
-      return { id, label: label.slice(0, LONGEST_LABEL), state };
+      return { id, label: label.slice(0, MAX_LABEL_LENGTH), state };
     }),
     ...(voters.length < servers.length && { configuration: voters.map(({ id }) => id) }),
     clients: 1,
@@ -62,28 +68,28 @@ export function scenarioAt({ report, lanes }: Incident, atUs: number, title: str
 }
 
 /** The last thing that each server said about the end of its log. */
-function logEndsAt({ logEnds }: ClusterLanes, atUs: number): ReadonlyMap<number, LogEnd> {
-  const ends = new Map<number, LogEnd>();
+function getLastEntriesAt({ logEnds }: ClusterDiagramData, atUs: number): ReadonlyMap<number, ReportedLastEntry> {
+  const ends = new Map<number, ReportedLastEntry>();
   for (const end of logEnds) if (end.atUs <= atUs) ends.set(end.address, end);
   return ends;
 }
 
 /** A leader has every entry of its own term that anybody has, and it has seldom said so. */
-function newestOf(ends: ReadonlyMap<number, LogEnd>, term: number): LogEnd | undefined {
+function findNewestEntry(ends: ReadonlyMap<number, ReportedLastEntry>, term: number): ReportedLastEntry | undefined {
   return [...ends.values()].filter((end) => end.term <= term).sort((a, b) => b.term - a.term || b.index - a.index)[0];
 }
 
 /** Short logs that compare as the long ones do: by the term of the last entry, then by length. */
-function logOf(
-  end: LogEnd | undefined,
-  ends: ReadonlyMap<number, LogEnd>,
+function buildEquivalentLog(
+  end: ReportedLastEntry | undefined,
+  ends: ReadonlyMap<number, ReportedLastEntry>,
 ): { readonly term: number; readonly command: string }[] {
   const all = [...ends.values()].filter(({ index }) => index > 0);
   if (all.length === 0 || end?.index === 0) return [];
   const shortest = Math.min(...all.map(({ index }) => index));
   const oldest = Math.min(...all.map(({ term }) => term));
   const own = end ?? { index: shortest, term: oldest };
-  const more = Math.min(MOST_ENTRIES, own.index - shortest);
+  const more = Math.min(MAX_EXTRA_ENTRIES, own.index - shortest);
   const first = more === 0 ? own.term : oldest;
   return [first, ...Array.from({ length: more }, () => own.term)].map((term) => ({ term, command: 'no-op' }));
 }

@@ -1,4 +1,4 @@
 import { serveJobInWorker } from '../../../page/shared/background-job.ts';
-import { readAndTell } from './incident.ts';
+import { runLogAnalysisTask } from './analyze-logs.ts';
 
-serveJobInWorker(readAndTell);
+serveJobInWorker(runLogAnalysisTask);

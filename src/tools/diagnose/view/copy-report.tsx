@@ -7,57 +7,57 @@ import { downloadFile } from '../../../page/windows/save-file.ts';
 import { SvgCanvas } from '../../../picture/marks/drawing.tsx';
 import { SVG_PATTERN_DEFS } from '../../../picture/marks/patterns.ts';
 import { inlineComputedStyles, svgElementToPng } from '../../../picture/marks/svg-file.ts';
-import { markdownReport, type ReportText, reportText } from '../say/report.ts';
-import { LanesDrawing, type LanesShown, logFrame } from './lanes.tsx';
+import { formatReportAsMarkdown, type LocalizedLogReport, localizeLogReport } from '../say/report.ts';
+import { computeLogDiagramFrame, type LogDiagramProps, LogDiagramSvg } from './lanes.tsx';
 
 /** Copies the report as Markdown, and saves the picture of the lanes to which it refers. */
-export function CopyReport(shown: LanesShown) {
+export function CopyReportButton(shown: LogDiagramProps) {
   const text = useText();
-  const { logsWindow: words } = text;
-  const [said, say] = useState('');
+  const { logsWindow: messages } = text;
+  const [status, setStatus] = useState('');
   const copy = async (): Promise<void> => {
     const { report, window } = shown;
     const from = new Date(((report.fromUs ?? 0) + Math.max(0, window.fromUs)) / 1000).toISOString();
     const name = `cluster-${from.slice(0, 19).replaceAll(':', '-')}`;
-    const markdown = markdownReport(ticketText(shown, text), report.files, `${name}.png`);
+    const markdown = formatReportAsMarkdown(localizeReportForTicket(shown, text), report.files, `${name}.png`);
     // First, as a browser allows it only right after the click.
-    const isCopied = await copied(markdown);
+    const isCopied = await tryCopyToClipboard(markdown);
     if (!isCopied) downloadFile(`${name}.md`, markdown, 'text/markdown');
-    downloadFile(`${name}.png`, await pictureOf(shown), 'image/png');
-    say(isCopied ? words.copied(`${name}.png`) : words.savedInstead(`${name}.md`, `${name}.png`));
+    downloadFile(`${name}.png`, await renderDiagramPng(shown), 'image/png');
+    setStatus(isCopied ? messages.copied(`${name}.png`) : messages.savedInstead(`${name}.md`, `${name}.png`));
   };
   return (
     <>
-      <Button className="button" title={words.copyAbout} onClick={() => void copy()}>
-        {words.copy}
+      <Button className="button" title={messages.copyAbout} onClick={() => void copy()}>
+        {messages.copy}
       </Button>
-      <span role="status">{said}</span>
+      <span role="status">{status}</span>
     </>
   );
 }
 
 /** Logs of a bad week tell of 50,000 things, which no ticket takes and nobody reads. */
-const MOST_FINDINGS = 500;
+const MAX_FINDINGS = 500;
 
 /** The report with the findings that are nearest to the time in sight, which the picture shows. */
-export function ticketText(
-  { report, window }: Omit<LanesShown, 'lanes'>,
+export function localizeReportForTicket(
+  { report, window }: Omit<LogDiagramProps, 'lanes'>,
   text: ReturnType<typeof useText>,
-): ReportText {
+): LocalizedLogReport {
   const { findings } = report;
-  if (findings.length <= MOST_FINDINGS) return reportText(report, text);
+  if (findings.length <= MAX_FINDINGS) return localizeLogReport(report, text);
   const middleUs = (report.fromUs ?? 0) + window.fromUs + window.spanUs / 2;
   const before = findings.filter(({ fromUs }) => fromUs < middleUs).length;
-  const first = Math.max(0, Math.min(before - MOST_FINDINGS / 2, findings.length - MOST_FINDINGS));
-  const told = reportText(report, text, findings.slice(first, first + MOST_FINDINGS));
+  const first = Math.max(0, Math.min(before - MAX_FINDINGS / 2, findings.length - MAX_FINDINGS));
+  const excerpt = localizeLogReport(report, text, findings.slice(first, first + MAX_FINDINGS));
   return {
-    ...told,
-    about: told.about + text.betweenSentences + text.logsWindow.copiedPart(MOST_FINDINGS, findings.length),
+    ...excerpt,
+    about: excerpt.about + text.betweenSentences + text.logsWindow.copiedPart(MAX_FINDINGS, findings.length),
   };
 }
 
 /** Pages that came over a network without encryption have no clipboard. */
-async function copied(text: string): Promise<boolean> {
+async function tryCopyToClipboard(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
     return true;
@@ -68,21 +68,21 @@ async function copied(text: string): Promise<boolean> {
 
 /** Of the picture, px. */
 const WIDTH = 1200;
-const WIDTH_INSIDE = 1168;
-const LANE = 46;
+const INNER_WIDTH = 1168;
+const LANE_HEIGHT = 46;
 /** Above the lanes there is a title, and the axis and an explanation are below them. */
-const HEAD = 40;
-const FOOT = 34;
+const HEADER_HEIGHT = 40;
+const FOOTER_HEIGHT = 34;
 
 /** The lanes as they are on show, as a PNG file. It is always light and of the same width, whatever the page is. */
-async function pictureOf(shown: LanesShown): Promise<Blob> {
+async function renderDiagramPng(shown: LogDiagramProps): Promise<Blob> {
   const host = document.createElement('div');
   host.dataset['theme'] = 'light';
   host.hidden = true;
   document.body.append(host);
   const root = createRoot(host);
   try {
-    flushSync(() => root.render(<Picture {...shown} />));
+    flushSync(() => root.render(<ExportedDiagram {...shown} />));
     const svg = host.querySelector('svg');
     if (svg === null) throw new Error('no picture was drawn');
     svg.insertAdjacentHTML('afterbegin', SVG_PATTERN_DEFS);
@@ -94,12 +94,12 @@ async function pictureOf(shown: LanesShown): Promise<Blob> {
   }
 }
 
-function Picture(shown: LanesShown) {
+function ExportedDiagram(shown: LogDiagramProps) {
   const { logsWindow } = useText();
   const { report, window } = shown;
-  const size = { width: WIDTH_INSIDE, height: 52 + report.servers.length * LANE };
-  const height = HEAD + size.height + FOOT;
-  const edge = (WIDTH - WIDTH_INSIDE) / 2;
+  const size = { width: INNER_WIDTH, height: 52 + report.servers.length * LANE_HEIGHT };
+  const height = HEADER_HEIGHT + size.height + FOOTER_HEIGHT;
+  const edge = (WIDTH - INNER_WIDTH) / 2;
   const startUs = report.fromUs ?? 0;
   const [from, to] = [Math.max(0, window.fromUs), Math.min(shown.lanes.endUs, window.fromUs + window.spanUs)].map(
     (us) => new Date((startUs + us) / 1000).toISOString().slice(0, 19).replace('T', ' '),
@@ -110,8 +110,8 @@ function Picture(shown: LanesShown) {
       <text className="diagnose-lane-name" x={edge} y="24">
         {logsWindow.pictureTitle(from ?? '', to ?? '')}
       </text>
-      <g transform={`translate(${edge} ${HEAD})`}>
-        <LanesDrawing report={report} lanes={shown.lanes} frame={logFrame(size, shown)} />
+      <g transform={`translate(${edge} ${HEADER_HEIGHT})`}>
+        <LogDiagramSvg report={report} lanes={shown.lanes} frame={computeLogDiagramFrame(size, shown)} />
       </g>
       <text x={edge} y={height - 14}>
         {logsWindow.legend}

@@ -1,41 +1,41 @@
 import { useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { useText } from '../../../page/state/text.ts';
-import type { LogReport } from '../model/conclusions/report.ts';
-import type { LinePlace } from '../model/recording.ts';
-import { placeKey, type QuotedLines } from '../state/incident.ts';
+import type { ClusterLogReport } from '../model/conclusions/report.ts';
+import type { LogLineLocation } from '../model/recording.ts';
+import { getLineLocationKey, type LogLineTextByLocation } from '../state/analyze-logs.ts';
 
 interface Props<T> {
-  readonly things: readonly T[];
+  readonly items: readonly T[];
   /** So many are shown at first. */
-  readonly first: number;
-  readonly wordsOf: (thing: T) => readonly [label: string, text: string];
+  readonly initialCount: number;
+  readonly describe: (item: T) => readonly [label: string, text: string];
   readonly chosen?: unknown;
-  readonly onChoose: (thing: T) => void;
+  readonly onChoose: (item: T) => void;
 }
 
 /** More than this nobody reads in one go, and the page would take long to show it. */
-const PAGE = 200;
+const PAGE_SIZE = 200;
 
 /** Sentences of the report, each of which leads to its moment. */
-export function Findings<T>({ things, first, wordsOf, chosen, onChoose }: Props<T>) {
+export function FindingList<T>({ items, initialCount, describe, chosen, onChoose }: Props<T>) {
   const { logsWindow } = useText();
-  const [count, setCount] = useState(first);
-  const rows = things.slice(0, count).map((thing, key) => ({ thing, key, words: wordsOf(thing) }));
+  const [count, setCount] = useState(initialCount);
+  const rows = items.slice(0, count).map((item, key) => ({ thing: item, key, words: describe(item) }));
   return (
     <>
       <ol>
-        {rows.map(({ thing, key, words: [label, text] }) => (
+        {rows.map(({ thing: item, key, words: [label, text] }) => (
           <li key={key}>
-            <Button aria-current={thing === chosen} onClick={() => onChoose(thing)}>
+            <Button aria-current={item === chosen} onClick={() => onChoose(item)}>
               <b>{label}</b> <span>{text}</span>
             </Button>
           </li>
         ))}
       </ol>
-      {things.length > count && (
-        <Button className="place-link" onClick={() => setCount(count + PAGE)}>
-          {logsWindow.more(things.length - count)}
+      {items.length > count && (
+        <Button className="place-link" onClick={() => setCount(count + PAGE_SIZE)}>
+          {logsWindow.more(items.length - count)}
         </Button>
       )}
     </>
@@ -43,10 +43,10 @@ export function Findings<T>({ things, first, wordsOf, chosen, onChoose }: Props<
 }
 
 /** The lines of the logs that a claim rests on. `quoted` is null until they are looked up, and where names are hidden. */
-export function Lines(props: {
-  readonly report: LogReport;
-  readonly lines: readonly LinePlace[];
-  readonly quoted: QuotedLines | null;
+export function EvidenceLines(props: {
+  readonly report: ClusterLogReport;
+  readonly lines: readonly LogLineLocation[];
+  readonly quoted: LogLineTextByLocation | null;
 }) {
   const { report, lines, quoted } = props;
   const { logsWindow } = useText();
@@ -55,7 +55,7 @@ export function Lines(props: {
       <h2>{logsWindow.lines(lines.length, new Set(lines.map(({ file }) => file)).size)}</h2>
       <pre>
         {lines
-          .map((line) => `${report.files[line.file]?.name}:${line.line} ${quoted?.get(placeKey(line)) ?? ''}`)
+          .map((line) => `${report.files[line.file]?.name}:${line.line} ${quoted?.get(getLineLocationKey(line)) ?? ''}`)
           .join('\n\n')}
       </pre>
     </>

@@ -26,12 +26,18 @@ import {
 } from '../../../picture/layout/space-time.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../../picture/marks/patterns.ts';
-import { byWeight, type LogReport, leaderlessTimes } from '../model/conclusions/report.ts';
-import { lengthText } from '../say/findings.ts';
-import type { ClusterLanes, TimeSpan } from '../state/lanes.ts';
-import { barsPath, clockTicks, LETTER, shortened, wholeWindow } from './layout.ts';
+import { type ClusterLogReport, listLeaderlessPeriods, sortOutagesBySeverity } from '../model/conclusions/report.ts';
+import { formatOutageDuration } from '../say/findings.ts';
+import type { ClusterDiagramData, LogTimeRange } from '../state/lanes.ts';
+import {
+  buildTimeRangeBarsPath,
+  computeWallClockTicks,
+  getFullTimeWindow,
+  LETTER_WIDTH_PX,
+  truncateMiddle,
+} from './layout.ts';
 
-interface Props extends LanesShown {
+interface Props extends LogDiagramProps {
   readonly atUs: number;
   /** What leads from one outage to the next. */
   readonly children: ReactNode;
@@ -42,12 +48,12 @@ interface Props extends LanesShown {
 const ZOOM_STEP = 2;
 
 /** The lanes of all servers: a click chooses a moment, the wheel zooms, and dragging moves through time. */
-export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow, children }: Props) {
+export function InteractiveLogDiagram({ report, lanes, window, atUs, onTime, onWindow, children }: Props) {
   const { logsWindow, spacetime } = useText();
   const [box, size] = useElementSize<HTMLDivElement>();
   const svg = useRef<SVGSVGElement>(null);
   useSvgPatterns();
-  const frame = useMemo(() => logFrame(size, { report, window }), [size, report, window]);
+  const frame = useMemo(() => computeLogDiagramFrame(size, { report, window }), [size, report, window]);
   // The lanes follow the sentences in a task of their own, when their width is known.
   const isDrawn = useDeferredValue(true, false);
   const zoomBy = useTimeZoom(svg, frame, onWindow);
@@ -66,13 +72,13 @@ export function LanesPicture({ report, lanes, window, atUs, onTime, onWindow, ch
         <Button className="place-link" aria-label={spacetime.zoomIn} onClick={() => zoomBy(ZOOM_STEP)}>
           +
         </Button>
-        <Button className="place-link" onClick={() => onWindow(wholeWindow(lanes.endUs))}>
+        <Button className="place-link" onClick={() => onWindow(getFullTimeWindow(lanes.endUs))}>
           {logsWindow.wholeTime}
         </Button>
       </div>
       <div ref={box} title={logsWindow.legend} style={{ height: 60 + Math.min(240, 34 * report.servers.length) }}>
         <SvgCanvas ref={svg} {...size} {...ariaRoleProps('img', logsWindow.lanesAbout)} onClick={choose}>
-          {isDrawn && <LanesDrawing report={report} lanes={lanes} frame={frame} />}
+          {isDrawn && <LogDiagramSvg report={report} lanes={lanes} frame={frame} />}
           {x >= frame.left && <line className="diagnose-now" x1={x} x2={x} y1={20} y2={frame.bottom} />}
         </SvgCanvas>
       </div>
@@ -99,48 +105,58 @@ function useTimeZoom(
   return useCallback((factor) => zooming.current?.by(factor), []);
 }
 
-export interface LanesShown {
-  readonly report: LogReport;
-  readonly lanes: ClusterLanes;
+export interface LogDiagramProps {
+  readonly report: ClusterLogReport;
+  readonly lanes: ClusterDiagramData;
   /** The stretch of time in sight. */
   readonly window: TimeWindow;
 }
 
 /** Where the lanes of a report lie in a drawing of this size. */
-export function logFrame(size: Size, { report, window }: Pick<LanesShown, 'report' | 'window'>): SpaceTimeFrame {
+export function computeLogDiagramFrame(
+  size: Size,
+  { report, window }: Pick<LogDiagramProps, 'report' | 'window'>,
+): SpaceTimeFrame {
   const addresses = report.servers.map((_, nth) => nth + 1);
   const letters = Math.max(9, ...report.servers.map(({ label }) => label.length));
-  return { ...createSpaceTimeFrame(size, addresses, window), left: Math.min(size.width / 4, letters * LETTER + 12) };
+  return {
+    ...createSpaceTimeFrame(size, addresses, window),
+    left: Math.min(size.width / 4, letters * LETTER_WIDTH_PX + 12),
+  };
 }
 
 /** What each server was over time, as the diagram of a run shows it; above it how long nobody led. */
-export function LanesDrawing({
+export function LogDiagramSvg({
   report,
   lanes,
   frame,
-}: Omit<LanesShown, 'window'> & { readonly frame: SpaceTimeFrame }) {
+}: Omit<LogDiagramProps, 'window'> & { readonly frame: SpaceTimeFrame }) {
   const texts = useText();
   const { logsWindow, spacetime } = texts;
   const clip = useId();
   const { endUs } = lanes;
   const gaps = useMemo(() => {
     const startUs = report.fromUs ?? 0;
-    return leaderlessTimes(report).map(({ finding, fromUs, toUs }) => ({
+    return listLeaderlessPeriods(report).map(({ finding, fromUs, toUs }) => ({
       finding,
       fromUs: fromUs - startUs,
       toUs: toUs - startUs,
       widest: { fromUs: finding.earliestUs - startUs, toUs: (finding.latestUs ?? toUs) - startUs },
     }));
   }, [report]);
-  const counted = useMemo(() => countedTimes(report), [report]);
+  const counted = useMemo(() => listCountedRanges(report), [report]);
   const widest = gaps.map((gap) => gap.widest);
   const [bands, signs] = useMemo(() => {
     const marks = drawLanes(frame, lanes, { ...spacetime, down: logsWindow.notRunning });
     return [<SvgMarks key="bands" marks={marks[0]} />, <SvgMarks key="signs" marks={marks[1]} />];
   }, [frame, lanes, spacetime, logsWindow]);
-  const isWide = ({ fromUs, toUs }: TimeSpan): boolean => timeToX(frame, toUs) - timeToX(frame, fromUs) > ROOM;
+  const isWide = ({ fromUs, toUs }: LogTimeRange): boolean =>
+    timeToX(frame, toUs) - timeToX(frame, fromUs) > LABEL_WIDTH;
   const headings = useMemo(
-    () => headingsOf(frame, byWeight(gaps), ({ finding }) => lengthText(finding, report.toUs ?? 0, texts)),
+    () =>
+      layOutHeadings(frame, sortOutagesBySeverity(gaps), ({ finding }) =>
+        formatOutageDuration(finding, report.toUs ?? 0, texts),
+      ),
     [frame, gaps, report, texts],
   );
   return (
@@ -148,29 +164,34 @@ export function LanesDrawing({
       <clipPath id={clip}>
         <rect x={frame.left} width={frame.right - frame.left} height={frame.bottom} />
       </clipPath>
-      {clockTicks(frame, report.fromUs ?? 0).map(({ x, label }) => (
+      {computeWallClockTicks(frame, report.fromUs ?? 0).map(({ x, label }) => (
         <text key={x} className="diagnose-tick" x={x} y={frame.bottom + 17}>
           {label}
         </text>
       ))}
       <g clipPath={`url(#${clip})`}>
-        <path className="diagnose-gap" opacity="0.4" d={barsPath(frame, widest)} />
-        <path className="diagnose-gap" d={barsPath(frame, gaps)} />
+        <path className="diagnose-gap" opacity="0.4" d={buildTimeRangeBarsPath(frame, widest)} />
+        <path className="diagnose-gap" d={buildTimeRangeBarsPath(frame, gaps)} />
         {headings.map(({ x, text }) => (
           <text key={x} className="diagnose-leader" x={x} y="14">
             {text}
           </text>
         ))}
         {bands}
-        <path className="diagnose-counted" d={barsPath(frame, counted)} />
+        <path className="diagnose-counted" d={buildTimeRangeBarsPath(frame, counted)} />
         {signs}
-        {headingsOf(frame, counted.filter(isWide), () => logsWindow.counted).map(({ x, text }) => (
+        {layOutHeadings(frame, counted.filter(isWide), () => logsWindow.counted).map(({ x, text }) => (
           <text key={x} className="diagnose-tick" x={x} y={(frame.bottom + 24) / 2}>
             {text}
           </text>
         ))}
-        {unknownEnds(frame, report, endUs).map(({ x, y }) => (
-          <text key={`${x} ${y}`} className="diagnose-unknown-end" x={Math.min(x + 6, frame.right - ROOM)} y={y + 4.5}>
+        {locateUnknownCutEnds(frame, report, endUs).map(({ x, y }) => (
+          <text
+            key={`${x} ${y}`}
+            className="diagnose-unknown-end"
+            x={Math.min(x + 6, frame.right - LABEL_WIDTH)}
+            y={y + 4.5}
+          >
             {logsWindow.endUnknown}
           </text>
         ))}
@@ -182,7 +203,7 @@ export function LanesDrawing({
       )}
       {report.servers.map(({ key, label, hasLog }, nth) => (
         <text key={key} className="diagnose-lane-name" y={getLaneY(frame, nth + 1) + (hasLog ? 4 : -2)}>
-          {shortened(label, Math.floor((frame.left - 8) / LETTER))}
+          {truncateMiddle(label, Math.floor((frame.left - 8) / LETTER_WIDTH_PX))}
           {!hasLog && (
             <tspan x="0" dy="13">
               {logsWindow.noLog}
@@ -195,42 +216,42 @@ export function LanesDrawing({
 }
 
 /** What each server was is not known where lines were only counted. */
-function countedTimes({ findings, fromUs: startUs }: LogReport): TimeSpan[] {
+function listCountedRanges({ findings, fromUs: startUs }: ClusterLogReport): LogTimeRange[] {
   const times = findings.flatMap((finding) => (finding.type === 'counted' ? finding.times : []));
   return times.map(({ fromUs, toUs }) => ({ fromUs: fromUs - (startUs ?? 0), toUs: toUs - (startUs ?? 0) }));
 }
 
 /** Where cuts are drawn until the next contact although they may have ended before. Cuts lie between neighbouring lanes. */
-function unknownEnds(frame: SpaceTimeFrame, { servers, troubles, fromUs }: LogReport, endUs: number) {
-  const places = new Map(servers.map(({ key }, nth) => [key, nth + 1]));
+function locateUnknownCutEnds(frame: SpaceTimeFrame, { servers, troubles, fromUs }: ClusterLogReport, endUs: number) {
+  const laneByServer = new Map(servers.map(({ key }, nth) => [key, nth + 1]));
   const ends = troubles.flatMap(({ kind, isEndUnknown, server, peers, toUs }) => {
     if (kind !== 'cutOff' || isEndUnknown !== true) return [];
-    const place = places.get(server) ?? 0;
-    const neighbours = peers.map((peer) => places.get(peer) ?? 0).filter((peer) => Math.abs(peer - place) === 1);
+    const lane = laneByServer.get(server) ?? 0;
+    const neighbours = peers.map((peer) => laneByServer.get(peer) ?? 0).filter((peer) => Math.abs(peer - lane) === 1);
     const x = timeToX(frame, toUs === null ? endUs : toUs - (fromUs ?? 0));
-    return neighbours.map((peer) => ({ x, y: (getLaneY(frame, place) + getLaneY(frame, peer)) / 2 }));
+    return neighbours.map((peer) => ({ x, y: (getLaneY(frame, lane) + getLaneY(frame, peer)) / 2 }));
   });
   return ends.filter(({ x, y }, nth) => ends.findIndex((end) => end.x === x && end.y === y) === nth);
 }
 
 /** For the words after a cut or over counted time, px. */
-const ROOM = 90;
+const LABEL_WIDTH = 90;
 
 /** What stands above stretches of time. Where two texts would touch, the earlier in the list stays. */
-function headingsOf<T extends TimeSpan>(
+function layOutHeadings<T extends LogTimeRange>(
   frame: SpaceTimeFrame,
-  stretches: readonly T[],
-  textOf: (stretch: T) => string,
+  ranges: readonly T[],
+  getText: (range: T) => string,
 ) {
   const placed: { x: number; half: number; text: string }[] = [];
-  for (const stretch of stretches) {
+  for (const range of ranges) {
     const [from, to] = [
-      Math.max(frame.left, timeToX(frame, stretch.fromUs)),
-      Math.min(frame.right, timeToX(frame, stretch.toUs)),
+      Math.max(frame.left, timeToX(frame, range.fromUs)),
+      Math.min(frame.right, timeToX(frame, range.toUs)),
     ];
     if (to < from) continue;
-    const text = textOf(stretch);
-    const half = ((text.length + 1) * LETTER) / 2;
+    const text = getText(range);
+    const half = ((text.length + 1) * LETTER_WIDTH_PX) / 2;
     const x = Math.max(frame.left + half, Math.min(frame.right - half, (from + to) / 2));
     if (placed.every((other) => Math.abs(other.x - x) >= other.half + half)) placed.push({ x, half, text });
   }

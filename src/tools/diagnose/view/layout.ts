@@ -2,35 +2,35 @@ import { utcTicks } from 'd3';
 import type { Point, Size } from '../../../picture/layout/point.ts';
 import { type SpaceTimeFrame, type TimeWindow, timeToX } from '../../../picture/layout/space-time.ts';
 import { getServerPairKey } from '../../../run/timeline/changes.ts';
-import type { TimeSpan } from '../state/lanes.ts';
+import type { LogTimeRange } from '../state/lanes.ts';
 
 /** Logs go on for hours or days, and what matters in them takes a second. These say what a diagram shows of them. */
 
 /** Everything, and a little room at both ends. */
-export function wholeWindow(endUs: number): TimeWindow {
+export function getFullTimeWindow(endUs: number): TimeWindow {
   const spanUs = Math.max(1000, endUs);
   return { fromUs: -spanUs * 0.01, spanUs: spanUs * 1.02 };
 }
 
 /** At least so much time is shown around something. */
-const AROUND_US = 30_000_000;
+const MIN_FOCUS_SPAN_US = 30_000_000;
 /** A window that is at most so many times wider still shows it well. */
-const WIDE = 4;
+const MAX_SPAN_FACTOR = 4;
 
 /** The window, if a stretch can be made out in it, or else one around the stretch. */
-export function windowAbout(window: TimeWindow, { fromUs, toUs }: TimeSpan): TimeWindow {
-  const spanUs = Math.max(AROUND_US, (toUs - fromUs) * 2);
+export function fitTimeWindowToRange(window: TimeWindow, { fromUs, toUs }: LogTimeRange): TimeWindow {
+  const spanUs = Math.max(MIN_FOCUS_SPAN_US, (toUs - fromUs) * 2);
   const isInside = fromUs >= window.fromUs && toUs <= window.fromUs + window.spanUs;
-  if (isInside && window.spanUs <= spanUs * WIDE) return window;
+  if (isInside && window.spanUs <= spanUs * MAX_SPAN_FACTOR) return window;
   return { fromUs: (fromUs + toUs - spanUs) / 2, spanUs };
 }
 
 /** Upright bars from the top of the drawing to the axis, however short the stretches are. One path: there may be thousands. */
-export function barsPath(frame: SpaceTimeFrame, stretches: readonly TimeSpan[]): string {
+export function buildTimeRangeBarsPath(frame: SpaceTimeFrame, ranges: readonly LogTimeRange[]): string {
   const { left, right, bottom } = frame;
   let path = '';
   let end = left;
-  for (const { fromUs, toUs } of stretches) {
+  for (const { fromUs, toUs } of ranges) {
     const from = Math.max(end, timeToX(frame, fromUs));
     const to = Math.min(right, Math.max(from + 2, timeToX(frame, toUs)));
     if (to <= from || timeToX(frame, toUs) < end) continue;
@@ -41,75 +41,78 @@ export function barsPath(frame: SpaceTimeFrame, stretches: readonly TimeSpan[]):
 }
 
 /** Of a letter, px. */
-export const LETTER = 8;
+export const LETTER_WIDTH_PX = 8;
 const TICK_WIDTH = 110;
 /** Half of the longest text of a tick. */
-const HALF_TICK = 36;
+const HALF_TICK_LABEL_WIDTH = 36;
 const DAY_US = 86_400_000_000;
 
 /** Round times of the clock with their places. `startUs`: when the logs begin, since 1970. */
-export function clockTicks(frame: SpaceTimeFrame, startUs: number): { readonly x: number; readonly label: string }[] {
+export function computeWallClockTicks(
+  frame: SpaceTimeFrame,
+  startUs: number,
+): { readonly x: number; readonly label: string }[] {
   const { window, left, right } = frame;
   const fromUs = startUs + window.fromUs;
   const count = Math.max(2, Math.floor((right - left) / TICK_WIDTH));
   const times = utcTicks(new Date(fromUs / 1000), new Date((fromUs + window.spanUs) / 1000), count);
-  const written = times.map((time) => time.toISOString());
-  const end = written.every((text) => text.endsWith(':00.000Z')) ? 16 : written.every(isWhole) ? 19 : 23;
+  const isoTimes = times.map((time) => time.toISOString());
+  const end = isoTimes.every((text) => text.endsWith(':00.000Z')) ? 16 : isoTimes.every(isWholeSecond) ? 19 : 23;
   let freeX = -Infinity;
   return times.flatMap((time, nth) => {
-    const text = written[nth] ?? '';
+    const text = isoTimes[nth] ?? '';
     const x = timeToX(frame, time.getTime() * 1000 - startUs);
-    if (x < left + HALF_TICK || x > right - HALF_TICK || x < freeX) return [];
-    freeX = x + (end - 11) * LETTER;
+    if (x < left + HALF_TICK_LABEL_WIDTH || x > right - HALF_TICK_LABEL_WIDTH || x < freeX) return [];
+    freeX = x + (end - 11) * LETTER_WIDTH_PX;
     const isNewDay = window.spanUs > DAY_US / 2 && text.endsWith('T00:00:00.000Z');
     return [{ x, label: isNewDay ? text.slice(0, 10) : text.slice(11, end) }];
   });
 }
 
-function isWhole(text: string): boolean {
+function isWholeSecond(text: string): boolean {
   return text.endsWith('.000Z');
 }
 
 /** What a server takes at scale 1, px: its disc with the signs around it, and two lines of words below it. */
 const CELL = { width: 96, height: 92 };
-const WORDS = 36;
+const LABEL_HEIGHT = 36;
 
-interface Cells {
+interface ServerGrid {
   /** The middle of each disc. */
-  readonly places: readonly Point[];
+  readonly centres: readonly Point[];
   readonly scale: number;
   /** Of a cell. */
   readonly width: number;
 }
 
 /** Servers side by side, in as many rows as make them largest. */
-export function cellsFor(size: Size, count: number): Cells {
-  const [best] = Array.from({ length: count }, (_, nth) => rowsFor(size, count, nth + 1)).sort(
+export function layOutServerGrid(size: Size, count: number): ServerGrid {
+  const [best] = Array.from({ length: count }, (_, nth) => layOutInRows(size, count, nth + 1)).sort(
     (a, b) => b.scale - a.scale,
   );
-  return best ?? { places: [], scale: 1, width: size.width };
+  return best ?? { centres: [], scale: 1, width: size.width };
 }
 
-function rowsFor({ width, height }: Size, count: number, rows: number): Cells {
+function layOutInRows({ width, height }: Size, count: number, rows: number): ServerGrid {
   const inRow = Math.ceil(count / rows);
   const cell = { width: width / inRow, height: height / rows };
-  const scale = Math.max(0.1, Math.min(1.7, cell.width / CELL.width, (cell.height - WORDS) / CELL.height));
-  const places = Array.from({ length: count }, (_, nth) => ({
+  const scale = Math.max(0.1, Math.min(1.7, cell.width / CELL.width, (cell.height - LABEL_HEIGHT) / CELL.height));
+  const centres = Array.from({ length: count }, (_, nth) => ({
     x: ((nth % inRow) + 0.5) * cell.width,
-    y: Math.floor(nth / inRow) * cell.height + (cell.height - WORDS) / 2,
+    y: Math.floor(nth / inRow) * cell.height + (cell.height - LABEL_HEIGHT) / 2,
   }));
-  return { places, scale, width: cell.width };
+  return { centres, scale, width: cell.width };
 }
 
 /** Names of servers mostly differ at their beginning or at their end. */
-export function shortened(name: string, most: number): string {
-  return name.length <= most
+export function truncateMiddle(name: string, maxLength: number): string {
+  return name.length <= maxLength
     ? name
-    : `${name.slice(0, Math.ceil(most / 2))}…${name.slice(name.length + 1 - Math.floor(most / 2))}`;
+    : `${name.slice(0, Math.ceil(maxLength / 2))}…${name.slice(name.length + 1 - Math.floor(maxLength / 2))}`;
 }
 
 /** The two rows of a cluster: the server that has lost most others with those that it still reaches, or else the leader. */
-export function sidesOf<T extends { readonly address: number }>(
+export function splitMembersIntoRows<T extends { readonly address: number }>(
   members: readonly T[],
   cut: ReadonlySet<string>,
   leader: T | undefined,

@@ -11,74 +11,83 @@ import { drawLogEntry } from '../../../picture/figure/log-row.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { getMessages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
-import { byUrgency, type Difference } from '../model/own-raft/findings.ts';
-import { actionFor, stepOfLine } from '../model/own-raft/recorded-run.ts';
-import { clusterName, differenceText, mistakeText, verdictOf } from '../say/own-raft.ts';
-import { showLine, traceOf } from '../state/opened-trace.ts';
+import { compareResultsBySeverity, type RaftDeviation } from '../model/own-raft/findings.ts';
+import { findStepOfTraceLine, getRaftTakeoverAction } from '../model/own-raft/recorded-run.ts';
+import {
+  describeRaftDeviation,
+  describeTraceDefect,
+  formatTracedClusterName,
+  summarizeTraceResult,
+} from '../say/own-raft.ts';
+import { getOpenedTrace, openTraceAtLine } from '../state/opened-trace.ts';
 
-const isWhatIf = (state: AppState): boolean => currentTimeline(state).spec.actions.length > 0;
+const hasRaftTakenOver = (state: AppState): boolean => currentTimeline(state).spec.actions.length > 0;
 
 /** The line on show, unless the run plays or Raft has taken over. */
-function placeOf(state: AppState) {
-  const event = traceOf(state)?.played[state.cursor.step - 1];
-  return state.playing || isWhatIf(state) || event?.ends?.doomed ? undefined : event?.line.place;
+function getCurrentLineLocation(state: AppState) {
+  const event = getOpenedTrace(state)?.played[state.cursor.step - 1];
+  return state.playing || hasRaftTakenOver(state) || event?.ends?.doomed ? undefined : event?.line.place;
 }
 
-export function headlineOf(state: AppState) {
-  const [cluster, place, text] = [traceOf(state)?.cluster, placeOf(state), getMessages(state.language)];
+export function getTraceHeadline(state: AppState) {
+  const [cluster, location, text] = [
+    getOpenedTrace(state)?.cluster,
+    getCurrentLineLocation(state),
+    getMessages(state.language),
+  ];
   if (cluster === undefined) return null;
-  const { ownRaft: words } = text;
-  if (currentTimeline(state).appliedActions.length === 1) return { above: words.takesOver };
-  const isFlawed = cluster.mistakes.some((one) => one.place.nth === place?.nth);
+  const { ownRaft: messages } = text;
+  if (currentTimeline(state).appliedActions.length === 1) return { above: messages.takesOver };
+  const isFlawed = cluster.mistakes.some((one) => one.place.nth === location?.nth);
   if (isFlawed || state.cursor.step === 0)
-    return { above: '', main: cluster.isJudged ? verdictOf(cluster, text) : words.flawed };
-  if (place === undefined) return null;
-  const danger = cluster.dangers.find((one) => one.place.nth === place.nth);
-  if (danger === undefined) return { tag: fillTemplate(words.line, place) };
-  const above = fillTemplate(danger === cluster.dangers[0] ? words.first : words.later, {
-    place: fillTemplate(words.line, place),
+    return { above: '', main: cluster.isJudged ? summarizeTraceResult(cluster, text) : messages.flawed };
+  if (location === undefined) return null;
+  const danger = cluster.dangers.find((one) => one.place.nth === location.nth);
+  if (danger === undefined) return { tag: fillTemplate(messages.line, location) };
+  const above = fillTemplate(danger === cluster.dangers[0] ? messages.first : messages.later, {
+    place: fillTemplate(messages.line, location),
   });
-  return { kind: 'broken' as const, above, main: differenceText(danger, cluster, text).did, below: '' };
+  return { kind: 'broken' as const, above, main: describeRaftDeviation(danger, cluster, text).did, below: '' };
 }
 
 /** Beside the cluster: both outcomes of the step on show, and all that was found in the trace. */
 export function TraceCard() {
   const text = useText();
-  const { ownRaft: words } = text;
-  const [trace, place] = [useAppState(traceOf), useAppState(placeOf)];
-  if (useAppState(isWhatIf) || trace === undefined) return null;
+  const { ownRaft: messages } = text;
+  const [trace, location] = [useAppState(getOpenedTrace), useAppState(getCurrentLineLocation)];
+  if (useAppState(hasRaftTakenOver) || trace === undefined) return null;
   const { cluster, played, part } = trace;
-  const here = [...cluster.dangers, ...cluster.harmless].find((one) => one.place.nth === place?.nth);
-  const said = here && differenceText(here, cluster, text);
-  const goTo = ({ place: { nth } }: Difference): void => {
-    if (stepOfLine(played, nth) > 0) appStore.getState().seekStep(stepOfLine(played, nth));
-    else void showLine(trace, cluster, nth);
+  const here = [...cluster.dangers, ...cluster.harmless].find((one) => one.place.nth === location?.nth);
+  const description = here && describeRaftDeviation(here, cluster, text);
+  const seekToDeviation = ({ place: { nth } }: RaftDeviation): void => {
+    if (findStepOfTraceLine(played, nth) > 0) appStore.getState().seekStep(findStepOfTraceLine(played, nth));
+    else void openTraceAtLine(trace, cluster, nth);
   };
   const lists = { dangersTitle: cluster.dangers.filter((one) => one !== here), harmlessTitle: cluster.harmless };
   return (
-    <section className="trace-card" aria-label={words.title}>
+    <section className="trace-card" aria-label={messages.title}>
       {cluster.mistakes
-        .map((mistake) => mistakeText(mistake, text))
+        .map((mistake) => describeTraceDefect(mistake, text))
         .map((line) => (
           <p key={line}>{line}</p>
         ))}
-      {here && said && (
+      {here && description && (
         <>
           <div className="trace-outcomes">
             <Outcome of={here} side="own" />
-            <Outcome of={here} side="raft" title={said.raft ?? 'Raft'} />
+            <Outcome of={here} side="raft" title={description.raft ?? 'Raft'} />
           </div>
           <table>
             <tbody>
               <tr>
                 <th colSpan={2}>
-                  <Button className="quiet" onClick={() => showRuleInSummary(said.rule)}>
-                    {text.ruleAndSource(said.rule)}
+                  <Button className="quiet" onClick={() => showRuleInSummary(description.rule)}>
+                    {text.ruleAndSource(description.rule)}
                   </Button>
                 </th>
-                <td>{said.rows.some(({ inTrace }) => inTrace !== null) && words.fromZero}</td>
+                <td>{description.rows.some(({ inTrace }) => inTrace !== null) && messages.fromZero}</td>
               </tr>
-              {said.rows.map(({ name, label, value, inTrace }) => (
+              {description.rows.map(({ name, label, value, inTrace }) => (
                 <tr key={name}>
                   <th scope="row">{label}</th>
                   <td>{value}</td>
@@ -89,33 +98,33 @@ export function TraceCard() {
           </table>
         </>
       )}
-      {place && (
+      {location && (
         <details>
-          <summary>{place.text}</summary>
+          <summary>{location.text}</summary>
         </details>
       )}
       {(['dangersTitle', 'harmlessTitle'] as const).map((title) => (
         <div key={title} hidden={lists[title].length === 0}>
-          <h3>{words[title]}</h3>
+          <h3>{messages[title]}</h3>
           {lists[title].map((one) => (
             <p key={one.kind}>
-              <Button className="quiet" onClick={() => goTo(one)}>
-                {fillTemplate(words.times, { ...one.place, count: one.count })}
+              <Button className="quiet" onClick={() => seekToDeviation(one)}>
+                {fillTemplate(messages.times, { ...one.place, count: one.count })}
               </Button>{' '}
-              {differenceText(one, cluster, text).did}
+              {describeRaftDeviation(one, cluster, text).did}
             </p>
           ))}
         </div>
       ))}
-      {cluster.outlived > 0 && <small>{fillTemplate(words.outlived, { count: cluster.outlived })}</small>}
-      <small>{words.untold}</small>
-      {part !== null && <small>{fillTemplate(words.window, part)}</small>}
+      {cluster.outlived > 0 && <small>{fillTemplate(messages.outlived, { count: cluster.outlived })}</small>}
+      <small>{messages.untold}</small>
+      {part !== null && <small>{fillTemplate(messages.window, part)}</small>}
     </section>
   );
 }
 
 const CELL = { width: 48, height: 26, letters: 2 };
-const CELLS = 5;
+const CELL_COUNT = 5;
 
 /** A server after the step, with the entries around the one that matters. */
 function Outcome({
@@ -123,19 +132,19 @@ function Outcome({
   side,
   title,
 }: {
-  readonly of: Difference;
+  readonly of: RaftDeviation;
   readonly side: 'own' | 'raft';
   readonly title?: string;
 }) {
-  const [{ ownRaft: words, roleNames, decisions }, name] = [useText(), useHostNamer()];
+  const [{ ownRaft: messages, roleNames, decisions }, name] = [useText(), useHostNamer()];
   const { role, currentTerm: term, votedFor, commitIndex, log, id } = of[side];
   const last = of.values.index ?? (of.own.commitIndex === of.raft.commitIndex ? log.lastIndex : of.own.commitIndex);
-  const indexes = Array.from({ length: CELLS }, (_, nth) => Math.max(1, last - CELLS + 1) + nth);
+  const indexes = Array.from({ length: CELL_COUNT }, (_, nth) => Math.max(1, last - CELL_COUNT + 1) + nth);
   const vote = votedFor === null ? decisions.none : name(votedFor);
   return (
     <div>
-      <b>{title ?? fillTemplate(words.yours, { who: name(id) })}</b>
-      <SvgCanvas viewBox={`0 0 ${CELLS * (CELL.width + 3)} 42`} aria-hidden="true">
+      <b>{title ?? fillTemplate(messages.yours, { who: name(id) })}</b>
+      <SvgCanvas viewBox={`0 0 ${CELL_COUNT * (CELL.width + 3)} 42`} aria-hidden="true">
         {indexes.map((index, nth) => {
           const [entry, state] = [log.entryAt(index), index > commitIndex ? 'open' : 'committed'] as const;
           return (
@@ -152,7 +161,7 @@ function Outcome({
           );
         })}
       </SvgCanvas>
-      {fillTemplate(words.state, { role: roleNames[role], term, vote, commitIndex })}
+      {fillTemplate(messages.state, { role: roleNames[role], term, vote, commitIndex })}
     </div>
   );
 }
@@ -163,13 +172,13 @@ export function PlayOn() {
   const begin = (): void => {
     const state = appStore.getState();
     const afterStep = Math.max(0, state.cursor.step - 1);
-    const action = actionFor(traceOf(state)?.played[afterStep]);
+    const action = getRaftTakeoverAction(getOpenedTrace(state)?.played[afterStep]);
     state.openBranch(currentTimeline(state).branch(afterStep, [{ place: { afterStep }, action }]), afterStep, 'Raft');
     state.seekStep(afterStep + 1);
     state.play();
   };
   return (
-    !useAppState(isWhatIf) && (
+    !useAppState(hasRaftTakenOver) && (
       <Button className="way" onClick={begin}>
         {playOn}
       </Button>
@@ -178,10 +187,10 @@ export function PlayOn() {
 }
 
 export function ClusterChoice() {
-  const [text, trace] = [useText(), useAppState(traceOf)];
+  const [text, trace] = [useText(), useAppState(getOpenedTrace)];
   if (trace === undefined || trace.clusters.length < 2) return null;
   const { clusters, cluster } = trace;
-  const choose = (nth: string): void => void showLine(trace, clusters[Number(nth)] ?? cluster);
+  const choose = (nth: string): void => void openTraceAtLine(trace, clusters[Number(nth)] ?? cluster);
   return (
     <select
       className="trace-clusters"
@@ -189,9 +198,9 @@ export function ClusterChoice() {
       value={clusters.indexOf(cluster)}
       onChange={({ target }) => choose(target.value)}
     >
-      {clusters.toSorted(byUrgency).map((one) => (
+      {clusters.toSorted(compareResultsBySeverity).map((one) => (
         <option key={one.place.nth} value={clusters.indexOf(one)}>
-          {clusterName(one, clusters.indexOf(one), text)}: {verdictOf(one, text)}
+          {formatTracedClusterName(one, clusters.indexOf(one), text)}: {summarizeTraceResult(one, text)}
         </option>
       ))}
     </select>

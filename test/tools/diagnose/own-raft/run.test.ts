@@ -3,7 +3,11 @@ import { runCommandLine } from '../../../../src/package/cli/command.ts';
 import { Timeline } from '../../../../src/run/timeline/timeline.ts';
 import { en } from '../../../../src/texts/en/index.ts';
 import { COMMANDS } from '../../../../src/tools/commands.ts';
-import { actionFor, recordedRun, stepOfLine } from '../../../../src/tools/diagnose/model/own-raft/recorded-run.ts';
+import {
+  buildRunFromTrace,
+  findStepOfTraceLine,
+  getRaftTakeoverAction,
+} from '../../../../src/tools/diagnose/model/own-raft/recorded-run.ts';
 import { plainTrace } from './samples.ts';
 import { checked, partsOf, sourcesOf, textOf, type Written } from './written.ts';
 
@@ -47,10 +51,10 @@ describe('a recorded run', () => {
   async function played(lines: readonly Written[]) {
     const cluster = await checked(lines);
     const { nth } = (cluster.dangers[0] ?? cluster).place;
-    const run = await recordedRun(await sourcesOf(lines), cluster, nth, { raftlight: 1, servers: 3, clients: 0 });
+    const run = await buildRunFromTrace(await sourcesOf(lines), cluster, nth, { raftlight: 1, servers: 3, clients: 0 });
     const timeline = Timeline.of(run.spec);
     timeline.extendTo({ steps: 10_000 });
-    return { timeline, events: run.played, step: stepOfLine(run.played, nth) };
+    return { timeline, events: run.played, step: findStepOfTraceLine(run.played, nth) };
   }
 
   it('has the traced states, explains every step, and breaks no safety rule', async () => {
@@ -67,7 +71,9 @@ describe('a recorded run', () => {
 
   it('goes on with Raft from the right outcome', async () => {
     const { timeline, events, step } = await played(wrong);
-    const raft = timeline.branch(step - 1, [{ place: { afterStep: step - 1 }, action: actionFor(events[step - 1]) }]);
+    const raft = timeline.branch(step - 1, [
+      { place: { afterStep: step - 1 }, action: getRaftTakeoverAction(events[step - 1]) },
+    ]);
     raft.extendTo({ steps: 1_000 });
     expect(timeline.worldAt(step).hosts[0]?.disk?.log.lastIndex).toBe(1);
     expect(raft.worldAt(step).hosts[0]).toMatchObject({ up: true, disk: { log: { lastIndex: 2 } } });

@@ -11,7 +11,7 @@ import {
 import { StepKind } from '../../../../src/engine/simulation/simulation-core.ts';
 import { type Entry, entriesOf } from '../../../../src/raft/log.ts';
 import type { Durable, Server } from '../../../../src/raft/server.ts';
-import { checkTraces, TraceSource } from '../../../../src/tools/diagnose/model/own-raft/read-trace.ts';
+import { checkTraces, TraceFileReader } from '../../../../src/tools/diagnose/model/own-raft/read-trace.ts';
 
 export type Struct = { [member: string]: unknown };
 
@@ -175,8 +175,8 @@ export async function* partsOf(content: string | Uint8Array): AsyncIterable<Uint
   for (let from = 0; from < bytes.length; from += 9_999) yield bytes.subarray(from, from + 9_999);
 }
 
-export async function sourcesOf(...files: readonly (readonly Struct[])[]): Promise<TraceSource[]> {
-  const sources = files.map((lines, nth) => new TraceSource(`${nth}.jsonl`, partsOf(textOf(lines))));
+export async function sourcesOf(...files: readonly (readonly Struct[])[]): Promise<TraceFileReader[]> {
+  const sources = files.map((lines, nth) => new TraceFileReader(`${nth}.jsonl`, partsOf(textOf(lines))));
   for (const source of sources) await source.begin();
   return sources;
 }

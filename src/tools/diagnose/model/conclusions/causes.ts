@@ -1,94 +1,130 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
-import { around, type ClusterEvent, hasAny, is, type Lines, takes, within } from '../evidence/events.ts';
-import type { Evidence } from '../evidence/evidence.ts';
-import { firstSilence, type Silence, timeoutOf } from '../evidence/signs.ts';
-import { type LinePlace, placesOf, type ServerKey } from '../recording.ts';
-import { STOP_US } from './absences.ts';
-import type { Search, Stretch } from './leaderless.ts';
-import type { LostElections } from './lost-elections.ts';
-import type { Reign } from './reigns.ts';
-import type { EndCause } from './report.ts';
-import { hasEnded, type Times, type Trouble } from './troubles.ts';
+import { findSilenceOnset, getElectionTimeoutEstimate, type SilenceOnset } from '../evidence/contact-signals.ts';
+import {
+  type ClusterLogEvent,
+  entersRole,
+  findItemsAroundTime,
+  hasItemInTimeRange,
+  isEventType,
+  type LogEventList,
+  sliceByTime,
+} from '../evidence/events.ts';
+import type { LogEvidence } from '../evidence/evidence.ts';
+import { type LogLineLocation, type ServerKey, toUniqueLineLocations } from '../recording.ts';
+import { SHUTDOWN_GRACE_US } from './absences.ts';
+import type { LoggedLeaderPeriod } from './leader-periods.ts';
+import type { LeaderSearchInterval, TimeIntervalUs } from './leaderless.ts';
+import type { LostElectionStreak } from './lost-elections.ts';
+import type { LeadershipEndCause } from './report.ts';
+import { type IntervalIndex, isProcessExit, type ServerFault } from './server-faults.ts';
 
 /** Less than this does not make others start an election. */
 const SLOW_US = 500_000;
-const LONGEST_SLOW_US = 60_000_000;
+const MAX_SLOW_US = 60_000_000;
 
 /** Everything that can tell when and why there was no leader. */
-export interface Background extends Evidence {
+export interface DiagnosisContext extends LogEvidence {
   readonly endUs: number;
-  readonly troubles: Times<Trouble>;
-  readonly searches: Times<Search>;
-  readonly proven: Times<Stretch>;
-  readonly lost: Times<LostElections>;
+  readonly troubles: IntervalIndex<ServerFault>;
+  readonly searches: IntervalIndex<LeaderSearchInterval>;
+  readonly proven: IntervalIndex<TimeIntervalUs>;
+  readonly lost: IntervalIndex<LostElectionStreak>;
   readonly voters: (us: number) => readonly ServerKey[];
   readonly areVotersKnown: (us: number) => boolean;
 }
 
 /** A leader led no longer at `us`, and perhaps since `earliestUs`. */
-export interface End {
+export interface LeadershipEnd {
   readonly us: number;
   readonly earliestUs: number;
-  readonly cause: EndCause;
-  readonly evidence: readonly LinePlace[];
+  readonly cause: LeadershipEndCause;
+  readonly evidence: readonly LogLineLocation[];
 }
 
 /** When and why a reign ended: the first thing from which the leader did not recover. Null if no line shows it. */
-export function endOf(reign: Reign, next: Reign | undefined, background: Background): End | null {
-  const untilUs = Math.min(reign.toUs ?? Infinity, next?.fromUs ?? Infinity);
-  const told =
-    (next && handOverOf(reign, next, untilUs, background)) ??
-    absence(reign, untilUs, background) ??
-    removal(reign, untilUs, background);
-  if (told !== null || untilUs === Infinity) return told;
+export function findLeadershipEnd(
+  leaderPeriod: LoggedLeaderPeriod,
+  next: LoggedLeaderPeriod | undefined,
+  context: DiagnosisContext,
+): LeadershipEnd | null {
+  const untilUs = Math.min(leaderPeriod.toUs ?? Infinity, next?.fromUs ?? Infinity);
+  const explained =
+    (next && findEndByTransfer(leaderPeriod, next, untilUs, context)) ??
+    findEndByDowntime(leaderPeriod, untilUs, context) ??
+    findEndByRemoval(leaderPeriod, untilUs, context);
+  if (explained !== null || untilUs === Infinity) return explained;
   return (
-    slownessOf(reign, untilUs, background) ?? cutOff(reign, untilUs, background) ?? deposed(reign, untilUs, background)
+    findEndBySlowness(leaderPeriod, untilUs, context) ??
+    findEndByPartition(leaderPeriod, untilUs, context) ??
+    findEndByHigherTerm(leaderPeriod, untilUs, context)
   );
 }
 
 /** The leader did not run, or too many others did not. */
-function absence(reign: Reign, untilUs: number, background: Background): End | null {
-  const own = background.troubles.during(reign.fromUs + 1, untilUs).filter(({ server }) => server === reign.leader);
+function findEndByDowntime(
+  leaderPeriod: LoggedLeaderPeriod,
+  untilUs: number,
+  context: DiagnosisContext,
+): LeadershipEnd | null {
+  const own = context.troubles
+    .during(leaderPeriod.fromUs + 1, untilUs)
+    .filter(({ server }) => server === leaderPeriod.leader);
   // Whoever was told to stop may still be elected.
   const died = own.find(
-    (one) => hasEnded(one) && one.fromUs >= reign.fromUs - (one.kind === 'stopped' ? US_PER_SECOND : 0),
+    (one) => isProcessExit(one) && one.fromUs >= leaderPeriod.fromUs - (one.kind === 'stopped' ? US_PER_SECOND : 0),
   );
-  const endUs = Math.min(died?.earliestUs ?? died?.fromUs ?? untilUs, background.endUs);
-  const [gone, struck] = [majorityGone(reign, endUs, background), lasting('frozen', reign, endUs, background) ?? died];
-  const end = struck && ownEnd(struck);
+  const endUs = Math.min(died?.earliestUs ?? died?.fromUs ?? untilUs, context.endUs);
+  const [gone, leaderFault] = [
+    findEndByMajorityDown(leaderPeriod, endUs, context),
+    findLeaderFault('frozen', leaderPeriod, endUs, context) ?? died,
+  ];
+  const end = leaderFault && endFromLeaderFault(leaderFault);
   return end && (gone === null || end.us < gone.us + SLOW_US) ? end : gone;
 }
 
-function lasting(kind: Trouble['kind'], { leader, fromUs }: Reign, us: number, { troubles, timeoutUs }: Background) {
+function findLeaderFault(
+  kind: ServerFault['kind'],
+  { leader, fromUs }: LoggedLeaderPeriod,
+  us: number,
+  { troubles, timeoutUs }: DiagnosisContext,
+) {
   const all = troubles.during(us - 2 * timeoutUs, us);
   return all.find((one) => one.kind === kind && one.server === leader && one.fromUs >= fromUs);
 }
 
-function ownEnd({ kind, peers, fromUs: us, earliestUs = us, evidence }: Trouble): End {
+function endFromLeaderFault({ kind, peers, fromUs: us, earliestUs = us, evidence }: ServerFault): LeadershipEnd {
   return { us, earliestUs, cause: { kind: kind === 'neverSeen' ? 'ended' : kind, peers }, evidence };
 }
 
-function removal({ leader, fromUs }: Reign, untilUs: number, { allMentions }: Background): End | null {
-  const line = within(allMentions.get(leader) ?? [], fromUs, untilUs).find(
-    (event) => is(event, 'memberChanged') && event.fact.change === 'removed',
+function findEndByRemoval(
+  { leader, fromUs }: LoggedLeaderPeriod,
+  untilUs: number,
+  { allMentions }: DiagnosisContext,
+): LeadershipEnd | null {
+  const line = sliceByTime(allMentions.get(leader) ?? [], fromUs, untilUs).find(
+    (event) => isEventType(event, 'memberChanged') && event.fact.change === 'removed',
   );
-  return line ? { us: line.us, earliestUs: line.us, cause: { kind: 'removed' }, evidence: placesOf(line) } : null;
+  return line
+    ? { us: line.us, earliestUs: line.us, cause: { kind: 'removed' }, evidence: toUniqueLineLocations(line) }
+    : null;
 }
 
 /** The leader says that it has no majority: since when, as far as its lines about single followers tell it. */
-function quorumLoss({ leader, fromUs, toUs }: Reign, background: Background) {
-  const [{ logs, voters }, timeoutUs] = [background, timeoutOf(leader, background)];
+function findQuorumLoss({ leader, fromUs, toUs }: LoggedLeaderPeriod, context: DiagnosisContext) {
+  const [{ logs, voters }, timeoutUs] = [context, getElectionTimeoutEstimate(leader, context)];
   const log =
-    toUs === null ? [] : within(logs.get(leader) ?? [], Math.max(fromUs, toUs - 3 * timeoutUs), toUs + STOP_US);
-  const line = log.find((event) => is(event, 'quorumLost') && event.us === toUs);
+    toUs === null
+      ? []
+      : sliceByTime(logs.get(leader) ?? [], Math.max(fromUs, toUs - 3 * timeoutUs), toUs + SHUTDOWN_GRACE_US);
+  const line = log.find((event) => isEventType(event, 'quorumLost') && event.us === toUs);
   if (line === undefined) return null;
   const peers = new Set([...voters(line.us), ...log.flatMap(({ fact }) => ('silentUs' in fact ? fact.peer : []))]);
   const silences = [...peers].flatMap((peer) => {
-    const about = log.filter((event) => is(event, 'contactLost') && event.fact.peer === peer);
-    return firstSilence(about, line.us - 2.5 * timeoutUs, line.us, background) ?? [];
+    const about = log.filter((event) => isEventType(event, 'contactLost') && event.fact.peer === peer);
+    return findSilenceOnset(about, line.us - 2.5 * timeoutUs, line.us, context) ?? [];
   });
   // hashicorp/raft steps down as soon as it has missed one follower too many.
-  const isLast = ({ sinceUs, earliestUs, event }: Silence) =>
+  const isLast = ({ sinceUs, earliestUs, event }: SilenceOnset) =>
     sinceUs === earliestUs && line.us - event.us < SLOW_US / 50;
   silences.sort((a, b) => a.sinceUs - b.sinceUs);
   const last = silences.findLast(isLast) ?? silences[Math.ceil(voters(line.us).length / 2) - 1];
@@ -97,19 +133,23 @@ function quorumLoss({ leader, fromUs, toUs }: Reign, background: Background) {
     ? last.sinceUs
     : Math.min(line.us - timeoutUs, Math.max(line.us - 2 * timeoutUs, last?.sinceUs ?? Infinity));
   const earliestUs = Math.min(us, Math.max(line.us - 2 * timeoutUs, last?.earliestUs ?? 0));
-  return { us, earliestUs, evidence: placesOf(isExact ? last.event : null, line) };
+  return { us, earliestUs, evidence: toUniqueLineLocations(isExact ? last.event : null, line) };
 }
 
 /** The leader ran, but so many others did not that no majority was left. */
-function majorityGone(reign: Reign, endUs: number, background: Background): End | null {
-  const { troubles, timeoutUs } = background;
-  const [voters, loss] = [background.voters(endUs), quorumLoss(reign, background)];
+function findEndByMajorityDown(
+  leaderPeriod: LoggedLeaderPeriod,
+  endUs: number,
+  context: DiagnosisContext,
+): LeadershipEnd | null {
+  const { troubles, timeoutUs } = context;
+  const [voters, loss] = [context.voters(endUs), findQuorumLoss(leaderPeriod, context)];
   // Where the leader misses its majority, it is enough that a process may have ended by then.
   const gone = troubles
-    .during(loss === null ? endUs : endUs - timeoutUs, loss === null ? endUs : endUs + LONGEST_SLOW_US)
+    .during(loss === null ? endUs : endUs - timeoutUs, loss === null ? endUs : endUs + MAX_SLOW_US)
     .filter(
       ({ server, fromUs, earliestUs }) =>
-        server !== reign.leader && voters.includes(server) && (earliestUs ?? fromUs) <= endUs,
+        server !== leaderPeriod.leader && voters.includes(server) && (earliestUs ?? fromUs) <= endUs,
     )
     .filter(
       ({ kind, missedUs = Infinity }) =>
@@ -118,9 +158,9 @@ function majorityGone(reign: Reign, endUs: number, background: Background): End 
     .filter(({ server }, nth, all) => all.findIndex((other) => other.server === server) === nth);
   const last = gone[Math.ceil(voters.length / 2) - 1];
   // A leader that has committed its own removal had a majority until then.
-  if (last === undefined || removal(reign, endUs, background) !== null) return null;
-  const [peers = [], ended = []] = [gone, gone.filter(hasEnded)].map((some) => some.map(({ server }) => server));
-  const evidence = [...gone.flatMap((trouble) => trouble.evidence.slice(0, 2)), ...(loss?.evidence ?? [])];
+  if (last === undefined || findEndByRemoval(leaderPeriod, endUs, context) !== null) return null;
+  const [peers = [], ended = []] = [gone, gone.filter(isProcessExit)].map((some) => some.map(({ server }) => server));
+  const evidence = [...gone.flatMap((fault) => fault.evidence.slice(0, 2)), ...(loss?.evidence ?? [])];
   const { fromUs: us, earliestUs = us } = last;
   const isExact = us === earliestUs && us <= endUs && last.kind !== 'neverSeen' && last.why !== undefined;
   return {
@@ -130,13 +170,17 @@ function majorityGone(reign: Reign, endUs: number, background: Background): End 
   };
 }
 
-function cutOff(reign: Reign, untilUs: number, background: Background): End | null {
-  const cut = lasting('cutOff', reign, untilUs, background);
-  const loss = quorumLoss(reign, background);
+function findEndByPartition(
+  leaderPeriod: LoggedLeaderPeriod,
+  untilUs: number,
+  context: DiagnosisContext,
+): LeadershipEnd | null {
+  const cut = findLeaderFault('cutOff', leaderPeriod, untilUs, context);
+  const loss = findQuorumLoss(leaderPeriod, context);
   if (loss === null || loss.us > untilUs)
-    return cut === undefined || reign.toUs === untilUs || untilUs - cut.fromUs > 5 * background.timeoutUs
+    return cut === undefined || leaderPeriod.toUs === untilUs || untilUs - cut.fromUs > 5 * context.timeoutUs
       ? null
-      : { ...ownEnd(cut), cause: { kind: 'cutOff', peers: cut.peers, isHearsay: true } };
+      : { ...endFromLeaderFault(cut), cause: { kind: 'cutOff', peers: cut.peers, isHearsay: true } };
   return {
     ...loss,
     // Followers may have missed it earlier.
@@ -147,82 +191,114 @@ function cutOff(reign: Reign, untilUs: number, background: Background): End | nu
 }
 
 /** The leader was slow just before it was replaced. A line is written when the slow thing is done, so it may come later. */
-function slownessOf({ leader, fromUs }: Reign, endUs: number, { logs }: Background): End | null {
+function findEndBySlowness(
+  { leader, fromUs }: LoggedLeaderPeriod,
+  endUs: number,
+  { logs }: DiagnosisContext,
+): LeadershipEnd | null {
   const sinceUs = Math.max(fromUs, endUs - US_PER_SECOND);
-  for (const event of within(logs.get(leader) ?? [], sinceUs, endUs + LONGEST_SLOW_US)) {
+  for (const event of sliceByTime(logs.get(leader) ?? [], sinceUs, endUs + MAX_SLOW_US)) {
     const { fact } = event;
     if (fact.type !== 'slow' || fact.what === 'apply' || (fact.worstUs ?? SLOW_US) < SLOW_US) continue;
     const us = event.us - (fact.worstUs ?? 0);
-    if (us <= endUs) return { us, earliestUs: us, cause: { kind: 'slow', what: fact.what }, evidence: placesOf(event) };
+    if (us <= endUs)
+      return { us, earliestUs: us, cause: { kind: 'slow', what: fact.what }, evidence: toUniqueLineLocations(event) };
   }
   return null;
 }
 
 /** The leader asked another server to take over: because somebody ordered it, or because its process was to end. */
-function handOverOf(reign: Reign, next: Reign, us: number, background: Background): End | null {
-  const { logs, missing, timeoutUs, tellsLeaders } = background;
-  const meanwhile = (server: ServerKey): Lines =>
-    within(
+function findEndByTransfer(
+  leaderPeriod: LoggedLeaderPeriod,
+  next: LoggedLeaderPeriod,
+  us: number,
+  context: DiagnosisContext,
+): LeadershipEnd | null {
+  const { logs, missing, timeoutUs, followersLogLeader } = context;
+  const meanwhile = (server: ServerKey): LogEventList =>
+    sliceByTime(
       logs.get(server) ?? [],
-      Math.max(reign.fromUs, us - timeoutUs),
+      Math.max(leaderPeriod.fromUs, us - timeoutUs),
       Math.min(next.fromUs, us + timeoutUs) + SLOW_US,
     );
-  const start = meanwhile(reign.leader).findLast((event) => is(event, 'transferStarted'));
+  const start = meanwhile(leaderPeriod.leader).findLast((event) => isEventType(event, 'transferStarted'));
   const lines = meanwhile(next.leader);
   // hashicorp/raft only leaves out the timeout before the election.
-  const isWhole = missing.noneNear(us, us) && hasAny(logs.get(next.leader) ?? [], 0, us - SLOW_US);
+  const isComplete = missing.noGapsNear(us, us) && hasItemInTimeRange(logs.get(next.leader) ?? [], 0, us - SLOW_US);
   const isAsked =
-    !tellsLeaders && next.fromUs - us < SLOW_US / 5 && isWhole && !lines.some((event) => is(event, 'electionTimeout'));
+    !followersLogLeader &&
+    next.fromUs - us < SLOW_US / 5 &&
+    isComplete &&
+    !lines.some((event) => isEventType(event, 'electionTimeout'));
   const taken = lines.find((event) =>
-    is(event, 'transferReceived')
-      ? (event.fact.peer ?? reign.leader) === reign.leader
-      : isAsked && takes(event, 'candidate') && next.leader !== reign.leader,
+    isEventType(event, 'transferReceived')
+      ? (event.fact.peer ?? leaderPeriod.leader) === leaderPeriod.leader
+      : isAsked && entersRole(event, 'candidate') && next.leader !== leaderPeriod.leader,
   );
   if (start === undefined && taken === undefined) return null;
-  const own = logs.get(reign.leader) ?? [];
-  const stop = within(own, us - STOP_US, start?.us ?? us).findLast((event) => is(event, 'stopped'));
+  const own = logs.get(leaderPeriod.leader) ?? [];
+  const stop = sliceByTime(own, us - SHUTDOWN_GRACE_US, start?.us ?? us).findLast((event) =>
+    isEventType(event, 'stopped'),
+  );
   // The line that tells a stop may be missing. But whoever was told to stop soon writes nothing, until it starts again.
-  const [, later] = around(own, us + STOP_US);
-  const isRunning = later !== undefined && !within(own, us, later.us).some((event) => is(event, 'started'));
-  const isSure = isRunning && start !== undefined && missing.noneNear(reign.fromUs, us);
+  const [, later] = findItemsAroundTime(own, us + SHUTDOWN_GRACE_US);
+  const isRunning =
+    later !== undefined && !sliceByTime(own, us, later.us).some((event) => isEventType(event, 'started'));
+  const isSure = isRunning && start !== undefined && missing.noGapsNear(leaderPeriod.fromUs, us);
   const isOrdered = stop === undefined ? isSure || null : false;
-  return { us, earliestUs: us, cause: { kind: 'handOver', isOrdered }, evidence: placesOf(stop, start, taken) };
+  return {
+    us,
+    earliestUs: us,
+    cause: { kind: 'handOver', isOrdered },
+    evidence: toUniqueLineLocations(stop, start, taken),
+  };
 }
 
 /** A higher term ends every reign. Whoever brings it may have reached it alone, by elections that nobody answered. */
-function deposed(reign: Reign, untilUs: number, background: Background): End | null {
-  const { logs, events, missing, timeoutUs, areDistinct } = background;
-  const { leader, fromUs, toUs: us, end } = reign;
+function findEndByHigherTerm(
+  leaderPeriod: LoggedLeaderPeriod,
+  untilUs: number,
+  context: DiagnosisContext,
+): LeadershipEnd | null {
+  const { logs, events, missing, timeoutUs, areDistinct } = context;
+  const { leader, fromUs, toUs: us, end } = leaderPeriod;
   if (us === null || us > untilUs + timeoutUs / 2) return null;
   const log = logs.get(leader) ?? [];
-  const sign = within(log, Math.max(fromUs, us - SLOW_US), us).findLast((event) => is(event, 'newerTerm'));
-  const rivals = within(events, us - SLOW_US / 5, us).filter((event) => takes(event, 'candidate'));
+  const sign = sliceByTime(log, Math.max(fromUs, us - SLOW_US), us).findLast((event) =>
+    isEventType(event, 'newerTerm'),
+  );
+  const rivals = sliceByTime(events, us - SLOW_US / 5, us).filter((event) => entersRole(event, 'candidate'));
   const peer = [sign?.fact.peer, rivals.at(-1)?.server].find((one) => one && areDistinct(one, leader));
   // A line that is missing may say that the leader asked the other one to take over.
-  const isWhole = hasAny(log, 0, us - SLOW_US) && missing.noneNear(fromUs, us);
-  const plain = { us, earliestUs: us, evidence: placesOf(sign, end) };
-  if (peer && (isWhole || sign?.fact.isAnswer)) return { ...plain, ...challenge(peer, reign, us, sign, background) };
-  return { ...plain, cause: sign && isWhole ? { kind: 'challenged', peer: null } : { kind: 'unknown' } };
+  const isComplete = hasItemInTimeRange(log, 0, us - SLOW_US) && missing.noGapsNear(fromUs, us);
+  const plain = { us, earliestUs: us, evidence: toUniqueLineLocations(sign, end) };
+  if (peer && (isComplete || sign?.fact.isAnswer))
+    return { ...plain, ...classifyChallenger(peer, leaderPeriod, us, sign, context) };
+  return { ...plain, cause: sign && isComplete ? { kind: 'challenged', peer: null } : { kind: 'unknown' } };
 }
 
-function challenge(
+function classifyChallenger(
   peer: ServerKey,
-  reign: Reign,
+  leaderPeriod: LoggedLeaderPeriod,
   us: number,
-  sign: ClusterEvent<'newerTerm'> | undefined,
-  background: Background,
+  sign: ClusterLogEvent<'newerTerm'> | undefined,
+  context: DiagnosisContext,
 ) {
-  const { logs, lost, timeoutUs, timeoutsUs, allMentions } = background;
-  const tries = lost.during(Math.max(reign.fromUs + SLOW_US, us - 2 * timeoutUs), us - timeoutUs);
+  const { logs, lost, timeoutUs, timeoutsUs, allMentions } = context;
+  const tries = lost.during(Math.max(leaderPeriod.fromUs + SLOW_US, us - 2 * timeoutUs), us - timeoutUs);
   const alone = tries.find(({ server }) => server === peer);
-  const isHasty = 3 * (timeoutsUs.get(peer) ?? Infinity) < (timeoutsUs.get(reign.leader) ?? 0);
-  const lately = within(allMentions.get(peer) ?? [], us - 10 * timeoutUs, us - timeoutUs);
+  const isHasty = 3 * (timeoutsUs.get(peer) ?? Infinity) < (timeoutsUs.get(leaderPeriod.leader) ?? 0);
+  const lately = sliceByTime(allMentions.get(peer) ?? [], us - 10 * timeoutUs, us - timeoutUs);
   const wasAway =
-    (sign?.fact.term ?? 0) > (reign.term ?? 0) + 1 || lately.some((one) => is(one, 'contactLost', 'voteRefused'));
+    (sign?.fact.term ?? 0) > (leaderPeriod.term ?? 0) + 1 ||
+    lately.some((one) => isEventType(one, 'contactLost', 'voteRefused'));
   const kind = isHasty
     ? 'timeouts'
     : alone || (!logs.has(peer) && wasAway && sign?.fact.isAnswer)
       ? 'returned'
       : 'challenged';
-  return { cause: { kind, peer }, evidence: placesOf(alone?.evidence[0], sign, reign.end) } as const;
+  return {
+    cause: { kind, peer },
+    evidence: toUniqueLineLocations(alone?.evidence[0], sign, leaderPeriod.end),
+  } as const;
 }

@@ -1,20 +1,20 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
-import { type ClusterEvent, is, type Lines, takes, within } from '../evidence/events.ts';
-import type { Evidence } from '../evidence/evidence.ts';
+import { type ClusterLogEvent, entersRole, isEventType, type LogEventList, sliceByTime } from '../evidence/events.ts';
+import type { LogEvidence } from '../evidence/evidence.ts';
 import type { ServerKey } from '../recording.ts';
-import { leaderIn, type Reign } from './reigns.ts';
-import type { Trouble } from './troubles.ts';
+import { getImpliedLeader, type LoggedLeaderPeriod } from './leader-periods.ts';
+import type { ServerFault } from './server-faults.ts';
 
-export interface Stretch {
+export interface TimeIntervalUs {
   fromUs: number;
   toUs: number;
 }
 
 /** A time in which a running server knew no leader, with its first and its last line. */
-export interface Search extends Stretch {
+export interface LeaderSearchInterval extends TimeIntervalUs {
   readonly server: ServerKey;
-  readonly first: ClusterEvent;
-  last: ClusterEvent;
+  readonly first: ClusterLogEvent;
+  last: ClusterLogEvent;
   /** It ends because the server has found a leader, and not only because its lines do. */
   hasFound: boolean;
 }
@@ -23,35 +23,44 @@ export interface Search extends Stretch {
  * When each server looked for a leader. Such a server writes a line every few election timeouts, so each line proves only
  * the time until the next one is due: where lines are missing, the times become shorter, and never wrong.
  */
-export function searchesIn({ logs, events, timeoutUs, missing }: Evidence, reigns: readonly Reign[]): Search[] {
-  const inVain = events.filter((event) => is(event, 'counted')).filter(({ fact }) => fact.leadersFound === 0);
+export function findLeaderSearches(
+  { logs, events, timeoutUs, missing }: LogEvidence,
+  leaderPeriods: readonly LoggedLeaderPeriod[],
+): LeaderSearchInterval[] {
+  const countedWithoutLeader = events
+    .filter((event) => isEventType(event, 'counted'))
+    .filter(({ fact }) => fact.leadersFound === 0);
   /** Where lines were only counted, and none of them found a leader, no time passes for a search. */
-  const lasts = ({ last }: Search, event: ClusterEvent): boolean => {
-    const countedUs = inVain.reduce(
+  const continues = ({ last }: LeaderSearchInterval, event: ClusterLogEvent): boolean => {
+    const countedUs = countedWithoutLeader.reduce(
       (sum, { us, fact }) => sum + Math.max(0, Math.min(event.us, us + fact.lengthUs) - Math.max(last.us, us)),
       0,
     );
     // Before and after such lines, a server may wait once each.
-    const isWhole = countedUs > 0 || missing.noneNear(event.us, event.us);
-    return goesOn(last, event, event.us - last.us - countedUs, timeoutUs, isWhole);
+    const isComplete = countedUs > 0 || missing.noGapsNear(event.us, event.us);
+    return staysLeaderless(last, event, event.us - last.us - countedUs, timeoutUs, isComplete);
   };
-  const searches: Search[] = [];
+  const searches: LeaderSearchInterval[] = [];
   for (const [server, log] of logs) {
-    let open: Search | null = null;
+    let open: LeaderSearchInterval | null = null;
     for (const [nth, event] of log.entries()) {
-      const isFound = is(event, 'leaderKnown') || takes(event, 'leader');
-      if (!isFound && !is(event, 'role', 'electionTimeout', 'started', 'quorumLost', 'voteAsked', 'voteGranted'))
+      const isFound = isEventType(event, 'leaderKnown') || entersRole(event, 'leader');
+      if (
+        !isFound &&
+        !isEventType(event, 'role', 'electionTimeout', 'started', 'quorumLost', 'voteAsked', 'voteGranted')
+      )
         continue;
-      if (open !== null && !lasts(open, event)) open = null;
+      if (open !== null && !continues(open, event)) open = null;
       // A voter need not write that its candidate has won.
       if (
         open !== null &&
         !isFound &&
-        (is(open.last, 'voteGranted') || takes(open.last, 'follower')) &&
-        within(reigns, open.toUs - timeoutUs / 10, event.us - timeoutUs / 2).length > 0
+        (isEventType(open.last, 'voteGranted') || entersRole(open.last, 'follower')) &&
+        sliceByTime(leaderPeriods, open.toUs - timeoutUs / 10, event.us - timeoutUs / 2).length > 0
       )
         open = null;
-      if (open !== null) Object.assign(open, { toUs: event.us, last: event, hasFound: hasFound(open.first, log, nth) });
+      if (open !== null)
+        Object.assign(open, { toUs: event.us, last: event, hasFound: hasFoundLeader(open.first, log, nth) });
       else if (!isFound) {
         open = {
           server,
@@ -59,7 +68,7 @@ export function searchesIn({ logs, events, timeoutUs, missing }: Evidence, reign
           toUs: event.us,
           first: event,
           last: event,
-          hasFound: hasFound(event, log, nth),
+          hasFound: hasFoundLeader(event, log, nth),
         };
         searches.push(open);
       }
@@ -70,33 +79,40 @@ export function searchesIn({ logs, events, timeoutUs, missing }: Evidence, reign
 }
 
 /** A follower of hashicorp/raft does not write that it has found a leader, but only stops looking. */
-function hasFound(first: ClusterEvent, log: Lines, nth: number): boolean {
+function hasFoundLeader(first: ClusterLogEvent, log: LogEventList, nth: number): boolean {
   const [before, last] = [log[nth - 1], log[nth]];
-  if (!takes(last, 'follower') || last.fact.term !== null) return is(last, 'leaderKnown');
+  if (!entersRole(last, 'follower') || last.fact.term !== null) return isEventType(last, 'leaderKnown');
   // Every server starts as a follower, and a candidate also becomes one when it only learns of a higher term.
-  const isBehind = is(before, 'newerTerm') ? before.fact.isAnswer : takes(before, 'candidate');
-  const isRefusal = is(before, 'voteRefused') && before.fact.reason === 'olderLog';
+  const isBehind = isEventType(before, 'newerTerm') ? before.fact.isAnswer : entersRole(before, 'candidate');
+  const isRefusal = isEventType(before, 'voteRefused') && before.fact.reason === 'olderLog';
   const isAtOnce = (isBehind || isRefusal) && last.us - (before?.us ?? 0) < US_PER_SECOND / 50;
-  return !isAtOnce && !(is(first, 'started') && last.us - first.us < US_PER_SECOND / 2);
+  return !isAtOnce && !(isEventType(first, 'started') && last.us - first.us < US_PER_SECOND / 2);
 }
 
 /** Whether the server had no leader between two of its lines. */
-function goesOn(last: ClusterEvent, event: ClusterEvent, waitUs: number, timeoutUs: number, isWhole: boolean): boolean {
-  if (is(event, 'started') || (leaderIn(event) !== null && !is(event, 'leaderKnown'))) return false;
+function staysLeaderless(
+  last: ClusterLogEvent,
+  event: ClusterLogEvent,
+  waitUs: number,
+  timeoutUs: number,
+  isComplete: boolean,
+): boolean {
+  if (isEventType(event, 'started') || (getImpliedLeader(event) !== null && !isEventType(event, 'leaderKnown')))
+    return false;
   // Whoever becomes a candidate without a timeout was asked to by its leader.
-  if (takes(event, 'candidate') && takes(last, 'follower')) return false;
-  return waitUs <= (isWhole ? 3 * timeoutUs + US_PER_SECOND : 2.1 * timeoutUs);
+  if (entersRole(event, 'candidate') && entersRole(last, 'follower')) return false;
+  return waitUs <= (isComplete ? 3 * timeoutUs + US_PER_SECOND : 2.1 * timeoutUs);
 }
 
 /** The times in which so many voters knew no leader, or did not run, that nobody can have had a majority. */
-export function provenTimes(
-  searches: readonly Search[],
-  troubles: readonly Trouble[],
+export function findProvenLeaderlessIntervals(
+  searches: readonly LeaderSearchInterval[],
+  faults: readonly ServerFault[],
   voters: (us: number) => readonly ServerKey[],
-): Stretch[] {
-  const down = troubles
+): TimeIntervalUs[] {
+  const down = faults
     .filter(({ kind, why }) => kind !== 'cutOff' && (kind !== 'neverSeen' || why === 'closed'))
-    .map((trouble) => ({ ...trouble, toUs: trouble.missedUs ?? trouble.toUs ?? Infinity }));
+    .map((fault) => ({ ...fault, toUs: fault.missedUs ?? fault.toUs ?? Infinity }));
   const edges = [...searches, ...down]
     .flatMap(({ server, fromUs, toUs }) =>
       toUs > fromUs
@@ -114,15 +130,15 @@ export function provenTimes(
     const isProven = 2 * all.filter((voter) => counts.get(voter)).length >= all.length;
     return isProven && us < Infinity ? [{ fromUs: us, toUs: edges[nth + 1]?.us ?? us }] : [];
   });
-  return merged(times, 0);
+  return mergeTimeIntervals(times, 0);
 }
 
 /** Makes one of stretches between which there is no more than this time. */
-export function merged(stretches: readonly Stretch[], betweenUs: number): Stretch[] {
-  const all: Stretch[] = [];
-  for (const { fromUs, toUs } of stretches.toSorted((a, b) => a.fromUs - b.fromUs)) {
+export function mergeTimeIntervals(intervals: readonly TimeIntervalUs[], maxGapUs: number): TimeIntervalUs[] {
+  const all: TimeIntervalUs[] = [];
+  for (const { fromUs, toUs } of intervals.toSorted((a, b) => a.fromUs - b.fromUs)) {
     const last = all.at(-1);
-    if (last !== undefined && fromUs - last.toUs <= betweenUs) last.toUs = Math.max(last.toUs, toUs);
+    if (last !== undefined && fromUs - last.toUs <= maxGapUs) last.toUs = Math.max(last.toUs, toUs);
     else all.push({ fromUs, toUs });
   }
   return all;

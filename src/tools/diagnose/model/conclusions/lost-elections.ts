@@ -1,12 +1,17 @@
-import { type ClusterEvent, is, type Lines, takes, within } from '../evidence/events.ts';
-import { countOf, DEFAULT_TIMEOUT_US, type Evidence, type KnownVotersAt } from '../evidence/evidence.ts';
-import { isLeadersLine } from '../evidence/signs.ts';
-import { type LinePlace, placeOf, type RefusalReason, type ServerKey } from '../recording.ts';
-import type { Reign } from './reigns.ts';
-import { isSilent, type Times, type Trouble } from './troubles.ts';
+import { isLeaderOnlyFact } from '../evidence/contact-signals.ts';
+import { type ClusterLogEvent, entersRole, isEventType, type LogEventList, sliceByTime } from '../evidence/events.ts';
+import {
+  countDistinctServers,
+  DEFAULT_ELECTION_TIMEOUT_US,
+  type LogEvidence,
+  type VotersAtTimeLookup,
+} from '../evidence/evidence.ts';
+import { type LogLineLocation, type ServerKey, toLineLocation, type VoteRefusalReason } from '../recording.ts';
+import type { LoggedLeaderPeriod } from './leader-periods.ts';
+import { type IntervalIndex, isUnresponsiveAt, type ServerFault } from './server-faults.ts';
 
 /** Elections that a server started one after the other and did not win. */
-export interface LostElections {
+export interface LostElectionStreak {
   readonly server: ServerKey;
   readonly count: number;
   readonly fromUs: number;
@@ -16,53 +21,58 @@ export interface LostElections {
   readonly isPre: boolean;
   /** Null if the logs do not tell it. */
   readonly why: LossReason | null;
-  readonly evidence: readonly LinePlace[];
+  readonly evidence: readonly LogLineLocation[];
 }
 
 /** `noAnswer`: too few servers answered. `otherWon`: another candidate of the same time won. The others are refusals. */
-type LossReason = 'noAnswer' | 'otherWon' | RefusalReason;
+type LossReason = 'noAnswer' | 'otherWon' | VoteRefusalReason;
 
 /** A request for a vote arrives within this time. */
-const AT_ONCE_US = 100_000;
+const VOTE_REQUEST_LATENCY_US = 100_000;
 
 /** One try of a server to become leader: its first line, and the one that tells that it is over. */
-type Attempt = readonly [start: ClusterEvent<'role'>, end: ClusterEvent];
+type ElectionAttempt = readonly [start: ClusterLogEvent<'role'>, end: ClusterLogEvent];
 
 /** The elections that each server lost, those for the same reason in a row taken together. */
-export function lostElectionsIn(
-  evidence: Evidence,
-  reigns: readonly Reign[],
-  troubles: Times<Trouble>,
-  votersAt: KnownVotersAt,
-): LostElections[] {
+export function findLostElections(
+  evidence: LogEvidence,
+  leaderPeriods: readonly LoggedLeaderPeriod[],
+  faults: IntervalIndex<ServerFault>,
+  votersAt: VotersAtTimeLookup,
+): LostElectionStreak[] {
   const { logs, areDistinct, missing, timeoutUs } = evidence;
-  const winners = new Map(reigns.flatMap(({ term, leader }) => (term === null ? [] : [[term, leader]])));
+  const winners = new Map(leaderPeriods.flatMap(({ term, leader }) => (term === null ? [] : [[term, leader]])));
   const isAlone = (server: ServerKey, us: number): boolean => {
-    const [now, voters] = [troubles.at(us).filter((trouble) => isSilent(trouble, us)), votersAt(us)];
-    const gone = voters?.filter((voter) => voter !== server && now.some((trouble) => trouble.server === voter)) ?? [];
+    const [activeFaults, voters] = [faults.at(us).filter((fault) => isUnresponsiveAt(fault, us)), votersAt(us)];
+    const gone =
+      voters?.filter((voter) => voter !== server && activeFaults.some((fault) => fault.server === voter)) ?? [];
     return (
-      2 * countOf(gone, areDistinct) >= (voters?.length ?? 1) ||
-      now.some((one) => one.server === server && one.kind === 'cutOff')
+      2 * countDistinctServers(gone, areDistinct) >= (voters?.length ?? 1) ||
+      activeFaults.some((one) => one.server === server && one.kind === 'cutOff')
     );
   };
   /** The line in which it became leader may be missing. But whoever leads waits twice before it starts another election. */
-  const isLost = ([{ server, us, fact }, end]: Attempt, why: LossReason | null): boolean => {
+  const isLost = ([{ server, us, fact }, end]: ElectionAttempt, why: LossReason | null): boolean => {
     const winner = fact.role === 'candidate' ? winners.get(fact.term ?? 0) : undefined;
     if (winner !== undefined) return winner !== server;
-    const waitUs = takes(end, 'candidate') || takes(end, 'pre-candidate') ? end.us - us : Infinity;
-    if (waitUs < 2 * Math.min(timeoutUs, DEFAULT_TIMEOUT_US) || (why === 'noAnswer' && isAlone(server, end.us - 1)))
+    const waitUs = entersRole(end, 'candidate') || entersRole(end, 'pre-candidate') ? end.us - us : Infinity;
+    if (
+      waitUs < 2 * Math.min(timeoutUs, DEFAULT_ELECTION_TIMEOUT_US) ||
+      (why === 'noAnswer' && isAlone(server, end.us - 1))
+    )
       return true;
-    return (why !== null || waitUs < 5 * timeoutUs) && missing.noneNear(us, end.us);
+    return (why !== null || waitUs < 5 * timeoutUs) && missing.noGapsNear(us, end.us);
   };
   return [...logs].flatMap(([server, log]) => {
-    const rows: { readonly why: LossReason | null; readonly attempts: [Attempt, ...Attempt[]] }[] = [];
-    for (const attempt of attemptsOf(log)) {
+    const rows: { readonly why: LossReason | null; readonly attempts: [ElectionAttempt, ...ElectionAttempt[]] }[] = [];
+    for (const attempt of findFailedAttempts(log)) {
       const [[start], row] = [attempt, rows.at(-1)];
-      const why = isAlone(server, start.us) ? 'noAnswer' : reasonOf(attempt, reigns, evidence);
+      const why = isAlone(server, start.us) ? 'noAnswer' : findLossReason(attempt, leaderPeriods, evidence);
       if (!isLost(attempt, why)) continue;
       const [before, end] = row?.attempts.at(-1) ?? attempt;
       const isNext =
-        end === start || (start.us - end.us < 10 * timeoutUs && within(reigns, before.us, start.us).length === 0);
+        end === start ||
+        (start.us - end.us < 10 * timeoutUs && sliceByTime(leaderPeriods, before.us, start.us).length === 0);
       if (row?.why === why && before.fact.role === start.fact.role && isNext) row.attempts.push(attempt);
       else rows.push({ why, attempts: [attempt] });
     }
@@ -70,58 +80,75 @@ export function lostElectionsIn(
       const [[{ us: fromUs, fact }]] = attempts;
       const [isPre, toUs] = [fact.role === 'pre-candidate', attempts.at(-1)?.[1].us ?? fromUs];
       const terms = isPre ? [] : attempts.flatMap(([start]) => start.fact.term ?? []);
-      const lines = attempts.slice(0, 4).map(([start]) => placeOf(start));
+      const lines = attempts.slice(0, 4).map(([start]) => toLineLocation(start));
       return { server, count: attempts.length, fromUs, toUs, terms, isPre, why, evidence: lines };
     });
   });
 }
 
 /** The elections of a server after which it did not lead. How one would have ended in a process that ends, nobody knows. */
-function attemptsOf(log: Lines): Attempt[] {
+function findFailedAttempts(log: LogEventList): ElectionAttempt[] {
   const steps = log.filter(
-    (event) => is(event, 'role', 'started', 'stopped', 'leaderKnown') || isLeadersLine(event.fact),
+    (event) => isEventType(event, 'role', 'started', 'stopped', 'leaderKnown') || isLeaderOnlyFact(event.fact),
   );
   let isStopping = false;
-  return steps.flatMap((start, nth): Attempt[] => {
+  return steps.flatMap((start, nth): ElectionAttempt[] => {
     const end = steps[nth + 1];
-    if (is(start, 'started', 'stopped')) isStopping = start.fact.type === 'stopped';
-    if (isStopping || !is(start, 'role') || !start.fact.role.endsWith('candidate') || !is(end, 'role', 'leaderKnown'))
+    if (isEventType(start, 'started', 'stopped')) isStopping = start.fact.type === 'stopped';
+    if (
+      isStopping ||
+      !isEventType(start, 'role') ||
+      !start.fact.role.endsWith('candidate') ||
+      !isEventType(end, 'role', 'leaderKnown')
+    )
       return [];
     // A pre-candidate that became a candidate goes on with the same election.
-    return takes(end, 'leader') || (start.fact.role === 'pre-candidate' && takes(end, 'candidate'))
+    return entersRole(end, 'leader') || (start.fact.role === 'pre-candidate' && entersRole(end, 'candidate'))
       ? []
       : [[start, end]];
   });
 }
 
 /** Which refusal says most about why an election was lost. */
-const TELLING: readonly RefusalReason[] = ['olderLog', 'notMember', 'votedForOther', 'hasLeader', 'olderTerm'];
+const REFUSALS_BY_PRIORITY: readonly VoteRefusalReason[] = [
+  'olderLog',
+  'notMember',
+  'votedForOther',
+  'hasLeader',
+  'olderTerm',
+];
 
-function reasonOf([start, end]: Attempt, reigns: readonly Reign[], evidence: Evidence): LossReason | null {
+function findLossReason(
+  [start, end]: ElectionAttempt,
+  leaderPeriods: readonly LoggedLeaderPeriod[],
+  evidence: LogEvidence,
+): LossReason | null {
   const [{ server, us }, { term }] = [start, start.fact];
-  const rival = within(reigns, us, end.us).find(({ leader, term: known }) => leader !== server && known !== null);
+  const rival = sliceByTime(leaderPeriods, us, end.us).find(
+    ({ leader, term: known }) => leader !== server && known !== null,
+  );
   if (rival !== undefined && rival.term === term) return 'otherWon';
-  const lines = within(evidence.events, us, end.us);
+  const lines = sliceByTime(evidence.events, us, end.us);
   const reasons = lines.flatMap(({ fact, ...line }) => {
     // hashicorp/raft does not say whom it refuses when it has voted already, but in which term.
     if (fact.type !== 'voteRefused' || line.server === server || (fact.peer ?? server) !== server) return [];
     // If clocks may differ, only a request that was refused at once is surely the one of this election.
-    return (fact.term === null ? evidence.areClocksKnown || line.us - us < AT_ONCE_US : fact.term === term)
+    return (fact.term === null ? evidence.areClocksKnown || line.us - us < VOTE_REQUEST_LATENCY_US : fact.term === term)
       ? [fact.reason]
       : [];
   });
-  const refusal = TELLING.find((reason) => reasons.includes(reason));
+  const refusal = REFUSALS_BY_PRIORITY.find((reason) => reasons.includes(reason));
   // The others follow from the lack of a refusal.
-  if (refusal !== undefined || !evidence.missing.noneNear(us, end.us)) return refusal ?? null;
+  if (refusal !== undefined || !evidence.missing.noGapsNear(us, end.us)) return refusal ?? null;
   const own = lines.filter((line) => line.server === server);
-  if (own.some((line) => is(line, 'newerTerm') && line.fact.isAnswer)) return 'olderTerm';
+  if (own.some((line) => isEventType(line, 'newerTerm') && line.fact.isAnswer)) return 'olderTerm';
   // etcd writes every answer.
   const isUnanswered =
-    own.some((line) => is(line, 'voteAsked')) &&
-    own.every((line) => !is(line, 'voteCounted') || line.fact.peer === server);
+    own.some((line) => isEventType(line, 'voteAsked')) &&
+    own.every((line) => !isEventType(line, 'voteCounted') || line.fact.peer === server);
   return rival !== undefined
     ? 'otherWon'
-    : isUnanswered && own.some((line) => is(line, 'electionTimeout') && line.us > us)
+    : isUnanswered && own.some((line) => isEventType(line, 'electionTimeout') && line.us > us)
       ? 'noAnswer'
       : null;
 }

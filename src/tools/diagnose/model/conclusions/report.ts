@@ -1,24 +1,24 @@
 import { weakMemoize } from '../../../../base/memoize.ts';
 import type {
-  Complaint,
-  Count,
-  LinePlace,
-  MemberChange,
+  ElectionLineCounts,
+  LogFileInfo,
+  LoggedErrorKind,
+  LoggedServerIdentity,
+  LogLineLocation,
+  MembershipChangeKind,
   ServerKey,
-  ServerNames,
-  SlowFact,
-  SourceFile,
+  SlownessFact,
 } from '../recording.ts';
-import type { SafetyReport } from '../safety/violations.ts';
-import type { Stretch } from './leaderless.ts';
-import type { LostElections } from './lost-elections.ts';
-import type { Reign } from './reigns.ts';
-import type { Trouble, TroubleKind } from './troubles.ts';
+import type { LogSafetyReport } from '../safety/violations.ts';
+import type { LoggedLeaderPeriod } from './leader-periods.ts';
+import type { TimeIntervalUs } from './leaderless.ts';
+import type { LostElectionStreak } from './lost-elections.ts';
+import type { ServerFault, ServerFaultKind } from './server-faults.ts';
 
 /** What happened to a cluster, as its logs tell it. Every claim has the lines that it rests on. */
-export interface LogReport {
-  readonly files: readonly SourceFile[];
-  readonly servers: readonly ServerNames[];
+export interface ClusterLogReport {
+  readonly files: readonly LogFileInfo[];
+  readonly servers: readonly LoggedServerIdentity[];
   /** The first and the last time in the logs, by the common clock. Null if no line has a time. */
   readonly fromUs: number | null;
   readonly toUs: number | null;
@@ -29,9 +29,9 @@ export interface LogReport {
   /** Whether every time without a leader would show. Otherwise there may have been more than the findings tell. */
   readonly showsEveryGap: boolean;
   /** Who led when, and who could not take part when. */
-  readonly reigns: readonly Reign[];
-  readonly troubles: readonly Trouble[];
-  readonly configurations: readonly { readonly us: number; readonly now: Configuration }[];
+  readonly reigns: readonly LoggedLeaderPeriod[];
+  readonly troubles: readonly ServerFault[];
+  readonly configurations: readonly { readonly us: number; readonly now: LoggedMembership }[];
   /** About how long a server waits for a leader. */
   readonly timeoutUs: number;
   /** By how much the clock of a server is ahead of the others. All times of the report are corrected by it. */
@@ -41,23 +41,23 @@ export interface LogReport {
   /** By time. */
   readonly findings: readonly LogFinding[];
   /** Whether the cluster followed Raft. */
-  readonly safety: SafetyReport;
+  readonly safety: LogSafetyReport;
 }
 
-export type Configuration = Readonly<Record<'voters' | 'learners', readonly ServerKey[]>>;
-export type LeaderChange = Extract<LogFinding, { readonly type: 'leaderChange' }>;
+export type LoggedMembership = Readonly<Record<'voters' | 'learners', readonly ServerKey[]>>;
+export type LeaderChangeFinding = Extract<LogFinding, { readonly type: 'leaderChange' }>;
 
-export type LogFinding = FindingDetail & {
+export type LogFinding = LogFindingDetail & {
   readonly fromUs: number;
   /** Null if it lasts until the end of the logs. Equal to `fromUs` if it has no length. */
   readonly toUs: number | null;
-  readonly evidence: readonly LinePlace[];
+  readonly evidence: readonly LogLineLocation[];
 };
 
-export type FindingDetail =
+export type LogFindingDetail =
   | { readonly type: 'started'; readonly servers: readonly ServerKey[] }
   /** The first leader that the logs show, at all or after some time. */
-  | { readonly type: 'firstLeader'; readonly after: Winner }
+  | { readonly type: 'firstLeader'; readonly after: ElectionWinner }
   /** Servers started elections or refused clients, and nobody ever led. */
   | { readonly type: 'neverLed'; readonly hasElections: boolean }
   /** From `fromUs` to `toUs` surely nobody led, and perhaps from `earliestUs` to `latestUs`, which may be unknown. */
@@ -66,28 +66,28 @@ export type FindingDetail =
       readonly earliestUs: number;
       readonly latestUs: number | null;
       /** Who could not take part meanwhile, whether too few were left to elect a leader, and who tried in vain. */
-      readonly absent: readonly Trouble[];
+      readonly absent: readonly ServerFault[];
       readonly lacksMajority: boolean;
-      readonly elections: LostElections | null;
+      readonly elections: LostElectionStreak | null;
       readonly before: ServerKey | null;
-      readonly cause: EndCause;
-      readonly after: Winner | null;
+      readonly cause: LeadershipEndCause;
+      readonly after: ElectionWinner | null;
     }
-  | { readonly type: 'electionsLost'; readonly lost: LostElections }
+  | { readonly type: 'electionsLost'; readonly lost: LostElectionStreak }
   /** Servers with the same trouble at the same time. `peers`: whom those without contact have lost, besides each other. */
   | ({
-      readonly type: TroubleKind;
+      readonly type: ServerFaultKind;
       readonly servers: readonly ServerKey[];
       readonly peers: readonly ServerKey[];
-    } & Pick<Trouble, 'isOneWay' | 'isEndUnknown' | 'isForCertificate' | 'why' | 'exitCode' | 'failedStarts'>)
-  | { readonly type: 'complaint'; readonly what: Complaint; readonly servers: readonly ServerKey[] }
+    } & Pick<ServerFault, 'isOneWay' | 'isEndUnknown' | 'isForCertificate' | 'why' | 'exitCode' | 'failedStarts'>)
+  | { readonly type: 'complaint'; readonly what: LoggedErrorKind; readonly servers: readonly ServerKey[] }
   /** Where the finding about the leader has told already why the process ended. */
   | { readonly type: 'startedAgain'; readonly server: ServerKey }
-  | { readonly type: 'memberChanged'; readonly change: MemberChange; readonly peer: ServerKey }
+  | { readonly type: 'memberChanged'; readonly change: MembershipChangeKind; readonly peer: ServerKey }
   | { readonly type: 'snapshotSent'; readonly server: ServerKey; readonly peer: ServerKey }
   | {
       readonly type: 'slow';
-      readonly what: SlowFact['what'];
+      readonly what: SlownessFact['what'];
       readonly server: ServerKey;
       /** How many the log reports, and how long the worst took. */
       readonly count: number;
@@ -102,11 +102,11 @@ export type FindingDetail =
   /** The server itself measured it. */
   | { readonly type: 'clockMeasured'; readonly server: ServerKey; readonly peer: ServerKey; readonly byUs: number }
   /** The times in which the logs repeat themselves, and were only counted. */
-  | ({ readonly type: 'counted'; readonly times: readonly Stretch[] } & Count)
+  | ({ readonly type: 'counted'; readonly times: readonly TimeIntervalUs[] } & ElectionLineCounts)
   /** The server runs, but is no member, or not yet. */
   | { readonly type: 'outsider'; readonly server: ServerKey };
 
-export interface Winner {
+export interface ElectionWinner {
   readonly leader: ServerKey;
   /** The logs show the election itself, and not only that others followed this leader. */
   readonly isElected: boolean;
@@ -117,15 +117,15 @@ export interface Winner {
 }
 
 /** Why a leader led no longer. */
-export type EndCause =
+export type LeadershipEndCause =
   /** The leader itself was in trouble. `isHearsay`: only the lines of others tell it. */
   | {
-      readonly kind: Exclude<TroubleKind, 'neverSeen'>;
+      readonly kind: Exclude<ServerFaultKind, 'neverSeen'>;
       readonly peers: readonly ServerKey[];
       readonly isHearsay?: true;
     }
   /** The leader was so slow that its heartbeats came too late. */
-  | { readonly kind: 'slow'; readonly what: Exclude<SlowFact['what'], 'apply'> }
+  | { readonly kind: 'slow'; readonly what: Exclude<SlownessFact['what'], 'apply'> }
   /** Too many of the others were in trouble. `ended`: those among them whose processes had ended. */
   | { readonly kind: 'majorityGone'; readonly peers: readonly ServerKey[]; readonly ended: readonly ServerKey[] }
   /** So many servers were told to stop that no majority was left. */
@@ -143,45 +143,48 @@ export type EndCause =
   | { readonly kind: 'removed' | 'unknown' };
 
 /** Shorter times without a leader belong to every election, so they are not counted as missing. */
-export const BRIEF_US = 100_000;
+export const MIN_OUTAGE_US = 100_000;
 
 /** A time in which no server led. */
-export interface LeaderlessTime {
-  readonly finding: LeaderChange;
+export interface LeaderlessPeriod {
+  readonly finding: LeaderChangeFinding;
   readonly fromUs: number;
   readonly toUs: number;
 }
 
 /** When there was no leader, by time. */
-export const leaderlessTimes = weakMemoize(({ findings, toUs: endUs }: LogReport): readonly LeaderlessTime[] =>
-  findings
-    .filter((finding) => finding.type === 'leaderChange')
-    .map((finding) => ({ finding, fromUs: finding.fromUs, toUs: finding.toUs ?? endUs ?? finding.fromUs }))
-    .filter(({ finding, toUs }) => isOutage(finding, toUs)),
+export const listLeaderlessPeriods = weakMemoize(
+  ({ findings, toUs: endUs }: ClusterLogReport): readonly LeaderlessPeriod[] =>
+    findings
+      .filter((finding) => finding.type === 'leaderChange')
+      .map((finding) => ({ finding, fromUs: finding.fromUs, toUs: finding.toUs ?? endUs ?? finding.fromUs }))
+      .filter(({ finding, toUs }) => isReportableOutage(finding, toUs)),
 );
 
 /**
  * What people open logs for comes first: a time without a leader that has not ended, then the longest. Where a leader was told to
  * stop, somebody knows the reason, so such times come last.
  */
-export function byWeight(times: readonly LeaderlessTime[]): LeaderlessTime[] {
-  const rankOf = (time: LeaderlessTime): number => (time.finding.toUs === null ? 0 : isOrdered(time) ? 2 : 1);
+export function sortOutagesBySeverity(times: readonly LeaderlessPeriod[]): LeaderlessPeriod[] {
+  const getRank = (time: LeaderlessPeriod): number => (time.finding.toUs === null ? 0 : isPlannedOutage(time) ? 2 : 1);
   // Where all servers ended together, the lines prove little of a long time.
-  const lengthOf = ({ finding: { cause, earliestUs }, fromUs, toUs }: LeaderlessTime): number =>
+  const lengthOf = ({ finding: { cause, earliestUs }, fromUs, toUs }: LeaderlessPeriod): number =>
     toUs - (cause.kind === 'ended' && cause.peers.length > 0 ? (earliestUs + fromUs) / 2 : fromUs);
-  return [...times].sort((a, b) => rankOf(a) - rankOf(b) || lengthOf(b) - lengthOf(a));
+  return [...times].sort((a, b) => getRank(a) - getRank(b) || lengthOf(b) - lengthOf(a));
 }
 
 /** The times without a leader that somebody has to explain: all but those of a shutdown at the end of the logs. */
-export function outages(report: LogReport): readonly LeaderlessTime[] {
+export function listOutages(report: ClusterLogReport): readonly LeaderlessPeriod[] {
   const shutdownFromUs = report.shutdownFromUs ?? Infinity;
-  return leaderlessTimes(report).filter((time) => time.fromUs < shutdownFromUs || !isOrdered(time));
+  return listLeaderlessPeriods(report).filter((time) => time.fromUs < shutdownFromUs || !isPlannedOutage(time));
 }
 
 /** The outages, the one that matters most first. */
-export const worstOutages = weakMemoize((report: LogReport): readonly LeaderlessTime[] => byWeight(outages(report)));
+export const listOutagesBySeverity = weakMemoize((report: ClusterLogReport): readonly LeaderlessPeriod[] =>
+  sortOutagesBySeverity(listOutages(report)),
+);
 
-export function isOrdered({ finding }: Pick<LeaderlessTime, 'finding'>): boolean {
+export function isPlannedOutage({ finding }: Pick<LeaderlessPeriod, 'finding'>): boolean {
   const { cause } = finding;
   return (
     cause.kind === 'stopped' || cause.kind === 'shutdown' || (cause.kind === 'handOver' && cause.isOrdered === false)
@@ -189,10 +192,13 @@ export function isOrdered({ finding }: Pick<LeaderlessTime, 'finding'>): boolean
 }
 
 /** Whether the time is worth telling. Where a leader failed, there was one, however little of it the logs prove. */
-export function isOutage({ fromUs, earliestUs, latestUs, cause }: LeaderChange, toUs: number): boolean {
+export function isReportableOutage(
+  { fromUs, earliestUs, latestUs, cause }: LeaderChangeFinding,
+  toUs: number,
+): boolean {
   const hasFailed = ('peers' in cause || cause.kind === 'unknown') && cause.kind !== 'stopped';
   return (
     (hasFailed ? (latestUs ?? toUs) - earliestUs : toUs - fromUs) >=
-    (['handOver', 'stopped', 'unknown'].includes(cause.kind) ? 3 : 1) * BRIEF_US
+    (['handOver', 'stopped', 'unknown'].includes(cause.kind) ? 3 : 1) * MIN_OUTAGE_US
   );
 }

@@ -1,85 +1,97 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
-import { type Fact, kept, type Observation, type Recording, type ServerKey } from '../recording.ts';
-import { hasAny, type Lines, type ServerLogs, takes } from './events.ts';
+import {
+  getOrCreate,
+  type LogFact,
+  type LogObservation,
+  type ParsedClusterLogs,
+  type ServerKey,
+} from '../recording.ts';
+import { entersRole, hasItemInTimeRange, type LogEventList, type LogEventsByServer } from './events.ts';
 
 /** Differences below this do not matter: a line is not written at the very moment at which the thing happens. */
 const TOLERANCE_US = 50_000;
 
 /** How much earlier than `from` the clock of `to` can be at most, and why: a message shows it. */
-export type Bounds = Map<ServerKey, Map<ServerKey, number>>;
+export type ClockSkewBounds = Map<ServerKey, Map<ServerKey, number>>;
 
 /**
  * By how much the clock of each server is ahead of the others. Nobody can see a message before it was sent: if a log says
  * so, the clocks differ. Servers whose clocks fit together are not in the result.
  */
-export function clocksAhead(recording: Recording, bounds: Bounds): Map<ServerKey, number> {
+export function estimateClockOffsets(recording: ParsedClusterLogs, bounds: ClockSkewBounds): Map<ServerKey, number> {
   const tolerance = recording.files.some(({ isCoarse }) => isCoarse) ? US_PER_SECOND : TOLERANCE_US;
   const servers = recording.servers.filter(({ hasLog }) => hasLog).map(({ key }) => key);
   const fits = (a: ServerKey, b: ServerKey): boolean =>
-    boundOf(bounds, a, b) >= -tolerance && boundOf(bounds, b, a) >= -tolerance;
+    getClockSkewBound(bounds, a, b) >= -tolerance && getClockSkewBound(bounds, b, a) >= -tolerance;
   // Messages of one direction alone do not show that two clocks agree.
   const isKnown = (a: ServerKey, b: ServerKey): boolean =>
-    boundOf(bounds, a, b) < Infinity && boundOf(bounds, b, a) < Infinity;
-  const friends = (a: ServerKey): number => servers.filter((b) => isKnown(a, b) && fits(a, b)).length;
+    getClockSkewBound(bounds, a, b) < Infinity && getClockSkewBound(bounds, b, a) < Infinity;
+  const countAgreeing = (a: ServerKey): number => servers.filter((b) => isKnown(a, b) && fits(a, b)).length;
   // They are compared with the clock that most others agree with.
-  const order = [...servers].sort((a, b) => friends(b) - friends(a));
+  const order = [...servers].sort((a, b) => countAgreeing(b) - countAgreeing(a));
   const placed = new Map<ServerKey, number>();
-  for (const server of order) placed.set(server, offsetOf(server, placed, bounds, tolerance));
-  const rightUs = middleOf([...placed.values()]);
+  for (const server of order) placed.set(server, estimateOffset(server, placed, bounds, tolerance));
+  const rightUs = pickMedianOffset([...placed.values()]);
   const ahead = [...placed].map(([server, aheadUs]) => [server, aheadUs - rightUs] as const);
   return new Map(ahead.filter(([, aheadUs]) => Math.abs(aheadUs) > tolerance));
 }
 
 /** The clock in the middle is taken to be right; of two in the middle, the one to which the others were compared. */
-function middleOf(times: readonly number[]): number {
+function pickMedianOffset(times: readonly number[]): number {
   const sorted = [...times].sort((a, b) => a - b);
   const [low = 0, high = 0] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
   return Math.abs(low) < Math.abs(high) ? low : high;
 }
 
-function offsetOf(server: ServerKey, placed: Map<ServerKey, number>, bounds: Bounds, tolerance: number): number {
-  const most = Math.min(...[...placed].map(([other, aheadUs]) => aheadUs + boundOf(bounds, other, server)));
-  const least = Math.max(...[...placed].map(([other, aheadUs]) => aheadUs - boundOf(bounds, server, other)));
-  if (least <= tolerance && most >= -tolerance) return 0;
-  if (most === Infinity) return least;
+function estimateOffset(
+  server: ServerKey,
+  placed: Map<ServerKey, number>,
+  bounds: ClockSkewBounds,
+  tolerance: number,
+): number {
+  const max = Math.min(...[...placed].map(([other, aheadUs]) => aheadUs + getClockSkewBound(bounds, other, server)));
+  const min = Math.max(...[...placed].map(([other, aheadUs]) => aheadUs - getClockSkewBound(bounds, server, other)));
+  if (min <= tolerance && max >= -tolerance) return 0;
+  if (max === Infinity) return min;
   // Where messages leave much room, the difference is near the smallest one that they allow.
-  const room = Math.min((most - least) / 2, TOLERANCE_US);
-  return Math.round(least > 0 ? least + room : most - room);
+  const slack = Math.min((max - min) / 2, TOLERANCE_US);
+  return Math.round(min > 0 ? min + slack : max - slack);
 }
 
-export function boundOf(bounds: Bounds, from: ServerKey, to: ServerKey): number {
+export function getClockSkewBound(bounds: ClockSkewBounds, from: ServerKey, to: ServerKey): number {
   return bounds.get(from)?.get(to) ?? Infinity;
 }
 
 /** For each pair, the shortest time that a message seems to have taken. It is negative where clocks differ. */
-export function boundsOf({ observations, servers }: Recording): Bounds {
-  const bounds: Bounds = new Map();
-  const { sent, candidates } = sendingsIn(observations);
+export function computeClockSkewBounds({ observations, servers }: ParsedClusterLogs): ClockSkewBounds {
+  const bounds: ClockSkewBounds = new Map();
+  const { sent, candidates } = indexSends(observations);
   // A server without a log may have started any term.
   if (servers.some(({ hasLog }) => !hasLog)) candidates.clear();
   const followers = new Set<ServerKey>();
   for (const { server, fact, atUs } of observations) {
     // A follower has the term from others. A candidate may have raised it alone, and the line about that may be missing.
-    const arrival = arrivalOf(server, fact) ?? (followers.has(server) ? termBefore(fact, candidates) : null);
+    const arrival =
+      getArrival(server, fact) ?? (followers.has(server) ? inferArrivalOfPreviousTerm(fact, candidates) : null);
     if (fact.type === 'role' && fact.role === 'candidate') followers.delete(server);
     else if (fact.type === 'role' || fact.type === 'newerTerm') followers.add(server);
     const sentUs = arrival === null || arrival.from === server ? undefined : sent.get(arrival.key);
     if (arrival === null || atUs === null || sentUs === undefined) continue;
-    limit(bounds, arrival.from, server, atUs - sentUs);
+    tightenBound(bounds, arrival.from, server, atUs - sentUs);
   }
-  for (const { from, to, afterUs } of echoesIn(observations)) {
-    limit(bounds, from, to, afterUs);
-    limit(bounds, to, from, TOLERANCE_US - afterUs);
+  for (const { from, to, afterUs } of estimateVoteRequestDelays(observations)) {
+    tightenBound(bounds, from, to, afterUs);
+    tightenBound(bounds, to, from, TOLERANCE_US - afterUs);
   }
-  return shortest(bounds);
+  return applyShortestPaths(bounds);
 }
 
 /** When things were sent, and who started an election for each term. */
-function sendingsIn(observations: Recording['observations']) {
+function indexSends(observations: ParsedClusterLogs['observations']) {
   const sent = new Map<string, number>();
   const candidates = new Map<number, Set<ServerKey>>();
   for (const { server, fact, atUs } of observations) {
-    const key = sendingOf(server, fact);
+    const key = getSendKey(server, fact);
     if (key !== null && atUs !== null && !sent.has(key)) sent.set(key, atUs);
     const term = candidateTerm(fact);
     if (term !== null) candidates.set(term, (candidates.get(term) ?? new Set()).add(server));
@@ -87,17 +99,17 @@ function sendingsIn(observations: Recording['observations']) {
   return { sent, candidates };
 }
 
-function limit(bounds: Bounds, from: ServerKey, to: ServerKey, us: number): void {
-  const row = kept(bounds, from, () => new Map());
+function tightenBound(bounds: ClockSkewBounds, from: ServerKey, to: ServerKey, us: number): void {
+  const row = getOrCreate(bounds, from, () => new Map());
   row.set(to, Math.min(row.get(to) ?? Infinity, us));
 }
 
 /** The bounds between two servers also follow from what each has heard of a third. */
-function shortest(bounds: Bounds): Bounds {
-  for (const [over, further] of bounds) {
+function applyShortestPaths(bounds: ClockSkewBounds): ClockSkewBounds {
+  for (const [via, further] of bounds) {
     for (const [from, row] of bounds) {
-      const first = row.get(over);
-      if (first === undefined || from === over) continue;
+      const first = row.get(via);
+      if (first === undefined || from === via) continue;
       for (const [to, second] of further) {
         if (to !== from) row.set(to, Math.min(row.get(to) ?? Infinity, first + second));
       }
@@ -106,12 +118,15 @@ function shortest(bounds: Bounds): Bounds {
   return bounds;
 }
 
-function candidateTerm(fact: Fact): number | null {
+function candidateTerm(fact: LogFact): number | null {
   return fact.type === 'role' && fact.role === 'candidate' ? fact.term : null;
 }
 
 /** A candidate adds one to the term that it knows. If only one server has started that term, it heard of it from there. */
-function termBefore(fact: Fact, candidates: ReadonlyMap<number, ReadonlySet<ServerKey>>): Arrival | null {
+function inferArrivalOfPreviousTerm(
+  fact: LogFact,
+  candidates: ReadonlyMap<number, ReadonlySet<ServerKey>>,
+): Arrival | null {
   const term = candidateTerm(fact);
   if (term === null) return null;
   const [from, ...more] = candidates.get(term - 1) ?? [];
@@ -122,7 +137,7 @@ function termBefore(fact: Fact, candidates: ReadonlyMap<number, ReadonlySet<Serv
  * A thing that a server does once, and that others hear of. Several lines of the same moment tell it, as one may be
  * missing.
  */
-function sendingOf(server: ServerKey, fact: Fact): string | null {
+function getSendKey(server: ServerKey, fact: LogFact): string | null {
   switch (fact.type) {
     case 'role':
       return fact.term === null || fact.role === 'follower' ? null : `${fact.role} ${server} ${fact.term}`;
@@ -147,7 +162,7 @@ interface Arrival {
   readonly key: string;
 }
 
-function arrivalOf(server: ServerKey, fact: Fact): Arrival | null {
+function getArrival(server: ServerKey, fact: LogFact): Arrival | null {
   if (!('peer' in fact) || fact.peer === null) return null;
   const { peer } = fact;
   switch (fact.type) {
@@ -165,14 +180,14 @@ function arrivalOf(server: ServerKey, fact: Fact): Arrival | null {
 }
 
 /** A request arrives within this time, or always about as late. */
-const SPREAD_US = 25_000;
+const DELAY_JITTER_US = 25_000;
 /** Fewer elections may fit by chance. */
-const LEAST_ELECTIONS = 3;
+const MIN_ELECTIONS = 3;
 /** The first elections of a server are enough. */
-const MOST_ELECTIONS = 100;
+const MAX_ELECTIONS = 100;
 
 /** `from` starts an election and `to` notes the request for its vote: the time between, each read off the server's own clock. */
-export interface Echo {
+export interface VoteRequestDelay {
   readonly from: ServerKey;
   readonly to: ServerKey;
   readonly afterUs: number;
@@ -182,13 +197,13 @@ export interface Echo {
  * hashicorp/raft does not write for which election a server got a request. But elections start at random times, so if
  * requests follow most of them after the same time, they belong together.
  */
-export function echoesIn(observations: readonly Observation[]): Echo[] {
+export function estimateVoteRequestDelays(observations: readonly LogObservation[]): VoteRequestDelay[] {
   const elections = new Map<ServerKey, number[]>();
   const requests = new Map<ServerKey, { readonly us: number; readonly peer: ServerKey | null }[]>();
   for (const { server, fact, atUs } of observations) {
     if (atUs === null) continue;
     if (fact.type === 'role' && fact.role === 'candidate') addTo(elections, server, atUs);
-    if (isRequest(fact) || (fact.type === 'role' && fact.role === 'follower' && fact.term === null))
+    if (isVoteRequestReceipt(fact) || (fact.type === 'role' && fact.role === 'follower' && fact.term === null))
       addTo(requests, server, { us: atUs, peer: 'peer' in fact ? fact.peer : null });
   }
   const delaysOf = (from: ServerKey, to: ServerKey, sign: number) =>
@@ -199,49 +214,52 @@ export function echoesIn(observations: readonly Observation[]): Echo[] {
     );
   const servers = [...new Set([...elections.keys(), ...requests.keys()])];
   return servers.flatMap((from, nth) =>
-    servers.slice(nth + 1).flatMap((to): Echo[] => {
-      const afterUs = usualDelay([...delaysOf(from, to, 1), ...delaysOf(to, from, -1)]);
+    servers.slice(nth + 1).flatMap((to): VoteRequestDelay[] => {
+      const afterUs = findTypicalDelay([...delaysOf(from, to, 1), ...delaysOf(to, from, -1)]);
       return afterUs === null ? [] : [{ from, to, afterUs }];
     }),
   );
 }
 
 function addTo<Value>(lists: Map<ServerKey, Value[]>, server: ServerKey, value: Value): void {
-  const list = kept(lists, server, () => []);
-  if (list.length < MOST_ELECTIONS) list.push(value);
+  const list = getOrCreate(lists, server, () => []);
+  if (list.length < MAX_ELECTIONS) list.push(value);
 }
 
 /** After which time requests follow most elections; null if another time fits almost as well. */
-function usualDelay(delays: { readonly us: number; readonly start: number }[]): number | null {
+function findTypicalDelay(delays: { readonly us: number; readonly start: number }[]): number | null {
   delays.sort((a, b) => a.us - b.us);
   let [best, bestUs, next] = [0, 0, 0];
   let first = 0;
   for (const [last, { us }] of delays.entries()) {
-    while ((delays[first]?.us ?? us) < us - SPREAD_US) first++;
+    while ((delays[first]?.us ?? us) < us - DELAY_JITTER_US) first++;
     const fitting = new Set(delays.slice(first, last + 1).map(({ start }) => start)).size;
-    const isNear = us - bestUs <= 2 * SPREAD_US;
+    const isNear = us - bestUs <= 2 * DELAY_JITTER_US;
     if (fitting > best) {
       if (!isNear) next = best;
       [best, bestUs] = [fitting, delays[first]?.us ?? us];
     } else if (!isNear) next = Math.max(next, fitting);
   }
-  return best >= LEAST_ELECTIONS && best > 2 * next ? bestUs : null;
+  return best >= MIN_ELECTIONS && best > 2 * next ? bestUs : null;
 }
 
 /** Clocks that are known this well make no difference for what a report says. */
-export const CLOSE_US = 1_000_000;
+export const NEGLIGIBLE_CLOCK_SKEW_US = 1_000_000;
 /** When two servers connect, both write it within this time. */
-const TOGETHER_US = 500_000;
+const SIMULTANEOUS_US = 500_000;
 
 /**
  * Whether the logs show by how much the clocks of their servers differ: by messages of both directions, or by things that
  * two servers note at the same time.
  */
-export function areClocksKnown(bounds: Bounds, logs: ServerLogs): boolean {
+export function isClockSkewKnown(bounds: ClockSkewBounds, logs: LogEventsByServer): boolean {
   const servers = [...logs.keys()];
   const isKnown = (a: ServerKey, b: ServerKey): boolean => {
-    const room = boundOf(bounds, a, b) + boundOf(bounds, b, a);
-    return Math.abs(room) < CLOSE_US || surplus(connectionsTo(logs, a, b), connectionsTo(logs, b, a)) > 0;
+    const slack = getClockSkewBound(bounds, a, b) + getClockSkewBound(bounds, b, a);
+    return (
+      Math.abs(slack) < NEGLIGIBLE_CLOCK_SKEW_US ||
+      countNetMatches(connectionsTo(logs, a, b), connectionsTo(logs, b, a)) > 0
+    );
   };
   const reached = new Set(servers.slice(0, 1));
   let isNew = true;
@@ -249,7 +267,7 @@ export function areClocksKnown(bounds: Bounds, logs: ServerLogs): boolean {
     for (const server of reached) {
       for (const other of servers) if (!reached.has(other) && isKnown(server, other)) reached.add(other);
     }
-    const found = servers.find((server) => !reached.has(server) && hears(server, reached, logs));
+    const found = servers.find((server) => !reached.has(server) && receivesRequestsOnTime(server, reached, logs));
     isNew = found !== undefined;
     if (found !== undefined) reached.add(found);
   }
@@ -257,15 +275,15 @@ export function areClocksKnown(bounds: Bounds, logs: ServerLogs): boolean {
 }
 
 /** Whether the server gets the requests of candidates when these write that they are candidates. Some may fit by chance. */
-function hears(server: ServerKey, others: ReadonlySet<ServerKey>, logs: ServerLogs): boolean {
+function receivesRequestsOnTime(server: ServerKey, others: ReadonlySet<ServerKey>, logs: LogEventsByServer): boolean {
   const log = logs.get(server) ?? [];
   const elections = [...others]
-    .flatMap((other) => (logs.get(other) ?? []).filter((event) => takes(event, 'candidate')))
+    .flatMap((other) => (logs.get(other) ?? []).filter((event) => entersRole(event, 'candidate')))
     .sort((a, b) => a.us - b.us);
   return (
     log[0]?.fact.type === 'started' &&
-    surplus(
-      log.filter(({ fact }) => isRequest(fact)),
+    countNetMatches(
+      log.filter(({ fact }) => isVoteRequestReceipt(fact)),
       elections,
     ) > 1
   );
@@ -275,16 +293,16 @@ function hears(server: ServerKey, others: ReadonlySet<ServerKey>, logs: ServerLo
  * Something that a server writes when it gets the request of a candidate. Where it tells the term, it shows more than the
  * time at which it came.
  */
-function isRequest(fact: Fact): boolean {
+function isVoteRequestReceipt(fact: LogFact): boolean {
   return (fact.type === 'newerTerm' || fact.type === 'voteRefused') && (fact.term === null || fact.peer === null);
 }
 
-function connectionsTo(logs: ServerLogs, server: ServerKey, peer: ServerKey): Lines {
+function connectionsTo(logs: LogEventsByServer, server: ServerKey, peer: ServerKey): LogEventList {
   return (logs.get(server) ?? []).filter(({ fact }) => fact.type === 'contactRestored' && fact.peer === peer);
 }
 
 /** How many more events of the first list have one of the second at the same time than have none. */
-function surplus(one: Lines, other: Lines): number {
-  const together = one.filter(({ us }) => hasAny(other, us - TOGETHER_US, us + TOGETHER_US));
+function countNetMatches(one: LogEventList, other: LogEventList): number {
+  const together = one.filter(({ us }) => hasItemInTimeRange(other, us - SIMULTANEOUS_US, us + SIMULTANEOUS_US));
   return 2 * together.length - one.length;
 }

@@ -1,8 +1,8 @@
-import type { ContactProblem, EndReason, Fact } from '../recording.ts';
+import type { ConnectionErrorKind, LogFact, ProcessExitReason } from '../recording.ts';
 
 /** What errors mean, in whichever sentence they stand. */
-export const NO_SPACE = /no space left on device|disk quota exceeded/;
-const END_REASONS: readonly (readonly [RegExp, EndReason])[] = [
+export const DISK_FULL_PATTERN = /no space left on device|disk quota exceeded/;
+const EXIT_REASON_PATTERNS: readonly (readonly [RegExp, ProcessExitReason])[] = [
   [/OOM killer|oom-kill|out of memory/i, 'outOfMemory'],
   [/code=killed/, 'killed'],
   [/permanently removed|removed ourself|failed to find local ID/, 'removed'],
@@ -14,14 +14,16 @@ const END_REASONS: readonly (readonly [RegExp, EndReason])[] = [
 ];
 
 /** How a process ended, by its last words or by those of the process manager. */
-export function endOf(text: string): Fact & { readonly type: 'stopped' } {
+export function parseProcessExit(text: string): LogFact & { readonly type: 'stopped' } {
   if (/^Stopping |status=15\/TERM/.test(text)) return { type: 'stopped', ordered: true };
-  const why = NO_SPACE.test(text) ? 'diskFull' : END_REASONS.find(([words]) => words.test(text))?.[1];
+  const why = DISK_FULL_PATTERN.test(text)
+    ? 'diskFull'
+    : EXIT_REASON_PATTERNS.find(([pattern]) => pattern.test(text))?.[1];
   const [, code] = /code=exited, status=(\d+)/.exec(text) ?? [];
   return { type: 'stopped', ordered: false, ...(why && { why }), ...(code && { exitCode: Number(code) }) };
 }
 
-export function complaintIn(error: string): Fact | false {
+export function parseKnownError(error: string): LogFact | false {
   if (/etcdserver: no space/.test(error)) return { type: 'complaint', what: 'quota' };
   if (/no such host|UnknownHostException/.test(error)) return { type: 'complaint', what: 'unknownHost' };
   if (/is valid for|does not match any of|any IP SANs/.test(error))
@@ -31,7 +33,7 @@ export function complaintIn(error: string): Fact | false {
   return /x509:|bad certificate/.test(error) && { type: 'complaint', what: 'certificate' };
 }
 
-export const CONTACT_PROBLEMS: readonly (readonly [RegExp, ContactProblem])[] = [
+export const CONNECTION_ERROR_PATTERNS: readonly (readonly [RegExp, ConnectionErrorKind])[] = [
   [/x509:|(?:tls: .{0,80}|bad )certificate/, 'certificate'],
   [/refused/, 'refused'],
   [/timeout|timed out|no route|unreachable|deadline exceeded/, 'unreachable'],

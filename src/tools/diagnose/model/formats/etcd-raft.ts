@@ -1,17 +1,17 @@
-import type { Notes } from '../read/notes.ts';
-import type { OwnState, RefusalReason, Role, VoteDecision } from '../recording.ts';
+import type { LogObservationCollector } from '../read/observation-collector.ts';
+import type { LoggedRaftRole, LoggedVoteDecision, SelfReportedState, VoteRefusalReason } from '../recording.ts';
 
 /**
  * The messages of etcd's Raft library, in all versions since 2.0: other databases use it, too. A server calls itself and
  * others by their hexadecimal ids, except in lists of voters, where ids are decimal.
  */
 
-export const ETCD_RAFT =
+export const ETCD_RAFT_MESSAGE_PATTERN =
   /newRaft |found conflict at|[0-9a-f]{1,16} (?:\[[^\]]{0,200}\] )?(?:became|is [su]|sent|received|cast|voted|rejected|ignored|switched|\w+ leader|stepped|starts|abort|A tick|cannot camp)/;
 
 const WRITER = /^([0-9a-f]{1,16}) (?:\[([^\]]{0,200})\] )?(.+)$/;
 
-type Handler = (found: RegExpExecArray, notes: Notes, own: OwnState) => void;
+type Handler = (found: RegExpExecArray, notes: LogObservationCollector, own: SelfReportedState) => void;
 
 const VOTE = '(?:Msg)?(Pre)?[Vv]ote(?:Resp)?';
 
@@ -20,23 +20,23 @@ const MESSAGES: readonly (readonly [expression: RegExp, handle: Handler])[] = [
   [
     /^became (follower|pre-candidate|candidate|leader) at term (\d+)/,
     ([, word, term], notes) => {
-      const role = word as Role;
-      notes.say({ type: 'role', role, term: Number(term) }, { role, term: Number(term) });
+      const role = word as LoggedRaftRole;
+      notes.record({ type: 'role', role, term: Number(term) }, { role, term: Number(term) });
     },
   ],
   [
     /^is starting a new election at term (\d+)/,
-    ([, term], notes) => notes.say({ type: 'electionTimeout', lastLeader: null }, { term: Number(term) }),
+    ([, term], notes) => notes.record({ type: 'electionTimeout', lastLeader: null }, { term: Number(term) }),
   ],
   [
     new RegExp(`^sent ${VOTE} request to ([0-9a-f]+) at term (\\d+)`),
     ([, pre, peer = '', term], notes, own) =>
-      notes.say({ type: 'voteAsked', peer, term: electionTerm(pre, term), isPre: pre !== undefined }, own),
+      notes.record({ type: 'voteAsked', peer, term: electionTerm(pre, term), isPre: pre !== undefined }, own),
   ],
   [
     new RegExp(`^received ${VOTE}( rejection)? from ([0-9a-f]+) at term (\\d+)`),
     ([, pre, rejection, peer = '', term], notes) =>
-      notes.say({
+      notes.record({
         type: 'voteCounted',
         peer,
         term: electionTerm(pre, term),
@@ -46,48 +46,48 @@ const MESSAGES: readonly (readonly [expression: RegExp, handle: Handler])[] = [
   ],
   [
     new RegExp(`^(cast|voted|rejected|ignored) (?:${VOTE} )?(?:for|from) ([0-9a-f]+) \\[([^\\]]+)\\] at term (\\d+)`),
-    handleDecision,
+    handleVoteDecision,
   ],
   [
     /^received a (\w+) message with higher term from ([0-9a-f]+) \[term: (\d+)\]/,
     ([, kind = '', peer = '', term], notes, own) => {
       // Only a leader gets answers about entries.
-      if (kind === 'MsgAppResp') notes.say({ type: 'hasLed', peer: null });
-      notes.say({ type: 'newerTerm', peer, term: Number(term), isAnswer: kind.endsWith('Resp') }, own);
+      if (kind === 'MsgAppResp') notes.record({ type: 'hasLed', peer: null });
+      notes.record({ type: 'newerTerm', peer, term: Number(term), isAnswer: kind.endsWith('Resp') }, own);
     },
   ],
-  [/^switched to configuration (voters=[^"]*\))/, ([, text = ''], notes) => notes.say(configurationOf(text))],
+  [/^switched to configuration (voters=[^"]*\))/, ([, text = ''], notes) => notes.record(parseConfiguration(text))],
   [
     /^(?:elected leader|changed leader from ([0-9a-f]+) to) ([0-9a-f]+) at term (\d+)/,
     ([, before, peer = '', term], notes) => {
-      if (before !== undefined) notes.say({ type: 'hasLed', peer: before });
-      notes.say({ type: 'leaderKnown', peer, term: Number(term) });
+      if (before !== undefined) notes.record({ type: 'hasLed', peer: before });
+      notes.record({ type: 'leaderKnown', peer, term: Number(term) });
     },
   ],
   [
     /^lost leader ([0-9a-f]+) at term (\d+)/,
-    ([, peer = '', term], notes) => notes.say({ type: 'leaderLost', peer, term: Number(term) }),
+    ([, peer = '', term], notes) => notes.record({ type: 'leaderLost', peer, term: Number(term) }),
   ],
-  [/^stepped down to follower since quorum is not active/, (_, notes) => notes.say({ type: 'quorumLost' })],
-  [/^received MsgTimeoutNow from ([0-9a-f]+) and starts an election/, transfer('transferReceived')],
-  [/^starts to transfer leadership to ([0-9a-f]+)/, transfer('transferStarted')],
-  [/^abort previous transferring/, (_, notes) => notes.say({ type: 'stateTold' })],
-  [/^A tick missed to fire/, (_, notes) => notes.saySlow('process', null)],
-  [/^no leader at term/, (_, notes) => notes.say({ type: 'noLeader' })],
-  [/^cannot campaign at term/, (_, notes) => notes.say({ type: 'complaint', what: 'pendingChange' })],
-  [/^is unpromotable/, (_, notes) => notes.say({ type: 'mayNotElect' })],
+  [/^stepped down to follower since quorum is not active/, (_, notes) => notes.record({ type: 'quorumLost' })],
+  [/^received MsgTimeoutNow from ([0-9a-f]+) and starts an election/, createTransferHandler('transferReceived')],
+  [/^starts to transfer leadership to ([0-9a-f]+)/, createTransferHandler('transferStarted')],
+  [/^abort previous transferring/, (_, notes) => notes.record({ type: 'stateTold' })],
+  [/^A tick missed to fire/, (_, notes) => notes.recordSlowness('process', null)],
+  [/^no leader at term/, (_, notes) => notes.record({ type: 'noLeader' })],
+  [/^cannot campaign at term/, (_, notes) => notes.record({ type: 'complaint', what: 'pendingChange' })],
+  [/^is unpromotable/, (_, notes) => notes.record({ type: 'mayNotElect' })],
 ];
 
-function transfer(type: 'transferStarted' | 'transferReceived'): Handler {
-  return ([, peer = ''], notes) => notes.say({ type, peer });
+function createTransferHandler(type: 'transferStarted' | 'transferReceived'): Handler {
+  return ([, peer = ''], notes) => notes.record({ type, peer });
 }
 
 /** Notes what a message of the library says; false if it is none. */
-export function noteEtcdRaft(text: string, notes: Notes): boolean {
-  if (text.startsWith('newRaft ')) return noteStart(text, notes);
+export function recordEtcdRaftMessage(text: string, notes: LogObservationCollector): boolean {
+  if (text.startsWith('newRaft ')) return recordStart(text, notes);
   const conflict = /^found conflict at index (\d+) \[existing term/.exec(text);
   if (conflict !== null) {
-    notes.say({ type: 'truncated', fromIndex: Number(conflict[1]) });
+    notes.record({ type: 'truncated', fromIndex: Number(conflict[1]) });
     return true;
   }
   const line = WRITER.exec(text.startsWith('raft.node: ') ? text.slice(11) : text);
@@ -96,19 +96,19 @@ export function noteEtcdRaft(text: string, notes: Notes): boolean {
   for (const [expression, handle] of MESSAGES) {
     const found = expression.exec(rest);
     if (found === null) continue;
-    notes.writtenBy(writer);
-    handle(found, notes, stateOf(state));
+    notes.setWriter(writer);
+    handle(found, notes, parseState(state));
     return true;
   }
   return false;
 }
 
 /** `newRaft 69d88a3f5ae88b6f [peers: [], term: 2, commit: 8, applied: 0, lastindex: 9, lastterm: 2]` */
-function noteStart(text: string, notes: Notes): boolean {
+function recordStart(text: string, notes: LogObservationCollector): boolean {
   const [, writer] = /^newRaft ([0-9a-f]+) \[/.exec(text) ?? [];
   if (writer === undefined) return false;
-  notes.readState(stateOf(text.slice(text.indexOf(' term:')).replace(/\].*|, [^,\]]*$/, '')));
-  notes.writtenBy(writer);
+  notes.recordInitialState(parseState(text.slice(text.indexOf(' term:')).replace(/\].*|, [^,\]]*$/, '')));
+  notes.setWriter(writer);
   return true;
 }
 
@@ -117,20 +117,24 @@ function electionTerm(pre: string | undefined, term: string | undefined): number
   return Number(term) + (pre === undefined ? 0 : 1);
 }
 
-function handleDecision([, verb, pre, peer = '', log = '', term]: RegExpExecArray, notes: Notes, own: OwnState): void {
-  const { lastIndex = null, lastTerm = null } = stateOf(log);
+function handleVoteDecision(
+  [, verb, pre, peer = '', log = '', term]: RegExpExecArray,
+  notes: LogObservationCollector,
+  own: SelfReportedState,
+): void {
+  const { lastIndex = null, lastTerm = null } = parseState(log);
   const isPre = pre !== undefined;
   // The line tells the term of the voter. It is the term of the request only when the voter has adopted that one.
   const isAdopted = !isPre && verb !== 'ignored';
   const decision = { peer, term: isAdopted ? Number(term) : null, isPre, lastIndex, lastTerm };
   const state = { ...own, term: Number(term) };
-  if (verb === 'cast' || verb === 'voted') return notes.say({ type: 'voteGranted', ...decision }, state);
-  const reason = verb === 'ignored' ? 'hasLeader' : reasonOf(decision, own);
-  notes.say({ type: 'voteRefused', reason, ...decision }, state);
+  if (verb === 'cast' || verb === 'voted') return notes.record({ type: 'voteGranted', ...decision }, state);
+  const reason = verb === 'ignored' ? 'hasLeader' : inferRefusalReason(decision, own);
+  notes.record({ type: 'voteRefused', reason, ...decision }, state);
 }
 
 /** The library does not say why it rejects a vote, but the values that it compared. */
-function reasonOf(asked: VoteDecision, own: OwnState): RefusalReason | null {
+function inferRefusalReason(asked: LoggedVoteDecision, own: SelfReportedState): VoteRefusalReason | null {
   const { lastIndex, lastTerm } = own;
   if (asked.lastIndex === null || asked.lastTerm === null || lastIndex === undefined || lastTerm === undefined)
     return null;
@@ -142,8 +146,8 @@ function reasonOf(asked: VoteDecision, own: OwnState): RefusalReason | null {
 const STATE_PART = /([a-z]+):? ([^\s,]+)/g;
 
 /** `logterm: 3, index: 18, vote: 0`: what a server says about its own state, or about the log of another one. */
-function stateOf(text: string): OwnState {
-  const state: { -readonly [Member in keyof OwnState]: OwnState[Member] } = {};
+function parseState(text: string): SelfReportedState {
+  const state: { -readonly [Member in keyof SelfReportedState]: SelfReportedState[Member] } = {};
   STATE_PART.lastIndex = 0;
   for (let part = STATE_PART.exec(text); part !== null; part = STATE_PART.exec(text)) {
     const [, name, value = ''] = part;
@@ -157,17 +161,17 @@ function stateOf(text: string): OwnState {
 }
 
 /** `voters=(1 2 3)&&(1 2) learners=(4)`: of two lists, the second has the voters that are on their way out. */
-function configurationOf(text: string) {
+function parseConfiguration(text: string) {
   const [, voters = '', outgoing = ''] = /voters=\(([\d ]*)\)(?:&&\(([\d ]*)\))?/.exec(text) ?? [];
   const [, learners = ''] = /learners=\(([\d ]*)\)/.exec(text) ?? [];
   return {
     type: 'configuration',
-    voters: idsOf(voters),
-    learners: idsOf(learners),
-    outgoing: idsOf(outgoing),
+    voters: parseIds(voters),
+    learners: parseIds(learners),
+    outgoing: parseIds(outgoing),
   } as const;
 }
 
-function idsOf(list: string): string[] {
+function parseIds(list: string): string[] {
   return (list.match(/\d+/g) ?? []).map((id) => BigInt(id).toString(16));
 }

@@ -1,35 +1,35 @@
 import { findClosestName } from '../../../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../../../base/result.ts';
-import { timeEnds } from '../read/time.ts';
+import { findTimestampEndOffsets } from '../read/time.ts';
 
 /** What can be marked in a sample line. `any` is text that differs from line to line and does not matter. */
-export const LINE_PARTS = ['time', 'server', 'peer', 'term', 'index', 'any'] as const;
-export type LinePart = (typeof LINE_PARTS)[number];
-export type ValuePart = Exclude<LinePart, 'any'>;
+export const LOG_PATTERN_PLACEHOLDERS = ['time', 'server', 'peer', 'term', 'index', 'any'] as const;
+export type LogPatternPlaceholder = (typeof LOG_PATTERN_PLACEHOLDERS)[number];
+export type CapturingPlaceholder = Exclude<LogPatternPlaceholder, 'any'>;
 
-type FoundValues = { [Name in ValuePart]?: string };
+type FoundValues = { [Name in CapturingPlaceholder]?: string };
 
 /** What stood in a line where the pattern has its marks. */
-export type PartValues = Readonly<FoundValues>;
+export type PlaceholderValues = Readonly<FoundValues>;
 
 /** A sample line in which parts are marked, as in `{time} S{server} became leader in term {term}`. */
-export interface LinePattern {
+export interface LogLinePattern {
   readonly text: string;
-  readonly parts: ReadonlySet<LinePart>;
+  readonly parts: ReadonlySet<LogPatternPlaceholder>;
   /** What stands between two `{any}`. */
-  readonly stretches: readonly PatternStretch[];
+  readonly stretches: readonly PatternSegment[];
 }
 
-interface PatternStretch {
+interface PatternSegment {
   readonly pieces: readonly PatternPiece[];
   /** Whether it begins or ends within a word, as `S` does in `S{any}`. */
   readonly beginsInside: boolean;
   readonly endsInside: boolean;
 }
 
-type PatternPiece = { readonly text: string } | { readonly part: ValuePart };
+type PatternPiece = { readonly text: string } | { readonly part: CapturingPlaceholder };
 
-export type PatternProblem =
+export type LogPatternError =
   | { readonly kind: 'unknownPart'; readonly name: string; readonly near: string | null }
   | { readonly kind: 'partTwice'; readonly name: string }
   /** Nothing tells where the first ends and the second begins. */
@@ -38,27 +38,27 @@ export type PatternProblem =
   | { readonly kind: 'noText' }
   | { readonly kind: 'tooLong'; readonly most: number };
 
-const LONGEST_PATTERN = 500;
+const MAX_PATTERN_LENGTH = 500;
 /** What a program prints about Raft stands in the first part of a line. */
-const LONGEST_LINE = 10_000;
-const LONGEST_NAME = 100;
+const MAX_LINE_LENGTH = 10_000;
+const MAX_NAME_LENGTH = 100;
 
-const MARK = /\{ ?([a-z]{1,40}) ?\}/gi;
+const PLACEHOLDER = /\{ ?([a-z]{1,40}) ?\}/gi;
 const NAME = /[\p{L}\p{N}_.:@/-]{1,100}/uy;
 const NUMBER = /\d{1,15}/y;
 
-export function readPattern(sample: string): Result<LinePattern, PatternProblem> {
-  if (sample.length > LONGEST_PATTERN) return fail({ kind: 'tooLong', most: LONGEST_PATTERN });
-  const text = evenBlanks(sample);
+export function compileLogLinePattern(sample: string): Result<LogLinePattern, LogPatternError> {
+  if (sample.length > MAX_PATTERN_LENGTH) return fail({ kind: 'tooLong', most: MAX_PATTERN_LENGTH });
+  const text = normalizeWhitespace(sample);
   const stretches: PatternPiece[][] = [[]];
-  const parts = new Set<LinePart>();
+  const parts = new Set<LogPatternPlaceholder>();
   let last: { readonly name: string; readonly end: number } | null = null;
   let end = 0;
-  for (const mark of text.matchAll(MARK)) {
+  for (const mark of text.matchAll(PLACEHOLDER)) {
     const [whole, written = ''] = mark;
-    const name = LINE_PARTS.find((part) => part === written.toLowerCase());
+    const name = LOG_PATTERN_PLACEHOLDERS.find((part) => part === written.toLowerCase());
     if (name === undefined)
-      return fail({ kind: 'unknownPart', name: written, near: findClosestName(written, LINE_PARTS) });
+      return fail({ kind: 'unknownPart', name: written, near: findClosestName(written, LOG_PATTERN_PLACEHOLDERS) });
     if (name !== 'any' && parts.has(name)) return fail({ kind: 'partTwice', name });
     if (last?.end === mark.index) return fail({ kind: 'noTextBetween', name: last.name, next: name });
     parts.add(name);
@@ -71,19 +71,23 @@ export function readPattern(sample: string): Result<LinePattern, PatternProblem>
   if (end < text.length) stretches.at(-1)?.push({ text: text.slice(end) });
   const hasWords = stretches.flat().some((piece) => 'text' in piece && /[\p{L}\p{N}]/u.test(piece.text));
   if (!hasWords) return fail({ kind: 'noText' });
-  return ok({ text: sample, parts, stretches: stretches.map(stretchOf).filter(({ pieces }) => pieces.length > 0) });
+  return ok({ text: sample, parts, stretches: stretches.map(createSegment).filter(({ pieces }) => pieces.length > 0) });
 }
 
 /** Columns may be filled up with blanks or tabs, and then differ from line to line. */
-export function evenBlanks(line: string): string {
+export function normalizeWhitespace(line: string): string {
   return line
-    .slice(0, LONGEST_LINE)
+    .slice(0, MAX_LINE_LENGTH)
     .replace(/[ \t]+/g, ' ')
     .trim();
 }
 
 /** `{any}` may also stand for nothing, so a blank beside it need not be there. */
-function stretchOf(all: readonly PatternPiece[], nth: number, { length }: { readonly length: number }): PatternStretch {
+function createSegment(
+  all: readonly PatternPiece[],
+  nth: number,
+  { length }: { readonly length: number },
+): PatternSegment {
   const [first, last] = [all[0], all.at(-1)];
   const pieces = all.flatMap((piece): PatternPiece[] => {
     if (!('text' in piece)) return [piece];
@@ -101,14 +105,14 @@ function stretchOf(all: readonly PatternPiece[], nth: number, { length }: { read
  * and after. Each stretch is taken where it fits first and never looked for again, so the time grows only with the length
  * of the line.
  */
-export function valuesIn(line: string, { stretches }: LinePattern): PartValues | null {
+export function matchLogLinePattern(line: string, { stretches }: LogLinePattern): PlaceholderValues | null {
   for (const { pieces } of stretches) {
     for (const piece of pieces) if ('text' in piece && !line.includes(piece.text)) return null;
   }
   const values: FoundValues = {};
   let from = 0;
-  for (const stretch of stretches) {
-    const found = firstFit(line, from, stretch, values);
+  for (const segment of stretches) {
+    const found = findSegmentEnd(line, from, segment, values);
     if (found === null) return null;
     from = found;
   }
@@ -116,8 +120,8 @@ export function valuesIn(line: string, { stretches }: LinePattern): PartValues |
 }
 
 /** Where the first place ends at which the stretch fits; null if there is none. */
-function firstFit(line: string, from: number, stretch: PatternStretch, values: FoundValues): number | null {
-  const { pieces, beginsInside, endsInside } = stretch;
+function findSegmentEnd(line: string, from: number, segment: PatternSegment, values: FoundValues): number | null {
+  const { pieces, beginsInside, endsInside } = segment;
   const [first] = pieces;
   for (let at = from; at < line.length; at++) {
     if (first !== undefined && 'text' in first) {
@@ -125,13 +129,18 @@ function firstFit(line: string, from: number, stretch: PatternStretch, values: F
       if (at < 0) return null;
     }
     if (!beginsInside && isInsideWord(line, at)) continue;
-    const end = fitAt(line, at, pieces, values);
+    const end = matchPiecesAt(line, at, pieces, values);
     if (end !== null && (endsInside || !isInsideWord(line, end))) return end;
   }
   return null;
 }
 
-function fitAt(line: string, start: number, pieces: readonly PatternPiece[], values: FoundValues): number | null {
+function matchPiecesAt(
+  line: string,
+  start: number,
+  pieces: readonly PatternPiece[],
+  values: FoundValues,
+): number | null {
   let at = start;
   for (const [nth, piece] of pieces.entries()) {
     if ('text' in piece) {
@@ -140,7 +149,7 @@ function fitAt(line: string, start: number, pieces: readonly PatternPiece[], val
       continue;
     }
     const next = pieces[nth + 1];
-    const end = valueEnd(line, at, piece.part, next !== undefined && 'text' in next ? next.text : '');
+    const end = findValueEnd(line, at, piece.part, next !== undefined && 'text' in next ? next.text : '');
     if (end === null) return null;
     values[piece.part] = line.slice(at, end);
     at = end;
@@ -149,14 +158,14 @@ function fitAt(line: string, start: number, pieces: readonly PatternPiece[], val
 }
 
 /** Where the value ends that begins here; null if none does. `next` is the text that has to follow. */
-function valueEnd(line: string, at: number, part: ValuePart, next: string): number | null {
-  if (part === 'time') return timeEnds(line, at).find((end) => line.startsWith(next, end)) ?? null;
+function findValueEnd(line: string, at: number, part: CapturingPlaceholder, next: string): number | null {
+  if (part === 'time') return findTimestampEndOffsets(line, at).find((end) => line.startsWith(next, end)) ?? null;
   if (part === 'term' || part === 'index') {
     NUMBER.lastIndex = at;
     return NUMBER.test(line) ? NUMBER.lastIndex : null;
   }
   if (next !== '') {
-    const length = line.slice(at, at + LONGEST_NAME + next.length).indexOf(next, 1);
+    const length = line.slice(at, at + MAX_NAME_LENGTH + next.length).indexOf(next, 1);
     return length < 0 || line.slice(at, at + length).includes(' ') ? null : at + length;
   }
   NAME.lastIndex = at;

@@ -1,27 +1,41 @@
 import { type Configuration, isQuorum } from '../../../../raft/configuration.ts';
 import { cloneServer, createDurableState, restoreFromDisk, type Server } from '../../../../raft/server.ts';
-import { Answers, type Handled, keyOf } from './answers.ts';
-import { Calls } from './calls.ts';
-import { compare, compareSent, type Found, isHarmless } from './compare.ts';
+import { checkSentRequest, compareStepWithRaft, isHarmlessDeviation, type StepCheckFinding } from './compare.ts';
 import {
-  byPlace,
-  type Call,
-  type ClusterResult,
-  type Counted,
-  type Difference,
-  type Flaw,
-  isDanger,
-  type Kind,
-  tally,
-  type Values,
+  type ClusterTraceResult,
+  compareByTraceLocation,
+  countDeviation,
+  type DeviationValues,
+  type DeviationWithCount,
+  isDangerousDeviation,
+  type RaftDeviation,
+  type RaftDeviationKind,
+  type TraceDefect,
+  type TraceLoggerCall,
 } from './findings.ts';
-import { isYes, type Line, type Lines, type Rpc, type ToldState } from './lines.ts';
-import { Progress } from './progress.ts';
-import { inRole, majorityHas, NO_RIGHTS, type Step, stepOf, toldServer, valuesOf } from './steps.ts';
-import { isAlike, TracedServer } from './traced-server.ts';
+import { getRpcMatchKey, type HandledRequest, HandledRequestLog } from './handled-requests.ts';
+import {
+  isPositiveResponse,
+  type ParsedTraceLine,
+  type RaftRpcMessage,
+  type TracedServerState,
+  type TraceLineParser,
+} from './line-parser.ts';
+import { TraceLivenessChecker } from './liveness-checker.ts';
+import { LoggerCallChecker } from './logger-calls.ts';
+import {
+  buildServerFromTrace,
+  collectDeviationValues,
+  getConfirmedMajorityIndex,
+  NO_ENTITLEMENTS,
+  replayTraceLine,
+  type TraceStepComparison,
+  withServerRole,
+} from './steps.ts';
+import { hasSameTermVoteAndLastEntry, TracedServerTracker } from './traced-server.ts';
 
 /** A correct server looks like this if the line of an answer is missing. */
-const NEED_ANSWERS: readonly Kind[] = [
+const RESPONSE_DEPENDENT_KINDS: readonly RaftDeviationKind[] = [
   'leadsUnelected',
   'sendsUnelected',
   'skipsPreVotes',
@@ -29,32 +43,36 @@ const NEED_ANSWERS: readonly Kind[] = [
   'commitsMinority',
   'commitsUnchecked',
 ];
-const MOST_DOUBTS = 100;
-const MOST_PUT_OFF = 2;
-const MOST_WAITING = 10_000;
+const MAX_DOUBTS = 100;
+const MAX_POSTPONED_ELECTIONS = 2;
+const MAX_DEFERRED_LINES = 10_000;
 /** A write that follows an answer so soon was made by the same handler, before the answer left. */
 const SAME_HANDLER_US = 1_000;
 
 /** These hold for all that the code writes. The others are gaps, and what came before a gap can be judged. */
-export function spoilsAll({ kind }: Flaw): boolean {
+export function invalidatesWholeTrace({ kind }: TraceDefect): boolean {
   return !['unexplained', 'unheard', 'notJson', 'noSteps'].includes(kind);
 }
 
-function differenceOf(kind: Kind, step: Step, values: Values = {}): Difference {
+function createDeviation(
+  kind: RaftDeviationKind,
+  step: TraceStepComparison,
+  values: DeviationValues = {},
+): RaftDeviation {
   const { line, own, raft } = step;
-  return { kind, place: line.place, server: own.id, values: { ...valuesOf(step), ...values }, own, raft };
+  return { kind, place: line.place, server: own.id, values: { ...collectDeviationValues(step), ...values }, own, raft };
 }
 
-function answering(step: Step, answer: Rpc): Step {
+function withResponse(step: TraceStepComparison, answer: RaftRpcMessage): TraceStepComparison {
   return { ...step, line: { ...step.line, answer } };
 }
 
-function unsavedKind(request: Rpc | null): Kind {
+function unsavedKind(request: RaftRpcMessage | null): RaftDeviationKind {
   return request?.type === 'RequestVoteRequest' ? 'voteUnsaved' : 'entriesUnsaved';
 }
 
 /** For a line that changes nothing in Raft. */
-function standing(line: Line, before: Server, own = before): Step {
+function createNoOpStep(line: ParsedTraceLine, before: Server, own = before): TraceStepComparison {
   return {
     line,
     message: line.message,
@@ -62,52 +80,55 @@ function standing(line: Line, before: Server, own = before): Step {
     own,
     raft: before,
     raftAnswer: null,
-    had: NO_RIGHTS,
-    rights: NO_RIGHTS,
+    had: NO_ENTITLEMENTS,
+    rights: NO_ENTITLEMENTS,
   };
 }
 
 /** Checks the lines of one cluster. After each line it goes on from what the line tells, so that a bug is told once. */
-export class ClusterCheck {
-  readonly lines: Lines;
-  readonly servers = new Map<number, TracedServer>();
-  readonly answers = new Answers();
+export class ClusterTraceChecker {
+  readonly parser: TraceLineParser;
+  readonly servers = new Map<number, TracedServerTracker>();
+  readonly answers = new HandledRequestLog();
   private readonly snapshots = new Map<number, Configuration>();
-  private readonly found = new Map<Kind, Counted>();
-  readonly calls = new Calls();
-  private readonly progress = new Progress((kind, step) => this.note(kind, step));
-  private readonly doubts: { readonly difference: Difference; readonly excuse: () => Call | null }[] = [];
+  private readonly found = new Map<RaftDeviationKind, DeviationWithCount>();
+  readonly calls = new LoggerCallChecker();
+  private readonly progress = new TraceLivenessChecker((kind, step) => this.record(kind, step));
+  private readonly doubts: { readonly difference: RaftDeviation; readonly excuse: () => TraceLoggerCall | null }[] = [];
   /** The first yes that was given before it was saved. It counts once such an answer has arrived. */
-  private readonly unsaved = new Map<Kind, { readonly difference: Difference; readonly line: Line }>();
-  private firstPutOff: Difference | null = null;
+  private readonly unsaved = new Map<
+    RaftDeviationKind,
+    { readonly difference: RaftDeviation; readonly line: ParsedTraceLine }
+  >();
+  private firstPutOff: RaftDeviation | null = null;
   private outlived = 0;
-  private mostCommitted = 0;
+  private maxCommitIndex = 0;
 
-  constructor(lines: Lines) {
-    this.lines = lines;
+  constructor(lines: TraceLineParser) {
+    this.parser = lines;
   }
 
   /** Gives the server after the line, or null if the line does not count. */
-  take(line: Line): Server | null {
+  checkLine(line: ParsedTraceLine): Server | null {
     const { type, state, message, place } = line;
     this.calls.seen.add(type === 'MessageReceived' && message !== null ? message.type : type);
     if (type === 'Started' && state !== null) return this.start(line, state);
     const server = this.servers.get(line.server);
     if (server === undefined || line.run > server.run) {
       // A server may save its first state before it says that it has started.
-      if (state !== null && type !== 'WriteCompleted') this.calls.flaw({ kind: 'missing', call: 'Started' }, place);
+      if (state !== null && type !== 'WriteCompleted') this.calls.report({ kind: 'missing', call: 'Started' }, place);
       return null;
     }
-    if (line.run < server.run || server.stoppedUs !== null) return this.outlive(server, line);
+    if (line.run < server.run || server.stoppedUs !== null) return this.handleLineAfterStop(server, line);
     if (type === 'Crashed') [server.stoppedUs, server.wasStopped] = [line.atUs, true];
-    else if (state === null) this.tellLater(server, line);
+    else if (state === null) this.checkOrDefer(server, line);
     else if (type === 'WriteCompleted') this.write(server, line, state);
     else this.step(server, line, state);
     return server.now;
   }
 
   /** A thread of a stopped server may still answer, and save. */
-  private outlive(server: TracedServer, line: Line): null {
+  private handleLineAfterStop(server: TracedServerTracker, line: ParsedTraceLine): null {
     if (line.type !== 'Crashed') this.outlived++;
     if (line.type === 'MessageReceived') this.answers.add(line, null);
     if (line.type === 'WriteCompleted' && line.state !== null && line.run === server.run)
@@ -115,191 +136,225 @@ export class ClusterCheck {
     return null;
   }
 
-  private note(found: Found | null, step: Step): void {
+  private record(found: StepCheckFinding | null, step: TraceStepComparison): void {
     if (found === null) return;
-    if (typeof found === 'object' && 'flaw' in found) return this.calls.flaw(found.flaw, step.line.place);
-    const difference = typeof found === 'string' ? differenceOf(found, step) : differenceOf(found[0], step, found[1]);
-    tally(this.found, difference);
-    if (NEED_ANSWERS.includes(difference.kind) && this.doubts.length < MOST_DOUBTS)
-      this.doubts.push({ difference, excuse: this.answers.excuseFor(difference, step) });
+    if (typeof found === 'object' && 'flaw' in found) return this.calls.report(found.flaw, step.line.place);
+    const difference =
+      typeof found === 'string' ? createDeviation(found, step) : createDeviation(found[0], step, found[1]);
+    countDeviation(this.found, difference);
+    if (RESPONSE_DEPENDENT_KINDS.includes(difference.kind) && this.doubts.length < MAX_DOUBTS)
+      this.doubts.push({ difference, excuse: this.answers.createMissingCallCheck(difference, step) });
   }
 
-  private start(line: Line, state: ToldState): Server {
-    const blank = restoreFromDisk(line.server, createDurableState(this.lines.configuration));
-    const own = inRole(toldServer(blank, { ...state, changedFrom: 1 }, this.snapshots), state.role, NO_RIGHTS);
-    const server = this.servers.get(own.id) ?? new TracedServer(own);
-    const lost = server.lostBy(own, line.atUs);
+  private start(line: ParsedTraceLine, state: TracedServerState): Server {
+    const blank = restoreFromDisk(line.server, createDurableState(this.parser.configuration));
+    const own = withServerRole(
+      buildServerFromTrace(blank, { ...state, changedFrom: 1 }, this.snapshots),
+      state.role,
+      NO_ENTITLEMENTS,
+    );
+    const server = this.servers.get(own.id) ?? new TracedServerTracker(own);
+    const lost = server.findLostState(own, line.atUs);
     const { currentTerm, votedFor, log } = lost ?? own;
-    const raft = toldServer(blank, { ...state, currentTerm, votedFor, log, commitIndex: 0 }, this.snapshots);
-    const isAhead = own.role === 'leader' || own.commitIndex > Math.max(this.mostCommitted, own.log.baseIndex);
-    if (lost !== null) this.note('losesState', standing(line, raft, own));
-    else if (isAhead && this.servers.has(own.id)) this.note('startsAhead', standing(line, raft, own));
-    this.note(server.otherSnapshotTerm(own), standing(line, server.now, own));
+    const raft = buildServerFromTrace(blank, { ...state, currentTerm, votedFor, log, commitIndex: 0 }, this.snapshots);
+    const isAhead = own.role === 'leader' || own.commitIndex > Math.max(this.maxCommitIndex, own.log.baseIndex);
+    if (lost !== null) this.record('losesState', createNoOpStep(line, raft, own));
+    else if (isAhead && this.servers.has(own.id)) this.record('startsAhead', createNoOpStep(line, raft, own));
+    this.record(server.checkSnapshotTerm(own), createNoOpStep(line, server.now, own));
     const isAccused = this.found.has('voteUnsaved') || this.found.has('entriesUnsaved');
-    if (isAccused && server.owed.size > 0 && lost === null && isAlike(own, server.now) && !isAlike(own, server.disk))
-      this.calls.flaw({ kind: 'missing', call: 'WriteCompleted' }, line.place);
+    if (
+      isAccused &&
+      server.unsavedRequests.size > 0 &&
+      lost === null &&
+      hasSameTermVoteAndLastEntry(own, server.now) &&
+      !hasSameTermVoteAndLastEntry(own, server.disk)
+    )
+      this.calls.report({ kind: 'missing', call: 'WriteCompleted' }, line.place);
     server.undone = lost === null ? null : { call: 'Started', line, raft };
     server.start(own, line);
     this.progress.forget(own.id);
     this.servers.set(own.id, server);
-    this.mostCommitted = Math.max(this.mostCommitted, own.commitIndex);
+    this.maxCommitIndex = Math.max(this.maxCommitIndex, own.commitIndex);
     return own;
   }
 
-  private write(server: TracedServer, line: Line, state: ToldState): void {
+  private write(server: TracedServerTracker, line: ParsedTraceLine, state: TracedServerState): void {
     server.disk = state;
     if (state.timer?.setUs === server.timerSetUs) server.termBeforeTimer = state.currentTerm;
-    for (const request of server.owed) if (server.hasSaved(request)) server.owed.delete(request);
-    server.keep(state, line.atUs);
+    for (const request of server.unsavedRequests) if (server.hasSaved(request)) server.unsavedRequests.delete(request);
+    server.recordWrite(state, line.atUs);
     for (const [kind, { line: answered }] of this.unsaved) {
       const isSoon = answered.server === line.server && line.atUs - answered.atUs < SAME_HANDLER_US;
       if (isSoon && answered.message !== null && server.hasSaved(answered.message)) this.unsaved.delete(kind);
     }
   }
 
-  private tellLater(server: TracedServer, line: Line): void {
+  private checkOrDefer(server: TracedServerTracker, line: ParsedTraceLine): void {
     const { applied, request } = line;
     const isDue =
       applied !== null && applied.index <= server.now.commitIndex && !server.waiting.some((one) => one.applied);
-    if (isDue) this.note(server.apply(applied), standing(line, server.now));
+    if (isDue) this.record(server.apply(applied), createNoOpStep(line, server.now));
     else if (request !== null) {
       // An answer that has its own line may have waited for the disk until now.
-      const isOwed = isYes(line.message) && [...server.owed].some((one) => keyOf(one) === keyOf(request));
+      const isOwed =
+        isPositiveResponse(line.message) &&
+        [...server.unsavedRequests].some((one) => getRpcMatchKey(one) === getRpcMatchKey(request));
       this.unsaved.clear();
       if (isOwed && this.calls.seen.has('WriteCompleted'))
-        this.note([unsavedKind(request), server.savedValues()], standing({ ...line, message: request }, server.now));
-    } else if (applied !== null || server.waiting.length < MOST_WAITING) server.waiting.push(line);
+        this.record(
+          [unsavedKind(request), server.savedValues()],
+          createNoOpStep({ ...line, message: request }, server.now),
+        );
+    } else if (applied !== null || server.waiting.length < MAX_DEFERRED_LINES) server.waiting.push(line);
   }
 
-  private step(server: TracedServer, line: Line, state: ToldState): void {
-    const from = (before: Server): Step =>
-      stepOf(line, before, toldServer(before, state, this.snapshots), state.role, server.rights);
-    const step = from(server.now);
+  private step(server: TracedServerTracker, line: ParsedTraceLine, state: TracedServerState): void {
+    const replayFrom = (before: Server): TraceStepComparison =>
+      replayTraceLine(line, before, buildServerFromTrace(before, state, this.snapshots), state.role, server.rights);
+    const step = replayFrom(server.now);
     const { own, rights } = step;
-    const found = compare(step, server.timerSetUs);
-    this.calls.checkLast(server, step, found, from);
+    const found = compareStepWithRaft(step, server.timerSetUs);
+    this.calls.checkLast(server, step, found, replayFrom);
     this.calls.checkOrder(server, step, found);
-    this.note(found, step);
+    this.record(found, step);
     this.checkTimer(server, step, found);
-    this.progress.take(step);
+    this.progress.checkStep(step);
     server.now = own;
     server.rights = rights;
     server.timerSetUs = state.timer?.setUs;
-    this.mostCommitted = Math.max(this.mostCommitted, own.commitIndex, rights.mayCommit);
+    this.maxCommitIndex = Math.max(this.maxCommitIndex, own.commitIndex, rights.mayCommit);
     if (rights.mayLead || own.role === 'leader') server.ledTerms.add(own.currentTerm);
     for (const waited of server.waiting.splice(0)) {
       const { applied, message } = waited;
-      const sent = message && compareSent(message, step, server.ledTerms.has(message.term));
-      this.note(applied === null ? sent : server.apply(applied), { ...step, line: waited, message, raft: own });
+      const sent = message && checkSentRequest(message, step, server.ledTerms.has(message.term));
+      this.record(applied === null ? sent : server.apply(applied), { ...step, line: waited, message, raft: own });
     }
     this.checkDisk(server, step);
-    this.calls.checkNeeded(step, this.lines);
-    if (!this.calls.seen.has('MessageSent')) this.tellSender(line);
+    this.calls.checkNeeded(step, this.parser);
+    if (!this.calls.seen.has('MessageSent')) this.inferSend(line);
     this.answers.add(line, step);
-    if (line.message !== null && line.request !== null) this.hear(line, line.message, line.request);
+    if (line.message !== null && line.request !== null) this.matchResponse(line, line.message, line.request);
   }
 
   /**
    * To restart the timer for a newer term is harmless, and for every candidate is not. One refused candidate of a newer term
    * does not tell which it is. It counts once a server does it within a term, or is kept from its own election.
    */
-  private checkTimer(server: TracedServer, step: Step, found: Found | null): void {
-    if (step.message?.type !== 'RequestVoteRequest') server.putOff = 0;
+  private checkTimer(server: TracedServerTracker, step: TraceStepComparison, found: StepCheckFinding | null): void {
+    if (step.message?.type !== 'RequestVoteRequest') server.postponedElections = 0;
     else if (found === 'waitsLonger' && server.termBeforeTimer < step.own.currentTerm) {
-      this.firstPutOff ??= differenceOf('restartsTimer', step);
-      if (++server.putOff > MOST_PUT_OFF) tally(this.found, this.firstPutOff);
-    } else if (found === 'restartsTimer' && this.firstPutOff !== null) tally(this.found, this.firstPutOff, 0);
+      this.firstPutOff ??= createDeviation('restartsTimer', step);
+      if (++server.postponedElections > MAX_POSTPONED_ELECTIONS) countDeviation(this.found, this.firstPutOff);
+    } else if (found === 'restartsTimer' && this.firstPutOff !== null) countDeviation(this.found, this.firstPutOff, 0);
     if (this.found.has('restartsTimer')) this.found.delete('waitsLonger');
   }
 
-  private promise(server: TracedServer, step: Step): void {
+  private recordUnsavedPromise(server: TracedServerTracker, step: TraceStepComparison): void {
     const { message, line } = step;
     const kind = unsavedKind(message);
     if (message === null || this.unsaved.has(kind) || server.hasSaved(message)) return;
-    this.unsaved.set(kind, { line, difference: differenceOf(kind, step, server.savedValues()) });
+    this.unsaved.set(kind, { line, difference: createDeviation(kind, step, server.savedValues()) });
   }
 
-  private checkDisk(server: TracedServer, step: Step): void {
+  private checkDisk(server: TracedServerTracker, step: TraceStepComparison): void {
     const { line, message, before, own, raftAnswer } = step;
-    const promises = message !== null && message.type !== 'PreVoteRequest' && isYes(line.answer ?? raftAnswer);
+    const promises =
+      message !== null && message.type !== 'PreVoteRequest' && isPositiveResponse(line.answer ?? raftAnswer);
     if (own.role !== 'follower' && own.currentTerm > before.currentTerm) server.election = step;
-    if (isYes(line.answer)) this.promise(server, step);
-    if (promises && !server.hasSaved(message) && server.owed.size < MOST_DOUBTS) server.owed.add(message);
-    if (promises && !this.calls.seen.has('WriteCompleted')) server.keep(own, line.atUs);
+    if (isPositiveResponse(line.answer)) this.recordUnsavedPromise(server, step);
+    if (promises && !server.hasSaved(message) && server.unsavedRequests.size < MAX_DOUBTS)
+      server.unsavedRequests.add(message);
+    if (promises && !this.calls.seen.has('WriteCompleted')) server.recordWrite(own, line.atUs);
     if (own.role === 'leader') this.checkLeadersDisk(server, step);
   }
 
-  private checkLeadersDisk(server: TracedServer, step: Step): void {
+  private checkLeadersDisk(server: TracedServerTracker, step: TraceStepComparison): void {
     const { line, before, own, rights } = step;
     const [wins, commits] = [before.role !== 'leader', own.commitIndex > before.commitIndex];
     if (!wins && !commits) return;
-    if (!this.calls.seen.has('WriteCompleted')) return server.keep(own, line.atUs);
+    if (!this.calls.seen.has('WriteCompleted')) return server.recordWrite(own, line.atUs);
     // A server that decides alone may save a moment after its line.
     if (isQuorum(own.configuration, [own.id])) return;
     const { currentTerm, votedFor, log } = server.disk;
     if (wins && rights.mayLead && (currentTerm < own.currentTerm || votedFor !== own.id))
-      this.note(['ownVoteUnsaved', server.savedValues()], server.election ?? step);
+      this.record(['ownVoteUnsaved', server.savedValues()], server.election ?? step);
     if (!commits || own.commitIndex > rights.mayCommit || own.commitIndex <= log.lastIndex) return;
-    if ([before, own].some((one) => majorityHas(one, rights, log.lastIndex) >= own.commitIndex)) return;
+    if ([before, own].some((one) => getConfirmedMajorityIndex(one, rights, log.lastIndex) >= own.commitIndex)) return;
     const raft = Object.assign(cloneServer(own), { commitIndex: before.commitIndex });
-    this.note(['commitsUnsaved', server.savedValues()], { ...step, raft });
+    this.record(['commitsUnsaved', server.savedValues()], { ...step, raft });
   }
 
   /** Where no line tells that a request leaves, its arrival does. A stopped server may still send. */
-  private tellSender(line: Line): void {
+  private inferSend(line: ParsedTraceLine): void {
     const sender = this.servers.get(line.peer);
     if (line.message?.type.endsWith('Request') && sender?.wasStopped === false)
-      this.tellLater(sender, { ...line, peer: line.server });
+      this.checkOrDefer(sender, { ...line, peer: line.server });
   }
 
-  private hear(line: Line, answer: Rpc, request: Rpc): void {
+  private matchResponse(line: ParsedTraceLine, answer: RaftRpcMessage, request: RaftRpcMessage): void {
     const peer = this.servers.get(line.peer);
 
-    const fits = ({ line: { answer: told }, step }: Handled): boolean => {
-      if (told !== null) return told.term === answer.term && isYes(told) === isYes(answer);
-      const found = step && compare(answering(step, answer));
-      return found === null || isHarmless(found);
+    const fits = ({ line: { answer: response }, step }: HandledRequest): boolean => {
+      if (response !== null)
+        return response.term === answer.term && isPositiveResponse(response) === isPositiveResponse(answer);
+      const found = step && compareStepWithRaft(withResponse(step, answer));
+      return found === null || isHarmlessDeviation(found);
     };
-    const handled = this.answers.find(line, (one) => !one.isHeard && fits(one)) ?? this.answers.find(line, fits);
-    if (handled === undefined) return this.hearUntold(line, answer, request);
-    handled.isHeard = true;
-    if (peer === undefined || handled.step === null || handled.line.run !== peer.run || !isYes(answer)) return;
+    const handled = this.answers.find(line, (one) => !one.isResponseSeen && fits(one)) ?? this.answers.find(line, fits);
+    if (handled === undefined) return this.handleUnmatchedResponse(line, answer, request);
+    handled.isResponseSeen = true;
+    if (peer === undefined || handled.step === null || handled.line.run !== peer.run || !isPositiveResponse(answer))
+      return;
     peer.heardUs = Math.max(peer.heardUs, handled.line.atUs);
-    if (!this.calls.seen.has('WriteCompleted') || !peer.owed.has(handled.step.message ?? request)) return;
-    this.promise(peer, handled.step);
+    if (!this.calls.seen.has('WriteCompleted') || !peer.unsavedRequests.has(handled.step.message ?? request)) return;
+    this.recordUnsavedPromise(peer, handled.step);
     const first = this.unsaved.get(unsavedKind(request));
-    if (first !== undefined) tally(this.found, first.difference);
+    if (first !== undefined) countDeviation(this.found, first.difference);
   }
 
   /** An answer arrives that no line of its sender fits. */
-  private hearUntold(line: Line, answer: Rpc, request: Rpc): void {
+  private handleUnmatchedResponse(line: ParsedTraceLine, answer: RaftRpcMessage, request: RaftRpcMessage): void {
     const peer = this.servers.get(line.peer);
     // A call that failed leaves an empty answer, and so does a server that has been stopped.
-    if (answer.term === 0 || request.term <= this.answers.forgottenTerm || (peer?.wasStopped && !isYes(answer))) return;
-    const other = this.answers.find(line, ({ isHeard }) => !isHeard);
+    if (
+      answer.term === 0 ||
+      request.term <= this.answers.forgottenTerm ||
+      (peer?.wasStopped && !isPositiveResponse(answer))
+    )
+      return;
+    const other = this.answers.find(line, ({ isResponseSeen }) => !isResponseSeen);
     const { type: call } = request;
     if (peer === undefined)
-      this.calls.flaw({ kind: 'silentServer', name: this.lines.names[line.peer - 1] ?? '' }, line.place);
+      this.calls.report({ kind: 'silentServer', name: this.parser.names[line.peer - 1] ?? '' }, line.place);
     else if (other?.line.answer || (other?.step && answer.term > other.step.own.currentTerm))
-      this.calls.flaw({ kind: 'otherAnswer', call }, other.line.place);
-    else if (other?.step) this.note(compare(answering(other.step, answer)), answering(other.step, answer));
-    else if (peer.stoppedUs === null) this.calls.flaw({ kind: 'missing', call }, line.place);
+      this.calls.report({ kind: 'otherAnswer', call }, other.line.place);
+    else if (other?.step)
+      this.record(compareStepWithRaft(withResponse(other.step, answer)), withResponse(other.step, answer));
+    else if (peer.stoppedUs === null) this.calls.report({ kind: 'missing', call }, line.place);
   }
 
-  finish(): Pick<ClusterResult, 'dangers' | 'harmless' | 'mistakes' | 'outlived'> {
+  finish(): Pick<ClusterTraceResult, 'dangers' | 'harmless' | 'mistakes' | 'outlived'> {
     const excuses = this.doubts.map(({ difference, excuse }) => ({ ...difference, call: excuse() }));
     const all = this.calls.finish();
     for (const { kind, call, place } of excuses) {
       const isAlways = excuses.every((other) => other.kind !== kind || other.call !== null);
       if (call !== null && isAlways) all.push({ kind: 'unheard', call, place });
     }
-    const unread = all.sort(byPlace).filter(({ kind }) => ['badMember', 'noRequest', 'noSnapshot'].includes(kind));
+    const unread = all
+      .sort(compareByTraceLocation)
+      .filter(({ kind }) => ['badMember', 'noRequest', 'noSnapshot'].includes(kind));
     // After a line that could not be read, calls only seem to be missing.
-    const spoiling = all[0]?.kind === 'notJson' ? [] : unread.length > 0 ? unread.slice(0, 1) : all.filter(spoilsAll);
+    const spoiling =
+      all[0]?.kind === 'notJson' ? [] : unread.length > 0 ? unread.slice(0, 1) : all.filter(invalidatesWholeTrace);
     const end = spoiling.length > 0 ? 0 : (all[0]?.place.nth ?? Infinity);
-    const found = [...this.found.values()].filter(({ place }) => place.nth < end).sort(byPlace);
-    const dangers = found.filter(({ kind }) => isDanger(kind));
+    const found = [...this.found.values()].filter(({ place }) => place.nth < end).sort(compareByTraceLocation);
+    const dangers = found.filter(({ kind }) => isDangerousDeviation(kind));
     const mistakes = spoiling.length > 0 || dangers.length > 0 ? spoiling : all.slice(0, 1);
-    return { dangers, harmless: found.filter(({ kind }) => !isDanger(kind)), mistakes, outlived: this.outlived };
+    return {
+      dangers,
+      harmless: found.filter(({ kind }) => !isDangerousDeviation(kind)),
+      mistakes,
+      outlived: this.outlived,
+    };
   }
 }

@@ -3,49 +3,71 @@ import { differingVoters, isQuorum } from '../../../../raft/configuration.ts';
 import { configurationAt } from '../../../../raft/log.ts';
 import type { AppendEntriesRequest } from '../../../../raft/messages.ts';
 import { logIsUpToDate } from '../../../../raft/rules/basic.ts';
-import { type Flaw, isDanger, type Kind, type Values } from './findings.ts';
-import { isYes, type Rpc } from './lines.ts';
-import { differsAt, isSameEntry, type Step, withAnswer } from './steps.ts';
+import { type DeviationValues, isDangerousDeviation, type RaftDeviationKind, type TraceDefect } from './findings.ts';
+import { isPositiveResponse, type RaftRpcMessage } from './line-parser.ts';
+import {
+  addResponseToEntitlements,
+  areLogEntriesEqual,
+  findFirstLogDifference,
+  type TraceStepComparison,
+} from './steps.ts';
 
 /** How a step differs from Raft's; or a change that the line cannot have caused, so that another line must be missing. */
-export type Found = Kind | readonly [Kind, Values] | { readonly flaw: Flaw };
+export type StepCheckFinding =
+  | RaftDeviationKind
+  | readonly [RaftDeviationKind, DeviationValues]
+  | { readonly flaw: TraceDefect };
 
-const unexplained = (name: string): Found => ({ flaw: { kind: 'unexplained', name } });
-const NO_TIMER_LINE: Found = { flaw: { kind: 'missing', call: 'TimerFired' } };
+const unexplained = (name: string): StepCheckFinding => ({ flaw: { kind: 'unexplained', name } });
+const NO_TIMER_LINE: StepCheckFinding = { flaw: { kind: 'missing', call: 'TimerFired' } };
 
-export function isHarmless(found: Found): boolean {
-  return typeof found === 'string' && !isDanger(found);
+export function isHarmlessDeviation(found: StepCheckFinding): boolean {
+  return typeof found === 'string' && !isDangerousDeviation(found);
 }
 
 /**
  * The first dangerous difference of a step, or else the first harmless one: what comes later in a handler follows from it.
  * As a rule it is dangerous to do more than Raft, and harmless to do less.
  */
-export function compare(step: Step, timerWasUs?: number): Found | null {
-  let harmless: Found | null = null;
-  for (const check of [term, request, role, vote, snapshot, log, matchIndex, commit, answer, timer]) {
+export function compareStepWithRaft(step: TraceStepComparison, timerWasUs?: number): StepCheckFinding | null {
+  let harmless: StepCheckFinding | null = null;
+  for (const check of [
+    checkTerm,
+    checkRequest,
+    checkRole,
+    checkVote,
+    checkSnapshot,
+    checkLog,
+    checkMatchIndex,
+    checkCommit,
+    checkResponse,
+    checkTimer,
+  ]) {
     const found = check(step, timerWasUs);
-    if (found !== null && !isHarmless(found)) return found;
+    if (found !== null && !isHarmlessDeviation(found)) return found;
     harmless ??= found;
   }
   return harmless;
 }
 
-function term(step: Step): Found | null {
+function checkTerm(step: TraceStepComparison): StepCheckFinding | null {
   const { line, message, before, own, raft, had } = step;
   if (own.currentTerm < before.currentTerm) return 'termFalls';
-  if (line.type === 'TimerFired') return election(step);
+  if (line.type === 'TimerFired') return checkElectionStart(step);
   // Such a line also stands for messages that a trace does not know, such as TimeoutNow.
   if (line.type === 'StateChanged') return null;
-  const stands = own.currentTerm > before.currentTerm && own.votedFor === own.id && own.role !== 'follower';
-  if (before.role === 'pre-candidate' && (stands || raft.role === 'candidate' || line.state?.role === 'candidate')) {
-    const { preVotes } = withAnswer(had, line.peer, message);
+  const startsElection = own.currentTerm > before.currentTerm && own.votedFor === own.id && own.role !== 'follower';
+  if (
+    before.role === 'pre-candidate' &&
+    (startsElection || raft.role === 'candidate' || line.state?.role === 'candidate')
+  ) {
+    const { preVotes } = addResponseToEntitlements(had, line.peer, message);
     return isQuorum(before.configuration, preVotes) ? null : ['skipsPreVotes', { votes: preVotes.length }];
   }
-  return own.currentTerm < raft.currentTerm ? olderTerm(step) : newerTerm(step, stands);
+  return own.currentTerm < raft.currentTerm ? classifyIgnoredTerm(step) : checkTermIncrease(step, startsElection);
 }
 
-function election({ before, own }: Step): Found | null {
+function checkElectionStart({ before, own }: TraceStepComparison): StepCheckFinding | null {
   const rises = own.currentTerm > before.currentTerm;
   if (own.role === 'candidate' && (!rises || own.votedFor !== own.id)) return 'startsBadly';
   if (own.role === 'pre-candidate' && rises) return 'preVoteChanges';
@@ -53,16 +75,20 @@ function election({ before, own }: Step): Found | null {
 }
 
 /** `stands`: it looks as if the server had started an election. */
-function newerTerm({ line, message, before, own, raft }: Step, stands: boolean): Found | null {
+function checkTermIncrease(
+  { line, message, before, own, raft }: TraceStepComparison,
+  startsElection: boolean,
+): StepCheckFinding | null {
   const isAhead = own.currentTerm > raft.currentTerm;
-  if (stands && (isAhead || before.role === 'follower' || line.request?.term === own.currentTerm)) return NO_TIMER_LINE;
+  if (startsElection && (isAhead || before.role === 'follower' || line.request?.term === own.currentTerm))
+    return NO_TIMER_LINE;
   if (isAhead) return message?.term === own.currentTerm ? 'preVoteChanges' : unexplained('currentTerm');
   return own.currentTerm > before.currentTerm && own.role !== 'follower' ? 'keepsRole' : null;
 }
 
-function olderTerm({ line, message, before, own }: Step): Found {
+function classifyIgnoredTerm({ line, message, before, own }: TraceStepComparison): StepCheckFinding {
   if (message?.type === 'RequestVoteRequest')
-    return isYes(line.answer) || before.role === 'candidate' ? 'ignoresTerm' : 'ignoresCandidate';
+    return isPositiveResponse(line.answer) || before.role === 'candidate' ? 'ignoresTerm' : 'ignoresCandidate';
   if (message === null || 'leaderId' in message) return 'ignoresTerm';
   if (message.type === 'PreVoteResponse')
     return own.role === 'pre-candidate' && message.term > own.currentTerm + 1 ? 'ignoresTerm' : 'ignoresLateAnswer';
@@ -71,10 +97,10 @@ function olderTerm({ line, message, before, own }: Step): Found {
 }
 
 /** Whether the server says yes to a request. Without an answer in the line, its state may show it. */
-function agrees({ line, message, before, own, raft }: Step): boolean {
+function acceptsRequest({ line, message, before, own, raft }: TraceStepComparison): boolean {
   if (message?.type === 'InstallSnapshotRequest')
     return own.log.baseIndex === message.lastIndex && message.lastIndex > before.commitIndex;
-  if (line.answer !== null) return isYes(line.answer);
+  if (line.answer !== null) return isPositiveResponse(line.answer);
   if (message?.type === 'RequestVoteRequest')
     return (
       own.votedFor === line.peer &&
@@ -85,17 +111,20 @@ function agrees({ line, message, before, own, raft }: Step): boolean {
   return own.log.lastIndex > before.log.lastIndex || own.log.lastTerm > before.log.lastTerm;
 }
 
-function request(step: Step): Found | null {
+function checkRequest(step: TraceStepComparison): StepCheckFinding | null {
   const { line, message, before, raftAnswer } = step;
   if (message === null || raftAnswer === null) return null;
-  if (agrees(step) && !isYes(raftAnswer)) return wrongYes(step, message);
-  if (agrees(step) || !isYes(raftAnswer)) return null;
+  if (acceptsRequest(step) && !isPositiveResponse(raftAnswer)) return classifyWrongAcceptance(step, message);
+  if (acceptsRequest(step) || !isPositiveResponse(raftAnswer)) return null;
   if (message.type === 'RequestVoteRequest') return 'refusesVote';
   if (message.type !== 'AppendEntriesRequest' || line.answer === null) return null;
   return message.term > before.currentTerm ? 'refusesNewTerm' : 'refusesEntries';
 }
 
-function wrongYes({ line, before, had }: Step, message: Rpc): Found | null {
+function classifyWrongAcceptance(
+  { line, before, had }: TraceStepComparison,
+  message: RaftRpcMessage,
+): StepCheckFinding | null {
   if ('lastTerm' in message && had.offered.some(({ lastIndex }) => lastIndex === message.lastIndex)) return null;
   if (message.term < before.currentTerm) return 'obeysOldTerm';
   if (message.type === 'AppendEntriesRequest') return 'acceptsMismatch';
@@ -107,20 +136,27 @@ function wrongYes({ line, before, had }: Step, message: Rpc): Found | null {
   return 'votesTwice';
 }
 
-function isOldYes({ message, before }: Step): boolean {
-  return message !== null && isYes(message) && message.term < before.currentTerm;
+function isStalePositiveResponse({ message, before }: TraceStepComparison): boolean {
+  return message !== null && isPositiveResponse(message) && message.term < before.currentTerm;
 }
 
-function role(step: Step): Found | null {
+function checkRole(step: TraceStepComparison): StepCheckFinding | null {
   const { line, before, own, raft, rights } = step;
   if (own.role === 'leader' && before.role !== 'leader' && !rights.mayLead)
-    return isOldYes(step) ? 'countsOldAnswer' : 'leadsUnelected';
+    return isStalePositiveResponse(step) ? 'countsOldAnswer' : 'leadsUnelected';
   if (line.type === 'TimerFired') return before.role === 'leader' && own.role !== 'leader' ? 'stepsDown' : null;
   if (own.role === raft.role || own.currentTerm !== raft.currentTerm || own.role === 'leader') return null;
-  return otherRole(step);
+  return classifyRoleMismatch(step);
 }
 
-function otherRole({ message, before, own, raft, had, rights }: Step): Found | null {
+function classifyRoleMismatch({
+  message,
+  before,
+  own,
+  raft,
+  had,
+  rights,
+}: TraceStepComparison): StepCheckFinding | null {
   if (own.role === 'follower')
     return message !== null && 'leaderId' in message && message.term < own.currentTerm ? 'obeysOldTerm' : 'stepsDown';
   if (before.role === 'follower') return NO_TIMER_LINE;
@@ -128,25 +164,25 @@ function otherRole({ message, before, own, raft, had, rights }: Step): Found | n
   return rights.mayLead && !had.mayLead ? 'leadsLate' : null;
 }
 
-function vote(step: Step): Found | null {
+function checkVote(step: TraceStepComparison): StepCheckFinding | null {
   const { line, message, before, own } = step;
   const isSameTerm = own.currentTerm === before.currentTerm;
   if (message?.type === 'RequestVoteRequest') {
     if (own.votedFor === line.peer && (!isSameTerm || before.votedFor === null)) return null;
-    if (own.votedFor !== line.peer && isYes(line.answer)) return 'forgetsVote';
+    if (own.votedFor !== line.peer && isPositiveResponse(line.answer)) return 'forgetsVote';
   }
   if (own.votedFor === (isSameTerm ? before.votedFor : null)) return null;
-  return isSameTerm || own.role === 'follower' ? otherVote(step) : null;
+  return isSameTerm || own.role === 'follower' ? classifyVoteMismatch(step) : null;
 }
 
-function otherVote({ line, message, before, own }: Step): Found {
+function classifyVoteMismatch({ line, message, before, own }: TraceStepComparison): StepCheckFinding {
   if (own.votedFor === null) return 'forgetsVote';
   if (own.votedFor !== line.peer) return own.votedFor === before.votedFor ? 'keepsVote' : unexplained('votedFor');
   if (message?.type === 'PreVoteRequest') return 'preVoteChanges';
   return message?.type === 'RequestVoteRequest' ? 'votesTwice' : 'notesLeaderAsVote';
 }
 
-function snapshot({ message, before, own, raft, rights }: Step): Found | null {
+function checkSnapshot({ message, before, own, raft, rights }: TraceStepComparison): StepCheckFinding | null {
   const { baseIndex, baseTerm } = own.log;
   const isSent = message?.type === 'InstallSnapshotRequest';
   if (baseIndex < before.log.baseIndex || (isSent && own.commitIndex < before.commitIndex))
@@ -159,37 +195,46 @@ function snapshot({ message, before, own, raft, rights }: Step): Found | null {
   return entryTerm === baseTerm ? null : ['snapshotsOtherTerm', { entryTerm }];
 }
 
-const changedFrom = ({ line }: Step): number => line.state?.changedFrom ?? 1;
+const changedFrom = ({ line }: TraceStepComparison): number => line.state?.changedFrom ?? 1;
 
-function log(step: Step): Found | null {
+function checkLog(step: TraceStepComparison): StepCheckFinding | null {
   const { line, message, before, own, had, rights } = step;
   const from = changedFrom(step);
-  if (message?.type === 'AppendEntriesRequest') return followersLog(step, message, from);
-  const kept = before.log.coveredBy(own.log.baseIndex, own.log.baseTerm);
-  const index = differsAt(kept, own.log, from);
+  if (message?.type === 'AppendEntriesRequest') return checkFollowerLog(step, message, from);
+  const retained = before.log.coveredBy(own.log.baseIndex, own.log.baseTerm);
+  const index = findFirstLogDifference(retained, own.log, from);
   if (index === Infinity) return null;
   const leads = had.mayLead || rights.mayLead || own.role === 'leader';
-  if (leads && index > kept.lastIndex) return ownEntries(step, index);
+  if (leads && index > retained.lastIndex) return checkLeaderAppends(step, index);
   if (own.log.baseIndex === 0 && index === 1 && before.commitIndex > 0) return { flaw: { kind: 'noSnapshot' } };
-  if (kept !== before.log || message?.type === 'InstallSnapshotRequest') return ['retainsOther', { index }];
+  if (retained !== before.log || message?.type === 'InstallSnapshotRequest') return ['retainsOther', { index }];
   if (leads) return ['overwrites', { index }];
   return line.type === 'CommandReceived' ? 'appendsUnelected' : unexplained('log');
 }
 
-function followersLog(step: Step, { prevLogIndex, term }: AppendEntriesRequest, from: number): Found | null {
+function checkFollowerLog(
+  step: TraceStepComparison,
+  { prevLogIndex, term }: AppendEntriesRequest,
+  from: number,
+): StepCheckFinding | null {
   const { line, before, own, raft, raftAnswer } = step;
-  const index = differsAt(raft.log, own.log, raft.log === before.log ? from : Math.min(from, prevLogIndex + 1));
+  const index = findFirstLogDifference(
+    raft.log,
+    own.log,
+    raft.log === before.log ? from : Math.min(from, prevLogIndex + 1),
+  );
   if (index === Infinity) return null;
-  if (!isYes(line.answer) && differsAt(before.log, own.log, from) === Infinity) return 'refusesEntries';
+  if (!isPositiveResponse(line.answer) && findFirstLogDifference(before.log, own.log, from) === Infinity)
+    return 'refusesEntries';
   if (own.log.baseIndex > before.log.baseIndex && index <= prevLogIndex) return ['retainsOther', { index }];
   if (term < before.currentTerm) return 'obeysOldTerm';
   const [old, has] = [before.log.entryAt(index), own.log.entryAt(index)];
-  if (has === undefined && !isYes(raftAnswer) && index >= prevLogIndex) return 'cutsEarly';
-  if (has === undefined && isSameEntry(old, raft.log.entryAt(index))) return ['cutsLog', { index }];
-  return [old !== undefined && isSameEntry(old, has) ? 'keepsConflict' : 'storesOther', { index }];
+  if (has === undefined && !isPositiveResponse(raftAnswer) && index >= prevLogIndex) return 'cutsEarly';
+  if (has === undefined && areLogEntriesEqual(old, raft.log.entryAt(index))) return ['cutsLog', { index }];
+  return [old !== undefined && areLogEntriesEqual(old, has) ? 'keepsConflict' : 'storesOther', { index }];
 }
 
-function ownEntries({ before, own, had }: Step, from: number): Found | null {
+function checkLeaderAppends({ before, own, had }: TraceStepComparison, from: number): StepCheckFinding | null {
   let { configuration: last, configurationIndex } = before;
   for (let index = from; index <= own.log.lastIndex; index++) {
     const entryTerm = own.log.termAt(index);
@@ -209,16 +254,16 @@ function ownEntries({ before, own, had }: Step, from: number): Found | null {
   return null;
 }
 
-function matchIndex(step: Step): Found | null {
+function checkMatchIndex(step: TraceStepComparison): StepCheckFinding | null {
   const { line, own, rights } = step;
   const [, index = 0] = line.state?.matchIndex.find(([server]) => server === line.peer) ?? [];
   const confirmed = rights.confirmed[line.peer] ?? 0;
   const isAnswer = line.message !== null && 'matchIndex' in line.message;
   if (!isAnswer || own.role !== 'leader' || index <= Math.max(confirmed, step.before.commitIndex)) return null;
-  return isOldYes(step) ? 'countsOldAnswer' : ['matchesTooMuch', { index, confirmed }];
+  return isStalePositiveResponse(step) ? 'countsOldAnswer' : ['matchesTooMuch', { index, confirmed }];
 }
 
-function commit(step: Step): Found | null {
+function checkCommit(step: TraceStepComparison): StepCheckFinding | null {
   const { message, before, own, had, rights } = step;
   if (own.commitIndex < before.commitIndex) return 'commitFalls';
   if (own.commitIndex <= Math.max(before.commitIndex, rights.mayCommit))
@@ -228,14 +273,14 @@ function commit(step: Step): Found | null {
   if (own.role !== 'leader' && message?.type === 'AppendEntriesRequest') return 'commitsUnchecked';
   const entryTerm = own.log.termAt(own.commitIndex) ?? Infinity;
   if (entryTerm < before.currentTerm) return ['commitsOlderTerm', { entryTerm }];
-  return isOldYes(step) ? 'countsOldAnswer' : 'commitsMinority';
+  return isStalePositiveResponse(step) ? 'countsOldAnswer' : 'commitsMinority';
 }
 
-function answer({ line: { answer: given }, message, own }: Step): Found | null {
+function checkResponse({ line: { answer: given }, message, own }: TraceStepComparison): StepCheckFinding | null {
   if (given === null || message === null || given.type === 'PreVoteResponse') return null;
   if (message.type === 'AppendEntriesRequest' && 'matchIndex' in given) {
-    const most = Math.max(message.prevLogIndex + message.entries.count, own.commitIndex);
-    if (given.matchIndex > most) return ['confirmsTooMuch', { index: given.matchIndex }];
+    const max = Math.max(message.prevLogIndex + message.entries.count, own.commitIndex);
+    if (given.matchIndex > max) return ['confirmsTooMuch', { index: given.matchIndex }];
   }
   if (given.term >= own.currentTerm) return null;
   return 'leaderId' in message && message.term < own.currentTerm ? 'hidesTerm' : 'answersOldTerm';
@@ -244,27 +289,34 @@ function answer({ line: { answer: given }, message, own }: Step): Found | null {
 /** A timer that was set longer ago was not set by this handler. Some clocks move only every 16 ms. */
 const HANDLER_US = 20_000;
 
-function timer(step: Step, wasUs?: number): Found | null {
+function checkTimer(step: TraceStepComparison, wasUs?: number): StepCheckFinding | null {
   const { line, message, before } = step;
-  const told = line.state?.timer;
-  if (!told || wasUs === undefined || message === null || before.role === 'leader') return null;
+  const tracedTimer = line.state?.timer;
+  if (!tracedTimer || wasUs === undefined || message === null || before.role === 'leader') return null;
   const isFromLeader = 'leaderId' in message && message.term >= before.currentTerm;
-  if (isFromLeader || (message.type === 'RequestVoteRequest' && agrees(step))) {
-    if (told.setUs !== wasUs || told.ageUs < HANDLER_US) return null;
+  if (isFromLeader || (message.type === 'RequestVoteRequest' && acceptsRequest(step))) {
+    if (tracedTimer.setUs !== wasUs || tracedTimer.ageUs < HANDLER_US) return null;
     return message.type === 'AppendEntriesRequest' && message.term === before.currentTerm
       ? 'keepsTimer'
       : 'waitsShorter';
   }
-  return told.setUs === wasUs || told.ageUs > HANDLER_US ? null : restartedTimer(step, message);
+  return tracedTimer.setUs === wasUs || tracedTimer.ageUs > HANDLER_US ? null : classifyTimerRestart(step, message);
 }
 
-function restartedTimer({ before, own, raftAnswer }: Step, message: Rpc): Found | null {
+function classifyTimerRestart(
+  { before, own, raftAnswer }: TraceStepComparison,
+  message: RaftRpcMessage,
+): StepCheckFinding | null {
   if (own.currentTerm > before.currentTerm) return own.role === 'follower' ? 'waitsLonger' : null;
   return raftAnswer === null ? null : message.type === 'PreVoteRequest' ? 'waitsLonger' : 'restartsTimer';
 }
 
 /** Compares a request with its sender, as the sender's next step shows it. `hasLed`: in the term of the request. */
-export function compareSent(sent: Rpc, { before, own, rights }: Step, hasLed: boolean): Kind | null {
+export function checkSentRequest(
+  sent: RaftRpcMessage,
+  { before, own, rights }: TraceStepComparison,
+  hasLed: boolean,
+): RaftDeviationKind | null {
   if ('leaderId' in sent && !hasLed) return 'sendsUnelected';
   if (sent.term !== own.currentTerm) return null;
   if (sent.type === 'RequestVoteRequest' && own.role !== 'follower' && own.log === before.log) {
@@ -276,7 +328,7 @@ export function compareSent(sent: Rpc, { before, own, rights }: Step, hasLed: bo
   const { prevLogIndex, prevLogTerm, entries } = sent;
   const last = prevLogIndex + entries.count;
   const fits = [before, own].some(({ log: held }) => {
-    const isOther = entries.count > 0 && !isSameEntry(held.entryAt(last), entries.log.entryAt(last));
+    const isOther = entries.count > 0 && !areLogEntriesEqual(held.entryAt(last), entries.log.entryAt(last));
     return (
       prevLogIndex < held.baseIndex || ((prevLogIndex === 0 || held.termAt(prevLogIndex) === prevLogTerm) && !isOther)
     );

@@ -9,7 +9,7 @@ const COMMIT = ['commitIndex', 'majorityHas', 'newCommitIndex'] as const;
 const SNAPSHOT = ['commitIndex', 'snapshotIndex', 'newSnapshotIndex'] as const;
 
 /** Steps that can lose data or keep a cluster from working: the rule that each breaks, and the values that show it. */
-const DANGERS = {
+const DANGEROUS_DEVIATIONS = {
   termFalls: ['termInEveryMessage', 'currentTerm', 'newTerm'],
   hidesTerm: ['staleRequestRule', 'messageTerm', 'currentTerm', 'answerTerm'],
   ignoresTerm: ['newerTermRule', ...TERMS],
@@ -64,7 +64,7 @@ const DANGERS = {
 } as const satisfies { readonly [kind: string]: readonly [RuleName, ...string[]] };
 
 /** Steps that differ from Raft's, and cost time at most. */
-const HARMLESS = {
+const HARMLESS_DEVIATIONS = {
   refusesNewTerm: ['logMatchingCheck', 'messageTerm', 'currentTerm', 'prevLogIndex', 'prevLogTerm', 'termThere'],
   refusesEntries: ['logMatchingCheck', 'prevLogIndex', 'prevLogTerm', 'termThere'],
   refusesVote: ['voteRule', 'votedFor', ...LAST_ENTRIES],
@@ -86,18 +86,18 @@ const HARMLESS = {
   neverGoesBack: ['rejectionRule', 'currentTerm', 'lastIndex'],
 } as const satisfies { readonly [kind: string]: readonly [RuleName, ...string[]] };
 
-export const KINDS = { ...DANGERS, ...HARMLESS };
-export type Danger = keyof typeof DANGERS;
-type Harmless = keyof typeof HARMLESS;
-export type Kind = Danger | Harmless;
-type ValueName = Exclude<(typeof KINDS)[Kind][number], RuleName>;
-export type Values = { readonly [N in ValueName | 'peer']?: number | null | undefined };
+export const RAFT_DEVIATION_KINDS = { ...DANGEROUS_DEVIATIONS, ...HARMLESS_DEVIATIONS };
+export type DangerousDeviationKind = keyof typeof DANGEROUS_DEVIATIONS;
+type HarmlessDeviationKind = keyof typeof HARMLESS_DEVIATIONS;
+export type RaftDeviationKind = DangerousDeviationKind | HarmlessDeviationKind;
+type ValueName = Exclude<(typeof RAFT_DEVIATION_KINDS)[RaftDeviationKind][number], RuleName>;
+export type DeviationValues = { readonly [N in ValueName | 'peer']?: number | null | undefined };
 
-export function isDanger(kind: Kind): kind is Danger {
-  return kind in DANGERS;
+export function isDangerousDeviation(kind: RaftDeviationKind): kind is DangerousDeviationKind {
+  return kind in DANGEROUS_DEVIATIONS;
 }
 
-export interface Place {
+export interface TraceLineLocation {
   readonly file: string;
   readonly line: number;
   /** Counts the lines of all files, in the order in which they are checked. */
@@ -107,17 +107,17 @@ export interface Place {
 }
 
 /** A step that Raft would not take. Indexes count from 1, and servers are their places in `names`, from 1. */
-export interface Difference {
-  readonly kind: Kind;
-  readonly place: Place;
+export interface RaftDeviation {
+  readonly kind: RaftDeviationKind;
+  readonly place: TraceLineLocation;
   readonly server: number;
-  readonly values: Values;
+  readonly values: DeviationValues;
   readonly own: Server;
   readonly raft: Server;
 }
 
 /** A place in somebody's code at which the logger is called. */
-export type Call =
+export type TraceLoggerCall =
   | `${'RequestVote' | 'PreVote' | 'AppendEntries' | 'InstallSnapshot'}${'Request' | 'Response'}`
   | 'Cluster'
   | 'Started'
@@ -126,43 +126,50 @@ export type Call =
   | 'WriteCompleted';
 
 /** Something is wrong with the trace, so that it says nothing about the Raft that wrote it. */
-export type Flaw =
-  | { readonly kind: 'missing' | 'unheard' | 'early' | 'otherAnswer' | 'noRequest'; readonly call: Call }
+export type TraceDefect =
+  | { readonly kind: 'missing' | 'unheard' | 'early' | 'otherAnswer' | 'noRequest'; readonly call: TraceLoggerCall }
   | { readonly kind: 'badMember' | 'unexplained' | 'silentServer' | 'stranger'; readonly name: string }
   | { readonly kind: 'notJson' | 'noSnapshot' | 'noSteps' };
 
-export type Mistake = Flaw & { readonly place: Place };
-export type Counted = Difference & { readonly count: number };
+export type LocatedTraceDefect = TraceDefect & { readonly place: TraceLineLocation };
+export type DeviationWithCount = RaftDeviation & { readonly count: number };
 
-export interface ClusterResult {
+export interface ClusterTraceResult {
   readonly name: string;
   readonly names: readonly string[];
-  readonly place: Place;
+  readonly place: TraceLineLocation;
   readonly lines: number;
   /** Lines of servers that had been stopped. */
   readonly outlived: number;
   /** What was added to the indexes of the trace, so that they count from 1. */
   readonly shift: number;
   /** Each kind once, at its first line. */
-  readonly dangers: readonly Counted[];
-  readonly harmless: readonly Counted[];
-  readonly mistakes: readonly Mistake[];
+  readonly dangers: readonly DeviationWithCount[];
+  readonly harmless: readonly DeviationWithCount[];
+  readonly mistakes: readonly LocatedTraceDefect[];
   /** False if a mistake, here or in another cluster of the file, leaves open whether its Raft is right. */
   readonly isJudged: boolean;
 }
 
-export function byPlace(one: { readonly place: Place }, other: { readonly place: Place }): number {
+export function compareByTraceLocation(
+  one: { readonly place: TraceLineLocation },
+  other: { readonly place: TraceLineLocation },
+): number {
   return one.place.nth - other.place.nth;
 }
 
 /** Each kind once, at its first line, with the count of all. */
-export function tally(counted: Map<Kind, Counted>, difference: Difference, count = 1): void {
+export function countDeviation(
+  counted: Map<RaftDeviationKind, DeviationWithCount>,
+  difference: RaftDeviation,
+  count = 1,
+): void {
   const known = counted.get(difference.kind);
-  const first = known !== undefined && byPlace(known, difference) <= 0 ? known : difference;
+  const first = known !== undefined && compareByTraceLocation(known, difference) <= 0 ? known : difference;
   counted.set(difference.kind, { ...first, count: count + (known?.count ?? 0) });
 }
 
 /** Clusters with a dangerous step come first, then those with a mistake in the trace. */
-export function byUrgency(one: ClusterResult, other: ClusterResult): number {
+export function compareResultsBySeverity(one: ClusterTraceResult, other: ClusterTraceResult): number {
   return Math.sign(other.dangers.length) - Math.sign(one.dangers.length) || other.mistakes.length - one.mistakes.length;
 }

@@ -3,57 +3,62 @@ import { NO_CONFIGURATION } from '../../../../raft/configuration.ts';
 import { createDurableState, restoreFromDisk } from '../../../../raft/server.ts';
 import { scenarioToSpec } from '../../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../../run/scenario/types.ts';
-import type { ClusterResult } from './findings.ts';
-import { checkTraces, type TraceSource } from './read-trace.ts';
-import { eventsOf, type Frame, type Played, Replay } from './replay.ts';
+import type { ClusterTraceResult } from './findings.ts';
+import { checkTraces, type TraceFileReader } from './read-trace.ts';
+import {
+  buildTraceReplayEvents,
+  type TraceLineWithState,
+  type TraceReplayEvent,
+  TraceReplaySimulation,
+} from './replay.ts';
 
 /** Of a long cluster, the picture has so many lines before the wanted one, and so many after it. */
-const AROUND = 10_000;
+const CONTEXT_LINES = 10_000;
 
 /** Reads the trace again for the lines around the `nth`, and makes a run of them. */
-export async function recordedRun(
-  sources: readonly TraceSource[],
-  cluster: ClusterResult,
+export async function buildRunFromTrace(
+  sources: readonly TraceFileReader[],
+  cluster: ClusterTraceResult,
   nth: number,
   scenario: Scenario,
 ) {
-  const frames: Frame[] = [];
-  const first = cluster.names.map((_, place): Replay['first'][number] => {
+  const frames: TraceLineWithState[] = [];
+  const first = cluster.names.map((_, place): TraceReplaySimulation['first'][number] => {
     return { server: restoreFromDisk(place + 1, createDurableState(NO_CONFIGURATION)), up: false };
   });
-  const end = Math.min(cluster.place.nth + cluster.lines, nth + AROUND);
+  const end = Math.min(cluster.place.nth + cluster.lines, nth + CONTEXT_LINES);
   await checkTraces(sources, (line, server) => {
     const { nth: here } = line.place;
     if (here < cluster.place.nth || here >= end) return here < end;
     const isOpening = frames.length === 0 && (line.type === 'Started' || line.type === 'WriteCompleted');
-    if (here < nth - AROUND || isOpening) first[server.id - 1] = { server, up: line.type !== 'Crashed' };
+    if (here < nth - CONTEXT_LINES || isOpening) first[server.id - 1] = { server, up: line.type !== 'Crashed' };
     else frames.push({ line, server });
     return true;
   });
   const marked = [nth, ...cluster.dangers.map(({ place }) => place.nth)];
-  const played = await eventsOf(frames, first, marked, sources[0]?.pause);
+  const played = await buildTraceReplayEvents(frames, first, marked, sources[0]?.pause);
   const timing = scenarioToSpec(scenario);
   const spec = {
     ...timing,
     configuration: first.find(({ up }) => up)?.server.baseConfiguration.voters ?? timing.configuration,
     recorded: {
-      open: (...parts) => Object.assign(new Replay(...parts), { played, first, timing }),
+      open: (...parts) => Object.assign(new TraceReplaySimulation(...parts), { played, first, timing }),
       hashAt: (step) => `#/diagnose/trace-${(played[step - 1]?.line ?? cluster).place.nth}`,
-      isWhole: cluster.isJudged && nth - AROUND <= cluster.place.nth,
+      isWhole: cluster.isJudged && nth - CONTEXT_LINES <= cluster.place.nth,
     },
   } satisfies ClusterSpec;
-  const isPart = nth - AROUND > cluster.place.nth || end < cluster.place.nth + cluster.lines;
+  const isPart = nth - CONTEXT_LINES > cluster.place.nth || end < cluster.place.nth + cluster.lines;
   const [from = 0, to = 0] = [frames[0]?.line.place.line, frames.at(-1)?.line.place.line];
   return { spec, played, part: isPart ? { from, to } : null };
 }
 
 /** The step in which the `nth` line is played. 0 if there is none. */
-export function stepOfLine(played: readonly Played[], nth: number): number {
+export function findStepOfTraceLine(played: readonly TraceReplayEvent[], nth: number): number {
   return played.findLastIndex(({ line, ends }) => line.place.nth === nth && ends?.doomed !== true) + 1;
 }
 
 /** What lets Raft take this step instead. Where no action causes the step, one that changes nothing. */
-export function actionFor(event: Played | undefined): ClusterAction {
+export function getRaftTakeoverAction(event: TraceReplayEvent | undefined): ClusterAction {
   if (event?.line.type === 'TimerFired' && !event.ends)
     return { do: 'fireTimer', server: event.server.id, timer: ELECTION_TIMER };
   if (event?.ends === undefined)

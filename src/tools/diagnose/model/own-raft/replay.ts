@@ -13,70 +13,86 @@ import { refsToFirstEvents, refToSendEvent } from '../../../../engine/simulation
 import { Simulation } from '../../../../engine/simulation/simulation.ts';
 import { StepKind } from '../../../../engine/simulation/simulation-core.ts';
 import { extractDurableState, restoreFromDisk, type Server } from '../../../../raft/server.ts';
-import { keyOf } from './answers.ts';
-import { isYes, type Line, type Rpc } from './lines.ts';
-import { LINES_AT_ONCE, type TraceSource } from './read-trace.ts';
-import { asMeant } from './steps.ts';
+import { getRpcMatchKey } from './handled-requests.ts';
+import { isPositiveResponse, type ParsedTraceLine, type RaftRpcMessage } from './line-parser.ts';
+import { TRACE_LINES_PER_SLICE, type TraceFileReader } from './read-trace.ts';
+import { normalizeResponseTerm } from './steps.ts';
 
 /** A line, and its server after it. */
-export interface Frame {
-  readonly line: Line;
+export interface TraceLineWithState {
+  readonly line: ParsedTraceLine;
   readonly server: Server;
 }
 
-type Flight = Record<'from' | 'to' | 'ordinal' | 'sentAtUs' | 'dueAtUs', number> & { message: Rpc; doomed: boolean };
+type MessageInFlight = Record<'from' | 'to' | 'ordinal' | 'sentAtUs' | 'dueAtUs', number> & {
+  message: RaftRpcMessage;
+  doomed: boolean;
+};
 
 /** An event of the run. If the message that `ends` in it is doomed, the event is its loss. */
-export interface Played extends Frame {
+export interface TraceReplayEvent extends TraceLineWithState {
   readonly atUs: number;
-  readonly sends: Flight[];
-  readonly ends?: Flight | undefined;
+  readonly sends: MessageInFlight[];
+  readonly ends?: MessageInFlight | undefined;
 }
 
 /** Requests that leave so soon after an event belong to it, and a message that never arrives is drawn for so long. */
-const SOON_US = 3_000;
+const SEND_WINDOW_US = 3_000;
 
 /** The events of the lines. Those with a `marked` place get one even if they change nothing. */
-export async function eventsOf(
-  frames: readonly Frame[],
-  first: Replay['first'],
+export async function buildTraceReplayEvents(
+  frames: readonly TraceLineWithState[],
+  first: TraceReplaySimulation['first'],
   marked: readonly number[],
-  pause: TraceSource['pause'],
-): Promise<Played[]> {
-  const played: Played[] = [];
-  const latest = new Map<number, Played>();
+  pause: TraceFileReader['pause'],
+): Promise<TraceReplayEvent[]> {
+  const played: TraceReplayEvent[] = [];
+  const latest = new Map<number, TraceReplayEvent>();
   const counts = new Map<string, number>();
-  const flying = new Map<string, Flight[]>();
+  const inFlight = new Map<string, MessageInFlight[]>();
   const startUs = frames[0]?.line.atUs ?? 0;
-  const add = (event: Played): Played => {
+  const add = (event: TraceReplayEvent): TraceReplayEvent => {
     played.push(event);
     latest.set(event.server.id, event);
     return event;
   };
-  const equalTo = (from: number, to: number, message: Rpc, request: Rpc | null): Flight[] => {
-    const key = `${from} ${to} ${keyOf(message)} ${isYes(message)} ${request && keyOf(request)}`;
-    return flying.get(key) ?? flying.set(key, []).get(key) ?? [];
+  const findMatchingFlights = (
+    from: number,
+    to: number,
+    message: RaftRpcMessage,
+    request: RaftRpcMessage | null,
+  ): MessageInFlight[] => {
+    const key = `${from} ${to} ${getRpcMatchKey(message)} ${isPositiveResponse(message)} ${request && getRpcMatchKey(request)}`;
+    return inFlight.get(key) ?? inFlight.set(key, []).get(key) ?? [];
   };
-  const send = (line: Line, from: number, to: number, message: Rpc, request: Rpc | null): void => {
+  const send = (
+    line: ParsedTraceLine,
+    from: number,
+    to: number,
+    message: RaftRpcMessage,
+    request: RaftRpcMessage | null,
+  ): void => {
     const atUs = line.atUs - startUs;
     // An answer may stand in the line of its request, and again in its own.
-    if (line.type === 'MessageSent' && request !== null && equalTo(from, to, message, request).length > 0) return;
+    if (line.type === 'MessageSent' && request !== null && findMatchingFlights(from, to, message, request).length > 0)
+      return;
     const last = latest.get(from);
     const server = last?.server ?? first[from - 1]?.server;
     if (server === undefined) return;
-    const isPart = last !== undefined && (request !== null || atUs - last.atUs < SOON_US);
+    const isPart = last !== undefined && (request !== null || atUs - last.atUs < SEND_WINDOW_US);
     const event = isPart ? last : add({ line: { ...line, type: 'MessageSent' }, server, atUs, sends: [] });
     const ordinal = (counts.get(`${from} ${to}`) ?? 0) + 1;
     counts.set(`${from} ${to}`, ordinal);
-    const times = { sentAtUs: event.atUs, dueAtUs: atUs + SOON_US };
-    const flight = { from, to, ordinal, ...times, message: asMeant(message, request), doomed: true };
+    const times = { sentAtUs: event.atUs, dueAtUs: atUs + SEND_WINDOW_US };
+    const flight = { from, to, ordinal, ...times, message: normalizeResponseTerm(message, request), doomed: true };
     event.sends.push(flight);
-    equalTo(from, to, message, request).push(flight);
+    findMatchingFlights(from, to, message, request).push(flight);
   };
   for await (const { line, server } of withPauses(frames, pause)) {
     const { type, peer, message, request, answer } = line;
     const atUs = line.atUs - startUs;
-    const equal = type === 'MessageReceived' && message !== null ? equalTo(peer, server.id, message, request) : null;
+    const equal =
+      type === 'MessageReceived' && message !== null ? findMatchingFlights(peer, server.id, message, request) : null;
     if (equal?.length === 0 && message !== null) send(line, peer, server.id, message, request);
     const ends = equal?.pop();
     if (ends !== undefined) Object.assign(ends, { doomed: false, dueAtUs: atUs });
@@ -92,7 +108,7 @@ export async function eventsOf(
 }
 
 /** What Raft says about its own step explains the traced one, as far as both did the same. */
-function isTrueOf(note: ClusterNote, { line, server }: Frame): boolean {
+function isConsistentWithTrace(note: ClusterNote, { line, server }: TraceLineWithState): boolean {
   if (note.type === 'RoleChanged') return note.to === server.role;
   if (note.type === 'TermChanged') return note.to === server.currentTerm;
   if (note.type === 'CommitDecided') return note.to === server.commitIndex;
@@ -103,34 +119,34 @@ function isTrueOf(note: ClusterNote, { line, server }: Frame): boolean {
   if (note.type === 'VoteDecided' && line.answer === null) return note.granted === (server.votedFor === line.peer);
   const agrees =
     'matched' in note ? note.matched : 'granted' in note ? note.granted : note.type === 'LeaderHeard' ? null : false;
-  if (line.answer !== null && agrees !== null) return agrees === isYes(line.answer);
+  if (line.answer !== null && agrees !== null) return agrees === isPositiveResponse(line.answer);
   // A trace does not tell what a leader plans to send.
   return !['BatchSent', 'NextIndexLowered', 'StaleRejectionIgnored', 'SnapshotSendingStarted'].includes(note.type);
 }
 
 /** A run that takes its steps from a trace. With the first action of a person, Raft takes over. */
-export class Replay extends Simulation<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder> {
-  played: readonly Played[] = [];
+export class TraceReplaySimulation extends Simulation<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder> {
+  played: readonly TraceReplayEvent[] = [];
   first: readonly { readonly server: Server; readonly up: boolean }[] = [];
   timing: Pick<ClusterSpec, 'electionTimeout' | 'heartbeatUs'> | null = null;
   /** No timer is set as long as the trace plays. */
-  private isRaft = this.timers.toTables().timerDraws.some((draws) => draws > 0);
+  private hasRaftTakenOver = this.timers.toTables().timerDraws.some((draws) => draws > 0);
 
   override start(): void {
     for (const { server, up } of this.first) {
-      this.become(createServerMember(server), server).up = up;
+      this.setServerState(createServerMember(server), server).up = up;
       if (up) this.emit(server.id, { type: 'Started' }, []);
     }
   }
 
   protected override nextItemAtUs(): number {
-    return this.isRaft ? super.nextItemAtUs() : (this.played[this.step]?.atUs ?? Infinity);
+    return this.hasRaftTakenOver ? super.nextItemAtUs() : (this.played[this.step]?.atUs ?? Infinity);
   }
 
   override advance(limitUs = Infinity): boolean {
     if (this.nextAtUs() > limitUs) return false;
-    if (!this.isRaft && this.nextAction() !== null) this.startTimers();
-    if (this.isRaft) return super.advance(limitUs);
+    if (!this.hasRaftTakenOver && this.nextAction() !== null) this.startTimers();
+    if (this.hasRaftTakenOver) return super.advance(limitUs);
     const event = this.played[this.step];
     if (event !== undefined) this.play(event);
     return event !== undefined;
@@ -138,7 +154,7 @@ export class Replay extends Simulation<ClusterMember, Disk, WireMessage, Cluster
 
   private startTimers(): void {
     this.nowUs = this.nextAtUs();
-    this.isRaft = true;
+    this.hasRaftTakenOver = true;
     if (this.timing === null) return;
     const { electionTimeout, heartbeatUs } = this.timing;
     for (const { address, state, up } of this.hosts) {
@@ -149,14 +165,14 @@ export class Replay extends Simulation<ClusterMember, Disk, WireMessage, Cluster
     }
   }
 
-  private become(member: ClusterMember, raft: Server) {
+  private setServerState(member: ClusterMember, raft: Server) {
     return Object.assign(this.replace(this.host(raft.id)), {
       state: { ...member, raft },
       disk: extractDurableState(raft),
     });
   }
 
-  private play(event: Played): void {
+  private play(event: TraceReplayEvent): void {
     const { line, server, atUs, ends } = event;
     const { id } = server;
     const [envelope] = this.queue.removeWhere(
@@ -171,13 +187,13 @@ export class Replay extends Simulation<ClusterMember, Disk, WireMessage, Cluster
       this.emit(id, { type: 'MessageReceived', envelope, byHand: false }, [refToSendEvent(envelope)]);
     }
     if (line.type === 'Crashed' || line.type === 'Started') {
-      const host = this.become(
+      const host = this.setServerState(
         createServerMember(server),
         line.type === 'Started' ? server : restoreFromDisk(id, server),
       );
       [host.up, host.life] = [line.type === 'Started', host.life + Number(line.type === 'Started')];
       this.emit(id, host.up ? { type: 'Restarted' } : { type: 'Crashed', lostWrites: 0 }, []);
-    } else if (line.type !== 'MessageSent') this.become(this.explained(event), server);
+    } else if (line.type !== 'MessageSent') this.setServerState(this.emitExplanations(event), server);
     for (const flight of event.sends) {
       const roadUs = (flight.dueAtUs - atUs) * (flight.doomed ? 2 : 1);
       const sent = { sentStep: this.step, sentI: this.explaining ? this.events.length : -1, held: false };
@@ -187,19 +203,20 @@ export class Replay extends Simulation<ClusterMember, Disk, WireMessage, Cluster
   }
 
   /** Lets Raft take the step on trial, for its events. */
-  private explained(event: Played): ClusterMember {
+  private emitExplanations(event: TraceReplayEvent): ClusterMember {
     const { line, server, ends } = event;
     const { state: before } = this.host(server.id);
     const fired =
       line.type === 'TimerFired' ? ({ type: line.type, timer: ELECTION_TIMER, byHand: false } as const) : null;
     if (fired !== null) this.emit(server.id, fired, []);
-    const told = fired ?? (ends === undefined ? { type: 'Started' as const } : { type: 'Received' as const, ...ends });
-    const input = { ...told, localUs: this.nowUs, step: this.step };
+    const trigger =
+      fired ?? (ends === undefined ? { type: 'Started' as const } : { type: 'Received' as const, ...ends });
+    const input = { ...trigger, localUs: this.nowUs, step: this.step };
     const { state, effects } = this.protocol.step(before, input, this.explaining, {
       preVote: server.role === 'pre-candidate',
     });
     for (const effect of effects)
-      if (effect.type === 'Note' && isTrueOf(effect.note, event))
+      if (effect.type === 'Note' && isConsistentWithTrace(effect.note, event))
         this.emit(server.id, effect.note, refsToFirstEvents(effect.causes));
     const { log } = before.kind === 'server' ? before.raft : server;
     const count = server.role === 'leader' ? server.log.lastIndex - log.lastIndex : 0;
@@ -214,9 +231,12 @@ export class Replay extends Simulation<ClusterMember, Disk, WireMessage, Cluster
   }
 }
 
-async function* withPauses(frames: readonly Frame[], pause: TraceSource['pause']): AsyncIterable<Frame> {
+async function* withPauses(
+  frames: readonly TraceLineWithState[],
+  pause: TraceFileReader['pause'],
+): AsyncIterable<TraceLineWithState> {
   for (const [nth, frame] of frames.entries()) {
-    if (nth % LINES_AT_ONCE === 0) await pause?.();
+    if (nth % TRACE_LINES_PER_SLICE === 0) await pause?.();
     yield frame;
   }
 }

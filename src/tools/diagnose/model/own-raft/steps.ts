@@ -13,14 +13,20 @@ import {
 } from '../../../../raft/server.ts';
 import { step } from '../../../../raft/step.ts';
 import { DEFAULT_SWITCHES } from '../../../../raft/switches.ts';
-import type { Values } from './findings.ts';
-import { isYes, type Line, NO_DATA, type Rpc, type ToldState } from './lines.ts';
+import type { DeviationValues } from './findings.ts';
+import {
+  EMPTY_SNAPSHOT_DATA,
+  isPositiveResponse,
+  type ParsedTraceLine,
+  type RaftRpcMessage,
+  type TracedServerState,
+} from './line-parser.ts';
 
 /**
  * What the messages so far allow a server to do. Raft does it at once. An implementation may leave it to another thread,
  * and then it shows in some later line.
  */
-export interface Rights {
+export interface ServerEntitlements {
   /** The term of the votes and acknowledgements. */
   readonly term: number;
   readonly votes: readonly number[];
@@ -33,46 +39,50 @@ export interface Rights {
 }
 
 const NEW_TERM = { votes: [], preVotes: [], confirmed: [], mayLead: false };
-export const NO_RIGHTS: Rights = { term: 0, ...NEW_TERM, mayCommit: 0, offered: [] };
-const KEPT_OFFERS = 64;
+export const NO_ENTITLEMENTS: ServerEntitlements = { term: 0, ...NEW_TERM, mayCommit: 0, offered: [] };
+const MAX_SNAPSHOT_OFFERS = 64;
 
 /** A line with the server before it, after it, and as Raft leaves it. */
-export interface Step {
-  readonly line: Line;
-  readonly message: Rpc | null;
+export interface TraceStepComparison {
+  readonly line: ParsedTraceLine;
+  readonly message: RaftRpcMessage | null;
   readonly before: Server;
   readonly own: Server;
   readonly raft: Server;
   readonly raftAnswer: Message | null;
   /** The rights before the line, and after it. */
-  readonly had: Rights;
-  readonly rights: Rights;
+  readonly had: ServerEntitlements;
+  readonly rights: ServerEntitlements;
 }
 
 /** Without an election timeout, Raft grants every pre-vote that the logs allow: a trace does not tell the timeout. */
-const PLAIN = { ...DEFAULT_SWITCHES, electionTimeoutUs: 0, explain: false };
-const WITH_PRE_VOTE = { ...PLAIN, preVote: true };
+const BASE_CONFIG = { ...DEFAULT_SWITCHES, electionTimeoutUs: 0, explain: false };
+const PRE_VOTE_CONFIG = { ...BASE_CONFIG, preVote: true };
 
 /** The server as a line tells it. `snapshots` has the configuration at the end of each snapshot of the cluster. */
-export function toldServer(before: Server, told: ToldState, snapshots: Map<number, Configuration>): MutableFollower {
-  const { log, changedFrom } = told;
+export function buildServerFromTrace(
+  before: Server,
+  traced: TracedServerState,
+  snapshots: Map<number, Configuration>,
+): MutableFollower {
+  const { log, changedFrom } = traced;
   const server = new MutableFollower(before);
-  server.currentTerm = told.currentTerm;
-  server.votedFor = told.votedFor;
+  server.currentTerm = traced.currentTerm;
+  server.votedFor = traced.votedFor;
   server.log = log;
   server.durableIndex = log.lastIndex;
-  server.commitIndex = Math.max(told.commitIndex, log.baseIndex);
+  server.commitIndex = Math.max(traced.commitIndex, log.baseIndex);
   server.lastApplied = Math.min(server.commitIndex, log.lastIndex);
   const { baseIndex: lastIndex, baseTerm: lastTerm } = log;
   if (lastIndex !== before.log.baseIndex) {
     const upTo = Math.min(lastIndex, before.log.lastIndex);
     const configuration =
-      told.snapshotConfiguration ??
+      traced.snapshotConfiguration ??
       snapshots.get(lastIndex) ??
       latestConfiguration(before.log, upTo, before.baseConfiguration).configuration;
     snapshots.set(lastIndex, configuration);
     server.baseConfiguration = configuration;
-    server.snapshot = lastIndex === 0 ? null : { lastIndex, lastTerm, configuration, data: NO_DATA };
+    server.snapshot = lastIndex === 0 ? null : { lastIndex, lastTerm, configuration, data: EMPTY_SNAPSHOT_DATA };
   }
   let isOther = lastIndex !== before.log.baseIndex || changedFrom <= before.configurationIndex;
   for (let index = Math.max(changedFrom, lastIndex); index <= log.lastIndex; index++)
@@ -85,7 +95,11 @@ export function toldServer(before: Server, told: ToldState, snapshots: Map<numbe
   return server;
 }
 
-export function inRole(server: Server, role: Server['role'], { votes, preVotes, confirmed }: Rights): Server {
+export function withServerRole(
+  server: Server,
+  role: Server['role'],
+  { votes, preVotes, confirmed }: ServerEntitlements,
+): Server {
   const follower = new MutableFollower(server);
   if (role === 'follower') return follower;
   if (role === 'candidate')
@@ -99,17 +113,27 @@ export function inRole(server: Server, role: Server['role'], { votes, preVotes, 
 }
 
 /** A yes holds for the term in which it was asked for, whichever term the answer names. */
-export function asMeant(answer: Rpc, request: Rpc | null): Rpc {
-  return request !== null && isYes(answer) && answer.term !== request.term ? { ...answer, term: request.term } : answer;
+export function normalizeResponseTerm(answer: RaftRpcMessage, request: RaftRpcMessage | null): RaftRpcMessage {
+  return request !== null && isPositiveResponse(answer) && answer.term !== request.term
+    ? { ...answer, term: request.term }
+    : answer;
 }
 
 /** The highest index that a majority stores, as far as the server has been told. */
-export function majorityHas(server: Server, { confirmed }: Rights, ownIndex = server.log.lastIndex): number {
+export function getConfirmedMajorityIndex(
+  server: Server,
+  { confirmed }: ServerEntitlements,
+  ownIndex = server.log.lastIndex,
+): number {
   return quorumIndex(server.configuration, (id) => (id === server.id ? ownIndex : (confirmed[id] ?? 0)));
 }
 
-export function withAnswer(rights: Rights, from: number, answer: Rpc | null): Rights {
-  if (answer === null || !isYes(answer) || answer.term < rights.term) return rights;
+export function addResponseToEntitlements(
+  rights: ServerEntitlements,
+  from: number,
+  answer: RaftRpcMessage | null,
+): ServerEntitlements {
+  if (answer === null || !isPositiveResponse(answer) || answer.term < rights.term) return rights;
   if (answer.type === 'PreVoteResponse') return { ...rights, preVotes: union(rights.preVotes, [from]) };
   if (answer.term > rights.term) return rights;
   if (!('matchIndex' in answer)) return { ...rights, votes: union(rights.votes, [from]) };
@@ -120,17 +144,17 @@ export function withAnswer(rights: Rights, from: number, answer: Rpc | null): Ri
 }
 
 /** What follows from the votes and acknowledgements, for a server with this log and this configuration. */
-export function concluded(rights: Rights, server: Server): Rights {
+export function deriveEntitlements(rights: ServerEntitlements, server: Server): ServerEntitlements {
   // The only voter needs no election.
   const mayLead =
     rights.mayLead || isQuorum(server.configuration, rights.votes.length > 0 ? rights.votes : [server.id]);
-  const index = mayLead ? majorityHas(server, rights) : 0;
+  const index = mayLead ? getConfirmedMajorityIndex(server, rights) : 0;
   const mayCommit = Math.max(rights.mayCommit, server.log.termAt(index) === rights.term ? index : 0);
   return mayLead === rights.mayLead && mayCommit === rights.mayCommit ? rights : { ...rights, mayLead, mayCommit };
 }
 
 /** What a server has done without a line before it handles a request: a snapshot installed, or own entries appended. */
-function caughtUp(before: Server, { log }: Server, { offered, mayLead, term }: Rights): Server {
+function applyUnloggedChanges(before: Server, { log }: Server, { offered, mayLead, term }: ServerEntitlements): Server {
   const server = cloneServer(before);
   if (offered.some(({ lastIndex, lastTerm }) => lastIndex === log.baseIndex && lastTerm === log.baseTerm))
     server.log = server.log.coveredBy(log.baseIndex, log.baseTerm);
@@ -141,43 +165,61 @@ function caughtUp(before: Server, { log }: Server, { offered, mayLead, term }: R
   }
 }
 
-function rightsAfter(taken: Omit<Step, 'own' | 'raftAnswer' | 'rights'>, told: Server, role: Server['role']): Rights {
+function entitlementsAfter(
+  taken: Omit<TraceStepComparison, 'own' | 'raftAnswer' | 'rights'>,
+  traced: Server,
+  role: Server['role'],
+): ServerEntitlements {
   const { line, message, before, raft, had } = taken;
-  let rights = concluded(withAnswer(had, line.peer, message), before);
+  let rights = deriveEntitlements(addResponseToEntitlements(had, line.peer, message), before);
   if (message !== null && 'leaderId' in message && message.term >= before.currentTerm) {
-    const offered = 'lastTerm' in message ? [...had.offered.slice(-KEPT_OFFERS), message] : had.offered;
+    const offered = 'lastTerm' in message ? [...had.offered.slice(-MAX_SNAPSHOT_OFFERS), message] : had.offered;
     rights = { ...rights, offered, mayCommit: Math.max(rights.mayCommit, raft.commitIndex) };
   }
-  if (told.currentTerm !== rights.term) {
-    rights = { ...rights, ...NEW_TERM, term: told.currentTerm, votes: told.votedFor === told.id ? [told.id] : [] };
-    rights = concluded(withAnswer(rights, line.peer, message?.type === 'PreVoteResponse' ? null : message), before);
+  if (traced.currentTerm !== rights.term) {
+    rights = {
+      ...rights,
+      ...NEW_TERM,
+      term: traced.currentTerm,
+      votes: traced.votedFor === traced.id ? [traced.id] : [],
+    };
+    rights = deriveEntitlements(
+      addResponseToEntitlements(rights, line.peer, message?.type === 'PreVoteResponse' ? null : message),
+      before,
+    );
   }
-  if (role === 'pre-candidate') rights = { ...rights, preVotes: union(rights.preVotes, [told.id]) };
-  return concluded(rights, told);
+  if (role === 'pre-candidate') rights = { ...rights, preVotes: union(rights.preVotes, [traced.id]) };
+  return deriveEntitlements(rights, traced);
 }
 
 /** Gives the engine's `step` what the line tells. */
-export function stepOf(line: Line, last: Server, told: MutableFollower, toldRole: Server['role'], had: Rights): Step {
-  const message = line.message && asMeant(line.message, line.request);
-  const before = message?.type === 'AppendEntriesRequest' ? caughtUp(last, told, had) : last;
-  const isSameTerm = told.currentTerm === before.currentTerm;
+export function replayTraceLine(
+  line: ParsedTraceLine,
+  last: Server,
+  traced: MutableFollower,
+  tracedRole: Server['role'],
+  had: ServerEntitlements,
+): TraceStepComparison {
+  const message = line.message && normalizeResponseTerm(line.message, line.request);
+  const before = message?.type === 'AppendEntriesRequest' ? applyUnloggedChanges(last, traced, had) : last;
+  const isSameTerm = traced.currentTerm === before.currentTerm;
   // Some call themselves candidates as soon as they have the pre-votes.
-  const role = before.role === 'pre-candidate' && toldRole === 'candidate' && isSameTerm ? before.role : toldRole;
+  const role = before.role === 'pre-candidate' && tracedRole === 'candidate' && isSameTerm ? before.role : tracedRole;
   const timesOut = line.type === 'TimerFired' && !(role === 'leader' && isSameTerm);
   const input: Input =
     message === null
       ? { type: timesOut ? 'ElectionTimerFired' : 'StateGiven', localUs: 0 }
       : { type: 'MessageReceived', from: line.peer, message, localUs: 0 };
-  const config = role === 'pre-candidate' ? WITH_PRE_VOTE : PLAIN;
+  const config = role === 'pre-candidate' ? PRE_VOTE_CONFIG : BASE_CONFIG;
   const { server: raft, effects } = step(timesOut ? new MutableFollower(before) : before, input, config);
   const sent = effects.filter((effect) => effect.type === 'Send').find((one) => one.message.type.endsWith('Response'));
-  const rights = rightsAfter({ line, message, before, raft, had }, told, role);
-  told.leaderId = raft.leaderId === told.id ? null : raft.leaderId;
-  const own = inRole(told, role, rights);
+  const rights = entitlementsAfter({ line, message, before, raft, had }, traced, role);
+  traced.leaderId = raft.leaderId === traced.id ? null : raft.leaderId;
+  const own = withServerRole(traced, role, rights);
   return { line, message, before, own, raft, raftAnswer: sent?.message ?? null, had, rights };
 }
 
-export function isSameEntry(one: Entry | undefined, other: Entry | undefined): boolean {
+export function areLogEntriesEqual(one: Entry | undefined, other: Entry | undefined): boolean {
   if (one === undefined || other === undefined) return one === other;
   return (
     one.term === other.term &&
@@ -186,16 +228,16 @@ export function isSameEntry(one: Entry | undefined, other: Entry | undefined): b
 }
 
 /** The first index from `from` on at which two logs differ, outside of their snapshots. Infinity if there is none. */
-export function differsAt(one: Log, other: Log, from = 1): number {
+export function findFirstLogDifference(one: Log, other: Log, from = 1): number {
   const last = one === other ? 0 : Math.max(one.lastIndex, other.lastIndex);
   for (let index = Math.max(from, one.baseIndex + 1, other.baseIndex + 1); index <= last; index++) {
-    if (!isSameEntry(one.entryAt(index), other.entryAt(index))) return index;
+    if (!areLogEntriesEqual(one.entryAt(index), other.entryAt(index))) return index;
   }
   return Infinity;
 }
 
 /** All values that a rule may have compared in this step. */
-export function valuesOf({ line, message, before, own, rights }: Step): Values {
+export function collectDeviationValues({ line, message, before, own, rights }: TraceStepComparison): DeviationValues {
   const append = message?.type === 'AppendEntriesRequest' ? message : null;
   const candidate = message !== null && 'candidateId' in message ? message : null;
   return {
@@ -221,7 +263,7 @@ export function valuesOf({ line, message, before, own, rights }: Step): Values {
     commitIndex: before.commitIndex,
     newCommitIndex: own.commitIndex,
     mayCommit: Math.max(rights.mayCommit, before.commitIndex),
-    majorityHas: majorityHas(own, rights),
+    majorityHas: getConfirmedMajorityIndex(own, rights),
     snapshotIndex: before.log.baseIndex,
     newSnapshotIndex: own.log.baseIndex,
     snapshotTerm: own.log.baseTerm,

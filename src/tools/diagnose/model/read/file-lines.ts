@@ -1,18 +1,18 @@
 import { Gunzip } from 'fflate';
 
 /** A file that is being read, part by part, so that a large one needs no memory. */
-export interface OpenFile {
+export interface ByteSink {
   push(bytes: Uint8Array): void;
   end(): void;
 }
 
 /** An archive of tar consists of blocks of this size: one that describes a file, then its content. */
-const BLOCK = 512;
-const MAGIC = 'ustar';
-const MAGIC_AT = 257;
-const [SIZE_AT, SIZE_END, TYPE_AT] = [124, 136, 156];
+const TAR_BLOCK_SIZE = 512;
+const TAR_MAGIC = 'ustar';
+const TAR_MAGIC_OFFSET = 257;
+const [SIZE_OFFSET, SIZE_END, TYPE_OFFSET] = [124, 136, 156];
 /** macOS puts beside each file another one about it, whose name begins so. */
-const ABOUT_ANOTHER = '._';
+const APPLE_DOUBLE_PREFIX = '._';
 
 /** Archives nested deeper than this are read as text, because a gzip file can contain itself. */
 const MAX_NESTING = 4;
@@ -21,27 +21,31 @@ const MAX_NESTING = 4;
  * Opens a file with `open`. If it turns out to be a tar archive, opens each member instead. Members may be gzipped or
  * archives themselves. `onDamaged` is called for a gzipped member that could be read only in part.
  */
-export function openUnpacked(
+export function openFileOrTarArchive(
   name: string,
-  open: (name: string) => OpenFile,
+  open: (name: string) => ByteSink,
   onDamaged?: (name: string) => void,
   depth = 0,
-): OpenFile {
+): ByteSink {
   if (depth > MAX_NESTING) return open(name);
-  const openNested = (inner: string): OpenFile => openUnpacked(inner, open, onDamaged, depth + 1);
+  const openNested = (inner: string): ByteSink => openFileOrTarArchive(inner, open, onDamaged, depth + 1);
   let first: Uint8Array = new Uint8Array(0);
-  let file: OpenFile | null = null;
-  const start = (): OpenFile => {
+  let file: ByteSink | null = null;
+  const start = (): ByteSink => {
     if (first[0] === 0x1f && first[1] === 0x8b) file = gunzipInto(openNested(name), () => onDamaged?.(name));
-    else file = textAt(first, MAGIC_AT, MAGIC_AT + MAGIC.length) === MAGIC ? new Archive(openNested) : open(name);
+    else
+      file =
+        readCString(first, TAR_MAGIC_OFFSET, TAR_MAGIC_OFFSET + TAR_MAGIC.length) === TAR_MAGIC
+          ? new TarExtractor(openNested)
+          : open(name);
     file.push(first);
     return file;
   };
   return {
     push: (bytes) => {
       if (file !== null) return file.push(bytes);
-      first = joined(first, bytes);
-      if (first.length >= BLOCK) start();
+      first = concatBytes(first, bytes);
+      if (first.length >= TAR_BLOCK_SIZE) start();
     },
     end: () => (file ?? start()).end(),
   };
@@ -51,7 +55,7 @@ export function openUnpacked(
 const GUNZIP_CHUNK_BYTES = 16_384;
 
 /** Decompresses synchronously, which the platform's streams cannot. Keeps what was decoded before any damage. */
-function gunzipInto(target: OpenFile, onDamaged: () => void): OpenFile {
+function gunzipInto(target: ByteSink, onDamaged: () => void): ByteSink {
   const output: Uint8Array[] = [];
   const gunzip = new Gunzip((bytes) => output.push(bytes));
   let isDamaged = false;
@@ -76,21 +80,21 @@ function gunzipInto(target: OpenFile, onDamaged: () => void): OpenFile {
   };
 }
 
-class Archive implements OpenFile {
-  private readonly open: (name: string) => OpenFile;
+class TarExtractor implements ByteSink {
+  private readonly open: (name: string) => ByteSink;
   /** The beginning of a description whose end has not come yet. */
   private header: Uint8Array = new Uint8Array(0);
-  private file: OpenFile | null = null;
+  private file: ByteSink | null = null;
   /** How much is still to come of the content, and of what fills up its last block. */
-  private content = 0;
-  private filling = 0;
+  private remainingContent = 0;
+  private remainingPadding = 0;
 
-  constructor(open: (name: string) => OpenFile) {
+  constructor(open: (name: string) => ByteSink) {
     this.open = open;
   }
 
   push(bytes: Uint8Array): void {
-    for (let rest = bytes; rest.length > 0; ) rest = rest.subarray(this.take(rest));
+    for (let rest = bytes; rest.length > 0; ) rest = rest.subarray(this.consume(rest));
   }
 
   end(): void {
@@ -99,33 +103,34 @@ class Archive implements OpenFile {
   }
 
   /** Takes what belongs together from the beginning of the bytes, and returns how much that was. */
-  private take(bytes: Uint8Array): number {
-    if (this.content > 0) {
-      const part = bytes.subarray(0, this.content);
+  private consume(bytes: Uint8Array): number {
+    if (this.remainingContent > 0) {
+      const part = bytes.subarray(0, this.remainingContent);
       this.file?.push(part);
-      this.content -= part.length;
-      if (this.content === 0) this.end();
+      this.remainingContent -= part.length;
+      if (this.remainingContent === 0) this.end();
       return part.length;
     }
-    if (this.filling > 0) {
-      const length = Math.min(this.filling, bytes.length);
-      this.filling -= length;
+    if (this.remainingPadding > 0) {
+      const length = Math.min(this.remainingPadding, bytes.length);
+      this.remainingPadding -= length;
       return length;
     }
-    const part = bytes.subarray(0, BLOCK - this.header.length);
-    this.header = joined(this.header, part);
-    if (this.header.length === BLOCK) this.describe(this.header);
+    const part = bytes.subarray(0, TAR_BLOCK_SIZE - this.header.length);
+    this.header = concatBytes(this.header, part);
+    if (this.header.length === TAR_BLOCK_SIZE) this.parseHeader(this.header);
     return part.length;
   }
 
-  private describe(header: Uint8Array): void {
+  private parseHeader(header: Uint8Array): void {
     this.header = new Uint8Array(0);
-    this.content = Number.parseInt(textAt(header, SIZE_AT, SIZE_END), 8) || 0;
-    this.filling = (BLOCK - (this.content % BLOCK)) % BLOCK;
-    const name = shortName(textAt(header, 0, 100));
+    this.remainingContent = Number.parseInt(readCString(header, SIZE_OFFSET, SIZE_END), 8) || 0;
+    this.remainingPadding = (TAR_BLOCK_SIZE - (this.remainingContent % TAR_BLOCK_SIZE)) % TAR_BLOCK_SIZE;
+    const name = getShortLogFileName(readCString(header, 0, 100));
     // Folders, links and long names have other types.
-    const isFile = ['0', ''].includes(textAt(header, TYPE_AT, TYPE_AT + 1)) && !name.startsWith(ABOUT_ANOTHER);
-    if (isFile && this.content > 0) this.file = this.open(name);
+    const isFile =
+      ['0', ''].includes(readCString(header, TYPE_OFFSET, TYPE_OFFSET + 1)) && !name.startsWith(APPLE_DOUBLE_PREFIX);
+    if (isFile && this.remainingContent > 0) this.file = this.open(name);
   }
 }
 
@@ -133,7 +138,7 @@ class Archive implements OpenFile {
 const CONTROL_CHARACTERS = /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
 
 /** A path without its folders. Kubernetes only numbers its files, so there the pod and the container stay. */
-export function shortName(path: string): string {
+export function getShortLogFileName(path: string): string {
   return path
     .split(/[\\/]/)
     .slice(/_[\w-]+.[\w-]+[\\/]\d+\.log[\w.-]*$/.test(path) ? -3 : -1)
@@ -142,12 +147,12 @@ export function shortName(path: string): string {
 }
 
 /** Text ends with a zero. */
-function textAt(bytes: Uint8Array, from: number, to: number): string {
+function readCString(bytes: Uint8Array, from: number, to: number): string {
   const [text = ''] = new TextDecoder().decode(bytes.subarray(from, to)).split('\0');
   return text.trim();
 }
 
-function joined(one: Uint8Array, other: Uint8Array): Uint8Array {
+function concatBytes(one: Uint8Array, other: Uint8Array): Uint8Array {
   const all = new Uint8Array(one.length + other.length);
   all.set(one);
   all.set(other, one.length);
@@ -155,11 +160,11 @@ function joined(one: Uint8Array, other: Uint8Array): Uint8Array {
 }
 
 /** The longest line that is kept. Whatever follows in the same line is dropped; no server writes lines like that. */
-const LONGEST = 4_000_000;
+const MAX_LINE_LENGTH = 4_000_000;
 
 /** Cuts the bytes of a file into lines, in whatever encoding and with whatever line ends it was saved. */
-export class LineReader {
-  private readonly tell: (line: string, isOpen: boolean) => void;
+export class LineSplitter {
+  private readonly onLine: (line: string, isUnterminated: boolean) => void;
   private decoder: TextDecoder | null = null;
   /** The first bytes, as long as they are too few to tell the encoding. */
   private first: Uint8Array = new Uint8Array(0);
@@ -168,51 +173,51 @@ export class LineReader {
   private partsLength = 0;
 
   /** `isOpen`: the last line has no end, so perhaps it was cut off. */
-  constructor(tell: (line: string, isOpen: boolean) => void) {
-    this.tell = tell;
+  constructor(onLine: (line: string, isUnterminated: boolean) => void) {
+    this.onLine = onLine;
   }
 
   push(bytes: Uint8Array): void {
-    if (this.decoder !== null) return this.take(this.decoder.decode(bytes, { stream: true }));
-    this.first = joined(this.first, bytes);
+    if (this.decoder !== null) return this.consume(this.decoder.decode(bytes, { stream: true }));
+    this.first = concatBytes(this.first, bytes);
     if (this.first.length >= 2) this.start();
   }
 
   end(): void {
     const decoder = this.decoder ?? this.start();
-    this.take(decoder.decode());
-    if (this.partsLength > 0) this.tellLine('', true);
+    this.consume(decoder.decode());
+    if (this.partsLength > 0) this.emitLine('', true);
   }
 
   private start(): TextDecoder {
-    const decoder = new TextDecoder(encodingOf(this.first));
+    const decoder = new TextDecoder(detectEncoding(this.first));
     this.decoder = decoder;
-    this.take(decoder.decode(this.first, { stream: true }));
+    this.consume(decoder.decode(this.first, { stream: true }));
     return decoder;
   }
 
-  private take(raw: string): void {
+  private consume(raw: string): void {
     const text = raw.includes('\r') ? raw.replace(/\r(?=[^\r\n])/g, '\n') : raw;
     let from = 0;
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', from)) {
-      this.tellLine(text.slice(from, end));
+      this.emitLine(text.slice(from, end));
       from = end + 1;
     }
     if (from === text.length) return;
-    if (this.partsLength < LONGEST) this.parts.push(from === 0 ? text : text.slice(from));
+    if (this.partsLength < MAX_LINE_LENGTH) this.parts.push(from === 0 ? text : text.slice(from));
     this.partsLength += text.length - from;
   }
 
-  private tellLine(last: string, isOpen = false): void {
+  private emitLine(last: string, isUnterminated = false): void {
     const line = this.partsLength === 0 ? last : this.parts.join('') + last;
     this.parts = [];
     this.partsLength = 0;
-    this.tell(line.endsWith('\r') ? line.slice(0, -1) : line, isOpen);
+    this.onLine(line.endsWith('\r') ? line.slice(0, -1) : line, isUnterminated);
   }
 }
 
 /** Windows saves the output of commands as UTF-16. The first character of a log is a Latin one. */
-function encodingOf([first, second]: Uint8Array): string {
+function detectEncoding([first, second]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
   return 'utf-8';

@@ -1,4 +1,4 @@
-import { kept, type ServerKey, type ServerNames } from '../recording.ts';
+import { getOrCreate, type LoggedServerIdentity, type ServerKey } from '../recording.ts';
 
 interface KnownServer {
   name: string | null;
@@ -8,10 +8,10 @@ interface KnownServer {
 }
 
 /** An id that says nothing to people: a UUID, or the hexadecimal hash of etcd. */
-const OPAQUE = /^[0-9a-f]{12,16}$|^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+const OPAQUE_ID = /^[0-9a-f]{12,16}$|^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /** Who is who: logs name a server by its id in one line, by its address in the next, and by its name in a third. */
-export class Names {
+export class ServerNameResolver {
   private readonly known = new Map<ServerKey, KnownServer>();
   private readonly idByAddress = new Map<string, string>();
   private readonly nameByAddress = new Map<string, string>();
@@ -20,48 +20,48 @@ export class Names {
   private readonly origins = new Map<string, string | null>();
 
   /** A line tells that this id has this name or address. A new member may take over the address of a removed one. */
-  know(id: string, is: { readonly name?: string; readonly address?: string }): void {
+  registerId(id: string, details: { readonly name?: string; readonly address?: string }): void {
     const server = this.entry(id);
-    if (is.name !== undefined && is.name !== '') server.name = is.name;
-    if (is.address === undefined || is.address === '') return;
-    const address = bare(is.address);
+    if (details.name !== undefined && details.name !== '') server.name = details.name;
+    if (details.address === undefined || details.address === '') return;
+    const address = stripUrl(details.address);
     server.addresses.add(address);
     if (address !== id) this.idByAddress.set(address, id);
   }
 
   /** A line tells the name of the server at this address, but not its id. */
-  knowPlace(address: string, name: string): void {
-    this.nameByAddress.set(bare(address), name);
-    this.addressByName.set(name, bare(address));
+  registerAddress(address: string, name: string): void {
+    this.nameByAddress.set(stripUrl(address), name);
+    this.addressByName.set(name, stripUrl(address));
   }
 
   /** The log of this server comes from this machine, pod or file. `logs`: a single file may be called anything. */
-  knowOrigin(server: string, origin: string, logs: number): void {
+  registerOrigin(server: string, origin: string, logs: number): void {
     const isName = logs > 1 || /^[a-z][\w.-]*\d$/i.test(origin);
     if (isName)
       this.origins.set(origin, this.origins.has(origin) && this.origins.get(origin) !== server ? null : server);
   }
 
   /** The server whose log does not say who wrote it: its machine, pod or file is usually called after it. */
-  at(origin: string): string {
-    const words = (text: string): string => ` ${text.replace(/[\W_]+/g, ' ')} `;
-    const isIn = (name: string): boolean => !origin.includes(' ') && words(origin).includes(words(name));
+  guessServerFromOrigin(origin: string): string {
+    const toWords = (text: string): string => ` ${text.replace(/[\W_]+/g, ' ')} `;
+    const isIn = (name: string): boolean => !origin.includes(' ') && toWords(origin).includes(toWords(name));
     const server =
-      this.origins.get(origin) ?? [...this.known].find(([key, one]) => isIn(one.name ?? this.labelOf(key, one)))?.[0];
+      this.origins.get(origin) ?? [...this.known].find(([key, one]) => isIn(one.name ?? this.getLabel(key, one)))?.[0];
     return server ?? origin;
   }
 
   /** The key of the server that a line calls by its id, its address or its name. */
-  keyOf(written: string): ServerKey {
+  resolveKey(written: string): ServerKey {
     const isKnown = this.idByAddress.has(written) || this.known.has(written);
-    const place = isKnown ? written : (this.addressByName.get(written) ?? this.origins.get(written) ?? written);
-    const key = this.idByAddress.get(place) ?? place;
+    const idOrAddress = isKnown ? written : (this.addressByName.get(written) ?? this.origins.get(written) ?? written);
+    const key = this.idByAddress.get(idOrAddress) ?? idOrAddress;
     this.entry(key);
     return key;
   }
 
   /** A log of the server goes from this time to that one; null if it tells no times. */
-  logs(key: ServerKey, span: { readonly fromUs: number; readonly toUs: number } | null): void {
+  registerLog(key: ServerKey, span: { readonly fromUs: number; readonly toUs: number } | null): void {
     const server = this.entry(key);
     server.hasLog = true;
     if (span === null) return;
@@ -70,33 +70,33 @@ export class Names {
   }
 
   /** By label. */
-  list(): ServerNames[] {
+  list(): LoggedServerIdentity[] {
     const servers = [...this.known].filter(([key]) => !this.idByAddress.has(key));
-    const named = servers.map(([key, server]) => ({ key, ...server, label: this.labelOf(key, server) }));
-    const times = new Map<string, number>();
-    for (const { label } of named) times.set(label, (times.get(label) ?? 0) + 1);
+    const named = servers.map(([key, server]) => ({ key, ...server, label: this.getLabel(key, server) }));
+    const labelCounts = new Map<string, number>();
+    for (const { label } of named) labelCounts.set(label, (labelCounts.get(label) ?? 0) + 1);
     named.sort((a, b) => (sortKey(a.label) < sortKey(b.label) ? -1 : 1));
     return named.map(({ key, label, addresses, hasLog, logSpanUs }) => ({
       key,
-      label: label !== key && (times.get(label) ?? 0) > 1 ? `${label} (${key})` : label,
+      label: label !== key && (labelCounts.get(label) ?? 0) > 1 ? `${label} (${key})` : label,
       addresses: [...addresses],
       hasLog,
       logSpanUs,
     }));
   }
 
-  private labelOf(key: ServerKey, { name, addresses }: KnownServer): string {
+  private getLabel(key: ServerKey, { name, addresses }: KnownServer): string {
     if (name !== null) return name;
-    const places = addresses.size === 0 ? [key] : [...addresses];
-    const named = places.find((address) => this.nameByAddress.has(address));
+    const candidates = addresses.size === 0 ? [key] : [...addresses];
+    const named = candidates.find((address) => this.nameByAddress.has(address));
     if (named !== undefined) return this.nameByAddress.get(named) ?? key;
-    if (!OPAQUE.test(key) && !/\d:\d+$/.test(key)) return key;
+    if (!OPAQUE_ID.test(key) && !/\d:\d+$/.test(key)) return key;
     const [origin] = [...this.origins].find(([, server]) => server === key || addresses.has(server ?? '')) ?? [];
-    return origin ?? places.at(-1) ?? key;
+    return origin ?? candidates.at(-1) ?? key;
   }
 
   private entry(key: ServerKey): KnownServer {
-    return kept(this.known, key, () => ({ name: null, addresses: new Set(), hasLog: false, logSpanUs: null }));
+    return getOrCreate(this.known, key, () => ({ name: null, addresses: new Set(), hasLog: false, logSpanUs: null }));
   }
 }
 
@@ -105,6 +105,6 @@ function sortKey(label: string): string {
   return label.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
 }
 
-function bare(address: string): string {
+function stripUrl(address: string): string {
   return address.replace(/^https?:\/\//, '').replace(/\/$/, '');
 }

@@ -1,7 +1,7 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
 
 /** A time as a log writes it. */
-export interface LogTime {
+export interface LogTimestamp {
   /** Microseconds since 1970. Without a zone it is read as UTC. */
   readonly us: number;
   /** Whether it tells the zone. */
@@ -13,63 +13,64 @@ export interface LogTime {
 }
 
 /** Time zones differ by multiples of this. */
-const QUARTER_US = 900 * US_PER_SECOND;
+const QUARTER_HOUR_US = 900 * US_PER_SECOND;
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 /** `2026-12-18T03:45:09.893Z`, `2026-12-18 03:45:09,893`, `2026/12/18 03:45:09`, with a zone or without. */
-export const TIME = /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,](\d{1,9}))?(?: ?(Z|UTC\b|[+-]\d\d:?\d\d\b))?/y;
+export const DATE_TIME_PATTERN =
+  /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,](\d{1,9}))?(?: ?(Z|UTC\b|[+-]\d\d:?\d\d\b))?/y;
 
 /** `Dec 18 03:45:09`, as journald and syslog write it: without a year. */
-export const SYSLOG_TIME = /([A-Z][a-z]{2}) {1,2}(\d{1,2}) (\d\d):(\d\d):(\d\d)(?:\.(\d{1,6}))?(?= )/y;
+export const SYSLOG_TIME_PATTERN = /([A-Z][a-z]{2}) {1,2}(\d{1,2}) (\d\d):(\d\d):(\d\d)(?:\.(\d{1,6}))?(?= )/y;
 
 /** The year of times without one: a leap year, so that February 29 exists. */
-const NO_YEAR = 2000;
+const PLACEHOLDER_YEAR = 2000;
 
-const [NO_YEAR_FROM_US = 0, NO_YEAR_TO_US = 0] = [NO_YEAR, NO_YEAR + 1].map(
-  (year) => secondsOf(year, 1, 1, 0, 0, 0) * US_PER_SECOND,
+const [PLACEHOLDER_YEAR_FROM_US = 0, PLACEHOLDER_YEAR_TO_US = 0] = [PLACEHOLDER_YEAR, PLACEHOLDER_YEAR + 1].map(
+  (year) => toUnixSeconds(year, 1, 1, 0, 0, 0) * US_PER_SECOND,
 );
 
 /** Whether the line that has this time does not tell the year. */
-export function lacksYear(us: number): boolean {
-  return us >= NO_YEAR_FROM_US && us < NO_YEAR_TO_US;
+export function timestampLacksYear(us: number): boolean {
+  return us >= PLACEHOLDER_YEAR_FROM_US && us < PLACEHOLDER_YEAR_TO_US;
 }
 
 /** The time that a match of `TIME` found. */
-export function timeOf(match: RegExpExecArray): LogTime {
+export function parseDateTimeMatch(match: RegExpExecArray): LogTimestamp {
   const [text, fraction, zone] = match;
   // Every line has a time, so its digits are read in place.
   const pair = (at: number): number => 10 * text.charCodeAt(at) + text.charCodeAt(at + 1) - 11 * 48;
-  const seconds = secondsOf(100 * pair(0) + pair(2), pair(5), pair(8), pair(11), pair(14), pair(17));
+  const seconds = toUnixSeconds(100 * pair(0) + pair(2), pair(5), pair(8), pair(11), pair(14), pair(17));
   return {
-    us: (seconds - zoneSeconds(zone)) * US_PER_SECOND + microsecondsOf(fraction),
+    us: (seconds - zoneSeconds(zone)) * US_PER_SECOND + parseFractionUs(fraction),
     hasZone: zone !== undefined,
     isCoarse: fraction === undefined,
   };
 }
 
 /** The time that a match of `SYSLOG_TIME` found; null if there is no such month. */
-export function syslogTimeOf(match: RegExpExecArray): LogTime | null {
+export function parseSyslogTimeMatch(match: RegExpExecArray): LogTimestamp | null {
   const [, name = '', day, hour, minute, second, fraction] = match;
   const month = MONTHS.indexOf(name) + 1;
   if (month === 0) return null;
-  const seconds = secondsOf(NO_YEAR, month, Number(day), Number(hour), Number(minute), Number(second));
-  return { us: seconds * US_PER_SECOND + microsecondsOf(fraction), hasZone: false, isCoarse: fraction === undefined };
+  const seconds = toUnixSeconds(PLACEHOLDER_YEAR, month, Number(day), Number(hour), Number(minute), Number(second));
+  return { us: seconds * US_PER_SECOND + parseFractionUs(fraction), hasZone: false, isCoarse: fraction === undefined };
 }
 
 /** Reads a whole text as a time; null if it is none. A number counts seconds, milliseconds or less since 1970. */
-export function readTime(value: unknown): LogTime | null {
-  if (typeof value === 'number') return epochTime(value);
+export function parseLogTimestamp(value: unknown): LogTimestamp | null {
+  if (typeof value === 'number') return parseUnixTimestamp(value);
   if (typeof value !== 'string') return null;
-  TIME.lastIndex = 0;
-  const match = TIME.exec(value);
-  if (match !== null) return timeOf(match);
-  return /^\d{10,19}(\.\d{1,9})?$/.test(value) ? epochTime(Number(value)) : null;
+  DATE_TIME_PATTERN.lastIndex = 0;
+  const match = DATE_TIME_PATTERN.exec(value);
+  if (match !== null) return parseDateTimeMatch(match);
+  return /^\d{10,19}(\.\d{1,9})?$/.test(value) ? parseUnixTimestamp(Number(value)) : null;
 }
 
 /** Whoever writes a time since 1970 as a number counts in a unit that its size tells, for any time from 2001 to 2286. */
-function epochTime(value: number): LogTime | null {
-  const unit = [1e9, 1e12, 1e15, 1e18].findLastIndex((least) => value >= least);
+function parseUnixTimestamp(value: number): LogTimestamp | null {
+  const unit = [1e9, 1e12, 1e15, 1e18].findLastIndex((threshold) => value >= threshold);
   if (unit < 0 || !Number.isFinite(value)) return null;
   const us = Math.round(value * ([1e6, 1e3, 1, 1e-3][unit] ?? 1));
   return { us, hasZone: true, isCoarse: unit === 0 && Number.isInteger(value) };
@@ -79,35 +80,44 @@ function epochTime(value: number): LogTime | null {
  * The time of a line that has several, the outermost first: `docker logs --timestamps` and journald put theirs before
  * the one that the server wrote. The server's own is best, but it may lack the zone or the fraction of the second.
  */
-export function bestTime(times: readonly LogTime[]): LogTime | null {
+export function pickBestTimestamp(times: readonly LogTimestamp[]): LogTimestamp | null {
   const own = times.at(-1);
   if (own === undefined) return null;
   const [outer = own] = times;
-  if (lacksYear(outer.us) && !lacksYear(own.us))
-    return { ...own, shiftUs: Math.round((own.us - outer.us) / QUARTER_US) * QUARTER_US };
+  if (timestampLacksYear(outer.us) && !timestampLacksYear(own.us))
+    return { ...own, shiftUs: Math.round((own.us - outer.us) / QUARTER_HOUR_US) * QUARTER_HOUR_US };
   const zoned = times.find(({ hasZone }) => hasZone);
   if (own.hasZone || zoned === undefined) return own;
   if (!zoned.isCoarse) return zoned;
-  const shift = Math.round((zoned.us - own.us) / QUARTER_US) * QUARTER_US;
+  const shift = Math.round((zoned.us - own.us) / QUARTER_HOUR_US) * QUARTER_HOUR_US;
   return { us: own.us + shift, hasZone: true, isCoarse: own.isCoarse };
 }
 
 /** `502.060161ms`, `1.439403271s`, `1m0.5s`, as Go writes durations; null if it is none. */
-export function durationUs(text: string): number | null {
+export function parseGoDurationUs(text: string): number | null {
   let us = 0;
   let end = 0;
   const part = /(\d{1,12}(?:\.\d{1,12})?)(h|ms|m|s|µs|μs|us|ns)/y;
   for (let match = part.exec(text); match !== null; match = part.exec(text)) {
-    us += Number(match[1]) * (UNITS[match[2] ?? ''] ?? 0);
+    us += Number(match[1]) * (US_PER_DURATION_UNIT[match[2] ?? ''] ?? 0);
     end = part.lastIndex;
   }
   return end === 0 || end !== text.length ? null : Math.round(us);
 }
 
-const UNITS: Readonly<Record<string, number>> = { h: 3600e6, m: 60e6, s: 1e6, ms: 1e3, µs: 1, μs: 1, us: 1, ns: 1e-3 };
+const US_PER_DURATION_UNIT: Readonly<Record<string, number>> = {
+  h: 3600e6,
+  m: 60e6,
+  s: 1e6,
+  ms: 1e3,
+  µs: 1,
+  μs: 1,
+  us: 1,
+  ns: 1e-3,
+};
 
 /** Seconds since 1970. Days are counted from March on, so that the leap day is the last of its year. */
-function secondsOf(year: number, month: number, day: number, hour: number, minute: number, second: number): number {
+function toUnixSeconds(year: number, month: number, day: number, hour: number, minute: number, second: number): number {
   const y = month > 2 ? year : year - 1;
   const daysBefore = Math.floor((153 * (month > 2 ? month - 3 : month + 9) + 2) / 5);
   const leapDays = Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400);
@@ -121,16 +131,16 @@ function zoneSeconds(zone: string | undefined): number {
   return (zone.startsWith('-') ? -60 : 60) * minutes;
 }
 
-function microsecondsOf(fraction = ''): number {
+function parseFractionUs(fraction = ''): number {
   let us = 0;
-  for (let place = 0; place < 6; place++)
-    us = 10 * us + (place < fraction.length ? fraction.charCodeAt(place) - 48 : 0);
+  for (let index = 0; index < 6; index++)
+    us = 10 * us + (index < fraction.length ? fraction.charCodeAt(index) - 48 : 0);
   return us;
 }
 
 /** What a plain number counts, since the start of the program or since 1970. */
-export const TIME_UNITS = { s: 1_000_000, ms: 1_000, '0.1 ms': 100, us: 1 } as const;
-export type TimeUnit = keyof typeof TIME_UNITS;
+export const US_PER_LOG_TIME_UNIT = { s: 1_000_000, ms: 1_000, '0.1 ms': 100, us: 1 } as const;
+export type LogTimeUnit = keyof typeof US_PER_LOG_TIME_UNIT;
 
 /** `03:45:09.893`, without a day */
 const CLOCK = /(\d{1,2}):(\d\d):(\d\d)(?:[.,](\d{1,9}))?/y;
@@ -140,46 +150,46 @@ const NUMBER = /\d{1,19}(?:\.\d{1,9})?/y;
 const DAY_US = 86_400_000_000;
 
 /** Where a time that begins here can end; the form that says most comes first. */
-export function timeEnds(line: string, at: number): number[] {
+export function findTimestampEndOffsets(line: string, at: number): number[] {
   const first = line.charCodeAt(at);
   if (!(first >= 48 && first <= 57) && !(first >= 65 && first <= 90)) return [];
-  return [TIME, SYSLOG_TIME, CLOCK, DURATION, NUMBER].flatMap((form) => {
+  return [DATE_TIME_PATTERN, SYSLOG_TIME_PATTERN, CLOCK, DURATION, NUMBER].flatMap((form) => {
     form.lastIndex = at;
     return form.test(line) ? [form.lastIndex] : [];
   });
 }
 
 /** Reads the times of one file. */
-export class DescribedTimes {
+export class CustomLogTimeParser {
   private readonly unitUs: number;
   private day = 0;
   private lastUs = 0;
 
-  constructor(unit: TimeUnit) {
-    this.unitUs = TIME_UNITS[unit];
+  constructor(unit: LogTimeUnit) {
+    this.unitUs = US_PER_LOG_TIME_UNIT[unit];
   }
 
   /** The text is one that `timeEnds` has found. */
-  read(text: string): LogTime | null {
+  read(text: string): LogTimestamp | null {
     const isNumber = /^\d+(?:\.\d+)?$/.test(text);
     if (isNumber) {
       const us = Math.round(Number(text) * this.unitUs);
-      return { us, hasZone: false, isCoarse: this.unitUs === TIME_UNITS.s && !text.includes('.') };
+      return { us, hasZone: false, isCoarse: this.unitUs === US_PER_LOG_TIME_UNIT.s && !text.includes('.') };
     }
-    const spentUs = durationUs(text);
+    const spentUs = parseGoDurationUs(text);
     if (spentUs !== null) return { us: spentUs, hasZone: false, isCoarse: false };
     CLOCK.lastIndex = 0;
     const clock = CLOCK.exec(text);
     if (clock !== null) return this.clockTime(clock);
-    SYSLOG_TIME.lastIndex = 0;
-    const syslog = SYSLOG_TIME.exec(`${text} `);
-    return syslog === null ? readTime(text) : syslogTimeOf(syslog);
+    SYSLOG_TIME_PATTERN.lastIndex = 0;
+    const syslog = SYSLOG_TIME_PATTERN.exec(`${text} `);
+    return syslog === null ? parseLogTimestamp(text) : parseSyslogTimeMatch(syslog);
   }
 
   /** A clock without a day starts again at midnight. */
-  private clockTime([, hour, minute, second, fraction = '']: RegExpExecArray): LogTime {
+  private clockTime([, hour, minute, second, fraction = '']: RegExpExecArray): LogTimestamp {
     const seconds = (Number(hour) * 60 + Number(minute)) * 60 + Number(second);
-    const us = seconds * US_PER_SECOND + microsecondsOf(fraction);
+    const us = seconds * US_PER_SECOND + parseFractionUs(fraction);
     if (us < this.lastUs - DAY_US / 2) this.day++;
     this.lastUs = us;
     return { us: this.day * DAY_US + us, hasZone: false, isCoarse: fraction === '' };

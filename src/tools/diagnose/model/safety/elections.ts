@@ -1,12 +1,19 @@
-import { type Fact, kept, type Message, type Observation, type Recording, type ServerKey } from '../recording.ts';
-import type { Clusters } from './clusters.ts';
-import { isAfter, type Violation, violationOf } from './violations.ts';
+import {
+  getOrCreate,
+  type LogFact,
+  type LogObservation,
+  type ParsedClusterLogs,
+  type ServerKey,
+  type TracedMessage,
+} from '../recording.ts';
+import type { ServerClusterIndex } from './clusters.ts';
+import { createLoggedViolation, type LoggedViolation, wasLoggedAfter } from './violations.ts';
 
 /** `isCounted`: the line is the one in which the candidate counts it. */
 type Vote = readonly [voter: ServerKey, term: number, candidate: ServerKey, isCounted?: true];
 
 /** The votes that a line tells of. */
-function* votesIn({ server, fact, own }: Observation): Generator<Vote> {
+function* extractVotes({ server, fact, own }: LogObservation): Generator<Vote> {
   if ('isPre' in fact && !fact.isPre && fact.term !== null && fact.peer !== null) {
     if (fact.type === 'voteGranted') yield [server, fact.term, fact.peer];
     if (fact.type === 'voteCounted' && fact.isGranted) yield [fact.peer, fact.term, server, true];
@@ -16,104 +23,121 @@ function* votesIn({ server, fact, own }: Observation): Generator<Vote> {
   if (typeof own.votedFor === 'string') yield [server, own.term, own.votedFor];
 }
 
-function* leadersIn({ server, fact, own }: Observation): Generator<readonly [leader: ServerKey, term: number]> {
-  if ('message' in fact && isLeaders(fact.message) && fact.message.term !== null)
+function* extractLeaders({ server, fact, own }: LogObservation): Generator<readonly [leader: ServerKey, term: number]> {
+  if ('message' in fact && isLeaderOnlyMessage(fact.message) && fact.message.term !== null)
     yield [fact.message.from, fact.message.term];
   if (own?.role === 'leader' && own.term !== undefined) yield [server, own.term];
 }
 
 /** Logs of different days may be from a cluster that was set up again in between. */
-function overlap({ servers }: Recording, ...lines: Observation[]): boolean {
+function doLogsOverlap({ servers }: ParsedClusterLogs, ...lines: LogObservation[]): boolean {
   const [a, b] = lines.map(({ server }) => servers.find(({ key }) => key === server)?.logSpanUs);
   return !a || !b || (a[0] <= b[1] && b[0] <= a[1]);
 }
 
 /** Election Safety: a term has one leader at most. */
-export function* oneLeader(recording: Recording, clusters: Clusters): Generator<Violation> {
-  const leaders = new Map<string, { readonly server: ServerKey; readonly by: Observation }>();
+export function* checkOneLeaderPerTerm(
+  recording: ParsedClusterLogs,
+  clusters: ServerClusterIndex,
+): Generator<LoggedViolation> {
+  const leaders = new Map<string, { readonly server: ServerKey; readonly by: LogObservation }>();
   for (const by of recording.observations) {
-    for (const [server, term] of leadersIn(by)) {
-      const place = clusters.termOf(server, term);
-      const before = place === null ? null : kept(leaders, place, () => ({ server, by }));
-      if (before && before.server !== server && overlap(recording, before.by, by))
-        yield violationOf({ type: 'twoLeaders', term, servers: [before.server, server] }, before.by, by);
+    for (const [server, term] of extractLeaders(by)) {
+      const termKey = clusters.getTermKey(server, term);
+      const before = termKey === null ? null : getOrCreate(leaders, termKey, () => ({ server, by }));
+      if (before && before.server !== server && doLogsOverlap(recording, before.by, by))
+        yield createLoggedViolation({ type: 'twoLeaders', term, servers: [before.server, server] }, before.by, by);
     }
   }
 }
 
 /** A server has one vote in a term. A vote that did not reach the disk before its server started again does not count. */
-export function* oneVote(recording: Recording, clusters: Clusters): Generator<Violation> {
-  const votes = new Map<string, { readonly candidate: ServerKey; readonly by: Observation; start: number | null }>();
+export function* checkOneVotePerTerm(
+  recording: ParsedClusterLogs,
+  clusters: ServerClusterIndex,
+): Generator<LoggedViolation> {
+  const votes = new Map<string, { readonly candidate: ServerKey; readonly by: LogObservation; start: number | null }>();
   const starts = new Map<ServerKey, number>();
   for (const by of recording.observations) {
     if (by.fact.type === 'started') starts.set(by.server, (starts.get(by.server) ?? 0) + 1);
-    for (const [server, term, candidate, isCounted] of bindingVotesIn(by)) {
-      const [place, count] = [clusters.termOf(server, term), starts.get(server) ?? 0];
-      if (place === null || clusters.of(candidate) === null) continue;
+    for (const [server, term, candidate, isCounted] of extractBindingVotes(by)) {
+      const [termKey, count] = [clusters.getTermKey(server, term), starts.get(server) ?? 0];
+      if (termKey === null || clusters.getCluster(candidate) === null) continue;
       const start = isCounted ? null : count;
-      const before = kept(votes, `${place} ${server}`, () => ({ candidate, by, start }));
-      if (before.candidate !== candidate && (before.start === start || count <= 1) && overlap(recording, before.by, by))
-        yield violationOf({ type: 'twoVotes', term, server, candidates: [before.candidate, candidate] }, before.by, by);
+      const before = getOrCreate(votes, `${termKey} ${server}`, () => ({ candidate, by, start }));
+      if (
+        before.candidate !== candidate &&
+        (before.start === start || count <= 1) &&
+        doLogsOverlap(recording, before.by, by)
+      )
+        yield createLoggedViolation(
+          { type: 'twoVotes', term, server, candidates: [before.candidate, candidate] },
+          before.by,
+          by,
+        );
     }
   }
 }
 
 /** A leader has voted for itself. A candidate counts its own vote before it is on its disk. */
-function bindingVotesIn(by: Observation): Vote[] {
-  const votes = [...votesIn(by)].filter(([voter, , candidate, isCounted]) => !isCounted || voter !== candidate);
+function extractBindingVotes(by: LogObservation): Vote[] {
+  const votes = [...extractVotes(by)].filter(([voter, , candidate, isCounted]) => !isCounted || voter !== candidate);
   return by.own?.role === 'leader' ? [[by.server, by.own.term ?? 0, by.server], ...votes] : votes;
 }
 
 /** Whether only the leader of its term sends such a message. */
-export function isLeaders({ kind }: Message): boolean {
+export function isLeaderOnlyMessage({ kind }: TracedMessage): boolean {
   return kind === 'appendRequest' || kind === 'heartbeatRequest' || kind === 'snapshot' || kind === 'timeoutNow';
 }
 
-type Configuration = Extract<Fact, { readonly type: 'configuration' }>;
+type Configuration = Extract<LogFact, { readonly type: 'configuration' }>;
 
 /** The first line that tells for whom a server voted in a term, or that it never voted, and all for whom it voted. */
-type Choices = ReadonlyMap<string, { readonly by: Observation; readonly candidates: Set<ServerKey> }>;
+type Choices = ReadonlyMap<string, { readonly by: LogObservation; readonly candidates: Set<ServerKey> }>;
 
 /** By term and voter. A server may vote again if a vote did not reach its disk before it crashed. */
-function choicesIn(observations: readonly Observation[], clusters: Clusters): Choices {
-  const choices = new Map<string, { readonly by: Observation; readonly candidates: Set<ServerKey> }>();
+function collectChoices(observations: readonly LogObservation[], clusters: ServerClusterIndex): Choices {
+  const choices = new Map<string, { readonly by: LogObservation; readonly candidates: Set<ServerKey> }>();
   for (const by of observations) {
     const { server, fact, own } = by;
-    const choiceOf = (voter: ServerKey, term: number) =>
-      kept(choices, `${clusters.termOf(server, term)} ${voter}`, () => ({ by, candidates: new Set<ServerKey>() }));
-    for (const [voter, term, candidate] of votesIn(by)) choiceOf(voter, term).candidates.add(candidate);
+    const getChoice = (voter: ServerKey, term: number) =>
+      getOrCreate(choices, `${clusters.getTermKey(server, term)} ${voter}`, () => ({
+        by,
+        candidates: new Set<ServerKey>(),
+      }));
+    for (const [voter, term, candidate] of extractVotes(by)) getChoice(voter, term).candidates.add(candidate);
     // Whoever has not voted when it hears from the leader of a term does not vote in it any more.
-    const heard = fact.type === 'received' && isLeaders(fact.message) ? fact.message.term : null;
+    const heard = fact.type === 'received' && isLeaderOnlyMessage(fact.message) ? fact.message.term : null;
     if (heard !== null && ((own?.term ?? heard) < heard || (own?.term === heard && own.votedFor === null)))
-      choiceOf(server, heard);
+      getChoice(server, heard);
   }
   return choices;
 }
 
 /** Each leader with the configurations that it may have used: all of its cluster but those that it had left behind. */
-function leadersAmong(observations: readonly Observation[], clusters: Clusters) {
+function collectLeaders(observations: readonly LogObservation[], clusters: ServerClusterIndex) {
   const all = new Map<number | null, Map<string, Configuration>>();
   // The names of those that a server has used, the latest at the end.
   const used = new Map<ServerKey, Set<string>>();
-  const leaders = new Map<string, { readonly by: Observation; readonly term: number; readonly names: string[] }>();
+  const leaders = new Map<string, { readonly by: LogObservation; readonly term: number; readonly names: string[] }>();
   for (const by of observations) {
     const { server, fact, own } = by;
-    const names = kept(used, server, () => new Set());
+    const names = getOrCreate(used, server, () => new Set());
     if (fact.type === 'configuration' && fact.voters.length > 0) {
       // The line about the configuration to which a joint one leads may be missing.
       for (const one of [fact, { ...fact, outgoing: [] }])
-        kept(all, clusters.of(server), () => new Map()).set(nameOf(one), one);
-      names.delete(nameOf(fact));
-      names.add(nameOf(fact));
+        getOrCreate(all, clusters.getCluster(server), () => new Map()).set(getConfigurationKey(one), one);
+      names.delete(getConfigurationKey(fact));
+      names.add(getConfigurationKey(fact));
     }
     const term = own?.role === 'leader' ? (own.term ?? 0) : 0;
-    const place = clusters.termOf(server, term);
-    if (place !== null) kept(leaders, `${place} ${server}`, () => ({ by, term, names: [...names] }));
+    const termKey = clusters.getTermKey(server, term);
+    if (termKey !== null) getOrCreate(leaders, `${termKey} ${server}`, () => ({ by, term, names: [...names] }));
   }
   return [...leaders.values()].map(({ by, term, names }) => {
     // If no line tells the configuration that it had, the lines begin later.
-    const known = names.length === 0 ? [] : [...(all.get(clusters.of(by.server))?.values() ?? [])];
-    return { by, term, possible: known.filter((one) => !names.slice(0, -1).includes(nameOf(one))) };
+    const known = names.length === 0 ? [] : [...(all.get(clusters.getCluster(by.server))?.values() ?? [])];
+    return { by, term, possible: known.filter((one) => !names.slice(0, -1).includes(getConfigurationKey(one))) };
   });
 }
 
@@ -121,14 +145,17 @@ function leadersAmong(observations: readonly Observation[], clusters: Clusters) 
  * A leader has the votes of a majority. Lines about votes may be missing, so this counts who has surely not voted for the
  * leader. Which configuration counted may not be known either, so a leader is right if one of them allows it.
  */
-export function* majorityVotes({ observations }: Recording, clusters: Clusters): Generator<Violation> {
-  const choices = choicesIn(observations, clusters);
-  for (const { by, term, possible } of leadersAmong(observations, clusters)) {
+export function* checkLeadersHadMajority(
+  { observations }: ParsedClusterLogs,
+  clusters: ServerClusterIndex,
+): Generator<LoggedViolation> {
+  const choices = collectChoices(observations, clusters);
+  for (const { by, term, possible } of collectLeaders(observations, clusters)) {
     const { server } = by;
     // The last line that shows that the leader had no majority of these voters.
-    const proofAgainst = (voters: readonly ServerKey[]): Observation | undefined => {
+    const proofAgainst = (voters: readonly ServerKey[]): LogObservation | undefined => {
       const others = voters
-        .flatMap((voter) => choices.get(`${clusters.termOf(server, term)} ${voter}`) ?? [])
+        .flatMap((voter) => choices.get(`${clusters.getTermKey(server, term)} ${voter}`) ?? [])
         .filter(({ candidates }) => !candidates.has(server));
       return 2 * others.length >= voters.length ? others.at(-1)?.by : undefined;
     };
@@ -137,10 +164,12 @@ export function* majorityVotes({ observations }: Recording, clusters: Clusters):
     // Only a voter is elected. If no configuration names the leader, the line about the one that counted is missing.
     if (!first || proofs.includes(undefined) || !possible.some(({ voters }) => voters.includes(server))) continue;
     const breach = { type: 'noMajority', server, term } as const;
-    yield isAfter(by, first) ? violationOf(breach, first, by) : violationOf(breach, by, first);
+    yield wasLoggedAfter(by, first)
+      ? createLoggedViolation(breach, first, by)
+      : createLoggedViolation(breach, by, first);
   }
 }
 
-function nameOf({ voters, outgoing }: Configuration): string {
+function getConfigurationKey({ voters, outgoing }: Configuration): string {
   return `${[...voters].sort().join(' ')} | ${[...outgoing].sort().join(' ')}`;
 }

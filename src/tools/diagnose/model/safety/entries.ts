@@ -1,25 +1,36 @@
-import { kept, type Observation, type Recording, type ServerKey } from '../recording.ts';
-import type { Clusters } from './clusters.ts';
-import { isAfter, isAfterOrBeside, type Violation, violationOf } from './violations.ts';
+import { getOrCreate, type LogObservation, type ParsedClusterLogs, type ServerKey } from '../recording.ts';
+import type { ServerClusterIndex } from './clusters.ts';
+import {
+  createLoggedViolation,
+  type LoggedViolation,
+  wasLoggedAfter,
+  wasLoggedAfterOrInSameLine,
+} from './violations.ts';
 
 /** A line, and the index that it tells. */
 interface IndexLine {
   readonly index: number;
-  readonly by: Observation;
+  readonly by: LogObservation;
 }
 
 /** Log Matching: entries with the same index and term are equal, and so are all entries before them. */
-export function* logMatching({ observations }: Recording, clusters: Clusters): Generator<Violation> {
-  const entries = new Map<string, { content: string | undefined; termBefore: number | undefined; by: Observation }>();
+export function* checkLogMatchingInLogs(
+  { observations }: ParsedClusterLogs,
+  clusters: ServerClusterIndex,
+): Generator<LoggedViolation> {
+  const entries = new Map<
+    string,
+    { content: string | undefined; termBefore: number | undefined; by: LogObservation }
+  >();
   for (const by of observations) {
     const appended = by.fact.type === 'appended' ? by.fact.entries : [];
     for (const [nth, { index, term, content }] of appended.entries()) {
-      const [place, before] = [clusters.termOf(by.server, term ?? 0), appended[nth - 1]];
-      if (place === null || term === null) continue;
+      const [key, before] = [clusters.getTermKey(by.server, term ?? 0), appended[nth - 1]];
+      if (key === null || term === null) continue;
       const termBefore = before?.index === index - 1 ? (before.term ?? undefined) : undefined;
-      const known = kept(entries, `${place} ${index}`, () => ({ content, termBefore, by }));
+      const known = getOrCreate(entries, `${key} ${index}`, () => ({ content, termBefore, by }));
       if (differ(known.content, content) || differ(known.termBefore, termBefore))
-        yield violationOf({ type: 'entriesDiffer', index, term }, known.by, by);
+        yield createLoggedViolation({ type: 'entriesDiffer', index, term }, known.by, by);
       else if (known.termBefore === undefined && termBefore !== undefined)
         Object.assign(known, { content: content ?? known.content, termBefore, by });
     }
@@ -27,7 +38,10 @@ export function* logMatching({ observations }: Recording, clusters: Clusters): G
 }
 
 /** A follower removes entries that differ from its leader's. All leaders have what is committed. */
-export function* commitsStay({ observations }: Recording, clusters: Clusters): Generator<Violation> {
+export function* checkCommittedEntriesKept(
+  { observations }: ParsedClusterLogs,
+  clusters: ServerClusterIndex,
+): Generator<LoggedViolation> {
   const commits = new Map<ServerKey, IndexLine>();
   for (const by of observations) {
     const { server, fact, own } = by;
@@ -36,8 +50,8 @@ export function* commitsStay({ observations }: Recording, clusters: Clusters): G
     if (index > (commits.get(server)?.index ?? 0)) commits.set(server, { index, by });
     const commit = commits.get(server);
     if (fact.type !== 'truncated' || commit === undefined || fact.fromIndex > commit.index) continue;
-    if (isAfter(by, commit.by) && clusters.reusedUntil(clusters.of(server) ?? -1) === 0)
-      yield violationOf({ type: 'committedRemoved', server, index: fact.fromIndex }, commit.by, by);
+    if (wasLoggedAfter(by, commit.by) && clusters.getMaxReusedTerm(clusters.getCluster(server) ?? -1) === 0)
+      yield createLoggedViolation({ type: 'committedRemoved', server, index: fact.fromIndex }, commit.by, by);
   }
 }
 
@@ -46,77 +60,86 @@ function differ<T>(one: T | undefined, other: T | undefined): boolean {
 }
 
 /** The lines of each cluster. One with an emptied disk is left out: it may have lost committed entries with it. */
-function byCluster({ observations }: Recording, clusters: Clusters): Observation[][] {
-  const lines = new Map<number, Observation[]>();
+function groupByCluster({ observations }: ParsedClusterLogs, clusters: ServerClusterIndex): LogObservation[][] {
+  const lines = new Map<number, LogObservation[]>();
   for (const by of observations) {
-    const cluster = clusters.of(by.server);
-    if (cluster !== null && clusters.reusedUntil(cluster) === 0) kept(lines, cluster, () => []).push(by);
+    const cluster = clusters.getCluster(by.server);
+    if (cluster !== null && clusters.getMaxReusedTerm(cluster) === 0) getOrCreate(lines, cluster, () => []).push(by);
   }
   return [...lines.values()];
 }
 
 /** State Machine Safety: one entry is committed at an index, and no client is told of another one. */
-export function* oneCommit(recording: Recording, clusters: Clusters): Generator<Violation> {
-  for (const lines of byCluster(recording, clusters)) {
-    const committed = new Map<number, { readonly term: number; readonly by: Observation }>();
+export function* checkOneCommitPerIndex(
+  recording: ParsedClusterLogs,
+  clusters: ServerClusterIndex,
+): Generator<LoggedViolation> {
+  for (const lines of groupByCluster(recording, clusters)) {
+    const committed = new Map<number, { readonly term: number; readonly by: LogObservation }>();
     for (const by of lines) {
       if (by.fact.type !== 'committed' || by.fact.term === undefined) continue;
       const { index, term } = by.fact;
-      const known = kept(committed, index, () => ({ term, by }));
+      const known = getOrCreate(committed, index, () => ({ term, by }));
       if (known.term !== term)
-        yield violationOf({ type: 'twoCommitted', index, terms: [known.term, term] }, known.by, by);
+        yield createLoggedViolation({ type: 'twoCommitted', index, terms: [known.term, term] }, known.by, by);
     }
     for (const by of lines) {
       if (by.fact.type !== 'answered') continue;
       const { index, term } = by.fact;
       const known = committed.get(index);
       if (known && known.term !== term)
-        yield violationOf({ type: 'answerLost', server: by.server, index, term }, by, known.by);
+        yield createLoggedViolation({ type: 'answerLost', server: by.server, index, term }, by, known.by);
     }
   }
 }
 
 /** The log with which a server asked for votes in a term. */
-type CandidateLog = NonNullable<ReturnType<typeof candidateLogIn>>;
+type CandidateLog = NonNullable<ReturnType<typeof extractCandidateLog>>;
 
 /**
  * Leader Completeness: whoever leads a later term has every committed entry. And the rule that makes it true: a leader
  * commits entries of older terms only together with one of its own.
  */
-export function* leaderCompleteness(recording: Recording, clusters: Clusters): Generator<Violation> {
-  for (const lines of byCluster(recording, clusters)) {
-    const { highest, candidates, leaders } = termsIn(lines);
-    const elected = [...candidates].flatMap(([place, log]) => (leaders.has(place) ? [log] : []));
+export function* checkLeaderCompletenessInLogs(
+  recording: ParsedClusterLogs,
+  clusters: ServerClusterIndex,
+): Generator<LoggedViolation> {
+  for (const lines of groupByCluster(recording, clusters)) {
+    const { highest, candidates, leaders } = summarizeTerms(lines);
+    const elected = [...candidates].flatMap(([key, log]) => (leaders.has(key) ? [log] : []));
     for (const { server, term, lastIndex } of elected) {
       const { first, rise } = leaders.get(`${term} ${server}`) ?? {};
       if (first && rise && rise.index <= lastIndex)
-        yield violationOf({ type: 'olderTermCommitted', server, term, index: rise.index }, first.by, rise.by);
+        yield createLoggedViolation({ type: 'olderTermCommitted', server, term, index: rise.index }, first.by, rise.by);
     }
-    yield* missingCommits(elected, highest);
+    yield* findMissingCommits(elected, highest);
   }
 }
 
 /** What the lines of a cluster tell about each term. */
-function termsIn(lines: readonly Observation[]) {
+function summarizeTerms(lines: readonly LogObservation[]) {
   // By term: the highest commit index that a server told in it.
   const highest = new Map<number, IndexLine>();
   const candidates = new Map<string, CandidateLog>();
   // By term and leader: its first commit index, and where that first rose.
   const leaders = new Map<string, { first?: IndexLine; rise?: IndexLine }>();
   for (const by of lines) {
-    const [log, { term, role, commitIndex: index } = {}] = [candidateLogIn(by), by.own];
-    if (log !== null) kept(candidates, `${log.term} ${log.server}`, () => log);
-    const led = role === 'leader' ? kept(leaders, `${term} ${by.server}`, () => ({})) : {};
+    const [log, { term, role, commitIndex: index } = {}] = [extractCandidateLog(by), by.own];
+    if (log !== null) getOrCreate(candidates, `${log.term} ${log.server}`, () => log);
+    const led = role === 'leader' ? getOrCreate(leaders, `${term} ${by.server}`, () => ({})) : {};
     if (term === undefined || index === undefined) continue;
     if (index > (highest.get(term)?.index ?? 0)) highest.set(term, { index, by });
     led.first ??= { index, by };
-    if (index > led.first.index && isAfterOrBeside(by, led.first.by)) led.rise ??= { index, by };
+    if (index > led.first.index && wasLoggedAfterOrInSameLine(by, led.first.by)) led.rise ??= { index, by };
   }
   return { highest, candidates, leaders };
 }
 
 /** Compares the log of each leader with what was committed in earlier terms. */
-function* missingCommits(elected: CandidateLog[], byTerm: ReadonlyMap<number, IndexLine>): Generator<Violation> {
+function* findMissingCommits(
+  elected: CandidateLog[],
+  byTerm: ReadonlyMap<number, IndexLine>,
+): Generator<LoggedViolation> {
   const lastIndexes = new Map(elected.map(({ term, lastIndex }) => [term, lastIndex]));
   const commits = [...byTerm].sort(([a], [b]) => a - b);
   let highest: IndexLine | null = null;
@@ -132,12 +155,13 @@ function* missingCommits(elected: CandidateLog[], byTerm: ReadonlyMap<number, In
     // Terms only rise along a log, so whoever has the entry of that term ends with one at least as new.
     const isBehind = own !== null && lastTerm !== null && lastTerm < own.term;
     const missing = highest !== null && highest.index > lastIndex ? highest : isBehind ? own?.commit : null;
-    if (missing) yield violationOf({ type: 'committedMissing', server, term, index: missing.index }, missing.by, by);
+    if (missing)
+      yield createLoggedViolation({ type: 'committedMissing', server, term, index: missing.index }, missing.by, by);
   }
 }
 
 /** Null if the server asks for no votes here, or does not tell its log. */
-function candidateLogIn(by: Observation) {
+function extractCandidateLog(by: LogObservation) {
   const { server, fact, own } = by;
   if (fact.type === 'voteAsked' && !fact.isPre && fact.term !== null && own?.lastIndex !== undefined)
     return { server, term: fact.term, lastIndex: own.lastIndex, lastTerm: own.lastTerm ?? null, by };
@@ -147,23 +171,30 @@ function candidateLogIn(by: Observation) {
 }
 
 /** A leader appends a configuration only when the one before it is committed. */
-export function* oneChange({ observations }: Recording): Generator<Violation> {
+export function* checkOneConfigChangeAtATime({ observations }: ParsedClusterLogs): Generator<LoggedViolation> {
   // By term and leader: the configurations that it appended, the last one first.
   const appended = new Map<string, IndexLine[]>();
   for (const by of observations) {
     const { server, own } = by;
     if (own?.role !== 'leader' || own.term === undefined) continue;
-    const [index, known] = [configurationIn(by), kept(appended, `${own.term} ${server}`, () => [])];
+    const [index, known] = [
+      getAppendedConfigurationIndex(by),
+      getOrCreate(appended, `${own.term} ${server}`, () => []),
+    ];
     if (index !== null && index !== known[0]?.index) known.unshift({ index, by });
     const [last, before] = known;
     // The commit index only rises, so what is not committed here was not committed then.
     if (last && before && (own.commitIndex ?? Infinity) < before.index && before.index < last.index)
-      yield violationOf({ type: 'twoChanges', server, index: before.index, next: last.index }, before.by, last.by);
+      yield createLoggedViolation(
+        { type: 'twoChanges', server, index: before.index, next: last.index },
+        before.by,
+        last.by,
+      );
   }
 }
 
 /** Where a leader appended a configuration; null if it appended none here. */
-function configurationIn({ fact }: Observation): number | null {
+function getAppendedConfigurationIndex({ fact }: LogObservation): number | null {
   if (fact.type === 'configuration') return fact.index ?? null;
   if (fact.type !== 'appended') return null;
   return fact.entries.find(({ isConfiguration }) => isConfiguration)?.index ?? null;

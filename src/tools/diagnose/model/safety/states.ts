@@ -1,42 +1,45 @@
 import {
-  type Fact,
-  type Message,
-  type Observation,
-  type OwnState,
-  placesOf,
-  type Recording,
+  type LogFact,
+  type LogObservation,
+  type ParsedClusterLogs,
+  type SelfReportedState,
   type ServerKey,
+  type TracedMessage,
+  toUniqueLineLocations,
 } from '../recording.ts';
-import { isLeaders } from './elections.ts';
+import { isLeaderOnlyMessage } from './elections.ts';
 import {
-  type Breach,
-  isAfter,
-  isAfterOrBeside,
-  type Mismatch,
-  type SafetyReport,
-  type SentValue,
-  type StateValue,
-  type Violation,
-  violationOf,
+  createLoggedViolation,
+  type LoggedViolation,
+  type LoggedViolationDetail,
+  type LogSafetyReport,
+  type SentStateField,
+  type ServerStateField,
+  type TraceInconsistency,
+  wasLoggedAfter,
+  wasLoggedAfterOrInSameLine,
 } from './violations.ts';
 
 /** What one line alone shows to be wrong: a server contradicts itself, or tells a decision that the rules forbid. */
-export function contradictionsIn(observation: Observation): Violation[] {
+export function findSingleLineViolations(observation: LogObservation): LoggedViolation[] {
   const { server, fact, own } = observation;
   const isMessage = fact.type === 'sent' || fact.type === 'received';
-  const found = isMessage ? futureEntryIn(fact.message) : [];
-  if (own !== undefined) found.push(...wrongStates(server, own), ...wrongVotes(server, fact, own));
+  const found = isMessage ? checkFutureEntry(fact.message) : [];
+  if (own !== undefined) found.push(...checkOwnState(server, own), ...checkGrantedVote(server, fact, own));
   if (own !== undefined && fact.type === 'sent' && fact.message.from === server)
-    found.push(...wrongRoles(server, fact.message, own), ...wrongValues(server, fact.message, own));
-  return found.map((breach) => violationOf(breach, observation));
+    found.push(...checkSenderRole(server, fact.message, own), ...checkSentValues(server, fact.message, own));
+  return found.map((breach) => createLoggedViolation(breach, observation));
 }
 
-function futureEntryIn({ from, term, index = 0, logTerm = 0 }: Message): Breach[] {
+function checkFutureEntry({ from, term, index = 0, logTerm = 0 }: TracedMessage): LoggedViolationDetail[] {
   return term !== null && logTerm > term ? [{ type: 'futureEntry', server: from, index, term: logTerm }] : [];
 }
 
-function wrongStates(server: string, { role, term = 0, votedFor, commitIndex, lastIndex }: OwnState): Breach[] {
-  const found: Breach[] = [];
+function checkOwnState(
+  server: string,
+  { role, term = 0, votedFor, commitIndex, lastIndex }: SelfReportedState,
+): LoggedViolationDetail[] {
+  const found: LoggedViolationDetail[] = [];
   // Whoever starts an election votes for itself.
   if ((role === 'leader' || role === 'candidate') && votedFor === null) found.push({ type: 'wrongRole', server, term });
   if (commitIndex !== undefined && lastIndex !== undefined && commitIndex > lastIndex)
@@ -45,27 +48,35 @@ function wrongStates(server: string, { role, term = 0, votedFor, commitIndex, la
 }
 
 /** A vote for a candidate whose log is behind the voter's, as far as both are known. */
-function wrongVotes(server: string, fact: Fact, { lastIndex, lastTerm }: OwnState): Breach[] {
+function checkGrantedVote(
+  server: string,
+  fact: LogFact,
+  { lastIndex, lastTerm }: SelfReportedState,
+): LoggedViolationDetail[] {
   if (fact.type !== 'voteGranted' || fact.isPre || fact.peer === null) return [];
   if (fact.lastIndex === null || fact.lastTerm === null || lastIndex === undefined || lastTerm === undefined) return [];
   const isBehind = fact.lastTerm < lastTerm || (fact.lastTerm === lastTerm && fact.lastIndex < lastIndex);
   return isBehind ? [{ type: 'olderLogElected', term: fact.term ?? 0, server, peer: fact.peer }] : [];
 }
 
-function wrongRoles(server: string, message: Message, { role, term = 0 }: OwnState): Breach[] {
-  const needed = isLeaders(message) ? 'leader' : message.kind === 'voteRequest' ? 'candidate' : role;
+function checkSenderRole(
+  server: string,
+  message: TracedMessage,
+  { role, term = 0 }: SelfReportedState,
+): LoggedViolationDetail[] {
+  const needed = isLeaderOnlyMessage(message) ? 'leader' : message.kind === 'voteRequest' ? 'candidate' : role;
   return role === needed ? [] : [{ type: 'wrongRole', server, term }];
 }
 
 /** A message carries values of its sender, and some traces tell these beside it. */
-function wrongValues(server: string, message: Message, own: OwnState): Breach[] {
+function checkSentValues(server: string, message: TracedMessage, own: SelfReportedState): LoggedViolationDetail[] {
   const isExact = message.kind === 'voteRequest';
-  const compared: readonly (readonly [what: SentValue, said: number | null, isExact: boolean])[] = [
-    ['term', termSaidBy(message), true],
-    ['lastIndex', lastIndexSaidBy(message), isExact],
+  const compared: readonly (readonly [what: SentStateField, said: number | null, isExact: boolean])[] = [
+    ['term', getClaimedTerm(message), true],
+    ['lastIndex', getClaimedLastIndex(message), isExact],
     ['commitIndex', message.commitIndex ?? null, false],
   ];
-  return compared.flatMap(([what, said, mustBeEqual]): Breach[] => {
+  return compared.flatMap(([what, said, mustBeEqual]): LoggedViolationDetail[] => {
     const had = own[what];
     const isRight = said === null || had === undefined || (mustBeEqual ? said === had : said <= had);
     return isRight ? [] : [{ type: 'saidOther', what, server, said, had }];
@@ -73,27 +84,27 @@ function wrongValues(server: string, message: Message, own: OwnState): Breach[] 
 }
 
 /** PreVote asks about the next term, and its answer repeats the term of the question. */
-function termSaidBy({ kind, term }: Message): number | null {
+function getClaimedTerm({ kind, term }: TracedMessage): number | null {
   return kind === 'preVoteRequest' || kind === 'preVoteResponse' || kind === 'other' ? null : term;
 }
 
 /** Up to where the sender must have a log. */
-function lastIndexSaidBy({ kind, index = 0, entryCount = 0, isRejected }: Message): number | null {
+function getClaimedLastIndex({ kind, index = 0, entryCount = 0, isRejected }: TracedMessage): number | null {
   if (kind === 'appendResponse') return isRejected === false ? index : null;
   return kind === 'voteRequest' || kind === 'appendRequest' ? index + entryCount : null;
 }
 
 /** The last state that a server told, and what has happened to its log since then. */
 interface LastState {
-  readonly by: Observation;
-  readonly own: OwnState;
+  readonly by: LogObservation;
+  readonly own: SelfReportedState;
   hasNewLog: boolean;
 }
 
 /** After a restart a server may only have lost the term if it has lost its log, too. */
-export function* termsStay({ observations }: Recording): Generator<Violation> {
+export function* checkTermsNeverDecrease({ observations }: ParsedClusterLogs): Generator<LoggedViolation> {
   // The last term in which another server answered this one. Before it asked, the term was on its disk.
-  const saved = new Map<ServerKey, { readonly term: number; readonly by: Observation }>();
+  const saved = new Map<ServerKey, { readonly term: number; readonly by: LogObservation }>();
   for (const by of observations) {
     const { server, fact, own: { term = Infinity, lastIndex = 0 } = {} } = by;
     if (fact.type === 'voteCounted' && !fact.isPre && fact.peer !== server && fact.term !== null)
@@ -102,14 +113,14 @@ export function* termsStay({ observations }: Recording): Generator<Violation> {
     if (before === undefined || term >= before.term || lastIndex === 0) continue;
     saved.delete(server);
     // Lines of the same moment may be out of order.
-    if ((by.atUs === null || by.atUs !== before.by.atUs) && isAfter(by, before.by))
-      yield violationOf({ type: 'termFell', from: before.term, to: term, server }, before.by, by);
+    if ((by.atUs === null || by.atUs !== before.by.atUs) && wasLoggedAfter(by, before.by))
+      yield createLoggedViolation({ type: 'termFell', from: before.term, to: term, server }, before.by, by);
   }
 }
 
 /** Whoever leads in one term has not started again, so its log and its commit index only grow. */
-export function* leadersAppend({ observations }: Recording): Generator<Violation> {
-  const highest = new Map<string, { readonly value: number; readonly by: Observation }>();
+export function* checkLeaderAppendOnlyInLogs({ observations }: ParsedClusterLogs): Generator<LoggedViolation> {
+  const highest = new Map<string, { readonly value: number; readonly by: LogObservation }>();
   for (const by of observations) {
     const { server, fact, own } = by;
     if (own?.role !== 'leader' || own.term === undefined) continue;
@@ -125,11 +136,11 @@ export function* leadersAppend({ observations }: Recording): Generator<Violation
     ];
     for (const [type, to] of values) {
       if (to === undefined) continue;
-      const place = `${own.term} ${server} ${type}`;
-      const before = highest.get(place);
-      if (before === undefined || to >= before.value) highest.set(place, { value: to, by });
-      else if (isAfterOrBeside(by, before.by))
-        yield violationOf({ type, from: before.value, to, server }, before.by, by);
+      const key = `${own.term} ${server} ${type}`;
+      const before = highest.get(key);
+      if (before === undefined || to >= before.value) highest.set(key, { value: to, by });
+      else if (wasLoggedAfterOrInSameLine(by, before.by))
+        yield createLoggedViolation({ type, from: before.value, to, server }, before.by, by);
     }
   }
 }
@@ -138,32 +149,47 @@ export function* leadersAppend({ observations }: Recording): Generator<Violation
  * Term and commit index of a server only rise, and in a full trace every change has its reason. `strays` are the places that
  * are already known not to fit.
  */
-export function stateChanges({ observations, files }: Recording, strays: readonly Mismatch[]): SafetyReport {
+export function checkStateTransitions(
+  { observations, files }: ParsedClusterLogs,
+  strays: readonly TraceInconsistency[],
+): LogSafetyReport {
   const states = new Map<ServerKey, LastState>();
-  const [violations, falls, mismatches]: [Violation[], Violation[], Mismatch[]] = [[], [], [...strays]];
+  const [violations, falls, mismatches]: [LoggedViolation[], LoggedViolation[], TraceInconsistency[]] = [
+    [],
+    [],
+    [...strays],
+  ];
   for (const by of observations) {
     const { server, fact, own, file } = by;
     if (fact.type === 'started') states.delete(server);
-    const told = states.get(server);
-    if (told && ['appended', 'truncated', 'snapshotReceived'].includes(fact.type)) told.hasNewLog = true;
+    const previous = states.get(server);
+    if (previous && ['appended', 'truncated', 'snapshotReceived'].includes(fact.type)) previous.hasNewLog = true;
     if (own !== undefined) states.set(server, { by, own, hasNewLog: fact.type === 'appended' });
-    if (own === undefined || told?.by.file !== file) continue;
-    const found = fallsBetween(told.own, own, server).map((breach) => violationOf(breach, told.by, by));
-    if (told.by.line === by.line) violations.push(...found);
+    if (own === undefined || previous?.by.file !== file) continue;
+    const found = findRegressions(previous.own, own, server).map((breach) =>
+      createLoggedViolation(breach, previous.by, by),
+    );
+    if (previous.by.line === by.line) violations.push(...found);
     else if (files[file]?.format === 'etcdRaftTrace' && fact.type !== 'stateRead') {
-      if (!maybeStarts(by)) falls.push(...found);
-      for (const what of unexplained(told, by, own))
-        mismatches.push({ type: 'unexplained', what, server, evidence: placesOf(told.by, by) });
+      if (!mayBeStartupLine(by)) falls.push(...found);
+      for (const what of findUnexplainedChanges(previous, by, own))
+        mismatches.push({ type: 'unexplained', what, server, evidence: toUniqueLineLocations(previous.by, by) });
     }
   }
   // Falls in a trace that has no other gap are wrong: the lines of a new start would be there.
-  const isSure = ({ evidence }: Violation): boolean =>
-    mismatches.every((gap) => placesOf(...gap.evidence, ...evidence).length < gap.evidence.length + evidence.length);
+  const isSure = ({ evidence }: LoggedViolation): boolean =>
+    mismatches.every(
+      (gap) => toUniqueLineLocations(...gap.evidence, ...evidence).length < gap.evidence.length + evidence.length,
+    );
   return { violations: [...violations, ...falls.filter(isSure)], mismatches };
 }
 
-function fallsBetween(before: OwnState, after: OwnState, server: ServerKey): Breach[] {
-  const falls: Breach[] = [];
+function findRegressions(
+  before: SelfReportedState,
+  after: SelfReportedState,
+  server: ServerKey,
+): LoggedViolationDetail[] {
+  const falls: LoggedViolationDetail[] = [];
   const [term = 0, termAfter = term] = [before.term, after.term];
   const [commit = 0, commitAfter = commit] = [before.commitIndex, after.commitIndex];
   if (termAfter < term) falls.push({ type: 'termFell', server, from: term, to: termAfter });
@@ -174,27 +200,31 @@ function fallsBetween(before: OwnState, after: OwnState, server: ServerKey): Bre
 }
 
 /** Whether a server also writes such a line when it starts. The lines before it may be missing. */
-function maybeStarts({ fact }: Observation): boolean {
+function mayBeStartupLine({ fact }: LogObservation): boolean {
   return fact.type === 'configuration' || (fact.type === 'role' && fact.role === 'follower');
 }
 
 /** What changed between two lines of a full trace although neither of them changes it. */
-function unexplained(told: LastState, { fact }: Observation, own: OwnState): StateValue[] {
-  const { by, own: before, hasNewLog } = told;
+function findUnexplainedChanges(
+  previous: LastState,
+  { fact }: LogObservation,
+  own: SelfReportedState,
+): ServerStateField[] {
+  const { by, own: before, hasNewLog } = previous;
   const isTransition = fact.type === 'role';
   const isVote = by.fact.type === 'voteGranted' && own.votedFor === by.fact.peer;
-  const changes: readonly (readonly [what: StateValue, isExplained: boolean])[] = [
+  const changes: readonly (readonly [what: ServerStateField, isExplained: boolean])[] = [
     ['term', isTransition && (own.term ?? 0) > (before.term ?? 0)],
     ['role', isTransition],
     ['votedFor', (isTransition && own.term !== before.term) || isVote],
-    ['commitIndex', mayCommit(told, own)],
+    ['commitIndex', mayCommit(previous, own)],
     ['lastIndex', hasNewLog],
   ];
   return changes.flatMap(([what, isExplained]) => (before[what] === own[what] || isExplained ? [] : [what]));
 }
 
 /** A follower commits no more than its leader says. A leader counts answers, and again when the configuration changes. */
-function mayCommit({ by, own: before, hasNewLog }: LastState, { role, commitIndex = 0 }: OwnState): boolean {
+function mayCommit({ by, own: before, hasNewLog }: LastState, { role, commitIndex = 0 }: SelfReportedState): boolean {
   if (commitIndex < (before.commitIndex ?? 0)) return false;
   if (by.fact.type === 'received') return hasNewLog || commitIndex <= (by.fact.message.commitIndex ?? Infinity);
   return hasNewLog || (by.fact.type === 'configuration' && role === 'leader');

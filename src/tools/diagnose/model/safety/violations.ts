@@ -1,66 +1,70 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
-import { type LinePlace, type Observation, placeOf, type ServerKey } from '../recording.ts';
+import { type LogLineLocation, type LogObservation, type ServerKey, toLineLocation } from '../recording.ts';
 
 /** What the logs and traces of a cluster show about its safety. */
-export interface SafetyReport {
+export interface LogSafetyReport {
   /** What no correct Raft could have done, whichever lines are missing. By file and line. */
-  readonly violations: readonly Violation[];
+  readonly violations: readonly LoggedViolation[];
   /** Places of a trace that do not fit together. Lines are missing there, or were changed. */
-  readonly mismatches: readonly Mismatch[];
+  readonly mismatches: readonly TraceInconsistency[];
 }
 
-export type Violation = Breach & {
+export type LoggedViolation = LoggedViolationDetail & {
   /** When the second of two lines was written that contradict each other. */
   readonly atUs: number | null;
-  readonly evidence: readonly LinePlace[];
+  readonly evidence: readonly LogLineLocation[];
 };
 
 /** Something that one server did, with the numbers that tell it. */
-type Deed<Type, Numbers extends string> = { readonly type: Type; readonly server: ServerKey } & Readonly<
+type ServerViolation<Type, Numbers extends string> = { readonly type: Type; readonly server: ServerKey } & Readonly<
   Record<Numbers, number>
 >;
 
 /** The sentences in `texts/en/cluster-logs.ts` say what each type means. */
-export type Breach =
+export type LoggedViolationDetail =
   | { readonly type: 'twoLeaders'; readonly term: number; readonly servers: readonly [ServerKey, ServerKey] }
   | { readonly type: 'entriesDiffer'; readonly index: number; readonly term: number }
   | { readonly type: 'twoCommitted'; readonly index: number; readonly terms: readonly [number, number] }
-  | (Deed<'twoVotes', 'term'> & { readonly candidates: readonly [ServerKey, ServerKey] })
-  | (Deed<'voteForgotten' | 'olderLogElected', 'term'> & { readonly peer: ServerKey })
-  | (Deed<'saidOther', 'said' | 'had'> & { readonly what: SentValue })
-  | Deed<'termFell' | 'commitFell' | 'leaderRemovedEntries', 'from' | 'to'>
-  | Deed<'commitBeyondLog', 'index' | 'lastIndex'>
-  | Deed<'committedRemoved', 'index'>
-  | Deed<'committedMissing' | 'olderTermCommitted' | 'answerLost' | 'futureEntry', 'term' | 'index'>
-  | Deed<'noMajority' | 'wrongRole', 'term'>
-  | Deed<'twoChanges', 'index' | 'next'>;
+  | (ServerViolation<'twoVotes', 'term'> & { readonly candidates: readonly [ServerKey, ServerKey] })
+  | (ServerViolation<'voteForgotten' | 'olderLogElected', 'term'> & { readonly peer: ServerKey })
+  | (ServerViolation<'saidOther', 'said' | 'had'> & { readonly what: SentStateField })
+  | ServerViolation<'termFell' | 'commitFell' | 'leaderRemovedEntries', 'from' | 'to'>
+  | ServerViolation<'commitBeyondLog', 'index' | 'lastIndex'>
+  | ServerViolation<'committedRemoved', 'index'>
+  | ServerViolation<'committedMissing' | 'olderTermCommitted' | 'answerLost' | 'futureEntry', 'term' | 'index'>
+  | ServerViolation<'noMajority' | 'wrongRole', 'term'>
+  | ServerViolation<'twoChanges', 'index' | 'next'>;
 
-export type SentValue = 'term' | 'lastIndex' | 'commitIndex';
+export type SentStateField = 'term' | 'lastIndex' | 'commitIndex';
 
-export type Mismatch = {
+export type TraceInconsistency = {
   readonly server: ServerKey;
-  readonly evidence: readonly LinePlace[];
+  readonly evidence: readonly LogLineLocation[];
 } /** `unsent`: a message arrived, and no line shows that it was sent. `foreign`: it went between other servers. */ & (
   | { readonly type: 'unsent' | 'foreign' }
   /** Between two lines of a server its state changes, and nothing in them changes it. */
-  | { readonly type: 'unexplained'; readonly what: StateValue }
+  | { readonly type: 'unexplained'; readonly what: ServerStateField }
 );
 
-export type StateValue = 'term' | 'role' | 'votedFor' | 'commitIndex' | 'lastIndex';
+export type ServerStateField = 'term' | 'role' | 'votedFor' | 'commitIndex' | 'lastIndex';
 
 /** A violation that two observations show, or one alone. */
-export function violationOf(breach: Breach, first: Observation, second: Observation = first): Violation {
-  const places = first === second ? [first] : [first, second];
-  return { ...breach, atUs: second.atUs, evidence: places.map(placeOf) };
+export function createLoggedViolation(
+  detail: LoggedViolationDetail,
+  first: LogObservation,
+  second: LogObservation = first,
+): LoggedViolation {
+  const lines = first === second ? [first] : [first, second];
+  return { ...detail, atUs: second.atUs, evidence: lines.map(toLineLocation) };
 }
 
 /** Whether the server surely wrote one thing after the other. Its clock may have been set back in between. */
-export function isAfter(later: Observation, earlier: Observation): boolean {
+export function wasLoggedAfter(later: LogObservation, earlier: LogObservation): boolean {
   const us = (later.atUs ?? 0) - (earlier.atUs ?? 0);
   return later.file === earlier.file ? later.line > earlier.line && us >= 0 : us > US_PER_SECOND;
 }
 
 /** One line of a trace may tell a value before and after. */
-export function isAfterOrBeside(later: Observation, earlier: Observation): boolean {
-  return isAfter(later, earlier) || (later.file === earlier.file && later.line === earlier.line);
+export function wasLoggedAfterOrInSameLine(later: LogObservation, earlier: LogObservation): boolean {
+  return wasLoggedAfter(later, earlier) || (later.file === earlier.file && later.line === earlier.line);
 }

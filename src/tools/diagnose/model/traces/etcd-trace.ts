@@ -1,7 +1,14 @@
-import type { Notes } from '../read/notes.ts';
-import { isRecord, type Json } from '../read/server-line.ts';
-import { type EntryId, kept, type Message, type Observation, type OwnState, type ServerKey } from '../recording.ts';
-import { messageNamed, noteVote, ROLES, sendingsOf } from './messages.ts';
+import type { LogObservationCollector } from '../read/observation-collector.ts';
+import { isRecord, type UnknownJsonObject } from '../read/server-line.ts';
+import {
+  getOrCreate,
+  type LogObservation,
+  type SelfReportedState,
+  type ServerKey,
+  type TracedLogEntry,
+  type TracedMessage,
+} from '../recording.ts';
+import { createMessageFromEtcdType, matchReceivesToSends, ROLE_BY_ETCD_STATE, recordVoteResponse } from './messages.ts';
 
 /**
  * The trace that etcd's Raft library writes when it is built with the tag `with_tla`: one event a line, each with the
@@ -10,10 +17,10 @@ import { messageNamed, noteVote, ROLES, sendingsOf } from './messages.ts';
  */
 
 /** The state that an event tells, all of it. */
-type TracedState = Required<Omit<OwnState, 'lastTerm'>>;
+type TracedState = Required<Omit<SelfReportedState, 'lastTerm'>>;
 
 /** What the earlier events of a server told, as far as the next one is understood by it. */
-interface Before {
+interface PreviousEvent {
   readonly own: TracedState;
   /** Entries that the leader is about to append. Several events may come before the log grows. */
   readonly announced: number;
@@ -22,130 +29,130 @@ interface Before {
   readonly line: string;
 }
 
-export class EtcdTrace {
-  private readonly notes: Notes;
-  private readonly before = new Map<string, Before>();
+export class EtcdRaftTraceParser {
+  private readonly notes: LogObservationCollector;
+  private readonly before = new Map<string, PreviousEvent>();
 
-  constructor(notes: Notes) {
+  constructor(notes: LogObservationCollector) {
     this.notes = notes;
   }
 
   /** Notes an event of the trace; false if it is none. `fields` is all that the line says. */
-  note(fields: Json): boolean {
+  parseEvent(fields: UnknownJsonObject): boolean {
     const { event } = fields;
     if (!isRecord(event) || typeof event['name'] !== 'string' || typeof event['nid'] !== 'string') return false;
-    const own = stateOf(event);
+    const own = parseState(event);
     if (own === null) return false;
-    const server = idOf(event['nid']);
-    this.notes.names.know(server, { name: event['nid'].length < 10 ? event['nid'] : '' });
+    const server = toHexId(event['nid']);
+    this.notes.names.registerId(server, { name: event['nid'].length < 10 ? event['nid'] : '' });
     if (event['name'] === 'InitState') this.notes.startProcess();
-    this.notes.writtenBy(server);
-    const message = isRecord(event['msg']) ? messageOf(event['msg']) : null;
+    this.notes.setWriter(server);
+    const message = isRecord(event['msg']) ? parseMessage(event['msg']) : null;
     if (event['name'] === 'Replicate' || event['name'] === 'ChangeConf')
-      this.noteAppended(own, server, JSON.stringify(fields), event['name'] === 'ChangeConf');
-    else if (message === null) this.noteChange(event['name'], event, own, server);
-    else this.noteMessage(event['name'], message, own, server);
+      this.recordAppend(own, server, JSON.stringify(fields), event['name'] === 'ChangeConf');
+    else if (message === null) this.recordStateChange(event['name'], event, own, server);
+    else this.recordMessage(event['name'], message, own, server);
     return true;
   }
 
-  private noteMessage(name: string, message: Message, own: TracedState, server: string): void {
+  private recordMessage(name: string, message: TracedMessage, own: TracedState, server: string): void {
     const type = name.startsWith('Send') ? 'sent' : 'received';
-    this.notes.say({ type, message }, own);
-    noteVote(this.notes, type, message, own);
-    this.keep(server, own);
+    this.notes.record({ type, message }, own);
+    recordVoteResponse(this.notes, type, message, own);
+    this.rememberState(server, own);
   }
 
-  private noteChange(name: string, event: Json, own: TracedState, server: string): void {
+  private recordStateChange(name: string, event: UnknownJsonObject, own: TracedState, server: string): void {
     const { notes } = this;
     const before = this.before.get(server);
     switch (name) {
       case 'InitState':
-        notes.say({ type: 'stateRead' }, own);
+        notes.record({ type: 'stateRead' }, own);
         break;
       case 'BecomeFollower':
       case 'BecomeCandidate':
       case 'BecomeLeader':
-        notes.say({ type: 'role', role: own.role, term: own.term }, own);
+        notes.record({ type: 'role', role: own.role, term: own.term }, own);
         break;
       case 'ApplyConfChange':
-        this.noteBootstrap(own, before);
-        return this.noteConfiguration(event, own, server);
+        this.recordBootstrap(own, before);
+        return this.recordConfiguration(event, own, server);
       default:
         if (before !== undefined && own.commitIndex > before.own.commitIndex)
-          notes.say({ type: 'committed', index: own.commitIndex }, own);
-        else notes.say({ type: 'stateTold' }, own);
+          notes.record({ type: 'committed', index: own.commitIndex }, own);
+        else notes.record({ type: 'stateTold' }, own);
     }
-    this.keep(server, own);
+    this.rememberState(server, own);
   }
 
   /** The event comes before the entry is in the log, and before those announced by the events just before it. */
-  private noteAppended(own: TracedState, server: string, line: string, isConfiguration: boolean): void {
+  private recordAppend(own: TracedState, server: string, line: string, isConfiguration: boolean): void {
     const before = this.before.get(server);
     if (before?.line === line) return;
     const announced = before?.own.lastIndex === own.lastIndex ? before.announced + 1 : 1;
     const index = own.lastIndex + announced;
     const entry = { index, term: own.term, ...(isConfiguration && { isConfiguration }) };
-    this.notes.say({ type: 'appended', entries: [entry] }, { ...own, lastIndex: index });
+    this.notes.record({ type: 'appended', entries: [entry] }, { ...own, lastIndex: index });
     this.before.set(server, { own, announced, line, voters: before?.voters ?? '' });
   }
 
   /** A new cluster starts with a log that has one entry of term 1 for each server, and nobody appends them. */
-  private noteBootstrap({ term, lastIndex }: TracedState, before: Before | undefined): void {
+  private recordBootstrap({ term, lastIndex }: TracedState, before: PreviousEvent | undefined): void {
     if (before?.own.lastIndex !== 0 || lastIndex === 0 || term !== 1) return;
     const entries = Array.from({ length: lastIndex }, (_, nth) => ({ index: nth + 1, term: 1 }));
-    this.notes.say({ type: 'appended', entries });
+    this.notes.record({ type: 'appended', entries });
   }
 
-  private noteConfiguration(event: Json, own: TracedState, server: string): void {
+  private recordConfiguration(event: UnknownJsonObject, own: TracedState, server: string): void {
     const change = isRecord(event['prop']) ? event['prop']['cc'] : null;
-    const voters = isRecord(change) ? idsOf(change['newconf']) : [];
+    const voters = isRecord(change) ? parseIds(change['newconf']) : [];
     const isSame = this.before.get(server)?.voters === voters.join();
-    if (isSame || voters.length === 0) this.notes.say({ type: 'stateTold' }, own);
-    else this.notes.say({ type: 'configuration', voters, learners: [], outgoing: [] }, own);
+    if (isSame || voters.length === 0) this.notes.record({ type: 'stateTold' }, own);
+    else this.notes.record({ type: 'configuration', voters, learners: [], outgoing: [] }, own);
     this.before.set(server, { own, announced: 0, line: '', voters: voters.join() });
   }
 
-  private keep(server: string, own: TracedState): void {
+  private rememberState(server: string, own: TracedState): void {
     this.before.set(server, { own, announced: 0, line: '', voters: this.before.get(server)?.voters ?? '' });
   }
 }
 
 /** Null if the event does not tell its state as the library writes it. */
-function stateOf(event: Json): TracedState | null {
+function parseState(event: UnknownJsonObject): TracedState | null {
   const { state, role: name, log: lastIndex } = event;
-  const role = typeof name === 'string' ? ROLES[name] : undefined;
+  const role = typeof name === 'string' ? ROLE_BY_ETCD_STATE[name] : undefined;
   if (!isRecord(state) || role === undefined || typeof lastIndex !== 'number') return null;
   const { term, vote, commit: commitIndex } = state;
   if (typeof term !== 'number' || typeof vote !== 'string' || typeof commitIndex !== 'number') return null;
-  return { role, term, votedFor: vote === '0' ? null : idOf(vote), commitIndex, lastIndex };
+  return { role, term, votedFor: vote === '0' ? null : toHexId(vote), commitIndex, lastIndex };
 }
 
-function messageOf(message: Json): Message | null {
+function parseMessage(message: UnknownJsonObject): TracedMessage | null {
   const { type, from, to, term, entries, logTerm, index, commit, reject } = message;
   if (typeof type !== 'string' || typeof from !== 'string' || typeof to !== 'string') return null;
-  return messageNamed(type, {
-    from: idOf(from),
-    to: idOf(to),
+  return createMessageFromEtcdType(type, {
+    from: toHexId(from),
+    to: toHexId(to),
     term: typeof term === 'number' ? term : null,
     // For a snapshot, the library writes the last index in the place of the count.
-    index: numberOr0(type === 'MsgSnap' ? entries : index),
-    logTerm: numberOr0(logTerm),
-    entryCount: numberOr0(entries),
-    commitIndex: numberOr0(commit),
+    index: numberOrZero(type === 'MsgSnap' ? entries : index),
+    logTerm: numberOrZero(logTerm),
+    entryCount: numberOrZero(entries),
+    commitIndex: numberOrZero(commit),
     isRejected: reject === true,
   });
 }
 
-function numberOr0(value: unknown): number {
+function numberOrZero(value: unknown): number {
   return typeof value === 'number' ? value : 0;
 }
 
-function idsOf(list: unknown): string[] {
-  return Array.isArray(list) ? list.flatMap((id) => (typeof id === 'string' ? [idOf(id)] : [])) : [];
+function parseIds(list: unknown): string[] {
+  return Array.isArray(list) ? list.flatMap((id) => (typeof id === 'string' ? [toHexId(id)] : [])) : [];
 }
 
 /** The id as the logs of the library write it. */
-function idOf(decimal: string): string {
+function toHexId(decimal: string): string {
   return /^\d{1,20}$/.test(decimal) ? BigInt(decimal).toString(16) : decimal;
 }
 
@@ -153,11 +160,11 @@ function idOf(decimal: string): string {
 type Terms = readonly (number | null)[];
 
 /** No request has more entries than this. Where a trace says so, the count is wrong. */
-const MOST_ENTRIES = 100_000;
+const MAX_ENTRIES = 100_000;
 
 /** A request that a follower has received and not answered yet. */
-interface Request {
-  readonly message: Message;
+interface PendingRequest {
+  readonly message: TracedMessage;
   readonly terms: Terms;
 }
 
@@ -165,37 +172,40 @@ interface Request {
  * Adds what followers did with their logs, in traces that tell it only by their messages. A follower that confirms a
  * request has the entries of the request, and those are the ones that the leader had when it sent it.
  */
-export function withFollowersLogs(
-  observations: readonly Observation[],
-  isSilent: (file: number) => boolean,
-): readonly Observation[] {
-  if (!observations.some(({ file, fact }) => fact.type === 'received' && isSilent(file))) return observations;
-  const followers = new Followers(observations);
+export function inferFollowerLogChanges(
+  observations: readonly LogObservation[],
+  omitsFollowerAppends: (file: number) => boolean,
+): readonly LogObservation[] {
+  if (!observations.some(({ file, fact }) => fact.type === 'received' && omitsFollowerAppends(file)))
+    return observations;
+  const followers = new FollowerLogTracker(observations);
   return observations.flatMap((observation) =>
-    isSilent(observation.file) ? [...followers.before(observation), followers.withLogs(observation)] : [observation],
+    omitsFollowerAppends(observation.file)
+      ? [...followers.inferChangesBefore(observation), followers.addLogEndsToVote(observation)]
+      : [observation],
   );
 }
 
-class Followers {
-  private readonly sendings: ReadonlyMap<Observation, Observation>;
+class FollowerLogTracker {
+  private readonly sendings: ReadonlyMap<LogObservation, LogObservation>;
   private readonly logs = new Map<ServerKey, KnownLog>();
-  private readonly contents = new Map<Observation, Terms>();
-  private readonly requests = new Map<ServerKey, Request>();
-  private readonly voteRequests = new Map<ServerKey, Message>();
+  private readonly contents = new Map<LogObservation, Terms>();
+  private readonly requests = new Map<ServerKey, PendingRequest>();
+  private readonly voteRequests = new Map<ServerKey, TracedMessage>();
 
-  constructor(observations: readonly Observation[]) {
-    this.sendings = sendingsOf(observations);
+  constructor(observations: readonly LogObservation[]) {
+    this.sendings = matchReceivesToSends(observations);
   }
 
   /** What happened to the server's log just before this observation, and was not told. */
-  before(observation: Observation): Observation[] {
+  inferChangesBefore(observation: LogObservation): LogObservation[] {
     const { fact, server } = observation;
-    const log = this.logOf(server);
+    const log = this.getLog(server);
     if (fact.type === 'appended') for (const { index, term } of fact.entries) log.put(index, term);
-    if (fact.type === 'stateRead') log.endAt(Math.min(log.lastIndex, observation.own?.lastIndex ?? 0));
+    if (fact.type === 'stateRead') log.truncateTo(Math.min(log.lastIndex, observation.own?.lastIndex ?? 0));
     if (fact.type === 'sent' && fact.message.kind === 'appendRequest') {
       const { index = 0, entryCount = 0 } = fact.message;
-      const length = entryCount > MOST_ENTRIES ? 0 : entryCount;
+      const length = entryCount > MAX_ENTRIES ? 0 : entryCount;
       this.contents.set(
         observation,
         Array.from({ length }, (_, nth) => log.termAt(index + 1 + nth)),
@@ -208,12 +218,12 @@ class Followers {
   }
 
   /** A vote, with the ends of both logs that the server compared: the candidate's and its own. */
-  withLogs(observation: Observation): Observation {
+  addLogEndsToVote(observation: LogObservation): LogObservation {
     const { server, fact, own } = observation;
     if ((fact.type !== 'voteGranted' && fact.type !== 'voteRefused') || own?.lastIndex === undefined)
       return observation;
     const request = this.voteRequests.get(server);
-    const log = this.logOf(server);
+    const log = this.getLog(server);
     const lastTerm = log.lastIndex === own.lastIndex ? log.termAt(own.lastIndex) : null;
     if (request === undefined || request.from !== fact.peer || request.term !== fact.term || lastTerm === null)
       return observation;
@@ -221,30 +231,30 @@ class Followers {
     return { ...observation, fact: { ...fact, lastIndex: index, lastTerm: logTerm }, own: { ...own, lastTerm } };
   }
 
-  private receive(observation: Observation, message: Message): void {
+  private receive(observation: LogObservation, message: TracedMessage): void {
     if (message.kind === 'voteRequest') this.voteRequests.set(observation.server, message);
     if (message.kind !== 'appendRequest' && message.kind !== 'snapshot') return;
     const sent = this.sendings.get(observation);
     this.requests.set(observation.server, { message, terms: (sent && this.contents.get(sent)) ?? [] });
   }
 
-  private confirm(observation: Observation, answer: Message): Observation[] {
+  private confirm(observation: LogObservation, answer: TracedMessage): LogObservation[] {
     const { server } = observation;
     const request = this.requests.get(server);
     this.requests.delete(server);
     if (request === undefined || answer.isRejected === true || request.message.from !== answer.to) return [];
     const { kind, from, index = 0, entryCount = 0 } = request.message;
     // A follower ignores entries that it knows to be committed, and confirms its commit index instead.
-    if (answer.index !== index + entryCount || entryCount > MOST_ENTRIES) return [];
+    if (answer.index !== index + entryCount || entryCount > MAX_ENTRIES) return [];
     const { file, line, atUs } = observation;
-    const add = (fact: Observation['fact']): Observation => ({ file, line, atUs, server, fact });
-    const log = this.logOf(server);
+    const add = (fact: LogObservation['fact']): LogObservation => ({ file, line, atUs, server, fact });
+    const log = this.getLog(server);
     if (kind === 'snapshot') {
-      log.endAt(0);
-      log.endAt(index);
+      log.truncateTo(0);
+      log.truncateTo(index);
       return [add({ type: 'snapshotReceived', peer: from, index })];
     }
-    const entries = Array.from({ length: entryCount }, (_, nth): EntryId => {
+    const entries = Array.from({ length: entryCount }, (_, nth): TracedLogEntry => {
       return { index: index + 1 + nth, term: request.terms[nth] ?? null };
     });
     const fresh = entries.findIndex(
@@ -259,8 +269,8 @@ class Followers {
     return isConflict ? [add({ type: 'truncated', fromIndex }), appended] : [appended];
   }
 
-  private logOf(server: ServerKey): KnownLog {
-    return kept(this.logs, server, () => new KnownLog());
+  private getLog(server: ServerKey): KnownLog {
+    return getOrCreate(this.logs, server, () => new KnownLog());
   }
 }
 
@@ -280,13 +290,13 @@ class KnownLog {
 
   /** The entry becomes the last one. */
   put(index: number, term: number | null): void {
-    this.endAt(index - 1);
+    this.truncateTo(index - 1);
     this.lastIndex = index;
     if (term !== null) this.terms.set(index, term);
   }
 
   /** What comes after this index is gone. */
-  endAt(lastIndex: number): void {
+  truncateTo(lastIndex: number): void {
     if (lastIndex < this.lastIndex)
       for (const index of this.terms.keys()) if (index > lastIndex) this.terms.delete(index);
     this.lastIndex = lastIndex;

@@ -1,7 +1,7 @@
-import { noteEtcdRaft } from '../formats/etcd-raft.ts';
-import type { Notes } from '../read/notes.ts';
-import type { EntryId, Message, Role } from '../recording.ts';
-import { messageNamed, noteVote, ROLES } from './messages.ts';
+import { recordEtcdRaftMessage } from '../formats/etcd-raft.ts';
+import type { LogObservationCollector } from '../read/observation-collector.ts';
+import type { LoggedRaftRole, TracedLogEntry, TracedMessage } from '../recording.ts';
+import { createMessageFromEtcdType, ROLE_BY_ETCD_STATE, recordVoteResponse } from './messages.ts';
 
 /**
  * The scripts of the interaction tests of etcd's Raft library, with all that the servers did: what they sent, received
@@ -9,7 +9,7 @@ import { messageNamed, noteVote, ROLES } from './messages.ts';
  */
 
 /** The commands of such a script, and the heads of its paragraphs, as no other file has them. */
-export const INTERACTION =
+export const ETCD_INTERACTION_TEST_PATTERN =
   /^(?:add-nodes \d+\b|log-level (?:none|debug|info|warn|error)$|> [0-9a-f]+ (?:handling Ready|receiving messages)$)/;
 
 const PARAGRAPH = /^> ([0-9a-f]+) (handling|receiving|processing)\b/;
@@ -23,43 +23,43 @@ const HARD_STATE = /^HardState Term:(\d+)(?: Vote:([0-9a-f]+))? Commit:(\d+)$/;
 
 type Section = 'sent' | 'received' | 'entries' | 'committed' | null;
 
-export class Interaction {
-  private readonly notes: Notes;
-  private readonly turnTo: (line: number) => void;
+export class EtcdInteractionTestParser {
+  private readonly notes: LogObservationCollector;
+  private readonly beginLine: (line: number) => void;
   /** Where the thing begins that is being read. */
-  private place = 0;
+  private startLine = 0;
   private server: string | null = null;
   private section: Section = null;
   /** The server that is carrying out a request of its leader. */
   private follower: string | null = null;
-  private role: Role | null = null;
-  private entries: EntryId[] = [];
+  private role: LoggedRaftRole | null = null;
+  private entries: TracedLogEntry[] = [];
   /** A message whose entries or snapshot stand in the lines below it. */
-  private message: Message | null = null;
+  private message: TracedMessage | null = null;
   /** How far the server's list of things to do has been told, by `ORDER`. */
-  private told = -1;
+  private readyPosition = -1;
   /** How many lists are open around the line, of those that tell what a message to the own disk will bring. */
   private depth = 0;
 
-  constructor(notes: Notes, turnTo: (line: number) => void) {
+  constructor(notes: LogObservationCollector, beginLine: (line: number) => void) {
     this.notes = notes;
-    this.turnTo = turnTo;
+    this.beginLine = beginLine;
   }
 
   /** Every line of a script belongs to it. */
   read(line: string, number: number): true {
     const text = line.trim();
-    if (this.skips(text) || this.continues(text)) return true;
+    if (this.skipStorageMessage(text) || this.readContinuation(text)) return true;
     this.finish();
-    this.place = number;
-    this.turnTo(number);
-    if (this.turns(line)) return true;
+    this.startLine = number;
+    this.beginLine(number);
+    if (this.readHeading(line)) return true;
     const log = /^(?:DEBUG|INFO|WARN|ERROR|FATAL) (.*)/.exec(text);
     if (log !== null) {
       // The lines about conflicts do not name the server that writes them.
       const isNamed = /^(?:newRaft )?[0-9a-f]+ /.test(log[1] ?? '');
-      if (this.follower !== null) this.notes.writtenBy(this.follower);
-      if (isNamed || this.follower !== null) noteEtcdRaft(log[1] ?? '', this.notes);
+      if (this.follower !== null) this.notes.setWriter(this.follower);
+      if (isNamed || this.follower !== null) recordEtcdRaftMessage(log[1] ?? '', this.notes);
     } else if (!this.readState(text)) this.readMessage(text);
     return true;
   }
@@ -67,43 +67,44 @@ export class Interaction {
   /** Notes what is complete with the line before. */
   finish(): void {
     const { notes, server, role, entries, message } = this;
-    this.turnTo(this.place);
-    if (message !== null) this.noteMessage(message);
+    this.beginLine(this.startLine);
+    if (message !== null) this.recordMessage(message);
     if (server !== null && entries.length > 0) {
-      notes.writtenBy(server);
-      if (this.section === 'entries') notes.say({ type: 'appended', entries });
+      notes.setWriter(server);
+      if (this.section === 'entries') notes.record({ type: 'appended', entries });
       if (this.section === 'committed')
-        for (const { index, term } of entries) notes.say({ type: 'committed', index, ...(term !== null && { term }) });
+        for (const { index, term } of entries)
+          notes.record({ type: 'committed', index, ...(term !== null && { term }) });
     }
     if (server !== null && role !== null) {
-      notes.writtenBy(server);
-      notes.say({ type: 'role', role, term: null }, { role });
+      notes.setWriter(server);
+      notes.record({ type: 'role', role, term: null }, { role });
     }
     this.message = null;
     this.role = null;
     this.entries = [];
   }
 
-  private noteMessage(message: Message): void {
+  private recordMessage(message: TracedMessage): void {
     const { section, notes } = this;
     if (section !== 'sent' && section !== 'received') return;
     this.follower = section === 'received' && message.kind === 'appendRequest' ? message.to : null;
     if (section === 'received') this.server = message.to;
     else if (this.server !== message.from) this.server = null;
-    notes.writtenBy(section === 'sent' ? message.from : message.to);
-    notes.say({ type: section, message });
-    noteVote(notes, section, message);
+    notes.setWriter(section === 'sent' ? message.from : message.to);
+    notes.record({ type: section, message });
+    recordVoteResponse(notes, section, message);
   }
 
   /** What a server tells its own disk is told again when the disk has done it. */
-  private skips(text: string): boolean {
+  private skipStorageMessage(text: string): boolean {
     if (this.depth === 0 && !/^[0-9a-f]+->A(?:ppend|pply)Thread /.test(text)) return false;
     if (text.startsWith(']')) this.depth--;
     if (text.endsWith('[')) this.depth++;
     return true;
   }
 
-  private continues(text: string): boolean {
+  private readContinuation(text: string): boolean {
     const entry = ENTRY.exec(text);
     if (entry !== null) {
       const { message } = this;
@@ -118,28 +119,28 @@ export class Interaction {
   }
 
   /** If the head of a paragraph is missing, its lines must not count for the server of the one before. */
-  private follow(text: string): void {
-    const place = ORDER.indexOf(/^(\w+)[: ]/.exec(text)?.[1] ?? '');
-    if (place < 0) return;
-    if (place <= this.told) this.server = null;
-    this.told = place;
+  private trackReadyOrder(text: string): void {
+    const position = READY_SECTION_ORDER.indexOf(/^(\w+)[: ]/.exec(text)?.[1] ?? '');
+    if (position < 0) return;
+    if (position <= this.readyPosition) this.server = null;
+    this.readyPosition = position;
   }
 
   /** Whether the line only says what the next ones are about. */
-  private turns(line: string): boolean {
-    this.follow(line.trim());
+  private readHeading(line: string): boolean {
+    this.trackReadyOrder(line.trim());
     const [, server, what] = PARAGRAPH.exec(line) ?? [];
     if (server !== undefined) {
       this.server = server;
       this.follower = null;
-      this.told = what === 'handling' ? -1 : ORDER.length;
+      this.readyPosition = what === 'handling' ? -1 : READY_SECTION_ORDER.length;
       this.section = what === 'receiving' ? 'received' : null;
       return true;
     }
     const [, command, about = ''] = COMMAND.exec(line) ?? [];
     if (command !== undefined) {
       this.server = /^process-\S+ [0-9a-f]+$/.test(line) ? about : null;
-      this.told = this.server === null ? ORDER.length : -1;
+      this.readyPosition = this.server === null ? READY_SECTION_ORDER.length : -1;
       this.section = command === 'deliver-msgs' ? 'received' : null;
       return true;
     }
@@ -151,21 +152,21 @@ export class Interaction {
   private readState(text: string): boolean {
     const [, state] = SOFT_STATE.exec(text) ?? [];
     if (state !== undefined) {
-      this.role = ROLES[state] ?? null;
+      this.role = ROLE_BY_ETCD_STATE[state] ?? null;
       return true;
     }
     const [, term, vote, commit] = HARD_STATE.exec(text) ?? [];
     if (term === undefined || this.server === null) return false;
-    this.notes.writtenBy(this.server);
+    this.notes.setWriter(this.server);
     const votedFor = vote === undefined || vote === '0' ? null : vote;
-    this.notes.say({ type: 'stateTold' }, { term: Number(term), votedFor, commitIndex: Number(commit) });
+    this.notes.record({ type: 'stateTold' }, { term: Number(term), votedFor, commitIndex: Number(commit) });
     return true;
   }
 
   private readMessage(text: string): void {
     const [, from, to, type = '', term, logTerm, index, rejected, commit, entries = ''] = MESSAGE.exec(text) ?? [];
     if (from === undefined || to === undefined) return;
-    this.message = messageNamed(type, {
+    this.message = createMessageFromEtcdType(type, {
       from,
       to,
       term: Number(term),
@@ -179,7 +180,7 @@ export class Interaction {
 }
 
 /** What a server has to do, in the order in which it is always told. */
-const ORDER = ['Ready', 'Lead', 'HardState', 'Entries', 'CommittedEntries', 'Messages'];
+const READY_SECTION_ORDER = ['Ready', 'Lead', 'HardState', 'Entries', 'CommittedEntries', 'Messages'];
 
 const SECTIONS: { readonly [line: string]: Section } = {
   'Messages:': 'sent',

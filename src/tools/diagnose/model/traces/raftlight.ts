@@ -1,16 +1,24 @@
-import type { Notes } from '../read/notes.ts';
-import { isRecord, type Json } from '../read/server-line.ts';
-import type { EntryId, Fact, Message, MessageKind, OwnState, Role, VoteDecision } from '../recording.ts';
-import { kept } from '../recording.ts';
+import type { LogObservationCollector } from '../read/observation-collector.ts';
+import { isRecord, type UnknownJsonObject } from '../read/server-line.ts';
+import type {
+  LogFact,
+  LoggedRaftRole,
+  LoggedVoteDecision,
+  SelfReportedState,
+  TracedLogEntry,
+  TracedMessage,
+  TracedMessageKind,
+} from '../recording.ts';
+import { getOrCreate } from '../recording.ts';
 
 /** The traces that Raftlight itself writes (docs/traces.md). */
 
 /** How each line of such a trace begins. */
-export const RAFTLIGHT = '{"step":';
+export const RAFTLIGHT_TRACE_LINE_PREFIX = '{"step":';
 
-const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
+const ROLES: readonly LoggedRaftRole[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 
-const KINDS: { readonly [type: string]: MessageKind } = {
+const KIND_BY_MESSAGE_TYPE: { readonly [type: string]: TracedMessageKind } = {
   AppendEntriesRequest: 'appendRequest',
   AppendEntriesResponse: 'appendResponse',
   RequestVoteRequest: 'voteRequest',
@@ -22,25 +30,25 @@ const KINDS: { readonly [type: string]: MessageKind } = {
 };
 
 /** What the lines before this one told about a server. Nothing, if a line is missing between. */
-interface Before {
+interface ServerContext {
   term?: number;
-  role?: Role;
+  role?: LoggedRaftRole;
   /** The entries of the request that the server is carrying out. */
-  entries?: readonly EntryId[];
+  entries?: readonly TracedLogEntry[];
 }
 
-export class RaftlightTrace {
-  private readonly notes: Notes;
-  private readonly before = new Map<string, Before>();
+export class RaftlightTraceParser {
+  private readonly notes: LogObservationCollector;
+  private readonly before = new Map<string, ServerContext>();
   private readonly wiped = new Set<string>();
   private last = { step: 0, i: -1 };
 
-  constructor(notes: Notes) {
+  constructor(notes: LogObservationCollector) {
     this.notes = notes;
   }
 
   /** Events of clients and of the network say nothing about a server. */
-  read(event: Json): void {
+  read(event: UnknownJsonObject): void {
     const { step, i, server, type } = event;
     if (typeof step !== 'number' || typeof i !== 'number') return;
     const isNext =
@@ -49,116 +57,118 @@ export class RaftlightTrace {
     if (i === 0) for (const before of this.before.values()) delete before.entries;
     this.last = { step, i };
     if (typeof server !== 'string' || !server.startsWith('S') || typeof type !== 'string') return;
-    const before = kept(this.before, server, () => ({}));
-    if (Object.hasOwn(EVENTS, type)) {
-      if (STARTS.includes(type)) {
+    const before = getOrCreate(this.before, server, () => ({}));
+    if (Object.hasOwn(EVENT_HANDLERS, type)) {
+      if (START_EVENT_TYPES.includes(type)) {
         this.notes.startProcess();
         this.before.set(server, {});
       }
-      this.notes.writtenBy(server);
-      EVENTS[type]?.(event, before, (fact, own) => this.notes.say(fact, own));
+      this.notes.setWriter(server);
+      EVENT_HANDLERS[type]?.(event, before, (fact, own) => this.notes.record(fact, own));
     }
-    this.noteDisk(type, server);
+    this.trackDiskWipe(type, server);
   }
 
   /** An emptied disk shows when the server starts from it. */
-  private noteDisk(type: string, server: string): void {
+  private trackDiskWipe(type: string, server: string): void {
     if (type === 'DiskWiped') this.wiped.add(server);
     if (type !== 'Restarted' || !this.wiped.delete(server)) return;
-    this.notes.say({ type: 'stateRead' }, { term: 0, votedFor: null, commitIndex: 0, lastIndex: 0 });
+    this.notes.record({ type: 'stateRead' }, { term: 0, votedFor: null, commitIndex: 0, lastIndex: 0 });
   }
 }
 
-const STARTS = ['Started', 'Restarted', 'Joined'];
+const START_EVENT_TYPES = ['Started', 'Restarted', 'Joined'];
 
-type Say = (fact: Fact, own?: OwnState) => void;
+type RecordFact = (fact: LogFact, own?: SelfReportedState) => void;
 
-const nothing = (): void => undefined;
+const ignore = (): void => undefined;
 
-const EVENTS: { readonly [type: string]: (event: Json, before: Before, say: Say) => void } = {
-  Started: nothing,
-  Joined: nothing,
-  Restarted: nothing,
-  Crashed: (_, __, say) => say({ type: 'stopped', ordered: false }),
-  TermChanged: (event, before, say) => {
-    const term = numberOf(event['to']);
+const EVENT_HANDLERS: {
+  readonly [type: string]: (event: UnknownJsonObject, before: ServerContext, record: RecordFact) => void;
+} = {
+  Started: ignore,
+  Joined: ignore,
+  Restarted: ignore,
+  Crashed: (_, __, record) => record({ type: 'stopped', ordered: false }),
+  TermChanged: (event, before, record) => {
+    const term = asNumber(event['to']);
     if (term === null) return;
     before.term = term;
-    say({ type: 'stateTold' }, { term });
+    record({ type: 'stateTold' }, { term });
   },
-  RoleChanged: (event, before, say) => {
-    const [term, role] = [numberOf(event['term']), ROLES.find((known) => known === event['to'])];
+  RoleChanged: (event, before, record) => {
+    const [term, role] = [asNumber(event['term']), ROLES.find((known) => known === event['to'])];
     if (term === null || role === undefined) return;
-    if (event['edge'] === 'timesOut') say({ type: 'electionTimeout', lastLeader: null });
+    if (event['edge'] === 'timesOut') record({ type: 'electionTimeout', lastLeader: null });
     Object.assign(before, { term, role });
-    say({ type: 'role', role, term }, { role, term });
+    record({ type: 'role', role, term }, { role, term });
   },
-  LeaderHeard: (event, _, say) =>
-    say({ type: 'leaderKnown', peer: String(event['leader']), term: numberOf(event['term']) }),
-  VoteDecided: (event, _, say) => sayVote(event, false, say),
-  PreVoteDecided: (event, _, say) => sayVote(event, true, say),
-  VoteCounted: (event, { term = null }, say) => {
+  LeaderHeard: (event, _, record) =>
+    record({ type: 'leaderKnown', peer: String(event['leader']), term: asNumber(event['term']) }),
+  VoteDecided: (event, _, record) => recordVote(event, false, record),
+  PreVoteDecided: (event, _, record) => recordVote(event, true, record),
+  VoteCounted: (event, { term = null }, record) => {
     const vote = { peer: String(event['voter']), isGranted: event['granted'] === true };
-    say({ type: 'voteCounted', term, isPre: false, ...vote });
+    record({ type: 'voteCounted', term, isPre: false, ...vote });
   },
-  EntriesAppended: (event, before, say) => {
-    const [first, count] = [numberOf(event['firstIndex']), numberOf(event['count'])];
+  EntriesAppended: (event, before, record) => {
+    const [first, count] = [asNumber(event['firstIndex']), asNumber(event['count'])];
     if (first === null || count === null) return;
     const brought = before.entries?.filter(({ index }) => index >= first && index < first + count);
     const term = before.role === 'leader' ? (before.term ?? null) : null;
     const entries = brought?.length === count ? brought : count === 1 ? [{ index: first, term }] : [];
-    if (entries.length > 0) say({ type: 'appended', entries }, ownOf(before));
+    if (entries.length > 0) record({ type: 'appended', entries }, toOwnState(before));
   },
-  LogTruncated: (event, before, say) =>
-    say({ type: 'truncated', fromIndex: Number(event['fromIndex']) }, ownOf(before)),
-  CommitDecided: (event, before, say) => {
-    const [from, index] = [numberOf(event['from']), numberOf(event['to'])];
-    const own = ownOf(before);
+  LogTruncated: (event, before, record) =>
+    record({ type: 'truncated', fromIndex: Number(event['fromIndex']) }, toOwnState(before)),
+  CommitDecided: (event, before, record) => {
+    const [from, index] = [asNumber(event['from']), asNumber(event['to'])];
+    const own = toOwnState(before);
     if (from === null || index === null || from === index) return;
-    say({ type: 'stateTold' }, { ...own, commitIndex: from });
-    say(index > from ? { type: 'committed', index } : { type: 'stateTold' }, { ...own, commitIndex: index });
+    record({ type: 'stateTold' }, { ...own, commitIndex: from });
+    record(index > from ? { type: 'committed', index } : { type: 'stateTold' }, { ...own, commitIndex: index });
   },
-  Applied: (event, _, say) => {
-    const [index, term] = [numberOf(event['index']), numberOf(event['term'])];
-    if (index !== null && term !== null) say({ type: 'committed', index, term });
+  Applied: (event, _, record) => {
+    const [index, term] = [asNumber(event['index']), asNumber(event['term'])];
+    if (index !== null && term !== null) record({ type: 'committed', index, term });
   },
-  SnapshotTaken: (_, __, say) => say({ type: 'stateTold' }),
-  SnapshotSendingStarted: (event, _, say) => say({ type: 'snapshotSent', peer: String(event['follower']) }),
-  SnapshotInstalled: (_, __, say) => say({ type: 'snapshotReceived', peer: null }),
-  TransferStarted: (event, _, say) => say({ type: 'transferStarted', peer: String(event['to']) }),
-  TransferAborted: (_, __, say) => say({ type: 'stateTold' }),
-  ConfigurationAdopted: sayConfiguration,
-  ConfigurationRestored: sayConfiguration,
-  MessageSent: (event, _, say) => {
-    const message = messageOf(event['message']);
-    if (message !== null) say({ type: 'sent', message });
-    else if (isRecord(event['message'])) sayAnswer(event['message'], say);
+  SnapshotTaken: (_, __, record) => record({ type: 'stateTold' }),
+  SnapshotSendingStarted: (event, _, record) => record({ type: 'snapshotSent', peer: String(event['follower']) }),
+  SnapshotInstalled: (_, __, record) => record({ type: 'snapshotReceived', peer: null }),
+  TransferStarted: (event, _, record) => record({ type: 'transferStarted', peer: String(event['to']) }),
+  TransferAborted: (_, __, record) => record({ type: 'stateTold' }),
+  ConfigurationAdopted: recordConfiguration,
+  ConfigurationRestored: recordConfiguration,
+  MessageSent: (event, _, record) => {
+    const message = parseMessage(event['message']);
+    if (message !== null) record({ type: 'sent', message });
+    else if (isRecord(event['message'])) recordClientResponse(event['message'], record);
   },
-  MessageReceived: (event, before, say) => {
-    const message = messageOf(event['message']);
+  MessageReceived: (event, before, record) => {
+    const message = parseMessage(event['message']);
     if (message === null) return;
-    if (isRecord(event['message'])) before.entries = entriesOf(event['message']);
-    say({ type: 'received', message });
-    if (message.kind === 'timeoutNow') say({ type: 'transferReceived', peer: message.from });
+    if (isRecord(event['message'])) before.entries = parseEntries(event['message']);
+    record({ type: 'received', message });
+    if (message.kind === 'timeoutNow') record({ type: 'transferReceived', peer: message.from });
   },
 };
 
 /** Answers to reads have no term, as they belong to no entry. */
-function sayAnswer({ type, status, index, term }: Json, say: Say): void {
+function recordClientResponse({ type, status, index, term }: UnknownJsonObject, record: RecordFact): void {
   const isDone = type === 'ClientResponse' && status === 'ok';
   if (isDone && typeof index === 'number' && typeof term === 'number' && term > 0)
-    say({ type: 'answered', index, term });
+    record({ type: 'answered', index, term });
 }
 
-function ownOf({ term, role }: Before): OwnState {
+function toOwnState({ term, role }: ServerContext): SelfReportedState {
   return { ...(term !== undefined && { term }), ...(role !== undefined && { role }) };
 }
 
 /** The values that the vote rule compared tell both logs. */
-function sayVote(event: Json, isPre: boolean, say: Say): void {
+function recordVote(event: UnknownJsonObject, isPre: boolean, record: RecordFact): void {
   const values = isRecord(event['decision']) ? event['decision']['values'] : null;
-  const value = (name: string): number | null => (isRecord(values) ? numberOf(values[name]) : null);
-  const decision: VoteDecision = {
+  const value = (name: string): number | null => (isRecord(values) ? asNumber(values[name]) : null);
+  const decision: LoggedVoteDecision = {
     peer: String(event['candidate']),
     term: value('requestTerm'),
     isPre,
@@ -171,65 +181,65 @@ function sayVote(event: Json, isPre: boolean, say: Say): void {
     value('lastLogTerm'),
     value('votedFor'),
   ];
-  const own: OwnState = {
+  const own: SelfReportedState = {
     ...(term !== null && { term }),
     ...(lastIndex !== null && { lastIndex }),
     ...(lastTerm !== null && { lastTerm }),
     ...(votedFor !== null && { votedFor: `S${votedFor}` }),
   };
-  if (event['granted'] === true) say({ type: 'voteGranted', ...decision }, own);
-  else say({ type: 'voteRefused', reason: null, ...decision }, own);
+  if (event['granted'] === true) record({ type: 'voteGranted', ...decision }, own);
+  else record({ type: 'voteRefused', reason: null, ...decision }, own);
 }
 
 /** `configuration S1,S2>S2,S3 learners S4`: during a joint change the old voters come first. */
-function sayConfiguration(event: Json, before: Before, say: Say): void {
+function recordConfiguration(event: UnknownJsonObject, before: ServerContext, record: RecordFact): void {
   const [, old = '', voters = '', learners = ''] =
     /^configuration (?:([\w,]+)>)?([\w,]+)(?: learners ([\w,]+))?$/.exec(String(event['configuration'])) ?? [];
-  const listOf = (names: string): string[] => names.split(',').filter((name) => name !== '');
+  const splitNames = (names: string): string[] => names.split(',').filter((name) => name !== '');
   if (voters === '') return;
-  const index = event['type'] === 'ConfigurationAdopted' ? numberOf(event['index']) : null;
-  const configuration = { voters: listOf(voters), learners: listOf(learners), outgoing: listOf(old) };
-  say({ type: 'configuration', ...configuration, ...(index !== null && { index }) }, ownOf(before));
+  const index = event['type'] === 'ConfigurationAdopted' ? asNumber(event['index']) : null;
+  const configuration = { voters: splitNames(voters), learners: splitNames(learners), outgoing: splitNames(old) };
+  record({ type: 'configuration', ...configuration, ...(index !== null && { index }) }, toOwnState(before));
 }
 
-function messageOf(message: unknown): Message | null {
+function parseMessage(message: unknown): TracedMessage | null {
   if (!isRecord(message)) return null;
   const { name, type } = message;
   const [from, to] = [String(message['from']), String(message['to'])];
   if (typeof name !== 'string' || !from.startsWith('S') || !to.startsWith('S')) return null;
-  const kind = KINDS[String(type)] ?? 'other';
+  const kind = KIND_BY_MESSAGE_TYPE[String(type)] ?? 'other';
   // The copies of a duplicated message have the name of the message, and a number behind it.
-  const common = { kind, from, to, term: numberOf(message['term']), id: name.replace(/\.\d+$/, '') };
+  const common = { kind, from, to, term: asNumber(message['term']), id: name.replace(/\.\d+$/, '') };
   const isGranted = message['success'] ?? message['voteGranted'];
-  const commitIndex = numberOf(message['leaderCommit']);
+  const commitIndex = asNumber(message['leaderCommit']);
   return {
     ...common,
-    ...placeIn(message),
+    ...parseLogPosition(message),
     ...(commitIndex !== null && { commitIndex }),
-    ...(kind === 'appendRequest' && { entryCount: entriesOf(message).length }),
+    ...(kind === 'appendRequest' && { entryCount: parseEntries(message).length }),
     ...(typeof isGranted === 'boolean' && { isRejected: !isGranted }),
   };
 }
 
 /** The paper has a name of its own for it in each type of message. */
-function placeIn(message: Json): Pick<Message, 'index' | 'logTerm'> {
-  const firstOf = (names: readonly string[]): number | null =>
-    names.map((name) => numberOf(message[name])).find((value) => value !== null) ?? null;
-  const index = firstOf(['matchIndex', 'prevLogIndex', 'lastLogIndex', 'lastIndex']);
-  const logTerm = firstOf(['prevLogTerm', 'lastLogTerm', 'lastTerm']);
+function parseLogPosition(message: UnknownJsonObject): Pick<TracedMessage, 'index' | 'logTerm'> {
+  const findFirstNumber = (names: readonly string[]): number | null =>
+    names.map((name) => asNumber(message[name])).find((value) => value !== null) ?? null;
+  const index = findFirstNumber(['matchIndex', 'prevLogIndex', 'lastLogIndex', 'lastIndex']);
+  const logTerm = findFirstNumber(['prevLogTerm', 'lastLogTerm', 'lastTerm']);
   return { ...(index !== null && { index }), ...(logTerm !== null && { logTerm }) };
 }
 
 /** An entry is written as its term, or as its term and its command. */
-function entriesOf({ entries, prevLogIndex }: Json): readonly EntryId[] {
-  const before = numberOf(prevLogIndex);
+function parseEntries({ entries, prevLogIndex }: UnknownJsonObject): readonly TracedLogEntry[] {
+  const before = asNumber(prevLogIndex);
   if (!Array.isArray(entries) || before === null) return [];
-  return entries.map((entry: unknown, nth): EntryId => {
+  return entries.map((entry: unknown, nth): TracedLogEntry => {
     const [term, content] = Array.isArray(entry) ? (entry as unknown[]) : [entry, ''];
-    return { index: before + 1 + nth, term: numberOf(term), content: String(content) };
+    return { index: before + 1 + nth, term: asNumber(term), content: String(content) };
   });
 }
 
-function numberOf(value: unknown): number | null {
+function asNumber(value: unknown): number | null {
   return typeof value === 'number' ? value : null;
 }

@@ -1,8 +1,8 @@
-import type { EndReason, LinePlace, ServerKey } from '../recording.ts';
+import type { LogLineLocation, ProcessExitReason, ServerKey } from '../recording.ts';
 
 /** A time in which a server could not take part, and the lines that show it. */
-export interface Trouble {
-  readonly kind: TroubleKind;
+export interface ServerFault {
+  readonly kind: ServerFaultKind;
   readonly server: ServerKey;
   /** When it began, as far as the logs show it. */
   readonly fromUs: number;
@@ -11,10 +11,10 @@ export interface Trouble {
   /** Where only others tell of it: when they last missed the server, which may have been back soon after. */
   readonly missedUs?: number;
   /** How the process ended. `booted`: with its machine. `closed`: its machine ran on, and closed or refused connections. */
-  readonly why?: EndReason | 'booted' | 'closed';
+  readonly why?: ProcessExitReason | 'booted' | 'closed';
   readonly exitCode?: number;
   /** How often it was started meanwhile and ended at once, and why. */
-  readonly failedStarts?: { readonly count: number; readonly why: Trouble['why'] | null };
+  readonly failedStarts?: { readonly count: number; readonly why: ServerFault['why'] | null };
   /** Null if it lasts until the end of the logs. */
   readonly toUs: number | null;
   /** Whom a server without contact has lost. */
@@ -25,7 +25,7 @@ export interface Trouble {
   readonly isOneWay?: true;
   /** A certificate was not accepted, so no connection was opened. */
   readonly isForCertificate?: true;
-  readonly evidence: readonly LinePlace[];
+  readonly evidence: readonly LogLineLocation[];
 }
 
 /**
@@ -35,23 +35,31 @@ export interface Trouble {
  * when and why may be missing. `frozen`: it existed and did nothing. `cutOff`: it ran, and did not reach its leader, or too
  * few others. `neverSeen`: no line shows that it ran, and others miss it.
  */
-export type TroubleKind = 'stopped' | 'failed' | 'diskFull' | 'vanished' | 'ended' | 'frozen' | 'cutOff' | 'neverSeen';
+export type ServerFaultKind =
+  | 'stopped'
+  | 'failed'
+  | 'diskFull'
+  | 'vanished'
+  | 'ended'
+  | 'frozen'
+  | 'cutOff'
+  | 'neverSeen';
 
 /** Whether the process did not exist any more. */
-export function hasEnded({ kind }: Trouble): boolean {
+export function isProcessExit({ kind }: ServerFault): boolean {
   return kind !== 'frozen' && kind !== 'cutOff' && kind !== 'neverSeen';
 }
 
 /** Whether the server could not take part at this time. */
-export function isIn(trouble: Trouble, us: number): boolean {
-  return trouble.fromUs <= us && us < (trouble.toUs ?? Infinity);
+export function isFaultActiveAt(fault: ServerFault, us: number): boolean {
+  return fault.fromUs <= us && us < (fault.toUs ?? Infinity);
 }
 
 /** Whoever was told to stop still answers others in this time. */
 const STOPPING_US = 1_000_000;
 
 /** Whether others surely got no answer any more, where the trouble lasts at this time. */
-export function isSilent({ kind, fromUs }: Trouble, us: number): boolean {
+export function isUnresponsiveAt({ kind, fromUs }: ServerFault, us: number): boolean {
   return kind !== 'stopped' || us - fromUs > STOPPING_US;
 }
 
@@ -59,30 +67,31 @@ export function isSilent({ kind, fromUs }: Trouble, us: number): boolean {
  * Finds what lasts at a time without going through everything: a cluster that fails again and again for days has tens of
  * thousands of troubles, and every change of leader asks for them. Answers are by time.
  */
-export class Times<T extends Pick<Trouble, 'fromUs' | 'toUs'>> {
+export class IntervalIndex<T extends Pick<ServerFault, 'fromUs' | 'toUs'>> {
   /** Each block knows when the last thing in it ends. */
-  private readonly blocks: { readonly things: readonly T[]; readonly fromUs: number; readonly toUs: number }[] = [];
+  private readonly blocks: { readonly items: readonly T[]; readonly fromUs: number; readonly toUs: number }[] = [];
 
   constructor(all: readonly T[]) {
-    const inTime = all.toSorted((a, b) => a.fromUs - b.fromUs);
-    for (const size = Math.ceil(Math.sqrt(all.length)); inTime.length > 0; ) {
-      const things = inTime.splice(0, size);
-      this.blocks.push({ things, fromUs: things[0]?.fromUs ?? 0, toUs: Math.max(...things.map(endOf)) });
+    const sorted = all.toSorted((a, b) => a.fromUs - b.fromUs);
+    for (const size = Math.ceil(Math.sqrt(all.length)); sorted.length > 0; ) {
+      const items = sorted.splice(0, size);
+      this.blocks.push({ items, fromUs: items[0]?.fromUs ?? 0, toUs: Math.max(...items.map(getEndUs)) });
     }
   }
 
   at(us: number): T[] {
-    return this.during(us, us).filter((thing) => us < endOf(thing));
+    return this.during(us, us).filter((item) => us < getEndUs(item));
   }
 
   /** What lasts at any time from the first to the second, both included. */
   during(fromUs: number, toUs: number): T[] {
-    const lasts = (thing: Pick<Trouble, 'fromUs' | 'toUs'>): boolean => thing.fromUs <= toUs && endOf(thing) >= fromUs;
-    return this.blocks.filter(lasts).flatMap(({ things }) => things.filter(lasts));
+    const overlaps = (item: Pick<ServerFault, 'fromUs' | 'toUs'>): boolean =>
+      item.fromUs <= toUs && getEndUs(item) >= fromUs;
+    return this.blocks.filter(overlaps).flatMap(({ items }) => items.filter(overlaps));
   }
 }
 
 /** Where the clock of a machine was set back, the line about the end may be earlier than the one about the begin. */
-function endOf({ fromUs, toUs }: Pick<Trouble, 'fromUs' | 'toUs'>): number {
+function getEndUs({ fromUs, toUs }: Pick<ServerFault, 'fromUs' | 'toUs'>): number {
   return Math.max(fromUs, toUs ?? Infinity);
 }

@@ -1,11 +1,17 @@
 import { findClosestName } from '../../../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../../../base/result.ts';
-import { isRecord, type Json } from '../read/server-line.ts';
-import { TIME_UNITS, type TimeUnit, timeEnds } from '../read/time.ts';
-import { evenBlanks, type LinePattern, type PatternProblem, readPattern, type ValuePart } from './line-pattern.ts';
+import { isRecord, type UnknownJsonObject } from '../read/server-line.ts';
+import { findTimestampEndOffsets, type LogTimeUnit, US_PER_LOG_TIME_UNIT } from '../read/time.ts';
+import {
+  type CapturingPlaceholder,
+  compileLogLinePattern,
+  type LogLinePattern,
+  type LogPatternError,
+  normalizeWhitespace,
+} from './line-pattern.ts';
 
 /** What a line can mean, and the parts that have to be marked in it, as the sentence would be empty without them. */
-export const MEANINGS = {
+export const REQUIRED_PLACEHOLDERS_BY_MEANING = {
   'became leader': [],
   'became candidate': [],
   'became follower': [],
@@ -20,33 +26,33 @@ export const MEANINGS = {
   'contact restored': ['peer'],
   committed: ['index'],
   'new cluster': [],
-} as const satisfies { readonly [meaning: string]: readonly ValuePart[] };
+} as const satisfies { readonly [meaning: string]: readonly CapturingPlaceholder[] };
 
-export type Meaning = keyof typeof MEANINGS;
+export type LogLineMeaning = keyof typeof REQUIRED_PLACEHOLDERS_BY_MEANING;
 
 /** How a program writes about Raft, as somebody has described it. */
-export interface LogFormat {
-  readonly timeUnit: TimeUnit;
+export interface CustomLogFormat {
+  readonly timeUnit: LogTimeUnit;
   /** The first one that fits a line counts. */
-  readonly lines: readonly DescribedLine[];
+  readonly lines: readonly LogLineRule[];
 }
 
-export interface DescribedLine {
-  readonly pattern: LinePattern;
-  readonly means: Meaning;
+export interface LogLineRule {
+  readonly pattern: LogLinePattern;
+  readonly means: LogLineMeaning;
 }
 
 /** The same as people write it, on the page or in a file. */
-export interface WrittenLine {
+export interface LogLineRuleSource {
   readonly line: string;
-  readonly means: Meaning;
+  readonly means: LogLineMeaning;
 }
 
-export type LineProblem = PatternProblem | { readonly kind: 'missingPart'; readonly name: string };
+export type LogLineRuleError = LogPatternError | { readonly kind: 'missingPart'; readonly name: string };
 
 /** `path` is the place in the file, as in `lines[2].means`; empty for the whole. */
-export type FormatProblem = { readonly path: string } & (
-  | LineProblem
+export type LogFormatError = { readonly path: string } & (
+  | LogLineRuleError
   | {
       readonly kind: 'notOneOf';
       readonly found: string;
@@ -58,89 +64,94 @@ export type FormatProblem = { readonly path: string } & (
 );
 
 const VERSION = 1;
-const MEMBERS = ['logFormat', 'timeUnit', 'lines'];
+const FORMAT_KEYS = ['logFormat', 'timeUnit', 'lines'];
 /** More of a wrong value nobody needs to find it. */
-const LONGEST_SHOWN = 40;
-const LINE_MEMBERS = ['line', 'means'];
-export const DEFAULT_UNIT: TimeUnit = 'ms';
+const MAX_QUOTED_LENGTH = 40;
+const RULE_KEYS = ['line', 'means'];
+export const DEFAULT_LOG_TIME_UNIT: LogTimeUnit = 'ms';
 
-export function describedLine({ line, means }: WrittenLine): Result<DescribedLine, LineProblem> {
-  const pattern = readPattern(line);
+export function compileLogLineRule({ line, means }: LogLineRuleSource): Result<LogLineRule, LogLineRuleError> {
+  const pattern = compileLogLinePattern(line);
   if (!pattern.ok) return pattern;
-  const missing = MEANINGS[means].find((part) => !pattern.value.parts.has(part));
+  const missing = REQUIRED_PLACEHOLDERS_BY_MEANING[means].find((part) => !pattern.value.parts.has(part));
   return missing === undefined ? ok({ pattern: pattern.value, means }) : fail({ kind: 'missingPart', name: missing });
 }
 
 /** Reads a description from the value that the text of its file was turned into. */
-export function readLogFormat(json: unknown): Result<LogFormat, readonly FormatProblem[]> {
+export function parseCustomLogFormat(json: unknown): Result<CustomLogFormat, readonly LogFormatError[]> {
   if (!isRecord(json)) return fail([{ path: '', kind: 'noObject' }]);
-  const { logFormat, timeUnit = DEFAULT_UNIT, lines, ...others } = spelled(json, MEMBERS);
-  const problems = unknownMembers(others, '', MEMBERS);
+  const { logFormat, timeUnit = DEFAULT_LOG_TIME_UNIT, lines, ...others } = normalizeKeyCase(json, FORMAT_KEYS);
+  const problems = reportUnknownKeys(others, '', FORMAT_KEYS);
   if (String(logFormat) !== String(VERSION)) problems.push({ path: 'logFormat', kind: 'noVersion' });
-  const unit = oneOf(timeUnit, Object.keys(TIME_UNITS) as TimeUnit[], 'timeUnit', problems);
-  const described: DescribedLine[] = [];
+  const unit = parseEnum(timeUnit, Object.keys(US_PER_LOG_TIME_UNIT) as LogTimeUnit[], 'timeUnit', problems);
+  const described: LogLineRule[] = [];
   if (!Array.isArray(lines) || lines.length === 0) problems.push({ path: 'lines', kind: 'noLines' });
-  else for (const [nth, line] of lines.entries()) described.push(...lineIn(line, `lines[${nth}]`, problems));
+  else for (const [nth, line] of lines.entries()) described.push(...parseRule(line, `lines[${nth}]`, problems));
   return problems.length > 0 || unit === null ? fail(problems) : ok({ timeUnit: unit, lines: described });
 }
 
-function lineIn(json: unknown, path: string, problems: FormatProblem[]): DescribedLine[] {
-  const { line, means: written, ...others } = isRecord(json) ? spelled(json, LINE_MEMBERS) : {};
-  problems.push(...unknownMembers(others, path, LINE_MEMBERS));
+function parseRule(json: unknown, path: string, problems: LogFormatError[]): LogLineRule[] {
+  const { line, means: written, ...others } = isRecord(json) ? normalizeKeyCase(json, RULE_KEYS) : {};
+  problems.push(...reportUnknownKeys(others, path, RULE_KEYS));
   if (typeof line !== 'string') {
     problems.push({ path, kind: 'noLine' });
     return [];
   }
-  const means = oneOf(written, Object.keys(MEANINGS) as Meaning[], `${path}.means`, problems);
+  const means = parseEnum(
+    written,
+    Object.keys(REQUIRED_PLACEHOLDERS_BY_MEANING) as LogLineMeaning[],
+    `${path}.means`,
+    problems,
+  );
   if (means === null) return [];
-  const read = describedLine({ line, means });
+  const read = compileLogLineRule({ line, means });
   if (read.ok) return [read.value];
   problems.push({ path: `${path}.line`, ...read.error });
   return [];
 }
 
 /** The file that `readLogFormat` reads again. */
-export function logFormatText(timeUnit: TimeUnit, lines: readonly WrittenLine[]): string {
+export function serializeCustomLogFormat(timeUnit: LogTimeUnit, lines: readonly LogLineRuleSource[]): string {
   const written = lines.map(({ line, means }) => ({ line, means }));
   return `${JSON.stringify({ logFormat: VERSION, timeUnit, lines: written }, null, 2)}\n`;
 }
 
-function oneOf<Word extends string>(
+function parseEnum<Word extends string>(
   found: unknown,
   words: readonly Word[],
   path: string,
-  problems: FormatProblem[],
+  problems: LogFormatError[],
 ): Word | null {
   const text = typeof found === 'string' ? found.trim() : '';
   const word = words.find((known) => known === text.toLowerCase());
   if (word !== undefined) return word;
   const near = text === '' ? null : findClosestName(text, words);
-  problems.push({ path, kind: 'notOneOf', found: shown(found), known: words, near });
+  problems.push({ path, kind: 'notOneOf', found: quoteValue(found), known: words, near });
   return null;
 }
 
 /** What a file says, as text: a terminal would obey some characters. Empty if it says nothing. */
-function shown(found: unknown): string {
-  return found === undefined || found === '' ? '' : JSON.stringify(found).slice(0, LONGEST_SHOWN);
+function quoteValue(found: unknown): string {
+  return found === undefined || found === '' ? '' : JSON.stringify(found).slice(0, MAX_QUOTED_LENGTH);
 }
 
-function unknownMembers(others: Json, path: string, known: readonly string[]): FormatProblem[] {
+function reportUnknownKeys(others: UnknownJsonObject, path: string, known: readonly string[]): LogFormatError[] {
   return Object.keys(others).map((name) => {
     const isPlain = /^[A-Za-z_]\w*$/.test(name);
-    const place = isPlain ? (path === '' ? name : `.${name}`) : `[${shown(name.slice(0, LONGEST_SHOWN))}]`;
-    return { path: path + place, kind: 'unknownMember', name: shown(name), known };
+    const suffix = isPlain ? (path === '' ? name : `.${name}`) : `[${quoteValue(name.slice(0, MAX_QUOTED_LENGTH))}]`;
+    return { path: path + suffix, kind: 'unknownMember', name: quoteValue(name), known };
   });
 }
 
 /** The members under the names that are known here, where only capital and small letters differ. */
-function spelled(json: Json, names: readonly string[]): Json {
+function normalizeKeyCase(json: UnknownJsonObject, names: readonly string[]): UnknownJsonObject {
   const sameName = (written: string): string =>
     names.find((name) => name.toLowerCase() === written.toLowerCase()) ?? written;
   return Object.fromEntries(Object.entries(json).map(([name, value]) => [sameName(name), value]));
 }
 
 /** Words that tell what a line probably means; all words of a row have to be there, and the first row counts. */
-const CLUES: readonly (readonly [means: Meaning, ...words: string[]])[] = [
+const MEANING_KEYWORDS: readonly (readonly [means: LogLineMeaning, ...words: string[]])[] = [
   ['new cluster', 'test ('],
   ['vote refused', 'vot', 'reject'],
   ['vote refused', 'vot', 'refus'],
@@ -167,22 +178,22 @@ const CLUES: readonly (readonly [means: Meaning, ...words: string[]])[] = [
 
 const SERVER = /\b(S|n|server[ :=]?|node[ :=]?|peer[ :=]?)\d{1,9}\b/gi;
 /** Words before the server that a line is about, not the one that writes. */
-const OTHER = /\b(?:for|from|to|by) $/;
+const PEER_PREPOSITION = /\b(?:for|from|to|by) $/;
 const TERM = /\b(T|term[ :=]{0,2})\d{1,15}\b/i;
 const INDEX = /\b(index[ :=]{0,2}|commit\w{0,10}[ :=]{1,2})\d{1,15}\b/i;
 
 /** A first description of a line, which a person then corrects. */
-export function suggestedLine(line: string): WrittenLine {
-  const text = evenBlanks(line).replace(/\{ ?[a-z]{1,40} ?\}/gi, '{any}');
-  const means = meaningOf(text) ?? 'became leader';
+export function suggestLogLineRule(line: string): LogLineRuleSource {
+  const text = normalizeWhitespace(line).replace(/\{ ?[a-z]{1,40} ?\}/gi, '{any}');
+  const means = guessMeaning(text) ?? 'became leader';
   // `Test (3A): initial election ...`, as the tests of labs begin
   if (means === 'new cluster') return { line: text.replace(/\([^()]{0,100}\).*/, '({any})'), means };
-  const [end] = timeEnds(text, 0);
+  const [end] = findTimestampEndOffsets(text, 0);
   const isTimed = end !== undefined && text[end] === ' ';
   const marked = new Set<string>();
   const rest = (isTimed ? text.slice(end) : text)
     .replace(SERVER, (_, head: string, at: number, all: string) => {
-      const isOther = marked.has('server') || OTHER.test(all.slice(Math.max(0, at - 10), at));
+      const isOther = marked.has('server') || PEER_PREPOSITION.test(all.slice(Math.max(0, at - 10), at));
       const part = isOther ? 'peer' : 'server';
       const name = marked.has(part) ? 'any' : part;
       marked.add(name);
@@ -195,19 +206,19 @@ export function suggestedLine(line: string): WrittenLine {
   return { line: isTimed ? `{time}${rest}` : rest, means };
 }
 
-function meaningOf(line: string): Meaning | null {
+function guessMeaning(line: string): LogLineMeaning | null {
   const lower = line.toLowerCase();
-  return CLUES.find(([, ...words]) => words.every((word) => lower.includes(word)))?.[0] ?? null;
+  return MEANING_KEYWORDS.find(([, ...words]) => words.every((word) => lower.includes(word)))?.[0] ?? null;
 }
 
 /** Lines to choose from: one of each kind, those first that probably tell something about Raft. */
-export function differentLines(lines: readonly string[], most: number): readonly string[] {
+export function pickDistinctSampleLines(lines: readonly string[], maxCount: number): readonly string[] {
   const kinds = new Map<string, string>();
   for (const line of lines) {
     const kind = line.replace(/\d+/g, '0');
     if (line.trim() !== '' && !kinds.has(kind)) kinds.set(kind, line);
   }
   const all = [...kinds.values()];
-  const telling = all.filter((line) => meaningOf(line) !== null);
-  return [...telling, ...all.filter((line) => !telling.includes(line))].slice(0, most);
+  const relevant = all.filter((line) => guessMeaning(line) !== null);
+  return [...relevant, ...all.filter((line) => !relevant.includes(line))].slice(0, maxCount);
 }

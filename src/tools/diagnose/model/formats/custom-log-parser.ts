@@ -1,9 +1,9 @@
-import type { Notes } from '../read/notes.ts';
-import { readServerLines, type ServerLine, withoutColours } from '../read/server-line.ts';
-import { DescribedTimes, type LogTime } from '../read/time.ts';
-import type { Fact, OwnState, Role } from '../recording.ts';
-import type { LogFormat, Meaning } from './described-format.ts';
-import { evenBlanks, type PartValues, valuesIn } from './line-pattern.ts';
+import type { LogObservationCollector } from '../read/observation-collector.ts';
+import { stripAnsiEscapes, type UnwrappedLogLine, unwrapLogLines } from '../read/server-line.ts';
+import { CustomLogTimeParser, type LogTimestamp } from '../read/time.ts';
+import type { LogFact, LoggedRaftRole, SelfReportedState } from '../recording.ts';
+import type { CustomLogFormat, LogLineMeaning } from './custom-format.ts';
+import { matchLogLinePattern, normalizeWhitespace, type PlaceholderValues } from './line-pattern.ts';
 
 /** Without any time, each line counts as a millisecond, so that the report has the right order. */
 const LINE_US = 1_000;
@@ -16,9 +16,11 @@ interface LineValues {
   readonly index: number;
 }
 
-type Telling = readonly [fact: Fact, own?: OwnState];
+type FactWithState = readonly [fact: LogFact, own?: SelfReportedState];
 
-const FACTS: { readonly [Name in Exclude<Meaning, 'started' | 'new cluster'>]: (said: LineValues) => Telling } = {
+const FACT_BUILDERS: {
+  readonly [Name in Exclude<LogLineMeaning, 'started' | 'new cluster'>]: (values: LineValues) => FactWithState;
+} = {
   'became leader': ({ term }) => roleFact('leader', term),
   'became candidate': ({ term }) => roleFact('candidate', term),
   'became follower': ({ term }) => roleFact('follower', term),
@@ -27,9 +29,9 @@ const FACTS: { readonly [Name in Exclude<Meaning, 'started' | 'new cluster'>]: (
     { role: 'follower', ...inTerm(term) },
   ],
   'election timeout': ({ term }) => [{ type: 'electionTimeout', lastLeader: null }, inTerm(term)],
-  'vote given': (said) => [{ type: 'voteGranted', ...voteOf(said) }, inTerm(said.term)],
+  'vote given': (values) => [{ type: 'voteGranted', ...toVote(values) }, inTerm(values.term)],
   // The term may be the one of the candidate or of the voter.
-  'vote refused': (said) => [{ type: 'voteRefused', reason: null, ...voteOf(said) }],
+  'vote refused': (values) => [{ type: 'voteRefused', reason: null, ...toVote(values) }],
   'vote received': ({ peer, term }) => [
     { type: 'voteCounted', peer, term, isPre: false, isGranted: true },
     inTerm(term),
@@ -43,18 +45,18 @@ const FACTS: { readonly [Name in Exclude<Meaning, 'started' | 'new cluster'>]: (
   ],
 };
 
-function roleFact(role: Role, term: number | null): Telling {
+function roleFact(role: LoggedRaftRole, term: number | null): FactWithState {
   return [
     { type: 'role', role, term },
     { role, ...inTerm(term) },
   ];
 }
 
-function voteOf({ peer, term }: LineValues) {
+function toVote({ peer, term }: LineValues) {
   return { peer, term, isPre: false, lastIndex: null, lastTerm: null };
 }
 
-function inTerm(term: number | null): OwnState {
+function inTerm(term: number | null): SelfReportedState {
   return term === null ? {} : { term };
 }
 
@@ -62,51 +64,51 @@ function inTerm(term: number | null): OwnState {
  * A log that is read by a description. It may hold the lines of several servers: then these are the whole cluster, as in
  * the test of a lab, and each is known to have run from the first line to the last.
  */
-export class DescribedLog {
-  private readonly format: LogFormat;
-  private readonly notes: Notes;
+export class CustomLogParser {
+  private readonly format: CustomLogFormat;
+  private readonly notes: LogObservationCollector;
   private readonly file: number;
   private readonly label: string;
-  private readonly times: DescribedTimes;
+  private readonly times: CustomLogTimeParser;
   /** The servers that lines name as their writers. */
   private readonly writers = new Set<string>();
   private hasUnnamed = false;
   /** Each test of a lab sets up a cluster of its own, in which terms start again. */
   private cluster = 1;
   private readonly peers = new Set<string>();
-  private first: { readonly line: number; readonly time: LogTime | null; readonly writer: string } | null = null;
-  private last: { readonly line: number; readonly time: LogTime } | null = null;
+  private first: { readonly line: number; readonly time: LogTimestamp | null; readonly writer: string } | null = null;
+  private last: { readonly line: number; readonly time: LogTimestamp } | null = null;
   private countsLines = false;
 
-  constructor(format: LogFormat, notes: Notes, file: number, label: string) {
+  constructor(format: CustomLogFormat, notes: LogObservationCollector, file: number, label: string) {
     this.format = format;
     this.notes = notes;
     this.file = file;
     this.label = label;
-    this.times = new DescribedTimes(format.timeUnit);
+    this.times = new CustomLogTimeParser(format.timeUnit);
   }
 
   /** Notes what the line says. Null if the description does not know it. */
-  read(text: string, line: number): { readonly time: LogTime | null } | null {
-    const known = knownLine(text, this.format);
-    if (known === null) return null;
-    const { values, means } = known;
+  read(text: string, line: number): { readonly time: LogTimestamp | null } | null {
+    const match = matchLogLineRule(text, this.format);
+    if (match === null) return null;
+    const { values, means } = match;
     if (means === 'new cluster') {
       this.endCluster();
       return { time: null };
     }
-    const serverLine = values.time === undefined || values.server === undefined ? serverLineIn(text) : null;
-    const time = this.timeOf(values.time, serverLine, line);
-    const writer = values.server === undefined ? (serverLine?.source ?? '') : this.nameOf(values.server);
+    const serverLine = values.time === undefined || values.server === undefined ? parseFirstServerLine(text) : null;
+    const time = this.resolveTime(values.time, serverLine, line);
+    const writer = values.server === undefined ? (serverLine?.source ?? '') : this.qualifyName(values.server);
     // Among the lines of several servers, nothing tells who wrote it.
     if (writer === '' && this.writers.size > 1) return null;
     this.first ??= { line, time, writer };
-    if (!this.writers.has(writer)) this.turnTo(writer, this.first);
+    if (!this.writers.has(writer)) this.selectWriter(writer, this.first);
     if (writer === '') this.hasUnnamed = true;
     else this.writers.add(writer);
-    this.turnTo(writer, { line, time });
+    this.selectWriter(writer, { line, time });
     if (time !== null) this.last = { line, time };
-    this.note(means, values);
+    this.recordFact(means, values);
     return { time };
   }
 
@@ -114,14 +116,14 @@ export class DescribedLog {
     if (this.first === null) return;
     const [writer] = this.writers;
     if (this.hasUnnamed && writer !== undefined && this.writers.size === 1) {
-      this.turnTo('', this.last ?? this.first);
-      this.notes.writtenBy(writer);
+      this.selectWriter('', this.last ?? this.first);
+      this.notes.setWriter(writer);
     }
     if (this.writers.size < 2) return;
-    if (this.last !== null) for (const name of this.writers) this.turnTo(name, this.last);
-    this.turnTo(this.first.writer, this.first);
+    if (this.last !== null) for (const name of this.writers) this.selectWriter(name, this.last);
+    this.selectWriter(this.first.writer, this.first);
     const voters = [...new Set([...this.writers, ...this.peers])].sort();
-    this.notes.say({ type: 'configuration', voters, learners: [], outgoing: [] });
+    this.notes.record({ type: 'configuration', voters, learners: [], outgoing: [] });
   }
 
   private endCluster(): void {
@@ -136,50 +138,60 @@ export class DescribedLog {
   }
 
   /** The first cluster has the plain names, the second `S1 (2)`. */
-  private nameOf(written: string): string {
-    return this.cluster === 1 ? nameOf(written) : `${nameOf(written)} (${this.cluster})`;
+  private qualifyName(written: string): string {
+    return this.cluster === 1 ? normalizeServerName(written) : `${normalizeServerName(written)} (${this.cluster})`;
   }
 
-  private note(means: Exclude<Meaning, 'new cluster'>, { peer, term, index }: PartValues): void {
-    if (peer !== undefined) this.peers.add(this.nameOf(peer));
+  private recordFact(means: Exclude<LogLineMeaning, 'new cluster'>, { peer, term, index }: PlaceholderValues): void {
+    if (peer !== undefined) this.peers.add(this.qualifyName(peer));
     if (means === 'started') return this.notes.startProcess();
-    const said = { peer: peer === undefined ? '' : this.nameOf(peer), term: term === undefined ? null : Number(term) };
-    this.notes.say(...FACTS[means]({ ...said, index: Number(index ?? 0) }));
+    const values = {
+      peer: peer === undefined ? '' : this.qualifyName(peer),
+      term: term === undefined ? null : Number(term),
+    };
+    this.notes.record(...FACT_BUILDERS[means]({ ...values, index: Number(index ?? 0) }));
   }
 
-  private timeOf(written: string | undefined, serverLine: ServerLine | null, line: number): LogTime | null {
+  private resolveTime(
+    written: string | undefined,
+    serverLine: UnwrappedLogLine | null,
+    line: number,
+  ): LogTimestamp | null {
     const time = written === undefined ? (serverLine?.time ?? null) : this.times.read(written);
     if (this.first === null) this.countsLines = time === null;
     return this.countsLines ? { us: line * LINE_US, hasZone: false, isCoarse: false } : time;
   }
 
-  private turnTo(source: string, { line, time }: { readonly line: number; readonly time: LogTime | null }): void {
-    this.notes.turnTo({ time, source }, { file: this.file, line }, source || this.label);
+  private selectWriter(
+    source: string,
+    { line, time }: { readonly line: number; readonly time: LogTimestamp | null },
+  ): void {
+    this.notes.beginLine({ time, source }, { file: this.file, line }, source || this.label);
   }
 }
 
 /** What the first line of the description that fits says; null if none fits. */
-export function knownLine(
+export function matchLogLineRule(
   text: string,
-  { lines }: Pick<LogFormat, 'lines'>,
-): { readonly values: PartValues; readonly means: Meaning } | null {
-  const line = evenBlanks(withoutColours(text));
+  { lines }: Pick<CustomLogFormat, 'lines'>,
+): { readonly values: PlaceholderValues; readonly means: LogLineMeaning } | null {
+  const line = normalizeWhitespace(stripAnsiEscapes(text));
   for (const { pattern, means } of lines) {
-    const values = valuesIn(line, pattern);
+    const values = matchLogLinePattern(line, pattern);
     if (values !== null) return { values, means };
   }
   return null;
 }
 
-function serverLineIn(text: string): ServerLine | null {
-  let found: ServerLine | null = null;
-  readServerLines(text, (serverLine) => {
+function parseFirstServerLine(text: string): UnwrappedLogLine | null {
+  let found: UnwrappedLogLine | null = null;
+  unwrapLogLines(text, (serverLine) => {
     found ??= serverLine;
   });
   return found;
 }
 
 /** `S{server}` marks only the number, another line may mark all of `S1`: both are the same server. */
-function nameOf(written: string): string {
+function normalizeServerName(written: string): string {
   return /^\d+$/.test(written) ? `S${written}` : written;
 }

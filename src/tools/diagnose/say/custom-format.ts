@@ -2,30 +2,30 @@ import { fail, type Result } from '../../../base/result.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import type { TextTemplates } from '../../../texts/texts.ts';
 import {
-  type FormatProblem,
-  type LineProblem,
-  type LogFormat,
-  readLogFormat,
-} from '../model/formats/described-format.ts';
-import { LINE_PARTS } from '../model/formats/line-pattern.ts';
+  type CustomLogFormat,
+  type LogFormatError,
+  type LogLineRuleError,
+  parseCustomLogFormat,
+} from '../model/formats/custom-format.ts';
+import { LOG_PATTERN_PLACEHOLDERS } from '../model/formats/line-pattern.ts';
 
 /** Reads a description of log lines from JSON. Each problem has its place in it and a sentence. */
-export function readFormatJson(
+export function parseLogFormatWithMessages(
   json: unknown,
   texts: TextTemplates,
-): Result<LogFormat, readonly { readonly path: string; readonly message: string }[]> {
-  const read = readLogFormat(json);
+): Result<CustomLogFormat, readonly { readonly path: string; readonly message: string }[]> {
+  const read = parseCustomLogFormat(json);
   if (read.ok) return read;
-  return fail(read.error.map((problem) => ({ path: problem.path, message: formatProblemText(problem, texts) })));
+  return fail(read.error.map((problem) => ({ path: problem.path, message: describeFormatError(problem, texts) })));
 }
 
-function formatProblemText(problem: FormatProblem, texts: TextTemplates): string {
+function describeFormatError(problem: LogFormatError, texts: TextTemplates): string {
   const { problems } = texts.logFormat;
   switch (problem.kind) {
     case 'notOneOf': {
       const found = problem.found === '' ? problems.nothing : problem.found;
       const text = fillTemplate(problems.notOneOf, { known: problem.known.join(', '), found });
-      return withNear(text, problem.near, texts);
+      return appendSuggestion(text, problem.near, texts);
     }
     case 'unknownMember':
       return fillTemplate(problems.unknownMember, { name: problem.name, known: problem.known.join(', ') });
@@ -35,36 +35,39 @@ function formatProblemText(problem: FormatProblem, texts: TextTemplates): string
     case 'noLine':
       return problems[problem.kind];
     default:
-      return lineProblemText(problem, texts);
+      return describeLineRuleError(problem, texts);
   }
 }
 
 /** What is wrong with one sample line. */
-export function lineProblemText(problem: LineProblem, texts: TextTemplates): string {
+export function describeLineRuleError(problem: LogLineRuleError, texts: TextTemplates): string {
   const { problems } = texts.logFormat;
   switch (problem.kind) {
     case 'unknownPart': {
       const text = fillTemplate(problems.unknownPart, {
-        name: mark(problem.name),
-        known: LINE_PARTS.map(mark).join(' '),
+        name: toPlaceholder(problem.name),
+        known: LOG_PATTERN_PLACEHOLDERS.map(toPlaceholder).join(' '),
       });
-      return withNear(text, problem.near === null ? null : mark(problem.near), texts);
+      return appendSuggestion(text, problem.near === null ? null : toPlaceholder(problem.near), texts);
     }
     case 'noTextBetween':
-      return fillTemplate(problems.noTextBetween, { name: mark(problem.name), next: mark(problem.next) });
+      return fillTemplate(problems.noTextBetween, {
+        name: toPlaceholder(problem.name),
+        next: toPlaceholder(problem.next),
+      });
     case 'tooLong':
       return fillTemplate(problems.tooLong, { most: problem.most });
     case 'noText':
       return problems.noText;
     default:
-      return fillTemplate(problems[problem.kind], { name: mark(problem.name) });
+      return fillTemplate(problems[problem.kind], { name: toPlaceholder(problem.name) });
   }
 }
 
-function withNear(text: string, near: string | null, texts: TextTemplates): string {
+function appendSuggestion(text: string, near: string | null, texts: TextTemplates): string {
   return near === null ? text : text + texts.betweenSentences + fillTemplate(texts.logFormat.problems.near, { near });
 }
 
-function mark(name: string): string {
+function toPlaceholder(name: string): string {
   return `{${name}}`;
 }

@@ -1,50 +1,54 @@
-import type { Notes } from '../read/notes.ts';
-import { durationUs } from '../read/time.ts';
-import type { Complaint, Fact, Format, MemberChange, Role } from '../recording.ts';
-import { CONTACT_PROBLEMS, complaintIn, endOf, NO_SPACE } from './errors.ts';
-import { ETCD_RAFT, noteEtcdRaft } from './etcd-raft.ts';
+import type { LogObservationCollector } from '../read/observation-collector.ts';
+import { parseGoDurationUs } from '../read/time.ts';
+import type { LogFact, LogFileFormat, LoggedErrorKind, LoggedRaftRole, MembershipChangeKind } from '../recording.ts';
+import { CONNECTION_ERROR_PATTERNS, DISK_FULL_PATTERN, parseKnownError, parseProcessExit } from './errors.ts';
+import { ETCD_RAFT_MESSAGE_PATTERN, recordEtcdRaftMessage } from './etcd-raft.ts';
 
 /** The first of these values that a line has: as a group of the sentence, or as a field beside it. Empty if it has none. */
-export type ValueOf = (...names: string[]) => string;
+export type LogFieldGetter = (...names: string[]) => string;
 
 /**
  * A sentence in all its versions, in capitals or not, and what it says: old versions have their values in the text, newer
  * ones beside it. `text` is the line from the sentence on. False: it says nothing after all.
  */
-type Sentence = readonly [expression: RegExp, note: Note<Fact | boolean> | Note<void>];
-type Note<Said> = (value: ValueOf, notes: Notes, text: string) => Said;
+type MessageRule = readonly [expression: RegExp, note: MessageHandler<LogFact | boolean> | MessageHandler<void>];
+type MessageHandler<Outcome> = (value: LogFieldGetter, notes: LogObservationCollector, text: string) => Outcome;
 
-const TOLD_TO_STOP: Fact = { type: 'stopped', ordered: true };
-const RAN: Fact = { type: 'stateTold' };
-const complaint = (what: Complaint) => (): Fact => ({ type: 'complaint', what });
-const complaintAbout: Note<Fact | false> = (value, _, text) => complaintIn(`${text} ${value('error')}`);
+const STOP_REQUESTED: LogFact = { type: 'stopped', ordered: true };
+const SIGN_OF_LIFE: LogFact = { type: 'stateTold' };
+const complaint = (what: LoggedErrorKind) => (): LogFact => ({ type: 'complaint', what });
+const complaintAbout: MessageHandler<LogFact | false> = (value, _, text) =>
+  parseKnownError(`${text} ${value('error')}`);
 
-const ETCD: readonly Sentence[] = [
-  [ETCD_RAFT, (_, notes, text) => noteEtcdRaft(text, notes)],
-  [/starting an etcd server|etcd Version: /, noteStart],
-  [/^name = (?<name>\S+)|initial cluster = (?<list>\S+)|^election = (?<timeout>\d+ms)/, noteSettings],
-  [/^advertise client URLs = (?<host>\S+):2379/, noteSettings],
-  [/published (?:local member to cluster|\{Name:(?<name>\S*) (?:\w+:\[(?<host>\S+):2379)?)/, noteSettings],
-  [/(?:re)?start(?:ing)? member (?<id>[0-9a-f]+) in cluster/, (value, notes) => notes.writtenBy(value('id'))],
+const ETCD_RULES: readonly MessageRule[] = [
+  [ETCD_RAFT_MESSAGE_PATTERN, (_, notes, text) => recordEtcdRaftMessage(text, notes)],
+  [/starting an etcd server|etcd Version: /, recordStart],
+  [/^name = (?<name>\S+)|initial cluster = (?<list>\S+)|^election = (?<timeout>\d+ms)/, recordSettings],
+  [/^advertise client URLs = (?<host>\S+):2379/, recordSettings],
+  [/published (?:local member to cluster|\{Name:(?<name>\S*) (?:\w+:\[(?<host>\S+):2379)?)/, recordSettings],
+  [/(?:re)?start(?:ing)? member (?<id>[0-9a-f]+) in cluster/, (value, notes) => notes.setWriter(value('id'))],
   [
     /recovered\/added member from store/,
     (value, { names }) =>
-      names.know(value('recovered-remote-peer-id'), { address: value('recovered-remote-peer-urls') }),
+      names.registerId(value('recovered-remote-peer-id'), { address: value('recovered-remote-peer-urls') }),
   ],
-  [/(?<verb>added|removed|promote) (?:local )?member(?: (?<id>[0-9a-f]+) (?:\[(?<url>[^\] ]*)[\] ])?)?/, memberChange],
+  [
+    /(?<verb>added|removed|promote) (?:local )?member(?: (?<id>[0-9a-f]+) (?:\[(?<url>[^\] ]*)[\] ])?)?/,
+    parseMemberChange,
+  ],
   [/peer (?:(?<id>[0-9a-f]+) )?became active/, (value) => ({ type: 'contactRestored', peer: value('id', 'peer-id') })],
-  [/peer (?:(?<peer>[0-9a-f]+) )?became inactive/, loss],
-  [/failed to (?:read|dial|write|heartbeat|post) (?<peer>[0-9a-f]+) on (?<error>.*)/, loss],
-  [/lost (?:the )?TCP streaming connection with (?:remote peer|peer (?<peer>[0-9a-f]+) )/, loss],
-  [/failed to reach the peer ?URL(?:\(\S*\) of member (?<peer>[0-9a-f]+) (?<error>.*))?/, loss],
+  [/peer (?:(?<peer>[0-9a-f]+) )?became inactive/, parseContactLoss],
+  [/failed to (?:read|dial|write|heartbeat|post) (?<peer>[0-9a-f]+) on (?<error>.*)/, parseContactLoss],
+  [/lost (?:the )?TCP streaming connection with (?:remote peer|peer (?<peer>[0-9a-f]+) )/, parseContactLoss],
+  [/failed to reach the peer ?URL(?:\(\S*\) of member (?<peer>[0-9a-f]+) (?<error>.*))?/, parseContactLoss],
   [
     /prober detected unhealthy status|health check for peer (?<peer>[0-9a-f]+) could not connect: (?<error>.*)/,
-    (value, notes) => ({ ...loss(value, notes), isLate: true }),
+    (value, notes) => ({ ...parseContactLoss(value, notes), isLate: true }),
   ],
   [
     /prober found high clock drift|the clock difference against peer (?<id>[0-9a-f]+) is too high \[(?<by>\S+)/,
     (value) => {
-      const byUs = durationUs(value('by', 'clock-drift'));
+      const byUs = parseGoDurationUs(value('by', 'clock-drift'));
       return byUs !== null && { type: 'clockDiffers', peer: value('id', 'remote-peer-id'), byUs };
     },
   ],
@@ -53,25 +57,25 @@ const ETCD: readonly Sentence[] = [
     (value, notes) => {
       // etcd tells by how much the silence was longer than two intervals.
       const [byUs, everyUs] = [
-        durationUs(value('by', 'exceeded-duration')),
-        durationUs(value('every', 'heartbeat-interval')),
+        parseGoDurationUs(value('by', 'exceeded-duration')),
+        parseGoDurationUs(value('every', 'heartbeat-interval')),
       ];
-      notes.saySlow('heartbeat', byUs === null ? null : byUs + 2 * (everyUs ?? 0));
+      notes.recordSlowness('heartbeat', byUs === null ? null : byUs + 2 * (everyUs ?? 0));
     },
   ],
   [
     /slow fdatasync|sync duration of (?<took>[^,\s]+)/,
-    (value, notes) => notes.saySlow('disk', durationUs(value('took'))),
+    (value, notes) => notes.recordSlowness('disk', parseGoDurationUs(value('took'))),
   ],
   [
     /apply request took too long|request "/,
     (value, notes, text) => {
-      const tookUs = durationUs(/\((\S+)\) to execute/.exec(text.slice(-80))?.[1] ?? value('took'));
-      if (tookUs !== null) notes.saySlow('apply', tookUs);
+      const tookUs = parseGoDurationUs(/\((\S+)\) to execute/.exec(text.slice(-80))?.[1] ?? value('took'));
+      if (tookUs !== null) notes.recordSlowness('apply', tookUs);
       return tookUs !== null;
     },
   ],
-  [/saved snapshot|leadership transfer failed/, () => RAN],
+  [/saved snapshot|leadership transfer failed/, () => SIGN_OF_LIFE],
   [
     /(?:sending|start to send) database snapshot(?: \[index: \d+, to (?<id>[0-9a-f]+))?/,
     (value) => ({ type: 'snapshotSent', peer: value('id', 'remote-peer-id') }),
@@ -80,11 +84,11 @@ const ETCD: readonly Sentence[] = [
     /received and saved database snapshot(?: \[index: \d+, from: (?<id>[0-9a-f]+))?/,
     (value) => ({ type: 'snapshotReceived', peer: value('id', 'remote-snapshot-sender-id') }),
   ],
-  [/received (?:\w+ )?signal(?: "\w+")?[;,] shutting down/, () => TOLD_TO_STOP],
-  [/^server error/, (value) => value('error').includes('permanently removed') && endOf(value('error'))],
+  [/received (?:\w+ )?signal(?: "\w+")?[;,] shutting down/, () => STOP_REQUESTED],
+  [/^server error/, (value) => value('error').includes('permanently removed') && parseProcessExit(value('error'))],
   [
     /^(?:panic|fatal error): |^the member has been permanently removed|tocommit\(\d+\) is out of range/,
-    (_, __, text) => endOf(text),
+    (_, __, text) => parseProcessExit(text),
   ],
   [/health (?:false|error); no leader/, () => ({ type: 'noLeader' })],
   [/exceeded backend quota|database space exceeded|alarm NOSPACE raised/, complaint('quota')],
@@ -96,36 +100,36 @@ const ETCD: readonly Sentence[] = [
 
 /** By their names in text, and in the order of their numbers in JSON. */
 const COMMANDS = ['AddVoter', 'AddNonvoter', 'DemoteVoter', 'RemoveServer', 'Promote', 'AddStaging'];
-const CHANGES: readonly MemberChange[] = ['added', 'addedAsLearner', 'demoted', 'removed', 'promoted', 'added'];
+const CHANGES: readonly MembershipChangeKind[] = ['added', 'addedAsLearner', 'demoted', 'removed', 'promoted', 'added'];
 
 /** hashicorp/raft, and Consul, Nomad, Vault and rqlite around it. */
-const HASHICORP: readonly Sentence[] = [
+const HASHICORP_RULES: readonly MessageRule[] = [
   [
     /initial configuration(?: \(index=\d+\): (?<servers>.*)|: |$)/,
     (value, notes) => {
       notes.startProcess();
-      return configuration(value, notes);
+      return parseConfiguration(value, notes);
     },
   ],
   [
     /updating configuration(?: with (?<command>\w+) \((?<id>[^,)]*),[^)]*\) to (?<servers>.*))?/,
     (value, notes) => {
-      const change = CHANGES[numberOf(value('command')) ?? COMMANDS.indexOf(value('command'))];
-      if (change !== undefined) notes.say({ type: 'memberChanged', change, peer: value('id', 'server-id') });
-      return change !== undefined && configuration(value, notes);
+      const change = CHANGES[parseNumber(value('command')) ?? COMMANDS.indexOf(value('command'))];
+      if (change !== undefined) notes.record({ type: 'memberChanged', change, peer: value('id', 'server-id') });
+      return change !== undefined && parseConfiguration(value, notes);
     },
   ],
   [
     /(?<node>Node at \S+ \[\w+\] )?entering (?<role>follower|candidate|leader) state(?: in term (?<term>\d+))?(?: \(Leader: "(?<leader>[^"]*)")?/,
-    noteRole,
+    recordRole,
   ],
   [
     /election won/,
-    (value, notes) => notes.say({ type: 'role', role: 'leader', term: termOf(value) }, { role: 'leader' }),
+    (value, notes) => notes.record({ type: 'role', role: 'leader', term: parseTerm(value) }, { role: 'leader' }),
   ],
   [
     /pre-vote (?:(?<won>successful)|campaign failed)/,
-    (value, notes) => notes.endPreVote(value('won') ? termOf(value) : null),
+    (value, notes) => notes.endPreVote(value('won') ? parseTerm(value) : null),
   ],
   [
     /(?:heartbeat|election) timeout(?: from "(?<last>[^"]*)")? reached, (?:re)?starting election/,
@@ -135,7 +139,7 @@ const HASHICORP: readonly Sentence[] = [
     }),
   ],
   [/not part of (?:a )?stable configuration|no known peers, aborting election/, () => ({ type: 'mayNotElect' })],
-  [/newer term discovered|pre-vote denied: found newer term/, (value) => newerTerm(null, termOf(value), true)],
+  [/newer term discovered|pre-vote denied: found newer term/, (value) => newerTerm(null, parseTerm(value), true)],
   [
     /lost leadership because received a requestVote|new leader elected, stepping down/,
     () => newerTerm(null, null, false),
@@ -143,52 +147,53 @@ const HASHICORP: readonly Sentence[] = [
   [
     /peer (?:(?<peer>\{[^}]+\}|\S+) )?has newer term, stopping replication/,
     (value, notes) => {
-      const peer = peerOf(value, notes);
-      if (peer !== '') notes.say({ type: 'contactRestored', peer, isLate: true });
+      const peer = parsePeer(value, notes);
+      if (peer !== '') notes.record({ type: 'contactRestored', peer, isLate: true });
       return newerTerm(peer, null, true);
     },
   ],
   [
     /(?<pre>pre-)?vote (?:(?<yes>granted)|denied)(?: from (?<from>\S+)(?: in term (?<term>\d+))?\. )?/,
-    (value) => ({ type: 'voteCounted', ...voteOf(value), isGranted: value('yes') !== '' }),
+    (value) => ({ type: 'voteCounted', ...parseVote(value), isGranted: value('yes') !== '' }),
   ],
-  [/asking for (?<pre>pre-)?vote/, (value) => ({ type: 'voteAsked', ...voteOf(value) })],
-  [/duplicate requestVote for same term(?:: (?<term>\d+))?/, refusal],
+  [/asking for (?<pre>pre-)?vote/, (value) => ({ type: 'voteAsked', ...parseVote(value) })],
+  [/duplicate requestVote for same term(?:: (?<term>\d+))?/, parseVoteRefusal],
   [
     /rejecting (?<pre>pre-)?vote request (?:from (?<from>\S+) )?since (?<why>we|our|node) (?:have a leader: (?<leader>[^\s=]+:\d+))?/,
-    refusal,
+    parseVoteRefusal,
   ],
   [/failed to contact quorum of nodes/, () => ({ type: 'quorumLost' })],
   [
     /failed to contact(?: (?<peer>\S+) in (?<time>\S+))?/,
     (value, notes) => {
       // JSON has nanoseconds.
-      const silentUs = durationUs(value('time').replace(/^\d+$/, '$&ns'));
-      return { ...loss(value, notes), ...(silentUs !== null && { silentUs }) };
+      const silentUs = parseGoDurationUs(value('time').replace(/^\d+$/, '$&ns'));
+      return { ...parseContactLoss(value, notes), ...(silentUs !== null && { silentUs }) };
     },
   ],
   [
     /(?:(?<vote>request(?:Pre)?Vote) RPC(?=:| to|$)|failed to (?:heartbeat|(?:pipeline )?appendEntries))(?: to (?<peer>\{[^}]+\}|\S+): (?<error>.*))?/,
     (value, notes) => {
-      const lost = loss(value, notes);
+      const lost = parseContactLoss(value, notes);
       // A candidate takes up old connections, which may have been closed long ago.
       return value('vote') !== '' && lost.why === 'closed' ? { ...lost, isLate: true } : lost;
     },
   ],
   [
     /failed to (?:(?:commit|append to) logs|persist vote)(?!: error="[^"]*$)/,
-    (value, notes, text) => notes.saySlow(NO_SPACE.test(text + value('error')) ? 'diskFull' : 'diskFailed', null),
+    (value, notes, text) =>
+      notes.recordSlowness(DISK_FULL_PATTERN.test(text + value('error')) ? 'diskFull' : 'diskFailed', null),
   ],
   [
     /pipelining replication(?: to peer (?<peer>\{[^}]+\}|\S+))?/,
-    (value, notes) => ({ type: 'contactRestored', peer: peerOf(value, notes), isLate: true }),
+    (value, notes) => ({ type: 'contactRestored', peer: parsePeer(value, notes), isLate: true }),
   ],
   [
     /starting leadership transfer/,
     (value) => ({ type: 'transferStarted', peer: /^(?!0x|<nil>).+/.exec(value('id'))?.[0] ?? null }),
   ],
-  [/removed ourself, /, (_, __, text) => endOf(text)],
-  [/snapshot (?:complete up to|to \d+ complete)/, () => RAN],
+  [/removed ourself, /, (_, __, text) => parseProcessExit(text)],
+  [/snapshot (?:complete up to|to \d+ complete)/, () => SIGN_OF_LIFE],
   [/installing snapshot on/, (value) => ({ type: 'snapshotSent', peer: value('peer') })],
   [/installed remote snapshot/, () => ({ type: 'snapshotReceived', peer: null })],
   [/clearing log suffix(?: from (?<from>\d+))?/, (value) => ({ type: 'truncated', fromIndex: Number(value('from')) })],
@@ -196,7 +201,7 @@ const HASHICORP: readonly Sentence[] = [
     /adding (?:LAN )?server/,
     (value, { names }, text) => {
       const [, name, address] = /([^\s"]{1,255}) \(Addr: (?:tcp\/)?([^)\s]+)\)/.exec(value('server') || text) ?? [];
-      names.knowPlace(address ?? value('addr'), name ?? value('name'));
+      names.registerAddress(address ?? value('addr'), name ?? value('name'));
     },
   ],
   [
@@ -211,14 +216,14 @@ const HASHICORP: readonly Sentence[] = [
   [/no cluster leader/, () => ({ type: 'noLeader' })],
   [
     /caught(?: signal: +(?<signal>\w+)|: |$)/,
-    (value) => /^(?:terminated|interrupt|15|2)$/.test(value('signal')) && TOLD_TO_STOP,
+    (value) => /^(?:terminated|interrupt|15|2)$/.test(value('signal')) && STOP_REQUESTED,
   ],
-  [/Vault shutdown triggered|marked as sealed/, () => TOLD_TO_STOP],
+  [/Vault shutdown triggered|marked as sealed/, () => STOP_REQUESTED],
   [/^shutting down server$/, () => ({ type: 'stopped', ordered: false, why: 'shutDown' })],
   [
     /failed to start(?! etcd)|error (?:starting|initializing)/,
     (value, notes, text) => {
-      const end = endOf(text + value('error'));
+      const end = parseProcessExit(text + value('error'));
       if (end.why !== undefined) notes.startProcess();
       return end.why !== undefined && end;
     },
@@ -226,18 +231,18 @@ const HASHICORP: readonly Sentence[] = [
 ];
 
 /** Kafka calls a term an epoch, and a server a node. */
-const KAFKA: readonly Sentence[] = [
-  [/Completed transition to (?<state>\w+?)(?:State)?\(/, noteTransition],
+const KAFKA_RULES: readonly MessageRule[] = [
+  [/Completed transition to (?<state>\w+?)(?:State)?\(/, recordKafkaTransition],
   [/Election (?:has )?timed out|.{0,40}due to fetch timeout/, () => ({ type: 'electionTimeout', lastLeader: null })],
   [/Did not receive fetch request from the majority/, () => ({ type: 'quorumLost' })],
   [/Reading KRaft snapshot and log as part of the initialization/, (_, notes) => notes.startProcess()],
-  [/Beginning graceful shutdown/, () => TOLD_TO_STOP],
+  [/Beginning graceful shutdown/, () => STOP_REQUESTED],
   [/Received user request to resign/, () => ({ type: 'transferStarted', peer: null })],
   [/Becoming the active controller/, () => ({ type: 'hasLed', peer: null })],
   [
     /Vote request .*?(?:candidate|replica)Id=(?<from>\d+).* with epoch (?<term>\d+) is (?:(?<yes>granted)|rejected)/,
     (value, _, text) => {
-      const vote = { ...voteOf(value), isPre: text.includes('preVote=true'), lastIndex: null, lastTerm: null };
+      const vote = { ...parseVote(value), isPre: text.includes('preVote=true'), lastIndex: null, lastTerm: null };
       return value('yes') === '' ? { type: 'voteRefused', reason: null, ...vote } : { type: 'voteGranted', ...vote };
     },
   ],
@@ -245,72 +250,83 @@ const KAFKA: readonly Sentence[] = [
   [
     /(?:Connection|Error connecting) to node (?:\S+ \(id: )?(?<peer>\d+) (?:rack|\(\S*\) could not be established)/,
     (value, notes, text) =>
-      value('peer') !== value('node') && { ...loss(value, notes, text), peer: nodeOf(value('peer'), notes) },
+      value('peer') !== value('node') && {
+        ...parseContactLoss(value, notes, text),
+        peer: registerKafkaNode(value('peer'), notes),
+      },
   ],
 ];
 
-function ofNode([{ source }, note]: Sentence): Sentence {
-  const noteSigned = (value: ValueOf, notes: Notes, text: string) => {
-    notes.writtenBy(nodeOf(value('node'), notes));
-    return note(value, notes, text);
+function withKafkaNodePrefix([{ source }, handle]: MessageRule): MessageRule {
+  const handleWithNode = (value: LogFieldGetter, notes: LogObservationCollector, text: string) => {
+    notes.setWriter(registerKafkaNode(value('node'), notes));
+    return handle(value, notes, text);
   };
-  return [new RegExp(`(?:RaftManager|QuorumController) (?:node)?id=(?<node>\\d+)\\] (?:${source})`), noteSigned];
+  return [new RegExp(`(?:RaftManager|QuorumController) (?:node)?id=(?<node>\\d+)\\] (?:${source})`), handleWithNode];
 }
 
-export const SENTENCES: readonly (readonly [Format, readonly Sentence[]])[] = [
-  ['etcd', ETCD],
-  ['hashicorp', HASHICORP],
-  ['kafka', KAFKA.map(ofNode)],
+export const LOG_MESSAGE_RULES_BY_FORMAT: readonly (readonly [LogFileFormat, readonly MessageRule[]])[] = [
+  ['etcd', ETCD_RULES],
+  ['hashicorp', HASHICORP_RULES],
+  ['kafka', KAFKA_RULES.map(withKafkaNodePrefix)],
 ];
 
 /** Java writes the error into the next line, which belongs to `text`. */
-function loss(value: ValueOf, notes: Notes, text = ''): Fact & { readonly type: 'contactLost' } {
+function parseContactLoss(
+  value: LogFieldGetter,
+  notes: LogObservationCollector,
+  text = '',
+): LogFact & { readonly type: 'contactLost' } {
   const error = value('error') || (/\bjava\.\w+\..*/.exec(text)?.[0] ?? '');
-  const more = complaintIn(error);
-  if (more !== false) notes.say(more);
-  const why = CONTACT_PROBLEMS.find(([words]) => words.test(error))?.[1] ?? null;
+  const more = parseKnownError(error);
+  if (more !== false) notes.record(more);
+  const why = CONNECTION_ERROR_PATTERNS.find(([pattern]) => pattern.test(error))?.[1] ?? null;
   const isRead = /stream .{0,20}read tcp/.test(`${value('stream-reader-type')} ${error}`);
-  return { type: 'contactLost', peer: peerOf(value, notes), why, ...(isRead && { isRead }) };
+  return { type: 'contactLost', peer: parsePeer(value, notes), why, ...(isRead && { isRead }) };
 }
 
 /** `{Voter server-3 10.77.0.3:8300}`, or only the id or the address. */
-function peerOf(value: ValueOf, { names }: Notes): string {
+function parsePeer(value: LogFieldGetter, { names }: LogObservationCollector): string {
   const peer = value('peer', 'target', 'server-id', 'peer-id', 'remote-peer-id', 'remote-member-id');
   const [, id, address = ''] = /^\{\w+ (\S+) (\S+)\}$/.exec(peer) ?? [];
-  if (id !== undefined) names.know(id, { address });
+  if (id !== undefined) names.registerId(id, { address });
   return id ?? peer;
 }
 
-const numberOf = (text = ''): number | null => (/^\d+$/.test(text) ? Number(text) : null);
-const termOf = (value: ValueOf) => numberOf(value('term'));
-const voteOf = (value: ValueOf) => ({ peer: value('from'), term: termOf(value), isPre: value('pre') !== '' });
+const parseNumber = (text = ''): number | null => (/^\d+$/.test(text) ? Number(text) : null);
+const parseTerm = (value: LogFieldGetter) => parseNumber(value('term'));
+const parseVote = (value: LogFieldGetter) => ({
+  peer: value('from'),
+  term: parseTerm(value),
+  isPre: value('pre') !== '',
+});
 
-function newerTerm(peer: string | null, term: number | null, isAnswer: boolean): Fact {
+function newerTerm(peer: string | null, term: number | null, isAnswer: boolean): LogFact {
   return { type: 'newerTerm', peer, term, isAnswer };
 }
 
-function noteStart(value: ValueOf, notes: Notes): void {
+function recordStart(value: LogFieldGetter, notes: LogObservationCollector): void {
   notes.startProcess();
-  noteSettings(value, notes);
+  recordSettings(value, notes);
 }
 
-function noteSettings(value: ValueOf, notes: Notes): void {
+function recordSettings(value: LogFieldGetter, notes: LogObservationCollector): void {
   const own = /^\{Name:(.*) ClientURLs:/.exec(value('local-member-attributes'))?.[1] ?? value('name');
-  if (own !== '') notes.calledHere(own);
+  if (own !== '') notes.setWriterName(own);
   for (const [name = '', address] of value('list', 'initial-cluster')
     .split(',')
-    .map((place) => place.split('=')))
-    if (address !== undefined) notes.names.knowPlace(address, name);
+    .map((member) => member.split('=')))
+    if (address !== undefined) notes.names.registerAddress(address, name);
   // Beside etcd's usual port for clients lies that for peers. The list of all may be the very thing that is wrong.
   const address = value('host') ? `${value('host')}:2380` : value('initial-advertise-peer-urls');
-  if (address !== '') notes.reachedAt(address, own || undefined);
-  const timeoutUs = durationUs(value('timeout', 'election-timeout'));
-  if (timeoutUs !== null) notes.say({ type: 'timeoutSet', timeoutUs });
+  if (address !== '') notes.setWriterAddress(address, own || undefined);
+  const timeoutUs = parseGoDurationUs(value('timeout', 'election-timeout'));
+  if (timeoutUs !== null) notes.record({ type: 'timeoutSet', timeoutUs });
 }
 
-function memberChange(value: ValueOf, { names }: Notes): Fact {
+function parseMemberChange(value: LogFieldGetter, { names }: LogObservationCollector): LogFact {
   const peer = value('id', 'added-peer-id', 'removed-remote-peer-id', 'promoted-member-id');
-  if (peer !== '') names.know(peer, { address: value('url', 'added-peer-peer-urls') });
+  if (peer !== '') names.registerId(peer, { address: value('url', 'added-peer-peer-urls') });
   const [verb, added] = [
     value('verb'),
     value('added-peer-is-learner') === 'true' ? 'addedAsLearner' : 'added',
@@ -319,61 +335,68 @@ function memberChange(value: ValueOf, { names }: Notes): Fact {
 }
 
 /** `[{Suffrage:Voter ID:server-1 Address:10.77.0.1:8300} ...]` */
-function configuration(value: ValueOf, { names }: Notes): Fact | true {
+function parseConfiguration(value: LogFieldGetter, { names }: LogObservationCollector): LogFact | true {
   const [voters, learners]: [string[], string[]] = [[], []];
   const servers = value('servers').matchAll(/\{(?:Suffrage:)?(\w+) (?:ID:)?(\S+) (?:Address:)?([^}\s]*)\}/g);
   for (const [, suffrage, id = '', address = ''] of servers) {
-    names.know(id, { address });
+    names.registerId(id, { address });
     (suffrage === 'Voter' ? voters : learners).push(id);
   }
   return !value('servers').includes('}]') || { type: 'configuration', voters, learners, outgoing: [] };
 }
 
-function noteRole(value: ValueOf, notes: Notes): void {
-  const role = value('role').toLowerCase() as Role;
+function recordRole(value: LogFieldGetter, notes: LogObservationCollector): void {
+  const role = value('role').toLowerCase() as LoggedRaftRole;
   const [, address] = /^Node at (\S+) \[/.exec(value('node', role)) ?? [];
-  if (address !== undefined) notes.writtenBy(address);
-  notes.say({ type: 'role', role, term: termOf(value) }, { role });
+  if (address !== undefined) notes.setWriter(address);
+  notes.record({ type: 'role', role, term: parseTerm(value) }, { role });
   const peer = role === 'follower' ? value('leader-id', 'leader-address', 'leader') : '';
-  if (peer !== '') notes.say({ type: 'leaderKnown', peer, term: null });
+  if (peer !== '') notes.record({ type: 'leaderKnown', peer, term: null });
 }
 
-function refusal(value: ValueOf, notes: Notes): Fact {
+function parseVoteRefusal(value: LogFieldGetter, notes: LogObservationCollector): LogFact {
   const [why, leader] = [value('why'), value('leader')];
-  if (leader !== '') notes.say({ type: 'hasLed', peer: leader });
+  if (leader !== '') notes.record({ type: 'hasLed', peer: leader });
   return {
     type: 'voteRefused',
     reason: why === 'we' ? 'hasLeader' : why === 'our' ? 'olderLog' : why === '' ? 'votedForOther' : 'notMember',
-    ...voteOf(value),
+    ...parseVote(value),
     peer: value('from', 'candidate') || null,
-    lastIndex: numberOf(value('last-candidate-index')),
-    lastTerm: numberOf(value('last-candidate-term')),
+    lastIndex: parseNumber(value('last-candidate-index')),
+    lastTerm: parseNumber(value('last-candidate-term')),
   };
 }
 
-function nodeOf(id: string, { names }: Notes): string {
-  names.know(id, { name: `node ${id}` });
+function registerKafkaNode(id: string, { names }: LogObservationCollector): string {
+  names.registerId(id, { name: `node ${id}` });
   return id;
 }
 
-const KAFKA_ROLES = new Map<string, Role>([
+const KAFKA_ROLES = new Map<string, LoggedRaftRole>([
   ['Prospective', 'pre-candidate'],
   ['Candidate', 'candidate'],
   ['Leader', 'leader'],
 ]);
 
 /** The line tells the whole new state, and then the old one. Where there is none, the new one was read from the disk. */
-function noteTransition(value: ValueOf, notes: Notes, text: string): void {
+function recordKafkaTransition(value: LogFieldGetter, notes: LogObservationCollector, text: string): void {
   const [state = text, old = ''] = text.split(') from ');
-  if (old.startsWith('Leader(')) notes.say({ type: 'hasLed', peer: null });
+  if (old.startsWith('Leader(')) notes.record({ type: 'hasLed', peer: null });
   const role = KAFKA_ROLES.get(value('state')) ?? 'follower';
-  const term = numberOf(/\bepoch=(\d+)/.exec(state)?.[1]);
-  if (old.startsWith('null')) notes.readState(term === null ? {} : { term });
-  else notes.say({ type: 'role', role, term }, term === null ? { role } : { role, term });
+  const term = parseNumber(/\bepoch=(\d+)/.exec(state)?.[1]);
+  if (old.startsWith('null')) notes.recordInitialState(term === null ? {} : { term });
+  else notes.record({ type: 'role', role, term }, term === null ? { role } : { role, term });
   const ids = /\bvoters=\[([\d, ]+)\]/.exec(state)?.[1]?.split(', ') ?? state.match(/\b\d+(?==VoterState)/g);
-  if (ids) notes.say({ type: 'configuration', voters: ids.map((id) => nodeOf(id, notes)), learners: [], outgoing: [] });
+  if (ids)
+    notes.record({
+      type: 'configuration',
+      voters: ids.map((id) => registerKafkaNode(id, notes)),
+      learners: [],
+      outgoing: [],
+    });
   const leader = /\bleader(?:Id)?=(?:\S+ \(id: )?(\d+)/.exec(state)?.[1];
   // Whoever asked for votes in vain goes back to its leader without having heard it.
   const isBack = ['null', `ProspectiveState(epoch=${term},`].some((start) => old.startsWith(start));
-  if (leader !== undefined && !isBack) notes.say({ type: 'leaderKnown', peer: nodeOf(leader, notes), term });
+  if (leader !== undefined && !isBack)
+    notes.record({ type: 'leaderKnown', peer: registerKafkaNode(leader, notes), term });
 }

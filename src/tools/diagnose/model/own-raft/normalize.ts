@@ -1,5 +1,5 @@
-import { isRecord, type Json } from '../read/server-line.ts';
-import type { Flaw } from './findings.ts';
+import { isRecord, type UnknownJsonObject } from '../read/server-line.ts';
+import type { TraceDefect } from './findings.ts';
 
 /** Other names that implementations use for those of figure 2, in small letters and without underscores. */
 const ALIASES = new Map(
@@ -19,69 +19,71 @@ const ALIASES = new Map(
   }).flatMap(([name, others]) => others.split(' ').map((other) => [other, name] as const)),
 );
 
-const plainNames = new Map<string, string>();
-const MOST_NAMES = 10_000;
+const normalizedKeyCache = new Map<string, string>();
+const MAX_CACHED_KEYS = 10_000;
 
-function plainOf(key: string): string {
-  const known = plainNames.get(key);
+function normalizeKey(key: string): string {
+  const known = normalizedKeyCache.get(key);
   if (known !== undefined) return known;
   const plain = key.toLowerCase().replace(/[_-]/g, '');
-  if (plainNames.size < MOST_NAMES) plainNames.set(key, ALIASES.get(plain) ?? plain);
+  if (normalizedKeyCache.size < MAX_CACHED_KEYS) normalizedKeyCache.set(key, ALIASES.get(plain) ?? plain);
   return ALIASES.get(plain) ?? plain;
 }
 
 /** The members of a struct, whichever way its language spells them: `PrevLogIndex` and `prev_log_index` are `prevlogindex`. */
-export function membersOf(json: unknown): Json {
+export function normalizeTraceFieldNames(json: unknown): UnknownJsonObject {
   const members: { [name: string]: unknown } = {};
   if (!isRecord(json)) return members;
   for (const key of Object.keys(json)) {
-    const name = plainOf(key);
+    const name = normalizeKey(key);
     if (name !== 'command' || !members['command']) members[name] = json[key];
   }
   return members;
 }
 
 /** Ends the reading of a line. */
-export class Unreadable extends Error {
-  readonly flaw: Flaw;
+export class UnreadableTraceLineError extends Error {
+  readonly flaw: TraceDefect;
 
-  constructor(flaw: Flaw) {
+  constructor(flaw: TraceDefect) {
     super(flaw.kind);
     this.flaw = flaw;
   }
 }
 
-export function badMember(name: string): never {
-  throw new Unreadable({ kind: 'badMember', name });
+export function throwInvalidField(name: string): never {
+  throw new UnreadableTraceLineError({ kind: 'badMember', name });
 }
 
 /** A term or an index. What stands for "none", such as -1, is 0. */
-export function wholeIn(members: Json, name: string, shift = 0): number {
-  const value = members[plainOf(name)];
-  return typeof value === 'number' && Number.isSafeInteger(value) ? Math.max(0, value + shift) : badMember(name);
+export function readIntegerField(members: UnknownJsonObject, name: string, shift = 0): number {
+  const value = members[normalizeKey(name)];
+  return typeof value === 'number' && Number.isSafeInteger(value)
+    ? Math.max(0, value + shift)
+    : throwInvalidField(name);
 }
 
-export function listOf(value: unknown): readonly unknown[] {
+export function toArrayOrEmpty(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-const LONGEST_COMMAND = 40;
+const MAX_COMMAND_LENGTH = 40;
 
 /** A command as a short text that is equal for equal commands. Empty for an entry without one. */
-export function commandText(command: unknown): string {
+export function formatTracedCommand(command: unknown): string {
   if (typeof command === 'number') return String(command);
   // Go's encoding on the wire makes nil of what is empty.
   const text = typeof command === 'string' ? command : JSON.stringify(command ?? null).replace(/null|\[]|{}|"/g, '');
-  if (text.length <= LONGEST_COMMAND) return /^no[-_]?op$/i.test(text) ? '' : text;
+  if (text.length <= MAX_COMMAND_LENGTH) return /^no[-_]?op$/i.test(text) ? '' : text;
   let hash = 0;
-  for (let place = 0; place < text.length; place++) hash = (Math.imul(hash, 31) + text.charCodeAt(place)) | 0;
-  return `${text.slice(0, LONGEST_COMMAND)}…${(hash >>> 0).toString(36)}`;
+  for (let index = 0; index < text.length; index++) hash = (Math.imul(hash, 31) + text.charCodeAt(index)) | 0;
+  return `${text.slice(0, MAX_COMMAND_LENGTH)}…${(hash >>> 0).toString(36)}`;
 }
 
 /** How an implementation counts, as its first lines show. A shift is added to an index so that the first entry has 1. */
-export function countingOf(lines: readonly Json[]) {
-  const messages = lines.map((line) => membersOf(line['message']));
-  const entries = lines.flatMap((line) => listOf(line['log']).slice(0, 1).map(membersOf));
+export function detectIndexConventions(lines: readonly UnknownJsonObject[]) {
+  const messages = lines.map((line) => normalizeTraceFieldNames(line['message']));
+  const entries = lines.flatMap((line) => toArrayOrEmpty(line['log']).slice(0, 1).map(normalizeTraceFieldNames));
   const hasPlaceholder = entries.some((entry) => Number(entry['term']) <= 0);
   const commitsFromZero = !hasPlaceholder && lines.some((line) => line['commitindex'] === -1);
   const ofEmptyLog = (index: string, term: string): unknown => messages.find((one) => Number(one[term]) <= 0)?.[index];
@@ -91,7 +93,8 @@ export function countingOf(lines: readonly Json[]) {
   // The tests of courses want the first command at index 1, however the log counts.
   const applied = lines.find((line) => line['type'] === 'Applied');
   const appliesFromOne =
-    applied?.['index'] === 1 && commandText(applied['command']) === commandText(entries[0]?.['command']);
+    applied?.['index'] === 1 &&
+    formatTracedCommand(applied['command']) === formatTracedCommand(entries[0]?.['command']);
   return {
     /** The log begins with an entry that stands for index 0, and later for the end of the snapshot. */
     hasPlaceholder,
@@ -102,4 +105,4 @@ export function countingOf(lines: readonly Json[]) {
   };
 }
 
-export type Counting = ReturnType<typeof countingOf>;
+export type TraceIndexConventions = ReturnType<typeof detectIndexConventions>;

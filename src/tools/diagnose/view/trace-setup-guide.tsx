@@ -5,7 +5,7 @@ import { useRoute } from '../../../page/state/route.ts';
 import { useText } from '../../../page/state/text.ts';
 
 /** The loggers belong to the manual. */
-const FILES = import.meta.glob<string>('/docs/loggers/*', { query: '?raw', import: 'default', eager: true });
+const LOGGER_SOURCES = import.meta.glob<string>('/docs/loggers/*', { query: '?raw', import: 'default', eager: true });
 const LANGUAGES = {
   Go: ['raftlog.go', 'calls.go.txt', 'go test -count=1 -run TestBackup'],
   Python: ['raftlog.py', 'calls.py.txt', 'python -m pytest'],
@@ -13,33 +13,33 @@ const LANGUAGES = {
 } as const;
 
 /** The three steps to a first trace. */
-export function FirstTrace() {
-  const { ownRaft: words } = useText();
+export function TraceSetupGuide() {
+  const { ownRaft: messages } = useText();
   return (
     <section className="first-trace">
-      <h2>{words.title}</h2>
-      <p role="status">{useRoute()?.part.startsWith('trace-') ? <b>{words.wanted}</b> : words.about}</p>
-      <OneOf all={LANGUAGES}>
+      <h2>{messages.title}</h2>
+      <p role="status">{useRoute()?.part.startsWith('trace-') ? <b>{messages.wanted}</b> : messages.about}</p>
+      <TabbedChoice all={LANGUAGES}>
         {([logger, calls, test]) => (
           <ol>
             <li>
-              {words.logger} <Code text={FILES[`/docs/loggers/${logger}`]} name={logger} />
+              {messages.logger} <CopyableCode text={LOGGER_SOURCES[`/docs/loggers/${logger}`]} name={logger} />
             </li>
             <li>
-              {words.call} <Code text={FILES[`/docs/loggers/${calls}`]} />
+              {messages.call} <CopyableCode text={LOGGER_SOURCES[`/docs/loggers/${calls}`]} />
             </li>
             <li>
-              {words.run} <Code text={`RAFT_TRACE=my.jsonl ${test}`} />
+              {messages.run} <CopyableCode text={`RAFT_TRACE=my.jsonl ${test}`} />
             </li>
           </ol>
         )}
-      </OneOf>
+      </TabbedChoice>
     </section>
   );
 }
 
 /** A button for each name, and what belongs to the chosen one. */
-export function OneOf<T>({
+export function TabbedChoice<T>({
   all,
   children,
 }: {
@@ -63,14 +63,14 @@ export function OneOf<T>({
 }
 
 /** Text to copy. A file shows only its `name`, unless the browser does not let the page copy. */
-export function Code({ text = '', name }: { readonly text: string | undefined; readonly name?: string }) {
-  const { ownRaft: words } = useText();
+export function CopyableCode({ text = '', name }: { readonly text: string | undefined; readonly name?: string }) {
+  const { ownRaft: messages } = useText();
   const [copied, setCopied] = useState<string | null>('');
   const copy = async (): Promise<void> => navigator.clipboard.writeText(text).then(() => setCopied(text));
   return (
     <div className="code-to-copy">
       <Button className="button" onClick={() => void copy().catch(() => setCopied(null))}>
-        {copied === text ? words.copied : copied === null ? words.byHand : words.copy}
+        {copied === text ? messages.copied : copied === null ? messages.byHand : messages.copy}
       </Button>
       <code>{copied === null ? text : (name ?? text)}</code>
     </div>

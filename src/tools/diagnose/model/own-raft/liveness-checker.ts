@@ -1,15 +1,15 @@
-import type { Kind } from './findings.ts';
-import { isYes } from './lines.ts';
-import type { Step } from './steps.ts';
+import type { RaftDeviationKind } from './findings.ts';
+import { isPositiveResponse } from './line-parser.ts';
+import type { TraceStepComparison } from './steps.ts';
 
 /** So many timeouts in a row that differ by less than this share are not drawn at random. */
 const EQUAL_TIMEOUTS = 8;
-const EQUAL_SHARE = 0.01;
+const EQUAL_TOLERANCE = 0.01;
 /** The shortest timeout of a trace is a little longer than the shortest that its Raft can draw. */
-const SURELY_WITHIN = 0.9;
+const MIN_TIMEOUT_FACTOR = 0.9;
 /** Requests that were on their way may be refused, too. After so long, and so many, the leader has had its chance. */
-const REPAIR_US = 1_000_000;
-const REFUSALS = 5;
+const MAX_REPAIR_US = 1_000_000;
+const MAX_REJECTIONS = 5;
 
 interface Timer {
   /** When the server last had a reason to restart it. */
@@ -17,26 +17,29 @@ interface Timer {
   readonly isByLeader: boolean;
 }
 
-interface Refusal {
+interface AppendRejection {
   /** The leader hears of it in this step. */
-  readonly step: Step;
+  readonly step: TraceStepComparison;
   readonly prevLogIndex: number;
   again: number;
 }
 
 /** Finds what keeps a cluster from getting on and shows only over several lines. None of it loses an entry. */
-export class Progress {
-  private readonly note: (kind: Kind, step: Step) => void;
+export class TraceLivenessChecker {
+  private readonly report: (kind: RaftDeviationKind, step: TraceStepComparison) => void;
   private readonly timers = new Map<number, Timer>();
   /** Of each server: the first of its last timeouts that were equal, and how many they are. */
-  private readonly equal = new Map<number, { readonly lengthUs: number; readonly step: Step; count: number }>();
+  private readonly equal = new Map<
+    number,
+    { readonly lengthUs: number; readonly step: TraceStepComparison; count: number }
+  >();
   private shortestUs: number | null = null;
   /** By the follower that gave it. */
-  private readonly refusals = new Map<number, Refusal>();
+  private readonly refusals = new Map<number, AppendRejection>();
   private answersRequests = false;
 
-  constructor(note: (kind: Kind, step: Step) => void) {
-    this.note = note;
+  constructor(report: (kind: RaftDeviationKind, step: TraceStepComparison) => void) {
+    this.report = report;
   }
 
   forget(server: number): void {
@@ -44,18 +47,18 @@ export class Progress {
     this.refusals.delete(server);
   }
 
-  take(step: Step): void {
+  checkStep(step: TraceStepComparison): void {
     const { line, message, before, own } = step;
-    if (line.type === 'TimerFired') this.timesOut(step);
-    else if (message?.type === 'PreVoteRequest') this.preVotes(step);
-    else if (message?.type === 'AppendEntriesResponse') this.hearsAnswer(step);
-    else if (message !== null && 'leaderId' in message) this.hearsLeader(step);
+    if (line.type === 'TimerFired') this.onTimeout(step);
+    else if (message?.type === 'PreVoteRequest') this.onPreVoteRequest(step);
+    else if (message?.type === 'AppendEntriesResponse') this.onAppendResponse(step);
+    else if (message !== null && 'leaderId' in message) this.onLeaderRequest(step);
     else if (own.role !== before.role || own.currentTerm !== before.currentTerm || own.votedFor !== before.votedFor)
       this.timers.set(own.id, { setUs: line.atUs, isByLeader: false });
     if (own.role === 'leader') this.timers.delete(own.id);
   }
 
-  private timesOut(step: Step): void {
+  private onTimeout(step: TraceStepComparison): void {
     const { line, own } = step;
     const timer = this.timers.get(own.id);
     this.timers.set(own.id, { setUs: line.atUs, isByLeader: false });
@@ -63,45 +66,49 @@ export class Progress {
     const lengthUs = line.atUs - timer.setUs;
     this.shortestUs = Math.min(this.shortestUs ?? Infinity, lengthUs);
     const equal = this.equal.get(own.id);
-    if (equal === undefined || Math.abs(lengthUs - equal.lengthUs) >= EQUAL_SHARE * lengthUs)
+    if (equal === undefined || Math.abs(lengthUs - equal.lengthUs) >= EQUAL_TOLERANCE * lengthUs)
       this.equal.set(own.id, { lengthUs, step, count: 1 });
-    else if (++equal.count >= EQUAL_TIMEOUTS) this.note('waitsEqually', equal.step);
+    else if (++equal.count >= EQUAL_TIMEOUTS) this.report('waitsEqually', equal.step);
   }
 
-  private preVotes(step: Step): void {
+  private onPreVoteRequest(step: TraceStepComparison): void {
     const { line, before, own, raftAnswer } = step;
-    if (line.answer === null || !isYes(raftAnswer)) return;
+    if (line.answer === null || !isPositiveResponse(raftAnswer)) return;
     const timer = this.timers.get(own.id);
-    if (!isYes(line.answer)) {
+    if (!isPositiveResponse(line.answer)) {
       // Its own timer has run out, so it has no leader to stand by.
-      if (before.role === 'pre-candidate' || before.role === 'candidate') this.note('refusesVote', step);
-    } else if (timer?.isByLeader && line.atUs - timer.setUs < SURELY_WITHIN * (this.shortestUs ?? 0))
-      this.note('preVotesDespiteLeader', step);
+      if (before.role === 'pre-candidate' || before.role === 'candidate') this.report('refusesVote', step);
+    } else if (timer?.isByLeader && line.atUs - timer.setUs < MIN_TIMEOUT_FACTOR * (this.shortestUs ?? 0))
+      this.report('preVotesDespiteLeader', step);
   }
 
-  private hearsAnswer(step: Step): void {
+  private onAppendResponse(step: TraceStepComparison): void {
     const { line, before, own } = step;
     const { request, message, peer } = line;
     if (own.currentTerm > before.currentTerm) this.timers.set(own.id, { setUs: line.atUs, isByLeader: false });
     if (own.role !== 'leader' || request?.type !== 'AppendEntriesRequest' || request.term !== own.currentTerm) return;
-    if (!isYes(message) && this.refusals.get(peer)?.step.own.currentTerm !== own.currentTerm)
+    if (!isPositiveResponse(message) && this.refusals.get(peer)?.step.own.currentTerm !== own.currentTerm)
       this.refusals.set(peer, { step, prevLogIndex: request.prevLogIndex, again: 0 });
   }
 
-  private hearsLeader(step: Step): void {
+  private onLeaderRequest(step: TraceStepComparison): void {
     const { line, message, before, own, raftAnswer } = step;
     if (message === null) return;
     this.answersRequests ||= line.answer !== null;
     if (message.term < before.currentTerm) {
-      if (line.answer === null && this.answersRequests) this.note('ignoresOldLeader', step);
+      if (line.answer === null && this.answersRequests) this.report('ignoresOldLeader', step);
       return;
     }
     this.timers.set(own.id, { setUs: line.atUs, isByLeader: true });
     const refusal = this.refusals.get(own.id);
     if (refusal?.step.own.currentTerm !== message.term) return;
-    if (message.type !== 'AppendEntriesRequest' || message.prevLogIndex < refusal.prevLogIndex || isYes(raftAnswer))
+    if (
+      message.type !== 'AppendEntriesRequest' ||
+      message.prevLogIndex < refusal.prevLogIndex ||
+      isPositiveResponse(raftAnswer)
+    )
       this.refusals.delete(own.id);
-    else if (++refusal.again >= REFUSALS && line.atUs - refusal.step.line.atUs > REPAIR_US)
-      this.note('neverGoesBack', refusal.step);
+    else if (++refusal.again >= MAX_REJECTIONS && line.atUs - refusal.step.line.atUs > MAX_REPAIR_US)
+      this.report('neverGoesBack', refusal.step);
   }
 }

@@ -1,0 +1,202 @@
+import { US_PER_SECOND } from '../../../../base/time.ts';
+import { isLeaderOnlyFact, showsLeaderOrQuorumTimeout } from '../evidence/contact-signals.ts';
+import {
+  type ClusterLogEvent,
+  entersRole,
+  findItemsAroundTime,
+  isEventType,
+  type LogEventList,
+  sliceByTime,
+} from '../evidence/events.ts';
+import type { LogEvidence } from '../evidence/evidence.ts';
+import { type LogLineLocation, type ServerKey, toLineLocation, toUniqueLineLocations } from '../recording.ts';
+
+/** Nobody starts another election within this time. */
+const MIN_ELECTION_GAP_US = 500_000;
+
+/** The time in which a server led. */
+export interface LoggedLeaderPeriod {
+  readonly leader: ServerKey;
+  /** Null if no line tells it. */
+  readonly term: number | null;
+  readonly fromUs: number;
+  /** When it learned that it leads no longer. Null if its log does not say it. */
+  readonly toUs: number | null;
+  readonly evidence: readonly LogLineLocation[];
+  readonly end: LogLineLocation | null;
+  /** No line of the leader tells its election, which may have been earlier. */
+  readonly isHearsay: boolean;
+}
+
+/** Who led when: by the lines about elections, and where these are missing, by any line that names a leader. */
+export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeriod[] {
+  const { logs, events, missing } = evidence;
+  const roles = new Map(
+    [...logs].map(([server, log]) => [
+      server,
+      log.filter((event) => isEventType(event, 'role', 'started', 'quorumLost')),
+    ]),
+  );
+  const createPeriod = (
+    event: ClusterLogEvent,
+    leader: ServerKey,
+    term: number | null,
+    fromUs = event.us,
+  ): LoggedLeaderPeriod => {
+    const end = findStepDownLine(roles.get(leader) ?? [], { ...event, us: fromUs }, term);
+    const isHearsay = event.server !== leader || !isEventType(event, 'role', 'leaderKnown');
+    return {
+      leader,
+      term,
+      fromUs,
+      toUs: end?.us ?? null,
+      evidence: toUniqueLineLocations(event),
+      end: end ? toLineLocation(end) : null,
+      isHearsay,
+    };
+  };
+  const found = [...roles].flatMap(([server, log]) =>
+    log.flatMap((event, nth) => {
+      const before = log[nth - 1];
+      if (!entersRole(event, 'leader') || (entersRole(before, 'leader') && event.us - before.us <= US_PER_SECOND))
+        return [];
+      // hashicorp/raft does not write in which term it leads.
+      const isOwn =
+        entersRole(before, 'candidate') &&
+        (event.us - before.us < MIN_ELECTION_GAP_US || missing.noGapsNear(before.us, event.us));
+      return [createPeriod(event, server, event.fact.term ?? (isOwn ? before.fact.term : null))];
+    }),
+  );
+  const terms = new Set<number | null>([null]);
+  const periods = found.filter(({ term }) => term === null || (!terms.has(term) && terms.add(term)));
+  for (const event of events) {
+    if (!isEventType(event, 'leaderKnown') || terms.has(event.fact.term)) continue;
+    // Old versions of etcd also name servers that never led.
+    const [before, after] = findItemsAroundTime(roles.get(event.fact.peer) ?? [], event.us);
+    if (
+      entersRole(before, 'follower') &&
+      before.fact.term === event.fact.term &&
+      after !== undefined &&
+      missing.noGapsNear(event.us, event.us)
+    )
+      continue;
+    terms.add(event.fact.term);
+    periods.push(createPeriod(event, event.fact.peer, event.fact.term));
+  }
+  const sorted = alignStartsByTerm(periods).sort(
+    (a, b) => a.fromUs - b.fromUs || (a.term ?? 0) - (b.term ?? a.term ?? 0),
+  );
+  for (const line of events) {
+    const [event, leader, own = []] = [
+      backdateBeforeFirstLeader(line, sorted[0]),
+      getImpliedLeader(line),
+      roles.get(line.server),
+    ];
+    if (
+      leader === null ||
+      !revealsUnknownLeader(event, findItemsAroundTime(own, event.us - MIN_ELECTION_GAP_US)[0], sorted, evidence)
+    )
+      continue;
+    const fromUs = estimateLeadershipStart(event, own, findItemsAroundTime(sorted, event.us - 1)[0], evidence);
+    sorted.splice(
+      sorted.findLastIndex((period) => period.fromUs < fromUs) + 1,
+      0,
+      createPeriod(event, leader, null, fromUs),
+    );
+  }
+  return sorted;
+}
+
+/** The first line after the election in which the leader is none. Lines of the same moment may be out of order. */
+function findStepDownLine(roles: LogEventList, { us, line }: ClusterLogEvent, term: number | null) {
+  const [, later] = findItemsAroundTime(roles, us + US_PER_SECOND);
+  return sliceByTime(roles, us, later?.us ?? Infinity).find((event) => {
+    if (entersRole(event, 'leader')) return false;
+    if (!isEventType(event, 'role') || event.fact.term === null || term === null)
+      return event.us > us || (event.line > line && !entersRole(event, 'candidate'));
+    return event.fact.term > term || (event.fact.role !== 'candidate' && event.us - us > MIN_ELECTION_GAP_US);
+  });
+}
+
+/** Where lines tell whole seconds only, or a server learns of a leader late, terms tell who led first. */
+function alignStartsByTerm(periods: readonly LoggedLeaderPeriod[]): LoggedLeaderPeriod[] {
+  let nextUs = Infinity;
+  return periods
+    .toSorted((a, b) => (b.term ?? 0) - (a.term ?? 0))
+    .map((period) => {
+      if (period.term === null || period.fromUs - nextUs > US_PER_SECOND) return period;
+      nextUs = Math.min(period.fromUs, nextUs);
+      return { ...period, fromUs: nextUs };
+    });
+}
+
+/** Who leads, or has led until now, by a line that tells no election. */
+export function getImpliedLeader({ fact, server }: ClusterLogEvent): ServerKey | null {
+  if (fact.type === 'electionTimeout') return fact.lastLeader;
+  if (fact.type === 'leaderLost' || (fact.type === 'leaderKnown' && fact.term === null)) return fact.peer;
+  if (fact.type === 'hasLed') return fact.peer ?? server;
+  return isLeaderOnlyFact(fact) ? server : null;
+}
+
+/** Whether the line names a leader that its writer cannot have from one of these reigns. `since`: its last change of role. */
+function revealsUnknownLeader(
+  event: ClusterLogEvent,
+  since: ClusterLogEvent | undefined,
+  periods: readonly LoggedLeaderPeriod[],
+  evidence: LogEvidence,
+) {
+  const [{ us, server }, leader] = [event, getImpliedLeader(event) ?? ''];
+  const [[last, next], isNews] = [
+    findItemsAroundTime(periods, showsLeaderOrQuorumTimeout(event) ? us - 1 : us),
+    isEventType(event, 'leaderKnown'),
+  ];
+  // Some lines of a leader come after the one in which it steps down.
+  if (server === leader && (since ? !entersRole(since, 'candidate') : last)) return false;
+  // Whoever learns of a leader also names the one before, and so does a server that has not heard of it.
+  if (
+    last &&
+    !isNews &&
+    us - last.fromUs < (isEventType(event, 'electionTimeout') ? evidence.timeoutUs : MIN_ELECTION_GAP_US)
+  )
+    return false;
+  const sinceUs = since ? since.us - US_PER_SECOND : -Infinity;
+  const possible = [
+    findItemsAroundTime(periods, sinceUs)[0],
+    ...sliceByTime(periods, sinceUs, isNews ? us + US_PER_SECOND : us),
+  ];
+  if (last && !evidence.areClocksKnown) possible.push(next);
+  return possible.every((period) => period === undefined || evidence.areDistinct(period.leader, leader));
+}
+
+/** Whoever learns of the first leader in these logs also names the one that led until then. */
+function backdateBeforeFirstLeader(line: ClusterLogEvent, first: LoggedLeaderPeriod | undefined): ClusterLogEvent {
+  const isEarlier =
+    first &&
+    isEventType(line, 'hasLed') &&
+    first.leader !== getImpliedLeader(line) &&
+    line.us - first.fromUs < MIN_ELECTION_GAP_US;
+  return isEarlier ? { ...line, us: Math.min(line.us, first.fromUs - 1) } : line;
+}
+
+/** A candidate becomes a follower when it finds a leader. A follower of hashicorp/raft changes its leader without a word. */
+function estimateLeadershipStart(
+  event: ClusterLogEvent,
+  roles: LogEventList,
+  last: LoggedLeaderPeriod | undefined,
+  evidence: LogEvidence,
+): number {
+  const [{ missing, timeoutUs, followersLogLeader, logs }, [since]] = [
+    evidence,
+    findItemsAroundTime(roles, event.us - MIN_ELECTION_GAP_US),
+  ];
+  const [sinceUs, lastUs] = [since ? since.us : -Infinity, last ? last.fromUs : -Infinity];
+  const hasFound = entersRole(findItemsAroundTime(roles, sinceUs - 1)[0], 'candidate') && entersRole(since, 'follower');
+  if (isEventType(event, 'leaderKnown')) return event.us;
+  if (hasFound && lastUs < sinceUs && missing.noGapsNear(sinceUs, event.us)) return sinceUs;
+  // A late heartbeat tells since when the leader has sent none.
+  const lateUs = isEventType(event, 'slow') ? Number(event.fact.worstUs) : 0;
+  const latestStartUs = event.us - lateUs - (showsLeaderOrQuorumTimeout(event) ? 2.5 : Number(!last)) * timeoutUs;
+  // etcd would have told of another leader since its log began.
+  const lines = followersLogLeader && !last && missing.noGapsNear(0, event.us) ? logs.get(event.server) : undefined;
+  return Math.max(lastUs + 1, sinceUs, Math.min(latestStartUs, lines?.[0]?.us ?? latestStartUs));
+}

@@ -1,0 +1,80 @@
+import { isQuorum } from '../../../../raft/configuration.ts';
+import type { RaftDeviation, TraceLoggerCall } from './findings.ts';
+import type { ParsedTraceLine, RaftRpcMessage } from './line-parser.ts';
+import {
+  addResponseToEntitlements,
+  deriveEntitlements,
+  normalizeResponseTerm,
+  type TraceStepComparison,
+} from './steps.ts';
+
+/** A request that a server has handled. */
+export interface HandledRequest {
+  readonly line: ParsedTraceLine;
+  readonly key: string;
+  /** Null if the server had been stopped. */
+  readonly step: TraceStepComparison | null;
+  isResponseSeen: boolean;
+}
+
+const RETAINED_REQUESTS = 4_000;
+
+/** Messages have no numbers, so equal ones stand for each other. */
+export function getRpcMatchKey(message: RaftRpcMessage): string {
+  const { type, term } = message;
+  if (type === 'AppendEntriesRequest')
+    return `${term} ${message.prevLogIndex} ${message.entries.count} ${message.leaderCommit}`;
+  return `${type} ${term} ${'lastIndex' in message ? message.lastIndex : 'candidateId' in message && message.candidateId}`;
+}
+
+/** Both ends of a call tell of it. Where they disagree, the trace is wrong and not the server. */
+export class HandledRequestLog {
+  private readonly handled: HandledRequest[] = [];
+  /** Up to this term, requests may have been forgotten here. */
+  forgottenTerm = -1;
+
+  add(line: ParsedTraceLine, step: TraceStepComparison | null): void {
+    if (line.message === null || !line.message.type.endsWith('Request')) return;
+    this.handled.push({ line, key: getRpcMatchKey(line.message), step, isResponseSeen: false });
+    if (this.handled.length < 2 * RETAINED_REQUESTS) return;
+    for (const old of this.handled.splice(0, RETAINED_REQUESTS))
+      this.forgottenTerm = Math.max(this.forgottenTerm, old.line.message?.term ?? 0);
+  }
+
+  /** The latest time that the peer of this line has handled the request which it answers. */
+  find(
+    { server, peer, request }: Pick<ParsedTraceLine, 'server' | 'peer' | 'request'>,
+    predicate: (handled: HandledRequest) => boolean,
+  ) {
+    const key = request && getRpcMatchKey(request);
+    return this.handled.findLast(
+      (one) => one.line.server === peer && one.line.peer === server && one.key === key && predicate(one),
+    );
+  }
+
+  /**
+   * A server has acted without the answers that it needs. Those that were on their way excuse it if no line ever tells of
+   * their arrival, which is known only in the end. Gives the call that is missing then.
+   */
+  createMissingCallCheck(
+    { kind }: RaftDeviation,
+    { line, before, own, had, rights }: TraceStepComparison,
+  ): () => TraceLoggerCall | null {
+    const open = this.handled
+      .filter((one) => one.line.peer === own.id && !one.isResponseSeen)
+      .slice(-RETAINED_REQUESTS / 10);
+    return () => {
+      const hasLeft = own.currentTerm > before.currentTerm && own.role !== 'leader';
+      let all = hasLeft ? addResponseToEntitlements(had, line.peer, line.message) : rights;
+      for (const { line: requestLine, step, isResponseSeen } of open) {
+        const answer = requestLine.answer ?? (step?.raftAnswer as RaftRpcMessage | undefined);
+        if (!isResponseSeen && answer)
+          all = addResponseToEntitlements(all, requestLine.server, normalizeResponseTerm(answer, requestLine.message));
+      }
+      if (kind === 'skipsPreVotes') return isQuorum(own.configuration, all.preVotes) ? 'PreVoteResponse' : null;
+      const { mayLead, mayCommit } = deriveEntitlements(all, own);
+      if (!had.mayLead && !rights.mayLead && before.role !== 'leader') return mayLead ? 'RequestVoteResponse' : null;
+      return own.commitIndex > rights.mayCommit && own.commitIndex <= mayCommit ? 'AppendEntriesResponse' : null;
+    };
+  }
+}

@@ -1,0 +1,184 @@
+import { US_PER_SECOND } from '../../../../base/time.ts';
+import { type ElectionLineCounts, getOrCreate, type LogFact, sumElectionLineCounts } from '../recording.ts';
+import { getProcessServer, type LogStream, type PendingObservation } from './log-stream.ts';
+
+/**
+ * Keeps what very long logs say within a fixed amount of memory. Time is cut into pieces, the same for all servers. The
+ * pieces that tell most stay whole: the first and the last, those in which a server says something for the first time, and
+ * those in which its longest searches for a leader begin and end. Of the others only a count stays.
+ */
+
+/** Logs that say no more things about Raft are kept whole. */
+export const MAX_UNSAMPLED_LOG_FACTS = 400_000;
+/** Of longer ones so many stay, and of one server no more than a tenth of that in a piece. */
+const MAX_RETAINED_FACTS = 100_000;
+const BUCKET_US = 300 * US_PER_SECOND;
+
+interface Bucket {
+  readonly nth: number;
+  drafts: PendingObservation[];
+  readonly sizes: Map<LogStream, number>;
+  /** The longest search that begins or ends in it; Infinity if it tells something for the first time. */
+  weightUs: number;
+  isGivenUp: boolean;
+  counted: BucketSummary | null;
+}
+
+interface BucketSummary {
+  first: PendingObservation;
+  toUs: number;
+  count: ElectionLineCounts;
+  /** Who the voters are holds on after the piece. */
+  readonly voters: Map<LogStream, PendingObservation>;
+}
+
+/** What is known of one log so far. */
+interface StreamState {
+  readonly said: Set<string>;
+  lastUs: number;
+  searchesSinceUs: number | null;
+}
+
+export class LongLogSampler {
+  private readonly buckets = new Map<number, Bucket>();
+  private retained: Bucket[] = [];
+  private size = 0;
+  private readonly streamStates = new Map<LogStream, StreamState>();
+  /** What has no time, or was said for the first time in a piece that is only counted. */
+  private readonly single: PendingObservation[] = [];
+  private readonly searchesUs = new WeakMap<PendingObservation, number>();
+
+  add(drafts: readonly PendingObservation[]): void {
+    for (const draft of drafts) {
+      if (draft.atUs === null) this.single.push(draft);
+      else this.addToBucket(draft, draft.atUs);
+    }
+    if (this.size > 1.2 * MAX_RETAINED_FACTS) this.evictBuckets();
+  }
+
+  private addToBucket(draft: PendingObservation, us: number): void {
+    const { stream, fact } = draft;
+    const streamState = getOrCreate(this.streamStates, stream, () => ({
+      said: new Set<string>(),
+      lastUs: us,
+      searchesSinceUs: null,
+    }));
+    const bucket = this.getBucket(us);
+    const isNew = streamState.said.size < streamState.said.add(getFactKind(fact)).size;
+    if (isNew) bucket.weightUs = Infinity;
+    this.trackLeaderSearch(streamState, draft, us);
+    const size = bucket.isGivenUp ? Infinity : (bucket.sizes.get(stream) ?? 0);
+    if (size < MAX_RETAINED_FACTS / 10) {
+      bucket.drafts.push(draft);
+      bucket.sizes.set(stream, size + 1);
+      this.size++;
+    } else if (isNew) this.single.push(draft);
+    else this.count(bucket, draft);
+  }
+
+  private getBucket(us: number): Bucket {
+    const nth = Math.floor(us / BUCKET_US);
+    return getOrCreate(this.buckets, nth, () => {
+      const bucket = { nth, drafts: [], sizes: new Map(), weightUs: 0, isGivenUp: false, counted: null };
+      this.retained.push(bucket);
+      return bucket;
+    });
+  }
+
+  /** In a log with the newest line first, this measures nothing, and only what is new has weight. */
+  private trackLeaderSearch(streamState: StreamState, draft: PendingObservation, us: number): void {
+    const { fact } = draft;
+    if (fact.type === 'started') streamState.searchesSinceUs ??= streamState.lastUs;
+    else if (SEARCH_START_TYPES.includes(fact.type)) streamState.searchesSinceUs ??= us;
+    streamState.lastUs = us;
+    if (streamState.searchesSinceUs === null) return;
+    const lengthUs = us - streamState.searchesSinceUs;
+    const weigh = (bucket: Bucket): void => {
+      bucket.weightUs = Math.max(bucket.weightUs, lengthUs);
+    };
+    weigh(this.getBucket(streamState.searchesSinceUs));
+    if (!endsSearch(fact)) return;
+    weigh(this.getBucket(us));
+    this.searchesUs.set(draft, lengthUs);
+    streamState.searchesSinceUs = null;
+  }
+
+  private count(bucket: Bucket, draft: PendingObservation): void {
+    const { fact, stream } = draft;
+    const us = draft.atUs ?? 0;
+    bucket.counted ??= { first: draft, toUs: us, count: sumElectionLineCounts([]), voters: new Map() };
+    const { counted } = bucket;
+    if (us < (counted.first.atUs ?? 0)) counted.first = draft;
+    counted.toUs = Math.max(counted.toUs, us);
+    const { count } = counted;
+    if (fact.type === 'electionTimeout' || fact.type === 'transferReceived') count.elections++;
+    else if (fact.type === 'started') count.starts++;
+    else if (fact.type === 'configuration') counted.voters.set(stream, draft);
+    if (!endsSearch(fact)) return;
+    count.leadersFound++;
+    if (fact.type === 'role' && fact.role === 'leader') count.won++;
+    count.longestUs = Math.max(count.longestUs, this.searchesUs.get(draft) ?? 0);
+  }
+
+  private evictBuckets(): void {
+    const sorted = this.retained.sort((a, b) => a.nth - b.nth);
+    const ends = [
+      sorted[0],
+      ...sorted.slice(-3),
+      ...[...this.streamStates.values()].map(({ lastUs }) => this.getBucket(lastUs)),
+    ];
+    // A failure is understood only with what comes before and after it.
+    const ranked = sorted.map((bucket) => {
+      const weights = [-1, 0, 1].map((by) => this.buckets.get(bucket.nth + by)?.weightUs ?? 0);
+      return {
+        piece: bucket,
+        weightUs: ends.includes(bucket) ? Infinity : Math.min(Number.MAX_VALUE, Math.max(...weights)),
+      };
+    });
+    this.size = 0;
+    for (const { piece: bucket } of ranked.sort((a, b) => b.weightUs - a.weightUs || b.piece.nth - a.piece.nth)) {
+      bucket.isGivenUp = this.size >= MAX_RETAINED_FACTS;
+      if (bucket.isGivenUp) for (const draft of bucket.drafts.splice(0)) this.count(bucket, draft);
+      this.size += bucket.drafts.length;
+    }
+    this.retained = sorted.filter(({ isGivenUp }) => !isGivenUp);
+  }
+
+  /** What has stayed, in the order of the files, with one fact for each row of pieces that were counted. */
+  finish(): PendingObservation[] {
+    const rows: BucketSummary[][] = [[]];
+    const buckets = [...this.buckets.values()].sort((a, b) => a.nth - b.nth);
+    for (const { drafts, counted } of buckets) {
+      if (drafts.length > 0) rows.push([]);
+      if (counted !== null) rows.at(-1)?.push(counted);
+    }
+    const all = [...buckets.flatMap(({ drafts }) => drafts), ...this.single, ...rows.flatMap(summarizeBuckets)];
+    return all.sort((a, b) => a.file - b.file || a.line - b.line);
+  }
+}
+
+function summarizeBuckets(row: readonly BucketSummary[]): PendingObservation[] {
+  const first = row[0]?.first;
+  if (first === undefined) return [];
+  const lengthUs = (row.at(-1)?.toUs ?? 0) - (first.atUs ?? 0);
+  const fact = { type: 'counted', lengthUs, ...sumElectionLineCounts(row.map(({ count }) => count)) } as const;
+  const signature = { server: first.signature.server ?? getProcessServer(first.process) };
+  const voters = new Map(row.flatMap((counted) => [...counted.voters]));
+  return [{ ...first, fact, own: undefined, signature, isImplied: false }, ...voters.values()];
+}
+
+const SEARCH_START_TYPES: readonly LogFact['type'][] = ['electionTimeout', 'leaderLost', 'quorumLost', 'stopped'];
+
+/** A server of hashicorp/raft that finds a leader only writes that it follows, without a term. */
+function endsSearch(fact: LogFact): boolean {
+  if (fact.type !== 'role') return fact.type === 'leaderKnown';
+  return fact.role === 'leader' || (fact.role === 'follower' && fact.term === null);
+}
+
+/** What a fact says, without its numbers and, unless members change, without the other server. */
+function getFactKind(fact: LogFact): string {
+  if (fact.type === 'memberChanged') return `${fact.change} ${fact.peer}`;
+  if (fact.type === 'role') return fact.role;
+  const detail = 'what' in fact ? fact.what : 'why' in fact ? fact.why : 'reason' in fact ? fact.reason : null;
+  return detail ? `${fact.type} ${detail}` : fact.type;
+}

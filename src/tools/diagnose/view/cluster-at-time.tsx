@@ -1,0 +1,102 @@
+import { useElementSize } from '../../../page/shared/use-size.ts';
+import { useText } from '../../../page/state/text.ts';
+import { drawFrozenBadge } from '../../../picture/figure/annotations.ts';
+import { drawRoleBadge, drawServerDisc } from '../../../picture/figure/hosts.ts';
+import { ariaRoleProps } from '../../../picture/gestures/pointing.ts';
+import { getBadgeOffset, SERVER_RADIUS } from '../../../picture/layout/ring.ts';
+import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
+import type { LaneChange } from '../../../run/timeline/changes.ts';
+import type { ClusterLogReport } from '../model/conclusions/report.ts';
+import { type ClusterDiagramData, getClusterMembersAt, getCutLinksAt, getLaneStatesAt } from '../state/lanes.ts';
+import { LETTER_WIDTH_PX, layOutServerGrid, splitMembersIntoRows, truncateMiddle } from './layout.ts';
+
+interface Props {
+  readonly report: ClusterLogReport;
+  readonly lanes: ClusterDiagramData;
+  readonly atUs: number;
+}
+
+/** The members as they stood at a moment: above the leader, or those who were cut off, and below the others. */
+export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
+  const { cluster, common, logsWindow } = useText();
+  const [box, size] = useElementSize<HTMLDivElement>();
+  const [laneStates, members] = [getLaneStatesAt(lanes, atUs), getClusterMembersAt(report, atUs)];
+  const { rows, isCut } = splitMembersIntoRows(
+    members,
+    getCutLinksAt(lanes, atUs),
+    members.findLast(({ address }) => laneStates.get(address)?.role === 'leader'),
+  );
+  const half = { width: size.width, height: size.height / 2 };
+  const cells = rows.map((row) => layOutServerGrid(half, row.length));
+  const scale = Math.min(...cells.map((row) => row.scale));
+  const width = Math.min(...cells.map((row) => row.width));
+  const renderServer = ({ key, label, address, hasLog }: (typeof members)[number], row: number, nth: number) => {
+    const laneState = laneStates.get(address);
+    const { x, y } = cells[row]?.centres[nth] ?? { x: 0, y: 0 };
+    const terms = laneState?.term ? [cluster.term(laneState.term), String(laneState.term)] : [];
+    const maxLength = Math.floor(width / LETTER_WIDTH_PX);
+    const isShort = label.length <= MAX_LETTERS_IN_DISC * scale;
+    const status =
+      laneState?.state === 'down'
+        ? logsWindow.notRunning
+        : !hasLog
+          ? logsWindow.noLog
+          : laneState
+            ? ''
+            : logsWindow.unknown;
+    const labelParts = [
+      label,
+      laneState && laneState.state !== 'down' && common.roles[laneState.role],
+      terms[0],
+      status,
+      isCut && row === 0 && logsWindow.cutOff,
+    ];
+    return (
+      <g
+        key={key}
+        transform={`translate(${x} ${y + row * half.height})`}
+        {...ariaRoleProps('img', labelParts.filter(Boolean).join(common.signs.name))}
+      >
+        <SvgMarks marks={buildServerMarks(laneState, isShort ? label : '', terms, scale)} />
+        <text className="diagnose-name" y={DISC_RADIUS * scale + LINE_HEIGHT}>
+          {!isShort && truncateMiddle(label, maxLength)}
+          <tspan x="0" dy={isShort ? 0 : LINE_HEIGHT}>
+            {status}
+          </tspan>
+        </text>
+      </g>
+    );
+  };
+  return (
+    <div ref={box} className="diagnose-servers">
+      {size.width > 0 && (
+        <SvgCanvas {...size}>
+          {isCut && (
+            <g className="diagnose-cut">
+              <line x2={size.width} y1={half.height - 4} y2={half.height - 4} />
+              <text y={half.height - 12}>{logsWindow.noContact}</text>
+            </g>
+          )}
+          {rows.flatMap((some, row) => some.map((member, nth) => renderServer(member, row, nth)))}
+        </SvgCanvas>
+      )}
+    </div>
+  );
+}
+
+function buildServerMarks(laneState: LaneChange | undefined, name: string, terms: readonly string[], size: number) {
+  const scale = (size * DISC_RADIUS) / SERVER_RADIUS;
+  if (laneState === undefined) return drawServerDisc({ disc: 'outside', term: 0, name, below: [] }, scale);
+  const disc = laneState.state === 'down' ? 'down' : laneState.role;
+  return [
+    ...drawServerDisc({ disc, term: laneState.term, name, below: disc === 'down' ? [] : terms }, scale),
+    drawRoleBadge(disc, getBadgeOffset(-0.75 * Math.PI, scale), scale),
+    ...(laneState.state === 'paused' ? [drawFrozenBadge(true, getBadgeOffset(-0.25 * Math.PI, scale), scale)] : []),
+  ];
+}
+
+/** So many letters of a name fit into a disc at scale 1. */
+const MAX_LETTERS_IN_DISC = 6;
+/** Half of a disc, and a line of words below it. */
+const DISC_RADIUS = 36;
+const LINE_HEIGHT = 16;
