@@ -6,35 +6,61 @@ import { figureToSvg } from '../../picture/figure/svg.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { en } from '../../texts/en/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
-import { type Advice, adviceIn, timeoutExperiment } from './model/advice.ts';
-import { type Combination, combinationsOf, type Experiment, MOST_RUNS, play } from './model/experiment.ts';
-import { FIGURE_NAMES, FIGURES, type FigureName, type PublishedFigure } from './model/figures.ts';
-import { MEASURE_NAMES, MEASURES, type MeasureName, usuallyVaried } from './model/measures.ts';
-import { columnsFor, csvOf, type Summary, savedByPreVote, summaryOf } from './model/results.ts';
-import { NETWORKS, readValues, type Varied, valueText } from './model/settings.ts';
-import { experimentPlot, plotFigure } from './plot.ts';
-import { adviceText, experimentProblemText, savedText } from './say.ts';
+import {
+  type Experiment,
+  listSettingCombinations,
+  MAX_EXPERIMENT_RUNS,
+  measureRuns,
+  type SettingCombination,
+} from './model/experiment.ts';
+import {
+  DISSERTATION_FIGURE_NAMES,
+  DISSERTATION_FIGURES,
+  type DissertationFigure,
+  type DissertationFigureName,
+} from './model/figures.ts';
+import {
+  EXPERIMENT_MEASURE_NAMES,
+  EXPERIMENT_MEASURES,
+  type ExperimentMeasureName,
+  getDefaultVariedSettings,
+} from './model/measures.ts';
+import {
+  comparePreVoteResults,
+  computeMeasurementStatistics,
+  formatResultsAsCsv,
+  getStatisticsColumns,
+  type MeasurementStatistics,
+} from './model/results.ts';
+import { formatSettingValue, NETWORK_PRESETS, parseSettingValues, type VariedSetting } from './model/settings.ts';
+import {
+  createElectionTimeoutExperiment,
+  type ElectionTimeoutAdvice,
+  recommendElectionTimeout,
+} from './model/timeout-advice.ts';
+import { buildExperimentPlot, layOutLinePlot } from './plot.ts';
+import { describeExperimentError, describePreVoteComparison, describeTimeoutAdvice } from './say.ts';
 
-const words = en.experiments;
+const messages = en.experiments;
 /** So many runs are played between two looks at the clock. */
-const CHUNK = 50;
-const SIZE = { width: 900, height: 520 };
-const STANDARD_RUNS = 1000;
+const RUNS_PER_BATCH = 50;
+const PLOT_SIZE = { width: 900, height: 520 };
+const DEFAULT_RUNS = 1000;
 
 /** What is absent is as in the figure, or as for the question of the timeout. */
 interface ExperimentArguments {
-  readonly measure: MeasureName | null;
-  readonly vary: readonly Varied[] | null;
+  readonly measure: ExperimentMeasureName | null;
+  readonly vary: readonly VariedSetting[] | null;
   readonly runs: number | null;
   /** The figure of the dissertation that FILE names. */
-  readonly figure: FigureName | null;
+  readonly figure: DissertationFigureName | null;
   /** Where the numbers of all runs go, and where the plot goes. */
   readonly csv: string | null;
   readonly out: string | null;
   readonly json: boolean;
 }
 
-export const experiment: Subcommand = {
+export const experimentCliCommand: Subcommand = {
   name: 'experiment',
   help: `raftlight experiment FILE              plays thousands of runs, and says which election timeout suits the network
     --measure NAME   measures something else: newLeader, newLeaderHeard, splitVotes, firstLeader, firstSplitVotes,
@@ -46,8 +72,10 @@ export const experiment: Subcommand = {
     --json           prints one JSON object instead of text
     FILE can also be a network, such as network:threeRegions, or a figure of Ongaro's dissertation, such as figure:9.9.`,
   scenarios: {
-    network: NETWORKS,
-    figure: Object.fromEntries(FIGURE_NAMES.map((name) => [name, FIGURES[name].experiment.scenario])),
+    network: NETWORK_PRESETS,
+    figure: Object.fromEntries(
+      DISSERTATION_FIGURE_NAMES.map((name) => [name, DISSERTATION_FIGURES[name].experiment.scenario]),
+    ),
   },
   parse: (argv) => {
     const { values, positionals } = parseArgs({
@@ -66,153 +94,165 @@ export const experiment: Subcommand = {
     const file = getFileArgument(positionals);
     const { csv = null, out = null, json = false, strict = false } = values;
     const args = {
-      measure: values.measure === undefined ? null : readMeasure(values.measure),
-      vary: values.vary === undefined ? null : readVaried(values.vary),
-      runs: values.runs === undefined ? null : readRuns(values.runs),
-      figure: FIGURE_NAMES.find((name) => file === `figure:${name}`) ?? null,
+      measure: values.measure === undefined ? null : parseMeasure(values.measure),
+      vary: values.vary === undefined ? null : parseVariedSettings(values.vary),
+      runs: values.runs === undefined ? null : parseRunCount(values.runs),
+      figure: DISSERTATION_FIGURE_NAMES.find((name) => file === `figure:${name}`) ?? null,
       csv,
       out,
       json,
     };
     if (csv === '-' && out === '-') throw new UsageError('only one of --csv and -o can be -, the standard output');
-    return { file, strict, execute: (io, scenario) => experimentCommand(scenario, args, io) };
+    return { file, strict, execute: (io, scenario) => runExperimentCommand(scenario, args, io) };
   },
 };
 
-function readMeasure(name: string): MeasureName {
-  const known = MEASURE_NAMES.find((other) => other === name);
+function parseMeasure(name: string): ExperimentMeasureName {
+  const known = EXPERIMENT_MEASURE_NAMES.find((other) => other === name);
   if (known !== undefined) return known;
-  const near = findClosestName(name, MEASURE_NAMES);
+  const near = findClosestName(name, EXPERIMENT_MEASURE_NAMES);
   const meant = near === null ? '' : `; did you mean "${near}"?`;
-  throw new UsageError(`--measure: expected one of ${MEASURE_NAMES.join(', ')}, found "${name}"${meant}`);
+  throw new UsageError(`--measure: expected one of ${EXPERIMENT_MEASURE_NAMES.join(', ')}, found "${name}"${meant}`);
 }
 
 /** Two settings make a picture; a third one would need more of them. */
-const MOST_VARIED = 2;
+const MAX_VARIED_SETTINGS = 2;
 
-function readVaried(written: readonly string[]): readonly Varied[] {
-  if (written.length > MOST_VARIED)
-    throw new UsageError(`--vary: at most ${MOST_VARIED} settings can be varied together`);
+function parseVariedSettings(written: readonly string[]): readonly VariedSetting[] {
+  if (written.length > MAX_VARIED_SETTINGS)
+    throw new UsageError(`--vary: at most ${MAX_VARIED_SETTINGS} settings can be varied together`);
   return written.map((text) => {
     const [, setting = '', values = ''] = /^\s*([^=]*?)\s*=(.*)$/s.exec(text) ?? [];
     if (setting === '')
       throw new UsageError(`--vary: expected NAME=VALUES, such as timeoutMs=50,100,200, found "${text}"`);
-    return { setting, values: readValues(values) };
+    return { setting, values: parseSettingValues(values) };
   });
 }
 
-function readRuns(written: string): number {
+function parseRunCount(written: string): number {
   const runs = Number(written.replaceAll(',', ''));
-  if (Number.isInteger(runs) && runs >= 1 && runs <= MOST_RUNS) return runs;
-  throw new UsageError(`--runs: expected a whole number from 1 to ${MOST_RUNS}, found "${written}"`);
+  if (Number.isInteger(runs) && runs >= 1 && runs <= MAX_EXPERIMENT_RUNS) return runs;
+  throw new UsageError(`--runs: expected a whole number from 1 to ${MAX_EXPERIMENT_RUNS}, found "${written}"`);
 }
 
 /** `experiment`: plays thousands of runs and tells what they measure. */
-function experimentCommand(scenario: Scenario, args: ExperimentArguments, io: CliIo): ExitCode {
-  const figure: PublishedFigure | null = args.figure === null ? null : FIGURES[args.figure];
+function runExperimentCommand(scenario: Scenario, args: ExperimentArguments, io: CliIo): ExitCode {
+  const figure: DissertationFigure | null = args.figure === null ? null : DISSERTATION_FIGURES[args.figure];
   const asksTimeout = figure === null && args.measure === null && args.vary === null;
-  const experiment = experimentOf(scenario, args, figure, asksTimeout);
-  const combinations = combinationsOf(experiment);
+  const experiment = buildExperiment(scenario, args, figure, asksTimeout);
+  const combinations = listSettingCombinations(experiment);
   if (!combinations.ok) {
-    io.err(`${experimentProblemText(combinations.error, en)}\n`);
+    io.err(`${describeExperimentError(combinations.error, en)}\n`);
     return ExitCode.badInput;
   }
-  const numbers = playAll(experiment, combinations.value, io);
-  const summaries = numbers.map(summaryOf);
-  const advice = asksTimeout ? adviceIn(experiment, summaries) : null;
-  const saved = savedByPreVote(experiment, combinations.value, numbers);
+  const numbers = runAllCombinations(experiment, combinations.value, io);
+  const summaries = numbers.map(computeMeasurementStatistics);
+  const advice = asksTimeout ? recommendElectionTimeout(experiment, summaries) : null;
+  const saved = comparePreVoteResults(experiment, combinations.value, numbers);
   const { csv, out, json } = args;
-  if (csv !== null && !writeOutputFile(csvOf(experiment, combinations.value, numbers), csv, io))
+  if (csv !== null && !writeOutputFile(formatResultsAsCsv(experiment, combinations.value, numbers), csv, io))
     return ExitCode.badInput;
   const isAsPublished = figure !== null && args.vary === null && args.measure === null;
   const published = isAsPublished ? figure.published : undefined;
   const plot = (): string =>
-    figureToSvg(plotFigure(experimentPlot({ experiment, numbers, published, advice }, en), SIZE), 'light');
+    figureToSvg(
+      layOutLinePlot(buildExperimentPlot({ experiment, numbers, published, advice }, en), PLOT_SIZE),
+      'light',
+    );
   if (out !== null && !writeOutputFile(plot(), out, io)) return ExitCode.badInput;
   const head = [
-    ...(saved === null ? [] : [...savedText(saved, en), '']),
-    ...headLines(experiment, args.figure, advice),
+    ...(saved === null ? [] : [...describePreVoteComparison(saved, en), '']),
+    ...formatHeader(experiment, args.figure, advice),
   ];
-  const told = json
-    ? JSON.stringify(report(experiment, combinations.value, summaries, advice), null, 2)
-    : [...head, ...tableOf(experiment, combinations.value, summaries)].join('\n');
-  printResult(told, [csv, out], io);
+  const output = json
+    ? JSON.stringify(toJsonReport(experiment, combinations.value, summaries, advice), null, 2)
+    : [...head, ...formatTable(experiment, combinations.value, summaries)].join('\n');
+  printResult(output, [csv, out], io);
   return ExitCode.ok;
 }
 
-function experimentOf(
+function buildExperiment(
   scenario: Scenario,
   { measure, vary, runs }: ExperimentArguments,
-  figure: PublishedFigure | null,
+  figure: DissertationFigure | null,
   asksTimeout: boolean,
 ): Experiment {
   const own = measure ?? 'newLeader';
-  const usual = figure?.experiment ?? { scenario, measure: own, vary: usuallyVaried(own), runs: STANDARD_RUNS };
-  const base = asksTimeout ? timeoutExperiment(scenario) : usual;
+  const usual = figure?.experiment ?? {
+    scenario,
+    measure: own,
+    vary: getDefaultVariedSettings(own),
+    runs: DEFAULT_RUNS,
+  };
+  const base = asksTimeout ? createElectionTimeoutExperiment(scenario) : usual;
   return { ...base, measure: measure ?? base.measure, vary: vary ?? base.vary, runs: runs ?? base.runs };
 }
 
-function playAll(
+function runAllCombinations(
   { measure, runs }: Experiment,
-  combinations: readonly Combination[],
+  combinations: readonly SettingCombination[],
   io: CliIo,
 ): readonly Float64Array[] {
   const all = combinations.length * runs;
-  const numbers = combinations.map((combination, place) => {
+  const numbers = combinations.map((combination, index) => {
     const own = new Float64Array(runs);
-    for (let first = 0; first < runs; first += CHUNK) {
-      own.set(play(combination, measure, first, Math.min(CHUNK, runs - first)), first);
-      io.progress?.(fillTemplate(words.playing, { done: place * runs + first, all }));
+    for (let first = 0; first < runs; first += RUNS_PER_BATCH) {
+      own.set(measureRuns(combination, measure, first, Math.min(RUNS_PER_BATCH, runs - first)), first);
+      io.progress?.(fillTemplate(messages.playing, { done: index * runs + first, all }));
     }
     return own;
   });
   return numbers;
 }
 
-function headLines({ measure, runs }: Experiment, figure: FigureName | null, advice: Advice | null): string[] {
-  const about = `${words.measures[measure]}: ${words.measuresAbout[measure]} ${words.runs}: ${runs}.`;
-  if (advice !== null) return [...adviceText(advice, en), '', about, ''];
-  return figure === null ? [about, ''] : [words.figures[figure], words.figuresAbout[figure], '', about, ''];
+function formatHeader(
+  { measure, runs }: Experiment,
+  figure: DissertationFigureName | null,
+  advice: ElectionTimeoutAdvice | null,
+): string[] {
+  const about = `${messages.measures[measure]}: ${messages.measuresAbout[measure]} ${messages.runs}: ${runs}.`;
+  if (advice !== null) return [...describeTimeoutAdvice(advice, en), '', about, ''];
+  return figure === null ? [about, ''] : [messages.figures[figure], messages.figuresAbout[figure], '', about, ''];
 }
 
-function tableOf(
+function formatTable(
   experiment: Experiment,
-  combinations: readonly Combination[],
-  summaries: readonly Summary[],
+  combinations: readonly SettingCombination[],
+  summaries: readonly MeasurementStatistics[],
 ): string[] {
-  const columns = columnsFor(experiment.measure);
+  const columns = getStatisticsColumns(experiment.measure);
   const head = [...experiment.vary.map(({ setting }) => setting), ...columns];
-  const rows = combinations.map(({ values }, place) => {
-    const summary = summaries[place];
-    return [...values.map(valueText), ...columns.map((column) => numberText(summary?.[column] ?? 0))];
+  const rows = combinations.map(({ values }, index) => {
+    const summary = summaries[index];
+    return [...values.map(formatSettingValue), ...columns.map((column) => formatNumber(summary?.[column] ?? 0))];
   });
-  const widths = head.map((name, place) => Math.max(name.length, ...rows.map((row) => row[place]?.length ?? 0)));
-  return [head, ...rows].map((row) => row.map((cell, place) => cell.padStart(widths[place] ?? 0)).join('  '));
+  const widths = head.map((name, index) => Math.max(name.length, ...rows.map((row) => row[index]?.length ?? 0)));
+  return [head, ...rows].map((row) => row.map((cell, index) => cell.padStart(widths[index] ?? 0)).join('  '));
 }
 
 /** Four digits say more than any experiment knows. */
-function numberText(value: number): string {
+function formatNumber(value: number): string {
   return Number.isFinite(value) ? String(Number(value.toPrecision(4))) : '-';
 }
 
-function report(
+function toJsonReport(
   { measure, runs, vary }: Experiment,
-  combinations: readonly Combination[],
-  summaries: readonly Summary[],
-  advice: Advice | null,
+  combinations: readonly SettingCombination[],
+  summaries: readonly MeasurementStatistics[],
+  advice: ElectionTimeoutAdvice | null,
 ): unknown {
-  const finite = (summary: Summary | undefined): object =>
+  const finite = (summary: MeasurementStatistics | undefined): object =>
     Object.fromEntries(
       Object.entries(summary ?? {}).map(([name, value]) => [name, Number.isFinite(value) ? value : null]),
     );
   return {
     measure,
-    unit: MEASURES[measure].unit,
+    unit: EXPERIMENT_MEASURES[measure].unit,
     runs,
     ...(advice !== null && { recommended: advice.recommended, cliffs: advice.cliffs }),
-    points: combinations.map(({ values }, place) => ({
+    points: combinations.map(({ values }, index) => ({
       settings: Object.fromEntries(vary.map(({ setting }, nth) => [setting, values[nth]])),
-      ...finite(summaries[place]),
+      ...finite(summaries[index]),
     })),
   };
 }

@@ -1,12 +1,17 @@
 import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
 import type { TextTemplates } from '../../texts/texts.ts';
-import { type Advice, SLOWER, SLOWEST, type Timeout } from './model/advice.ts';
-import type { Saved } from './model/results.ts';
-import { type ExperimentProblem, type SettingValue, valueText } from './model/settings.ts';
+import type { PreVoteComparison } from './model/results.ts';
+import { type ExperimentError, formatSettingValue, type SettingValue } from './model/settings.ts';
+import {
+  type ElectionTimeoutAdvice,
+  type ElectionTimeoutCost,
+  MODERATE_SLOWDOWN_FACTOR,
+  SEVERE_SLOWDOWN_FACTOR,
+} from './model/timeout-advice.ts';
 
 /** Why an experiment cannot be played, and what to do about it. */
-export function experimentProblemText(
-  problem: ExperimentProblem,
+export function describeExperimentError(
+  problem: ExperimentError,
   { experiments: { problems } }: TextTemplates,
 ): string {
   if (problem.kind === 'scenario') return problem.message;
@@ -16,60 +21,63 @@ export function experimentProblemText(
 }
 
 /** Whoever is without a leader for longer in a year would not say that the cluster works. */
-const BEARABLE_SECONDS = 3600;
+const MAX_ACCEPTABLE_LEADERLESS_SECONDS = 3600;
 
 /** Which timeouts to choose, and why. */
-export function adviceText({ recommended, cliffs }: Advice, texts: TextTemplates): readonly string[] {
-  const { experiments: words } = texts;
+export function describeTimeoutAdvice(
+  { recommended, cliffs }: ElectionTimeoutAdvice,
+  texts: TextTemplates,
+): readonly string[] {
+  const { experiments: messages } = texts;
   const { timeoutMs: low, longestMs: high, heartbeatMs, secondsIfSlowest } = recommended;
   // Nobody sets a thousandth of a millisecond.
   const heartbeat = heartbeatMs < 10 ? heartbeatMs : Math.floor(heartbeatMs);
   const cliff = cliffs.at(-1);
   const why =
-    secondsIfSlowest > BEARABLE_SECONDS
-      ? [fillTemplate(words.noneWorks, { factor: SLOWEST })]
+    secondsIfSlowest > MAX_ACCEPTABLE_LEADERLESS_SECONDS
+      ? [fillTemplate(messages.noneWorks, { factor: SEVERE_SLOWDOWN_FACTOR })]
       : [
-          fillTemplate(words.because, { factor: SLOWEST }),
+          fillTemplate(messages.because, { factor: SEVERE_SLOWDOWN_FACTOR }),
           ...(cliff === undefined
             ? []
-            : [fillTemplate(words.cliff, { low: cliff.tooShortMs, factor: cliff.slowdown })]),
+            : [fillTemplate(messages.cliff, { low: cliff.tooShortMs, factor: cliff.slowdown })]),
         ];
   return [
-    fillTemplate(words.recommended, { low, high, heartbeat }),
+    fillTemplate(messages.recommended, { low, high, heartbeat }),
     why.join(texts.betweenSentences),
-    costText(recommended, texts),
-    fillTemplate(words.pauses, { low }),
+    describeTimeoutCost(recommended, texts),
+    fillTemplate(messages.pauses, { low }),
   ];
 }
 
 /** For how long nobody leads with this timeout. */
-export function costText(timeout: Timeout, texts: TextTemplates): string {
+export function describeTimeoutCost(timeout: ElectionTimeoutCost, texts: TextTemplates): string {
   return fillTemplate(texts.experiments.costs, {
     low: timeout.timeoutMs,
     high: timeout.longestMs,
-    planned: durationText(timeout.seconds, texts),
-    ifSlower: durationText(timeout.secondsIfSlower, texts),
-    ifSlowest: durationText(timeout.secondsIfSlowest, texts),
-    slower: SLOWER,
-    slowest: SLOWEST,
+    planned: formatLongDuration(timeout.seconds, texts),
+    ifSlower: formatLongDuration(timeout.secondsIfSlower, texts),
+    ifSlowest: formatLongDuration(timeout.secondsIfSlowest, texts),
+    slower: MODERATE_SLOWDOWN_FACTOR,
+    slowest: SEVERE_SLOWDOWN_FACTOR,
   });
 }
 
-const SECONDS_IN = { days: 86_400, hours: 3600, minutes: 60 } as const;
+const SECONDS_PER_UNIT = { days: 86_400, hours: 3600, minutes: 60 } as const;
 
 /** `25 s`, `6.2 days`. */
-export function durationText(seconds: number, { experiments: { durations } }: TextTemplates): string {
-  const unit = (['days', 'hours', 'minutes'] as const).find((name) => seconds >= 2 * SECONDS_IN[name]);
-  const count = unit === undefined ? seconds : seconds / SECONDS_IN[unit];
+export function formatLongDuration(seconds: number, { experiments: { durations } }: TextTemplates): string {
+  const unit = (['days', 'hours', 'minutes'] as const).find((name) => seconds >= 2 * SECONDS_PER_UNIT[name]);
+  const count = unit === undefined ? seconds : seconds / SECONDS_PER_UNIT[unit];
   return fillTemplate(durations[unit ?? 'seconds'], {
     count: count < 10 ? Number(count.toPrecision(2)) : Math.round(count),
   });
 }
 
 /** The answer to the question what PreVote is good for. */
-export function savedText(
-  { runs, without, with: withIt }: Saved,
-  { experiments: words }: TextTemplates,
+export function describePreVoteComparison(
+  { runs, without, with: withIt }: PreVoteComparison,
+  { experiments: messages }: TextTemplates,
 ): readonly string[] {
   const percent = Math.floor((100 * (without - withIt)) / Math.max(1, without));
   const counts = {
@@ -78,26 +86,27 @@ export function savedText(
     on: withIt.toLocaleString('en'),
   };
   return [
-    percent > 0 ? fillTemplate(words.preVoteSaves, { percent }) : words.preVoteSavesNone,
-    fillTemplate(words.preVoteCounts, counts),
+    percent > 0 ? fillTemplate(messages.preVoteSaves, { percent }) : messages.preVoteSavesNone,
+    fillTemplate(messages.preVoteCounts, counts),
   ];
 }
 
 /** What people call a setting; a switch of Raft is called as in scenario files. */
-export function settingText(name: string, { experiments: { settings, connection } }: TextTemplates): string {
+export function getSettingLabel(name: string, { experiments: { settings, connection } }: TextTemplates): string {
   const [from, to] = name.split('-');
   if (from !== undefined && to !== undefined) return fillTemplate(connection, { from, to });
   return Object.hasOwn(settings, name) ? settings[name as keyof typeof settings] : name;
 }
 
 /** A value beside its curve. */
-export function curveText(setting: string, value: SettingValue, texts: TextTemplates): string {
+export function formatCurveLabel(setting: string, value: SettingValue, texts: TextTemplates): string {
   const { planned, slower } = texts.experiments;
-  if (setting === 'slowdown') return value === 1 ? planned : fillTemplate(slower, { factor: valueText(value) });
-  return valueText(value).replace('..', '–');
+  if (setting === 'slowdown')
+    return value === 1 ? planned : fillTemplate(slower, { factor: formatSettingValue(value) });
+  return formatSettingValue(value).replace('..', '–');
 }
 
 /** What stands before the values of all curves. Nothing where the values say it themselves. */
-export function legendText(setting: string, texts: TextTemplates): string | undefined {
-  return setting === 'slowdown' ? undefined : `${settingText(setting, texts)}:`;
+export function formatLegendCaption(setting: string, texts: TextTemplates): string | undefined {
+  return setting === 'slowdown' ? undefined : `${getSettingLabel(setting, texts)}:`;
 }

@@ -14,23 +14,23 @@ import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { en } from '../../texts/en/index.ts';
 import { describeQueryError } from '../../texts/say/problems.ts';
-import { isHarmless } from './model/methods.ts';
-import { decisiveText, triedAllText } from './say.ts';
-import { searchInSlices } from './state/search-in-slices.ts';
-import type { FoundScenario, SearchReport, SearchTask } from './state/task.ts';
+import { affectsLivenessOnly } from './model/methods.ts';
+import { buildNarrationStops, describeNarratedStep, narrateSteps } from './narration.ts';
+import { describeDecisiveEvent, describeExhaustiveCoverage } from './say.ts';
 import {
-  bestIn,
-  FIRST_SEED,
-  type Reports,
-  randomEventsIn,
-  type StartWay,
-  searchAllWays,
-  spentMsOf,
-  taskWithout,
-} from './state/ways.ts';
-import { foundStops, stepText, toldSteps } from './story.ts';
+  countRandomSearchEvents,
+  createBrokenRuleSearchTask,
+  DEFAULT_SEARCH_SEED,
+  findBestFoundScenario,
+  getElapsedSearchMs,
+  type ReportsBySearchStrategy,
+  runSearchStrategiesInParallel,
+  type SearchStrategyLauncher,
+} from './state/parallel-search.ts';
+import { runSearchInSlices } from './state/search-in-slices.ts';
+import type { FoundScenario, SearchProgressReport, SearchTask } from './state/task.ts';
 
-const words = en.findRun;
+const messages = en.findRun;
 
 /** For so long a way to search works before it looks whether it is to go on. */
 const SLICE_MS = 50;
@@ -51,7 +51,7 @@ interface SearchArguments {
   readonly json: boolean;
 }
 
-export const search: Subcommand = {
+export const searchCliCommand: Subcommand = {
   name: 'search',
   help: `raftlight search FILE                  looks for a run that breaks a safety rule, and makes it short
     --break NAME     breaks this rule of Raft on purpose
@@ -79,49 +79,56 @@ export const search: Subcommand = {
       allowPositionals: true,
     });
     const file = getFileArgument(positionals);
-    const { seconds = DEFAULT_SECONDS, seed = String(FIRST_SEED), out = null, json = false, strict = false } = values;
+    const {
+      seconds = DEFAULT_SECONDS,
+      seed = String(DEFAULT_SEARCH_SEED),
+      out = null,
+      json = false,
+      strict = false,
+    } = values;
     const args = {
-      goal: readGoal(values.rule, values.property),
-      breaking: values.break === undefined ? null : readBroken(values.break),
-      seconds: readCount('--seconds', seconds, 99_999),
-      seed: readCount('--seed', seed, MOST_SEEDS),
+      goal: parseGoal(values.rule, values.property),
+      breaking: values.break === undefined ? null : parseBrokenRule(values.break),
+      seconds: parseCount('--seconds', seconds, 99_999),
+      seed: parseCount('--seed', seed, MAX_SEED),
       atUs: parseTimeOption('--at', values.at, null),
       out,
       json,
     };
-    return { file, strict, execute: (io, scenario) => searchCommand(scenario, args, io) };
+    return { file, strict, execute: (io, scenario) => runSearchCommand(scenario, args, io) };
   },
-  runInWorker: (task, report) => void searchInSlices(task as Parameters<StartWay>[0], SLICE_MS, report),
+  runInWorker: (task, onReport) =>
+    void runSearchInSlices(task as Parameters<SearchStrategyLauncher>[0], SLICE_MS, onReport),
 };
 
-const MOST_SEEDS = 999;
+const MAX_SEED = 999;
 
-function readCount(option: string, text: string, most: number): number {
-  if (/^[1-9]\d*$/.test(text) && Number(text) <= most) return Number(text);
-  throw new UsageError(`${option}: expected a whole number from 1 to ${most}, found "${text}"`);
+function parseCount(option: string, text: string, max: number): number {
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= max) return Number(text);
+  throw new UsageError(`${option}: expected a whole number from 1 to ${max}, found "${text}"`);
 }
 
-function meant(name: string, names: readonly string[]): string {
+function suggestName(name: string, names: readonly string[]): string {
   const near = findClosestName(name, names);
   return near === null ? 'docs/raft.md has the list' : `did you mean "${near}"?`;
 }
 
-function readBroken(name: string): BrokenRuleName {
+function parseBrokenRule(name: string): BrokenRuleName {
   const known = BROKEN_RULE_NAMES.find((other) => other === name);
   if (known !== undefined) return known;
-  throw new UsageError(`--break: there is no rule "${name}" to break; ${meant(name, BROKEN_RULE_NAMES)}`);
+  throw new UsageError(`--break: there is no rule "${name}" to break; ${suggestName(name, BROKEN_RULE_NAMES)}`);
 }
 
-function readGoal(name: string | undefined, property: string | undefined): SearchGoal {
-  if (name === undefined) return property === undefined ? { kind: 'anyRule' } : readProperty(property);
+function parseGoal(name: string | undefined, property: string | undefined): SearchGoal {
+  if (name === undefined) return property === undefined ? { kind: 'anyRule' } : parseProperty(property);
   if (property !== undefined) throw new UsageError('expected --rule or --property, found both');
   const names = Object.keys(INVARIANTS) as InvariantName[];
   const rule = names.find((other) => other === name || INVARIANTS[other].code === name);
   if (rule !== undefined) return { kind: 'rule', rule };
-  throw new UsageError(`--rule: there is no safety rule "${name}"; ${meant(name, names)}`);
+  throw new UsageError(`--rule: there is no safety rule "${name}"; ${suggestName(name, names)}`);
 }
 
-function readProperty(source: string): SearchGoal {
+function parseProperty(source: string): SearchGoal {
   const parsed = parseClaim(source);
   if ('problem' in parsed) throw new UsageError(`--property: ${describeQueryError(parsed.problem, en)}`);
   const goal = claimToSearchGoal(parsed.query);
@@ -131,32 +138,32 @@ function readProperty(source: string): SearchGoal {
 }
 
 /** `search`: looks for a run that breaks a rule or a property, and tells how it goes. */
-async function searchCommand(scenario: Scenario, args: SearchArguments, io: CliIo): Promise<ExitCode> {
+async function runSearchCommand(scenario: Scenario, args: SearchArguments, io: CliIo): Promise<ExitCode> {
   const { goal, json, out } = args;
-  const task = taskOf(scenario, args, io);
+  const task = buildTask(scenario, args, io);
   if (task === null) {
-    io.err(`${'source' in goal ? words.already[goal.kind] : ''}\n`);
+    io.err(`${'source' in goal ? messages.already[goal.kind] : ''}\n`);
     return ExitCode.unsafe;
   }
   if (task.breaking !== null && preservesLiveness(task.breaking)) {
-    const reason = `${words.recovers} ${words.whyRecovers[task.breaking]}`;
-    io.out(`${json ? JSON.stringify({ ...report({}, null), reason }, null, 2) : reason}\n`);
+    const reason = `${messages.recovers} ${messages.whyRecovers[task.breaking]}`;
+    io.out(`${json ? JSON.stringify({ ...toJsonReport({}, null), reason }, null, 2) : reason}\n`);
     return ExitCode.ok;
   }
   let firstText = null as string | null;
-  const reports = await searchFor(task, args.seconds, io, (first) => {
-    firstText = runText(printed(task, first, goal));
-    const text = `${firstText}\n${words.seekingHarm}\n`;
+  const reports = await runSearch(task, args.seconds, io, (first) => {
+    firstText = runText(formatFoundRun(task, first, goal));
+    const text = `${firstText}\n${messages.seekingHarm}\n`;
     if (!json && out !== '-') io.out(text);
     else if (io.progress !== undefined) io.err(text);
   });
-  const best = bestIn(reports);
-  const found = best && printed(task, best, goal);
+  const best = findBestFoundScenario(reports);
+  const found = best && formatFoundRun(task, best, goal);
   if (found !== null && out !== null && !writeOutputFile(formatScenario(found.scenario), out, io))
     return ExitCode.badInput;
-  const text = found === null ? noneText(task, goal, reports).join('\n') : runText(found);
-  if (json) printResult(JSON.stringify(report(reports, found), null, 2), [out], io);
-  else printResult(text === firstText && out !== '-' ? words.noFurtherHarm : text, [out], io);
+  const text = found === null ? describeNothingFound(task, goal, reports).join('\n') : runText(found);
+  if (json) printResult(JSON.stringify(toJsonReport(reports, found), null, 2), [out], io);
+  else printResult(text === firstText && out !== '-' ? messages.noFurtherHarm : text, [out], io);
   return found === null ? ExitCode.ok : ExitCode.unsafe;
 }
 
@@ -165,10 +172,11 @@ function runText({ head, events, settings }: PrintedRun): string {
 }
 
 /** Null if there is nothing to look for, as what is to be found is there already. */
-function taskOf(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArguments, io: CliIo): SearchTask | null {
+function buildTask(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArguments, io: CliIo): SearchTask | null {
   // Whoever says what to find, or from where on, means this run. Else the search may choose the settings that a rule needs.
-  const mayChoose = atUs === null && (aim.kind === 'anyRule' || (aim.kind === 'rule' && !isHarmless(breaking)));
-  if (breaking !== null && mayChoose) return { ...taskWithout(breaking, aim), seed };
+  const mayChoose =
+    atUs === null && (aim.kind === 'anyRule' || (aim.kind === 'rule' && !affectsLivenessOnly(breaking)));
+  if (breaking !== null && mayChoose) return { ...createBrokenRuleSearchTask(breaking, aim), seed };
   const scenario = breaking === null ? file : { ...file, broken: [...new Set([...(file.broken ?? []), breaking])] };
   const run = openClusterRun(scenarioToSpec(scenario));
   while (atUs !== null && run.advance(atUs)) showRunProgress(io, run.step, run.nowUs, atUs);
@@ -181,18 +189,19 @@ function taskOf(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArgum
  * Searches until the time is up or nothing better is to be expected. If the search goes on from a violation to harm that
  * a client can see, which takes much longer, `onFirstViolation` is called once before that.
  */
-function searchFor(
+function runSearch(
   task: SearchTask,
   seconds: number,
   { spawnWorker, progress }: CliIo,
   onFirstViolation: (found: FoundScenario) => void,
-): Promise<Reports> {
-  const startWay: StartWay = (way, hear) =>
-    spawnWorker?.(search.name, way, (news) => hear(news as SearchReport)) ?? searchInSlices(way, SLICE_MS, hear);
-  let awaitsFirst = task.aim.kind === 'anyRule' && !isHarmless(task.breaking);
+): Promise<ReportsBySearchStrategy> {
+  const startMethod: SearchStrategyLauncher = (methodTask, onReport) =>
+    spawnWorker?.(searchCliCommand.name, methodTask, (message) => onReport(message as SearchProgressReport)) ??
+    runSearchInSlices(methodTask, SLICE_MS, onReport);
+  let awaitsFirst = task.aim.kind === 'anyRule' && !affectsLivenessOnly(task.breaking);
   return new Promise((resolve) => {
-    const work = searchAllWays(task, startWay, (reports, isDone) => {
-      const spentMs = spentMsOf(reports);
+    const work = runSearchStrategiesInParallel(task, startMethod, (reports, isDone) => {
+      const spentMs = getElapsedSearchMs(reports);
       if (isDone || spentMs >= seconds * 1000) {
         work.stop();
         return resolve(reports);
@@ -202,30 +211,30 @@ function searchFor(
         awaitsFirst = false;
         onFirstViolation(first);
       }
-      progress?.(words.searching(eventsIn(reports), Math.floor(spentMs / 1000)));
+      progress?.(messages.searching(countEvents(reports), Math.floor(spentMs / 1000)));
     });
   });
 }
 
 /** The shortest run found so far. Undefined until both strategies have reported, which takes a fraction of a second. */
-function shortestIn(reports: Reports): FoundScenario | undefined {
+function shortestIn(reports: ReportsBySearchStrategy): FoundScenario | undefined {
   const all = Object.values(reports);
   if (all.length < 2) return undefined;
   return all.flatMap(({ found }) => found ?? []).sort((a, b) => a.length - b.length)[0];
 }
 
-function eventsIn(reports: Reports): number {
+function countEvents(reports: ReportsBySearchStrategy): number {
   return Object.values(reports).reduce((sum, { events }) => sum + events, 0);
 }
 
-function noneText({ breaking }: SearchTask, goal: SearchGoal, reports: Reports): string[] {
+function describeNothingFound({ breaking }: SearchTask, goal: SearchGoal, reports: ReportsBySearchStrategy): string[] {
   const all = reports.exhaustive?.all ?? null;
   return [
-    ...(breaking !== null && isHarmless(breaking)
-      ? [words.none.standstill, words.costs(en.costOf(breaking))]
-      : [words.none[goal.kind]]),
-    `${words.triedRandom(randomEventsIn(reports), Math.round(spentMsOf(reports) / 1000))} ${words.noProof}`,
-    ...(all === null ? [] : [triedAllText(all, en)]),
+    ...(breaking !== null && affectsLivenessOnly(breaking)
+      ? [messages.none.standstill, messages.costs(en.costOf(breaking))]
+      : [messages.none[goal.kind]]),
+    `${messages.triedRandom(countRandomSearchEvents(reports), Math.round(getElapsedSearchMs(reports) / 1000))} ${messages.noProof}`,
+    ...(all === null ? [] : [describeExhaustiveCoverage(all, en)]),
   ];
 }
 
@@ -236,41 +245,48 @@ interface PrintedRun extends FoundScenario {
   readonly settings: readonly string[];
 }
 
-function printed({ scenario: base, breaking }: SearchTask, found: FoundScenario, goal: SearchGoal): PrintedRun {
+function formatFoundRun({ scenario: base, breaking }: SearchTask, found: FoundScenario, goal: SearchGoal): PrintedRun {
   const { scenario, step, length } = found;
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: step });
   const name = (address: number): string => getHostLabel(scenario, address);
-  const steps = toldSteps(timeline, step, length);
-  const stops = foundStops({ ...found, goal, steps, name }, { en });
+  const steps = narrateSteps(timeline, step, length);
+  const stops = buildNarrationStops({ ...found, goal, steps, name }, { en });
   const beats = [...listStopsReachedBy(timeline, base.beats ?? [], step - length), ...stops];
-  const settings = breaking === null ? [] : differences(scenario, base);
+  const settings = breaking === null ? [] : listChangedSettings(scenario, base);
   return {
     ...found,
     scenario: { ...scenario, ...(breaking !== null && { title: en.brokenRules[breaking] }), beats },
-    head: words.found(length, decisiveText(goal, found, name, en)),
+    head: messages.found(length, describeDecisiveEvent(goal, found, name, en)),
     events: steps
       .filter(({ event }) => event !== null)
-      .map((told) => `  ${String(told.step).padStart(String(step).length)}  ${stepText(told, name, en)}`),
-    settings: settings.length === 0 ? [] : [`${words.settings} ${settings.join(', ')}`],
+      .map(
+        (storyStep) =>
+          `  ${String(storyStep.step).padStart(String(step).length)}  ${describeNarratedStep(storyStep, name, en)}`,
+      ),
+    settings: settings.length === 0 ? [] : [`${messages.settings} ${settings.join(', ')}`],
   };
 }
 
 /** The settings that the search has chosen, as a scenario file calls them. */
-function differences(found: Scenario, ordinary: Scenario): readonly string[] {
-  const settingsOf = (scenario: Scenario): { readonly [name: string]: unknown } => {
+function listChangedSettings(found: Scenario, ordinary: Scenario): readonly string[] {
+  const getSettings = (scenario: Scenario): { readonly [name: string]: unknown } => {
     const { servers, configuration, network, raft } = scenario;
     return { servers, configuration, ...network, ...raft, ...scenarioToSpec(scenario).raft };
   };
-  const usual = settingsOf(ordinary);
-  return Object.entries(settingsOf(found))
+  const usual = getSettings(ordinary);
+  return Object.entries(getSettings(found))
     .filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name]))
     .map(([name, value]) => `${name} ${JSON.stringify(value)}`);
 }
 
-function report(reports: Reports, found: PrintedRun | null): object {
+function toJsonReport(reports: ReportsBySearchStrategy, found: PrintedRun | null): object {
   return {
-    tried: { events: eventsIn(reports), seconds: spentMsOf(reports) / 1000, all: reports.exhaustive?.all ?? null },
+    tried: {
+      events: countEvents(reports),
+      seconds: getElapsedSearchMs(reports) / 1000,
+      all: reports.exhaustive?.all ?? null,
+    },
     found: found && {
       length: found.length,
       step: found.step,

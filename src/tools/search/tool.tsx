@@ -8,24 +8,41 @@ import {
 } from '../../page/state/command.ts';
 import type { MenuTarget } from '../../page/state/open-menu.ts';
 import type { ToolPlugin } from '../../page/state/tool.ts';
-import type { Wanted } from './state/searching.ts';
+import type { SearchPageRequest } from './state/search-store.ts';
 
-const parts = () => import('./view/parts.tsx');
-const nothing = () => null;
-const open = (wanted: Wanted): void => void import('./state/searching.ts').then(({ openSearch }) => openSearch(wanted));
+const loadComponents = () => import('./view/search-slots.tsx');
+const renderNothing = () => null;
+const requestSearch = (request: SearchPageRequest): void =>
+  void import('./state/search-store.ts').then(({ openSearchPage }) => openSearchPage(request));
 
 /** Finds runs in which something goes wrong, and makes them short. */
-export const search: ToolPlugin = {
+export const searchTool: ToolPlugin = {
   parts: {
-    experiment: lazyComponent(() => import('./view/search-place.tsx')),
-    event: lazyComponent(async () => ({ default: (await parts()).AnnouncedEvent }), 'part', nothing),
-    sentence: lazyComponent(async () => ({ default: (await parts()).DecisionNote }), 'part', nothing),
-    violation: lazyComponent(async () => ({ default: (await parts()).DecisionButton }), 'part', nothing),
-    timeline: lazyComponent(async () => ({ default: (await parts()).ChancesStrip }), 'part', nothing),
-    rule: lazyComponent(async () => ({ default: (await parts()).FindRunButton }), 'part', nothing),
+    experiment: lazyComponent(() => import('./view/search-page.tsx')),
+    event: lazyComponent(
+      async () => ({ default: (await loadComponents()).ShowFoundEventButton }),
+      'part',
+      renderNothing,
+    ),
+    sentence: lazyComponent(
+      async () => ({ default: (await loadComponents()).DecisiveStepNote }),
+      'part',
+      renderNothing,
+    ),
+    violation: lazyComponent(
+      async () => ({ default: (await loadComponents()).FindDecisiveStepButton }),
+      'part',
+      renderNothing,
+    ),
+    timeline: lazyComponent(
+      async () => ({ default: (await loadComponents()).ViolationProbabilityStrip }),
+      'part',
+      renderNothing,
+    ),
+    rule: lazyComponent(async () => ({ default: (await loadComponents()).FindRunButton }), 'part', renderNothing),
   },
   commands: searchCommands,
-  paletteCommands: brokenRules,
+  paletteCommands: brokenRuleCommands,
   openLink: async (_, request) =>
     request?.kind === 'search'
       ? (await import('./state/from-link.ts')).openSearchLink(request.find, request.hasCluster)
@@ -44,7 +61,7 @@ function searchCommands(target: MenuTarget, { text, store, why }: CommandContext
           store.seekStep(target.step);
           store.select(target);
         }
-        open({ aim: { kind } });
+        requestSearch({ aim: { kind } });
       },
       replayBlockedReason({ store, why }) ?? reason,
     );
@@ -53,10 +70,10 @@ function searchCommands(target: MenuTarget, { text, store, why }: CommandContext
 }
 
 /** What servers do when a rule is broken. Taking one looks for a run in which that goes wrong. */
-function brokenRules({ text }: CommandContext): readonly MenuCommand[] {
+function brokenRuleCommands({ text }: CommandContext): readonly MenuCommand[] {
   return Object.entries(text.brokenRules).map(([breaking, label]) =>
     createMenuCommand(`broken.${breaking}`, label, () =>
-      open({ aim: { kind: 'anyRule' }, breaking: breaking as BrokenRuleName }),
+      requestSearch({ aim: { kind: 'anyRule' }, breaking: breaking as BrokenRuleName }),
     ),
   );
 }

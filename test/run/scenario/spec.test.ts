@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { searchWithout } from '../../../src/tools/search/model/random.ts';
+import { createBrokenRuleSearch } from '../../../src/tools/search/model/random.ts';
 
 test('the scenario of a run that a search has found has the servers, switches and events that it chose', () => {
   const cluster = emptyClusterScenario(3);
-  const search = searchWithout('snapshotOpenConfiguration', scenarioToSpec(cluster), 1);
+  const search = createBrokenRuleSearch('snapshotOpenConfiguration', scenarioToSpec(cluster), 1);
   while (!search.progress.isComplete) search.advance(1000);
   const spec = search.progress.foundRun?.spec;
   expect(spec?.actions.length).toBeGreaterThan(0);

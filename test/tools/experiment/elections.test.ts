@@ -1,13 +1,17 @@
 import { expect, it } from 'vitest';
-import { combinationsOf, type Experiment, play } from '../../../src/tools/experiment/model/experiment.ts';
-import { chanceOfSplitVote, chanceOfTimeoutBy } from '../../../src/tools/experiment/model/published.ts';
+import {
+  type Experiment,
+  listSettingCombinations,
+  measureRuns,
+} from '../../../src/tools/experiment/model/experiment.ts';
+import { firstTimeoutProbability, splitVoteProbability } from '../../../src/tools/experiment/model/published.ts';
 
 const RUNS = 1000;
 
 function numbersOf(experiment: Omit<Experiment, 'runs'>): readonly (readonly number[])[] {
-  const combinations = combinationsOf({ ...experiment, runs: RUNS });
+  const combinations = listSettingCombinations({ ...experiment, runs: RUNS });
   if (!combinations.ok) throw new Error(JSON.stringify(combinations.error));
-  return combinations.value.map((combination) => [...play(combination, experiment.measure, 0, RUNS)]);
+  return combinations.value.map((combination) => [...measureRuns(combination, experiment.measure, 0, RUNS)]);
 }
 
 /** How many standard errors lie between what was counted and what a formula says. */
@@ -26,7 +30,7 @@ it('has the first election as soon as the dissertation computes it', () => {
   for (const [crashed, times] of numbers.entries()) {
     for (const part of [0.1, 0.25, 0.5]) {
       const hits = times.filter((ms) => ms <= 1000 + 1000 * part).length;
-      expect(errorsBetween(hits, chanceOfTimeoutBy(part, 5 - crashed))).toBeLessThan(3);
+      expect(errorsBetween(hits, firstTimeoutProbability(part, 5 - crashed))).toBeLessThan(3);
     }
   }
 });
@@ -46,6 +50,6 @@ it.each([
   const numbers = numbersOf({ scenario: { raftlight: 1, servers, raft }, measure: 'firstSplitVotes', vary });
   for (const [place, latency] of latencies.entries()) {
     const hits = numbers[place]?.filter((split) => split === 1).length ?? 0;
-    expect(errorsBetween(hits, chanceOfSplitVote(latency / 1000, servers, servers - crashed))).toBeLessThan(3);
+    expect(errorsBetween(hits, splitVoteProbability(latency / 1000, servers, servers - crashed))).toBeLessThan(3);
   }
 });

@@ -3,58 +3,68 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { type Advice, adviceIn, timeoutExperiment } from '../../../src/tools/experiment/model/advice.ts';
-import { untilLeader } from '../../../src/tools/experiment/model/elections.ts';
+import { advanceUntilNewLeader } from '../../../src/tools/experiment/model/elections.ts';
 import {
-  type Combination,
-  combinationsOf,
   type Experiment,
-  oneRun,
-  play,
+  getExperimentRunScenario,
+  listSettingCombinations,
+  measureRuns,
+  type SettingCombination,
 } from '../../../src/tools/experiment/model/experiment.ts';
-import { FIGURES } from '../../../src/tools/experiment/model/figures.ts';
-import { MEASURE_NAMES } from '../../../src/tools/experiment/model/measures.ts';
-import { csvOf, quantile, summaryOf } from '../../../src/tools/experiment/model/results.ts';
-import { NETWORKS, readValues } from '../../../src/tools/experiment/model/settings.ts';
+import { DISSERTATION_FIGURES } from '../../../src/tools/experiment/model/figures.ts';
+import { EXPERIMENT_MEASURE_NAMES } from '../../../src/tools/experiment/model/measures.ts';
+import {
+  computeMeasurementStatistics,
+  formatResultsAsCsv,
+  quantile,
+} from '../../../src/tools/experiment/model/results.ts';
+import { NETWORK_PRESETS, parseSettingValues } from '../../../src/tools/experiment/model/settings.ts';
+import {
+  createElectionTimeoutExperiment,
+  type ElectionTimeoutAdvice,
+  recommendElectionTimeout,
+} from '../../../src/tools/experiment/model/timeout-advice.ts';
 import { advised, watchCluster } from './watch.ts';
 
 const base: Experiment = { scenario: defaultScenario, measure: 'newLeader', vary: [], runs: 20 };
 
-function ready(experiment: Experiment): readonly Combination[] {
-  const combinations = combinationsOf(experiment);
+function ready(experiment: Experiment): readonly SettingCombination[] {
+  const combinations = listSettingCombinations(experiment);
   if (!combinations.ok) throw new Error(JSON.stringify(combinations.error));
   return combinations.value;
 }
 
-function only(experiment: Experiment): Combination {
+function only(experiment: Experiment): SettingCombination {
   const [combination] = ready(experiment);
   if (combination === undefined) throw new Error('an experiment has at least one combination');
   return combination;
 }
 
-it.each(MEASURE_NAMES)('gives the same numbers for %s however the runs are shared out', (measure) => {
+it.each(EXPERIMENT_MEASURE_NAMES)('gives the same numbers for %s however the runs are shared out', (measure) => {
   const combination = only(base);
-  const together = play(combination, measure, 0, 6);
-  expect([...play(combination, measure, 0, 4), ...play(combination, measure, 4, 2)]).toEqual([...together]);
+  const together = measureRuns(combination, measure, 0, 6);
+  expect([...measureRuns(combination, measure, 0, 4), ...measureRuns(combination, measure, 4, 2)]).toEqual([
+    ...together,
+  ]);
   expect(together.every((number) => number >= 0 && number < Infinity)).toBe(true);
 });
 
 it('shows a run as it was measured', () => {
   const combination = only(base);
-  const [measured] = play(combination, 'newLeader', 7, 1);
-  const { scenario, atUs } = oneRun(combination, 'newLeader', 7);
+  const [measured] = measureRuns(combination, 'newLeader', 7, 1);
+  const { scenario, atUs } = getExperimentRunScenario(combination, 'newLeader', 7);
   const spec = scenarioToSpec(scenario);
   const run = openClusterRun(spec);
-  const first = untilLeader(run, 0, spec);
+  const first = advanceUntilNewLeader(run, 0, spec);
   while (run.advance(atUs));
-  untilLeader(run, first?.term ?? 0, spec);
+  advanceUntilNewLeader(run, first?.term ?? 0, spec);
   expect((run.nowUs - atUs) / 1000).toBe(measured);
 });
 
 it.each([0, 1, 2])('elects leaders across a continent as fast as the dissertation says, %i of 5 crashed', (crashed) => {
-  const { experiment, published } = FIGURES['9.9'];
-  const combination = ready(experiment)[crashed] as Combination;
-  const times = play(combination, experiment.measure, 0, 1000).sort();
+  const { experiment, published } = DISSERTATION_FIGURES['9.9'];
+  const combination = ready(experiment)[crashed] as SettingCombination;
+  const times = measureRuns(combination, experiment.measure, 0, 1000).sort();
   for (const { x, y } of published[crashed] ?? []) {
     // The tail of a curve rests on few runs.
     if (y <= 0.6) expect(Math.abs(quantile(times, y) - x) / x).toBeLessThan(0.03);
@@ -62,29 +72,31 @@ it.each([0, 1, 2])('elects leaders across a continent as fast as the dissertatio
 });
 
 it.each(['9.8a', '9.8b'] as const)('elects leaders as fast as the servers of figure %s did', (name) => {
-  const { experiment, published } = FIGURES[name];
+  const { experiment, published } = DISSERTATION_FIGURES[name];
   for (const [place, combination] of ready(experiment).entries()) {
     // With equal timeouts, small delays inside a server decide.
     if (combination.values[0] === 150 && name === '9.8a') continue;
-    const times = play(combination, experiment.measure, 0, 500).sort();
+    const times = measureRuns(combination, experiment.measure, 0, 500).sort();
     const curve = (published[place] ?? []).filter(({ y }) => y <= 0.9);
     const apart = curve.map(({ x, y }) => Math.abs(quantile(times, y) / x - 1));
-    expect(summaryOf(Float64Array.from(apart)).mean).toBeLessThan(0.15);
+    expect(computeMeasurementStatistics(Float64Array.from(apart)).mean).toBeLessThan(0.15);
   }
 });
 
 it('waits longer for all to hear from a leader than for the leader itself', () => {
   const combination = only({ ...base, scenario: { ...defaultScenario, network: { latencyMs: 20 } } });
-  const [leads, heard] = (['newLeader', 'newLeaderHeard'] as const).map((measure) => play(combination, measure, 0, 5));
+  const [leads, heard] = (['newLeader', 'newLeaderHeard'] as const).map((measure) =>
+    measureRuns(combination, measure, 0, 5),
+  );
   expect(heard).toEqual(leads?.map((ms) => ms + 20));
 });
 
-function adviceFor(scenario: Scenario): Advice {
-  const experiment = { ...timeoutExperiment(scenario), runs: 10 };
+function adviceFor(scenario: Scenario): ElectionTimeoutAdvice {
+  const experiment = { ...createElectionTimeoutExperiment(scenario), runs: 10 };
   const summaries = ready(experiment).map((combination) =>
-    summaryOf(play(combination, experiment.measure, 0, experiment.runs)),
+    computeMeasurementStatistics(measureRuns(combination, experiment.measure, 0, experiment.runs)),
   );
-  const advice = adviceIn(experiment, summaries);
+  const advice = recommendElectionTimeout(experiment, summaries);
   if (advice === null) throw new Error('expected a recommendation');
   return advice;
 }
@@ -100,25 +112,25 @@ it('recommends a timeout a step away from the cliff, for data centres that are 4
     { setting: 'timeoutMs', values: [200, 500] },
   ];
   const [atCliff, away] = ready({ ...base, scenario, vary }).map(
-    (combination) => summaryOf(play(combination, 'withoutLeader', 0, 40)).mean,
+    (combination) => computeMeasurementStatistics(measureRuns(combination, 'withoutLeader', 0, 40)).mean,
   );
   expect(atCliff).toBeGreaterThan(100_000);
   expect(away).toBeLessThan(40);
 });
 
 it('recommends a timeout with which a cluster keeps its leader', () => {
-  const scenario = NETWORKS.threeRegions;
+  const scenario = NETWORK_PRESETS.threeRegions;
   const advice = adviceFor(scenario).recommended;
   const { crashes, needless, outages } = watchCluster(advised(scenario, advice), 5, 1800, 120);
   expect(needless).toBe(0);
   expect(outages).toHaveLength(crashes);
   const expectedMs = (advice.seconds / 12) * 1000;
-  expect(summaryOf(Float64Array.from(outages)).mean).toBeLessThan(1.5 * expectedMs);
+  expect(computeMeasurementStatistics(Float64Array.from(outages)).mean).toBeLessThan(1.5 * expectedMs);
 });
 
 it('varies the latency between two regions', () => {
   const vary = [{ setting: 'S1-S2', values: [5, [80, 90]] }] as const;
-  const [near, far] = ready({ ...base, scenario: NETWORKS.threeRegions, vary }).map(
+  const [near, far] = ready({ ...base, scenario: NETWORK_PRESETS.threeRegions, vary }).map(
     ({ cluster }) => cluster.spec.links,
   );
   expect([near?.[1], near?.[4]]).toMatchObject([{ highUs: 5000 }, { highUs: 5000 }]);
@@ -136,15 +148,19 @@ it.each([
 });
 
 it.each(['9.6', '9.6b'] as const)('splits votes as often as figure %s says, for each latency and jitter', (name) => {
-  const { experiment, published } = FIGURES[name];
+  const { experiment, published } = DISSERTATION_FIGURES[name];
   const expected = published.flat().map(({ y }) => y);
-  const shares = ready(experiment).map((combination) => summaryOf(play(combination, experiment.measure, 0, 1000)).mean);
+  const shares = ready(experiment).map(
+    (combination) => computeMeasurementStatistics(measureRuns(combination, experiment.measure, 0, 1000)).mean,
+  );
   expect(Math.max(...shares.map((share, place) => Math.abs(share - (expected[place] ?? 0))))).toBeLessThan(0.05);
 });
 
 it('answers as many commands as the dissertation measured, and fewer with each further server', () => {
-  const { experiment, published } = FIGURES['10.3a'];
-  const perSecond = ready(experiment).map((combination) => summaryOf(play(combination, 'throughput', 0, 1)).mean);
+  const { experiment, published } = DISSERTATION_FIGURES['10.3a'];
+  const perSecond = ready(experiment).map(
+    (combination) => computeMeasurementStatistics(measureRuns(combination, 'throughput', 0, 1)).mean,
+  );
   const ratios = published.flat().map(({ y }, place) => (perSecond[place] ?? 0) / y);
   expect(Math.min(...ratios)).toBeGreaterThan(0.85);
   expect(Math.max(...ratios)).toBeLessThan(1.3);
@@ -155,7 +171,7 @@ it('answers as many commands as the dissertation measured, and fewer with each f
 it('finds that a slow network needs longer timeouts', () => {
   const vary = [{ setting: 'slowdown', values: [1, 5] }];
   const [planned, slower] = ready({ ...base, measure: 'splitVotes', vary }).map(
-    (combination) => summaryOf(play(combination, 'splitVotes', 0, 200)).mean,
+    (combination) => computeMeasurementStatistics(measureRuns(combination, 'splitVotes', 0, 200)).mean,
   );
   expect(slower).toBeGreaterThan(2 * (planned ?? 1));
 });
@@ -173,7 +189,7 @@ it.each([
   ['５０，１００', [50, 100]],
   ['on, OFF, readIndex', [true, false, 'readIndex']],
 ])('reads the values "%s"', (written, values) => {
-  expect(readValues(written)).toEqual(values);
+  expect(parseSettingValues(written)).toEqual(values);
 });
 
 it.each([
@@ -183,23 +199,25 @@ it.each([
   [{ vary: [{ setting: 'servers', values: [] }] }, { kind: 'noValues', name: 'servers' }],
   [{ runs: 10_000_000 }, { kind: 'tooMany', runs: 10_000_000, most: 5_000_000 }],
 ])('says why it cannot play %j', (change, error) => {
-  expect(combinationsOf({ ...base, ...change })).toEqual({ ok: false, error });
+  expect(listSettingCombinations({ ...base, ...change })).toEqual({ ok: false, error });
 });
 
 it('names the field of a scenario that a value does not fit', () => {
-  const combinations = combinationsOf({ ...base, vary: [{ setting: 'lossPercent', values: [200] }] });
+  const combinations = listSettingCombinations({ ...base, vary: [{ setting: 'lossPercent', values: [200] }] });
   expect(JSON.stringify(combinations)).toContain('network.lossPercent: expected a percentage');
 });
 
 it('writes a row for each run that was played', () => {
   const experiment: Experiment = { ...base, vary: [{ setting: 'timeoutMs', values: [50, 100] }], runs: 2 };
   const numbers = [Float64Array.of(80.5, Infinity), Float64Array.of(120, Number.NaN)];
-  expect(csvOf(experiment, ready(experiment), numbers).split('\r\n')).toEqual([
+  expect(formatResultsAsCsv(experiment, ready(experiment), numbers).split('\r\n')).toEqual([
     'timeoutMs,run,newLeader',
     '50,1,80.5',
     '50,2,',
     '100,1,120',
     '',
   ]);
-  expect(csvOf(experiment, ready(experiment), numbers, ';')).toContain('timeoutMs;run;newLeader\r\n50;1;80,5\r\n');
+  expect(formatResultsAsCsv(experiment, ready(experiment), numbers, ';')).toContain(
+    'timeoutMs;run;newLeader\r\n50;1;80,5\r\n',
+  );
 });

@@ -1,7 +1,10 @@
-import { adviceIn, timeoutExperiment } from '../../../src/tools/experiment/model/advice.ts';
-import { combinationsOf, play } from '../../../src/tools/experiment/model/experiment.ts';
-import { summaryOf } from '../../../src/tools/experiment/model/results.ts';
-import { NETWORK_NAMES, NETWORKS } from '../../../src/tools/experiment/model/settings.ts';
+import { listSettingCombinations, measureRuns } from '../../../src/tools/experiment/model/experiment.ts';
+import { computeMeasurementStatistics } from '../../../src/tools/experiment/model/results.ts';
+import { NETWORK_PRESET_NAMES, NETWORK_PRESETS } from '../../../src/tools/experiment/model/settings.ts';
+import {
+  createElectionTimeoutExperiment,
+  recommendElectionTimeout,
+} from '../../../src/tools/experiment/model/timeout-advice.ts';
 import { advised, watchCluster } from './watch.ts';
 
 /**
@@ -12,15 +15,15 @@ const DAY = 24 * 3600;
 const [wanted, days = '1..30'] = process.argv.slice(2);
 const [firstDay = 1, lastDay = firstDay] = days.split('..').map(Number);
 
-for (const name of NETWORK_NAMES.filter((other) => wanted === undefined || other === wanted)) {
-  const scenario = NETWORKS[name];
-  const experiment = timeoutExperiment(scenario);
-  const combinations = combinationsOf(experiment);
+for (const name of NETWORK_PRESET_NAMES.filter((other) => wanted === undefined || other === wanted)) {
+  const scenario = NETWORK_PRESETS[name];
+  const experiment = createElectionTimeoutExperiment(scenario);
+  const combinations = listSettingCombinations(experiment);
   if (!combinations.ok) throw new Error(JSON.stringify(combinations.error));
   const summaries = combinations.value.map((combination) =>
-    summaryOf(play(combination, experiment.measure, 0, experiment.runs)),
+    computeMeasurementStatistics(measureRuns(combination, experiment.measure, 0, experiment.runs)),
   );
-  const advice = adviceIn(experiment, summaries)?.recommended;
+  const advice = recommendElectionTimeout(experiment, summaries)?.recommended;
   if (advice === undefined) throw new Error(`no timeout suits ${name}`);
   const outages: number[] = [];
   let needless = 0;
@@ -29,7 +32,7 @@ for (const name of NETWORK_NAMES.filter((other) => wanted === undefined || other
     outages.push(...watched.outages);
     needless += watched.needless;
   }
-  const { mean, p99, most } = summaryOf(Float64Array.from(outages));
+  const { mean, p99, most } = computeMeasurementStatistics(Float64Array.from(outages));
   const promised = (advice.seconds / 12) * 1000;
   const length = lastDay - firstDay + 1;
   console.log(

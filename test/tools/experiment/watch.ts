@@ -5,7 +5,7 @@ import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { runActionStep } from '../../../src/engine/simulation/actions.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import type { Timeout } from '../../../src/tools/experiment/model/advice.ts';
+import type { ElectionTimeoutCost } from '../../../src/tools/experiment/model/timeout-advice.ts';
 
 /** What happened to a cluster while somebody watched it. */
 export interface Watched {
@@ -19,7 +19,7 @@ export interface Watched {
 const SECOND_US = 1_000_000;
 
 /** The cluster with the timeouts that were recommended for it. */
-export function advised(scenario: Scenario, { timeoutMs, longestMs, heartbeatMs }: Timeout): ClusterSpec {
+export function advised(scenario: Scenario, { timeoutMs, longestMs, heartbeatMs }: ElectionTimeoutCost): ClusterSpec {
   const raft = { ...scenario.raft, electionTimeoutMs: [timeoutMs, longestMs] as const, heartbeatMs };
   return scenarioToSpec({ ...scenario, raft });
 }

@@ -1,7 +1,7 @@
-import type { Bounds } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
+import type { ExhaustiveSearchBounds } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
 
 /** One election and nothing else. */
-export const BOUNDS: Bounds = {
+export const BOUNDS: ExhaustiveSearchBounds = {
   elections: 1,
   commands: 0,
   restarts: 0,

@@ -1,22 +1,26 @@
 import { expect, test } from 'vitest';
-import { Chances, decisionIn, shareOf } from '../../../src/tools/search/model/chances.ts';
 import { ExhaustiveSearch } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
-import type { Wanted } from '../../../src/tools/search/model/moves.ts';
+import type { SearchGoalPredicate } from '../../../src/tools/search/model/moves.ts';
+import {
+  findDecisiveStep,
+  getRolloutHitRate,
+  OutcomeProbabilitySampler,
+} from '../../../src/tools/search/model/outcome-probability.ts';
 import { specOf } from '../../engine/safety/spec.ts';
 import { BOUNDS } from './bounds.ts';
 
 test('the nearer a run is to its harm, the more of its random futures end with it', () => {
-  const wanted: Wanted = (_, broken) => broken.some(({ invariant }) => invariant === 'electionSafety');
+  const wanted: SearchGoalPredicate = (_, broken) => broken.some(({ invariant }) => invariant === 'electionSafety');
   const search = new ExhaustiveSearch({ spec: specOf({ servers: 3, broken: ['voteTwice'] }), step: 0 }, wanted, BOUNDS);
   search.advance(Infinity);
   const { foundRun } = search.progress;
   if (foundRun === null) throw new Error('there is no such run');
-  const futures = new Chances({ spec: foundRun.spec, step: foundRun.step }, wanted, 1);
+  const futures = new OutcomeProbabilitySampler({ spec: foundRun.spec, step: foundRun.step }, wanted, 1);
   futures.advance(25_000);
   const { chances = [] } = futures.progress;
-  const shares = chances.map(shareOf);
+  const shares = chances.map(getRolloutHitRate);
   expect(chances.map(({ step }) => step)).toEqual([0, 1, 2, 3, 4, 5]);
   // S2 has been asked for its second vote.
   expect(shares[5]).toBeGreaterThan(2 * (shares[0] ?? 1));
-  expect(decisionIn(chances)?.after.step).toBeGreaterThan(3);
+  expect(findDecisiveStep(chances)?.after.step).toBeGreaterThan(3);
 });

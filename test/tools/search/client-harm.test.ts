@@ -4,8 +4,8 @@ import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { SCRIPTED_CLIENT_ADDRESS } from '../../../src/tools/search/model/leader-succession.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
-import { CLIENT } from '../../../src/tools/search/model/reigns.ts';
 import { searchForHarm } from './harm.ts';
 
 /** The first run with harm that is short enough. `npm run more -- broken-rules` lets each search come to its end. */
@@ -30,7 +30,7 @@ test('figure 8: a client reads a committed value, the entry is overwritten, and 
   expect(timeline.violations).toContainEqual(expect.objectContaining({ invariant: 'committedStays', step }));
   const run = openClusterRun(saved);
   while (run.step < harm.step && run.advance());
-  const { state } = run.host(CLIENT);
+  const { state } = run.host(SCRIPTED_CLIENT_ADDRESS);
   const answers = state.kind === 'client' ? state.finished.toArray().filter(({ outcome }) => outcome === 'ok') : [];
   expect(answers.slice(-2)).toMatchObject([
     { operation: { kind: 'get', key: harm.key }, result: { value: expect.any(Number) as number } },

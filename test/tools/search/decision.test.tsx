@@ -2,11 +2,11 @@ import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, onTestFinished } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { stopDeciding } from '../../../src/tools/search/view/parts.tsx';
+import { stopDecisiveStepAnalysis } from '../../../src/tools/search/view/search-slots.tsx';
 import { app, openSceneAt, timeline } from '../../page/page.tsx';
 
 it('tells since when a broken rule could hardly be avoided, and leads there', async () => {
-  onTestFinished(stopDeciding);
+  onTestFinished(stopDecisiveStepAnalysis);
   await openSceneAt('figure-3-8', 'off', 240);
   render(<LivePicture />);
   const { step } = app().cursor;

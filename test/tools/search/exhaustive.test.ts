@@ -3,14 +3,17 @@ import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rul
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import { type Bounds, ExhaustiveSearch } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
-import type { Wanted } from '../../../src/tools/search/model/moves.ts';
+import {
+  ExhaustiveSearch,
+  type ExhaustiveSearchBounds,
+} from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
+import type { SearchGoalPredicate } from '../../../src/tools/search/model/moves.ts';
 import { specOf } from '../../engine/safety/spec.ts';
 import { isWhole } from '../../whole.ts';
 import { BOUNDS } from './bounds.ts';
 import { countStates } from './naive-states.ts';
 
-function breaks(name: InvariantName): Wanted {
+function breaks(name: InvariantName): SearchGoalPredicate {
   return (_, broken) => broken.some(({ invariant }) => invariant === name);
 }
 
@@ -36,7 +39,7 @@ const SHORTEST: readonly (readonly [
   InvariantName,
   events: number,
   servers: number,
-  Partial<Bounds>,
+  Partial<ExhaustiveSearchBounds>,
 ])[] = [
   ['voteTwice', 'electionSafety', 6, 3, {}],
   ['forgetVoteOnRestart', 'electionSafety', 8, 3, { restarts: 1 }],

@@ -9,29 +9,32 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { searchInSlices } from '../../../src/tools/search/state/search-in-slices.ts';
-import { taskFor } from '../../../src/tools/search/state/searching.ts';
+import { runSearchInSlices } from '../../../src/tools/search/state/search-in-slices.ts';
+import { createSearchTask } from '../../../src/tools/search/state/search-store.ts';
 import type { FoundScenario, SearchTask } from '../../../src/tools/search/state/task.ts';
-import { openFound, specialSettings } from '../../../src/tools/search/view/found-run.tsx';
+import { describeNonDefaultSettings, openFoundRun } from '../../../src/tools/search/view/found-run.tsx';
 
 const cluster: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };
 const newApp = (scenario: Scenario) => createApp(scenario, () => en.shell);
 
 /** Shows a run from this moment on in which a term comes. */
 function showRunTo(app: App, term: number): Promise<FoundScenario> {
-  return show(app, taskFor(app.getState(), { kind: 'always', source: `always all(currentTerm < ${term})` }, null));
+  return show(
+    app,
+    createSearchTask(app.getState(), { kind: 'always', source: `always all(currentTerm < ${term})` }, null),
+  );
 }
 
 /** A worker sends what it has found as a copy. */
 async function show(app: App, task: SearchTask): Promise<FoundScenario> {
   const found = await new Promise<FoundScenario>((resolve) => {
-    const work = searchInSlices({ ...task, way: 'random' }, 5, (report) => {
+    const work = runSearchInSlices({ ...task, way: 'random' }, 5, (report) => {
       if (report.found === null || !report.isComplete) return;
       work.stop();
       resolve(structuredClone(report.found));
     });
   });
-  openFound(app, task, found, '');
+  openFoundRun(app, task, found, '');
   return found;
 }
 
@@ -48,7 +51,7 @@ it('opens a run that was found from a run that was found, just as the search has
 
 it('tells the run to whoever opens its file, and what the next event breaks', async () => {
   const app = newApp(cluster);
-  await show(app, taskFor(app.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
+  await show(app, createSearchTask(app.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
   const { step } = app.getState().cursor;
   const other = newApp(cluster);
   const file = parseScenario(buildScenarioFile(app).text);
@@ -82,7 +85,7 @@ it('keeps the stops before the search, and leaves the run that was searched with
 
 it('leaves out stops at later events where somebody goes on in another way', async () => {
   const app = newApp(cluster);
-  await show(app, taskFor(app.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
+  await show(app, createSearchTask(app.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
   const told = app.getState().scenario.beats;
   expect(told).toHaveLength(2);
   app.getState().seekStep(1);
@@ -95,14 +98,14 @@ it('leaves out stops at later events where somebody goes on in another way', asy
 it('names the settings without which a run would do no harm, and no others', () => {
   const { switches } = en.dialogs.settings;
   const cluster = emptyClusterScenario(4);
-  expect(specialSettings(cluster, en)).toEqual([]);
+  expect(describeNonDefaultSettings(cluster, en)).toEqual([]);
   const special = {
     ...cluster,
     configuration: ['S1', 'S3'],
     network: { latencyMs: 51 },
     raft: { ...cluster.raft, electionTimeoutMs: [150, 160], preVote: true, reads: 'lease', clockDriftPercent: 100 },
   } as const;
-  expect(specialSettings(special, en)).toEqual([
+  expect(describeNonDefaultSettings(special, en)).toEqual([
     'Only S1, S3 can vote at the start',
     'Election timeout: 150 to 160 ms',
     'Latency, one way: 51 ms',

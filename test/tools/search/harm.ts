@@ -4,15 +4,15 @@ import type { ClusterRun } from '../../../src/engine/cluster/types.ts';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { METHODS } from '../../../src/tools/search/model/methods.ts';
+import { SEARCH_METHODS } from '../../../src/tools/search/model/methods.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
-import type { Search } from '../../../src/tools/search/model/search.ts';
+import type { IncrementalSearch } from '../../../src/tools/search/model/search.ts';
 
 /** The random search of the page for what goes wrong in this cluster, or in a new one without this rule. */
-export function searchForHarm(where: BrokenRuleName | Scenario, seed: number): Search {
+export function searchForHarm(where: BrokenRuleName | Scenario, seed: number): IncrementalSearch {
   const [breaking, scenario] = typeof where === 'string' ? [where, emptyClusterScenario(3)] : [null, where];
   const wanted = (_: ClusterRun, { length }: readonly unknown[]): boolean => length > 0;
-  return METHODS.random({ spec: scenarioToSpec(scenario), step: 0, breaking, seed, wanted, goesOn: true });
+  return SEARCH_METHODS.random({ spec: scenarioToSpec(scenario), step: 0, breaking, seed, wanted, goesOn: true });
 }
 
 /** How many election timeouts a cluster is watched after a command. */

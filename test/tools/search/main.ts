@@ -1,9 +1,12 @@
-import { type Bounds, ExhaustiveSearch } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
+import {
+  ExhaustiveSearch,
+  type ExhaustiveSearchBounds,
+} from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
 import { specOf } from '../../engine/safety/spec.ts';
 
 // npm run more -- all-runs: tries every run of small clusters that follow Raft. None may break a safety rule (docs/figures.md).
 
-const NONE: Bounds = {
+const NONE: ExhaustiveSearchBounds = {
   elections: 2,
   commands: 2,
   restarts: 0,
@@ -13,7 +16,7 @@ const NONE: Bounds = {
   lateMessages: false,
 };
 
-const MODELS: readonly (Partial<Bounds> & { readonly servers: number })[] = [
+const MODELS: readonly (Partial<ExhaustiveSearchBounds> & { readonly servers: number })[] = [
   { servers: 3 },
   { servers: 3, restarts: 1, heartbeats: 1 },
   { servers: 3, elections: 3 },

@@ -11,19 +11,19 @@ import { runActionNow } from '../../../src/engine/simulation/actions.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import {
+  EMPTY_LEADER_AND_COMMIT_HISTORY,
   encodeHistory,
-  extended,
-  type History,
-  NO_HISTORY,
+  extendHistory,
+  type LeaderAndCommitHistory,
 } from '../../../src/tools/search/model/exhaustive/history.ts';
 import {
-  encodeOnItsWay,
-  encodeStanding,
-  matters,
-  traitOfMessage,
-  traitOfStanding,
-} from '../../../src/tools/search/model/exhaustive/parts.ts';
-import { actionOf, type Move } from '../../../src/tools/search/model/moves.ts';
+  canMessageAffectReceiver,
+  encodeMessageForHashing,
+  encodeServerForHashing,
+  packMessageTrait,
+  packServerTermAndRole,
+} from '../../../src/tools/search/model/exhaustive/state-parts.ts';
+import { resolveMoveToAction, type SearchMove } from '../../../src/tools/search/model/moves.ts';
 
 /**
  * Counts the states that a small cluster can reach as simply as that can be done: each event is a step of the page's own
@@ -33,7 +33,9 @@ export function countStates(spec: ClusterSpec, elections: number, commands: numb
   const engine = createEngine(spec);
   const orders = permutations(Array.from({ length: spec.servers }, (_, place) => place + 1));
   const seen = new Set<string>();
-  let level: State[] = [{ world: engine.open(null, false).world(), history: NO_HISTORY, commands: 0 }];
+  let level: State[] = [
+    { world: engine.open(null, false).world(), history: EMPTY_LEADER_AND_COMMIT_HISTORY, commands: 0 },
+  ];
   seen.add(keyOf(level[0] as State, orders));
   while (level.length > 0) {
     const next: State[] = [];
@@ -41,11 +43,11 @@ export function countStates(spec: ClusterSpec, elections: number, commands: numb
       for (const moves of possible(state, elections, commands)) {
         const run = engine.open(state.world, false);
         const before = serversOf(run.hosts);
-        for (const move of moves) runActionNow(run, actionOf(run, move) as ClusterAction);
-        let history: History | null = state.history;
+        for (const move of moves) runActionNow(run, resolveMoveToAction(run, move) as ClusterAction);
+        let history: LeaderAndCommitHistory | null = state.history;
         for (const [place, after] of serversOf(run.hosts).entries()) {
           const was = before[place] as Server;
-          if (after !== was) history = extended(history, was, after);
+          if (after !== was) history = extendHistory(history, was, after);
           if (history === null) throw new Error('a rule of Raft is broken');
         }
         const asked = moves.length === 2 && moves[0]?.do === 'act' ? 1 : 0;
@@ -63,7 +65,7 @@ export function countStates(spec: ClusterSpec, elections: number, commands: numb
 
 interface State {
   readonly world: World;
-  readonly history: History;
+  readonly history: LeaderAndCommitHistory;
   readonly commands: number;
 }
 
@@ -71,7 +73,7 @@ function serversOf(hosts: ClusterRun['hosts'] | World['hosts']): Server[] {
   return hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
 }
 
-type Delivery = Extract<Move, { readonly do: 'deliver' | 'duplicate' }>;
+type Delivery = Extract<SearchMove, { readonly do: 'deliver' | 'duplicate' }>;
 
 /** The messages that can still matter, each once. They never leave the network, so each can arrive late, twice or never. */
 function messagesIn({ world }: State): Delivery[] {
@@ -81,14 +83,15 @@ function messagesIn({ world }: State): Delivery[] {
     if (item.kind !== 'envelope' || item.from > CLIENT_ADDRESS_BASE || item.to > CLIENT_ADDRESS_BASE) continue;
     const message = { from: item.from, to: item.to, message: item.message as never };
     const server = servers[item.to - 1] as Server;
-    if (!matters(traitOfMessage(message), traitOfStanding({ server, up: true }), false)) continue;
-    found.set(canonicalJson(encodeOnItsWay(message)), { do: 'deliver', ...message });
+    if (!canMessageAffectReceiver(packMessageTrait(message), packServerTermAndRole({ server, up: true }), false))
+      continue;
+    found.set(canonicalJson(encodeMessageForHashing(message)), { do: 'deliver', ...message });
   }
   return [...found.values()];
 }
 
-function possible(state: State, elections: number, commands: number): Move[][] {
-  const events: Move[][] = messagesIn(state).map((delivery) => [{ ...delivery, do: 'duplicate' }, delivery]);
+function possible(state: State, elections: number, commands: number): SearchMove[][] {
+  const events: SearchMove[][] = messagesIn(state).map((delivery) => [{ ...delivery, do: 'duplicate' }, delivery]);
   for (const { id, role, currentTerm } of serversOf(state.world.hosts)) {
     if (role !== 'leader' && currentTerm < elections) events.push([{ do: 'timer', host: id, timer: ELECTION_TIMER }]);
     if (role !== 'leader' || state.commands >= commands) continue;
@@ -106,8 +109,8 @@ function possible(state: State, elections: number, commands: number): Move[][] {
 /** The least of the texts that a state has under all names of its servers. */
 function keyOf(state: State, orders: readonly (readonly number[])[]): string {
   const data = {
-    servers: serversOf(state.world.hosts).map((server) => encodeStanding({ server, up: true }, false)),
-    messages: messagesIn(state).map((message) => encodeOnItsWay(message as never)),
+    servers: serversOf(state.world.hosts).map((server) => encodeServerForHashing({ server, up: true }, false)),
+    messages: messagesIn(state).map((message) => encodeMessageForHashing(message as never)),
     history: encodeHistory(state.history),
     commands: state.commands,
   };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { onlyNeeded, type WhatStays } from '../../../src/tools/search/model/needed.ts';
+import { type MinimizationTarget, minimizeRunPreserving } from '../../../src/tools/search/model/minimize-run.ts';
 import { atMs, specOf, tell } from '../../engine/safety/spec.ts';
 
 function runAt(spec: ClusterSpec, step: number): ClusterRun {
@@ -10,8 +10,8 @@ function runAt(spec: ClusterSpec, step: number): ClusterRun {
   return run;
 }
 
-function shortened(spec: ClusterSpec, step: number, kept: WhatStays): ClusterRun {
-  const search = onlyNeeded({ spec, step }, kept);
+function shortened(spec: ClusterSpec, step: number, kept: MinimizationTarget): ClusterRun {
+  const search = minimizeRunPreserving({ spec, step }, kept);
   while (!search.progress.isComplete) search.advance(10_000);
   const { foundRun } = search.progress;
   if (foundRun === null) throw new Error('the run cannot be played again');

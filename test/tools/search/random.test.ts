@@ -8,13 +8,13 @@ import { createGoalChecker } from '../../../src/run/query/goal.ts';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
-import { randomSearch, searchWithout } from '../../../src/tools/search/model/random.ts';
-import { startsWith } from '../../../src/tools/search/model/starts.ts';
+import { createBrokenRuleSearch, createRandomSearch } from '../../../src/tools/search/model/random.ts';
+import { listStartPointsForBrokenRule } from '../../../src/tools/search/model/starts.ts';
 import { specOf } from '../../engine/safety/spec.ts';
 import { many } from '../../whole.ts';
 
 function find(name: BrokenRuleName, seed: number): FoundRun {
-  const search = searchWithout(name, specOf({ servers: 3 }), seed);
+  const search = createBrokenRuleSearch(name, specOf({ servers: 3 }), seed);
   // The first one that was made short is enough.
   while (search.shortest === null) search.advance(1000);
   return search.shortest.foundRun;
@@ -49,7 +49,7 @@ test('a fault that begins each run and does not matter is left out of the one th
 });
 
 test('finds soon a run in which an old leader answers by its lease', () => {
-  const search = searchWithout('keepLeaseOnTransfer', scenarioToSpec(emptyClusterScenario(3)), 6);
+  const search = createBrokenRuleSearch('keepLeaseOnTransfer', scenarioToSpec(emptyClusterScenario(3)), 6);
   while (search.progress.foundRun === null && search.progress.events < 100_000) search.advance(1000);
   expect(search.progress.foundRun).not.toBeNull();
 });
@@ -59,7 +59,7 @@ test.each([
   [5, 10],
 ])('two of %i servers lead after %i events, and not after more', (servers, needed) => {
   const { isReached } = createGoalChecker({ kind: 'always', source: 'always count(role == "leader") <= 1' });
-  const search = randomSearch({ spec: scenarioToSpec({ raftlight: 1, servers }), step: 0 }, isReached, 1);
+  const search = createRandomSearch({ spec: scenarioToSpec({ raftlight: 1, servers }), step: 0 }, isReached, 1);
   while (!search.progress.isComplete) search.advance(10_000);
   // Each of the two elections takes a timeout, and a request and an answer for each vote but the own one.
   expect(search.progress.foundRun?.moves).toHaveLength(needed);
@@ -71,8 +71,8 @@ test('the same seed finds the same run', () => {
 
 // `npm run more -- broken-rules kept` plays ten million events.
 test('with all rules kept, no random run breaks a safety rule', () => {
-  for (const { spec } of startsWith('voteTwice', specOf({ servers: 3 }))) {
-    const search = randomSearch({ spec: { ...spec, broken: [] }, step: 0 }, (_, { length }) => length > 0, 1);
+  for (const { spec } of listStartPointsForBrokenRule('voteTwice', specOf({ servers: 3 }))) {
+    const search = createRandomSearch({ spec: { ...spec, broken: [] }, step: 0 }, (_, { length }) => length > 0, 1);
     search.advance(many(1000, 40_000));
     expect(search.progress.foundRun).toBeNull();
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { onlyNeeded, onlyNeededFor } from '../../../src/tools/search/model/needed.ts';
+import { minimizeRunForGoal, minimizeRunPreserving } from '../../../src/tools/search/model/minimize-run.ts';
 import { atMs, specOf, tell } from '../../engine/safety/spec.ts';
 
 /** S1 .. S3 work for a second, a server is out of reach for a while, another one crashes, and a client asks twice. */
@@ -24,7 +24,7 @@ function rafts(from: typeof spec, until: number) {
 }
 
 test('the shortest way to a moment ends in the same logs, terms, votes, roles and commits', () => {
-  const search = onlyNeeded({ spec, step }, 'state');
+  const search = minimizeRunPreserving({ spec, step }, 'state');
   search.advance(Infinity);
   const { foundRun } = search.progress;
   if (foundRun === null) throw new Error('the run cannot be played by its events');
@@ -41,7 +41,7 @@ test('the shortest way to a moment ends in the same logs, terms, votes, roles an
 });
 
 test('only what matters for a condition is left', () => {
-  const search = onlyNeededFor({ spec, step }, ({ hosts }) =>
+  const search = minimizeRunForGoal({ spec, step }, ({ hosts }) =>
     hosts.some(({ state }) => state.kind === 'server' && state.raft.commitIndex > 0),
   );
   search.advance(Infinity);

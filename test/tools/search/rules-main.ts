@@ -7,8 +7,8 @@ import {
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
-import { randomSearch } from '../../../src/tools/search/model/random.ts';
-import { startsWith } from '../../../src/tools/search/model/starts.ts';
+import { createRandomSearch } from '../../../src/tools/search/model/random.ts';
+import { listStartPointsForBrokenRule } from '../../../src/tools/search/model/starts.ts';
 import { doubtsAbout, searchForHarm } from './harm.ts';
 
 // npm run more -- broken-rules
@@ -56,10 +56,10 @@ function report(name: BrokenRuleName, foundRun: FoundRun, times: string): void {
 }
 
 function keep(events: number): void {
-  const starts = startsWith('voteTwice', ordinary).map(({ spec }) => ({ ...spec, broken: [] }));
+  const starts = listStartPointsForBrokenRule('voteTwice', ordinary).map(({ spec }) => ({ ...spec, broken: [] }));
   for (const [nth, spec] of starts.entries()) {
     const seconds = clock();
-    const search = randomSearch({ spec, step: 0 }, (_, { length }) => length > 0, nth);
+    const search = createRandomSearch({ spec, step: 0 }, (_, { length }) => length > 0, nth);
     const share = events / starts.length;
     while (search.progress.foundRun === null && search.progress.events < share) search.advance(10_000);
     const { foundRun, events: played, states } = search.progress;

@@ -4,15 +4,22 @@ import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
-import { triedAllText } from '../../../src/tools/search/say.ts';
-import { type FoundSteps, foundStops, stepText, toldSteps } from '../../../src/tools/search/story.ts';
+import {
+  buildNarrationStops,
+  describeNarratedStep,
+  type NarratedFoundRun,
+  narrateSteps,
+} from '../../../src/tools/search/narration.ts';
+import { describeExhaustiveCoverage } from '../../../src/tools/search/say.ts';
 
 it('says which runs were tried, and names only what could happen in them', () => {
   const all = { servers: 3, elections: 2, commands: 1, restarts: 0, changes: 0, lateMessages: false, states: 5105 };
-  const text = triedAllText(all, en);
+  const text = describeExhaustiveCoverage(all, en);
   expect(text).toContain('all runs of 3 servers with up to 2 elections and 1 command. They lead to 5,105 different');
   expect(text).toContain('Messages that arrive after their receiver went on to a later term were left out there.');
-  expect(triedAllText({ ...all, restarts: 1, lateMessages: true }, zhHans)).toContain('2 次选举、1 条命令和 1 次崩溃');
+  expect(describeExhaustiveCoverage({ ...all, restarts: 1, lateMessages: true }, zhHans)).toContain(
+    '2 次选举、1 条命令和 1 次崩溃',
+  );
 });
 
 const name = (address: number): string => `S${address}`;
@@ -22,10 +29,10 @@ function firstSteps(length: number, more: Partial<Scenario>) {
   const timers = { scriptMs: { S1: [150], S2: [400], S3: [500] } };
   const timeline = Timeline.of(scenarioToSpec({ raftlight: 1, servers: 3, timers, ...more }));
   timeline.extendTo({ steps: length });
-  return toldSteps(timeline, length, length);
+  return narrateSteps(timeline, length, length);
 }
 
-function found(length: number): FoundSteps {
+function found(length: number): NarratedFoundRun {
   const steps = firstSteps(length, {
     actions: [{ when: { type: 'RoleChanged', to: 'leader' }, do: 'crash', server: 'S1' }],
   });
@@ -33,7 +40,7 @@ function found(length: number): FoundSteps {
 }
 
 const linesOf = (more: Partial<Scenario>): readonly string[] =>
-  firstSteps(40, more).map((told) => stepText(told, name, en));
+  firstSteps(40, more).map((told) => describeNarratedStep(told, name, en));
 
 it('says who is removed, and that a removed leader stops leading', () => {
   const lines = linesOf({
@@ -59,7 +66,7 @@ it('says which connections make a leader step down', () => {
 
 it('tells every event once, and begins another stop at an election and at a crash', () => {
   const told = found(14);
-  const stops = foundStops(told, { en, 'zh-Hans': zhHans });
+  const stops = buildNarrationStops(told, { en, 'zh-Hans': zhHans });
   const said = stops.map(({ text }) => text.en).join(' ');
   const titles = told.steps.flatMap(({ event }) => (event === null ? [] : [en.describe(event, told.name).title]));
   for (const title of titles.slice(0, -1)) expect(said).toContain(`${title}.`);
@@ -70,7 +77,7 @@ it('tells every event once, and begins another stop at an election and at a cras
 });
 
 it('says what comes even if nothing happened before', () => {
-  const [stop, ...others] = foundStops(found(1), { en });
+  const [stop, ...others] = buildNarrationStops(found(1), { en });
   expect(others).toEqual([]);
   expect(stop?.afterStep).toBe(0);
   expect(stop?.text.en).toMatch(/^The next event breaks the safety rule “Terms and votes”\. S1 has not heard/);
@@ -78,7 +85,7 @@ it('says what comes even if nothing happened before', () => {
 
 it('tells only the end of a long run, so that its link can be sent', () => {
   const told = found(100);
-  const stops = foundStops(told, { en });
+  const stops = buildNarrationStops(told, { en });
   expect(stops).toHaveLength(8);
   expect(stops.at(-1)?.afterStep).toBe(99);
 });

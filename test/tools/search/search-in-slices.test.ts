@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
-import { searchInSlices } from '../../../src/tools/search/state/search-in-slices.ts';
+import { runSearchInSlices } from '../../../src/tools/search/state/search-in-slices.ts';
 
 it('ends when somebody who hears of its progress stops it', () => {
   vi.useFakeTimers();
@@ -13,7 +13,7 @@ it('ends when somebody who hears of its progress stops it', () => {
     seed: 1,
   } as const;
   const tell = vi.fn(() => search.stop());
-  const search = searchInSlices({ ...task, way: 'random' }, 0, tell);
+  const search = runSearchInSlices({ ...task, way: 'random' }, 0, tell);
   vi.advanceTimersToNextTimer();
   expect(tell).toHaveBeenCalledOnce();
   expect(vi.getTimerCount()).toBe(0);

@@ -3,15 +3,15 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { currentBranch } from '../../../src/page/state/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { openSearch, type Wanted } from '../../../src/tools/search/state/searching.ts';
+import { openSearchPage, type SearchPageRequest } from '../../../src/tools/search/state/search-store.ts';
 import { app, firstFound, openRun, raftOf, showPlace, timeline } from '../../page/page.tsx';
 
 /** Where no worker can start, as here, the page searches by itself. */
 beforeEach(() => openRun({}, 300));
 
-async function searchFor(request: Wanted, name: string): Promise<HTMLElement> {
+async function searchFor(request: SearchPageRequest, name: string): Promise<HTMLElement> {
   const place = await showPlace('experiment', 'search');
-  act(() => openSearch(request));
+  act(() => openSearchPage(request));
   expect(screen.getByRole('heading', { name })).toBeVisible();
   return place;
 }

@@ -5,8 +5,8 @@ import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { lastingHarm, THOROUGH } from '../../../src/tools/search/model/lasting-harm.ts';
-import { decisiveText } from '../../../src/tools/search/say.ts';
+import { detectPermanentStall, THOROUGH_STALL_CHECK } from '../../../src/tools/search/model/lasting-harm.ts';
+import { describeDecisiveEvent } from '../../../src/tools/search/say.ts';
 import { many } from '../../whole.ts';
 import { doubtsAbout, searchForHarm } from './harm.ts';
 
@@ -26,7 +26,7 @@ function harmAtEnd(scenario: Scenario) {
   const spec = scenarioToSpec(scenario);
   const run = openClusterRun(spec);
   while (run.step < spec.actions.length && run.advance());
-  return lastingHarm(spec, run.world(), THOROUGH);
+  return detectPermanentStall(spec, run.world(), THOROUGH_STALL_CHECK);
 }
 
 test('a server in a newer term that nobody listens to is left out, and the others do not stand still', () => {
@@ -37,7 +37,12 @@ test('a server in a newer term that nobody listens to is left out, and the other
     actions: events('S1 S1>S4#1 S1>S5#1 S1>S3#1 S5>S1#1 S4>S1#1 S3'),
   });
   expect(harm).toEqual({ kind: 'leftOut', servers: [3] });
-  const said = decisiveText({ kind: 'anyRule' }, { broken: [], harm: harm ?? undefined }, (id) => `S${id}`, en);
+  const said = describeDecisiveEvent(
+    { kind: 'anyRule' },
+    { broken: [], harm: harm ?? undefined },
+    (id) => `S${id}`,
+    en,
+  );
   expect(said).toMatch(/S3 never takes part again: .* the others commit commands/);
 });
 

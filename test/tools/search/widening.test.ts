@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
-import { WideningSearch } from '../../../src/tools/search/model/methods.ts';
+import { IterativeWideningSearch } from '../../../src/tools/search/model/methods.ts';
 import { specOf } from '../../engine/safety/spec.ts';
 
 test('clusters that can change also change in the runs that are tried', () => {
   const raft = { ...DEFAULT_SWITCHES, membership: 'single' } as const;
   const triedIn = (change: Parameters<typeof specOf>[0]) => {
-    const search = new WideningSearch(
+    const search = new IterativeWideningSearch(
       { spec: specOf({ servers: 3, ...change }), step: 0 },
       (_, broken) => broken.length > 0,
     );

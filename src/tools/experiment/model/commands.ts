@@ -2,11 +2,11 @@ import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
 import type { ClientMember, ClusterRun, ClusterSpec, FinishedOperation } from '../../../engine/cluster/types.ts';
 import { runActionStep } from '../../../engine/simulation/actions.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../engine/simulation/types.ts';
-import { crashLeader, openNth, untilLeader } from './elections.ts';
-import type { Load } from './settings.ts';
+import { advanceUntilNewLeader, crashLeaderAtRandomTime, openExperimentRun } from './elections.ts';
+import type { ExperimentWorkload } from './settings.ts';
 
 /** The clients are all asked alike, one after the other. */
-function ask(run: ClusterRun, spec: ClusterSpec, nth: number, atUs: number, knowsLeader: boolean): void {
+function submitCommand(run: ClusterRun, spec: ClusterSpec, nth: number, atUs: number, knowsLeader: boolean): void {
   const address = CLIENT_ADDRESS_BASE + 1 + (nth % spec.clients);
   const operation = { kind: 'set', key: 'x', value: nth } as const;
   const server = knowsLeader ? (findCurrentLeader(run)?.raft.id ?? null) : null;
@@ -14,65 +14,73 @@ function ask(run: ClusterRun, spec: ClusterSpec, nth: number, atUs: number, know
 }
 
 /** The commands of a client that came to an end in the last step. */
-function justFinished({ record: { before, after } }: ClusterRun): readonly FinishedOperation[] {
+function getJustFinishedOperations({ record: { before, after } }: ClusterRun): readonly FinishedOperation[] {
   if (before?.state.kind !== 'client' || after?.state.kind !== 'client') return [];
   const [was, is] = [before.state.finished.length, after.state.finished];
   return Array.from({ length: is.length - was }, (_, nth) => is.get(was + nth) as FinishedOperation);
 }
 
 /** How long commands take, and how many a cluster answers in a second. */
-export interface ServiceTimes {
+export interface LatencyAndThroughput {
   /** Of one of the commands. */
   readonly latencyUs: number;
   readonly perSecond: number;
 }
 
-const NO_SERVICE: ServiceTimes = { latencyUs: Infinity, perSecond: 0 };
+const UNAVAILABLE: LatencyAndThroughput = { latencyUs: Infinity, perSecond: 0 };
 /** So many times all commands that are under way at once are answered before it counts, and while it does. */
-const WARM_UP = 3;
-const COUNTED = 10;
+const WARM_UP_ROUNDS = 3;
+const MEASURED_ROUNDS = 10;
 
 /** Clients that know the leader always wait for so many commands at once: as soon as one is answered, the next is sent. */
-export function service(spec: ClusterSpec, { commandsAtOnce }: Load, nth: number): ServiceTimes {
-  const run = openNth(spec, nth);
-  if (untilLeader(run, 0, spec) === null) return NO_SERVICE;
-  const wanted = (WARM_UP + COUNTED) * commandsAtOnce;
+export function measureLatencyAndThroughput(
+  spec: ClusterSpec,
+  { commandsAtOnce }: ExperimentWorkload,
+  nth: number,
+): LatencyAndThroughput {
+  const run = openExperimentRun(spec, nth);
+  if (advanceUntilNewLeader(run, 0, spec) === null) return UNAVAILABLE;
+  const wanted = (WARM_UP_ROUNDS + MEASURED_ROUNDS) * commandsAtOnce;
   const limitUs = run.nowUs + wanted * spec.clientTimeoutUs;
-  let asked = 0;
+  let submitted = 0;
   let answered = 0;
   let beganUs = run.nowUs;
-  while (asked < commandsAtOnce) ask(run, spec, asked++, run.nowUs, true);
+  while (submitted < commandsAtOnce) submitCommand(run, spec, submitted++, run.nowUs, true);
   // Clients that are refused again and again get no further.
-  while (asked < 10 * wanted && run.advance(limitUs)) {
-    for (const { outcome, startedAtUs, finishedAtUs } of justFinished(run)) {
-      ask(run, spec, asked++, run.nowUs, true);
+  while (submitted < 10 * wanted && run.advance(limitUs)) {
+    for (const { outcome, startedAtUs, finishedAtUs } of getJustFinishedOperations(run)) {
+      submitCommand(run, spec, submitted++, run.nowUs, true);
       if (outcome !== 'ok') continue;
       answered++;
-      if (answered === WARM_UP * commandsAtOnce) beganUs = run.nowUs;
+      if (answered === WARM_UP_ROUNDS * commandsAtOnce) beganUs = run.nowUs;
       if (answered < wanted) continue;
-      const perSecond = ((wanted - WARM_UP * commandsAtOnce) * 1_000_000) / Math.max(1, run.nowUs - beganUs);
+      const perSecond = ((wanted - WARM_UP_ROUNDS * commandsAtOnce) * 1_000_000) / Math.max(1, run.nowUs - beganUs);
       return { latencyUs: finishedAtUs - startedAtUs, perSecond };
     }
   }
-  return NO_SERVICE;
+  return UNAVAILABLE;
 }
 
 /**
  * The leader crashes while commands arrive at a steady pace, until another server leads. Returns how many clients were never
  * told that their command was carried out.
  */
-export function lostCommands(spec: ClusterSpec, { commandsPerSecond }: Load, nth: number): number {
-  const run = openNth(spec, nth);
-  const crash = crashLeader(run, spec);
+export function countCommandsLostInFailover(
+  spec: ClusterSpec,
+  { commandsPerSecond }: ExperimentWorkload,
+  nth: number,
+): number {
+  const run = openExperimentRun(spec, nth);
+  const crash = crashLeaderAtRandomTime(run, spec);
   if (crash === null) return Infinity;
   const gapUs = Math.max(1, Math.round(1_000_000 / commandsPerSecond));
   const limitUs = crash.atUs + 100 * spec.electionTimeout.highUs;
-  let asked = 0;
+  let submitted = 0;
   for (let atUs = crash.atUs; atUs < limitUs; atUs += gapUs) {
     while (run.advance(atUs));
     const leader = findCurrentLeader(run);
     if (leader !== null && leader.raft.currentTerm > crash.term) break;
-    ask(run, spec, asked++, atUs, false);
+    submitCommand(run, spec, submitted++, atUs, false);
   }
   const clients = (): ClientMember[] => run.hosts.flatMap(({ state }) => (state.kind === 'client' ? [state] : []));
   while (clients().some(({ pending, queued }) => pending.first !== undefined || queued.length > 0) && run.advance());

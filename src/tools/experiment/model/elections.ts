@@ -6,46 +6,46 @@ import { runActionStep } from '../../../engine/simulation/actions.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 
 /** After so many of the longest election timeouts without a leader, nobody waits any longer. */
-const PATIENCE = 100;
+const MAX_WAIT_TIMEOUTS = 100;
 
-function patienceUs({ electionTimeout }: ClusterSpec): number {
-  return PATIENCE * electionTimeout.highUs;
+function getMaxWaitUs({ electionTimeout }: ClusterSpec): number {
+  return MAX_WAIT_TIMEOUTS * electionTimeout.highUs;
 }
 
 /** A run of an experiment. All that is random in it follows from the seed of the scenario and the number of the run. */
-export function openNth(spec: ClusterSpec, nth: number): ClusterRun {
-  return createEngine({ ...spec, seed: seedOf(spec, nth) }).open(null, false);
+export function openExperimentRun(spec: ClusterSpec, nth: number): ClusterRun {
+  return createEngine({ ...spec, seed: deriveExperimentRunSeed(spec, nth) }).open(null, false);
 }
 
-export function seedOf({ seed }: ClusterSpec, nth: number): number {
+export function deriveExperimentRunSeed({ seed }: ClusterSpec, nth: number): number {
   return randomBits(seed, RandomPurpose.experiment, 0, 0, nth);
 }
 
-interface Lead {
+interface Leadership {
   readonly server: ServerId;
   readonly term: number;
 }
 
 /** Plays on until a server leads in a later term than this. Null if that takes too long. */
-export function untilLeader(run: ClusterRun, term: number, spec: ClusterSpec): Lead | null {
-  const limitUs = run.nowUs + patienceUs(spec);
+export function advanceUntilNewLeader(run: ClusterRun, term: number, spec: ClusterSpec): Leadership | null {
+  const limitUs = run.nowUs + getMaxWaitUs(spec);
   const leader = findCurrentLeader(run);
-  if (leader !== null && leader.raft.currentTerm > term) return leadOf(leader.raft);
+  if (leader !== null && leader.raft.currentTerm > term) return toLeadership(leader.raft);
   while (run.advance(limitUs)) {
     const state = run.record.after?.state;
     if (state?.kind === 'server' && state.raft.role === 'leader' && state.raft.currentTerm > term) {
-      return leadOf(state.raft);
+      return toLeadership(state.raft);
     }
   }
   return null;
 }
 
-function leadOf({ id, currentTerm }: { readonly id: ServerId; readonly currentTerm: number }): Lead {
+function toLeadership({ id, currentTerm }: { readonly id: ServerId; readonly currentTerm: number }): Leadership {
   return { server: id, term: currentTerm };
 }
 
 /** A crash of the leader, and the term in which it led. */
-export interface Crash extends Lead {
+export interface LeaderCrash extends Leadership {
   readonly atUs: number;
 }
 
@@ -53,12 +53,12 @@ export interface Crash extends Lead {
  * The leader crashes at a random time between two of its heartbeats, after the first of them has reset all election timers.
  * If another server leads by then, that one crashes. Null if the cluster finds no leader at all.
  */
-export function crashLeader(run: ClusterRun, spec: ClusterSpec): Crash | null {
-  if (untilLeader(run, 0, spec) === null) return null;
-  const atUs = run.nowUs + spec.heartbeatUs + partOf(run, spec.heartbeatUs);
+export function crashLeaderAtRandomTime(run: ClusterRun, spec: ClusterSpec): LeaderCrash | null {
+  if (advanceUntilNewLeader(run, 0, spec) === null) return null;
+  const atUs = run.nowUs + spec.heartbeatUs + sampleTimeBelow(run, spec.heartbeatUs);
   while (run.advance(atUs));
   const leader = findCurrentLeader(run);
-  const lead = leader === null ? untilLeader(run, 0, spec) : leadOf(leader.raft);
+  const lead = leader === null ? advanceUntilNewLeader(run, 0, spec) : toLeadership(leader.raft);
   if (lead === null) return null;
   const crashedAtUs = Math.max(atUs, run.nowUs);
   runActionStep(run, { do: 'crash', server: lead.server }, crashedAtUs);
@@ -66,44 +66,44 @@ export function crashLeader(run: ClusterRun, spec: ClusterSpec): Crash | null {
 }
 
 /** A random part of this time, which depends on the run alone. */
-export function partOf({ settings }: ClusterRun, wholeUs: number): number {
-  return bitsToRange(randomBits(settings.seed, RandomPurpose.experiment, 0, 0, 0), 0, wholeUs - 1);
+export function sampleTimeBelow({ settings }: ClusterRun, limitUs: number): number {
+  return bitsToRange(randomBits(settings.seed, RandomPurpose.experiment, 0, 0, 0), 0, limitUs - 1);
 }
 
 /** A cluster that needs a leader, and since when. */
-export interface Vacancy {
+export interface LeaderlessRun {
   readonly run: ClusterRun;
   readonly atUs: number;
   /** A new leader leads in a later term. */
   readonly term: number;
   /** The crash that made an election necessary; null if the cluster has just started. */
-  readonly crash: Crash | null;
+  readonly crash: LeaderCrash | null;
 }
 
 /** The leader crashes. Null if the cluster does not even find its first one. */
-export function afterCrash(spec: ClusterSpec, nth: number): Vacancy | null {
-  const run = openNth(spec, nth);
-  const crash = crashLeader(run, spec);
+export function openRunAfterLeaderCrash(spec: ClusterSpec, nth: number): LeaderlessRun | null {
+  const run = openExperimentRun(spec, nth);
+  const crash = crashLeaderAtRandomTime(run, spec);
   return crash === null ? null : { run, atUs: crash.atUs, term: crash.term, crash };
 }
 
 /** All servers start at the same time. */
-export function afterStart(spec: ClusterSpec, nth: number): Vacancy {
-  const run = openNth(spec, nth);
+export function openRunAtClusterStart(spec: ClusterSpec, nth: number): LeaderlessRun {
+  const run = openExperimentRun(spec, nth);
   return { run, atUs: 0, term: highestTerm(run), crash: null };
 }
 
 /** How long it takes until a server leads. Infinity if that does not happen for very long. */
-export function timeToLeader(vacancy: Vacancy | null, spec: ClusterSpec): number {
-  if (vacancy === null || untilLeader(vacancy.run, vacancy.term, spec) === null) return Infinity;
-  return vacancy.run.nowUs - vacancy.atUs;
+export function measureTimeToLeader(leaderless: LeaderlessRun | null, spec: ClusterSpec): number {
+  if (leaderless === null || advanceUntilNewLeader(leaderless.run, leaderless.term, spec) === null) return Infinity;
+  return leaderless.run.nowUs - leaderless.atUs;
 }
 
 /** How long it takes until a server leads and all others that run have heard from it. */
-export function timeToFollowers(vacancy: Vacancy | null, spec: ClusterSpec): number {
-  if (vacancy === null || untilLeader(vacancy.run, vacancy.term, spec) === null) return Infinity;
-  const { run, atUs } = vacancy;
-  const limitUs = run.nowUs + patienceUs(spec);
+export function measureTimeUntilAllFollow(leaderless: LeaderlessRun | null, spec: ClusterSpec): number {
+  if (leaderless === null || advanceUntilNewLeader(leaderless.run, leaderless.term, spec) === null) return Infinity;
+  const { run, atUs } = leaderless;
+  const limitUs = run.nowUs + getMaxWaitUs(spec);
   while (!allFollow(run)) if (!run.advance(limitUs)) return Infinity;
   return run.nowUs - atUs;
 }
@@ -119,9 +119,9 @@ function allFollow(run: ClusterRun): boolean {
 }
 
 /** Whether the first term ends without a leader. Nothing is played after that. */
-export function isVoteSplit(vacancy: Vacancy | null): boolean {
-  if (vacancy === null) return true;
-  const { run, term } = vacancy;
+export function endsInSplitVote(leaderless: LeaderlessRun | null): boolean {
+  if (leaderless === null) return true;
+  const { run, term } = leaderless;
   while (run.advance()) {
     const state = run.record.after?.state;
     if (state?.kind !== 'server' || state.raft.currentTerm <= term) continue;
@@ -135,7 +135,7 @@ const SECONDS_PER_YEAR = 365 * 24 * 3600;
 /** How often the leader crashes in a year: once a month. */
 const CRASHES_PER_YEAR = 12;
 /** After so many of the longest election timeouts, what a crash has set going is over. */
-const RECOVERY = 10;
+const RECOVERY_TIMEOUTS = 10;
 /** For so many heartbeats each run watches whether the cluster keeps its leader though nothing crashes. */
 const WATCHED_HEARTBEATS = 200;
 
@@ -143,23 +143,23 @@ const WATCHED_HEARTBEATS = 200;
  * For how many seconds of a year nobody leads. One run stands for a crash and what follows from it, and for a stretch of quiet
  * time, in which elections start only if heartbeats are late or lost.
  */
-export function secondsWithoutLeader(spec: ClusterSpec, nth: number): number {
-  const run = openNth(spec, nth);
-  const crash = crashLeader(run, spec);
+export function estimateLeaderlessSecondsPerYear(spec: ClusterSpec, nth: number): number {
+  const run = openExperimentRun(spec, nth);
+  const crash = crashLeaderAtRandomTime(run, spec);
   if (crash === null) return SECONDS_PER_YEAR;
-  const recoveryUs = RECOVERY * spec.electionTimeout.highUs;
-  const afterCrash = leaderlessUs(run, crash.atUs, crash.atUs + recoveryUs) / 1_000_000;
+  const recoveryUs = RECOVERY_TIMEOUTS * spec.electionTimeout.highUs;
+  const secondsPerCrash = measureLeaderlessUs(run, crash.atUs, crash.atUs + recoveryUs) / 1_000_000;
   const restartUs = crash.atUs + recoveryUs;
   runActionStep(run, { do: 'restart', server: crash.server }, restartUs);
   const quietUs = restartUs + recoveryUs;
   while (run.advance(quietUs));
   const watchedUs = WATCHED_HEARTBEATS * spec.heartbeatUs;
-  const quietShare = leaderlessUs(run, quietUs, quietUs + watchedUs) / watchedUs;
-  return Math.min(SECONDS_PER_YEAR, CRASHES_PER_YEAR * afterCrash + SECONDS_PER_YEAR * quietShare);
+  const quietShare = measureLeaderlessUs(run, quietUs, quietUs + watchedUs) / watchedUs;
+  return Math.min(SECONDS_PER_YEAR, CRASHES_PER_YEAR * secondsPerCrash + SECONDS_PER_YEAR * quietShare);
 }
 
 /** Plays on until `endUs`. Returns for how long no server led since `beginUs`, the moment by now. */
-function leaderlessUs(run: ClusterRun, beginUs: number, endUs: number): number {
+function measureLeaderlessUs(run: ClusterRun, beginUs: number, endUs: number): number {
   let missingUs = 0;
   let sinceUs = beginUs;
   let isLed = findCurrentLeader(run) !== null;

@@ -7,85 +7,85 @@ import { parseScenario } from '../../../run/scenario/parse.ts';
 import { formatScenarioProblem } from '../../../run/scenario/problem.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { crashLeader, openNth, seedOf } from './elections.ts';
-import { MEASURES, type MeasureName, type Prepared } from './measures.ts';
+import { crashLeaderAtRandomTime, deriveExperimentRunSeed, openExperimentRun } from './elections.ts';
+import { EXPERIMENT_MEASURES, type ExperimentMeasureName, type PreparedExperimentCluster } from './measures.ts';
 import {
-  changesOthers,
-  type ExperimentProblem,
+  applyExperimentSetting,
+  DEFAULT_EXPERIMENT_WORKLOAD,
+  type ExperimentError,
+  type ExperimentSetup,
+  isDerivedSetting,
   type SettingValue,
-  type Setup,
-  STANDARD_LOAD,
-  type Varied,
-  withSetting,
+  type VariedSetting,
 } from './settings.ts';
 
 /** A question to thousands of runs of a cluster. Plain data, so that it can go to a worker, into a file and into a link. */
 export interface Experiment {
   /** The cluster with its settings. Its actions and stops are left out. */
   readonly scenario: Scenario;
-  readonly measure: MeasureName;
+  readonly measure: ExperimentMeasureName;
   /** Every combination of these values is played. */
-  readonly vary: readonly Varied[];
+  readonly vary: readonly VariedSetting[];
   /** How many runs there are of each combination. */
   readonly runs: number;
 }
 
 /** One combination of values. */
-export interface Combination {
+export interface SettingCombination {
   /** In the order of `vary`. */
   readonly values: readonly SettingValue[];
-  readonly cluster: Prepared;
+  readonly cluster: PreparedExperimentCluster;
 }
 
-const MOST_POINTS = 500;
+const MAX_COMBINATIONS = 500;
 /** So many numbers fit well into the memory of a phone. */
-export const MOST_RUNS = 5_000_000;
+export const MAX_EXPERIMENT_RUNS = 5_000_000;
 
 /** All combinations, the values of the last setting next to each other. */
-export function combinationsOf({
+export function listSettingCombinations({
   scenario,
   measure,
   vary,
   runs,
-}: Experiment): Result<readonly Combination[], ExperimentProblem> {
+}: Experiment): Result<readonly SettingCombination[], ExperimentError> {
   if (scenario.lesson !== undefined) return fail({ kind: 'noRaft' });
   const empty = vary.find(({ values }) => values.length === 0);
   if (empty !== undefined) return fail({ kind: 'noValues', name: empty.setting });
   const count = vary.reduce((product, { values }) => product * values.length, 1);
-  if (count > MOST_POINTS || count * runs > MOST_RUNS) {
-    return fail({ kind: 'tooMany', runs: count * runs, most: Math.min(MOST_RUNS, MOST_POINTS * runs) });
+  if (count > MAX_COMBINATIONS || count * runs > MAX_EXPERIMENT_RUNS) {
+    return fail({ kind: 'tooMany', runs: count * runs, most: Math.min(MAX_EXPERIMENT_RUNS, MAX_COMBINATIONS * runs) });
   }
-  const combinations: Combination[] = [];
+  const combinations: SettingCombination[] = [];
   // Without what somebody does in it: the run is not to be the same each time.
   const settings = omit(scenario, 'actions', 'messages', 'beats', 'timers', 'holdMessages', 'view');
-  for (const values of everyChoice(vary)) {
-    const prepared = prepare({ scenario: settings, load: STANDARD_LOAD }, vary, values);
+  for (const values of cartesianProduct(vary)) {
+    const prepared = prepareCluster({ scenario: settings, load: DEFAULT_EXPERIMENT_WORKLOAD }, vary, values);
     if (!prepared.ok) return prepared;
-    const problem = majorityProblem(prepared.value.spec, MEASURES[measure].crashes);
+    const problem = checkMajority(prepared.value.spec, EXPERIMENT_MEASURES[measure].crashes);
     if (problem !== null) return fail(problem);
     combinations.push({ values, cluster: prepared.value });
   }
   return ok(combinations);
 }
 
-function everyChoice(vary: readonly Varied[]): readonly (readonly SettingValue[])[] {
+function cartesianProduct(vary: readonly VariedSetting[]): readonly (readonly SettingValue[])[] {
   return vary.reduce<readonly (readonly SettingValue[])[]>(
     (all, { values }) => all.flatMap((some) => values.map((value) => [...some, value])),
     [[]],
   );
 }
 
-function prepare(
-  setup: Setup,
-  vary: readonly Varied[],
+function prepareCluster(
+  setup: ExperimentSetup,
+  vary: readonly VariedSetting[],
   values: readonly SettingValue[],
-): Result<Prepared, ExperimentProblem> {
+): Result<PreparedExperimentCluster, ExperimentError> {
   let changed = setup;
-  const chosen = vary.map(({ setting }, place) => ({ setting, value: values[place] ?? 0 }));
+  const chosen = vary.map(({ setting }, index) => ({ setting, value: values[index] ?? 0 }));
   // What changes other settings comes after them, in whichever order somebody names them.
-  chosen.sort((a, b) => Number(changesOthers(a.setting)) - Number(changesOthers(b.setting)));
+  chosen.sort((a, b) => Number(isDerivedSetting(a.setting)) - Number(isDerivedSetting(b.setting)));
   for (const { setting, value } of chosen) {
-    const next = withSetting(changed, setting, value);
+    const next = applyExperimentSetting(changed, setting, value);
     if (!next.ok) return next;
     changed = next.value;
   }
@@ -97,7 +97,7 @@ function prepare(
 }
 
 /** A cluster without a majority never finds a leader, and every run would take as long as it may. */
-function majorityProblem(spec: ClusterSpec, crashes: boolean): ExperimentProblem | null {
+function checkMajority(spec: ClusterSpec, crashes: boolean): ExperimentError | null {
   const { configuration, initial } = spec;
   const running = configuration.filter((id) => initial[id - 1]?.up !== false).length - (crashes ? 1 : 0);
   const needed = Math.floor(configuration.length / 2) + 1;
@@ -105,18 +105,27 @@ function majorityProblem(spec: ClusterSpec, crashes: boolean): ExperimentProblem
 }
 
 /** The numbers that these runs of a combination give, from the first one on. */
-export function play({ cluster }: Combination, measure: MeasureName, first: number, count: number): Float64Array {
-  return Float64Array.from({ length: count }, (_, place) => MEASURES[measure].play(cluster, first + place));
+export function measureRuns(
+  { cluster }: SettingCombination,
+  measure: ExperimentMeasureName,
+  first: number,
+  count: number,
+): Float64Array {
+  return Float64Array.from({ length: count }, (_, index) =>
+    EXPERIMENT_MEASURES[measure].simulate(cluster, first + index),
+  );
 }
 
 /** One of the runs as a scenario, to be looked at, and the moment from which on it is measured. */
-export function oneRun(
-  { cluster }: Combination,
-  measure: MeasureName,
+export function getExperimentRunScenario(
+  { cluster }: SettingCombination,
+  measure: ExperimentMeasureName,
   nth: number,
 ): { scenario: Scenario; atUs: number } {
-  const scenario: Scenario = { ...cluster.scenario, seed: seedOf(cluster.spec, nth) };
-  const crash = MEASURES[measure].crashes ? crashLeader(openNth(cluster.spec, nth), cluster.spec) : null;
+  const scenario: Scenario = { ...cluster.scenario, seed: deriveExperimentRunSeed(cluster.spec, nth) };
+  const crash = EXPERIMENT_MEASURES[measure].crashes
+    ? crashLeaderAtRandomTime(openExperimentRun(cluster.spec, nth), cluster.spec)
+    : null;
   if (crash === null) return { scenario, atUs: 0 };
   const actions = [{ at: usToMs(crash.atUs), do: 'crash', server: formatAddress(crash.server) }] as const;
   return { scenario: { ...scenario, actions }, atUs: crash.atUs };

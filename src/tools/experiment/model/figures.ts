@@ -1,16 +1,16 @@
 import type { Scenario } from '../../../run/scenario/types.ts';
 import type { Experiment } from './experiment.ts';
 import {
-  chanceOfSplitVote,
-  chanceOfTimeoutBy,
-  PUBLISHED_SERVICE,
-  PUBLISHED_SPLITS,
-  PUBLISHED_TIMES,
-  SHARES,
-  timeToNewLeader,
+  expectedTimeToNewLeader,
+  firstTimeoutProbability,
+  PUBLISHED_ELECTION_TIMES_MS,
+  PUBLISHED_QUANTILES,
+  PUBLISHED_SPLIT_VOTE_RATES,
+  PUBLISHED_THROUGHPUT_AND_LATENCY,
+  splitVoteProbability,
 } from './published.ts';
 
-export interface PublishedPoint {
+export interface PublishedDataPoint {
   /** A time or the value of a setting; for a value that is no number, its place in the list. */
   readonly x: number;
   /** A share, or what was measured. */
@@ -18,14 +18,14 @@ export interface PublishedPoint {
 }
 
 /** A figure of Ongaro's dissertation as an experiment, with what was published for each of its curves. */
-export interface PublishedFigure {
+export interface DissertationFigure {
   readonly experiment: Experiment;
-  readonly published: readonly (readonly PublishedPoint[])[];
+  readonly published: readonly (readonly PublishedDataPoint[])[];
 }
 
 const RUNS = 10_000;
 const SERVERS = 5;
-const PARTS = Array.from({ length: 21 }, (_, place) => place / 20);
+const RANGE_FRACTIONS = Array.from({ length: 21 }, (_, index) => index / 20);
 
 /** Section 9.4: a network across a continent. All servers start with fresh timers and need no time for their disks. */
 const WAN: Scenario = {
@@ -55,7 +55,7 @@ const LAN: Scenario = {
 };
 
 /** Timeouts from a range of one second. They are so long that an election is decided before the next one begins. */
-const RANGE: Scenario = {
+const ONE_SECOND_RANGE: Scenario = {
   raftlight: 1,
   servers: SERVERS,
   raft: { electionTimeoutMs: [5000, 6000], heartbeatMs: 2500 },
@@ -68,7 +68,7 @@ const TIMEOUTS = [20, 30, 40, 50, 70, 100, 150, 200];
  * disk in one go; the others write those of each request on their own. That is how the program worked that was measured
  * (logcabin/logcabin, tag nasty-thesis-wip). Latency, disk and work are chosen to fit all curves.
  */
-const SERVICE: Scenario = {
+const BENCHMARK_CLUSTER: Scenario = {
   raftlight: 1,
   servers: [1, 2, 3, 4, 5].map((id) => ({
     id: `S${id}`,
@@ -82,52 +82,66 @@ const SERVICE: Scenario = {
 };
 const SIZES = [1, 2, 3, 4, 5];
 
-const crashed = (...values: readonly number[]) => ({ setting: 'crashed', values });
+const varyCrashed = (...values: readonly number[]) => ({ setting: 'crashed', values });
 
-export const FIGURES = {
+export const DISSERTATION_FIGURES = {
   '9.3': {
     experiment: {
-      scenario: { ...RANGE, network: { latencyMs: 0 } },
+      scenario: { ...ONE_SECOND_RANGE, network: { latencyMs: 0 } },
       measure: 'firstLeader',
-      vary: [crashed(0, 1, 2)],
+      vary: [varyCrashed(0, 1, 2)],
       runs: RUNS,
     },
     published: [5, 4, 3].map((running) =>
-      PARTS.map((part) => ({ x: 5000 + 1000 * part, y: chanceOfTimeoutBy(part, running) })),
+      RANGE_FRACTIONS.map((fraction) => ({ x: 5000 + 1000 * fraction, y: firstTimeoutProbability(fraction, running) })),
     ),
   },
   '9.5': {
     experiment: {
-      scenario: RANGE,
+      scenario: ONE_SECOND_RANGE,
       measure: 'firstSplitVotes',
-      vary: [crashed(0, 1, 2), { setting: 'latencyMs', values: LATENCIES }],
+      vary: [varyCrashed(0, 1, 2), { setting: 'latencyMs', values: LATENCIES }],
       runs: RUNS,
     },
     published: [5, 4, 3].map((running) =>
-      LATENCIES.map((x) => ({ x, y: chanceOfSplitVote(x / 1000, SERVERS, running) })),
+      LATENCIES.map((x) => ({ x, y: splitVoteProbability(x / 1000, SERVERS, running) })),
     ),
   },
-  '9.6': variableLatency(1),
-  '9.6b': variableLatency(2),
+  '9.6': createVariableLatencyFigure(1),
+  '9.6b': createVariableLatencyFigure(2),
   '9.7': {
     experiment: {
-      scenario: { ...RANGE, raft: { electionTimeoutMs: [100, 200], heartbeatMs: 50 }, network: { latencyMs: 10 } },
+      scenario: {
+        ...ONE_SECOND_RANGE,
+        raft: { electionTimeoutMs: [100, 200], heartbeatMs: 50 },
+        network: { latencyMs: 10 },
+      },
       measure: 'newLeader',
-      vary: [crashed(0, 1), { setting: 'timeoutMs', values: TIMEOUTS }],
+      vary: [varyCrashed(0, 1), { setting: 'timeoutMs', values: TIMEOUTS }],
       runs: RUNS,
     },
-    published: [4, 3].map((running) => TIMEOUTS.map((x) => ({ x, y: timeToNewLeader(10 / x, SERVERS, running) * x }))),
+    published: [4, 3].map((running) =>
+      TIMEOUTS.map((x) => ({ x, y: expectedTimeToNewLeader(10 / x, SERVERS, running) * x })),
+    ),
   },
-  '9.8a': times('9.8a', LAN, 'newLeaderHeard', {
+  '9.8a': createElectionTimeFigure('9.8a', LAN, 'newLeaderHeard', {
     setting: 'electionTimeoutMs',
     values: [150, [150, 151], [150, 155], [150, 175], [150, 200], [150, 300]],
   }),
-  '9.8b': times('9.8b', LAN, 'newLeaderHeard', { setting: 'timeoutMs', values: [12, 25, 50, 100, 150] }),
-  '9.9': times('9.9', WAN, 'firstLeader', crashed(0, 1, 2)),
-  '9.10': times('9.10', { ...WAN, servers: withLogs(5, 4, 3, 2, 1) }, 'firstLeader', crashed(0, 1, 2)),
+  '9.8b': createElectionTimeFigure('9.8b', LAN, 'newLeaderHeard', {
+    setting: 'timeoutMs',
+    values: [12, 25, 50, 100, 150],
+  }),
+  '9.9': createElectionTimeFigure('9.9', WAN, 'firstLeader', varyCrashed(0, 1, 2)),
+  '9.10': createElectionTimeFigure(
+    '9.10',
+    { ...WAN, servers: createServersWithLogs(5, 4, 3, 2, 1) },
+    'firstLeader',
+    varyCrashed(0, 1, 2),
+  ),
   '10.3a': {
     experiment: {
-      scenario: SERVICE,
+      scenario: BENCHMARK_CLUSTER,
       measure: 'throughput',
       vary: [
         { setting: 'commandsAtOnce', values: [1, 10, 100] },
@@ -135,60 +149,64 @@ export const FIGURES = {
       ],
       runs: 100,
     },
-    published: PUBLISHED_SERVICE.throughput.map((thousands) =>
-      thousands.map((y, place) => ({ x: place + 1, y: 1000 * y })),
+    published: PUBLISHED_THROUGHPUT_AND_LATENCY.throughput.map((thousands) =>
+      thousands.map((y, index) => ({ x: index + 1, y: 1000 * y })),
     ),
   },
   '10.3b': {
     experiment: {
-      scenario: SERVICE,
+      scenario: BENCHMARK_CLUSTER,
       measure: 'latency',
-      vary: [crashed(0), { setting: 'voters', values: SIZES }],
+      vary: [varyCrashed(0), { setting: 'voters', values: SIZES }],
       runs: 100,
     },
-    published: PUBLISHED_SERVICE.latency.map((latencies) => latencies.map((y, place) => ({ x: place + 1, y }))),
+    published: PUBLISHED_THROUGHPUT_AND_LATENCY.latency.map((latencies) =>
+      latencies.map((y, index) => ({ x: index + 1, y })),
+    ),
   },
-} as const satisfies { readonly [name: string]: PublishedFigure };
+} as const satisfies { readonly [name: string]: DissertationFigure };
 
-export type FigureName = keyof typeof FIGURES;
-export const FIGURE_NAMES = Object.keys(FIGURES) as FigureName[];
+export type DissertationFigureName = keyof typeof DISSERTATION_FIGURES;
+export const DISSERTATION_FIGURE_NAMES = Object.keys(DISSERTATION_FIGURES) as DissertationFigureName[];
 
 /** Five servers, of which 1 or 2 have crashed. */
-function variableLatency(count: 1 | 2): PublishedFigure {
-  const { spreads, latencies } = PUBLISHED_SPLITS;
-  const shares = PUBLISHED_SPLITS.shares[count === 1 ? 0 : 1];
-  const inMs = (part: number): number => 1000 * part;
+function createVariableLatencyFigure(count: 1 | 2): DissertationFigure {
+  const { spreads, latencies } = PUBLISHED_SPLIT_VOTE_RATES;
+  const shares = PUBLISHED_SPLIT_VOTE_RATES.shares[count === 1 ? 0 : 1];
+  const inMs = (fraction: number): number => 1000 * fraction;
   const vary = [
     { setting: 'jitterMs', values: spreads.map(inMs) },
     { setting: 'latencyMs', values: latencies.map(inMs) },
   ];
-  const servers = crashedFrom(SERVERS - count);
+  const servers = createServersWithRunning(SERVERS - count);
   return {
-    experiment: { scenario: { ...RANGE, servers }, measure: 'firstSplitVotes', vary, runs: RUNS },
-    published: shares.map((row) => row.map((y, place) => ({ x: inMs(latencies[place] ?? 0), y }))),
+    experiment: { scenario: { ...ONE_SECOND_RANGE, servers }, measure: 'firstSplitVotes', vary, runs: RUNS },
+    published: shares.map((row) => row.map((y, index) => ({ x: inMs(latencies[index] ?? 0), y }))),
   };
 }
 
-function times(
-  name: keyof typeof PUBLISHED_TIMES,
+function createElectionTimeFigure(
+  name: keyof typeof PUBLISHED_ELECTION_TIMES_MS,
   scenario: Scenario,
   measure: 'newLeaderHeard' | 'firstLeader',
   varied: Experiment['vary'][number],
-): PublishedFigure {
-  const published = PUBLISHED_TIMES[name].map((row) => row.map((x, place) => ({ x, y: SHARES[place] ?? 0 })));
+): DissertationFigure {
+  const published = PUBLISHED_ELECTION_TIMES_MS[name].map((row) =>
+    row.map((x, index) => ({ x, y: PUBLISHED_QUANTILES[index] ?? 0 })),
+  );
   // The first two figures were measured, 1000 times for each curve; the others were simulated.
   const runs = measure === 'newLeaderHeard' ? 1000 : RUNS;
   return { experiment: { scenario, measure, vary: [varied], runs }, published };
 }
 
 /** Five servers, of which only the first ones run. */
-function crashedFrom(running: number): Scenario['servers'] {
+function createServersWithRunning(running: number): Scenario['servers'] {
   return SIZES.map((id) => ({ id: `S${id}`, ...(id > running && { state: { down: true } }) }));
 }
 
-function withLogs(...lengths: readonly number[]): Scenario['servers'] {
-  return lengths.map((length, place) => ({
-    id: `S${place + 1}`,
+function createServersWithLogs(...lengths: readonly number[]): Scenario['servers'] {
+  return lengths.map((length, index) => ({
+    id: `S${index + 1}`,
     state: { currentTerm: 1, log: new Array<number>(length).fill(1) },
   }));
 }

@@ -2,11 +2,11 @@
  * Curves of Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014, CC BY 4.0), read from its figures. Each row
  * is one curve: by when so many elections were over, in ms, for the shares in `SHARES`.
  */
-export const SHARES = [
+export const PUBLISHED_QUANTILES = [
   0.01, 0.05, 0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5, 0.55, 0.6, 0.65, 0.7, 0.75, 0.8, 0.85, 0.9, 0.95, 0.99,
 ] as const;
 
-export const PUBLISHED_TIMES = {
+export const PUBLISHED_ELECTION_TIMES_MS = {
   /** Timeouts of 150–150, 151, 155, 175, 200 and 300 ms. */
   '9.8a': [
     [
@@ -92,7 +92,7 @@ export const PUBLISHED_TIMES = {
  * Figure 9.6, read from its contour lines: the share of split votes with 1 and 2 of five servers crashed. There is a row for
  * each spread of the latency and a column for each shortest latency, as parts of the timeout range.
  */
-export const PUBLISHED_SPLITS = {
+export const PUBLISHED_SPLIT_VOTE_RATES = {
   spreads: [0, 0.1, 0.2],
   latencies: [0, 0.05, 0.1, 0.15, 0.2],
   shares: [
@@ -110,7 +110,7 @@ export const PUBLISHED_SPLITS = {
 } as const;
 
 /** Thousands of commands a second with 1, 10 and 100 threads, and the latency in ms with one, for 1 to 5 servers. */
-export const PUBLISHED_SERVICE = {
+export const PUBLISHED_THROUGHPUT_AND_LATENCY = {
   throughput: [
     [1.5, 1.03, 1.06, 1.01, 1.02],
     [8.33, 4.8, 5.16, 4.74, 4.82],
@@ -122,19 +122,19 @@ export const PUBLISHED_SERVICE = {
 /** What Ongaro's dissertation derives for elections, in units of the election timeout range. */
 
 /** Section 9.1: the chance that the first of so many servers has timed out by this part of the range. */
-export function chanceOfTimeoutBy(part: number, running: number): number {
-  return 1 - power(1 - part, running);
+export function firstTimeoutProbability(fraction: number, running: number): number {
+  return 1 - power(1 - fraction, running);
 }
 
 /**
  * Section 9.2: the chance of a split vote if messages always take this part of the range. Too many servers start an election
  * before the first request reaches them.
  */
-export function chanceOfSplitVote(latency: number, servers: number, running: number): number {
+export function splitVoteProbability(latency: number, servers: number, running: number): number {
   const first = running - Math.floor(servers / 2);
   let chance = 0;
   for (let count = first; count <= running; count++) {
-    chance += choose(running, count) * power(latency, count) * power(1 - latency, running - count);
+    chance += binomial(running, count) * power(latency, count) * power(1 - latency, running - count);
   }
   return chance;
 }
@@ -143,9 +143,9 @@ export function chanceOfSplitVote(latency: number, servers: number, running: num
  * Section 9.3: how long it takes on average to replace a leader that crashes at a random time between two heartbeats, which
  * come twice as often as the shortest timeout asks for. That timeout is as long as the range.
  */
-export function timeToNewLeader(latency: number, servers: number, running: number): number {
+export function expectedTimeToNewLeader(latency: number, servers: number, running: number): number {
   const untilTimeout = 1 + 1 / (running + 1) + latency;
-  return untilTimeout / (1 - chanceOfSplitVote(latency, servers, running)) + latency - 0.25;
+  return untilTimeout / (1 - splitVoteProbability(latency, servers, running)) + latency - 0.25;
 }
 
 function power(base: number, exponent: number): number {
@@ -154,7 +154,7 @@ function power(base: number, exponent: number): number {
   return product;
 }
 
-function choose(all: number, some: number): number {
+function binomial(all: number, some: number): number {
   let product = 1;
   for (let nth = 1; nth <= some; nth++) product = (product * (all - some + nth)) / nth;
   return product;

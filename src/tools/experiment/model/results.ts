@@ -1,9 +1,9 @@
-import type { Combination, Experiment } from './experiment.ts';
-import { isSpread, MEASURES, type MeasureName } from './measures.ts';
-import { valueText } from './settings.ts';
+import type { Experiment, SettingCombination } from './experiment.ts';
+import { EXPERIMENT_MEASURES, type ExperimentMeasureName, isDistributionMeasure } from './measures.ts';
+import { formatSettingValue } from './settings.ts';
 
 /** What the numbers of many runs say together. */
-export interface Summary {
+export interface MeasurementStatistics {
   readonly runs: number;
   /** In so many of them, what was measured did not happen for very long. They count for the median and the other shares. */
   readonly missing: number;
@@ -17,12 +17,12 @@ export interface Summary {
   readonly most: number;
 }
 
-export function summaryOf(numbers: Float64Array): Summary {
+export function computeMeasurementStatistics(numbers: Float64Array): MeasurementStatistics {
   const sorted = numbers.slice().sort();
   const found = sorted.filter((number) => number < Infinity);
   const count = Math.max(1, found.length);
-  const mean = sumOf(found) / found.length;
-  const squares = sumOf(found.map((number) => (number - mean) * (number - mean)));
+  const mean = total(found) / found.length;
+  const squares = total(found.map((number) => (number - mean) * (number - mean)));
   return {
     runs: numbers.length,
     missing: numbers.length - found.length,
@@ -36,13 +36,15 @@ export function summaryOf(numbers: Float64Array): Summary {
 }
 
 /** What a table says of such numbers. A share has no median that says anything. */
-export function columnsFor(measure: MeasureName): readonly Exclude<keyof Summary, 'runs'>[] {
-  return isSpread(measure)
+export function getStatisticsColumns(
+  measure: ExperimentMeasureName,
+): readonly Exclude<keyof MeasurementStatistics, 'runs'>[] {
+  return isDistributionMeasure(measure)
     ? ['mean', 'error', 'median', 'p90', 'p99', 'most', 'missing']
     : ['mean', 'error', 'missing'];
 }
 
-function sumOf(numbers: Float64Array): number {
+function total(numbers: Float64Array): number {
   let sum = 0;
   for (const number of numbers) sum += number;
   return sum;
@@ -57,16 +59,16 @@ export function quantile(sorted: Float64Array, share: number): number {
  * A row for each run (RFC 4180): the values of the settings, the number of the run, and what it gave. The last cell is empty if
  * what is measured did not happen for very long. Names come from the program, so no cell begins like a formula.
  */
-export function csvOf(
+export function formatResultsAsCsv(
   { measure, vary }: Experiment,
-  combinations: readonly Combination[],
+  combinations: readonly SettingCombination[],
   numbers: readonly Float64Array[],
   separator: ',' | ';' = ',',
 ): string {
   const rows = [[...vary.map(({ setting }) => setting), 'run', measure].join(',')];
-  for (const [place, { values }] of combinations.entries()) {
-    const settings = values.map((value) => `${valueText(value)},`).join('');
-    numbers[place]?.forEach((number, run) => {
+  for (const [index, { values }] of combinations.entries()) {
+    const settings = values.map((value) => `${formatSettingValue(value)},`).join('');
+    numbers[index]?.forEach((number, run) => {
       // Runs that were not played when somebody stopped have no number.
       if (!Number.isNaN(number)) rows.push(`${settings}${run + 1},${Number.isFinite(number) ? number : ''}`);
     });
@@ -77,24 +79,24 @@ export function csvOf(
 }
 
 /** In how many runs the leader lost its leadership without PreVote, and in how many of as many runs with it. */
-export interface Saved {
+export interface PreVoteComparison {
   readonly runs: number;
   readonly without: number;
   readonly with: number;
 }
 
 /** Null unless the experiment counts lost leaders with PreVote off and on. */
-export function savedByPreVote(
+export function comparePreVoteResults(
   { measure, vary }: Experiment,
-  combinations: readonly Combination[],
+  combinations: readonly SettingCombination[],
   numbers: readonly Float64Array[],
-): Saved | null {
+): PreVoteComparison | null {
   const nth = vary.findIndex(({ setting }) => setting === 'preVote');
-  if (nth < 0 || MEASURES[measure].unit !== 'leaderLost') return null;
+  if (nth < 0 || EXPERIMENT_MEASURES[measure].unit !== 'leaderLost') return null;
   // While runs are being played, each combination counts with as many as all have.
   const each = Math.min(...numbers.map(({ length }) => length));
   const [off = [], on = []] = [false, true].map((value) =>
-    numbers.filter((_, place) => combinations[place]?.values[nth] === value),
+    numbers.filter((_, index) => combinations[index]?.values[nth] === value),
   );
   if (off.length === 0 || off.length !== on.length) return null;
   const lost = (all: readonly Float64Array[]): number =>

@@ -17,13 +17,13 @@ import {
 export type SettingValue = number | readonly [low: number, high: number] | boolean | string;
 
 /** A setting with the values that it takes in turn. */
-export interface Varied {
+export interface VariedSetting {
   readonly setting: string;
   readonly values: readonly SettingValue[];
 }
 
 /** What the clients and the network do, for the measures that need it. */
-export interface Load {
+export interface ExperimentWorkload {
   /** How many commands are always under way. */
   readonly commandsAtOnce: number;
   /** How many are sent while the cluster has no leader. */
@@ -33,15 +33,19 @@ export interface Load {
 }
 
 /** A cluster, and what is asked of it. */
-export interface Setup {
+export interface ExperimentSetup {
   readonly scenario: Scenario;
-  readonly load: Load;
+  readonly load: ExperimentWorkload;
 }
 
-export const STANDARD_LOAD: Load = { commandsAtOnce: 1, commandsPerSecond: 100, cutTimeouts: 5 };
+export const DEFAULT_EXPERIMENT_WORKLOAD: ExperimentWorkload = {
+  commandsAtOnce: 1,
+  commandsPerSecond: 100,
+  cutTimeouts: 5,
+};
 
 /** Where the settings stand in a scenario file. */
-const PLACES: { readonly [section in 'raft' | 'network' | 'disks' | 'top']: readonly string[] } = {
+const SETTINGS_BY_SECTION: { readonly [section in 'raft' | 'network' | 'disks' | 'top']: readonly string[] } = {
   top: ['servers', 'clients'],
   raft: [
     'electionTimeoutMs',
@@ -56,70 +60,75 @@ const PLACES: { readonly [section in 'raft' | 'network' | 'disks' | 'top']: read
   disks: ['writeMs'],
 };
 
-type Change = (setup: Setup, value: number) => Setup;
+type ApplySetting = (setup: ExperimentSetup, value: number) => ExperimentSetup;
 
 /** Settings that a scenario file does not have, because they change several things together or belong to the experiment. */
-const OWN_SETTINGS = {
+const DERIVED_SETTINGS = {
   /** The shortest election timeout. The longest one and the heartbeats change in proportion. */
-  timeoutMs: inScenario((scenario, value) => {
+  timeoutMs: onScenario((scenario, value) => {
     const { electionTimeoutMs = SCENARIO_DEFAULTS.electionTimeoutMs, heartbeatMs = SCENARIO_DEFAULTS.heartbeatMs } =
       scenario.raft ?? {};
-    const [low, high] = endsOf(electionTimeoutMs);
+    const [low, high] = toBounds(electionTimeoutMs);
     const raft = {
       ...scenario.raft,
-      electionTimeoutMs: [value, exact((value * high) / low)] as const,
-      heartbeatMs: exact((value * heartbeatMs) / low),
+      electionTimeoutMs: [value, roundToMicroseconds((value * high) / low)] as const,
+      heartbeatMs: roundToMicroseconds((value * heartbeatMs) / low),
     };
     return { ...scenario, raft };
   }),
   /** Messages and disk writes take so many times as long. */
-  slowdown: inScenario((scenario, factor) => {
+  slowdown: onScenario((scenario, factor) => {
     const { network = {}, disks = {} } = scenario;
     const { latencyMs = SCENARIO_DEFAULTS.latencyMs, links = [] } = network;
     const { writeMs = SCENARIO_DEFAULTS.writeMs, servers = {} } = disks;
     const slower = links.map((link) =>
-      link.latencyMs === undefined ? link : { ...link, latencyMs: times(link.latencyMs, factor) },
+      link.latencyMs === undefined ? link : { ...link, latencyMs: scaleRange(link.latencyMs, factor) },
     );
-    const writes = Object.entries(servers).map(([name, write]) => [name, timesWrite(write, factor)] as const);
+    const writes = Object.entries(servers).map(([name, write]) => [name, scaleWriteTime(write, factor)] as const);
     return {
       ...scenario,
-      network: { ...network, latencyMs: times(latencyMs, factor), links: slower },
-      disks: { ...disks, writeMs: timesWrite(writeMs, factor), servers: Object.fromEntries(writes) },
+      network: { ...network, latencyMs: scaleRange(latencyMs, factor), links: slower },
+      disks: { ...disks, writeMs: scaleWriteTime(writeMs, factor), servers: Object.fromEntries(writes) },
     };
   }),
   /** Each message takes up to so much longer than the shortest latency. */
-  jitterMs: inScenario((scenario, value) => {
+  jitterMs: onScenario((scenario, value) => {
     const { network = {} } = scenario;
     const { latencyMs = SCENARIO_DEFAULTS.latencyMs, links = [] } = network;
-    const varying = (range: RangeJson): RangeJson => [endsOf(range)[0], exact(endsOf(range)[0] + value)];
+    const varying = (range: RangeJson): RangeJson => [
+      toBounds(range)[0],
+      roundToMicroseconds(toBounds(range)[0] + value),
+    ];
     const others = links.map((link) =>
       link.latencyMs === undefined ? link : { ...link, latencyMs: varying(link.latencyMs) },
     );
     return { ...scenario, network: { ...network, latencyMs: varying(latencyMs), links: others } };
   }),
   /** So many servers, the last ones, have crashed before anything else happens. */
-  crashed: inScenario((scenario, count) => {
+  crashed: onScenario((scenario, count) => {
     const first = serverCount(scenario) - count;
-    const servers = serversOf(scenario).map((server, place) =>
-      place < first ? server : { ...server, state: { ...server.state, down: true } },
+    const servers = listServers(scenario).map((server, index) =>
+      index < first ? server : { ...server, state: { ...server.state, down: true } },
     );
     return { ...scenario, servers };
   }),
   /** So many servers vote, the first ones. The others wait to be added. */
-  voters: inScenario((scenario, count) => ({
+  voters: onScenario((scenario, count) => ({
     ...scenario,
-    configuration: Array.from({ length: count }, (_, place) => formatAddress(place + 1)),
+    configuration: Array.from({ length: count }, (_, index) => formatAddress(index + 1)),
   })),
   commandsAtOnce: (setup, value) => ({ ...setup, load: { ...setup.load, commandsAtOnce: value } }),
   commandsPerSecond: (setup, value) => ({ ...setup, load: { ...setup.load, commandsPerSecond: value } }),
   cutTimeouts: (setup, value) => ({ ...setup, load: { ...setup.load, cutTimeouts: value } }),
-} satisfies { readonly [name: string]: Change };
+} satisfies { readonly [name: string]: ApplySetting };
 
-type OwnSetting = keyof typeof OWN_SETTINGS;
-const OWN_NAMES = Object.keys(OWN_SETTINGS) as OwnSetting[];
+type DerivedSetting = keyof typeof DERIVED_SETTINGS;
+const DERIVED_SETTING_NAMES = Object.keys(DERIVED_SETTINGS) as DerivedSetting[];
 
 /** What each of them can be. */
-const LIMITS: { readonly [name in OwnSetting]: readonly [least: number, most: number, isWhole: boolean] } = {
+const DERIVED_SETTING_LIMITS: {
+  readonly [name in DerivedSetting]: readonly [least: number, most: number, isWhole: boolean];
+} = {
   timeoutMs: [0.001, 100_000, false],
   slowdown: [0, 1000, false],
   jitterMs: [0, 100_000, false],
@@ -130,49 +139,56 @@ const LIMITS: { readonly [name in OwnSetting]: readonly [least: number, most: nu
   cutTimeouts: [0, 1000, false],
 };
 
-export const SETTING_NAMES: readonly string[] = [...OWN_NAMES, ...Object.values(PLACES).flat()];
+export const EXPERIMENT_SETTING_NAMES: readonly string[] = [
+  ...DERIVED_SETTING_NAMES,
+  ...Object.values(SETTINGS_BY_SECTION).flat(),
+];
 
 /** Whether this setting changes others, such as all latencies. */
-export function changesOthers(name: string): boolean {
-  return OWN_NAMES.some((own) => own === name);
+export function isDerivedSetting(name: string): boolean {
+  return DERIVED_SETTING_NAMES.some((derived) => derived === name);
 }
 
 /** The latency between two servers, in both directions. */
-const CONNECTION = /^(S[1-9])-(S[1-9])$/;
+const LINK_SETTING_NAME = /^(S[1-9])-(S[1-9])$/;
 
-export function connectionNames(servers: number): readonly string[] {
-  const ids = Array.from({ length: servers }, (_, place) => formatAddress(place + 1));
-  return ids.flatMap((from, place) => ids.slice(place + 1).map((to) => `${from}-${to}`));
+export function listLinkSettingNames(servers: number): readonly string[] {
+  const ids = Array.from({ length: servers }, (_, index) => formatAddress(index + 1));
+  return ids.flatMap((from, index) => ids.slice(index + 1).map((to) => `${from}-${to}`));
 }
 
 /** The setup with this setting. Whether a scenario file may have the value is checked when the scenario is read. */
-export function withSetting(setup: Setup, name: string, value: SettingValue): Result<Setup, ExperimentProblem> {
-  const own = OWN_NAMES.find((other) => other === name);
-  if (own !== undefined) {
-    const [least, most, isWhole] = LIMITS[own];
+export function applyExperimentSetting(
+  setup: ExperimentSetup,
+  name: string,
+  value: SettingValue,
+): Result<ExperimentSetup, ExperimentError> {
+  const derived = DERIVED_SETTING_NAMES.find((other) => other === name);
+  if (derived !== undefined) {
+    const [least, most, isWhole] = DERIVED_SETTING_LIMITS[derived];
     const fits = typeof value === 'number' && value >= least && value <= most && (!isWhole || Number.isInteger(value));
-    return fits ? ok(OWN_SETTINGS[own](setup, value)) : fail({ kind: 'badNumber', name, least, most });
+    return fits ? ok(DERIVED_SETTINGS[derived](setup, value)) : fail({ kind: 'badNumber', name, least, most });
   }
   const { scenario } = setup;
-  const section = (['raft', 'network', 'disks'] as const).find((other) => PLACES[other].includes(name));
+  const section = (['raft', 'network', 'disks'] as const).find((other) => SETTINGS_BY_SECTION[other].includes(name));
   if (section !== undefined) {
-    const named = value === false && isChoice(name) ? 'off' : value;
+    const named = value === false && isChoiceSwitch(name) ? 'off' : value;
     return ok({ ...setup, scenario: { ...scenario, [section]: { ...scenario[section], [name]: named } } });
   }
-  const [, from, to] = CONNECTION.exec(name) ?? [];
+  const [, from, to] = LINK_SETTING_NAME.exec(name) ?? [];
   if (from !== undefined && to !== undefined) {
     return ok({ ...setup, scenario: withLatency(scenario, [from, to], value as RangeJson) });
   }
-  if (PLACES.top.includes(name)) return ok({ ...setup, scenario: { ...scenario, [name]: value } });
-  return fail({ kind: 'unknownSetting', name, meant: findClosestName(name, SETTING_NAMES) });
+  if (SETTINGS_BY_SECTION.top.includes(name)) return ok({ ...setup, scenario: { ...scenario, [name]: value } });
+  return fail({ kind: 'unknownSetting', name, meant: findClosestName(name, EXPERIMENT_SETTING_NAMES) });
 }
 
 /** A switch with several ways calls one of them `off`. */
-function isChoice(name: string): boolean {
+function isChoiceSwitch(name: string): boolean {
   return SWITCH_NAMES.some((other) => other === name && SWITCHES[other].kind === 'choice');
 }
 
-function inScenario(change: (scenario: Scenario, value: number) => Scenario): Change {
+function onScenario(change: (scenario: Scenario, value: number) => Scenario): ApplySetting {
   return (setup, value) => ({ ...setup, scenario: change(setup.scenario, value) });
 }
 
@@ -191,29 +207,29 @@ function withLatency(scenario: Scenario, ends: readonly [string, string], latenc
   return { ...scenario, network: { ...network, links: [...others, ...changed] } };
 }
 
-function serversOf({ servers }: Scenario): readonly ServerJson[] {
+function listServers({ servers }: Scenario): readonly ServerJson[] {
   return typeof servers === 'number'
-    ? Array.from({ length: servers }, (_, place) => ({ id: formatAddress(place + 1) }))
+    ? Array.from({ length: servers }, (_, index) => ({ id: formatAddress(index + 1) }))
     : servers;
 }
 
-function endsOf(range: RangeJson): readonly [number, number] {
+function toBounds(range: RangeJson): readonly [number, number] {
   return typeof range === 'number' ? [range, range] : range;
 }
 
 /** Scenario files have microseconds. */
-function exact(ms: number): number {
+function roundToMicroseconds(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
-function times(range: RangeJson, factor: number): RangeJson {
-  const [low, high] = endsOf(range);
-  return [exact(low * factor), exact(high * factor)];
+function scaleRange(range: RangeJson, factor: number): RangeJson {
+  const [low, high] = toBounds(range);
+  return [roundToMicroseconds(low * factor), roundToMicroseconds(high * factor)];
 }
 
-function timesWrite(write: WriteLatencyJson, factor: number): WriteLatencyJson {
-  if (!hasSlowWrites(write)) return times(write, factor);
-  return { ...write, range: times(write.range, factor), slowMs: times(write.slowMs, factor) };
+function scaleWriteTime(write: WriteLatencyJson, factor: number): WriteLatencyJson {
+  if (!hasSlowWrites(write)) return scaleRange(write, factor);
+  return { ...write, range: scaleRange(write.range, factor), slowMs: scaleRange(write.slowMs, factor) };
 }
 
 const NUMBER = /^-?(?:\d+\.?\d*|\.\d+)$/;
@@ -223,13 +239,15 @@ const RANGE = /^(\d+\.?\d*|\.\d+)(?:\.\.|-|–|~)(\d+\.?\d*|\.\d+)$/;
  * Values as somebody types them: numbers, ranges such as `150..300`, `on` and `off`, or names, with commas between them. With
  * semicolons in between, a comma is a decimal point.
  */
-export function readValues(text: string): readonly SettingValue[] {
+export function parseSettingValues(text: string): readonly SettingValue[] {
   const plain = text.normalize('NFKC').replaceAll('、', ',');
   const parts = plain.includes(';') ? plain.replaceAll(',', '.').split(';') : plain.split(/[,\s]+/);
-  return parts.map((part) => part.replace(/\s+/g, '')).flatMap((part) => (part === '' ? [] : [readValue(part)]));
+  return parts
+    .map((part) => part.replace(/\s+/g, ''))
+    .flatMap((part) => (part === '' ? [] : [parseSettingValue(part)]));
 }
 
-function readValue(text: string): SettingValue {
+function parseSettingValue(text: string): SettingValue {
   if (NUMBER.test(text)) return Number(text);
   const [, low, high] = RANGE.exec(text) ?? [];
   if (low !== undefined && high !== undefined) return [Number(low), Number(high)];
@@ -239,13 +257,13 @@ function readValue(text: string): SettingValue {
 }
 
 /** The same text that `readValues` reads. */
-export function valueText(value: SettingValue): string {
+export function formatSettingValue(value: SettingValue): string {
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   return typeof value === 'object' ? `${value[0]}..${value[1]}` : String(value);
 }
 
 /** Why an experiment cannot be played. src/tools/experiment/say.ts puts it into words. */
-export type ExperimentProblem =
+export type ExperimentError =
   | { readonly kind: 'unknownSetting'; readonly name: string; readonly meant: string | null }
   | { readonly kind: 'badNumber'; readonly name: string; readonly least: number; readonly most: number }
   /** What a scenario file must not have, in the words of its reader. */
@@ -256,7 +274,7 @@ export type ExperimentProblem =
   | { readonly kind: 'tooMany'; readonly runs: number; readonly most: number };
 
 /** Round trips between AWS regions in ms, as CloudPing measured them (90th percentile). */
-const ROUND_TRIPS: readonly (readonly [from: string, to: string, ms: number])[] = [
+const ROUND_TRIP_MS: readonly (readonly [from: string, to: string, ms: number])[] = [
   ['Virginia', 'Oregon', 67],
   ['Virginia', 'Ireland', 73],
   ['Virginia', 'Tokyo', 156],
@@ -270,34 +288,34 @@ const ROUND_TRIPS: readonly (readonly [from: string, to: string, ms: number])[] 
 ];
 
 /** The defaults of etcd, and a disk that is fast enough for it. */
-const SERVER = {
+const SERVER_DEFAULTS = {
   raft: { electionTimeoutMs: [1000, 2000], heartbeatMs: 100 },
   disks: { writeMs: [1, 10] },
 } as const;
 
-const NEAR: RangeJson = [0.1, 0.25];
+const DATA_CENTRE_LATENCY_MS: RangeJson = [0.1, 0.25];
 
 /** Clusters as people run them. docs/experiments.md says where the latencies come from. */
-export const NETWORKS = {
-  oneDataCentre: { raftlight: 1, servers: 3, ...SERVER, network: { latencyMs: NEAR } },
-  threeZones: { raftlight: 1, servers: 3, ...SERVER, network: { latencyMs: [0.5, 1.7] } },
-  threeRegions: inRegions('Virginia', 'Oregon', 'Ireland'),
-  fiveRegions: inRegions('Virginia', 'Oregon', 'Ireland', 'Tokyo', 'São Paulo'),
+export const NETWORK_PRESETS = {
+  oneDataCentre: { raftlight: 1, servers: 3, ...SERVER_DEFAULTS, network: { latencyMs: DATA_CENTRE_LATENCY_MS } },
+  threeZones: { raftlight: 1, servers: 3, ...SERVER_DEFAULTS, network: { latencyMs: [0.5, 1.7] } },
+  threeRegions: createMultiRegionScenario('Virginia', 'Oregon', 'Ireland'),
+  fiveRegions: createMultiRegionScenario('Virginia', 'Oregon', 'Ireland', 'Tokyo', 'São Paulo'),
 } as const satisfies { readonly [name: string]: Scenario };
 
-export type NetworkName = keyof typeof NETWORKS;
-export const NETWORK_NAMES = Object.keys(NETWORKS) as NetworkName[];
+export type NetworkPresetName = keyof typeof NETWORK_PRESETS;
+export const NETWORK_PRESET_NAMES = Object.keys(NETWORK_PRESETS) as NetworkPresetName[];
 
 /** A server in each region. A message takes half of a round trip, or up to a tenth longer. */
-function inRegions(...regions: readonly string[]): Scenario {
-  const servers = regions.map((label, place) => ({ id: `S${place + 1}`, label }));
+function createMultiRegionScenario(...regions: readonly string[]): Scenario {
+  const servers = regions.map((label, index) => ({ id: `S${index + 1}`, label }));
   const links = servers.flatMap((from) =>
     servers.flatMap((to): LinkJson[] => {
-      const ms = ROUND_TRIPS.find(
+      const ms = ROUND_TRIP_MS.find(
         ([a, b]) => [a, b].includes(from.label) && [a, b].includes(to.label) && from !== to,
       )?.[2];
       return ms === undefined ? [] : [{ from: from.id, to: to.id, latencyMs: [ms / 2, Math.round(ms * 5.5) / 10] }];
     }),
   );
-  return { raftlight: 1, servers, ...SERVER, network: { latencyMs: NEAR, links } };
+  return { raftlight: 1, servers, ...SERVER_DEFAULTS, network: { latencyMs: DATA_CENTRE_LATENCY_MS, links } };
 }

@@ -1,4 +1,4 @@
 import { serveJobInWorker } from '../../../page/shared/background-job.ts';
-import { playInSlices } from './play-in-slices.ts';
+import { runExperimentInSlices } from './run-in-slices.ts';
 
-serveJobInWorker(playInSlices);
+serveJobInWorker(runExperimentInSlices);

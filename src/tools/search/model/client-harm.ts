@@ -4,27 +4,27 @@ import { isKeyOperation } from '../../../engine/safety/linearizability.ts';
 import { isClient } from '../../../engine/simulation/types.ts';
 import type { Value } from '../../../raft/command.ts';
 import type { Entry } from '../../../raft/log.ts';
-import { Explorer } from './explorer.ts';
-import { type FoundRun, foundRunOf, Opening, type Wanted } from './moves.ts';
-import { RandomSearch, type Source } from './random.ts';
-import { CLIENT, Reigns, Script } from './reigns.ts';
-import type { Progress, Search } from './search.ts';
-import type { StartedRun } from './shorten.ts';
+import { CoverageGuidedExplorer } from './explorer.ts';
+import { LeaderSuccessionGenerator, SCRIPTED_CLIENT_ADDRESS, ScriptedRunBuilder } from './leader-succession.ts';
+import { buildFoundRun, type FoundRun, type SearchGoalPredicate, SearchStartCheckpoint } from './moves.ts';
+import { RandomSearch, type RunGeneratorConfig } from './random.ts';
+import type { IncrementalSearch, SearchProgress } from './search.ts';
+import type { FoundRunWithStart } from './shorten.ts';
 
 /** The safety rules that are about what clients are told. */
-const ABOUT_CLIENTS: readonly InvariantName[] = ['linearizability', 'acknowledgedStays', 'exactlyOnce'];
+const CLIENT_INVARIANTS: readonly InvariantName[] = ['linearizability', 'acknowledgedStays', 'exactlyOnce'];
 
 /** For each server of the cluster, it looks for harm for so many events before it gives up. */
-const PATIENCE = 150_000;
+const MAX_EVENTS_PER_SERVER = 150_000;
 
 /** Such runs are long, and differ more in their length than short ones. */
-const MORE = { events: 200_000, runs: 12 };
+const EXTRA_EFFORT = { events: 200_000, runs: 12 };
 
 /**
  * The first safety rule that falls is mostly a warning: a leader has committed too early, and nothing is lost yet. This search
  * finds such a run, and then goes on for one in which a client is misled.
  */
-export class ClientHarmSearch implements Search {
+export class ClientHarmSearch implements IncrementalSearch {
   private readonly first: RandomSearch;
   private second: RandomSearch | null = null;
 
@@ -33,12 +33,12 @@ export class ClientHarmSearch implements Search {
     this.first = first;
   }
 
-  get progress(): Progress {
+  get progress(): SearchProgress {
     const first = this.first.progress;
     const foundRun = first.foundRun && withWrongAnswer(first.foundRun);
     if (this.second === null) return { ...first, foundRun };
     const second = this.second.progress;
-    const givesUp = second.foundRun === null && second.events >= PATIENCE * (foundRun?.spec.servers ?? 0);
+    const givesUp = second.foundRun === null && second.events >= MAX_EVENTS_PER_SERVER * (foundRun?.spec.servers ?? 0);
     return {
       events: first.events + second.events,
       states: first.states + second.states,
@@ -55,30 +55,37 @@ export class ClientHarmSearch implements Search {
     const { shortest, plan } = first;
     if (!first.progress.isComplete || shortest === null) return;
     const { start, foundRun } = shortest;
-    if (start.spec.clients === 0 || foundRun.broken.some(isAboutClients)) return;
-    const sources: readonly Source[] = [
-      [Reigns, start],
-      [Explorer, { ...start, faults: actionsOf(foundRun) }],
-      [Reigns, start],
-      [Reigns, { ...start, faults: actionsOf(foundRun) }],
+    if (start.spec.clients === 0 || foundRun.broken.some(isClientInvariant)) return;
+    const sources: readonly RunGeneratorConfig[] = [
+      [LeaderSuccessionGenerator, start],
+      [CoverageGuidedExplorer, { ...start, faults: getChosenActions(foundRun) }],
+      [LeaderSuccessionGenerator, start],
+      [LeaderSuccessionGenerator, { ...start, faults: getChosenActions(foundRun) }],
     ];
-    this.second = new RandomSearch({ ...plan, sources, wanted: misleads, more: MORE, finish: withHarm });
+    this.second = new RandomSearch({
+      ...plan,
+      sources,
+      wanted: misleadsClient,
+      more: EXTRA_EFFORT,
+      finish: demonstrateHarm,
+    });
   }
 }
 
-function isAboutClients({ invariant }: Violation): boolean {
-  return ABOUT_CLIENTS.includes(invariant);
+function isClientInvariant({ invariant }: Violation): boolean {
+  return CLIENT_INVARIANTS.includes(invariant);
 }
 
 function withWrongAnswer(foundRun: FoundRun): FoundRun {
-  return foundRun.broken.some(isAboutClients) ? { ...foundRun, harm: { kind: 'wrongAnswer' } } : foundRun;
+  return foundRun.broken.some(isClientInvariant) ? { ...foundRun, harm: { kind: 'wrongAnswer' } } : foundRun;
 }
 
-function actionsOf({ spec, moves }: FoundRun): readonly ClusterAction[] {
+function getChosenActions({ spec, moves }: FoundRun): readonly ClusterAction[] {
   return spec.actions.slice(-moves.length).map(({ action }) => action);
 }
 
-const misleads: Wanted = (run, broken) => isWrongAnswer(broken) || lostWrite(run, broken) !== null;
+const misleadsClient: SearchGoalPredicate = (run, broken) =>
+  isWrongAnswer(broken) || findLostWrite(run, broken) !== null;
 
 function isWrongAnswer(broken: readonly Violation[]): boolean {
   return broken.some(({ invariant }) => invariant === 'linearizability');
@@ -92,19 +99,19 @@ interface LostWrite {
 }
 
 /** Null also if the leader has written to the same key since: then nobody would miss the value. */
-function lostWrite(run: ClusterRun, broken: readonly Violation[]): LostWrite | null {
+function findLostWrite(run: ClusterRun, broken: readonly Violation[]): LostWrite | null {
   const index = broken.find(({ invariant }) => invariant === 'committedStays')?.index;
   const { before, envelope } = run.record;
   if (index === undefined || envelope === null || before?.state.kind !== 'server') return null;
-  const key = keyWrittenBy(before.state.raft.log.entryAt(index));
+  const key = getWrittenKey(before.state.raft.log.entryAt(index));
   const { state } = run.host(envelope.from);
   if (key === null || state.kind !== 'server') return null;
   const { log } = state.raft;
-  for (let later = index; later <= log.lastIndex; later++) if (keyWrittenBy(log.entryAt(later)) === key) return null;
+  for (let later = index; later <= log.lastIndex; later++) if (getWrittenKey(log.entryAt(later)) === key) return null;
   return { key, server: before.address, leader: envelope.from };
 }
 
-function keyWrittenBy(entry: Entry | undefined): string | null {
+function getWrittenKey(entry: Entry | undefined): string | null {
   if (entry?.command.kind !== 'client') return null;
   const { operation } = entry.command;
   return isKeyOperation(operation) && operation.kind !== 'get' ? operation.key : null;
@@ -115,39 +122,44 @@ function keyWrittenBy(entry: Entry | undefined): string | null {
  * The first read is a local one, because an entry for it would protect the entries before it. Raft may answer a local read
  * with an old value, but never with one that is lost later.
  */
-function withHarm({ start, foundRun }: StartedRun): FoundRun | null {
+function demonstrateHarm({ start, foundRun }: FoundRunWithStart): FoundRun | null {
   if (isWrongAnswer(foundRun.broken)) return withWrongAnswer(foundRun);
-  const opening = new Opening(start);
-  const actions = actionsOf(foundRun);
-  const whole = new Script(opening);
-  for (const action of actions) whole.take(action);
-  const lost = lostWrite(whole.run, foundRun.broken);
+  const origin = new SearchStartCheckpoint(start);
+  const actions = getChosenActions(foundRun);
+  const whole = new ScriptedRunBuilder(origin);
+  for (const action of actions) whole.perform(action);
+  const lost = findLostWrite(whole.run, foundRun.broken);
   if (lost === null) return null;
   const { key, server, leader } = lost;
-  const script = new Script(opening);
+  const script = new ScriptedRunBuilder(origin);
   const { run } = script;
-  for (const action of actions.slice(0, -1)) script.take(action);
-  script.ask(server, { kind: 'get', key }, 'local');
-  const value = lastAnswer(run);
-  for (const action of actions.slice(-1)) script.take(action);
+  for (const action of actions.slice(0, -1)) script.perform(action);
+  script.submitCommand(server, { kind: 'get', key }, 'local');
+  const value = getLastClientResult(run);
+  for (const action of actions.slice(-1)) script.perform(action);
   const { length } = script.actions;
   const since = run.step;
-  script.ask(leader, { kind: 'get', key }, 'log');
+  script.submitCommand(leader, { kind: 'get', key }, 'log');
   const others = run.hosts.map(({ address }) => address).filter((address) => address !== leader && !isClient(address));
   for (const other of [server, ...others]) {
-    script.talk(leader, [other, CLIENT], since - 1, () => lastAnswer(run) !== undefined);
+    script.exchangeMessages(
+      leader,
+      [other, SCRIPTED_CLIENT_ADDRESS],
+      since - 1,
+      () => getLastClientResult(run) !== undefined,
+    );
   }
-  const instead = lastAnswer(run);
+  const instead = getLastClientResult(run);
   if (value === undefined || instead === undefined || value === instead) return null;
-  const harm = { kind: 'lostValue', client: CLIENT, key, value, instead, step: run.step } as const;
-  const shown = foundRunOf(opening, script.actions.slice(0, length));
+  const harm = { kind: 'lostValue', client: SCRIPTED_CLIENT_ADDRESS, key, value, instead, step: run.step } as const;
+  const shown = buildFoundRun(origin, script.actions.slice(0, length));
   if (!shown.broken.some(({ invariant }) => invariant === 'committedStays')) return null;
-  return { ...shown, spec: foundRunOf(opening, script.actions).spec, harm, later: script.actions.length - length };
+  return { ...shown, spec: buildFoundRun(origin, script.actions).spec, harm, later: script.actions.length - length };
 }
 
 /** What the client was told for its last request. Undefined if it has no answer with a value. */
-function lastAnswer(run: ClusterRun): Value | null | undefined {
-  const { state } = run.host(CLIENT);
+function getLastClientResult(run: ClusterRun): Value | null | undefined {
+  const { state } = run.host(SCRIPTED_CLIENT_ADDRESS);
   if (state.kind !== 'client') return undefined;
   const last = state.finished.get(state.finished.length - 1);
   return last?.request === state.requestCount && last.result?.ok === true ? last.result.value : undefined;

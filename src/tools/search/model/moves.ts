@@ -22,7 +22,7 @@ import type { EntryRange } from '../../../raft/log.ts';
  * One event of a run that a search has chosen. It says what happens, and not at which place of the run: so the same event is
  * found again after events before it were left out.
  */
-export type Move =
+export type SearchMove =
   | {
       readonly do: 'deliver' | 'duplicate';
       readonly from: Address;
@@ -35,7 +35,7 @@ export type Move =
   | { readonly do: 'act'; readonly action: ClusterAction };
 
 /** The moment from which a search starts: this run, right after this step. */
-export interface Start {
+export interface SearchStartPoint {
   readonly spec: ClusterSpec;
   readonly step: number;
   /** Whether what is looked for has to see the events of each step. To tell them takes ten times as long as to take it. */
@@ -47,23 +47,23 @@ export interface Start {
 }
 
 /** What a search looks for. It is asked after every event, with the safety rules that the event broke. */
-export type Wanted = (run: ClusterRun, broken: readonly Violation[], spec: ClusterSpec) => boolean;
+export type SearchGoalPredicate = (run: ClusterRun, broken: readonly Violation[], spec: ClusterSpec) => boolean;
 
 /** A run that has what was looked for in its last event. */
 export interface FoundRun {
   /** The run with every event as an action, so that it plays the same everywhere. */
   readonly spec: ClusterSpec;
-  readonly moves: readonly Move[];
+  readonly moves: readonly SearchMove[];
   /** The step of the last event, and the safety rules that it broke. */
   readonly step: number;
   readonly broken: readonly Violation[];
-  readonly harm?: Harm;
+  readonly harm?: ClientVisibleHarm;
   /** How many actions `spec` has after the last event. They show the harm. */
   readonly later?: number;
 }
 
 /** What the users of a cluster notice after a run. */
-export type Harm =
+export type ClientVisibleHarm =
   /** The last event breaks a safety rule that is about clients. */
   | { readonly kind: 'wrongAnswer' }
   /** The client has read this value from an entry that the last event overwrites. At `step` it is told `instead`. */
@@ -81,22 +81,22 @@ export type Harm =
   | { readonly kind: 'leftOut'; readonly servers: readonly Address[] };
 
 /** The better of two runs: the one that shows harm, else the shorter one. */
-export function betterOf<Run extends { readonly harm?: Harm | undefined }>(
+export function pickBetterResult<Run extends { readonly harm?: ClientVisibleHarm | undefined }>(
   a: Run | null,
   b: Run | null,
-  lengthOf: (run: Run) => number,
+  getLength: (run: Run) => number,
 ): Run | null {
   if (a === null || b === null) return a ?? b;
   if ((a.harm === undefined) !== (b.harm === undefined)) return a.harm === undefined ? b : a;
-  return lengthOf(b) < lengthOf(a) ? b : a;
+  return getLength(b) < getLength(a) ? b : a;
 }
 
-export function betterRun(a: FoundRun | null, b: FoundRun | null): FoundRun | null {
-  return betterOf(a, b, ({ moves }) => moves.length);
+export function pickBetterFoundRun(a: FoundRun | null, b: FoundRun | null): FoundRun | null {
+  return pickBetterResult(a, b, ({ moves }) => moves.length);
 }
 
 /** The start of a search, ready to be played from again and again. */
-export class Opening {
+export class SearchStartCheckpoint {
   /** Without the actions that the run had planned for later. */
   readonly spec: ClusterSpec;
   readonly looksAtEnd: boolean;
@@ -107,7 +107,7 @@ export class Opening {
   private readonly explains: boolean;
   private readonly engine: ClusterEngine;
 
-  constructor({ spec, step, explains = false, looksAtEnd = false, faults = [] }: Start) {
+  constructor({ spec, step, explains = false, looksAtEnd = false, faults = [] }: SearchStartPoint) {
     this.faults = faults;
     this.looksAtEnd = looksAtEnd;
     this.explains = explains;
@@ -124,20 +124,24 @@ export class Opening {
   /** The run at the start. Only the last one that was opened may go on: they share what is known of the past. */
   open(): { run: ClusterRun; monitor: InvariantMonitor } {
     this.monitor.rewind(this.mark);
-    return { run: this.goOn(this.world), monitor: this.monitor };
+    return { run: this.resumeFrom(this.world), monitor: this.monitor };
   }
 
   /** A run from a later moment of such a run. */
-  goOn(world: World): ClusterRun {
+  resumeFrom(world: World): ClusterRun {
     return this.engine.open(world, this.explains);
   }
 }
 
 /** Plays these events, without those that are not possible, until one has what is wanted. Null if none has. */
-export function playMoves(opening: Opening, moves: readonly Move[], wanted: Wanted): FoundRun | null {
-  const { run, monitor } = opening.open();
-  const { spec, looksAtEnd } = opening;
-  const taken: Move[] = [];
+export function replayMovesUntilGoal(
+  origin: SearchStartCheckpoint,
+  moves: readonly SearchMove[],
+  wanted: SearchGoalPredicate,
+): FoundRun | null {
+  const { run, monitor } = origin.open();
+  const { spec, looksAtEnd } = origin;
+  const taken: SearchMove[] = [];
   const actions: ClusterPlacedAction[] = [];
   let broken: readonly Violation[] = [];
   const foundRun = (): FoundRun => ({
@@ -147,7 +151,7 @@ export function playMoves(opening: Opening, moves: readonly Move[], wanted: Want
     broken,
   });
   for (const move of moves) {
-    const action = actionOf(run, move);
+    const action = resolveMoveToAction(run, move);
     if (action === null) continue;
     taken.push(move);
     actions.push({ place: { afterStep: run.step }, action });
@@ -159,26 +163,26 @@ export function playMoves(opening: Opening, moves: readonly Move[], wanted: Want
 }
 
 /** These events as a run. */
-export function foundRunOf(opening: Opening, actions: readonly ClusterAction[]): FoundRun {
-  const { run, monitor } = opening.open();
-  const moves: Move[] = [];
+export function buildFoundRun(origin: SearchStartCheckpoint, actions: readonly ClusterAction[]): FoundRun {
+  const { run, monitor } = origin.open();
+  const moves: SearchMove[] = [];
   const placed: ClusterPlacedAction[] = [];
   let broken: readonly Violation[] = [];
   for (const action of actions) {
-    moves.push(moveOf(run, action));
+    moves.push(toMove(run, action));
     placed.push({ place: { afterStep: run.step }, action });
     runActionNow(run, action);
     broken = monitor.observe(run);
   }
-  return { spec: { ...opening.spec, actions: [...opening.spec.actions, ...placed] }, moves, step: run.step, broken };
+  return { spec: { ...origin.spec, actions: [...origin.spec.actions, ...placed] }, moves, step: run.step, broken };
 }
 
 /** The action that brings about the event in this run. Null if nothing of the kind can happen there. */
-export function actionOf(run: ClusterRun, move: Move): ClusterAction | null {
+export function resolveMoveToAction(run: ClusterRun, move: SearchMove): ClusterAction | null {
   switch (move.do) {
     case 'deliver':
     case 'duplicate': {
-      const envelope = messageLike(run, move);
+      const envelope = findSimilarMessage(run, move);
       if (envelope === null) return null;
       const { from, to, ordinal, copy } = envelope;
       return { do: move.do === 'deliver' ? 'takeMessage' : 'duplicate', message: { from, to, ordinal, copy } };
@@ -197,11 +201,11 @@ export function actionOf(run: ClusterRun, move: Move): ClusterAction | null {
 }
 
 /** What this action brings about, so that it can be found again in another run. */
-function moveOf(run: ClusterRun, action: ClusterAction): Move {
+function toMove(run: ClusterRun, action: ClusterAction): SearchMove {
   switch (action.do) {
     case 'takeMessage':
     case 'duplicate': {
-      const envelope = messagesUnderWay(run).find((item) => isSameMessage(item, action.message));
+      const envelope = listDeliverableMessages(run).find((item) => isSameMessage(item, action.message));
       if (envelope === undefined) return { do: 'act', action };
       const { from, to, message } = envelope;
       return { do: action.do === 'takeMessage' ? 'deliver' : 'duplicate', from, to, message };
@@ -216,46 +220,46 @@ function moveOf(run: ClusterRun, action: ClusterAction): Move {
 }
 
 /** The messages that can arrive. The others are lost on their way. */
-export function messagesUnderWay(run: ClusterRun): readonly ClusterEnvelope[] {
-  const isUnderWay = (item: ReturnType<ClusterRun['queue']['items']>[number]): item is ClusterEnvelope =>
+export function listDeliverableMessages(run: ClusterRun): readonly ClusterEnvelope[] {
+  const isDeliverable = (item: ReturnType<ClusterRun['queue']['items']>[number]): item is ClusterEnvelope =>
     item.kind === 'envelope' && !item.doomed;
   return run.held.length === 0
-    ? run.queue.items().filter(isUnderWay)
-    : [...run.queue.items(), ...run.held].filter(isUnderWay);
+    ? run.queue.items().filter(isDeliverable)
+    : [...run.queue.items(), ...run.held].filter(isDeliverable);
 }
 
-type Delivery = Extract<Move, { readonly do: 'deliver' | 'duplicate' }>;
+type Delivery = Extract<SearchMove, { readonly do: 'deliver' | 'duplicate' }>;
 
 /**
  * The message on its way that is most like the one that is meant: of the same type, if possible of the same term, and the
  * oldest of equal ones. Terms are lower where an election was left out.
  */
-function messageLike(run: ClusterRun, { from, to, message }: Delivery): ClusterEnvelope | null {
-  const ofType = messagesUnderWay(run).filter(
+function findSimilarMessage(run: ClusterRun, { from, to, message }: Delivery): ClusterEnvelope | null {
+  const ofType = listDeliverableMessages(run).filter(
     (item) => item.from === from && item.to === to && item.message.type === message.type,
   );
-  const ofTerm = ofType.filter((item) => termOf(item.message) === termOf(message));
+  const ofTerm = ofType.filter((item) => getTerm(item.message) === getTerm(message));
   const candidates = ofTerm.length === 0 ? ofType : ofTerm;
   const [first] = candidates;
   if (first === undefined || candidates.length === 1) return first ?? null;
-  const likeness = candidates.map((item) => fieldsInCommon(item.message, message));
-  const most = Math.max(...likeness);
+  const similarity = candidates.map((item) => countEqualFields(item.message, message));
+  const best = Math.max(...similarity);
   return candidates
-    .filter((_, place) => likeness[place] === most)
+    .filter((_, index) => similarity[index] === best)
     .reduce((a, b) => ((a.ordinal - b.ordinal || a.copy - b.copy) <= 0 ? a : b));
 }
 
-function termOf(message: WireMessage): number {
+function getTerm(message: WireMessage): number {
   return 'term' in message ? message.term : 0;
 }
 
-function fieldsInCommon(a: WireMessage, b: WireMessage): number {
+function countEqualFields(a: WireMessage, b: WireMessage): number {
   const theirs = b as unknown as { readonly [name: string]: unknown };
-  return Object.entries(a).filter(([name, value]) => isSame(value, theirs[name])).length;
+  return Object.entries(a).filter(([name, value]) => isEquivalent(value, theirs[name])).length;
 }
 
 /** Requests hold ranges of logs, and these count as the same if they have as many entries. */
-function isSame(a: unknown, b: unknown): boolean {
+function isEquivalent(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   return isRange(a) && isRange(b) && a.count === b.count;
 }
@@ -268,15 +272,15 @@ function isRange(value: unknown): value is EntryRange {
  * What happened in a run up to this step, without what only decided when something came or that it never did: cut
  * connections, lost messages, frozen servers. To leave out these events has the same effect.
  */
-export function movesOf({ spec, step }: Start): readonly Move[] {
+export function extractMovesFromRun({ spec, step }: SearchStartPoint): readonly SearchMove[] {
   const run = createEngine(spec).open(null, false);
-  const moves: Move[] = [];
+  const moves: SearchMove[] = [];
   while (run.step < step) {
     const action = run.nextAction()?.action ?? null;
-    const planned = action === null ? null : plannedMove(run, action);
+    const planned = action === null ? null : userActionToMove(run, action);
     const timer = run.timers.firstBefore(Infinity);
     if (!run.advance()) break;
-    const move = action === null || isStepChoice(action) ? moveOfStep(run, timer, action) : planned;
+    const move = action === null || isStepChoice(action) ? stepToMove(run, timer, action) : planned;
     if (move !== null) moves.push(move);
     for (const { copy, doomed, from, to, message } of run.record.sent) {
       if (copy > 0 && !doomed) moves.push({ do: 'duplicate', from, to, message });
@@ -285,7 +289,11 @@ export function movesOf({ spec, step }: Start): readonly Move[] {
   return moves;
 }
 
-function moveOfStep({ record, timers, hosts }: ClusterRun, timer: number, action: ClusterAction | null): Move | null {
+function stepToMove(
+  { record, timers, hosts }: ClusterRun,
+  timer: number,
+  action: ClusterAction | null,
+): SearchMove | null {
   const { kind, envelope, address, after } = record;
   // What a frozen server gets waits until it goes on, and comes again then.
   if (address === null || after?.paused === true) return null;
@@ -309,12 +317,12 @@ function moveOfStep({ record, timers, hosts }: ClusterRun, timer: number, action
 }
 
 /** What a user does. */
-function plannedMove(run: ClusterRun, action: ClusterAction): Move | null {
+function userActionToMove(run: ClusterRun, action: ClusterAction): SearchMove | null {
   switch (action.do) {
     case 'deliver':
-      return moveOf(run, { ...action, do: 'takeMessage' });
+      return toMove(run, { ...action, do: 'takeMessage' });
     case 'fireTimer':
-      return moveOf(run, { ...action, do: 'takeTimer' });
+      return toMove(run, { ...action, do: 'takeTimer' });
     case 'pause':
     case 'resume':
     case 'cut':
@@ -330,12 +338,12 @@ function plannedMove(run: ClusterRun, action: ClusterAction): Move | null {
     case 'unfreezeTimer':
       return null;
     default:
-      return moveOf(run, action);
+      return toMove(run, action);
   }
 }
 
 /** The same cluster without actions, in a network that loses and repeats nothing. */
-export function calmed(spec: ClusterSpec): ClusterSpec {
+export function withoutFaultsAndActions(spec: ClusterSpec): ClusterSpec {
   const links = spec.links.map((link) => ({ ...link, lossPpm: 0, duplicatePpm: 0, cut: false }));
   return { ...spec, links, actions: [], holdMessages: false, freezeTimers: false };
 }

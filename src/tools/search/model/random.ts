@@ -2,128 +2,144 @@ import { at } from '../../../base/assert.ts';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
 import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
-import { Explorer } from './explorer.ts';
-import { betterRun, type FoundRun, foundRunOf, Opening, type Start, type Wanted } from './moves.ts';
-import { Reigns } from './reigns.ts';
-import type { Progress, Search } from './search.ts';
-import { Shortening, type StartedRun } from './shorten.ts';
-import { startsWith } from './starts.ts';
+import { CoverageGuidedExplorer } from './explorer.ts';
+import { LeaderSuccessionGenerator } from './leader-succession.ts';
+import {
+  buildFoundRun,
+  type FoundRun,
+  pickBetterFoundRun,
+  type SearchGoalPredicate,
+  SearchStartCheckpoint,
+  type SearchStartPoint,
+} from './moves.ts';
+import type { IncrementalSearch, SearchProgress } from './search.ts';
+import { type FoundRunWithStart, RunMinimizer } from './shorten.ts';
+import { listStartPointsForBrokenRule } from './starts.ts';
 
 /** Looks for an event that has what is wanted in random runs from this moment on. */
-export function randomSearch(start: Start, wanted: Wanted, seed: number): RandomSearch {
-  const sources: readonly Source[] = [
-    [Explorer, start],
-    [Reigns, start],
+export function createRandomSearch(start: SearchStartPoint, wanted: SearchGoalPredicate, seed: number): RandomSearch {
+  const sources: readonly RunGeneratorConfig[] = [
+    [CoverageGuidedExplorer, start],
+    [LeaderSuccessionGenerator, start],
   ];
   return new RandomSearch({ sources, wanted, seed, ordinary: null, more: { events: 40_000, runs: 30 } });
 }
 
 /** The same in new clusters that break this rule. `ordinary` is a small cluster that starts empty. */
-export function searchWithout(
+export function createBrokenRuleSearch(
   broken: BrokenRuleName,
   ordinary: ClusterSpec,
   seed: number,
-  wanted: Wanted = (_, violations) => violations.length > 0,
+  wanted: SearchGoalPredicate = (_, violations) => violations.length > 0,
 ): RandomSearch {
-  const starts = startsWith(broken, ordinary);
-  const sources = [...starts.map((start): Source => [Explorer, start]), [Reigns, at(starts, 0)] as const];
+  const starts = listStartPointsForBrokenRule(broken, ordinary);
+  const sources = [
+    ...starts.map((start): RunGeneratorConfig => [CoverageGuidedExplorer, start]),
+    [LeaderSuccessionGenerator, at(starts, 0)] as const,
+  ];
   // To find out which settings a run needs takes longer than to find it.
   return new RandomSearch({ sources, wanted, seed, ordinary, more: { events: 15_000, runs: 3 } });
 }
 
 /** How random runs are drawn, and where they begin. */
-export type Source = readonly [Player: typeof Explorer | typeof Reigns, start: Start];
+export type RunGeneratorConfig = readonly [
+  Player: typeof CoverageGuidedExplorer | typeof LeaderSuccessionGenerator,
+  start: SearchStartPoint,
+];
 
 /** After the first run, a search looks for a shorter one for at least so many events, or until so many in a row were no shorter. */
-interface More {
+interface ExtraEffort {
   readonly events: number;
   readonly runs: number;
 }
 
-interface Plan {
-  readonly sources: readonly Source[];
-  readonly wanted: Wanted;
+interface RandomSearchPlan {
+  readonly sources: readonly RunGeneratorConfig[];
+  readonly wanted: SearchGoalPredicate;
   readonly seed: number;
   /** The settings of a run that is found become like these where they do not matter. Null: they stay. */
   readonly ordinary: ClusterSpec | null;
-  readonly more: More;
+  readonly more: ExtraEffort;
   /** Completes a run that was made short. Null if it is of no use after all. */
-  readonly finish?: (found: StartedRun) => FoundRun | null;
+  readonly finish?: (found: FoundRunWithStart) => FoundRun | null;
 }
 
 /** How many events a search spends on one source before it takes the next. */
-const TURN = 2000;
+const EVENTS_PER_TURN = 2000;
 
 /**
  * Random runs from several sources, which take turns. Each run that is found is made short. No event can then be left out of
  * it, but other events may lead there sooner. So the search finds several runs, and keeps the shortest.
  */
-export class RandomSearch implements Search {
-  readonly plan: Plan;
+export class RandomSearch implements IncrementalSearch {
+  readonly plan: RandomSearchPlan;
   /** The shortest run that was made short to the end. */
-  shortest: StartedRun | null = null;
-  private readonly players: readonly (Explorer | Reigns)[];
+  shortest: FoundRunWithStart | null = null;
+  private readonly generators: readonly (CoverageGuidedExplorer | LeaderSuccessionGenerator)[];
   private turn = 0;
-  private shortening: Shortening | null = null;
+  private shortening: RunMinimizer | null = null;
   private shortenedEvents = 0;
-  private runsInVain = 0;
-  private lastEvent = Infinity;
+  private runsWithoutImprovement = 0;
+  private eventLimit = Infinity;
 
-  constructor(plan: Plan) {
+  constructor(plan: RandomSearchPlan) {
     this.plan = plan;
     const { sources, wanted, seed } = plan;
-    this.players = sources.map(
-      ([Player, start], nth) => new Player(new Opening(start), wanted, new RandomStream(seed, nth)),
+    this.generators = sources.map(
+      ([GeneratorClass, start], nth) =>
+        new GeneratorClass(new SearchStartCheckpoint(start), wanted, new RandomStream(seed, nth)),
     );
   }
 
-  get progress(): Progress {
-    const { players, shortening, shortest, events } = this;
-    const halfway = this.plan.finish === undefined ? (shortening?.progress.foundRun ?? null) : null;
+  get progress(): SearchProgress {
+    const { generators, shortening, shortest, events } = this;
+    const partiallyMinimized = this.plan.finish === undefined ? (shortening?.progress.foundRun ?? null) : null;
     return {
       events,
-      states: players.reduce((sum, { states }) => sum + states, 0),
-      depth: Math.max(...players.map(({ depth }) => depth)),
-      foundRun: betterRun(shortest?.foundRun ?? null, halfway),
+      states: generators.reduce((sum, { states }) => sum + states, 0),
+      depth: Math.max(...generators.map(({ depth }) => depth)),
+      foundRun: pickBetterFoundRun(shortest?.foundRun ?? null, partiallyMinimized),
       isComplete: this.isComplete,
     };
   }
 
   private get events(): number {
     const shortened = this.shortenedEvents + (this.shortening?.progress.events ?? 0);
-    return this.players.reduce((sum, { events }) => sum + events, shortened);
+    return this.generators.reduce((sum, { events }) => sum + events, shortened);
   }
 
   private get isComplete(): boolean {
-    return this.shortening === null && (this.events >= this.lastEvent || this.runsInVain >= this.plan.more.runs);
+    return (
+      this.shortening === null && (this.events >= this.eventLimit || this.runsWithoutImprovement >= this.plan.more.runs)
+    );
   }
 
   advance(events: number): void {
     const until = this.events + events;
     while (this.events < until && !this.isComplete) {
-      if (this.shortening === null) this.play();
+      if (this.shortening === null) this.generateRun();
       else this.shorten(this.shortening, until - this.events);
     }
   }
 
-  private play(): void {
-    const { players, plan, turn } = this;
-    const nth = turn % players.length;
-    const player = at(players, nth);
-    const found = player.play();
-    if (found !== null || player.events >= (Math.floor(turn / players.length) + 1) * TURN) this.turn++;
+  private generateRun(): void {
+    const { generators, plan, turn } = this;
+    const nth = turn % generators.length;
+    const generator = at(generators, nth);
+    const found = generator.play();
+    if (found !== null || generator.events >= (Math.floor(turn / generators.length) + 1) * EVENTS_PER_TURN) this.turn++;
     if (found === null) return;
     const [, start] = at(plan.sources, nth);
-    const foundRun = foundRunOf(new Opening(start), found);
+    const foundRun = buildFoundRun(new SearchStartCheckpoint(start), found);
     // In the end the run breaks a safety rule that it broke when it was found.
     const names = foundRun.broken.map(({ invariant }) => invariant);
-    const wanted: Wanted = (run, broken, spec) =>
+    const wanted: SearchGoalPredicate = (run, broken, spec) =>
       plan.wanted(run, broken, spec) &&
       (names.length === 0 || broken.some(({ invariant }) => names.includes(invariant)));
-    this.shortening = new Shortening({ start, foundRun }, wanted, plan.ordinary);
+    this.shortening = new RunMinimizer({ start, foundRun }, wanted, plan.ordinary);
   }
 
-  private shorten(shortening: Shortening, events: number): void {
+  private shorten(shortening: RunMinimizer, events: number): void {
     shortening.advance(events);
     if (!shortening.progress.isComplete) return;
     this.shortenedEvents += shortening.progress.events;
@@ -132,9 +148,9 @@ export class RandomSearch implements Search {
     const { finish, more } = this.plan;
     const foundRun = finish === undefined ? started.foundRun : finish(started);
     if (foundRun === null) return;
-    if (this.shortest === null) this.lastEvent = Math.floor(1.5 * this.events) + more.events;
+    if (this.shortest === null) this.eventLimit = Math.floor(1.5 * this.events) + more.events;
     const isShorter = foundRun.moves.length < (this.shortest?.foundRun.moves.length ?? Infinity);
-    this.runsInVain = isShorter ? 0 : this.runsInVain + 1;
+    this.runsWithoutImprovement = isShorter ? 0 : this.runsWithoutImprovement + 1;
     if (isShorter) this.shortest = { ...started, foundRun };
   }
 }

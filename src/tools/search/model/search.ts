@@ -4,13 +4,13 @@ import type { FoundRun } from './moves.ts';
  * A search in progress. It does a little at a time, so that whoever runs it can show how far it is, pause it and stop it.
  * Pure: the same calls find the same run.
  */
-export interface Search {
+export interface IncrementalSearch {
   /** Tries about so many more events. */
   advance(events: number): void;
-  readonly progress: Progress;
+  readonly progress: SearchProgress;
 }
 
-export interface Progress {
+export interface SearchProgress {
   /** How many events were tried, and how many different states they led to. */
   readonly events: number;
   readonly states: number;
@@ -20,20 +20,20 @@ export interface Progress {
   /** Nothing is left to try within the bounds of the search. */
   readonly isComplete: boolean;
   /** The widest bounds within which every run was tried, for a search that tries all. */
-  readonly all?: AllRuns | null;
+  readonly all?: ExhaustiveSearchCoverage | null;
   /** By step of a run, for the question when its end was decided. */
-  readonly chances?: readonly Chance[];
+  readonly chances?: readonly StepRolloutCounts[];
 }
 
 /** How many of the random futures after a step had what was looked for. */
-export interface Chance {
+export interface StepRolloutCounts {
   readonly step: number;
   readonly futures: number;
   readonly hits: number;
 }
 
 /** What may happen in all the runs that were tried, and to how many different states they led. */
-export interface AllRuns {
+export interface ExhaustiveSearchCoverage {
   readonly servers: number;
   readonly elections: number;
   readonly commands: number;
@@ -46,6 +46,9 @@ export interface AllRuns {
 }
 
 /** Whether a search will find nothing shorter than a run of so many events, which it or another one has found. */
-export function isSettled({ isComplete, all, depth }: Omit<Progress, 'foundRun'>, length: number): boolean {
+export function cannotFindShorterRun(
+  { isComplete, all, depth }: Omit<SearchProgress, 'foundRun'>,
+  length: number,
+): boolean {
   return isComplete || (all !== undefined && depth >= length);
 }

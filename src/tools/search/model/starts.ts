@@ -4,7 +4,7 @@ import type { ClusterAction, ClusterSpec } from '../../../engine/cluster/types.t
 import { NOMINAL_CLOCK_RATE_PPM } from '../../../engine/simulation/clock.ts';
 import type { NetworkLink } from '../../../engine/simulation/types.ts';
 import { DEFAULT_SWITCHES, SWITCH_NAMES, SWITCHES, type Switches, type SwitchName } from '../../../raft/switches.ts';
-import type { Start } from './moves.ts';
+import type { SearchStartPoint } from './moves.ts';
 
 const CLOCK_DRIFT_PERCENT = 100;
 
@@ -13,12 +13,15 @@ const CLOCK_DRIFT_PERCENT = 100;
  * can be switched on, as many rules exist only with their mechanism. What does not matter is switched off in the end.
  * `ordinary` is a small cluster that starts empty.
  */
-export function startsWith(broken: BrokenRuleName, ordinary: ClusterSpec): readonly Start[] {
-  const faults = faultsThatMatter(broken, ordinary);
-  const switches = isAboutLeases(broken) ? [QUICK] : [DEFAULT_SWITCHES, EVERYTHING, QUICK];
-  return [ordinary, withServers(ordinary, MOST_SERVERS)].flatMap((spec) =>
+export function listStartPointsForBrokenRule(
+  broken: BrokenRuleName,
+  ordinary: ClusterSpec,
+): readonly SearchStartPoint[] {
+  const faults = getRequiredFaults(broken, ordinary);
+  const switches = isAboutLeases(broken) ? [LEASE_SWITCHES] : [DEFAULT_SWITCHES, ALL_SWITCHES_ON, LEASE_SWITCHES];
+  return [ordinary, withServerCount(ordinary, LARGE_CLUSTER_SIZE)].flatMap((spec) =>
     switches.map((raft) => ({
-      spec: { ...(raft === QUICK ? withPatience(spec) : spec), raft, broken: [broken], actions: [] },
+      spec: { ...(raft === LEASE_SWITCHES ? withLongTimeouts(spec) : spec), raft, broken: [broken], actions: [] },
       step: 0,
       faults,
     })),
@@ -26,8 +29,9 @@ export function startsWith(broken: BrokenRuleName, ordinary: ClusterSpec): reado
 }
 
 /** Some rules matter only on slow disks, or where the clock of a leader is slow. These faults begin each run. */
-function faultsThatMatter(broken: BrokenRuleName, { configuration }: ClusterSpec): readonly ClusterAction[] {
-  if (broken in BROKEN_DISK_RULES) return configuration.map((server) => ({ do: 'setDisk', server, speed: SLOW_DISK }));
+function getRequiredFaults(broken: BrokenRuleName, { configuration }: ClusterSpec): readonly ClusterAction[] {
+  if (broken in BROKEN_DISK_RULES)
+    return configuration.map((server) => ({ do: 'setDisk', server, speed: SLOW_DISK_LATENCY }));
   return getBrokenRule(broken).breaks === 'leaseRule' ? [{ do: 'setClock', server: 1, ratePpm: SLOW_CLOCK_PPM }] : [];
 }
 
@@ -40,10 +44,10 @@ function isAboutLeases(broken: BrokenRuleName): boolean {
 const SLOW_CLOCK_PPM = Math.ceil((NOMINAL_CLOCK_RATE_PPM * 100) / (100 + CLOCK_DRIFT_PERCENT));
 
 /** Each write takes as long as a message. */
-export const SLOW_DISK = { lowUs: 10_000, highUs: 10_000 };
+export const SLOW_DISK_LATENCY = { lowUs: 10_000, highUs: 10_000 };
 
 /** Timeouts are so long that a lease outlasts an election and a command. */
-function withPatience(spec: ClusterSpec): ClusterSpec {
+function withLongTimeouts(spec: ClusterSpec): ClusterSpec {
   const { lowUs, highUs } = spec.electionTimeout;
   return {
     ...spec,
@@ -53,16 +57,16 @@ function withPatience(spec: ClusterSpec): ClusterSpec {
 }
 
 /** Some rules matter only where a majority is more than two. */
-const MOST_SERVERS = 5;
+const LARGE_CLUSTER_SIZE = 5;
 
-export function withServers(spec: ClusterSpec, servers: number): ClusterSpec {
+export function withServerCount(spec: ClusterSpec, servers: number): ClusterSpec {
   const hosts = servers + spec.clients;
   const { link, writeLatency } = spec.newcomer;
   const each = <T>(value: T): T[] => new Array<T>(servers).fill(value);
   return {
     ...spec,
     servers,
-    configuration: Array.from({ length: servers }, (_, place) => place + 1),
+    configuration: Array.from({ length: servers }, (_, index) => index + 1),
     links: new Array<NetworkLink>(hosts * hosts).fill(link),
     writeLatency: each(writeLatency),
     scriptedTimeouts: each([]),
@@ -71,17 +75,17 @@ export function withServers(spec: ClusterSpec, servers: number): ClusterSpec {
 }
 
 /** Limits are as tight as they can be, so that few events reach them. Snapshots and changes are ordered by hand. */
-const LIMITS: Partial<Switches> = {
+const TIGHT_LIMITS: Partial<Switches> = {
   clockDriftPercent: CLOCK_DRIFT_PERCENT,
   sessionLimit: 1,
   sessionTimeoutMs: 1000,
   clientRetries: 1,
 };
 
-const EVERYTHING: Switches = {
+const ALL_SWITCHES_ON: Switches = {
   ...DEFAULT_SWITCHES,
   ...Object.fromEntries(SWITCH_NAMES.flatMap((name) => fullyOn(name))),
-  ...LIMITS,
+  ...TIGHT_LIMITS,
   reads: 'log',
 };
 
@@ -92,4 +96,10 @@ function fullyOn(name: SwitchName): readonly (readonly [SwitchName, boolean | st
 }
 
 /** Elections and commands take as few events as without any mechanism, and reads rely on leases. */
-const QUICK: Switches = { ...EVERYTHING, preVote: false, sessions: 'off', reads: 'lease', monotonicReads: false };
+const LEASE_SWITCHES: Switches = {
+  ...ALL_SWITCHES_ON,
+  preVote: false,
+  sessions: 'off',
+  reads: 'lease',
+  monotonicReads: false,
+};

@@ -7,7 +7,7 @@ import type { Server } from '../../../raft/server.ts';
  * What a search may look at besides. Each detail matters to a few rules only, and all together make so many kinds of states
  * that a search gets nowhere. So it looks at some of them for a while, then at others.
  */
-export const DETAILS: readonly ((host: ClusterHost, run: ClusterRun) => boolean)[] = [
+export const OPTIONAL_STATE_FEATURES: readonly ((host: ClusterHost, run: ClusterRun) => boolean)[] = [
   // It has to answer a read.
   ({ state }) => state.kind === 'server' && state.raft.reads.length > 0,
   // Its log starts with a snapshot.
@@ -17,44 +17,44 @@ export const DETAILS: readonly ((host: ClusterHost, run: ClusterRun) => boolean)
 ];
 
 /** More than there are kinds of states. */
-const KINDS = 1 << 16;
+const KIND_COUNT_LIMIT = 1 << 16;
 
 /**
  * The rough kind of a state: how many servers lead, how many of these have committed something, how much was answered, what
  * somebody takes for true that is not, and which of the details there are. A search tries all kinds equally often, as what
  * does harm is mostly of a rare kind.
  */
-export function kindOf(run: ClusterRun, details: typeof DETAILS): number {
+export function computeCoarseStateKind(run: ClusterRun, details: typeof OPTIONAL_STATE_FEATURES): number {
   let leaders = 0;
   let working = 0;
   let answers = 0;
-  let bits = errorsIn(run) << (5 + DETAILS.length);
-  const told = toldIndex(run);
+  let bits = getFalseBeliefBits(run) << (5 + OPTIONAL_STATE_FEATURES.length);
+  const acknowledgedIndex = getAcknowledgedIndex(run);
   const newestTerm = newestTermOfLeaders(run);
   for (const host of run.hosts) {
     const { state, up } = host;
     if (state.kind === 'client') {
       answers += state.finished.length;
       if (state.session > 0) bits |= 1;
-      if (readsOldState(run, state, told)) bits |= 2;
+      if (isStaleRead(run, state, acknowledgedIndex)) bits |= 2;
     } else if (state.kind === 'server' && up && state.raft.role === 'leader') {
       const { raft } = state;
       leaders++;
       if (raft.log.termAt(raft.commitIndex) === raft.currentTerm) working++;
       if (raft.currentTerm < newestTerm && hasLease(host, run)) bits |= 4;
       if (mayBeReplacedByOrder(raft)) bits |= 8;
-      if (raft.lastApplied < told) bits |= 16;
+      if (raft.lastApplied < acknowledgedIndex) bits |= 16;
     }
-    for (const [place, has] of details.entries()) if (has(host, run)) bits |= 32 << place;
+    for (const [index, has] of details.entries()) if (has(host, run)) bits |= 32 << index;
   }
-  return ((bits * 3 + few(leaders)) * 3 + few(working)) * 3 + few(answers);
+  return ((bits * 3 + capAtTwo(leaders)) * 3 + capAtTwo(working)) * 3 + capAtTwo(answers);
 }
 
 /**
  * What a search tells apart when it looks for something new: the kind of state, how the servers compare with each other,
  * whichever of them it is, and how much was committed. Two states in one cell may differ in everything else.
  */
-export function cellOf(run: ClusterRun, kind: number): number {
+export function computeCoverageCell(run: ClusterRun, kind: number): number {
   let term = 0;
   let lastTerm = 0;
   let lastIndex = 0;
@@ -77,14 +77,14 @@ export function cellOf(run: ClusterRun, kind: number): number {
       (currentTerm < term ? 1 : 0) +
       (isBehind ? 2 : 0) +
       (own < commitIndex ? 4 : 0) +
-      8 * (up ? roleOf(state.raft) : 4) +
+      8 * (up ? getRoleCode(state.raft) : 4) +
       64 * (reads.length > 0 ? 1 : 0);
-    sum += scattered(one);
+    sum += hash32(one);
   }
-  return (sum * 3 + few(commitIndex)) * KINDS + kind;
+  return (sum * 3 + capAtTwo(commitIndex)) * KIND_COUNT_LIMIT + kind;
 }
 
-function few(count: number): number {
+function capAtTwo(count: number): number {
   return Math.min(count, 2);
 }
 
@@ -106,36 +106,37 @@ function newestTermOfLeaders({ hosts }: ClusterRun): number {
 }
 
 /** The last change that a client was told of by its last answer. Whoever has not applied it reads an old value. */
-function toldIndex({ hosts }: ClusterRun): number {
-  let told = 0;
+function getAcknowledgedIndex({ hosts }: ClusterRun): number {
+  let acknowledgedIndex = 0;
   for (const { state } of hosts) {
     const last = state.kind === 'client' ? state.finished.get(state.finished.length - 1) : undefined;
-    if (last !== undefined && last.operation.kind !== 'get') told = Math.max(told, last.index);
+    if (last !== undefined && last.operation.kind !== 'get')
+      acknowledgedIndex = Math.max(acknowledgedIndex, last.index);
   }
-  return told;
+  return acknowledgedIndex;
 }
 
 /** Whether a client reads from a server that has applied less than clients were told. */
-function readsOldState(run: ClusterRun, { pending, requestCount }: ClientMember, told: number): boolean {
+function isStaleRead(run: ClusterRun, { pending, requestCount }: ClientMember, acknowledgedIndex: number): boolean {
   const read = pending.get(requestCount);
   if (read?.read === undefined) return false;
   const { state } = run.host(read.server);
-  return state.kind === 'server' && state.raft.lastApplied < told;
+  return state.kind === 'server' && state.raft.lastApplied < acknowledgedIndex;
 }
 
 /** What is taken for true and is not: an acknowledgement on its way, and what a server thinks of its disk. */
-function errorsIn(run: ClusterRun): number {
-  return (hasFalseAnswer(run) ? 1 : 0) + (run.hosts.some(mistakesDisk) ? 2 : 0);
+function getFalseBeliefBits(run: ClusterRun): number {
+  return (hasOutdatedAcknowledgement(run) ? 1 : 0) + (run.hosts.some(misjudgesDisk) ? 2 : 0);
 }
 
 /** Whether entries that its disk is writing were replaced since, or it takes more for written than there is. */
-function mistakesDisk({ state, disk }: ClusterHost): boolean {
+function misjudgesDisk({ state, disk }: ClusterHost): boolean {
   if (state.kind !== 'server') return false;
   return state.raft.superseded !== null || state.raft.durableIndex > (disk?.log.lastIndex ?? 0);
 }
 
 /** Whether somebody has replaced entries since it sent an acknowledgement of them that has not arrived yet. */
-function hasFalseAnswer(run: ClusterRun): boolean {
+function hasOutdatedAcknowledgement(run: ClusterRun): boolean {
   return run.queue.items().some((item) => {
     if (item.kind !== 'envelope' || item.message.type !== 'AppendEntriesResponse' || !item.message.success)
       return false;
@@ -147,12 +148,12 @@ function hasFalseAnswer(run: ClusterRun): boolean {
   });
 }
 
-function roleOf({ role }: Server): number {
+function getRoleCode({ role }: Server): number {
   return role === 'leader' ? 0 : role === 'follower' ? 1 : role === 'candidate' ? 2 : 3;
 }
 
 /** 32 bits of a number, so that different numbers have different sums. */
-function scattered(value: number): number {
+function hash32(value: number): number {
   let bits = Math.imul(value + 1, 0x9e3779b1);
   bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
   return (bits ^ (bits >>> 13)) >>> 0;

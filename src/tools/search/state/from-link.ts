@@ -5,20 +5,20 @@ import { claimToSearchGoal, type SearchGoal } from '../../../run/query/goal.ts';
 import { findWordIgnoringCase } from '../../../run/scenario/handwritten-link.ts';
 import { serverCount } from '../../../run/scenario/types.ts';
 import { getMessages } from '../../../texts/index.ts';
-import { TWO_LEADERS } from '../say.ts';
-import { openSearch } from './searching.ts';
+import { TWO_LEADERS_PROPERTY } from '../say.ts';
+import { openSearchPage } from './search-store.ts';
 
-const BY_NAME: { readonly [name: string]: SearchGoal } = {
+const GOAL_BY_NAME: { readonly [name: string]: SearchGoal } = {
   '': { kind: 'anyRule' },
   any: { kind: 'anyRule' },
-  'two-leaders': { kind: 'sometimes', source: TWO_LEADERS },
+  'two-leaders': { kind: 'sometimes', source: TWO_LEADERS_PROPERTY },
   'lost-entry': { kind: 'rule', rule: 'committedStays' },
 };
 
 /** What `find=` asks for: one of the names above, a safety rule that is to fall, or a condition that is to come true. */
-function goalIn(find: string, servers: number): SearchGoal | null {
-  const name = findWordIgnoringCase(find, Object.keys(BY_NAME));
-  if (name !== undefined) return BY_NAME[name] ?? null;
+function parseGoal(find: string, servers: number): SearchGoal | null {
+  const name = findWordIgnoringCase(find, Object.keys(GOAL_BY_NAME));
+  if (name !== undefined) return GOAL_BY_NAME[name] ?? null;
   const rule = findWordIgnoringCase(find, Object.keys(INVARIANTS) as InvariantName[]);
   if (rule !== undefined) return { kind: 'rule', rule };
   const parsed = parseClaim(/^(always|sometimes)\b/.test(find) ? find : `sometimes ${find}`, servers);
@@ -31,10 +31,10 @@ function goalIn(find: string, servers: number): SearchGoal | null {
  */
 export function openSearchLink(find: string, hasCluster: boolean): string | null {
   const { scenario, language } = appStore.getState();
-  const goal = goalIn(find, serverCount(scenario));
+  const goal = parseGoal(find, serverCount(scenario));
   const aim = goal ?? { kind: 'anyRule' };
   const [rule, ...more] = scenario.broken ?? [];
   const isAboutRule = rule !== undefined && more.length === 0 && !hasCluster && aim.kind === 'anyRule';
-  openSearch({ aim, ...(isAboutRule && { breaking: rule }) });
+  openSearchPage({ aim, ...(isAboutRule && { breaking: rule }) });
   return goal === null ? getMessages(language).slipsText([{ kind: 'find', written: `find=${find}` }]) : null;
 }

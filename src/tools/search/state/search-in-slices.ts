@@ -1,71 +1,86 @@
 import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
-import { METHODS } from '../model/methods.ts';
+import { SEARCH_METHODS } from '../model/methods.ts';
+import { minimizeRunPreserving } from '../model/minimize-run.ts';
 import type { FoundRun } from '../model/moves.ts';
-import { onlyNeeded } from '../model/needed.ts';
-import type { Search } from '../model/search.ts';
-import { type FoundScenario, isShortening, type SearchReport, type SearchTask, type Way } from './task.ts';
+import type { IncrementalSearch } from '../model/search.ts';
+import {
+  type FoundScenario,
+  isMinimizationObjective,
+  type SearchProgressReport,
+  type SearchStrategyName,
+  type SearchTask,
+} from './task.ts';
 
 /** So many events are tried between two looks at the clock. */
-const EVENTS_BETWEEN_LOOKS = 100;
+const EVENTS_PER_CLOCK_CHECK = 100;
 /** Progress is told so often, in milliseconds. */
-const TOLD_EVERY_MS = 100;
+const REPORT_INTERVAL_MS = 100;
 
-export function searchInSlices(
-  { way, ...task }: SearchTask & { readonly way: Way },
+export function runSearchInSlices(
+  { way, ...task }: SearchTask & { readonly way: SearchStrategyName },
   sliceMs: number,
-  tell: (report: SearchReport) => void,
+  onReport: (report: SearchProgressReport) => void,
 ): Required<BackgroundJobHandle> {
-  const search = searchFor(way, task);
+  const search = createSearch(way, task);
   let spentMs = 0;
-  let toldMs = -Infinity;
+  let lastReportMs = -Infinity;
   let timer = 0;
   const slice = (): void => {
     const beginMs = performance.now();
     let nowMs = beginMs;
     while (nowMs - beginMs < sliceMs && !search.progress.isComplete) {
-      search.advance(EVENTS_BETWEEN_LOOKS);
+      search.advance(EVENTS_PER_CLOCK_CHECK);
       nowMs = performance.now();
     }
     spentMs += nowMs - beginMs;
     const { isComplete } = search.progress;
-    if (!isComplete) go(); // before anything is told: who hears it may stop the search
-    if (isComplete || spentMs - toldMs >= TOLD_EVERY_MS) {
-      toldMs = spentMs;
-      tell(reportOf(search, task, spentMs));
+    if (!isComplete) scheduleSlice(); // before anything is told: who hears it may stop the search
+    if (isComplete || spentMs - lastReportMs >= REPORT_INTERVAL_MS) {
+      lastReportMs = spentMs;
+      onReport(buildReport(search, task, spentMs));
     }
   };
-  const go = (): void => {
+  const scheduleSlice = (): void => {
     timer = setTimeout(slice) as unknown as number;
   };
   const stop = (): void => clearTimeout(timer);
-  go();
+  scheduleSlice();
   return {
     stop,
-    setPaused: (isResting) => {
+    setPaused: (isPaused) => {
       stop();
-      if (!isResting && !search.progress.isComplete) go();
+      if (!isPaused && !search.progress.isComplete) scheduleSlice();
     },
   };
 }
 
-function searchFor(way: Way, { aim, scenario, step, breaking, known, seed }: SearchTask): Search {
+function createSearch(
+  way: SearchStrategyName,
+  { aim, scenario, step, breaking, known, seed }: SearchTask,
+): IncrementalSearch {
   const spec = scenarioToSpec(scenario);
-  if (way === 'needed' || isShortening(aim)) return onlyNeeded({ spec, step }, isShortening(aim) ? aim.kind : 'event');
+  if (way === 'needed' || isMinimizationObjective(aim))
+    return minimizeRunPreserving({ spec, step }, isMinimizationObjective(aim) ? aim.kind : 'event');
   const { isReached: wanted, explains } = createGoalChecker(aim);
-  const sought = { spec, step, explains, wanted, breaking, seed, goesOn: aim.kind === 'anyRule' };
+  const request = { spec, step, explains, wanted, breaking, seed, goesOn: aim.kind === 'anyRule' };
   if (way === 'otherRandom' && known !== undefined)
-    return METHODS.otherRandom({ ...sought, spec: scenarioToSpec(known), step: 0, breaking: null });
-  return METHODS[way](sought);
+    return SEARCH_METHODS.otherRandom({ ...request, spec: scenarioToSpec(known), step: 0, breaking: null });
+  return SEARCH_METHODS[way](request);
 }
 
-function reportOf({ progress }: Search, task: SearchTask, spentMs: number): SearchReport {
+function buildReport({ progress }: IncrementalSearch, task: SearchTask, spentMs: number): SearchProgressReport {
   const { foundRun, ...counts } = progress;
-  return { ...counts, spentMs, memory: memoryInUse(), found: foundRun === null ? null : foundScenario(foundRun, task) };
+  return {
+    ...counts,
+    spentMs,
+    memory: getUsedHeapBytes(),
+    found: foundRun === null ? null : toFoundScenario(foundRun, task),
+  };
 }
 
-function foundScenario(
+function toFoundScenario(
   { spec, step, moves, broken, harm, later = 0 }: FoundRun,
   { scenario }: SearchTask,
 ): FoundScenario {
@@ -80,7 +95,7 @@ function foundScenario(
 }
 
 /** Only some browsers tell. */
-function memoryInUse(): number | null {
+function getUsedHeapBytes(): number | null {
   const { memory } = performance as { readonly memory?: { readonly usedJSHeapSize: number } };
   return memory?.usedJSHeapSize ?? null;
 }

@@ -2,24 +2,24 @@ import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.t
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
 import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import type { MethodName } from '../model/methods.ts';
-import type { Harm } from '../model/moves.ts';
-import type { WhatStays } from '../model/needed.ts';
-import type { Progress } from '../model/search.ts';
+import type { SearchMethodName } from '../model/methods.ts';
+import type { MinimizationTarget } from '../model/minimize-run.ts';
+import type { ClientVisibleHarm } from '../model/moves.ts';
+import type { SearchProgress } from '../model/search.ts';
 
 /** A run that goes wrong, or the run on show up to this moment without all that its last event or its state does not need. */
-export type Aim = SearchGoal | { readonly kind: WhatStays };
+export type SearchObjective = SearchGoal | { readonly kind: MinimizationTarget };
 
-export function isShortening(aim: Aim): aim is { readonly kind: WhatStays } {
+export function isMinimizationObjective(aim: SearchObjective): aim is { readonly kind: MinimizationTarget } {
   return aim.kind === 'event' || aim.kind === 'state';
 }
 
 /** The ways to reach an aim. */
-export type Way = MethodName | 'needed';
+export type SearchStrategyName = SearchMethodName | 'needed';
 
 /** What to look for, and from where on. Plain data, because it goes to a worker. */
 export interface SearchTask {
-  readonly aim: Aim;
+  readonly aim: SearchObjective;
   /** The run, with all that was done in it, and the event after which it is to go on in another way. */
   readonly scenario: Scenario;
   readonly step: number;
@@ -38,13 +38,13 @@ export interface FoundScenario {
   readonly step: number;
   readonly length: number;
   readonly broken: readonly InvariantName[];
-  readonly harm?: Harm | undefined;
+  readonly harm?: ClientVisibleHarm | undefined;
   /** How many actions of the scenario come after the event that decides, and show the harm. */
   readonly later: number;
 }
 
 /** How far a search is. */
-export interface SearchReport extends Omit<Progress, 'foundRun'> {
+export interface SearchProgressReport extends Omit<SearchProgress, 'foundRun'> {
   readonly spentMs: number;
   /** Bytes, where the browser tells. */
   readonly memory: number | null;

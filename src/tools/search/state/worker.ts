@@ -1,4 +1,4 @@
 import { serveJobInWorker } from '../../../page/shared/background-job.ts';
-import { searchInSlices } from './search-in-slices.ts';
+import { runSearchInSlices } from './search-in-slices.ts';
 
-serveJobInWorker(searchInSlices);
+serveJobInWorker(runSearchInSlices);

@@ -3,16 +3,27 @@ import { isClient } from '../../../../engine/simulation/types.ts';
 import type { ConfigurationChange } from '../../../../raft/configuration.ts';
 import type { Message } from '../../../../raft/messages.ts';
 import { cloneServer, type Server } from '../../../../raft/server.ts';
-import { type FoundRun, Opening, playMoves, type Start, type Wanted } from '../moves.ts';
-import type { Progress, Search } from '../search.ts';
-import { type Renaming, renamingsOf, Sums } from './equal-states.ts';
-import { extended, type History, NO_HISTORY } from './history.ts';
-import { matters, type OnItsWay, receiverOf, type Standing } from './parts.ts';
-import { type Event, Happens, movesOfPath, Steps } from './steps.ts';
-import { NumberList, SeenStates } from './tables.ts';
+import {
+  type FoundRun,
+  replayMovesUntilGoal,
+  type SearchGoalPredicate,
+  SearchStartCheckpoint,
+  type SearchStartPoint,
+} from '../moves.ts';
+import type { IncrementalSearch, SearchProgress } from '../search.ts';
+import { EMPTY_LEADER_AND_COMMIT_HISTORY, extendHistory, type LeaderAndCommitHistory } from './history.ts';
+import {
+  canMessageAffectReceiver,
+  type InFlightMessage,
+  type ServerWithStatus,
+  unpackMessageReceiver,
+} from './state-parts.ts';
+import { listServerPermutations, type ServerPermutation, SymmetricStateHash } from './symmetry.ts';
+import { GrowableInt32Array, StateFingerprintSet } from './tables.ts';
+import { convertPathToMoves, type ServerEvent, ServerEventCode, ServerTransitionCache } from './transition-cache.ts';
 
 /** What may happen in the runs that are tried, besides messages that arrive late, twice or never. */
-export interface Bounds {
+export interface ExhaustiveSearchBounds {
   /** By how much terms may grow. */
   readonly elections: number;
   readonly commands: number;
@@ -27,257 +38,266 @@ export interface Bounds {
 }
 
 /** More servers can be named in too many ways. */
-const MOST_RENAMED = 5;
+const MAX_PERMUTED_SERVERS = 5;
 
 /** How often something may happen is counted in five bits each. */
-const Uses = { command: 1, restart: 1 << 5, heartbeat: 1 << 10, change: 1 << 15 } as const;
-const MOST_USES = 31;
+const Usage = { command: 1, restart: 1 << 5, heartbeat: 1 << 10, change: 1 << 15 } as const;
+const USAGE_MASK = 31;
 
-function hashOfUses(used: number): number {
+function hashUsage(used: number): number {
   return Math.imul(used + 1, 0x9e3779b1);
 }
 
 /** In `states`: how long the state is, its history, what it has used of the bounds, then its servers and its messages. */
-const HEADER = 3;
+const HEADER_LENGTH = 3;
 
 /**
  * Tries every run within the bounds, the short ones first. So the first one that breaks a rule is among the shortest. The
  * search looks at servers, messages and what is committed. Times do not matter in it, but for the switches that compare them.
  */
-export class ExhaustiveSearch implements Search {
-  private readonly opening: Opening;
-  private readonly wanted: Wanted;
-  private readonly bounds: Bounds;
-  private readonly steps: Steps;
+export class ExhaustiveSearch implements IncrementalSearch {
+  private readonly origin: SearchStartCheckpoint;
+  private readonly wanted: SearchGoalPredicate;
+  private readonly bounds: ExhaustiveSearchBounds;
+  private readonly transitions: ServerTransitionCache;
   private readonly servers: number;
-  private readonly renamings: readonly Renaming[];
+  private readonly renamings: readonly ServerPermutation[];
   private readonly lastTerm: number;
-  private readonly seen = new SeenStates();
+  private readonly seen = new StateFingerprintSet();
   /** The states whose next events are being tried, and those that come after. */
-  private states = new NumberList();
-  private next = new NumberList();
-  private place = 0;
+  private states = new GrowableInt32Array();
+  private next = new GrowableInt32Array();
+  private offset = 0;
   /** By state in the order in which they were found: the state before it, and the event between them. */
-  private readonly previous = new NumberList();
-  private readonly events = new NumberList();
+  private readonly previous = new GrowableInt32Array();
+  private readonly events = new GrowableInt32Array();
   private current = 0;
   private tried = 0;
   private depth = 0;
   private foundRun: FoundRun | null = null;
-  private readonly sums: Sums;
+  private readonly sums: SymmetricStateHash;
 
-  constructor(start: Start, wanted: Wanted, bounds: Bounds) {
-    this.opening = new Opening(start);
+  constructor(start: SearchStartPoint, wanted: SearchGoalPredicate, bounds: ExhaustiveSearchBounds) {
+    this.origin = new SearchStartCheckpoint(start);
     this.wanted = wanted;
     this.bounds = bounds;
-    const first = firstState(this.opening);
-    const { servers } = this.opening.spec;
+    const first = getInitialState(this.origin);
+    const { servers } = this.origin.spec;
     this.servers = first.standings.length;
-    const isUniform = (this.opening.spec.serverFlags ?? []).every((flags) => flags === null) && servers <= MOST_RENAMED;
-    const renamings = renamingsOf(isUniform ? servers : 1);
+    const isUniform =
+      (this.origin.spec.serverFlags ?? []).every((flags) => flags === null) && servers <= MAX_PERMUTED_SERVERS;
+    const renamings = listServerPermutations(isUniform ? servers : 1);
     this.renamings = isUniform ? renamings : [Array.from({ length: servers + 1 }, (_, id) => id)];
-    this.sums = new Sums(this.renamings.length);
-    this.steps = new Steps(this.opening.spec, bounds.changes, this.renamings);
+    this.sums = new SymmetricStateHash(this.renamings.length);
+    this.transitions = new ServerTransitionCache(this.origin.spec, bounds.changes, this.renamings);
     this.lastTerm = Math.max(...first.standings.map(({ server }) => server.currentTerm)) + bounds.elections;
-    const { standings, messages, histories } = this.steps;
-    const parts = [histories.numberOf(first.history), 0, ...first.standings.map((one) => standings.numberOf(one))];
-    for (const message of first.messages) parts.push(messages.numberOf(message));
+    const { standings, messages, histories } = this.transitions;
+    const parts = [histories.intern(first.history), 0, ...first.standings.map((one) => standings.intern(one))];
+    for (const message of first.messages) parts.push(messages.intern(message));
     for (const part of [parts.length + 1, ...parts]) this.next.push(part);
     this.states = this.next;
-    this.next = new NumberList();
-    this.sumUp(0, this.states.length);
+    this.next = new GrowableInt32Array();
+    this.computeHash(0, this.states.length);
     this.sums.addTo(this.seen);
     this.previous.push(-1);
     this.events.push(-1);
   }
 
-  get progress(): Progress {
+  get progress(): SearchProgress {
     const { tried: events, depth, foundRun } = this;
     return { events, states: this.seen.size, depth, foundRun, isComplete: this.isComplete };
   }
 
   private get isComplete(): boolean {
-    return this.place >= this.states.length && this.next.length === 0;
+    return this.offset >= this.states.length && this.next.length === 0;
   }
 
   advance(events: number): void {
     const end = this.tried + events;
     while (this.tried < end && this.foundRun === null && !this.isComplete) {
-      if (this.place >= this.states.length) this.goDeeper();
-      const length = this.states.at(this.place);
-      this.tryAll(this.place, length);
-      this.place += length;
+      if (this.offset >= this.states.length) this.advanceToNextDepth();
+      const length = this.states.at(this.offset);
+      this.expandState(this.offset, length);
+      this.offset += length;
       this.current++;
     }
   }
 
-  private goDeeper(): void {
+  private advanceToNextDepth(): void {
     const { states } = this;
     this.states = this.next;
     this.next = states;
     this.next.length = 0;
-    this.place = 0;
+    this.offset = 0;
     this.depth++;
   }
 
   /** Tries all that can happen next. */
-  private tryAll(state: number, length: number): void {
+  private expandState(state: number, length: number): void {
     const { bounds, servers, lastTerm } = this;
-    const { standings, messages } = this.steps;
+    const { standings, messages } = this.transitions;
     const used = this.states.at(state + 2);
-    this.sumUp(state, length);
-    for (let place = state + HEADER + servers; place < state + length; place++) {
-      const message = this.states.at(place);
-      this.happens(state, length, receiverOf(messages.traits.at(message)) - 1, Happens.message + message, 0);
+    this.computeHash(state, length);
+    for (let offset = state + HEADER_LENGTH + servers; offset < state + length; offset++) {
+      const message = this.states.at(offset);
+      this.applyEvent(
+        state,
+        length,
+        unpackMessageReceiver(messages.traits.at(message)) - 1,
+        ServerEventCode.message + message,
+        0,
+      );
     }
-    const has = (use: number, most: number): boolean => ((used / use) & MOST_USES) < most;
-    for (let place = 0; place < servers; place++) {
-      const { server, up } = at(standings.parts, this.states.at(state + HEADER + place));
-      if (!up || has(Uses.restart, bounds.restarts)) {
-        this.happens(state, length, place, Happens.restart, up ? Uses.restart : 0);
+    const has = (use: number, max: number): boolean => ((used / use) & USAGE_MASK) < max;
+    for (let serverIndex = 0; serverIndex < servers; serverIndex++) {
+      const { server, up } = at(standings.parts, this.states.at(state + HEADER_LENGTH + serverIndex));
+      if (!up || has(Usage.restart, bounds.restarts)) {
+        this.applyEvent(state, length, serverIndex, ServerEventCode.restart, up ? Usage.restart : 0);
       }
       if (!up) continue;
       if (server.role !== 'leader') {
-        if (server.currentTerm < lastTerm) this.happens(state, length, place, Happens.electionTimeout, 0);
+        if (server.currentTerm < lastTerm)
+          this.applyEvent(state, length, serverIndex, ServerEventCode.electionTimeout, 0);
         continue;
       }
-      if (has(Uses.heartbeat, bounds.heartbeats)) this.happens(state, length, place, Happens.heartbeat, Uses.heartbeat);
-      if (has(Uses.command, bounds.commands))
-        this.happens(state, length, place, Happens.command + (used & MOST_USES), Uses.command);
-      if (!has(Uses.change, bounds.changesInARun)) continue;
+      if (has(Usage.heartbeat, bounds.heartbeats))
+        this.applyEvent(state, length, serverIndex, ServerEventCode.heartbeat, Usage.heartbeat);
+      if (has(Usage.command, bounds.commands))
+        this.applyEvent(state, length, serverIndex, ServerEventCode.command + (used & USAGE_MASK), Usage.command);
+      if (!has(Usage.change, bounds.changesInARun)) continue;
       for (let change = 0; change < bounds.changes.length; change++)
-        this.happens(state, length, place, Happens.change + change, Uses.change);
+        this.applyEvent(state, length, serverIndex, ServerEventCode.change + change, Usage.change);
     }
   }
 
   /** Something happens to a server. The state after it is kept if it is new. */
-  private happens(state: number, length: number, place: number, what: number, uses: number): void {
+  private applyEvent(state: number, length: number, serverIndex: number, eventCode: number, uses: number): void {
     this.tried++;
-    const { steps, states, next, servers, sums } = this;
-    const standing = states.at(state + HEADER + place);
-    const knownSteps = steps.after.length;
-    const step = steps.take(standing, what);
+    const { transitions, states, next, servers, sums } = this;
+    const standing = states.at(state + HEADER_LENGTH + serverIndex);
+    const knownSteps = transitions.after.length;
+    const step = transitions.getTransition(standing, eventCode);
     // Rules about a single server show in its steps, so each is judged once.
-    if (step === knownSteps) this.play(what, place);
-    const after = steps.after.at(step);
-    const sent = steps.sentFrom.at(step + 1) - steps.sentFrom.at(step);
+    if (step === knownSteps) this.verifyInSimulator(eventCode, serverIndex);
+    const after = transitions.after.at(step);
+    const sent = transitions.sentFrom.at(step + 1) - transitions.sentFrom.at(step);
     if (after === standing && sent === 0) return;
-    next.makeRoom(length + sent);
+    next.reserve(length + sent);
     const start = next.length;
-    sums.comeBack();
+    sums.restore();
     const used = states.at(state + 2);
-    next.values[start + 1] = this.historyAfter(states.at(state + 1), step, what, place);
+    next.values[start + 1] = this.historyAfter(states.at(state + 1), step, eventCode, serverIndex);
     next.values[start + 2] = used + uses;
-    if (uses !== 0) sums.add(hashOfUses(used + uses) - hashOfUses(used));
+    if (uses !== 0) sums.add(hashUsage(used + uses) - hashUsage(used));
     for (let other = 0; other < servers; other++) {
-      const before = states.at(state + HEADER + other);
-      const same = other === place ? after : before;
-      const there = what === Happens.electionTimeout ? steps.later(same) : same;
-      next.values[start + HEADER + other] = there;
-      if (there !== before) sums.exchange(steps.standings.hashes.values, before, there);
+      const before = states.at(state + HEADER_LENGTH + other);
+      const same = other === serverIndex ? after : before;
+      const there = eventCode === ServerEventCode.electionTimeout ? transitions.afterElectionTimeout(same) : same;
+      next.values[start + HEADER_LENGTH + other] = there;
+      if (there !== before) sums.replacePart(transitions.standings.hashes.values, before, there);
     }
     const end = this.writeMessages(start, state, length, step);
     next.values[start] = end - start;
     if (!sums.addTo(this.seen)) return;
-    if (this.bounds.judgesStates === true) this.play(what, place);
+    if (this.bounds.judgesStates === true) this.verifyInSimulator(eventCode, serverIndex);
     next.length = end;
     this.previous.push(this.current);
-    this.events.push(what * servers + place);
+    this.events.push(eventCode * servers + serverIndex);
   }
 
-  private historyAfter(history: number, step: number, what: number, place: number): number {
-    const { steps, sums } = this;
-    if (steps.historic.at(step) === 0) return history;
-    const after = steps.historyAfter(history, step);
+  private historyAfter(history: number, step: number, eventCode: number, serverIndex: number): number {
+    const { transitions, sums } = this;
+    if (transitions.historic.at(step) === 0) return history;
+    const after = transitions.historyAfter(history, step);
     if (after < 0) {
-      this.play(what, place);
+      this.verifyInSimulator(eventCode, serverIndex);
       return history;
     }
-    if (after !== history) sums.exchange(steps.histories.hashes.values, history, after);
+    if (after !== history) sums.replacePart(transitions.histories.hashes.values, history, after);
     return after;
   }
 
   /** The messages of the state before, and those that the step has sent, each once. Returns where the new state ends. */
   private writeMessages(start: number, state: number, length: number, step: number): number {
-    const { steps, states, servers, sums } = this;
+    const { transitions, states, servers, sums } = this;
     const { values } = this.next;
-    const hashes = steps.messages.hashes.values;
-    const first = start + HEADER + servers;
+    const hashes = transitions.messages.hashes.values;
+    const first = start + HEADER_LENGTH + servers;
     let end = first;
-    for (let old = state + HEADER + servers; old < state + length; old++) {
+    for (let old = state + HEADER_LENGTH + servers; old < state + length; old++) {
       const message = states.at(old);
-      if (this.matters(message, start)) values[end++] = message;
-      else sums.exchange(hashes, message, -1);
+      if (this.isRelevant(message, start)) values[end++] = message;
+      else sums.replacePart(hashes, message, -1);
     }
-    for (let nth = steps.sentFrom.at(step); nth < steps.sentFrom.at(step + 1); nth++) {
-      const message = steps.sent.at(nth);
-      if (!this.matters(message, start)) continue;
+    for (let nth = transitions.sentFrom.at(step); nth < transitions.sentFrom.at(step + 1); nth++) {
+      const message = transitions.sent.at(nth);
+      if (!this.isRelevant(message, start)) continue;
       let known = first;
       while (known < end && values[known] !== message) known++;
       if (known < end) continue;
       values[end++] = message;
-      sums.exchange(hashes, -1, message);
+      sums.replacePart(hashes, -1, message);
     }
     return end;
   }
 
-  private matters(message: number, state: number): boolean {
-    const { messages, standings } = this.steps;
+  private isRelevant(message: number, state: number): boolean {
+    const { messages, standings } = this.transitions;
     const trait = messages.traits.at(message);
-    const to = receiverOf(trait);
+    const to = unpackMessageReceiver(trait);
     if (to > this.servers) return false;
-    const receiver = this.next.values[state + HEADER + to - 1] as number;
-    return matters(trait, standings.traits.at(receiver), this.bounds.lateMessages);
+    const receiver = this.next.values[state + HEADER_LENGTH + to - 1] as number;
+    return canMessageAffectReceiver(trait, standings.traits.at(receiver), this.bounds.lateMessages);
   }
 
-  private sumUp(state: number, length: number): void {
-    const { sums, states, steps, servers } = this;
+  private computeHash(state: number, length: number): void {
+    const { sums, states, transitions, servers } = this;
     sums.clear();
-    sums.add(hashOfUses(states.at(state + 2)));
-    sums.exchange(steps.histories.hashes.values, -1, states.at(state + 1));
-    for (let place = state + HEADER; place < state + length; place++) {
-      const { hashes } = place < state + HEADER + servers ? steps.standings : steps.messages;
-      sums.exchange(hashes.values, -1, states.at(place));
+    sums.add(hashUsage(states.at(state + 2)));
+    sums.replacePart(transitions.histories.hashes.values, -1, states.at(state + 1));
+    for (let offset = state + HEADER_LENGTH; offset < state + length; offset++) {
+      const { hashes } = offset < state + HEADER_LENGTH + servers ? transitions.standings : transitions.messages;
+      sums.replacePart(hashes.values, -1, states.at(offset));
     }
-    sums.keep();
+    sums.save();
   }
 
   /** Plays the run in which this happens as the page does, and judges it as the page does. */
-  private play(what: number, place: number): void {
+  private verifyInSimulator(eventCode: number, serverIndex: number): void {
     if (this.foundRun !== null) return;
-    const events: Event[] = [{ what, place }];
+    const events: ServerEvent[] = [{ eventCode, serverIndex }];
     for (let state = this.current; this.previous.at(state) >= 0; state = this.previous.at(state)) {
       const event = this.events.at(state);
-      events.push({ what: Math.floor(event / this.servers), place: event % this.servers });
+      events.push({ eventCode: Math.floor(event / this.servers), serverIndex: event % this.servers });
     }
-    const moves = movesOfPath(events.reverse(), this.steps, this.bounds.changes);
-    this.foundRun = playMoves(this.opening, moves, this.wanted);
+    const moves = convertPathToMoves(events.reverse(), this.transitions, this.bounds.changes);
+    this.foundRun = replayMovesUntilGoal(this.origin, moves, this.wanted);
   }
 }
 
-interface FirstState {
-  readonly standings: readonly Standing[];
-  readonly messages: readonly OnItsWay[];
-  readonly history: History;
+interface InitialState {
+  readonly standings: readonly ServerWithStatus[];
+  readonly messages: readonly InFlightMessage[];
+  readonly history: LeaderAndCommitHistory;
 }
 
 /** The moment from which the search starts. Clients and what is between them and servers are left out. */
-function firstState(opening: Opening): FirstState {
-  const { run } = opening.open();
-  const standings = run.hosts.flatMap(({ state, up }): Standing[] =>
+function getInitialState(origin: SearchStartCheckpoint): InitialState {
+  const { run } = origin.open();
+  const standings = run.hosts.flatMap(({ state, up }): ServerWithStatus[] =>
     state.kind === 'server' ? [{ server: state.raft, up }] : [],
   );
-  const messages = [...run.queue.items(), ...run.held].flatMap((item): OnItsWay[] => {
+  const messages = [...run.queue.items(), ...run.held].flatMap((item): InFlightMessage[] => {
     if (item.kind !== 'envelope' || isClient(item.from) || isClient(item.to)) return [];
     return [{ from: item.from, to: item.to, message: item.message as Message }];
   });
-  let history = NO_HISTORY;
-  for (const { server } of standings) history = extended(history, blank(server), server) ?? history;
+  let history = EMPTY_LEADER_AND_COMMIT_HISTORY;
+  for (const { server } of standings) history = extendHistory(history, withoutHistory(server), server) ?? history;
   return { standings, messages, history };
 }
 
 /** The same server before it was elected and had committed anything. */
-function blank(server: Server): Server {
+function withoutHistory(server: Server): Server {
   const draft = cloneServer(server);
   draft.currentTerm = 0;
   draft.commitIndex = 0;

@@ -4,13 +4,13 @@ import { formatAddress } from '../../../../engine/cluster/names.ts';
 import type { ServerId } from '../../../../raft/configuration.ts';
 import type { Entry } from '../../../../raft/log.ts';
 import type { Server } from '../../../../raft/server.ts';
-import { encodeEntryWithNames } from './parts.ts';
+import { encodeEntryForHashing } from './state-parts.ts';
 
 /**
  * What a state has to know of the past, so that a broken rule shows: who has led each term, and what was committed. Two runs
  * that agree in this and in all servers and messages have the same future.
  */
-export interface History {
+export interface LeaderAndCommitHistory {
   /** By term. */
   readonly leaders: readonly (ServerId | null)[];
   /** By index, from 1 on. Null for what only snapshots hold. */
@@ -23,40 +23,44 @@ interface Committed {
   readonly sinceTerm: number;
 }
 
-export const NO_HISTORY: History = { leaders: [], committed: [] };
+export const EMPTY_LEADER_AND_COMMIT_HISTORY: LeaderAndCommitHistory = { leaders: [], committed: [] };
 
-export function encodeHistory({ leaders, committed }: History): Json {
+export function encodeHistory({ leaders, committed }: LeaderAndCommitHistory): Json {
   return {
     leaders: Object.fromEntries(leaders.flatMap((id, term) => (id === null ? [] : [[term, formatAddress(id)]]))),
-    committed: committed.map((known) => known && [known.sinceTerm, encodeEntryWithNames(known.entry)]),
+    committed: committed.map((known) => known && [known.sinceTerm, encodeEntryForHashing(known.entry)]),
   };
 }
 
 /** Whether a step can add to the history or contradict it. */
-export function isHistoric(before: Server, after: Server): boolean {
+export function affectsHistory(before: Server, after: Server): boolean {
   return (
     (after.role === 'leader' && (before.role !== 'leader' || before.currentTerm !== after.currentTerm)) ||
     after.commitIndex > before.commitIndex ||
-    (after.log !== before.log && after.commitIndex > 0 && !holdsAll(after, before))
+    (after.log !== before.log && after.commitIndex > 0 && !keepsCommittedEntries(after, before))
   );
 }
 
 /** Whether all that a server has committed is as it was before the step. */
-function holdsAll(after: Server, before: Server): boolean {
+function keepsCommittedEntries(after: Server, before: Server): boolean {
   for (let index = 1; index <= before.commitIndex; index++)
     if (after.log.entryAt(index) !== before.log.entryAt(index)) return false;
   return true;
 }
 
 /** The history after a step of one server. Null if the step contradicts it: Raft has failed. */
-export function extended(history: History, before: Server, after: Server): History | null {
+export function extendHistory(
+  history: LeaderAndCommitHistory,
+  before: Server,
+  after: Server,
+): LeaderAndCommitHistory | null {
   const { currentTerm: term } = after;
   let { leaders, committed } = history;
   if (after.role === 'leader' && (before.role !== 'leader' || before.currentTerm !== term)) {
     if ((leaders[term] ?? null) !== null) return null;
     // A leader that is elected late need not have what later leaders have committed.
-    const lacks = (known: Committed | null, place: number): boolean =>
-      known !== null && known.sinceTerm < term && !holds(after, place + 1, known.entry);
+    const lacks = (known: Committed | null, position: number): boolean =>
+      known !== null && known.sinceTerm < term && !hasEntry(after, position + 1, known.entry);
     if (committed.some(lacks)) return null;
     leaders = Array.from({ length: Math.max(leaders.length, term + 1) }, (_, t) =>
       t === term ? after.id : (leaders[t] ?? null),
@@ -65,19 +69,20 @@ export function extended(history: History, before: Server, after: Server): Histo
   for (let index = after.log.baseIndex + 1; index <= after.commitIndex; index++) {
     const entry = after.log.entryAt(index);
     const known = committed[index - 1] ?? null;
-    if (entry === undefined || (known !== null && !isSame(known.entry, entry))) return null;
+    if (entry === undefined || (known !== null && !isSameEntry(known.entry, entry))) return null;
     if (known === null) committed = replacedAt(committed, index - 1, { entry, sinceTerm: term });
   }
   return { leaders, committed };
 }
 
-function holds({ log }: Server, index: number, entry: Entry): boolean {
+function hasEntry({ log }: Server, index: number, entry: Entry): boolean {
   const there = log.entryAt(index);
-  return index <= log.baseIndex || (there !== undefined && isSame(there, entry));
+  return index <= log.baseIndex || (there !== undefined && isSameEntry(there, entry));
 }
 
-function isSame(a: Entry, b: Entry): boolean {
+function isSameEntry(a: Entry, b: Entry): boolean {
   return (
-    a === b || (a.term === b.term && canonicalJson(encodeEntryWithNames(a)) === canonicalJson(encodeEntryWithNames(b)))
+    a === b ||
+    (a.term === b.term && canonicalJson(encodeEntryForHashing(a)) === canonicalJson(encodeEntryForHashing(b)))
   );
 }

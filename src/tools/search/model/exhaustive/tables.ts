@@ -1,49 +1,49 @@
 /** Tables over typed arrays. They hold millions of numbers without work for the garbage collector. */
 
-const FIRST_SIZE = 1 << 12;
+const INITIAL_CAPACITY = 1 << 12;
 
 /** A list of numbers that grows. */
-export class NumberList {
-  values = new Int32Array(FIRST_SIZE);
+export class GrowableInt32Array {
+  values = new Int32Array(INITIAL_CAPACITY);
   length = 0;
 
   push(value: number): void {
-    if (this.length === this.values.length) this.makeRoom(1);
+    if (this.length === this.values.length) this.reserve(1);
     this.values[this.length++] = value;
   }
 
   /** Room for `count` more, which the caller writes at `length` and counts himself. */
-  makeRoom(count: number): void {
+  reserve(count: number): void {
     if (this.length + count <= this.values.length) return;
     const larger = new Int32Array(Math.max(this.values.length * 2, this.length + count));
     larger.set(this.values);
     this.values = larger;
   }
 
-  at(place: number): number {
-    return this.values[place] as number;
+  at(slot: number): number {
+    return this.values[slot] as number;
   }
 }
 
-function spread(a: number, b: number): number {
+function hashPair(a: number, b: number): number {
   let h = Math.imul(a ^ Math.imul(b, 0x9e3779b1), 0x85ebca6b);
   h ^= h >>> 15;
   return Math.imul(h, 0xc2b2ae35) ^ (h >>> 13);
 }
 
 /** From pairs of numbers, neither of them negative, to a number. */
-export class PairMap {
-  private keys = new Int32Array(2 * FIRST_SIZE).fill(-1);
-  private values = new Int32Array(FIRST_SIZE);
+export class IntPairMap {
+  private keys = new Int32Array(2 * INITIAL_CAPACITY).fill(-1);
+  private values = new Int32Array(INITIAL_CAPACITY);
   private size = 0;
 
   /** -1 if the pair is not there. */
   get(a: number, b: number): number {
     const { keys, values } = this;
     const mask = values.length - 1;
-    for (let place = spread(a, b) & mask; ; place = (place + 1) & mask) {
-      const key = keys[2 * place] as number;
-      if (key === a && keys[2 * place + 1] === b) return values[place] as number;
+    for (let slot = hashPair(a, b) & mask; ; slot = (slot + 1) & mask) {
+      const key = keys[2 * slot] as number;
+      if (key === a && keys[2 * slot + 1] === b) return values[slot] as number;
       if (key === -1) return -1;
     }
   }
@@ -52,11 +52,11 @@ export class PairMap {
     if (2 * this.size >= this.values.length) this.grow();
     const { keys, values } = this;
     const mask = values.length - 1;
-    let place = spread(a, b) & mask;
-    while (keys[2 * place] !== -1) place = (place + 1) & mask;
-    keys[2 * place] = a;
-    keys[2 * place + 1] = b;
-    values[place] = value;
+    let slot = hashPair(a, b) & mask;
+    while (keys[2 * slot] !== -1) slot = (slot + 1) & mask;
+    keys[2 * slot] = a;
+    keys[2 * slot + 1] = b;
+    values[slot] = value;
     this.size++;
   }
 
@@ -65,9 +65,9 @@ export class PairMap {
     this.keys = new Int32Array(2 * keys.length).fill(-1);
     this.values = new Int32Array(2 * values.length);
     this.size = 0;
-    for (let place = 0; place < values.length; place++) {
-      const key = keys[2 * place] as number;
-      if (key !== -1) this.set(key, keys[2 * place + 1] as number, values[place] as number);
+    for (let slot = 0; slot < values.length; slot++) {
+      const key = keys[2 * slot] as number;
+      if (key !== -1) this.set(key, keys[2 * slot + 1] as number, values[slot] as number);
     }
   }
 }
@@ -76,39 +76,39 @@ export class PairMap {
  * The states that were seen, by 64 bits of each. Two of ten million states are taken for the same with a chance of about one
  * in 400,000. Then a state is left out.
  */
-export class SeenStates {
-  private prints = new Int32Array(2 * FIRST_SIZE);
+export class StateFingerprintSet {
+  private fingerprints = new Int32Array(2 * INITIAL_CAPACITY);
   size = 0;
 
   /** False if the state was there already. */
   add(high: number, low: number): boolean {
-    if (2 * this.size >= this.prints.length >> 1) this.grow();
+    if (2 * this.size >= this.fingerprints.length >> 1) this.grow();
     return this.put(high, low === 0 ? 1 : low); // An empty place has 0.
   }
 
   private put(high: number, low: number): boolean {
-    const { prints } = this;
-    const mask = (prints.length >> 1) - 1;
-    let place = (low ^ Math.imul(high, 0x9e3779b1)) & mask;
+    const { fingerprints } = this;
+    const mask = (fingerprints.length >> 1) - 1;
+    let slot = (low ^ Math.imul(high, 0x9e3779b1)) & mask;
     for (;;) {
-      const there = prints[2 * place + 1] as number;
+      const there = fingerprints[2 * slot + 1] as number;
       if (there === 0) break;
-      if (there === low && prints[2 * place] === high) return false;
-      place = (place + 1) & mask;
+      if (there === low && fingerprints[2 * slot] === high) return false;
+      slot = (slot + 1) & mask;
     }
-    prints[2 * place] = high;
-    prints[2 * place + 1] = low;
+    fingerprints[2 * slot] = high;
+    fingerprints[2 * slot + 1] = low;
     this.size++;
     return true;
   }
 
   private grow(): void {
-    const { prints } = this;
-    this.prints = new Int32Array(2 * prints.length);
+    const { fingerprints } = this;
+    this.fingerprints = new Int32Array(2 * fingerprints.length);
     this.size = 0;
-    for (let place = 0; place < prints.length; place += 2) {
-      const low = prints[place + 1] as number;
-      if (low !== 0) this.put(prints[place] as number, low);
+    for (let slot = 0; slot < fingerprints.length; slot += 2) {
+      const low = fingerprints[slot + 1] as number;
+      if (low !== 0) this.put(fingerprints[slot] as number, low);
     }
   }
 }

@@ -17,22 +17,22 @@ import { extractDurableState, type Server } from '../../../../raft/server.ts';
  */
 
 /** A server, or what is left of it on its disk while it is down. */
-export interface Standing {
+export interface ServerWithStatus {
   readonly server: Server;
   readonly up: boolean;
 }
 
-export interface OnItsWay {
+export interface InFlightMessage {
   readonly from: ServerId;
   readonly to: ServerId;
   readonly message: Message;
 }
 
 /** `remembers`: the switches make servers remember when they heard from each other. */
-export function encodeStanding({ server, up }: Standing, remembers: boolean): Json {
+export function encodeServerForHashing({ server, up }: ServerWithStatus, tracksContactTimes: boolean): Json {
   const disk = {
     ...encodeDurableState(extractDurableState(server), 0),
-    log: server.log.toArray().map(encodeEntryWithNames),
+    log: server.log.toArray().map(encodeEntryForHashing),
   };
   const id = formatAddress(server.id);
   if (!up) return { id, down: true, ...disk };
@@ -44,23 +44,25 @@ export function encodeStanding({ server, up }: Standing, remembers: boolean): Js
     ...memory,
     // Who voted for a leader is settled. Without clocks and clients nobody asks a server who leads.
     ...(server.role !== 'leader' && { votesGranted }),
-    ...(remembers && { leaderId }),
+    ...(tracksContactTimes && { leaderId }),
   };
 }
 
-export function encodeOnItsWay({ from, to, message }: OnItsWay): Json {
+export function encodeMessageForHashing({ from, to, message }: InFlightMessage): Json {
   const ends = { from: formatAddress(from), to: formatAddress(to) };
   if (message.type !== 'AppendEntriesRequest') return { ...ends, ...encodeMessage(message) };
-  return { ...ends, ...encodeMessage(message), entries: entriesOf(message.entries).map(encodeEntryWithNames) };
+  return { ...ends, ...encodeMessage(message), entries: entriesOf(message.entries).map(encodeEntryForHashing) };
 }
 
 /** As in traces, but the names in a configuration stand apart, so that they can be exchanged. */
-export function encodeEntryWithNames(entry: Entry): Json {
+export function encodeEntryForHashing(entry: Entry): Json {
   const { term, command } = entry;
-  return command.kind === 'configuration' ? { term, ...namesIn(command.configuration) } : encodeEntry(entry);
+  return command.kind === 'configuration'
+    ? { term, ...encodeConfiguration(command.configuration) }
+    : encodeEntry(entry);
 }
 
-function namesIn({ voters, learners, old }: Configuration): { readonly [key: string]: Json } {
+function encodeConfiguration({ voters, learners, old }: Configuration): { readonly [key: string]: Json } {
   return {
     voters: voters.map(formatAddress),
     learners: learners.map(formatAddress),
@@ -73,43 +75,43 @@ function namesIn({ voters, learners, old }: Configuration): { readonly [key: str
  * them are one.
  */
 
-const Role = { follower: 0, 'pre-candidate': 1, candidate: 2, leader: 3 } as const;
+const RoleCode = { follower: 0, 'pre-candidate': 1, candidate: 2, leader: 3 } as const;
 
 /** What a message is for: any server, or only one that has this role in the message's term. */
-const For = { anybody: 0, preCandidate: 1, candidate: 2, leader: 3, nobody: 4 } as const;
+const Audience = { anybody: 0, preCandidate: 1, candidate: 2, leader: 3, nobody: 4 } as const;
 
 /** The term and the role. */
-export function traitOfStanding({ server }: Standing): number {
-  return server.currentTerm * 4 + Role[server.role];
+export function packServerTermAndRole({ server }: ServerWithStatus): number {
+  return server.currentTerm * 4 + RoleCode[server.role];
 }
 
 /** The term, for whom it is, and its receiver. */
-export function traitOfMessage({ to, message }: OnItsWay): number {
-  return (termOf(message) * 8 + audienceOf(message)) * 16 + to;
+export function packMessageTrait({ to, message }: InFlightMessage): number {
+  return (getEffectiveTerm(message) * 8 + getAudience(message)) * 16 + to;
 }
 
 /** Who asks for a pre-vote names the term after its own, and so does a grant. */
-function termOf(message: OnItsWay['message']): number {
+function getEffectiveTerm(message: InFlightMessage['message']): number {
   const isAhead = message.type === 'PreVoteRequest' || (message.type === 'PreVoteResponse' && message.voteGranted);
   return isAhead ? message.term - 1 : message.term;
 }
 
 /** A candidate does nothing with a vote that it did not get, unless it learns a newer term from the response. */
-function audienceOf(message: OnItsWay['message']): number {
+function getAudience(message: InFlightMessage['message']): number {
   switch (message.type) {
     case 'RequestVoteResponse':
-      return message.voteGranted ? For.candidate : For.nobody;
+      return message.voteGranted ? Audience.candidate : Audience.nobody;
     case 'PreVoteResponse':
-      return message.voteGranted ? For.preCandidate : For.nobody;
+      return message.voteGranted ? Audience.preCandidate : Audience.nobody;
     case 'AppendEntriesResponse':
     case 'InstallSnapshotResponse':
-      return For.leader;
+      return Audience.leader;
     default:
-      return For.anybody;
+      return Audience.anybody;
   }
 }
 
-export function receiverOf(message: number): number {
+export function unpackMessageReceiver(message: number): number {
   return message & 15;
 }
 
@@ -117,10 +119,10 @@ export function receiverOf(message: number): number {
  * Whether the message can still change anything. A newer term always does. In its own term a server is a candidate once and a
  * leader once, so what came too late for that is too late for ever. `late`: messages of older terms count, too.
  */
-export function matters(message: number, receiver: number, late: boolean): boolean {
+export function canMessageAffectReceiver(message: number, receiver: number, late: boolean): boolean {
   const messageTerm = message >>> 7;
   const term = receiver >>> 2;
   if (messageTerm !== term) return late || messageTerm > term;
   const audience = (message >>> 4) & 7;
-  return late || audience === For.anybody || audience === (receiver & 3);
+  return late || audience === Audience.anybody || audience === (receiver & 3);
 }

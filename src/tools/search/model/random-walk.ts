@@ -12,14 +12,14 @@ import type { RandomStream } from '../../../engine/safety/swarm/random-stream.ts
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../../engine/simulation/clock.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../engine/simulation/types.ts';
 import type { Operation, ReadMode } from '../../../raft/command.ts';
-import { messagesUnderWay } from './moves.ts';
-import { SLOW_DISK } from './starts.ts';
+import { listDeliverableMessages } from './moves.ts';
+import { SLOW_DISK_LATENCY } from './starts.ts';
 
 /**
  * What can happen next, and how often it does. A message that never arrives is nothing that happens: so it needs no event to
  * lose one, to cut a connection or to freeze a server.
  */
-const WEIGHTS = {
+const EVENT_WEIGHTS = {
   message: 60,
   timer: 14,
   write: 14,
@@ -33,13 +33,13 @@ const WEIGHTS = {
   clock: 2,
   disk: 2,
 };
-type Kind = keyof typeof WEIGHTS;
-type OfServer = Exclude<Kind, 'message' | 'duplicate' | 'timer' | 'command' | 'change'>;
+type EventKind = keyof typeof EVENT_WEIGHTS;
+type ServerEventKind = Exclude<EventKind, 'message' | 'duplicate' | 'timer' | 'command' | 'change'>;
 
-const READS: readonly ReadMode[] = ['log', 'readIndex', 'lease'];
+const READ_MODES: readonly ReadMode[] = ['log', 'readIndex', 'lease'];
 
 /** Each run does without some of these, as a fault that happens often can keep another from doing harm. */
-const OPTIONAL: readonly Kind[] = ['crash', 'duplicate', 'change', 'transfer', 'snapshot', 'clock', 'disk'];
+const OPTIONAL_KINDS: readonly EventKind[] = ['crash', 'duplicate', 'change', 'transfer', 'snapshot', 'clock', 'disk'];
 
 /** Something on its way: a message or a write. */
 type QueuedItem = ReturnType<ClusterRun['queue']['items']>[number];
@@ -48,73 +48,74 @@ type QueuedItem = ReturnType<ClusterRun['queue']['items']>[number];
  * Draws one event of a run after the other. For a while only some of the servers take part, as if the others were slow or
  * out of reach: otherwise a run hardly ever has two leaders.
  */
-export class Walk {
+export class RandomEventWalk {
   private readonly spec: ClusterSpec;
   private readonly dice: RandomStream;
-  private readonly weights: readonly (readonly [weight: number, kind: Kind])[];
+  private readonly weights: readonly (readonly [weight: number, kind: EventKind])[];
   /** How often clients read, compared with their other commands, and in which way. */
-  private readonly reads: number;
-  private readonly how: ReadMode;
+  private readonly readWeight: number;
+  private readonly readMode: ReadMode;
   /** How many of a hundred messages are chosen without regard to their age. */
-  private readonly anyAge: number;
+  private readonly anyAgePercent: number;
   /** How many of a hundred messages are among the last that were sent, so that one thing leads to the next. */
-  private readonly follows: number;
+  private readonly latestPercent: number;
   /** Whether it prefers the messages that arrive soonest to the youngest ones. */
-  private readonly hurries: boolean;
+  private readonly prefersSoonest: boolean;
   private group: ReadonlySet<number> = new Set();
   private eventsLeft = 0;
   /** Whether, for now, everything between these servers comes in its own order. */
-  private isOrdinary = false;
+  private isInNaturalOrder = false;
   /** Then messages from before this step come late: not while everything is in order. */
   private sentFrom = 0;
 
   constructor(spec: ClusterSpec, dice: RandomStream) {
     this.spec = spec;
     this.dice = dice;
-    const without = new Set(OPTIONAL.filter(() => dice.chance(50)));
+    const without = new Set(OPTIONAL_KINDS.filter(() => dice.chance(50)));
     if (spec.raft.membership === 'off') without.add('change');
     if (!spec.raft.leadershipTransfer) without.add('transfer');
     if (spec.raft.clockDriftPercent === 0) without.add('clock');
-    const kinds = (Object.keys(WEIGHTS) as Kind[]).filter((kind) => !without.has(kind));
-    const weights = { ...WEIGHTS, command: dice.pick([8, 24]), timer: dice.pick([3, 14]) };
+    const kinds = (Object.keys(EVENT_WEIGHTS) as EventKind[]).filter((kind) => !without.has(kind));
+    const weights = { ...EVENT_WEIGHTS, command: dice.pick([8, 24]), timer: dice.pick([3, 14]) };
     this.weights = kinds.map((kind) => [weights[kind], kind]);
-    this.reads = dice.pick([4, 20]);
-    this.how = dice.pick(READS);
-    this.anyAge = dice.pick([5, 20, 60]);
-    this.follows = dice.pick([0, 40, 80]);
-    this.hurries = dice.chance(40);
+    this.readWeight = dice.pick([4, 20]);
+    this.readMode = dice.pick(READ_MODES);
+    this.anyAgePercent = dice.pick([5, 20, 60]);
+    this.latestPercent = dice.pick([0, 40, 80]);
+    this.prefersSoonest = dice.chance(40);
   }
 
   /** Null if nothing of the kind that was drawn is possible. */
   next(run: ClusterRun): ClusterAction | null {
     if (this.eventsLeft-- <= 0) this.regroup(run);
     const kind = this.dice.weighted(this.weights);
-    if (this.isOrdinary && (kind === 'message' || kind === 'timer' || kind === 'write')) return this.soonest(run);
+    if (this.isInNaturalOrder && (kind === 'message' || kind === 'timer' || kind === 'write'))
+      return this.takeSoonest(run);
     switch (kind) {
       case 'message':
-        return this.message(run, 'takeMessage');
+        return this.sampleMessage(run, 'takeMessage');
       case 'duplicate':
-        return this.message(run, 'duplicate');
+        return this.sampleMessage(run, 'duplicate');
       case 'timer':
-        return this.timer(run);
+        return this.sampleTimer(run);
       case 'command':
-        return this.command(run);
+        return this.sampleCommand(run);
       case 'change':
         return sampleConfigurationChange(run, this.spec, this.dice);
       default:
-        return this.ofServer(kind, run);
+        return this.sampleServerEvent(kind, run);
     }
   }
 
   private regroup(run: ClusterRun): void {
     const { dice } = this;
     this.eventsLeft = dice.between(3, 25);
-    this.isOrdinary = dice.chance(60);
+    this.isInNaturalOrder = dice.chance(60);
     this.sentFrom = dice.chance(50) ? run.step : 0;
     const servers = run.hosts.filter(({ address }) => address <= CLIENT_ADDRESS_BASE).map(({ address }) => address);
     const wanted = dice.between(Math.ceil(servers.length / 2), servers.length);
     // The others elect another leader as soon as theirs is out of reach.
-    const leader = dice.chance(40) ? servers.findIndex((address) => leads(run.host(address))) : -1;
+    const leader = dice.chance(40) ? servers.findIndex((address) => isLeader(run.host(address))) : -1;
     if (leader >= 0) servers.splice(leader, 1);
     while (servers.length > wanted) servers.splice(dice.between(0, servers.length - 1), 1);
     this.group = new Set(servers);
@@ -124,18 +125,19 @@ export class Walk {
     return address > CLIENT_ADDRESS_BASE || this.group.has(address);
   }
 
-  private message(run: ClusterRun, what: 'takeMessage' | 'duplicate'): ClusterAction | null {
+  private sampleMessage(run: ClusterRun, what: 'takeMessage' | 'duplicate'): ClusterAction | null {
     const { dice } = this;
-    const possible = messagesUnderWay(run).filter((envelope) => this.reaches(run, envelope));
+    const possible = listDeliverableMessages(run).filter((envelope) => this.reaches(run, envelope));
     if (possible.length === 0) return null;
     let envelope = dice.pick(possible);
-    if (dice.chance(this.follows)) {
+    if (dice.chance(this.latestPercent)) {
       const last = possible.reduce((latest, { sentStep }) => Math.max(latest, sentStep), 0);
       envelope = dice.pick(possible.filter(({ sentStep }) => sentStep === last));
-    } else if (!dice.chance(this.anyAge)) {
+    } else if (!dice.chance(this.anyAgePercent)) {
       for (let more = 0; more < 2; more++) {
         const other = dice.pick(possible);
-        if (this.hurries ? other.dueAtUs < envelope.dueAtUs : other.sentStep > envelope.sentStep) envelope = other;
+        if (this.prefersSoonest ? other.dueAtUs < envelope.dueAtUs : other.sentStep > envelope.sentStep)
+          envelope = other;
       }
     }
     const { from, to, ordinal, copy } = envelope;
@@ -143,21 +145,21 @@ export class Walk {
   }
 
   /** What comes first of everything that these servers and the clients wait for, but for what was due before `fromUs`. */
-  private soonest(run: ClusterRun, fromUs: number = 0): ClusterAction | null {
+  private takeSoonest(run: ClusterRun, fromUs: number = 0): ClusterAction | null {
     const { timers, hosts } = run;
     let action: ClusterAction | null = null;
     let soonestUs = Infinity;
     for (const item of run.queue.items()) {
       if (item.dueAtUs >= soonestUs || item.dueAtUs < fromUs) continue;
-      const taken = this.taken(run, item);
+      const taken = this.toAction(run, item);
       if (taken === null) continue;
       action = taken;
       soonestUs = item.dueAtUs;
     }
-    for (const [place, { address }] of hosts.entries()) {
+    for (const [index, { address }] of hosts.entries()) {
       if (!this.takesPart(address)) continue;
       for (let timer = 0; timer < timers.perHost; timer++) {
-        const dueUs = timers.dueUs[place * timers.perHost + timer] ?? Infinity;
+        const dueUs = timers.dueUs[index * timers.perHost + timer] ?? Infinity;
         if (dueUs >= soonestUs || dueUs < fromUs) continue;
         soonestUs = dueUs;
         action = { do: 'takeTimer', server: address, timer };
@@ -167,7 +169,7 @@ export class Walk {
   }
 
   /** Null if it has to wait: a write for earlier ones of its disk, a message because its receiver does not take part. */
-  private taken(run: ClusterRun, item: QueuedItem): ClusterAction | null {
+  private toAction(run: ClusterRun, item: QueuedItem): ClusterAction | null {
     if (item.kind === 'write') {
       const isNext = this.group.has(item.owner) && run.host(item.owner).writes[0] === item;
       return isNext ? { do: 'takeWrite', server: item.owner, write: item.ordinal } : null;
@@ -182,7 +184,7 @@ export class Walk {
     return areTogether && run.host(to).up;
   }
 
-  private timer(run: ClusterRun): ClusterAction | null {
+  private sampleTimer(run: ClusterRun): ClusterAction | null {
     const host = this.dice.pick(run.hosts);
     if (!this.takesPart(host.address)) return null;
     const timer = host.state.kind === 'server' && host.state.raft.role === 'leader' ? HEARTBEAT_TIMER : ELECTION_TIMER;
@@ -190,32 +192,32 @@ export class Walk {
     return isArmed ? { do: 'takeTimer', server: host.address, timer } : null;
   }
 
-  private command(run: ClusterRun): ClusterAction | null {
+  private sampleCommand(run: ClusterRun): ClusterAction | null {
     const { dice, spec } = this;
     if (spec.clients === 0) return null;
     // Only what a client asks later than it was answered has to agree with that answer.
-    if (run.hosts.some((host) => wasJustAnswered(host, run.nowUs))) return this.soonest(run, run.nowUs + 1);
+    if (run.hosts.some((host) => wasJustAnswered(host, run.nowUs))) return this.takeSoonest(run, run.nowUs + 1);
     const key = 'x';
     const value = dice.between(1, 9);
     const operation = dice.weighted<Operation>([
       [6, { kind: 'set', key, value }],
       [2, { kind: 'add', key, amount: value }],
-      [this.reads, { kind: 'get', key }],
+      [this.readWeight, { kind: 'get', key }],
     ]);
     const servers = run.hosts.filter(({ address, up }) => address <= CLIENT_ADDRESS_BASE && up);
-    const leaders = servers.filter(leads);
+    const leaders = servers.filter(isLeader);
     if (leaders.length === 0) return null;
     const address = CLIENT_ADDRESS_BASE + dice.between(1, spec.clients);
     const server = dice.pick(dice.chance(65) ? leaders : servers).address;
-    const how = operation.kind === 'get' ? { read: this.how } : {};
+    const how = operation.kind === 'get' ? { read: this.readMode } : {};
     return { do: 'tell', address, order: { operation, server, ...how } };
   }
 
-  private ofServer(kind: OfServer, run: ClusterRun): ClusterAction | null {
+  private sampleServerEvent(kind: ServerEventKind, run: ClusterRun): ClusterAction | null {
     const { dice } = this;
-    const servers = this.servers(run).filter(fits[kind]);
+    const servers = this.listActiveServers(run).filter(IS_ELIGIBLE[kind]);
     if (servers.length === 0) return null;
-    const leaders = kind === 'clock' && dice.chance(65) ? servers.filter(leads) : [];
+    const leaders = kind === 'clock' && dice.chance(65) ? servers.filter(isLeader) : [];
     const { address: server, writes, clock } = dice.pick(leaders.length > 0 ? leaders : servers);
     switch (kind) {
       case 'write':
@@ -235,7 +237,7 @@ export class Walk {
         };
       }
       case 'disk':
-        return { do: 'setDisk', server, speed: SLOW_DISK };
+        return { do: 'setDisk', server, speed: SLOW_DISK_LATENCY };
       case 'snapshot':
         return { do: 'tell', address: server, order: { type: 'TakeSnapshot' } };
       default:
@@ -243,7 +245,7 @@ export class Walk {
     }
   }
 
-  private servers(run: ClusterRun): readonly ClusterHost[] {
+  private listActiveServers(run: ClusterRun): readonly ClusterHost[] {
     return run.hosts.filter(({ address }) => address <= CLIENT_ADDRESS_BASE && this.group.has(address));
   }
 }
@@ -256,15 +258,15 @@ function isClient(address: number): boolean {
   return address > CLIENT_ADDRESS_BASE;
 }
 
-function leads({ up, state }: ClusterHost): boolean {
+function isLeader({ up, state }: ClusterHost): boolean {
   return up && state.kind === 'server' && state.raft.role === 'leader';
 }
 
-const fits: { readonly [kind in OfServer]: (host: ClusterHost) => boolean } = {
+const IS_ELIGIBLE: { readonly [kind in ServerEventKind]: (host: ClusterHost) => boolean } = {
   write: ({ writes }) => writes.length > 0,
   crash: ({ up }) => up,
   restart: ({ up }) => !up,
-  transfer: leads,
+  transfer: isLeader,
   clock: ({ up }) => up,
   disk: ({ diskSpeed }) => diskSpeed === null,
   snapshot: ({ up, state }) => up && state.kind === 'server' && state.raft.lastApplied > state.raft.log.baseIndex,

@@ -1,5 +1,5 @@
 import { canonicalJson, type Json } from '../../../../base/canonical.ts';
-import { NumberList, type SeenStates } from './tables.ts';
+import { GrowableInt32Array, type StateFingerprintSet } from './tables.ts';
 
 /**
  * Servers that have the same settings can change places: if S1 and S2 swap all that they have and know, the run goes on as
@@ -9,17 +9,17 @@ import { NumberList, type SeenStates } from './tables.ts';
  */
 
 /** By server id: its name under the renaming. Place 0 is unused. */
-export type Renaming = readonly number[];
+export type ServerPermutation = readonly number[];
 
 /** Every way to name `count` servers. The first one changes nothing. */
-export function renamingsOf(count: number): readonly Renaming[] {
+export function listServerPermutations(count: number): readonly ServerPermutation[] {
   let orders: number[][] = [[]];
   for (let id = 1; id <= count; id++) {
     orders = orders.flatMap((order) =>
-      Array.from({ length: order.length + 1 }, (_, place) => [
-        ...order.slice(0, order.length - place),
+      Array.from({ length: order.length + 1 }, (_, index) => [
+        ...order.slice(0, order.length - index),
         id,
-        ...order.slice(order.length - place),
+        ...order.slice(order.length - index),
       ]),
     );
   }
@@ -27,11 +27,11 @@ export function renamingsOf(count: number): readonly Renaming[] {
 }
 
 /** Data in which the names of servers can be exchanged. Lists of names are sets: in them the order does not matter. */
-type Node =
+type HashNode =
   | { readonly kind: 'constant'; readonly hash: number }
   | { readonly kind: 'name'; readonly id: number }
-  | { readonly kind: 'set' | 'list'; readonly items: readonly Node[] }
-  | { readonly kind: 'pair'; readonly key: Node; readonly value: Node };
+  | { readonly kind: 'set' | 'list'; readonly items: readonly HashNode[] }
+  | { readonly kind: 'pair'; readonly key: HashNode; readonly value: HashNode };
 
 function mix(hash: number, value: number): number {
   let h = Math.imul(hash ^ value, 0x85ebca6b);
@@ -40,67 +40,67 @@ function mix(hash: number, value: number): number {
   return h ^ (h >>> 16);
 }
 
-function hashOfText(text: string, salt: number): number {
+function hashText(text: string, salt: number): number {
   let hash = salt;
-  for (let place = 0; place < text.length; place++) hash = mix(hash + place, text.charCodeAt(place) + 1);
+  for (let index = 0; index < text.length; index++) hash = mix(hash + index, text.charCodeAt(index) + 1);
   return hash;
 }
 
-const NAME = /^S([1-9])$/;
+const SERVER_NAME = /^S([1-9])$/;
 
-function nodeOf(value: Json, salt: number): Node {
+function toHashNode(value: Json, salt: number): HashNode {
   if (typeof value === 'string') {
-    const name = NAME.exec(value);
-    return name === null ? { kind: 'constant', hash: hashOfText(value, salt) } : { kind: 'name', id: Number(name[1]) };
+    const name = SERVER_NAME.exec(value);
+    return name === null ? { kind: 'constant', hash: hashText(value, salt) } : { kind: 'name', id: Number(name[1]) };
   }
-  if (value === null || typeof value !== 'object') return { kind: 'constant', hash: hashOfText(`:${value}`, salt) };
+  if (value === null || typeof value !== 'object') return { kind: 'constant', hash: hashText(`:${value}`, salt) };
   if (Array.isArray(value)) {
-    const items = value.map((item: Json) => nodeOf(item, salt));
+    const items = value.map((item: Json) => toHashNode(item, salt));
     const isSet = items.length > 0 && items.every(({ kind }) => kind === 'name');
-    return simplified({ kind: isSet ? 'set' : 'list', items }, salt);
+    return foldConstant({ kind: isSet ? 'set' : 'list', items }, salt);
   }
   const members = Object.entries(value as { readonly [key: string]: Json | undefined }).flatMap(([key, member]) =>
     member === undefined
       ? []
-      : [simplified({ kind: 'pair', key: nodeOf(key, salt), value: nodeOf(member, salt) }, salt)],
+      : [foldConstant({ kind: 'pair', key: toHashNode(key, salt), value: toHashNode(member, salt) }, salt)],
   );
-  return simplified({ kind: 'set', items: members }, salt);
+  return foldConstant({ kind: 'set', items: members }, salt);
 }
 
 /** What holds no name has the same hash under every renaming. */
-function simplified(node: Node, salt: number): Node {
+function foldConstant(node: HashNode, salt: number): HashNode {
   const parts = 'items' in node ? node.items : node.kind === 'pair' ? [node.key, node.value] : [];
-  return parts.every(({ kind }) => kind === 'constant') ? { kind: 'constant', hash: hashOf(node, [], salt) } : node;
+  return parts.every(({ kind }) => kind === 'constant') ? { kind: 'constant', hash: hashNode(node, [], salt) } : node;
 }
 
-function hashOf(node: Node, renaming: Renaming, salt: number): number {
+function hashNode(node: HashNode, renaming: ServerPermutation, salt: number): number {
   switch (node.kind) {
     case 'constant':
       return node.hash;
     case 'name':
       return mix(salt, renaming[node.id] ?? node.id);
     case 'pair':
-      return mix(hashOf(node.key, renaming, salt), Math.imul(hashOf(node.value, renaming, salt), 5));
+      return mix(hashNode(node.key, renaming, salt), Math.imul(hashNode(node.value, renaming, salt), 5));
     case 'list':
       return node.items.reduce(
-        (hash, item) => mix(Math.imul(hash, 3), hashOf(item, renaming, salt)),
+        (hash, item) => mix(Math.imul(hash, 3), hashNode(item, renaming, salt)),
         salt ^ 0x3c6ef372,
       );
     case 'set':
       return mix(
         salt ^ 0x1b873593,
-        node.items.reduce((sum, item) => (sum + hashOf(item, renaming, salt)) | 0, 0),
+        node.items.reduce((sum, item) => (sum + hashNode(item, renaming, salt)) | 0, 0),
       );
   }
 }
 
 /** 64 bits for each renaming, two numbers each. */
-function hashesOf(value: Json, renamings: readonly Renaming[]): Int32Array {
+function hashUnderPermutations(value: Json, renamings: readonly ServerPermutation[]): Int32Array {
   const hashes = new Int32Array(2 * renamings.length);
   for (const [half, salt] of [0x2545f491, 0x9e3779b9].entries()) {
-    const node = nodeOf(value, salt);
-    renamings.forEach((renaming, place) => {
-      hashes[2 * place + half] = hashOf(node, renaming, salt);
+    const node = toHashNode(value, salt);
+    renamings.forEach((renaming, index) => {
+      hashes[2 * index + half] = hashNode(node, renaming, salt);
     });
   }
   return hashes;
@@ -110,32 +110,32 @@ function hashesOf(value: Json, renamings: readonly Renaming[]): Int32Array {
  * Gives equal parts of states the same number. A run of the search has millions of states, but only some thousand different
  * servers and messages: a state is a few of these numbers.
  */
-export class Catalogue<T> {
+export class StatePartInterner<T> {
   readonly parts: T[] = [];
   /** What the search asks about each part all the time, in one number. */
-  readonly traits = new NumberList();
+  readonly traits = new GrowableInt32Array();
   /** For each part, `stride` numbers: its hashes under the renamings. */
-  readonly hashes = new NumberList();
+  readonly hashes = new GrowableInt32Array();
   private readonly numbers = new Map<string, number>();
   private readonly encode: (part: T) => Json;
-  private readonly traitOf: (part: T) => number;
-  private readonly renamings: readonly Renaming[];
+  private readonly getTrait: (part: T) => number;
+  private readonly renamings: readonly ServerPermutation[];
 
-  constructor(encode: (part: T) => Json, traitOf: (part: T) => number, renamings: readonly Renaming[]) {
+  constructor(encode: (part: T) => Json, getTrait: (part: T) => number, renamings: readonly ServerPermutation[]) {
     this.encode = encode;
-    this.traitOf = traitOf;
+    this.getTrait = getTrait;
     this.renamings = renamings;
   }
 
-  numberOf(part: T): number {
+  intern(part: T): number {
     const data = this.encode(part);
     const text = canonicalJson(data);
     const known = this.numbers.get(text);
     if (known !== undefined) return known;
     const number = this.parts.push(part) - 1;
     this.numbers.set(text, number);
-    this.traits.push(this.traitOf(part));
-    for (const half of hashesOf(data, this.renamings)) this.hashes.push(half);
+    this.traits.push(this.getTrait(part));
+    for (const half of hashUnderPermutations(data, this.renamings)) this.hashes.push(half);
     return number;
   }
 }
@@ -144,13 +144,13 @@ export class Catalogue<T> {
  * The hashes of a state under all renamings: sums over its parts. The sums of the next state follow from what has changed, so
  * most parts are never looked at again.
  */
-export class Sums {
+export class SymmetricStateHash {
   private readonly values: Int32Array;
-  private readonly kept: Int32Array;
+  private readonly saved: Int32Array;
 
   constructor(renamings: number) {
     this.values = new Int32Array(2 * renamings);
-    this.kept = new Int32Array(2 * renamings);
+    this.saved = new Int32Array(2 * renamings);
   }
 
   clear(): void {
@@ -158,12 +158,12 @@ export class Sums {
   }
 
   /** Remembers the present sums, to come back to them. */
-  keep(): void {
-    this.kept.set(this.values);
+  save(): void {
+    this.saved.set(this.values);
   }
 
-  comeBack(): void {
-    this.values.set(this.kept);
+  restore(): void {
+    this.values.set(this.saved);
   }
 
   add(value: number): void {
@@ -172,7 +172,7 @@ export class Sums {
   }
 
   /** One part of the state takes the place of another. -1: there is none. */
-  exchange(hashes: Int32Array, before: number, after: number): void {
+  replacePart(hashes: Int32Array, before: number, after: number): void {
     const { values } = this;
     const width = values.length;
     const removed = before * width;
@@ -186,7 +186,7 @@ export class Sums {
   }
 
   /** False if a state was seen that differs from this one at most by the names of the servers. */
-  addTo(seen: SeenStates): boolean {
+  addTo(seen: StateFingerprintSet): boolean {
     const { values } = this;
     let high = values[0] as number;
     let low = values[1] as number;

@@ -2,24 +2,29 @@ import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
 import type { ClusterSpec } from '../../../engine/cluster/types.ts';
 import { runActionStep } from '../../../engine/simulation/actions.ts';
 import { votersOf } from '../../../raft/configuration.ts';
-import { openNth, partOf, untilLeader } from './elections.ts';
-import type { Load } from './settings.ts';
+import { advanceUntilNewLeader, openExperimentRun, sampleTimeBelow } from './elections.ts';
+import type { ExperimentWorkload } from './settings.ts';
 
 /** From whom a follower is cut off: from all other servers, or only from the leader. */
-export type CutFrom = 'all' | 'leader';
+export type FollowerPartitionScope = 'all' | 'leader';
 
 /** After so many of the longest election timeouts, a follower that is back has been heard. */
-const AFTERWARDS = 2;
+const SETTLE_TIMEOUTS = 2;
 
 /**
  * A follower is cut off for a while, and then its connections are restored. The leader runs all the time, and in a cluster of
  * three or more it keeps a majority. Returns 1 if it loses its leadership all the same, else 0. Infinity if nobody leads at all.
  */
-export function losesLeader(spec: ClusterSpec, from: CutFrom, { cutTimeouts }: Load, nth: number): number {
-  const run = openNth(spec, nth);
-  if (untilLeader(run, 0, spec) === null) return Infinity;
+export function measureLeaderDisruption(
+  spec: ClusterSpec,
+  from: FollowerPartitionScope,
+  { cutTimeouts }: ExperimentWorkload,
+  nth: number,
+): number {
+  const run = openExperimentRun(spec, nth);
+  if (advanceUntilNewLeader(run, 0, spec) === null) return Infinity;
   const { lowUs, highUs } = spec.electionTimeout;
-  const cutAtUs = run.nowUs + highUs + partOf(run, spec.heartbeatUs);
+  const cutAtUs = run.nowUs + highUs + sampleTimeBelow(run, spec.heartbeatUs);
   while (run.advance(cutAtUs));
   const leader = findCurrentLeader(run)?.raft;
   if (leader === undefined) return Infinity;
@@ -37,6 +42,6 @@ export function losesLeader(spec: ClusterSpec, from: CutFrom, { cutTimeouts }: L
   const restoredAtUs = cutAtUs + Math.round(cutTimeouts * lowUs);
   while (run.advance(restoredAtUs));
   for (const ends of connections) runActionStep(run, { do: 'heal', ...ends }, restoredAtUs);
-  while (run.advance(restoredAtUs + AFTERWARDS * highUs));
+  while (run.advance(restoredAtUs + SETTLE_TIMEOUTS * highUs));
   return Number(findCurrentLeader(run)?.raft.currentTerm !== leader.currentTerm);
 }

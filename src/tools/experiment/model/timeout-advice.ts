@@ -3,25 +3,25 @@ import { usToMs } from '../../../base/time.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import type { Experiment } from './experiment.ts';
-import type { Summary } from './results.ts';
-import { STANDARD_LOAD, withSetting } from './settings.ts';
+import type { MeasurementStatistics } from './results.ts';
+import { applyExperimentSetting, DEFAULT_EXPERIMENT_WORKLOAD } from './settings.ts';
 
 /** The dissertation advises a timeout that does well also when everything takes five times as long as planned (section 9.3). */
-export const SLOWER = 5;
+export const MODERATE_SLOWDOWN_FACTOR = 5;
 /** The best timeout for that can fail altogether at six times. So the recommended one has to work at this slowdown. */
-export const SLOWEST = 10;
-const SLOWDOWNS = [1, SLOWER, SLOWEST];
+export const SEVERE_SLOWDOWN_FACTOR = 10;
+const SLOWDOWNS = [1, MODERATE_SLOWDOWN_FACTOR, SEVERE_SLOWDOWN_FACTOR];
 
 const RUNS = 200;
 /** Round numbers up to ten. Each is at least a fifth more than the one before it. */
-const STEPS = [1, 1.5, 2, 2.5, 3, 4, 5, 7];
+const ROUND_MULTIPLIERS = [1, 1.5, 2, 2.5, 3, 4, 5, 7];
 
 /** "For this network, which election timeout?" as an experiment. */
-export function timeoutExperiment(scenario: Scenario): Experiment {
-  const slowest = slowestStepMs(scenario);
+export function createElectionTimeoutExperiment(scenario: Scenario): Experiment {
+  const slowest = getMaxRequestDelayMs(scenario);
   const values: number[] = [];
   for (let ten = 0.001; ten < 100_000; ten *= 10) {
-    for (const step of STEPS) {
+    for (const step of ROUND_MULTIPLIERS) {
       const timeout = Math.round(step * ten * 1000) / 1000;
       if (timeout >= 1.5 * slowest && timeout <= 65 * slowest) values.push(timeout);
     }
@@ -34,21 +34,21 @@ export function timeoutExperiment(scenario: Scenario): Experiment {
 }
 
 /** How long it can take until a server has asked another one: its own vote goes to the disk, then the message is on its way. */
-function slowestStepMs(scenario: Scenario): number {
+function getMaxRequestDelayMs(scenario: Scenario): number {
   const { links, servers, clients, writeLatency } = scenarioToSpec(scenario);
   const hosts = servers + clients;
-  const latencies = links.filter((_, place) => {
-    const [from, to] = [Math.floor(place / hosts), place % hosts];
+  const latencies = links.filter((_, index) => {
+    const [from, to] = [Math.floor(index / hosts), index % hosts];
     return from < servers && to < servers && from !== to;
   });
-  const most = (times: readonly number[]): number => Math.max(0, ...times);
+  const max = (times: readonly number[]): number => Math.max(0, ...times);
   const writes = writeLatency.map(({ highUs, slow }) => Math.max(highUs, slow?.highUs ?? 0));
   // Real timers are no finer than that.
-  return Math.max(1, (most(latencies.map(({ highUs }) => highUs)) + most(writes)) / 1000);
+  return Math.max(1, (max(latencies.map(({ highUs }) => highUs)) + max(writes)) / 1000);
 }
 
 /** A timeout that was tried, and what it costs. */
-export interface Timeout {
+export interface ElectionTimeoutCost {
   /** The shortest election timeout, the longest one, and the time between heartbeats. */
   readonly timeoutMs: number;
   readonly longestMs: number;
@@ -67,65 +67,71 @@ interface Cliff {
   readonly worksMs: number;
 }
 
-export interface Advice {
-  readonly recommended: Timeout;
-  readonly tried: readonly Timeout[];
+export interface ElectionTimeoutAdvice {
+  readonly recommended: ElectionTimeoutCost;
+  readonly tried: readonly ElectionTimeoutCost[];
   /** From the shortest timeouts to the longest. Of cliffs at the same place, only that of the least slowdown. */
   readonly cliffs: readonly Cliff[];
 }
 
 /** Beyond a cliff, a timeout costs more than so many times as much as the best one. */
-const STEEP = 5;
+const CLIFF_FACTOR = 5;
 
 /** Costs count as equal if they are less than a tenth apart, or less than two standard errors. */
-function isAsGood(one: Summary, best: Summary): boolean {
+function isAsGood(one: MeasurementStatistics, best: MeasurementStatistics): boolean {
   const noise = 2 * Math.sqrt(one.error * one.error + best.error * best.error);
-  return one.mean <= STEEP * best.mean && one.mean - best.mean <= Math.max(noise, best.mean / 10);
+  return one.mean <= CLIFF_FACTOR * best.mean && one.mean - best.mean <= Math.max(noise, best.mean / 10);
 }
 
 /**
  * Recommends a timeout that stands at least one step away from the last cliff, where it costs least at the greatest slowdown.
  * Of equal ones it takes the shortest: all are safe, and that one costs least while the network is as planned.
  */
-export function adviceIn({ scenario, vary }: Experiment, summaries: readonly Summary[]): Advice | null {
+export function recommendElectionTimeout(
+  { scenario, vary }: Experiment,
+  summaries: readonly MeasurementStatistics[],
+): ElectionTimeoutAdvice | null {
   const timeouts = (vary[1]?.values ?? []).map(Number);
   const { length } = timeouts;
   if (length === 0 || summaries.length !== SLOWDOWNS.length * length) return null;
   const curves = SLOWDOWNS.map((_, nth) => summaries.slice(nth * length, (nth + 1) * length));
   const [planned = [], slower = [], slowest = []] = curves;
-  const tried = timeouts.map((timeout, place) => ({
-    ...timesFor(scenario, timeout),
-    seconds: at(planned, place).mean,
-    secondsIfSlower: at(slower, place).mean,
-    secondsIfSlowest: at(slowest, place).mean,
+  const tried = timeouts.map((timeout, index) => ({
+    ...deriveTimings(scenario, timeout),
+    seconds: at(planned, index).mean,
+    secondsIfSlower: at(slower, index).mean,
+    secondsIfSlowest: at(slowest, index).mean,
   }));
   const cliffs: Cliff[] = [];
   let first = 0;
   for (const [nth, curve] of curves.entries()) {
-    const works = firstThatWorks(curve);
+    const works = findFirstWorkingIndex(curve);
     if (works <= first) continue;
     first = works;
     cliffs.push({ slowdown: at(SLOWDOWNS, nth), tooShortMs: at(timeouts, works - 1), worksMs: at(timeouts, works) });
   }
   const safe = slowest.slice(Math.min(first + 1, length - 1));
-  const best = leastOf(safe);
+  const best = findLowestMean(safe);
   const chosen = safe.find((one) => isAsGood(one, best)) ?? best;
   return { recommended: at(tried, slowest.indexOf(chosen)), tried, cliffs };
 }
 
-function leastOf(curve: readonly Summary[]): Summary {
+function findLowestMean(curve: readonly MeasurementStatistics[]): MeasurementStatistics {
   return curve.reduce((a, b) => (b.mean < a.mean ? b : a));
 }
 
 /** The place of the shortest timeout from which the costs go down to their least without a cliff in between. */
-function firstThatWorks(curve: readonly Summary[]): number {
-  const best = leastOf(curve);
-  return curve.slice(0, curve.indexOf(best)).findLastIndex(({ mean }) => mean > STEEP * best.mean) + 1;
+function findFirstWorkingIndex(curve: readonly MeasurementStatistics[]): number {
+  const best = findLowestMean(curve);
+  return curve.slice(0, curve.indexOf(best)).findLastIndex(({ mean }) => mean > CLIFF_FACTOR * best.mean) + 1;
 }
 
 /** The timeouts and heartbeats of a scenario whose shortest election timeout is this one. */
-function timesFor(scenario: Scenario, timeoutMs: number): Pick<Timeout, 'timeoutMs' | 'longestMs' | 'heartbeatMs'> {
-  const changed = withSetting({ scenario, load: STANDARD_LOAD }, 'timeoutMs', timeoutMs);
+function deriveTimings(
+  scenario: Scenario,
+  timeoutMs: number,
+): Pick<ElectionTimeoutCost, 'timeoutMs' | 'longestMs' | 'heartbeatMs'> {
+  const changed = applyExperimentSetting({ scenario, load: DEFAULT_EXPERIMENT_WORKLOAD }, 'timeoutMs', timeoutMs);
   const { electionTimeout, heartbeatUs } = scenarioToSpec(changed.ok ? changed.value.scenario : scenario);
   return { timeoutMs, longestMs: usToMs(electionTimeout.highUs), heartbeatMs: usToMs(heartbeatUs) };
 }

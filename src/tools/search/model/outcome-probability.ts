@@ -10,8 +10,8 @@ import {
 import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '../../../engine/safety/monitor.ts';
 import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
 import { runActionNow } from '../../../engine/simulation/actions.ts';
-import { messagesUnderWay, type Start, type Wanted } from './moves.ts';
-import type { Chance, Progress, Search } from './search.ts';
+import { listDeliverableMessages, type SearchGoalPredicate, type SearchStartPoint } from './moves.ts';
+import type { IncrementalSearch, SearchProgress, StepRolloutCounts } from './search.ts';
 
 interface Origin {
   readonly step: number;
@@ -23,69 +23,69 @@ interface Origin {
 }
 
 /** A future ends after so many events. Most harm is done within them, or takes a new accident. */
-const LENGTH = 60;
+const ROLLOUT_LENGTH = 60;
 /** How many of a hundred events are timers. */
-const TIMERS = 25;
+const TIMER_PERCENT = 25;
 /** So many of each step tell shares to some percent. */
-const FUTURES = 400;
+const ROLLOUTS_PER_STEP = 400;
 /** A run that is longer is looked at near its end only: that is where things are decided. */
-const MOST_ORIGINS = 200;
+const MAX_ORIGINS = 200;
 
 /**
  * When did it become inevitable? From each step of a run, random futures are played, and those are counted that end with what
  * the run ended with. Where their share jumps, the harm was done.
  */
-export class Chances implements Search {
+export class OutcomeProbabilitySampler implements IncrementalSearch {
   private readonly engine: ClusterEngine;
-  private readonly wanted: Wanted;
+  private readonly wanted: SearchGoalPredicate;
   private readonly dice: RandomStream;
   private readonly origins: Origin[] = [];
   private events = 0;
   private turn = 0;
 
   /** `end` is the event of this run that has what is wanted. */
-  constructor({ spec, step: end }: Start, wanted: Wanted, seed: number) {
+  constructor({ spec, step: end }: SearchStartPoint, wanted: SearchGoalPredicate, seed: number) {
     this.wanted = wanted;
     this.dice = new RandomStream(seed);
     const run = createEngine(spec).open(null, false);
     const monitor = createInvariantMonitor(spec, run.world());
-    const keep = (): void => {
-      if (run.step <= end - MOST_ORIGINS) return;
+    const saveOrigin = (): void => {
+      if (run.step <= end - MAX_ORIGINS) return;
       const fork = monitor.fork(monitor.mark());
       this.origins.push({ step: run.step, world: run.world(), monitor: fork, mark: fork.mark(), futures: 0, hits: 0 });
     };
-    keep();
+    saveOrigin();
     while (run.step < end - 1 && run.advance()) {
       monitor.observe(run);
-      keep();
+      saveOrigin();
     }
     this.engine = createEngine({ ...spec, actions: [] });
   }
 
   private get isComplete(): boolean {
-    return this.turn >= FUTURES * this.origins.length;
+    return this.turn >= ROLLOUTS_PER_STEP * this.origins.length;
   }
 
-  get progress(): Progress {
+  get progress(): SearchProgress {
     const { events, origins, isComplete } = this;
     const chances = origins.map(({ step, futures, hits }) => ({ step, futures, hits }));
-    return { events, states: 0, depth: LENGTH, foundRun: null, isComplete, chances };
+    return { events, states: 0, depth: ROLLOUT_LENGTH, foundRun: null, isComplete, chances };
   }
 
   /** One future from each step after the other, so that all are known equally well at any time. */
   advance(events: number): void {
     const until = this.events + events;
     for (; this.events < until && !this.isComplete; this.turn++)
-      this.playFrom(at(this.origins, this.turn % this.origins.length));
+      this.rollOut(at(this.origins, this.turn % this.origins.length));
   }
 
-  private playFrom(origin: Origin): void {
+  private rollOut(origin: Origin): void {
     const { world, monitor, mark } = origin;
     monitor.rewind(mark);
     const run = this.engine.open(world, false);
     origin.futures++;
-    for (let left = LENGTH; left > 0; left--) {
-      const action = nextOf(run, this.dice);
+    for (let left = ROLLOUT_LENGTH; left > 0; left--) {
+      const action = sampleNextAction(run, this.dice);
       if (action === null) continue;
       runActionNow(run, action);
       this.events++;
@@ -100,36 +100,38 @@ export class Chances implements Search {
  * Anything that can happen without anybody's help: a message arrives, late or not, a disk has written, a timer runs out. So the
  * shares tell what is likely, and not what somebody could bring about who looks for harm.
  */
-function nextOf(run: ClusterRun, dice: RandomStream): ClusterAction | null {
+function sampleNextAction(run: ClusterRun, dice: RandomStream): ClusterAction | null {
   const host = dice.pick(run.hosts);
   const [write] = host.writes;
   if (write !== undefined) return { do: 'takeWrite', server: host.address, write: write.ordinal };
-  if (dice.chance(TIMERS)) {
+  if (dice.chance(TIMER_PERCENT)) {
     const timer = dice.between(ELECTION_TIMER, HEARTBEAT_TIMER);
     const isArmed = run.timers.dueUs[run.timerIndex(host.address, timer)] !== Infinity;
     return isArmed ? { do: 'takeTimer', server: host.address, timer } : null;
   }
-  const messages = messagesUnderWay(run);
+  const messages = listDeliverableMessages(run);
   if (messages.length === 0) return null;
   const { from, to, ordinal, copy } = dice.pick(messages);
   return { do: 'takeMessage', message: { from, to, ordinal, copy } };
 }
 
 /** The event that raised the share most. Null if no future has shown anything yet. */
-export function decisionIn(chances: readonly Chance[]): { readonly before: Chance; readonly after: Chance } | null {
-  let found: { readonly before: Chance; readonly after: Chance } | null = null;
-  let most = 0;
+export function findDecisiveStep(
+  chances: readonly StepRolloutCounts[],
+): { readonly before: StepRolloutCounts; readonly after: StepRolloutCounts } | null {
+  let found: { readonly before: StepRolloutCounts; readonly after: StepRolloutCounts } | null = null;
+  let maxRise = 0;
   for (const [origin, after] of chances.entries()) {
     const before = chances[origin - 1];
     if (before === undefined) continue;
-    const rise = shareOf(after) - shareOf(before);
-    if (rise <= most) continue;
-    most = rise;
+    const rise = getRolloutHitRate(after) - getRolloutHitRate(before);
+    if (rise <= maxRise) continue;
+    maxRise = rise;
     found = { before, after };
   }
   return found;
 }
 
-export function shareOf({ futures, hits }: Chance): number {
+export function getRolloutHitRate({ futures, hits }: StepRolloutCounts): number {
   return futures === 0 ? 0 : hits / futures;
 }

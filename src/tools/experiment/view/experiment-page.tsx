@@ -1,0 +1,206 @@
+import { useEffect, useState } from 'react';
+import { Button } from '../../../page/shared/button.tsx';
+import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
+import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { useText } from '../../../page/state/text.ts';
+import { SelectField, TextField } from '../../../page/windows/fields.tsx';
+import { ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';
+import { defaultScenario } from '../../../run/scenario/defaults.ts';
+import { type Scenario, serverCount } from '../../../run/scenario/types.ts';
+import type { Messages } from '../../../texts/index.ts';
+import { fillTemplate } from '../../../texts/text.ts';
+import { MAX_EXPERIMENT_RUNS } from '../model/experiment.ts';
+import { DISSERTATION_FIGURE_NAMES } from '../model/figures.ts';
+import { EXPERIMENT_MEASURE_NAMES } from '../model/measures.ts';
+import {
+  EXPERIMENT_SETTING_NAMES,
+  type ExperimentError,
+  listLinkSettingNames,
+  NETWORK_PRESET_NAMES,
+} from '../model/settings.ts';
+import { describeExperimentError, getSettingLabel } from '../say.ts';
+import { clearExperiment, startExperiment, useExperimentState } from '../state/experiment-store.ts';
+import {
+  buildExperimentFromForm,
+  type ExperimentFormState,
+  getSelectedClusterScenario,
+  getSelectedFigureName,
+  getSuggestedSettingValues,
+  hasVariableSettings,
+  parseExperimentForm,
+  parseFormRunCount,
+  switchExperimentQuestion,
+  withSuggestedTimeouts,
+} from './form-state.ts';
+import { ExperimentResults } from './results.tsx';
+
+/** Asks thousands of runs a question, as soon as the place opens: which election timeout suits the cluster on show? */
+export default function ExperimentPage() {
+  const text = useText();
+  const { experiments: messages } = text;
+  const { now, problem } = useExperimentState();
+  const [written, setWritten] = useState<ExperimentFormState>(() =>
+    parseExperimentForm(appStore.getState().view.experiment),
+  );
+  /** A new object begins anew, also if it says the same. */
+  const [submitted, setSubmitted] = useState(written);
+  // A small protocol has no settings to measure.
+  const own = useAppState(({ scenario }) => (scenario.lesson === undefined ? scenario : defaultScenario));
+  const hasRuns = hasValidRunCount(written);
+  const begin = (next: ExperimentFormState): void => {
+    setWritten(next);
+    if (hasValidRunCount(next)) setSubmitted({ ...next });
+  };
+  useEffect(() => {
+    startExperiment(buildExperimentFromForm(submitted, own));
+    return clearExperiment;
+  }, [submitted, own]);
+  const problems = [
+    ...(problem === null ? [] : [describeExperimentError(withSettingLabel(problem, text), text)]),
+    ...(hasRuns ? [] : [fillTemplate(messages.problems.badRuns, { most: MAX_EXPERIMENT_RUNS })]),
+  ];
+  const questions = listQuestions(text);
+  const current = questions.find(({ question }) => question === written.question);
+  const choose = (question: ExperimentFormState['question'], button: Element): void => {
+    begin(switchExperimentQuestion(written, question, own));
+    button.closest('main')?.scrollTo(0, 0);
+  };
+  return (
+    <section>
+      <RoutePageHeader title={current?.title ?? ''} about={current?.about} />
+      {getSelectedFigureName(written) === null && (
+        <QuestionForm written={written} own={own} onChange={setWritten} onChoice={begin} />
+      )}
+      <ValidationErrorList problems={problems} />
+      {now !== null && <ExperimentResults playing={now} written={submitted} own={own} />}
+      <h2>{messages.others}</h2>
+      <ul className="place-grid place-list experiment-questions">
+        {questions.map(({ question, title }) => (
+          <li key={question}>
+            <Button
+              aria-current={question === written.question}
+              onClick={(event) => choose(question, event.currentTarget)}
+            >
+              {question === 'timeout' ? messages.bestTimeout : title}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function listQuestions({ experiments: messages }: Messages) {
+  const one = (question: ExperimentFormState['question'], title: string, about: string) => ({ question, title, about });
+  return [
+    one('timeout', messages.whichTimeout, messages.about),
+    ...EXPERIMENT_MEASURE_NAMES.map((name) => one(name, messages.measures[name], messages.measuresAbout[name])),
+    ...DISSERTATION_FIGURE_NAMES.map((name) =>
+      one(`figure ${name}`, messages.figures[name], messages.figuresAbout[name]),
+    ),
+  ];
+}
+
+/** The page calls settings by other names than files do. */
+function withSettingLabel(problem: ExperimentError, text: Messages): ExperimentError {
+  return 'name' in problem ? { ...problem, name: getSettingLabel(problem.name, text) } : problem;
+}
+
+function hasValidRunCount(written: ExperimentFormState): boolean {
+  const runs = parseFormRunCount(written);
+  return runs >= 1 && runs <= MAX_EXPERIMENT_RUNS;
+}
+
+interface Props {
+  readonly written: ExperimentFormState;
+  /** The cluster on show. */
+  readonly own: Scenario;
+  readonly onChange: (written: ExperimentFormState) => void;
+  /** What was chosen needs no more words, and can begin. */
+  readonly onChoice: (written: ExperimentFormState) => void;
+}
+
+/** Which cluster is measured, and how. */
+function QuestionForm({ written, own, onChange, onChoice }: Props) {
+  const { experiments: messages } = useText();
+  const clusters = [
+    { value: 'own', label: messages.clusterOnShow },
+    ...NETWORK_PRESET_NAMES.map((value) => ({ value, label: messages.networks[value] })),
+  ];
+  const { cluster } = written;
+  return (
+    <form
+      className="experiment-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        onChoice(written);
+      }}
+    >
+      <SelectField
+        label={messages.cluster}
+        value={cluster}
+        options={clusters}
+        about={cluster === 'own' ? undefined : messages.networksAbout[cluster]}
+        onChange={(value) => onChoice(withSuggestedTimeouts({ ...written, cluster: value as typeof cluster }, own))}
+      />
+      {hasVariableSettings(written) && <ExperimentOptions written={written} own={own} onChange={onChange} />}
+    </form>
+  );
+}
+
+/** The settings to vary, and how often to play. */
+function ExperimentOptions({ written, onChange, own }: Pick<Props, 'written' | 'onChange' | 'own'>) {
+  const text = useText();
+  const { experiments: messages } = text;
+  const switches: { readonly [name: string]: string } = text.dialogs.settings.switches;
+  const scenario = getSelectedClusterScenario(written, own);
+  const options = [
+    { value: '', label: messages.varyNothing },
+    ...[...EXPERIMENT_SETTING_NAMES, ...listLinkSettingNames(serverCount(scenario))].map((value) => ({
+      value,
+      label: switches[value] ?? getSettingLabel(value, text),
+    })),
+  ];
+  return (
+    <>
+      <SelectField
+        label={messages.vary}
+        value={written.along}
+        options={options}
+        onChange={(along) => onChange({ ...written, along, alongValues: getSuggestedSettingValues(along, scenario) })}
+      />
+      {written.along !== '' && (
+        <TextField
+          label={messages.values}
+          value={written.alongValues}
+          about={messages.valuesAbout}
+          onChange={(alongValues) => onChange({ ...written, alongValues })}
+        />
+      )}
+      <SelectField
+        label={messages.varyAlso}
+        value={written.curves}
+        options={options}
+        onChange={(curves) =>
+          onChange({ ...written, curves, curvesValues: getSuggestedSettingValues(curves, scenario) })
+        }
+      />
+      {written.curves !== '' && (
+        <TextField
+          label={messages.values}
+          value={written.curvesValues}
+          onChange={(curvesValues) => onChange({ ...written, curvesValues })}
+        />
+      )}
+      <TextField
+        label={messages.runs}
+        value={written.runs}
+        inputMode="numeric"
+        onChange={(runs) => onChange({ ...written, runs })}
+      />
+      <button type="submit" className="button primary">
+        {messages.start}
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,102 @@
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
+import { type BackgroundJobHandle, startBackgroundJob } from '../../../page/shared/background-job.ts';
+import { closeDialog } from '../../../page/state/open-dialog.ts';
+import { openRoute, routeStore } from '../../../page/state/route.ts';
+import { toScenarioWithActions } from '../../../page/state/session.ts';
+import { currentTimeline } from '../../../page/state/store.ts';
+import type { AppState } from '../../../page/state/types.ts';
+import {
+  createBrokenRuleSearchTask,
+  DEFAULT_SEARCH_SEED,
+  getElapsedSearchMs,
+  type ReportsBySearchStrategy,
+  runSearchStrategiesInParallel,
+  type SearchStrategyLauncher,
+} from './parallel-search.ts';
+import type { SearchObjective, SearchTask } from './task.ts';
+
+/** For how many seconds a search can go on. */
+export const SEARCH_TIME_LIMITS_SECONDS = [5, 30, 120] as const;
+export type SearchTimeLimitSeconds = (typeof SEARCH_TIME_LIMITS_SECONDS)[number];
+
+/** What there is to do to find a run from the moment on show, or in a new cluster that breaks a rule. */
+export function createSearchTask(state: AppState, aim: SearchObjective, breaking: BrokenRuleName | null): SearchTask {
+  if (breaking !== null) return createBrokenRuleSearchTask(breaking, aim);
+  const scenario = toScenarioWithActions(state.scenario, currentTimeline(state));
+  return { aim, breaking, seed: DEFAULT_SEARCH_SEED, scenario, step: state.cursor.step };
+}
+
+/** A run is wanted from the moment on show or, with `breaking`, in a new cluster that breaks this rule. */
+export interface SearchPageRequest {
+  readonly aim: SearchObjective;
+  readonly breaking?: BrokenRuleName | undefined;
+}
+
+/** It is about the moment on show, so it ends when the person leaves the page on which it stands. */
+export const searchRequestStore = createStore<SearchPageRequest | null>()(() => null);
+routeStore.subscribe(() => searchRequestStore.setState(null, true));
+
+/** Begins a search on a page of its own. */
+export function openSearchPage(request: SearchPageRequest): void {
+  closeDialog();
+  openRoute('experiment', 'search');
+  searchRequestStore.setState(request, true);
+}
+
+/** A search of the page, from the first event to what came of it. */
+export interface SearchSession {
+  readonly task: SearchTask;
+  readonly seconds: SearchTimeLimitSeconds;
+  readonly state: 'running' | 'resting' | 'ended';
+  readonly reports: ReportsBySearchStrategy;
+}
+
+const searchSessionStore = createStore<{ readonly now: SearchSession | null }>()(() => ({ now: null }));
+
+export function useSearchSession(): SearchSession | null {
+  return useStore(searchSessionStore, ({ now }) => now);
+}
+
+let runningSearch: Required<BackgroundJobHandle> | null = null;
+
+/** All ways to search at the same time, beside the page. */
+export function beginSearch(task: SearchTask, seconds: SearchTimeLimitSeconds): void {
+  runningSearch?.stop();
+  searchSessionStore.setState({ now: { task, seconds, state: 'running', reports: {} } });
+  runningSearch = runSearchStrategiesInParallel(task, startSearchWorker, (reports, isDone) => {
+    const { now } = searchSessionStore.getState();
+    if (now === null || now.state === 'ended') return;
+    searchSessionStore.setState({ now: { ...now, reports } });
+    if (isDone || getElapsedSearchMs(reports) >= now.seconds * 1000) stopSearch();
+  });
+}
+
+/** Goes on for longer, or not for so long. */
+export function setSearchTimeLimit(seconds: SearchTimeLimitSeconds): void {
+  searchSessionStore.setState(({ now }) => ({ now: now && { ...now, seconds } }));
+}
+
+export function setSearchPaused(isPaused: boolean): void {
+  const { now } = searchSessionStore.getState();
+  if (now === null || now.state === 'ended') return;
+  runningSearch?.setPaused(isPaused);
+  searchSessionStore.setState({ now: { ...now, state: isPaused ? 'resting' : 'running' } });
+}
+
+/** What was found stays to be seen. */
+export function stopSearch(): void {
+  runningSearch?.stop();
+  searchSessionStore.setState(({ now }) => ({ now: now && { ...now, state: 'ended' } }));
+}
+
+export function clearSearch(): void {
+  runningSearch?.stop();
+  searchSessionStore.setState({ now: null });
+}
+
+export const startSearchWorker: SearchStrategyLauncher = (task, onReport) => {
+  const load = async () => (await import('./search-in-slices.ts')).runSearchInSlices;
+  return startBackgroundJob(import('./worker.ts?worker&inline'), load, task, onReport);
+};

@@ -1,0 +1,311 @@
+import { useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '../../../engine/broken-rules/broken-rules.ts';
+import type { InvariantName } from '../../../engine/safety/invariants.ts';
+import { Button } from '../../../page/shared/button.tsx';
+import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
+import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { openDialog } from '../../../page/state/open-dialog.ts';
+import { closeRoute } from '../../../page/state/route.ts';
+import { currentTimeline } from '../../../page/state/store.ts';
+import { useText } from '../../../page/state/text.ts';
+import type { ToolSlotProps } from '../../../page/state/tool.ts';
+import { SelectField } from '../../../page/windows/fields.tsx';
+import { createGoalChecker } from '../../../run/query/goal.ts';
+import { getHostLabel } from '../../../run/scenario/types.ts';
+import type { Messages } from '../../../texts/index.ts';
+import { affectsLivenessOnly } from '../model/methods.ts';
+import {
+  describeDecisiveEvent,
+  describeExhaustiveCoverage,
+  getFoundRunBranchName,
+  TWO_LEADERS_PROPERTY,
+} from '../say.ts';
+import { countRandomSearchEvents, findBestFoundScenario, getElapsedSearchMs } from '../state/parallel-search.ts';
+import {
+  beginSearch,
+  clearSearch,
+  createSearchTask,
+  SEARCH_TIME_LIMITS_SECONDS,
+  type SearchPageRequest,
+  type SearchSession,
+  type SearchTimeLimitSeconds,
+  searchRequestStore,
+  setSearchPaused,
+  setSearchTimeLimit,
+  stopSearch,
+  useSearchSession,
+} from '../state/search-store.ts';
+import { type FoundScenario, isMinimizationObjective, type SearchObjective, type SearchTask } from '../state/task.ts';
+import { FoundRunEventList, openFoundRun } from './found-run.tsx';
+
+/** Beside the measurements, or on a page of its own for whoever came with a question. */
+export default function SearchPage({ part }: ToolSlotProps['experiment']) {
+  const { findRun: messages } = useText();
+  const request = useStore(searchRequestStore);
+  const search = request !== null && <SearchPanel key={JSON.stringify(request)} {...request} />;
+  return part === '' ? (
+    <section className="place-box">
+      <ObjectiveList />
+      {search}
+    </section>
+  ) : (
+    <section className="place-sides">
+      <div>
+        <RoutePageHeader title={messages.alone} />
+        {search}
+      </div>
+      <div className="place-box">
+        <ObjectiveList />
+      </div>{' '}
+    </section>
+  );
+}
+
+/** What can be looked for. The run of a small protocol is not searched, but a new cluster can be. */
+function ObjectiveList() {
+  const { findRun: messages, brokenRules } = useText();
+  const request = useStore(searchRequestStore);
+  const isRaft = useAppState(({ scenario }) => scenario.lesson === undefined);
+  const hasBegun = useAppState(({ cursor }) => cursor.step > 0);
+  const aims: readonly (readonly [string, SearchObjective])[] = [
+    [messages.aims.twoLeaders, { kind: 'sometimes', source: TWO_LEADERS_PROPERTY }],
+    [messages.aims.lostEntry, { kind: 'rule', rule: 'committedStays' }],
+    [messages.aims.anyRule, { kind: 'anyRule' }],
+    [messages.aims.state, { kind: 'state' }],
+    [messages.aims.event, { kind: 'event' }],
+  ];
+  const rules = Object.entries({ '': messages.chooseRule, ...brokenRules }).map(([value, label]) => ({ value, label }));
+  const breakRule = (name: string): void =>
+    searchRequestStore.setState(
+      name === '' ? null : { aim: { kind: 'anyRule' }, breaking: name as BrokenRuleName },
+      true,
+    );
+  return (
+    <div>
+      <h2>{messages.heading}</h2>
+      <ul className="place-list" hidden={!isRaft}>
+        {aims.map(([label, aim]) => (
+          <li key={label} hidden={isMinimizationObjective(aim) && !hasBegun}>
+            <Button
+              aria-current={JSON.stringify(request) === JSON.stringify({ aim })}
+              onClick={() => searchRequestStore.setState({ aim }, true)}
+            >
+              {label}
+            </Button>
+          </li>
+        ))}
+        <li>
+          <Button onClick={() => openDialog({ kind: 'properties' })}>{messages.aims.own}</Button>
+        </li>
+      </ul>
+      <SelectField label={messages.breakRule} value={request?.breaking ?? ''} options={rules} onChange={breakRule} />
+    </div>
+  );
+}
+
+/** Looks for a run in which something goes wrong, or for the shortest way to the moment on show. */
+function SearchPanel({ aim, breaking }: SearchPageRequest) {
+  const text = useText();
+  const { findRun: messages } = text;
+  const [task] = useState(() => createSearchTask(appStore.getState(), aim, breaking ?? null));
+  const [isReached] = useState(() => {
+    const world = currentTimeline(appStore.getState()).worldAt(task.step);
+    return breaking === undefined && !isMinimizationObjective(aim) && createGoalChecker(aim).isReachedAt(world);
+  });
+  const why = breaking !== undefined && preservesLiveness(breaking) ? messages.whyRecovers[breaking] : null;
+  const isNeeded = !isReached && why === null;
+  useEffect(() => {
+    if (isNeeded) beginSearch(task, getDefaultTimeLimit(task));
+    return clearSearch;
+  }, [task, isNeeded]);
+  const session = useSearchSession();
+  const what = breaking === undefined ? describeObjective(aim, text) : text.brokenRules[breaking];
+  const from = breaking === undefined ? messages.fromMoment(task.step) : messages.fromStart;
+  return (
+    <>
+      <h2>{breaking === undefined ? messages.titles[aim.kind] : messages.titles.broken}</h2>
+      {what !== null && <p>{what}</p>}
+      {why === null ? (
+        <p className="window-note">
+          {isMinimizationObjective(aim) ? messages.aboutNeeded[aim.kind](task.step) : `${messages.about} ${from}`}
+        </p>
+      ) : (
+        <>
+          <p className="window-note">{messages.recovers}</p>
+          <p className="window-note">{why}</p>
+        </>
+      )}
+      {isReached && 'source' in aim && <p role="status">{messages.already[aim.kind]}</p>}
+      {session !== null && <SearchStatus {...session} />}
+    </>
+  );
+}
+
+/** What a broken rule does can take a while to find, and is there. The search ends as soon as it has a short run. */
+function getDefaultTimeLimit(task: SearchTask): SearchTimeLimitSeconds {
+  return SEARCH_TIME_LIMITS_SECONDS[listBrokenRules(task).length === 0 ? 0 : 1];
+}
+
+function listBrokenRules({ breaking, scenario }: SearchTask): readonly BrokenRuleName[] {
+  return breaking === null ? (scenario.broken ?? []) : [breaking];
+}
+
+/** The rule or property that a run is to break; null if the heading says it all. */
+function describeObjective(aim: SearchObjective, { invariants }: Messages): string | null {
+  if ('source' in aim) return aim.source === TWO_LEADERS_PROPERTY ? null : aim.source;
+  return aim.kind === 'rule' ? `${invariants[aim.rule].title}: ${invariants[aim.rule].statement}` : null;
+}
+
+function SearchStatus(session: SearchSession) {
+  const { task, state, reports } = session;
+  const found = findBestFoundScenario(reports);
+  return (
+    <>
+      {state !== 'ended' && <SearchProgressBar {...session} />}
+      <div role="status">
+        {found !== null && <FoundResult task={task} found={found} isOver={state === 'ended'} />}
+        {found === null && state === 'ended' && <NothingFound {...session} />}
+      </div>
+      {!isMinimizationObjective(task.aim) && <TimeLimitPicker {...session} />}
+    </>
+  );
+}
+
+function SearchProgressBar({ seconds, state, reports }: SearchSession) {
+  const { findRun: messages } = useText();
+  const spentMs = getElapsedSearchMs(reports);
+  const all = Object.values(reports);
+  const events = all.reduce((sum, report) => sum + report.events, 0);
+  const states = all.reduce((sum, report) => sum + report.states, 0);
+  const depth = Math.max(0, ...all.map((report) => report.depth));
+  const memory = all.reduce((sum, report) => sum + (report.memory ?? 0), 0);
+  const status = (state === 'resting' ? messages.resting : messages.searching)(events, Math.floor(spentMs / 1000));
+  return (
+    <div className="place-row">
+      <progress value={spentMs} max={seconds * 1000} aria-label={status} />
+      <p>{status}</p>
+      <Button className="button" onClick={() => setSearchPaused(state === 'running')}>
+        {state === 'resting' ? messages.goOn : messages.pause}
+      </Button>
+      <Button className="button" onClick={stopSearch}>
+        {messages.stop}
+      </Button>
+      <p className="place-row window-note">
+        {spentMs > 0 && <span>{messages.pace(Math.round((events * 1000) / spentMs))}</span>}
+        {states > 0 && <span>{messages.states(states)}</span>}
+        {depth > 0 && <span>{messages.depth(depth)}</span>}
+        {memory > 0 && <span>{messages.memory(Math.round(memory / 1e6))}</span>}
+      </p>
+    </div>
+  );
+}
+
+/** A longer run is told only when it gets no shorter any more. */
+const MAX_PREVIEW_LENGTH = 20;
+
+/** What was found, and the way to see it. */
+function FoundResult(props: { readonly task: SearchTask; readonly found: FoundScenario; readonly isOver: boolean }) {
+  const { task, found, isOver } = props;
+  const text = useText();
+  const { findRun: messages } = text;
+  const button = useRef<HTMLButtonElement>(null);
+  const name = (address: number): string => getHostLabel(found.scenario, address);
+  useEffect(() => button.current?.focus(), []);
+  return (
+    <div className="search-found">
+      <p className="place-row place-large">
+        {isMinimizationObjective(task.aim)
+          ? messages.enough(found.length, task.step)
+          : messages.found(found.length, describeDecisiveEvent(task.aim, found, name, text))}{' '}
+        {!isOver && (task.aim.kind === 'anyRule' && found.harm === undefined ? messages.goesOn : messages.shorter)}
+      </p>
+      <Button
+        ref={button}
+        className="button primary"
+        onClick={() => {
+          closeRoute();
+          openFoundRun(appStore, task, found, getFoundRunBranchName(task.aim, found.broken, text));
+        }}
+      >
+        {messages.show}
+      </Button>
+      {(isOver || found.length <= MAX_PREVIEW_LENGTH) && <FoundRunEventList task={task} found={found} />}
+      <OtherViolationLinks task={task} found={found} />
+    </div>
+  );
+}
+
+/** What else a broken rule does, in fewer or in more events: a vote that is given twice, or two leaders in one term. */
+function OtherViolationLinks({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
+  const { findRun: messages, invariants } = useText();
+  const violable = isMinimizationObjective(task.aim)
+    ? []
+    : listBrokenRules(task).flatMap((name) => getBrokenRule(name).falls ?? []);
+  const others = (Object.keys(invariants) as InvariantName[]).filter(
+    (name) => violable.includes(name) && !found.broken.includes(name),
+  );
+  if (others.length === 0) return null;
+  const { actions: _, ...cluster } = found.scenario;
+  const known = task.breaking === null ? {} : { known: cluster };
+  return (
+    <p className="place-row">
+      {messages.others}{' '}
+      {others.map((rule) => (
+        <Button
+          key={rule}
+          className="place-link"
+          onClick={() => beginSearch({ ...task, ...known, aim: { kind: 'rule', rule } }, getDefaultTimeLimit(task))}
+        >
+          {invariants[rule].title}
+        </Button>
+      ))}
+    </p>
+  );
+}
+
+/** Exactly what was tried, and what that does not say. */
+function NothingFound({ task, reports }: SearchSession) {
+  const text = useText();
+  const { findRun: messages } = text;
+  const { random, exhaustive } = reports;
+  const all = exhaustive?.all ?? null;
+  return (
+    <>
+      <p className="place-large">{messages.none[affectsLivenessOnly(task.breaking) ? 'standstill' : task.aim.kind]}</p>
+      {random !== undefined && (
+        <p className="window-note">
+          {messages.triedRandom(countRandomSearchEvents(reports), Math.round(random.spentMs / 1000))} {messages.noProof}
+        </p>
+      )}
+      {task.breaking !== null && affectsLivenessOnly(task.breaking) && (
+        <p>{messages.costs(text.costOf(task.breaking))}</p>
+      )}
+      {all !== null && <p className="window-note">{describeExhaustiveCoverage(all, text)}</p>}
+    </>
+  );
+}
+
+/** How long the search may take. After its end, a length begins it again. */
+function TimeLimitPicker({ task, seconds, state }: SearchSession) {
+  const { findRun: messages } = useText();
+  const choose = (length: SearchTimeLimitSeconds): void => {
+    if (state === 'ended') beginSearch({ ...task, seed: task.seed + 1 }, length);
+    else setSearchTimeLimit(length);
+  };
+  return (
+    <fieldset className="place-row">
+      <legend>{state === 'ended' ? messages.again : messages.length}</legend>
+      {SEARCH_TIME_LIMITS_SECONDS.map((length) => (
+        <Button
+          key={length}
+          className="button"
+          aria-pressed={state !== 'ended' && length === seconds}
+          onClick={() => choose(length)}
+        >
+          {messages.lengths[length]}
+        </Button>
+      ))}
+    </fieldset>
+  );
+}

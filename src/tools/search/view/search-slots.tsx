@@ -1,0 +1,168 @@
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
+import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
+import { Button } from '../../../page/shared/button.tsx';
+import { appStore, useCurrentTimeline } from '../../../page/state/hooks.ts';
+import { currentTimeline } from '../../../page/state/store.ts';
+import { useText } from '../../../page/state/text.ts';
+import type { ToolSlotProps } from '../../../page/state/tool.ts';
+import type { AppState } from '../../../page/state/types.ts';
+import type { SearchGoal } from '../../../run/query/goal.ts';
+import type { Timeline } from '../../../run/timeline/timeline.ts';
+import type { Messages } from '../../../texts/index.ts';
+import { fillTemplate } from '../../../texts/text.ts';
+import type { ClientVisibleHarm } from '../model/moves.ts';
+import { findDecisiveStep, getRolloutHitRate } from '../model/outcome-probability.ts';
+import type { StepRolloutCounts } from '../model/search.ts';
+import { describeProbabilityJump } from '../say.ts';
+import { createSearchTask, openSearchPage, startSearchWorker } from '../state/search-store.ts';
+
+/** The question at which event of a run its end was decided. */
+interface DecisiveStepAnalysis {
+  readonly timeline: Timeline;
+  /** The event that broke the rule. */
+  readonly step: number;
+  readonly chances: readonly StepRolloutCounts[];
+  readonly isOver: boolean;
+}
+
+const analysisStore = createStore<{ readonly now: DecisiveStepAnalysis | null }>()(() => ({ now: null }));
+
+let runningAnalysis: BackgroundJobHandle | null = null;
+
+/** What is known for this run by now. */
+function useAnalysis(timeline: Timeline): DecisiveStepAnalysis | null {
+  return useStore(analysisStore, ({ now }) => (now?.timeline === timeline ? now : null));
+}
+
+/** Plays random futures from each event before this one. What came of an earlier question is forgotten. */
+function startAnalysis(state: AppState, goal: SearchGoal, step: number): void {
+  stopDecisiveStepAnalysis();
+  const timeline = currentTimeline(state);
+  const initial: DecisiveStepAnalysis = { timeline, step, chances: [], isOver: false };
+  analysisStore.setState({ now: initial });
+  runningAnalysis = startSearchWorker(
+    { ...createSearchTask(state, goal, null), step, way: 'chances' },
+    ({ chances = [], isComplete }) => {
+      analysisStore.setState({ now: { ...initial, chances, isOver: isComplete } });
+      if (isComplete) stopDecisiveStepAnalysis();
+    },
+  );
+}
+
+/** What is known by now stays. */
+export function stopDecisiveStepAnalysis(): void {
+  runningAnalysis?.stop();
+}
+
+/** Beside a safety rule that has fallen: asks since when that could hardly be avoided, and leads to that event. */
+export function FindDecisiveStepButton({ timeline, rule, step }: ToolSlotProps['violation']) {
+  const text = useText();
+  const { findRun: messages } = text;
+  const analysis = useAnalysis(timeline);
+  const isAsked = analysis?.step === step;
+  const decision = isAsked ? findDecisiveStep(analysis.chances) : null;
+  if (timeline.spec.recorded !== undefined) return null;
+  return (
+    <Button
+      className="quiet"
+      aria-busy={isAsked && !analysis.isOver}
+      title={decision === null ? messages.decidedAbout : describeProbabilityJump(decision, rule, text)}
+      onClick={() => {
+        const state = appStore.getState();
+        if (decision === null) startAnalysis(state, { kind: 'rule', rule }, step);
+        else state.seekStep(decision.after.step);
+      }}
+    >
+      {decision === null ? messages.whenDecided : fillTemplate(messages.decidedAt, { step: decision.after.step })}
+    </Button>
+  );
+}
+
+/** At the event that decided that a safety rule would fall: how much more likely it has made this. */
+export function DecisiveStepNote({ timeline, step }: ToolSlotProps['sentence']) {
+  const text = useText();
+  const analysis = useAnalysis(timeline);
+  const decision = analysis === null ? null : findDecisiveStep(analysis.chances);
+  const violation = timeline.violations.find((other) => other.step === analysis?.step);
+  if (decision?.after.step !== step || violation === undefined) return null;
+  return <small>{describeProbabilityJump(decision, violation.invariant, text)}</small>;
+}
+
+/** How many of the random futures after each event break the rule, as a step line over the run. 0 is at `base`, 1 at the top. */
+export function ViolationProbabilityStrip({ timeline, span, width, base }: ToolSlotProps['timeline']) {
+  const chances = useAnalysis(timeline)?.chances ?? [];
+  const [first] = chances;
+  if (first === undefined) return null;
+  const toX = (step: number): number => Math.round((timeline.index.atUs(step) / span) * width * 10) / 10;
+  const line = chances
+    .map((chance) => `H${toX(chance.step)}V${Math.round(base * (1 - getRolloutHitRate(chance)) * 10) / 10}`)
+    .join('');
+  return (
+    <path
+      fill="var(--violation)"
+      fillOpacity={0.25}
+      stroke="var(--violation)"
+      d={`M${toX(first.step)} ${base}${line}V${base}Z`}
+    />
+  );
+}
+
+/** Stands beside a rule or a property. `what`: its name, for those who hear the button alone. */
+export function FindRunButton({ goal, breaking, what, isShort = false }: ToolSlotProps['rule']) {
+  const { findRun: messages } = useText();
+  const { label, named } = getButtonLabels(goal, messages);
+  if (useCurrentTimeline().spec.recorded !== undefined && breaking === undefined) return null;
+  return (
+    <Button className="quiet" aria-label={named(what)} onClick={() => openSearchPage({ aim: goal, breaking })}>
+      {isShort ? messages.buttonShort : label}
+    </Button>
+  );
+}
+
+/** A rule that is broken on purpose is broken already, and a property that says “sometimes” is to be shown. */
+function getButtonLabels({ kind }: SearchGoal, messages: Messages['findRun']) {
+  if (kind === 'anyRule') return { label: messages.buttonHarm, named: messages.buttonHarmFor };
+  if (kind === 'sometimes') return { label: messages.buttonShow, named: messages.buttonShowFor };
+  return { label: messages.button, named: messages.buttonFor };
+}
+
+/** The event that the last search was for, in the run that it found. */
+interface UpcomingFoundEvent {
+  readonly harm: ClientVisibleHarm | undefined;
+  readonly timeline: Timeline;
+  readonly step: number;
+}
+
+const upcomingEventStore = createStore<{ readonly last: UpcomingFoundEvent | null }>()(() => ({ last: null }));
+
+export function setUpcomingFoundEvent(last: UpcomingFoundEvent): void {
+  upcomingEventStore.setState({ last });
+}
+
+/** The way to this event, right before it. A stop of the run says what it will do. */
+export function ShowFoundEventButton({ timeline, step }: ToolSlotProps['event']) {
+  const { findRun: messages } = useText();
+  const { last } = useStore(upcomingEventStore);
+  if (last?.timeline !== timeline || last.step !== step + 1) return null;
+  const kind = last.harm?.kind;
+  const isPermanent = kind === 'standstill' || kind === 'leftOut';
+  const show = (): void => {
+    const { stepForward, seekTime } = appStore.getState();
+    // A single event does not show that nothing happens after it.
+    if (isPermanent)
+      seekTime(timeline.index.atUs(last.step) + RECOVERY_LIMIT_IN_TIMEOUTS * timeline.spec.electionTimeout.highUs);
+    else stepForward();
+  };
+  return (
+    <Button
+      className="quiet"
+      // The page with the search is gone, and this is what its user wants to press next.
+      ref={(button) => button?.focus()}
+      onClick={show}
+    >
+      {isPermanent ? messages.showLasting[kind] : messages.showEvent}
+    </Button>
+  );
+}
