@@ -60,7 +60,7 @@ function untilShown(selector: string | null): { readonly ms: Promise<number> } {
 type Deed = () => Promise<void>;
 
 test('keys, menus, panels and a practice question show something at once', async ({ page }) => {
-  const loadedAhead = page.waitForResponse(/practise-place.*\.js/);
+  const loadedAhead = page.waitForResponse(/practise-page.*\.js/);
   await openScene(page, '#/scene/split-vote');
   await loadedAhead;
   await page.waitForLoadState('networkidle');

@@ -6,7 +6,7 @@ import { getRuleCode, getRuleSources, type RuleName } from '../../src/raft/rules
 import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
 import { FACT_FIELDS } from '../../src/run/scenario/facts.ts';
 import { PRESETS } from '../../src/run/scenario/presets.ts';
-import { COMMANDS } from '../../src/tools/commands.ts';
+import { TOOL_CLI_COMMANDS } from '../../src/tools/commands.ts';
 
 /**
  * The tables of the manual that repeat what the code says. Each stands between `<!-- table: name -->` and
@@ -18,7 +18,7 @@ const TABLES: { readonly [name: string]: () => string } = {
   broken: brokenTable,
   switches: switchesTable,
   events: eventsTable,
-  usage: () => `\`\`\`\n${buildHelpText(COMMANDS)}\n\`\`\``,
+  usage: () => `\`\`\`\n${buildHelpText(TOOL_CLI_COMMANDS)}\n\`\`\``,
 };
 
 /** The pages that have such tables. */

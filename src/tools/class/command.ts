@@ -9,15 +9,15 @@ import { buildScenarioHash, DEFAULT_PORT, openInBrowser } from '../../package/cl
 import { getFileArgument, parsePortOption, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import { formatSceneLink } from '../../run/scenario/scene-link.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
-import { Classes } from './command/classes.ts';
-import { ownListener, publicListener } from './command/server.ts';
+import { ClassRegistry } from './command/class-registry.ts';
+import { createLocalhostListener, createPublicListener } from './command/server.ts';
 
-const PHONES_PORT = 4176;
-const EVERY_NETWORK = '0.0.0.0';
-const SHORTEST_PASSWORD = 12;
-const TIDY_EVERY_MS = 30_000;
+const DEFAULT_PHONE_PORT = 4176;
+const ALL_INTERFACES = '0.0.0.0';
+const MIN_PASSWORD_LENGTH = 12;
+const CLEANUP_INTERVAL_MS = 30_000;
 /** A request that has not arrived whole by then is dropped, so that half-open ones do not pile up. */
-const PATIENCE = { headersTimeout: 10_000, requestTimeout: 15_000, connectionsCheckingInterval: 5_000 };
+const SERVER_TIMEOUTS = { headersTimeout: 10_000, requestTimeout: 15_000, connectionsCheckingInterval: 5_000 };
 
 interface ClassArguments {
   readonly host: string;
@@ -26,13 +26,13 @@ interface ClassArguments {
   readonly address: string | null;
   readonly home: string | null;
   readonly folder: string | null;
-  readonly opens: boolean;
+  readonly opensBrowser: boolean;
 }
 
-export const theClass: Subcommand = {
+export const classCliCommand: Subcommand = {
   name: 'class',
   help: `raftlight class [FILE]                 opens the page, and lets a class answer on its phones
-    --port N         phones reach this port of your machine; without it, ${PHONES_PORT}
+    --port N         phones reach this port of your machine; without it, ${DEFAULT_PHONE_PORT}
     --host IP        listens for phones at this address only; without it, in all networks of your machine
     --address URL    the address that the room shows to phones, if a proxy stands between
     --home URL       a public copy of the page, for the links that students take home
@@ -57,16 +57,16 @@ export const theClass: Subcommand = {
       },
       allowPositionals: true,
     });
-    const { host = EVERY_NETWORK } = values;
+    const { host = ALL_INTERFACES } = values;
     if (isIP(host) === 0) throw new UsageError(`--host: expected an address such as 192.168.1.20, found "${host}"`);
     const args: ClassArguments = {
       host,
-      port: parsePortOption('--port', values.port) ?? PHONES_PORT,
+      port: parsePortOption('--port', values.port) ?? DEFAULT_PHONE_PORT,
       pagePort: parsePortOption('--page-port', values['page-port']),
       address: readAddress('--address', values.address)?.replace(/\/?$/, '/') ?? null,
       home: readAddress('--home', values.home),
       folder: values.page ?? null,
-      opens: values['no-open'] !== true,
+      opensBrowser: values['no-open'] !== true,
     };
     if (positionals.length === 0) return { file: null, execute: (io) => serveClasses(args, null, io) };
     const strict = values.strict === true;
@@ -80,41 +80,41 @@ function readAddress(option: string, text: string | undefined): string | null {
 }
 
 /** Networks that exist only inside this computer, or lead out of the lecture room. */
-const VIRTUAL = /^(docker|br-|veth|virbr|vmnet|vbox|vEthernet|utun|tun|tap|wg|tailscale|bridge)/i;
+const VIRTUAL_INTERFACE = /^(docker|br-|veth|virbr|vmnet|vbox|vEthernet|utun|tun|tap|wg|tailscale|bridge)/i;
 
 /** Where phones may reach a server that listens at `host`, the likeliest first. */
-export function addressesOf(host: string, port: number, networks = networkInterfaces): string[] {
-  const urlOf = (ip: string): string => `http://${isIP(ip) === 6 ? `[${ip}]` : ip}:${port}/`;
-  if (host !== EVERY_NETWORK && host !== '::') return [urlOf(host)];
+export function listServerUrls(host: string, port: number, networks = networkInterfaces): string[] {
+  const toUrl = (ip: string): string => `http://${isIP(ip) === 6 ? `[${ip}]` : ip}:${port}/`;
+  if (host !== ALL_INTERFACES && host !== '::') return [toUrl(host)];
   return Object.entries(networks())
-    .sort(([a], [b]) => Number(VIRTUAL.test(a)) - Number(VIRTUAL.test(b)))
+    .sort(([a], [b]) => Number(VIRTUAL_INTERFACE.test(a)) - Number(VIRTUAL_INTERFACE.test(b)))
     .flatMap(([, addresses = []]) => addresses)
     .filter(({ family, internal }) => family === 'IPv4' && !internal)
-    .map(({ address }) => urlOf(address));
+    .map(({ address }) => toUrl(address));
 }
 
 /** All that the command ever prints. */
-export function greetingOf(
-  own: string,
+export function formatStartupMessage(
+  lecturerUrl: string,
   host: string,
   port: number,
   addresses: readonly string[],
-  isHost: boolean,
+  allowsRemoteLecturers: boolean,
 ): string {
-  const where = host === EVERY_NETWORK || host === '::' ? `${host}, which means every network of this machine` : host;
+  const where = host === ALL_INTERFACES || host === '::' ? `${host}, which means every network of this machine` : host;
   return [
-    `Your page is at ${own} and listens on 127.0.0.1 only.`,
+    `Your page is at ${lecturerUrl} and listens on 127.0.0.1 only.`,
     `For phones it listens on port ${port} of ${where}.`,
     addresses.length === 0 ? 'This machine is in no network yet.' : `Phones open ${addresses.join(' or ')}`,
-    ...(isHost ? ['Lecturers add lecture/open to that address, and give the password.'] : []),
+    ...(allowsRemoteLecturers ? ['Lecturers add lecture/open to that address, and give the password.'] : []),
     'Nothing is written to disk. Ctrl+C stops it.\n',
   ].join('\n');
 }
 
 async function serveClasses(args: ClassArguments, scenario: Scenario | null, io: CliIo): Promise<ExitCode> {
   const { host, pagePort, address } = args;
-  const refuse = (sentence: string): ExitCode => {
-    io.err(`${sentence}\n`);
+  const refuse = (message: string): ExitCode => {
+    io.err(`${message}\n`);
     return ExitCode.badInput;
   };
   const folder = args.folder ?? io.pageFolder ?? 'dist';
@@ -122,30 +122,30 @@ async function serveClasses(args: ClassArguments, scenario: Scenario | null, io:
     return refuse(`--page: the built page is not in ${folder}; in a copy of the project, run "npm run build" first`);
   }
   const password = process.env['RAFTLIGHT_PASSWORD'] ?? null;
-  if (password !== null && password.length < SHORTEST_PASSWORD) {
-    return refuse(`RAFTLIGHT_PASSWORD: expected at least ${SHORTEST_PASSWORD} characters, found ${password.length}`);
+  if (password !== null && password.length < MIN_PASSWORD_LENGTH) {
+    return refuse(`RAFTLIGHT_PASSWORD: expected at least ${MIN_PASSWORD_LENGTH} characters, found ${password.length}`);
   }
   const view = { panels: ['class'] };
   const first = formatSceneLink({ scene: 'first-election', variant: null, position: null, view });
   const hash = scenario === null ? first : await buildScenarioHash(scenario, view);
-  const classes = new Classes(Date.now, args.home);
+  const classes = new ClassRegistry(Date.now, args.home);
   // A laptop changes its network between the office and the lecture room, so they are looked up each time.
-  const addresses = (): string[] => (address === null ? addressesOf(host, port ?? 0) : [address]);
-  const serving = { classes, folder, hash, addresses, password };
-  const phones = createServer(PATIENCE, publicListener(serving));
-  const own = createServer(PATIENCE, ownListener(serving));
-  const port = await listen(phones, args.port, false, host);
+  const addresses = (): string[] => (address === null ? listServerUrls(host, port ?? 0) : [address]);
+  const options = { classes, folder, hash, addresses, password };
+  const publicServer = createServer(SERVER_TIMEOUTS, createPublicListener(options));
+  const localServer = createServer(SERVER_TIMEOUTS, createLocalhostListener(options));
+  const port = await listen(publicServer, args.port, false, host);
   if (port === null)
     return refuse(`--port: ${host} cannot listen on port ${args.port}; expected another port or --host`);
-  const ownPort = await listen(own, pagePort ?? DEFAULT_PORT, pagePort === null);
-  if (ownPort === null) {
-    phones.close();
+  const localPort = await listen(localServer, pagePort ?? DEFAULT_PORT, pagePort === null);
+  if (localPort === null) {
+    publicServer.close();
     return refuse(`--page-port: the port ${pagePort} is in use or not allowed; expected another one`);
   }
-  const page = `http://127.0.0.1:${ownPort}/open`;
-  io.out(greetingOf(page, host, port, addresses(), password !== null));
-  if (args.opens) openInBrowser(page);
-  setInterval(() => classes.forgetUnused(), TIDY_EVERY_MS).unref();
-  await new Promise((resolve) => phones.on('close', resolve));
+  const page = `http://127.0.0.1:${localPort}/open`;
+  io.out(formatStartupMessage(page, host, port, addresses(), password !== null));
+  if (args.opensBrowser) openInBrowser(page);
+  setInterval(() => classes.evictIdle(), CLEANUP_INTERVAL_MS).unref();
+  await new Promise((resolve) => publicServer.on('close', resolve));
   return ExitCode.ok;
 }

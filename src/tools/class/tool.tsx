@@ -7,7 +7,7 @@ import { useAppState } from '../../page/state/hooks.ts';
 import { openDialog } from '../../page/state/open-dialog.ts';
 import { useText } from '../../page/state/text.ts';
 import type { ToolPlugin, ToolSlotProps } from '../../page/state/tool.ts';
-import { beginClass, running, shareWithOtherWindow, useShared } from './state/shared.ts';
+import { beginClass, classToolHooks, syncClassWithOtherWindow, useClassroomStore } from './state/class-store.ts';
 
 declare module '../../page/state/open-dialog.ts' {
   interface DialogParams {
@@ -16,55 +16,55 @@ declare module '../../page/state/open-dialog.ts' {
   }
 }
 
-const parts = () => import('./view/parts.tsx');
-const ClassHead = lazyComponent(async () => ({ default: (await parts()).ClassHead }), 'story');
-const ClassAnswers = lazyComponent(async () => ({ default: (await parts()).ClassAnswers }), 'story');
-const ClassNotes = lazyComponent(async () => ({ default: (await parts()).ClassNotes }), 'story');
+const loadComponents = () => import('./view/class-slots.tsx');
+const ClassHead = lazyComponent(async () => ({ default: (await loadComponents()).ClassHead }), 'story');
+const ClassAnswers = lazyComponent(async () => ({ default: (await loadComponents()).ClassAnswers }), 'story');
+const ClassNotes = lazyComponent(async () => ({ default: (await loadComponents()).ClassNotes }), 'story');
 
-const open = (): void => openDialog({ kind: 'class' });
+const openClassDialog = (): void => openDialog({ kind: 'class' });
 
 /** A class answers questions with cards or phones, and plays the servers. */
-export const theClass: ToolPlugin = {
+export const classTool: ToolPlugin = {
   windows: {
-    class: lazyComponent(() => import('./view/class-window.tsx'), 'window'),
+    class: lazyComponent(() => import('./view/class-dialog.tsx'), 'window'),
     cards: lazyComponent(() => import('./view/cards.tsx'), 'window'),
   },
   parts: { head: Head, answers: Answers, speakerNotes: Notes },
   commands: ({ kind }, { text }) =>
-    kind === 'cluster' ? [createMenuCommand('class', text.theClass.command, open)] : [],
-  headline: (state, said) => running.hooks.headline?.(state, said) ?? null,
-  onArrowKey: (direction) => running.hooks.onArrowKey?.(direction) ?? false,
+    kind === 'cluster' ? [createMenuCommand('class', text.theClass.command, openClassDialog)] : [],
+  headline: (state, headline) => classToolHooks.hooks.headline?.(state, headline) ?? null,
+  onArrowKey: (direction) => classToolHooks.hooks.onArrowKey?.(direction) ?? false,
   openLink: ({ panels }) => {
     if (panels?.includes('cards') === true) openDialog({ kind: 'cards' });
     if (panels?.includes('class') === true) {
       beginClass(true);
-      open();
+      openClassDialog();
     }
     return undefined;
   },
 };
 
-const useIsOn = (): boolean => useShared(({ salt }) => salt !== null);
+const useIsClassRunning = (): boolean => useClassroomStore(({ salt }) => salt !== null);
 
 function Head() {
   const isSpeaker = useAppState(({ view }) => view.mode === 'speaker');
-  const isOneOfTwo = useAppState(isAudienceWindow) || isSpeaker;
-  useEffect(() => (isOneOfTwo ? shareWithOtherWindow(isSpeaker) : undefined), [isOneOfTwo, isSpeaker]);
-  return useIsOn() && <ClassHead />;
+  const hasSecondWindow = useAppState(isAudienceWindow) || isSpeaker;
+  useEffect(() => (hasSecondWindow ? syncClassWithOtherWindow(isSpeaker) : undefined), [hasSecondWindow, isSpeaker]);
+  return useIsClassRunning() && <ClassHead />;
 }
 
 function Answers({ children }: ToolSlotProps['answers']) {
-  return useIsOn() ? <ClassAnswers>{children}</ClassAnswers> : children;
+  return useIsClassRunning() ? <ClassAnswers>{children}</ClassAnswers> : children;
 }
 
 function Notes() {
-  const { theClass: words } = useText();
+  const { theClass: messages } = useText();
   return (
     <>
-      {useIsOn() && <ClassNotes />}
+      {useIsClassRunning() && <ClassNotes />}
       <p>
-        <Button className="quiet" onClick={open}>
-          {words.command}
+        <Button className="quiet" onClick={openClassDialog}>
+          {messages.command}
         </Button>
       </p>
     </>

@@ -14,30 +14,30 @@ import { getMessages } from '../../texts/index.ts';
 const { path: PATH } = NAMED_PLAYLISTS;
 
 /** Which scene of the path is on show, from 0. A variant and a what-if are not part of the story. */
-function placeInPath(state: AppState): number | null {
+function getPathIndex(state: AppState): number | null {
   const { view, source, scenario } = state;
   const isPlanned = source.kind === 'scene' && source.variant === null && scenario.beats !== undefined;
   return view.list === 'path' && isPlanned ? (getPlaylistPosition(state)?.index ?? null) : null;
 }
 
 /** On the path, a scene opens with what is at stake, and its last stop hands over to the next scene. */
-export function pathHeadline(state: AppState): ReturnType<NonNullable<ToolPlugin['headline']>> {
-  const place = placeInPath(state);
-  if (place === null || state.playing) return null;
+export function getLearningPathHeadline(state: AppState): ReturnType<NonNullable<ToolPlugin['headline']>> {
+  const index = getPathIndex(state);
+  if (index === null || state.playing) return null;
   const { path, learn } = getMessages(state.language);
-  const story = Object.entries(path).find(([id]) => id === PATH[place]?.id)?.[1];
+  const story = Object.entries(path).find(([id]) => id === PATH[index]?.id)?.[1];
   if (story === undefined) return null;
   if (state.cursor.step === 0 && state.cursor.atUs === 0) {
-    return { tag: learn.onPath(place + 1, PATH.length), above: story.before, main: story.stake };
+    return { tag: learn.onPath(index + 1, PATH.length), above: story.before, main: story.stake };
   }
   return getStopAtCursor(state) !== null && isAtSceneEnd(state) ? { below: story.handOver } : null;
 }
 
 /** The last scene of the path hands over to Practise. */
-export function AfterPath() {
+export function ContinueToPractiseButton() {
   const { learn } = useText();
   const isDone = useAppState(
-    (state) => placeInPath(state) === PATH.length - 1 && isAtSceneEnd(state) && !isEmbedded(state),
+    (state) => getPathIndex(state) === PATH.length - 1 && isAtSceneEnd(state) && !isEmbedded(state),
   );
   return (
     isDone && (

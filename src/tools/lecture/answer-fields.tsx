@@ -17,44 +17,47 @@ type Answers = Pick<StopJson, 'choices' | 'answer' | 'tap'>;
 type Reply = NonNullable<Tap['replies']>[number];
 
 /** Of each way to answer in the picture, a first condition that can be read. */
-const TAPS = { servers: { servers: 'couldWin' }, index: { index: 'safeIndex(S1)' } } as const;
+const DEFAULT_TAPS = { servers: { servers: 'couldWin' }, index: { index: 'safeIndex(S1)' } } as const;
 
 /** How a question is answered: by one of some choices, or in the picture. */
-export function AnswerFields(props: { readonly beat: StopJson; readonly onChange: (beat: StopJson) => void }) {
+export function QuestionAnswerEditor(props: { readonly beat: StopJson; readonly onChange: (beat: StopJson) => void }) {
   const { author } = useText();
   const { choices = [], answer, tap, ...rest } = props.beat;
-  const way = tap === undefined ? 'choices' : 'index' in tap ? 'index' : 'servers';
+  const answerMode = tap === undefined ? 'choices' : 'index' in tap ? 'index' : 'servers';
   // What was written for another way is there again if the author goes back to it.
-  const [written, setWritten] = useState<{ readonly [W in typeof way]?: Answers }>({});
+  const [draftsByMode, setDraftsByMode] = useState<{ readonly [W in typeof answerMode]?: Answers }>({});
   return (
     <>
       <SelectField
         label={author.answeredBy}
-        value={way}
+        value={answerMode}
         options={(['choices', 'servers', 'index'] as const).map((value) => ({ value, label: author.ways[value] }))}
         onChange={(value) => {
-          const next = value as typeof way;
-          setWritten({
-            ...written,
-            [way]: { ...(choices.length > 0 && { choices }), ...(answer && { answer }), ...(tap && { tap }) },
+          const next = value as typeof answerMode;
+          setDraftsByMode({
+            ...draftsByMode,
+            [answerMode]: { ...(choices.length > 0 && { choices }), ...(answer && { answer }), ...(tap && { tap }) },
           });
-          props.onChange({ ...rest, ...(written[next] ?? (next === 'choices' ? {} : { tap: TAPS[next] })) });
+          props.onChange({
+            ...rest,
+            ...(draftsByMode[next] ?? (next === 'choices' ? {} : { tap: DEFAULT_TAPS[next] })),
+          });
         }}
       />
       {tap === undefined ? (
-        <Choices
+        <ChoiceListEditor
           choices={choices}
           // One alone is no choice: two come at once, and the last two go together.
           onChange={(next) => props.onChange(next.length < 2 ? rest : { ...rest, choices: next })}
         />
       ) : (
-        <TapFields key={way} tap={tap} onChange={(next) => props.onChange({ ...rest, tap: next })} />
+        <TapFields key={answerMode} tap={tap} onChange={(next) => props.onChange({ ...rest, tap: next })} />
       )}
     </>
   );
 }
 
-function Choices(props: {
+function ChoiceListEditor(props: {
   readonly choices: readonly AnswerChoiceJson[];
   readonly onChange: (choices: readonly AnswerChoiceJson[]) => void;
 }) {
@@ -64,7 +67,7 @@ function Choices(props: {
   return (
     <>
       {choices.map((choice, nth) => (
-        <Choice
+        <ChoiceEditor
           // biome-ignore lint/suspicious/noArrayIndexKey: a choice is its place
           key={nth}
           letter={stage.letter(nth)}
@@ -95,7 +98,7 @@ interface ChoiceProps {
   readonly onRemove: () => void;
 }
 
-function Choice({ letter, choice, onChange, onRemove }: ChoiceProps) {
+function ChoiceEditor({ letter, choice, onChange, onRemove }: ChoiceProps) {
   const { author } = useText();
   const { reply, ...claim } = asClaim(choice);
   const says = getChoiceText(choice);
@@ -108,7 +111,7 @@ function Choice({ letter, choice, onChange, onRemove }: ChoiceProps) {
           onChange={(event) => onChange({ ...asClaim(choice), says: { ...says, en: event.target.value } })}
         />
       </label>
-      <Condition
+      <ConditionField
         label={author.holds(letter)}
         value={isClaimChoice(choice) ? choice.holds : ''}
         example={author.holdsExample}
@@ -139,19 +142,19 @@ function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (t
   return (
     <>
       <div className="author-choice">
-        <Condition
+        <ConditionField
           label={isIndex ? author.rightIndex : author.rightServers}
           value={isIndex ? tap.index : tap.servers}
-          example={isIndex ? TAPS.index.index : TAPS.servers.servers}
+          example={isIndex ? DEFAULT_TAPS.index.index : DEFAULT_TAPS.servers.servers}
           kind={isIndex ? 'number' : 'flag'}
-          isOfEach={!isIndex}
+          isPerServer={!isIndex}
           onChange={(written) => onChange({ ...tap, [isIndex ? 'index' : 'servers']: written })}
         />
       </div>
       {replies.map((reply, nth) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a reply is its place
         <div key={nth} className="author-choice">
-          <WrongAnswer reply={reply} isIndex={isIndex} onChange={(next) => set(replies.with(nth, next))} />
+          <WrongAnswerField reply={reply} isIndex={isIndex} onChange={(next) => set(replies.with(nth, next))} />
           <label>
             {author.replyToIt}
             <input
@@ -175,14 +178,14 @@ function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (t
 }
 
 /** An index, or servers such as `S1, S3`. */
-function WrongAnswer(props: {
+function WrongAnswerField(props: {
   readonly reply: Reply;
   readonly isIndex: boolean;
   readonly onChange: (reply: Reply) => void;
 }) {
   const { author } = useText();
   const { reply, isIndex } = props;
-  const [written, write] = useState(() => (Array.isArray(reply.to) ? reply.to.join(', ') : String(reply.to)));
+  const [written, setWritten] = useState(() => (Array.isArray(reply.to) ? reply.to.join(', ') : String(reply.to)));
   const read = (text: string): Reply['to'] | null => {
     const plain = text.normalize('NFKC').trim().toUpperCase();
     if (isIndex) return /^\d{1,9}$/.test(plain) ? Number(plain) : null;
@@ -196,7 +199,7 @@ function WrongAnswer(props: {
         value={written}
         aria-invalid={read(written) === null}
         onChange={(event) => {
-          write(event.target.value);
+          setWritten(event.target.value);
           const to = read(event.target.value);
           if (to !== null) props.onChange({ ...reply, to } as Reply);
         }}
@@ -205,24 +208,24 @@ function WrongAnswer(props: {
   );
 }
 
-interface ConditionProps {
+interface ConditionFieldProps {
   readonly label: string;
   readonly value: string;
   readonly example: string;
   /** What it has to come to. */
   readonly kind: 'flag' | 'number';
   /** Asked of each server, whose fields stand bare. */
-  readonly isOfEach?: boolean;
+  readonly isPerServer?: boolean;
   /** Of something that can be read. */
   readonly onChange: (written: string) => void;
 }
 
 /** A condition or value of the run, and what is wrong with it while it is written. */
-function Condition({ label, value, example, kind, isOfEach, onChange }: ConditionProps) {
+function ConditionField({ label, value, example, kind, isPerServer, onChange }: ConditionFieldProps) {
   const { queryProblem } = useText();
   const { servers } = useCurrentTimeline().spec;
   const [written, setWritten] = useState(value);
-  const read = (text: string) => parseQuestionQuery(text, servers, kind, isOfEach);
+  const read = (text: string) => parseQuestionQuery(text, servers, kind, isPerServer);
   const parsed = written === '' ? null : read(written);
   return (
     <>

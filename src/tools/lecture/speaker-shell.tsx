@@ -32,10 +32,10 @@ import type { StopJson } from '../../run/scenario/types.ts';
 import { fillTemplate } from '../../texts/text.ts';
 
 /** What only the speaker sees: the room's picture, small, notes, the expected answer, what comes next, and the clock. */
-export default function SpeakerShell() {
+export default function SpeakerView() {
   const { leave, speaker } = useText().stage;
   const isHeld = useOverlayState((state) => state.frozen);
-  const isWhatIf = useAppState((state) => findOriginalSceneBranch(state) !== null);
+  const isOnBranch = useAppState((state) => findOriginalSceneBranch(state) !== null);
   useEffect(() => syncPresentationWindows(appStore), []);
   return (
     <main className="speaker" aria-label={speaker.title}>
@@ -50,13 +50,13 @@ export default function SpeakerShell() {
           <PresentationPicture />
         </div>
         <Controls isHeld={isHeld} />
-        <Overview />
+        <StopList />
       </section>
       <section className="speaker-side">
         <SpeakerClock />
         <SpeakerPlaylist />
         <ToolSlot at="speakerNotes" />
-        {isWhatIf ? <p>{speaker.resting}</p> : <SpeakerNotes />}
+        {isOnBranch ? <p>{speaker.resting}</p> : <SpeakerNotes />}
       </section>
     </main>
   );
@@ -67,11 +67,11 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
   const { speaker } = stage;
   const isBlank = useOverlayState((state) => state.blank);
   const hand = useOverlayState((state) => state.hand);
-  const [told, setTold] = useState('');
-  const openRoom = (): void => {
+  const [status, setStatus] = useState('');
+  const openAudienceWindow = (): void => {
     const hash = '#/scene/first-election?m=stage&p=follow';
     const opened = window.open(`${getPageBaseUrl().url.replace(/#.*$/, '')}${hash}`, 'raftlight-room', 'popup');
-    setTold(opened === null ? speaker.refused : speaker.opened);
+    setStatus(opened === null ? speaker.refused : speaker.opened);
   };
   const controls: readonly (readonly [words: string, deed: () => void, isPressed?: boolean])[] = [
     [speaker.previous, () => navigateByArrowKey(appStore, -1)],
@@ -82,25 +82,25 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
     [speaker.pen, () => toggleAnnotationTool('pen'), hand === 'pen'],
     [speaker.wipe, clearPenStrokes],
     [speaker.back, () => returnToOriginalScene(appStore)],
-    [speaker.open, openRoom],
+    [speaker.open, openAudienceWindow],
   ];
   return (
     <>
       <div className="ways">
-        {controls.map(([words, deed, isPressed], place) => (
+        {controls.map(([label, onClick, isPressed], index) => (
           <Button
             // biome-ignore lint/suspicious/noArrayIndexKey: a control keeps its place when its words change
-            key={place}
-            className={words === speaker.next ? 'way primary' : 'way'}
+            key={index}
+            className={label === speaker.next ? 'way primary' : 'way'}
             aria-pressed={isPressed}
-            onClick={deed}
+            onClick={onClick}
           >
-            {words}
+            {label}
           </Button>
         ))}
       </div>
       <p role="status" className="speaker-told">
-        {isHeld ? speaker.held : told}
+        {isHeld ? speaker.held : status}
       </p>
     </>
   );
@@ -109,18 +109,18 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
 const NO_BEATS = [] as const;
 
 /** All stops, each a jump. */
-function Overview() {
+function StopList() {
   const { speaker } = useText().stage;
-  const say = useSceneTextLocalizer();
+  const localize = useSceneTextLocalizer();
   const beats = useAppState((state) => state.scenario.beats) ?? NO_BEATS;
   return (
     <nav aria-label={speaker.overview} className="speaker-overview">
       <h2>{speaker.overview}</h2>
       <ol>
-        {beats.map((beat, place) => (
+        {beats.map((beat, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a beat is its place
-          <li key={place}>
-            <Button onClick={() => seekToStop(appStore, place)}>{say(beat.question ?? beat.text)}</Button>
+          <li key={index}>
+            <Button onClick={() => seekToStop(appStore, index)}>{localize(beat.question ?? beat.text)}</Button>
           </li>
         ))}
       </ol>
@@ -129,14 +129,14 @@ function Overview() {
 }
 
 const SECOND_MS = 1000;
-const STARTED = 'raftlight.lecture';
+const START_TIME_KEY = 'raftlight.lecture';
 
 /** When the lecture began: kept for this window, so that a reload does not start it again. */
-function startedAt(): number {
+function loadOrInitStartTime(): number {
   try {
-    const kept = Number(sessionStorage.getItem(STARTED));
-    if (kept > 0) return kept;
-    sessionStorage.setItem(STARTED, String(Date.now()));
+    const stored = Number(sessionStorage.getItem(START_TIME_KEY));
+    if (stored > 0) return stored;
+    sessionStorage.setItem(START_TIME_KEY, String(Date.now()));
   } catch {
     // Without storage it begins with the window.
   }
@@ -146,7 +146,7 @@ function startedAt(): number {
 /** The time of day, and how long the lecture has gone on. */
 function SpeakerClock() {
   const { speaker } = useText().stage;
-  const [start, setStart] = useState(startedAt);
+  const [start, setStart] = useState(loadOrInitStartTime);
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), SECOND_MS);
@@ -154,11 +154,11 @@ function SpeakerClock() {
   }, []);
   const restart = (): void => {
     try {
-      sessionStorage.removeItem(STARTED);
+      sessionStorage.removeItem(START_TIME_KEY);
     } catch {
       // Nothing was kept.
     }
-    setStart(startedAt());
+    setStart(loadOrInitStartTime());
   };
   const minutes = Math.max(0, Math.floor((now - start) / 60_000));
   const seconds = Math.max(0, Math.floor(((now - start) % 60_000) / SECOND_MS));
@@ -183,8 +183,8 @@ function SpeakerClock() {
 
 /** Where in the lecture this scene stands, when it was to be shown, and the ways to all others. */
 function SpeakerPlaylist() {
-  const { playlists: words } = useText();
-  const titleOf = useSceneTitle();
+  const { playlists: messages } = useText();
+  const getTitle = useSceneTitle();
   const view = useAppState((state) => state.view);
   const source = useAppState((state) => state.source);
   const here = getPresentationPosition({ view, source });
@@ -193,18 +193,18 @@ function SpeakerPlaylist() {
   const due = plan[here.index];
   const all = plan[plan.length - 1]?.to ?? 0;
   return (
-    <nav className="speaker-playlist" aria-label={words.region}>
-      <p>{due !== undefined && words.planned(due.from, due.to, all)}</p>
+    <nav className="speaker-playlist" aria-label={messages.region}>
+      <p>{due !== undefined && messages.planned(due.from, due.to, all)}</p>
       <details>
-        <summary>{words.placeSaid(here.index + 1, here.list.length)}</summary>
+        <summary>{messages.placeSaid(here.index + 1, here.list.length)}</summary>
         <ol>
-          {plan.map(({ ref, from }, place) => (
+          {plan.map(({ ref, from }, index) => (
             <li key={formatSceneRef(ref)}>
               <Button
-                aria-current={place === here.index ? 'true' : undefined}
+                aria-current={index === here.index ? 'true' : undefined}
                 onClick={() => void openSceneByRef(appStore, ref)}
               >
-                {titleOf(ref)} <small>{words.from(from)}</small>
+                {getTitle(ref)} <small>{messages.from(from)}</small>
               </Button>
             </li>
           ))}
@@ -218,31 +218,33 @@ function SpeakerPlaylist() {
 function SpeakerNotes() {
   const { stage } = useText();
   const { speaker } = stage;
-  const say = useSceneTextLocalizer();
+  const localize = useSceneTextLocalizer();
   const beats = useAppState((state) => state.scenario.beats) ?? [];
-  const place = useAppState(() => findStopAtOrBeforeCursor(appStore)?.beat ?? -1);
-  const beat = beats[place];
-  const next = beats[place + 1];
-  const afterwards = useAfterwards();
+  const index = useAppState(() => findStopAtOrBeforeCursor(appStore)?.beat ?? -1);
+  const beat = beats[index];
+  const next = beats[index + 1];
+  const afterwards = useAfterLastStopText();
   return (
     <>
-      <h2>{beat === undefined ? speaker.noBeat : speaker.beat(place + 1, beats.length)}</h2>
-      {beat?.question !== undefined && <Expected beat={place} json={beat} />}
-      {beat !== undefined && <WhatIfs beat={beat} />}
+      <h2>{beat === undefined ? speaker.noBeat : speaker.beat(index + 1, beats.length)}</h2>
+      {beat?.question !== undefined && <ExpectedAnswer beat={index} json={beat} />}
+      {beat !== undefined && <SuggestedActions beat={beat} />}
       <h2>{speaker.notes}</h2>
-      <p>{beat?.notes === undefined ? speaker.noNotes : say(beat.notes)}</p>
+      <p>{beat?.notes === undefined ? speaker.noNotes : localize(beat.notes)}</p>
       <h2>{speaker.nextUp}</h2>
-      <p className="speaker-next">{next === undefined ? afterwards : say(next.question ?? next.text)}</p>
+      <p className="speaker-next">{next === undefined ? afterwards : localize(next.question ?? next.text)}</p>
     </>
   );
 }
 
 /** What a room is likely to ask about the first two servers that a stop names, each ready for one click. */
-function WhatIfs({ beat }: { readonly beat: StopJson }) {
+function SuggestedActions({ beat }: { readonly beat: StopJson }) {
   const { text, name } = useTextContext();
   const { world } = useWorldAtCursor();
-  const said = `${beat.question?.en ?? ''} ${beat.text.en}`.split(/\W+/);
-  const named = world.hosts.filter(({ address, state }) => state.kind !== 'client' && said.includes(name(address)));
+  const mentionedWords = `${beat.question?.en ?? ''} ${beat.text.en}`.split(/\W+/);
+  const named = world.hosts.filter(
+    ({ address, state }) => state.kind !== 'client' && mentionedWords.includes(name(address)),
+  );
   const offers = named.slice(0, 2).flatMap(({ address: server, up }): (readonly [string, ClusterAction])[] => {
     const { crash, restart, cutOff } = text.firstSteps.next;
     const who = { who: name(server) };
@@ -269,19 +271,19 @@ function WhatIfs({ beat }: { readonly beat: StopJson }) {
 }
 
 /** What comes after the last stop of the scene. */
-function useAfterwards(): string {
+function useAfterLastStopText(): string {
   const { stage, playlists } = useText();
-  const titleOf = useSceneTitle();
+  const getTitle = useSceneTitle();
   const view = useAppState((state) => state.view);
   const source = useAppState((state) => state.source);
   const next = getAdjacentScene({ view, source }, 1);
-  return next === null ? stage.speaker.nothingNext : playlists.next(titleOf(next));
+  return next === null ? stage.speaker.nothingNext : playlists.next(getTitle(next));
 }
 
 /** What the run will say. */
-function Expected({ beat, json }: { readonly beat: number; readonly json: StopJson }) {
+function ExpectedAnswer({ beat, json }: { readonly beat: number; readonly json: StopJson }) {
   const { stage, quiz } = useText();
-  const say = useSceneTextLocalizer();
+  const localize = useSceneTextLocalizer();
   const words = useTextContext();
   const branch = useAppState((state) => state.branchId);
   const scenario = useAppState((state) => state.scenario);
@@ -295,7 +297,7 @@ function Expected({ beat, json }: { readonly beat: number; readonly json: StopJs
       <p>
         <b>{stage.speaker.expected}:</b> {right === null ? quiz.undecided : formatGuess(words, json, right)}
       </p>
-      {json.because !== undefined && <p>{say(json.because)}</p>}
+      {json.because !== undefined && <p>{localize(json.because)}</p>}
     </>
   );
 }

@@ -11,8 +11,8 @@ declare module '../../page/state/open-dialog.ts' {
 }
 
 /** The speaker's own window beside the picture for the room, and scenes of one's own. */
-export const lecture: ToolPlugin = {
-  windows: { author: lazyComponent(() => import('./author-window.tsx'), 'window') },
+export const lectureTool: ToolPlugin = {
+  windows: { author: lazyComponent(() => import('./scene-editor-dialog.tsx'), 'window') },
   parts: { speaker: lazyComponent(() => import('./speaker-shell.tsx')) },
   commands: ({ kind }, { item, store, why }) => {
     if (kind !== 'cluster') return [];

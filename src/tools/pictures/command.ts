@@ -23,13 +23,13 @@ import { Timeline } from '../../run/timeline/timeline.ts';
 import { getMessages, type Language, listLanguages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
 
-interface PictureArguments extends PictureLook {
+interface PictureArguments extends PictureOutputOptions {
   readonly atUs: number;
   /** Null: as long before the moment as is usual. */
   readonly fromUs: number | null;
 }
 
-export const picture: Subcommand = {
+export const pictureCliCommand: Subcommand = {
   name: 'picture',
   help: `raftlight picture FILE --at 2s -o OUT  draws a moment as SVG (.svg) or TikZ (.tex), or lists messages as Mermaid (.mmd)
                                        or Markdown (.md): the ending of OUT chooses
@@ -55,13 +55,13 @@ export const picture: Subcommand = {
     const atUs = parseTimeOption('--at', values.at, DEFAULT_UNTIL_US);
     const fromUs = parseTimeOption('--from', values.from, null);
     if (fromUs !== null && fromUs >= atUs) throw new UsageError('--from: expected a time before that of --at');
-    const args = { atUs, fromUs, ...readLook(values) };
-    return { file, strict: values.strict === true, execute: (io, scenario) => pictureCommand(scenario, args, io) };
+    const args = { atUs, fromUs, ...parseOutputOptions(values) };
+    return { file, strict: values.strict === true, execute: (io, scenario) => runPictureCommand(scenario, args, io) };
   },
 };
 
 /** `picture`: draws a moment of a run, with the same bytes as the page. */
-async function pictureCommand(scenario: Scenario, args: PictureArguments, io: CliIo): Promise<ExitCode> {
+async function runPictureCommand(scenario: Scenario, args: PictureArguments, io: CliIo): Promise<ExitCode> {
   const { atUs, theme, language, format, out } = args;
   const isLesson = scenario.lesson !== undefined;
   const view = args.view ?? (isLesson ? 'cluster' : 'logs');
@@ -84,7 +84,7 @@ async function pictureCommand(scenario: Scenario, args: PictureArguments, io: Cl
 }
 
 /** What a picture shows, how it looks, and where it goes. */
-interface PictureLook {
+interface PictureOutputOptions {
   /** Null: the logs, or the cluster where there are none. */
   readonly view: FigureName | null;
   readonly theme: FigureTheme;
@@ -94,7 +94,7 @@ interface PictureLook {
   readonly out: string;
 }
 
-interface WrittenLook {
+interface RawOutputOptions {
   readonly view?: string | undefined;
   readonly theme?: string | undefined;
   readonly language?: string | undefined;
@@ -102,15 +102,20 @@ interface WrittenLook {
 }
 
 /** Reads the options of `picture` that are not about time. */
-function readLook({ view, theme = 'light', language: tag = 'en', out = '-' }: WrittenLook): PictureLook {
-  if (view !== undefined && !isIn(FIGURE_BUILDERS, view)) {
+function parseOutputOptions({
+  view,
+  theme = 'light',
+  language: tag = 'en',
+  out = '-',
+}: RawOutputOptions): PictureOutputOptions {
+  if (view !== undefined && !isKeyOf(FIGURE_BUILDERS, view)) {
     throw new UsageError(`--view: expected ${Object.keys(FIGURE_BUILDERS).join(', ')}, found "${view}"`);
   }
   if (theme !== 'light' && theme !== 'dark') throw new UsageError(`--theme: expected light or dark, found "${theme}"`);
   const language = matchLanguageTag(tag);
   if (language === null) throw new UsageError(`--language: expected ${listLanguages().join(' or ')}, found "${tag}"`);
   const format = out === '-' ? 'svg' : out.slice(out.lastIndexOf('.') + 1).toLowerCase();
-  if (!isIn(FIGURE_EXPORTERS, format)) {
+  if (!isKeyOf(FIGURE_EXPORTERS, format)) {
     throw new UsageError(
       `-o: expected a name that ends with .svg, .tex, .mmd or .md, found "${out}"; the page also saves PNG, GIF and videos`,
     );
@@ -118,6 +123,6 @@ function readLook({ view, theme = 'light', language: tag = 'en', out = '-' }: Wr
   return { view: view ?? null, theme, language, format, out };
 }
 
-function isIn<T extends object>(table: T, name: string): name is keyof T & string {
+function isKeyOf<T extends object>(table: T, name: string): name is keyof T & string {
   return Object.hasOwn(table, name);
 }

@@ -11,11 +11,17 @@ import { SelectField } from '../../page/windows/fields.tsx';
 import { fitsInQrCode, QrCode } from '../../page/windows/qr-code.tsx';
 import type { FigureName } from '../../picture/figure/picture.ts';
 import { formatSceneLink } from '../../run/scenario/scene-link.ts';
-import { figureNames } from './picture-settings.tsx';
-import { type PrintedQuestion, type PrintedScene, type PrintedStop, partsOf, printedStops } from './printed-stops.ts';
+import { getFigureDisplayNames } from './picture-settings.tsx';
+import {
+  buildPrintedStops,
+  type PrintedQuestion,
+  type PrintedScene,
+  type PrintedStop,
+  splitQuestionsIntoSheets,
+} from './printed-stops.ts';
 
 /** What is on the paper: questions for students, their key, all stops as a strip of pictures, or one picture as a slide. */
-export type Printed =
+export type PrintJob =
   | {
       readonly kind: 'handout' | 'key' | 'strip';
       readonly title: string;
@@ -26,13 +32,13 @@ export type Printed =
   | { readonly kind: 'slide'; readonly svg: string };
 
 /** The stops of the scene on show on paper. */
-export function HandoutPart({ onPrint }: { readonly onPrint: (paper: Printed) => void }) {
+export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob) => void }) {
   const words = useTextContext();
   const title = useScenarioTitle();
   const { handout } = words.text.figures;
   const [view, setView] = useState<FigureName | null>(null);
   const kinds = useAppState(sceneHasQuestions) ? (['handout', 'key', 'strip'] as const) : (['strip'] as const);
-  const names = figureNames(words.text, words.name.isLesson === true);
+  const names = getFigureDisplayNames(words.text, words.name.isLesson === true);
   const print = async (kind: (typeof kinds)[number]): Promise<void> => {
     const state = appStore.getState();
     const { source } = state;
@@ -42,7 +48,7 @@ export function HandoutPart({ onPrint }: { readonly onPrint: (paper: Printed) =>
       kind,
       title,
       hash,
-      scenes: [{ title, stops: await printedStops(state, words, view, kind === 'strip') }],
+      scenes: [{ title, stops: await buildPrintedStops(state, words, view, kind === 'strip') }],
     });
   };
   return (
@@ -70,30 +76,30 @@ export function HandoutPart({ onPrint }: { readonly onPrint: (paper: Printed) =>
 }
 
 /** Puts something on paper, and opens the print window of the browser for each new thing. */
-export function PrintedPaper({ paper }: { readonly paper: Printed }) {
+export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
   useEffect(() => openPrintDialog(paper.kind), [paper]);
   if (paper.kind === 'slide') {
     return (
       <PrintOnlyContent className="slide">
-        <Drawn className="slide-picture" svg={paper.svg} />
+        <InlineSvg className="slide-picture" svg={paper.svg} />
       </PrintOnlyContent>
     );
   }
-  const parts = partsOf(paper.scenes);
+  const parts = splitQuestionsIntoSheets(paper.scenes);
   const isList = paper.scenes.length > 1;
   return (
     <PrintOnlyContent className={paper.kind}>
-      <Head {...paper} />
-      {paper.kind === 'strip' && <Strip stops={paper.scenes.flatMap(({ stops }) => stops)} />}
-      {paper.kind === 'key' && parts.flat().map((question) => <Key key={question.number} {...question} />)}
+      <PrintHeader {...paper} />
+      {paper.kind === 'strip' && <StopStrip stops={paper.scenes.flatMap(({ stops }) => stops)} />}
+      {paper.kind === 'key' && parts.flat().map((question) => <AnswerKeyEntry key={question.number} {...question} />)}
       {paper.kind === 'handout' &&
-        parts.map((part, nth) => <Part key={part[0]?.number} questions={part} nth={nth} isList={isList} />)}
+        parts.map((part, nth) => <QuestionSheet key={part[0]?.number} questions={part} nth={nth} isList={isList} />)}
     </PrintOnlyContent>
   );
 }
 
 /** The name of the scene or list, room for the student's, and the way to the scenes. */
-function Head({ kind, title, hash }: Exclude<Printed, { readonly kind: 'slide' }>) {
+function PrintHeader({ kind, title, hash }: Exclude<PrintJob, { readonly kind: 'slide' }>) {
   const { quiz, embed, figures, common } = useText();
   const { url } = getPageBaseUrl();
   const link = isLocalUrl(url) || hash === null ? null : url + hash;
@@ -109,7 +115,7 @@ function Head({ kind, title, hash }: Exclude<Printed, { readonly kind: 'slide' }
   );
 }
 
-function Drawn({ svg, className }: { readonly svg: string; readonly className: string }) {
+function InlineSvg({ svg, className }: { readonly svg: string; readonly className: string }) {
   return (
     <div
       className={className}
@@ -124,13 +130,13 @@ function Pictures({ pictures }: Pick<PrintedStop, 'pictures'>) {
   return (
     <div className="printed-pictures">
       {pictures.map(({ view, svg }) => (
-        <Drawn key={view} className={`printed-${view}`} svg={svg} />
+        <InlineSvg key={view} className={`printed-${view}`} svg={svg} />
       ))}
     </div>
   );
 }
 
-function Strip({ stops }: { readonly stops: readonly PrintedStop[] }) {
+function StopStrip({ stops }: { readonly stops: readonly PrintedStop[] }) {
   const { spacetime } = useText();
   return (
     <ol className="printed-stops">
@@ -146,7 +152,7 @@ function Strip({ stops }: { readonly stops: readonly PrintedStop[] }) {
   );
 }
 
-function Part(props: {
+function QuestionSheet(props: {
   readonly questions: readonly PrintedQuestion[];
   readonly nth: number;
   readonly isList: boolean;
@@ -169,9 +175,9 @@ function Part(props: {
             <div className="printed-question">
               <p>{question}</p>
               {choices.length === 0 && <div className="printed-lines" />}
-              {choices.map((choice, place) => (
+              {choices.map((choice, index) => (
                 <p key={choice}>
-                  {stage.letter(place)}. {choice}
+                  {stage.letter(index)}. {choice}
                 </p>
               ))}
             </div>
@@ -182,7 +188,7 @@ function Part(props: {
   );
 }
 
-function Key({ number, item: { question, right, because, key } }: PrintedQuestion) {
+function AnswerKeyEntry({ number, item: { question, right, because, key } }: PrintedQuestion) {
   const { stage } = useText();
   return (
     <div className="printed-key">

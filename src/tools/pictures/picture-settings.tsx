@@ -15,20 +15,20 @@ import {
 import { createFigureInput, type FigureInput } from '../../picture/figure/subject.ts';
 import { captureAsSvg, serializeSvg } from '../../picture/marks/svg-file.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
-import { roomSvg } from './room-picture.ts';
+import { capturePresentationSvg } from './presentation-svg.ts';
 
-const ROOM = Symbol('room');
-const OWN = Symbol('the picture that a scene brings');
-const ownPicture = () => document.querySelector<HTMLElement>('.picture:has(svg)');
+const PRESENTATION_VIEW = Symbol('room');
+const SCENE_PICTURE = Symbol('the picture that a scene brings');
+const findScenePicture = () => document.querySelector<HTMLElement>('.picture:has(svg)');
 
 /** What can be saved: a figure, a part of the page that only exists there, or all that a room shows. */
-interface Picturable {
+interface ExportSource {
   readonly name: string;
-  readonly source: FigureName | typeof OWN | typeof ROOM;
+  readonly source: FigureName | typeof SCENE_PICTURE | typeof PRESENTATION_VIEW;
 }
 
 /** What a picture or recording is to show. */
-export interface PictureSettings extends Picturable {
+export interface PictureExportSettings extends ExportSource {
   readonly theme: FigureTheme;
   /** How much time before the moment. */
   readonly spanUs: number;
@@ -38,25 +38,25 @@ const THEMES: readonly FigureTheme[] = ['light', 'dark'];
 const SPANS_US = [100_000, DEFAULT_FIGURE_SPAN_US, 2_000_000, 10_000_000, 60_000_000];
 
 /** The fields that all pictures and recordings share. */
-export function usePictureSettings() {
+export function usePictureExportSettings() {
   const text = useText();
   const { picture } = text.figures;
-  const [choices] = useState(() => choicesNow(text));
-  const [place, choose] = useState(0);
+  const [choices] = useState(() => listExportSources(text));
+  const [selectedIndex, setSelectedIndex] = useState(0);
   const [theme, setTheme] = useState<FigureTheme>('light');
   const [spanUs, setSpan] = useState(DEFAULT_FIGURE_SPAN_US);
   const shorter = SPANS_US.filter((span) => span < appStore.getState().cursor.atUs);
   const spans = shorter.map((span) => ({ value: String(span), label: picture.ms(span / 1000) }));
-  const choice = choices[place] ?? { name: '', source: 'cluster' };
+  const choice = choices[selectedIndex] ?? { name: '', source: 'cluster' };
   const fields = (
     <>
       <SelectField
         label={picture.of}
-        value={String(place)}
+        value={String(selectedIndex)}
         options={choices.map(({ name }, nth) => ({ value: String(nth), label: name }))}
-        onChange={(value) => choose(Number(value))}
+        onChange={(value) => setSelectedIndex(Number(value))}
       />
-      {choice.source !== OWN && (
+      {choice.source !== SCENE_PICTURE && (
         <SelectField
           label={picture.ground}
           value={theme}
@@ -75,50 +75,55 @@ export function usePictureSettings() {
       )}
     </>
   );
-  return [{ ...choice, theme, spanUs } satisfies PictureSettings, fields] as const;
+  return [{ ...choice, theme, spanUs } satisfies PictureExportSettings, fields] as const;
 }
 
 /** What people call the figures: where a cluster has its logs, a small protocol has its processes. */
-export function figureNames({ shell, lessons }: Messages, isLesson: boolean): { readonly [F in FigureName]: string } {
+export function getFigureDisplayNames(
+  { shell, lessons }: Messages,
+  isLesson: boolean,
+): { readonly [F in FigureName]: string } {
   return { cluster: shell.cluster, logs: isLesson ? lessons.processes : shell.logs, diagram: shell.spaceTime };
 }
 
-function choicesNow(text: Messages): readonly Picturable[] {
-  const names = figureNames(text, appStore.getState().scenario.lesson !== undefined);
+function listExportSources(text: Messages): readonly ExportSource[] {
+  const names = getFigureDisplayNames(text, appStore.getState().scenario.lesson !== undefined);
   const picture = getSceneDiagram(appStore.getState().scenario);
-  const parts: Picturable[] =
-    ownPicture() === null || picture === 'none' ? [] : [{ name: text.pictures.names[picture], source: OWN }];
+  const parts: ExportSource[] =
+    findScenePicture() === null || picture === 'none'
+      ? []
+      : [{ name: text.pictures.names[picture], source: SCENE_PICTURE }];
   return [
     ...(Object.keys(FIGURE_BUILDERS) as FigureName[]).map((source) => ({ name: names[source], source })),
     ...parts,
-    { name: text.figures.picture.room, source: ROOM },
+    { name: text.figures.picture.room, source: PRESENTATION_VIEW },
   ];
 }
 
-export function fileNameOf({ name, source }: PictureSettings): string {
-  return `raftlight-${source === ROOM ? 'room' : name.toLowerCase().replaceAll(' ', '-')}`;
+export function getPictureFileName({ name, source }: PictureExportSettings): string {
+  return `raftlight-${source === PRESENTATION_VIEW ? 'room' : name.toLowerCase().replaceAll(' ', '-')}`;
 }
 
 /** The picture as a file, which is also what the window shows. That of the room takes a moment: null until it is there. */
-export function useSvg(settings: PictureSettings, onFailed: () => void): string | null {
+export function useExportedSvg(settings: PictureExportSettings, onFailed: () => void): string | null {
   const { source, theme } = settings;
   const [room, setRoom] = useState<{ readonly theme: FigureTheme; readonly svg: string } | null>(null);
   const failed = useEffectEvent(onFailed);
   useEffect(() => {
-    if (source === ROOM)
-      roomSvg(theme).then(
+    if (source === PRESENTATION_VIEW)
+      capturePresentationSvg(theme).then(
         (svg) => setRoom({ theme, svg }),
         () => failed(),
       );
   }, [source, theme]);
-  if (source === ROOM) return room?.theme === theme ? room.svg : null;
-  if (source !== OWN) return FIGURE_EXPORTERS.svg(subjectNow(settings), { view: source, theme });
-  const part = ownPicture();
+  if (source === PRESENTATION_VIEW) return room?.theme === theme ? room.svg : null;
+  if (source !== SCENE_PICTURE) return FIGURE_EXPORTERS.svg(getCurrentFigureSubject(settings), { view: source, theme });
+  const part = findScenePicture();
   return part === null ? null : serializeSvg(captureAsSvg(part));
 }
 
 /** The moment on show, with the stretch of time before it. */
-export function subjectNow({ spanUs }: PictureSettings): FigureInput {
+export function getCurrentFigureSubject({ spanUs }: PictureExportSettings): FigureInput {
   const state = appStore.getState();
   const { scenario, language, cursor } = state;
   const fromUs = getSpanStartUs(cursor.atUs, spanUs);

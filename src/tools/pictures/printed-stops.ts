@@ -25,12 +25,12 @@ export interface PrintedStop {
 }
 
 /** So many steps of a small protocol can be told apart in one diagram. */
-const SHORT = 30;
+const MAX_DIAGRAM_STEPS = 30;
 /** For the pictures of a strip, which stand in two columns, px. */
-const STRIP_ROOM = 400;
+const STRIP_PICTURE_WIDTH = 400;
 
 /** The stops of the scene on show, each as its own run has it. `view`: null for what each is about. A handout has pictures only at questions. */
-export async function printedStops(
+export async function buildPrintedStops(
   state: AppState,
   words: TextContext,
   view: FigureName | null,
@@ -42,7 +42,7 @@ export async function printedStops(
   const items = await buildQuizItems(state, words);
   const viewsAt = (json: StopJson, subject: FigureInput): readonly FigureName[] => {
     if (!isStrip && json.question === undefined) return [];
-    return view === null ? viewsOf(json, subject) : [view];
+    return view === null ? chooseFigures(json, subject) : [view];
   };
   return stops.flatMap(({ beat, step, atUs }, nth) => {
     const json = scene.scenario.beats?.[beat];
@@ -50,12 +50,13 @@ export async function printedStops(
     // A diagram goes on from the stop before, unless next to nothing has happened since. A short story is told as a whole.
     const before = stops[nth - 1]?.atUs ?? 0;
     const hasNews = before < atUs && step - (stops[nth - 1]?.step ?? 0) > 2;
-    const fromUs = words.name.isLesson === true && step <= SHORT ? 0 : hasNews ? before : getSpanStartUs(atUs);
+    const fromUs =
+      words.name.isLesson === true && step <= MAX_DIAGRAM_STEPS ? 0 : hasNews ? before : getSpanStartUs(atUs);
     const subject = {
       ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.text),
       stamps: getTimestampMode(state.scenario),
       isAsking: !isStrip && json.question !== undefined,
-      ...(isStrip && { room: STRIP_ROOM }),
+      ...(isStrip && { room: STRIP_PICTURE_WIDTH }),
     };
     const views = viewsAt(json, subject);
     const pictures = views.map((name) => ({ view: name, svg: figureToSvg(FIGURE_BUILDERS[name](subject), 'light') }));
@@ -65,23 +66,23 @@ export async function printedStops(
 }
 
 /** Logs that are wider leave no room beside them, px. */
-const NARROW = 540;
+const MAX_SIDE_BY_SIDE_WIDTH = 540;
 
 /** What the stop points to. Else it is the cluster, and its logs as soon as there is something in them. */
-function viewsOf({ focus }: StopJson, subject: FigureInput): readonly FigureName[] {
+function chooseFigures({ focus }: StopJson, subject: FigureInput): readonly FigureName[] {
   if (focus?.view === 'spacetime') return ['diagram'];
   if (focus?.view === 'cluster' || focus?.view === 'logs') return [focus.view];
-  if (subject.name.isLesson === true) return [viewOfLesson(subject)];
+  if (subject.name.isLesson === true) return [chooseLessonFigure(subject)];
   const rows = listLogRows(subject.timeline.worldAt(subject.step));
   if (rows.every(({ member }) => member.raft.log.lastIndex === 0)) return ['cluster'];
-  return FIGURE_BUILDERS.logs(subject).width <= NARROW ? ['cluster', 'logs'] : ['logs'];
+  return FIGURE_BUILDERS.logs(subject).width <= MAX_SIDE_BY_SIDE_WIDTH ? ['cluster', 'logs'] : ['logs'];
 }
 
 /**
  * Of a small protocol, who told whom what as soon as something has arrived. Where processes know each other, that is what the
  * scene is about.
  */
-function viewOfLesson(subject: FigureInput): FigureName {
+function chooseLessonFigure(subject: FigureInput): FigureName {
   const { timeline, step, stamps } = subject;
   if (stamps !== 'none') return 'diagram';
   const hasArrived = listMessageTransits(timeline, 0, step).some(({ fate }) => fate === 'arrived' || fate === 'lost');
@@ -108,20 +109,20 @@ export interface PrintedQuestion extends PrintedStop {
  * The questions of some scenes, in parts that are handed out one after the other. What follows a question in its scene
  * tells the answer, so a part has one question of each scene at most, and no part has a stop after the last question.
  */
-export function partsOf(scenes: readonly PrintedScene[]): readonly (readonly PrintedQuestion[])[] {
-  const parts: Omit<PrintedQuestion, 'number'>[][] = [];
+export function splitQuestionsIntoSheets(scenes: readonly PrintedScene[]): readonly (readonly PrintedQuestion[])[] {
+  const sheets: Omit<PrintedQuestion, 'number'>[][] = [];
   for (const { title, stops } of scenes) {
     let lead: string[] = [];
     let nth = 0;
     for (const { item, ...stop } of stops) {
       if (item === null) lead.push(stop.text);
       else {
-        parts[nth] = [...(parts[nth] ?? []), { ...stop, item, title, lead }];
+        sheets[nth] = [...(sheets[nth] ?? []), { ...stop, item, title, lead }];
         lead = [];
         nth++;
       }
     }
   }
   let number = 0;
-  return parts.map((part) => part.map((question) => ({ ...question, number: ++number })));
+  return sheets.map((sheet) => sheet.map((question) => ({ ...question, number: ++number })));
 }

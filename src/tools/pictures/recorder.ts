@@ -8,7 +8,7 @@ import type { Size } from '../../picture/layout/point.ts';
 import { loadSvgImage } from '../../picture/marks/svg-file.ts';
 
 /** What is recorded, and how. */
-export interface Recording {
+export interface AnimationSpec {
   /** The stretch that leads to its moment. */
   readonly subject: FigureInput;
   readonly view: FigureName;
@@ -18,27 +18,30 @@ export interface Recording {
 }
 
 /** A file in the making: each frame is what is on the canvas then. */
-export interface Film {
+export interface AnimationEncoder {
   readonly add: (frame: number) => Promise<void>;
   readonly finish: () => Promise<Blob>;
   readonly drop: () => Promise<void>;
 }
 
 /** Frames of a second, and the width of the picture in px. */
-export interface Grain {
+export interface AnimationFrameFormat {
   readonly perSecond: number;
   readonly width: number;
 }
 
 /** Whoever watches reads the last picture for so long. */
-const REST_S = 1.5;
+const END_HOLD_SECONDS = 1.5;
 
-export function lengthOf({ subject: { atUs, fromUs }, paceUs }: Pick<Recording, 'subject' | 'paceUs'>): number {
-  return (atUs - fromUs) / paceUs + REST_S;
+export function getAnimationSeconds({
+  subject: { atUs, fromUs },
+  paceUs,
+}: Pick<AnimationSpec, 'subject' | 'paceUs'>): number {
+  return (atUs - fromUs) / paceUs + END_HOLD_SECONDS;
 }
 
 /** Lets the page draw itself and hear clicks. Unlike a timer, a message also comes at once to a page in the background. */
-function othersTurn(): Promise<void> {
+function yieldToEventLoop(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
   port2.postMessage(null);
   return new Promise((resolve) => {
@@ -50,52 +53,52 @@ function othersTurn(): Promise<void> {
  * Draws one frame after the other into a film. Between them the page lives on: `onShare` hears how much is drawn, and ends the
  * work by saying false. `open` gives null where the browser cannot make such a film.
  */
-export async function record(
-  recording: Recording,
-  { perSecond, width }: Grain,
-  open: (canvas: HTMLCanvasElement) => Promise<Film | null>,
-  onShare: (share: number) => boolean,
+export async function recordAnimation(
+  recording: AnimationSpec,
+  { perSecond, width }: AnimationFrameFormat,
+  createEncoder: (canvas: HTMLCanvasElement) => Promise<AnimationEncoder | null>,
+  onProgress: (progress: number) => boolean,
 ): Promise<Blob | 'stopped' | 'impossible'> {
   const { subject, view, theme, paceUs } = recording;
-  const stretch = stretchOf(subject, view);
-  const { size } = stretch;
+  const layout = computeAnimationLayout(subject, view);
+  const { size } = layout;
   const canvas = document.createElement('canvas');
   // Videos need even numbers.
   canvas.width = width;
   canvas.height = 2 * Math.round((size.height * width) / size.width / 2);
   const context = canvas.getContext('2d', { willReadFrequently: true });
-  const film = await open(canvas);
-  if (film === null) return 'impossible';
-  const frames = Math.ceil(lengthOf(recording) * perSecond);
+  const encoder = await createEncoder(canvas);
+  if (encoder === null) return 'impossible';
+  const frames = Math.ceil(getAnimationSeconds(recording) * perSecond);
   for (let frame = 0; frame < frames; frame++) {
     const atUs = Math.min(subject.atUs, subject.fromUs + Math.round((frame * paceUs) / perSecond));
-    const image = await loadSvgImage(figureToSvg(frameAt(stretch, atUs), theme));
+    const image = await loadSvgImage(figureToSvg(renderAnimationFrame(layout, atUs), theme));
     context?.drawImage(image, 0, 0, canvas.width, canvas.height);
-    await film.add(frame);
-    if (!onShare((frame + 1) / frames)) {
-      await film.drop();
+    await encoder.add(frame);
+    if (!onProgress((frame + 1) / frames)) {
+      await encoder.drop();
       return 'stopped';
     }
-    await othersTurn();
+    await yieldToEventLoop();
   }
-  return film.finish();
+  return encoder.finish();
 }
 
 /** Below the picture, for the line that shows how far the recording is, and the time. */
-const FOOT = 34;
+const FOOTER_HEIGHT = 34;
 
 /** A run changes slowly enough that so many moments tell how much room all frames need. */
 const SAMPLES = 60;
 
 /** A recording: where it ends and begins, and the size that all its frames have. */
-export interface RecordedStretch {
+export interface AnimationLayout {
   readonly subject: FigureInput;
   readonly view: FigureName;
   readonly size: Size;
 }
 
 /** The stretch that leads to the moment of `subject`. */
-export function stretchOf(whole: FigureInput, view: FigureName): RecordedStretch {
+export function computeAnimationLayout(whole: FigureInput, view: FigureName): AnimationLayout {
   const { timeline, fromUs, atUs } = whole;
   const moments = Array.from({ length: SAMPLES + 1 }, (_, nth) =>
     momentAt(whole, Math.round(fromUs + ((atUs - fromUs) * nth) / SAMPLES)),
@@ -106,14 +109,21 @@ export function stretchOf(whole: FigureInput, view: FigureName): RecordedStretch
   const subject = { ...whole, recording: { last: whole, longest } };
   const figures = moments.map((moment) => FIGURE_BUILDERS[view]({ ...subject, ...moment }));
   const width = Math.max(...figures.map((figure) => figure.width));
-  return { subject, view, size: { width, height: Math.max(...figures.map((figure) => figure.height)) + FOOT } };
+  return {
+    subject,
+    view,
+    size: { width, height: Math.max(...figures.map((figure) => figure.height)) + FOOTER_HEIGHT },
+  };
 }
 
 /** What there is to be seen at a time of a recording. */
-export function frameAt({ subject, view, size: { width, height } }: RecordedStretch, atUs: number): Figure {
+export function renderAnimationFrame(
+  { subject, view, size: { width, height } }: AnimationLayout,
+  atUs: number,
+): Figure {
   const figure = FIGURE_BUILDERS[view]({ ...subject, ...momentAt(subject, atUs) });
   const { fromUs } = subject;
-  const share = (atUs - fromUs) / Math.max(1, subject.atUs - fromUs);
+  const progress = (atUs - fromUs) / Math.max(1, subject.atUs - fromUs);
   const y = height - 8;
   const line = (end: number): Pick<FigureMark & { kind: 'line' }, 'kind' | 'points'> => ({
     kind: 'line',
@@ -126,7 +136,7 @@ export function frameAt({ subject, view, size: { width, height } }: RecordedStre
   const marks: FigureMark[] = [
     ...figure.marks,
     { ...line(width), stroke: 'line', thickness: 3 },
-    { ...line(width * share), stroke: 'text', thickness: 3 },
+    { ...line(width * progress), stroke: 'text', thickness: 3 },
     { kind: 'text', x: width - 12, y: height - 18, text: time, size: 13, anchor: 'end', ink: 'text-2' },
   ];
   return { title: figure.title, width, height, marks };

@@ -12,19 +12,19 @@ declare module '../../page/state/open-dialog.ts' {
   }
 }
 
-const open = (): void => openDialog({ kind: 'picture' });
+const openPictureDialog = (): void => openDialog({ kind: 'picture' });
 
 /** Saves pictures, recordings and handouts, and all that a course needs of some scenes. */
-export const pictures: ToolPlugin = {
+export const picturesTool: ToolPlugin = {
   windows: {
-    picture: lazyComponent(() => import('./picture-window.tsx'), 'window'),
-    course: lazyComponent(() => import('./course-window.tsx'), 'window'),
+    picture: lazyComponent(() => import('./picture-dialog.tsx'), 'window'),
+    course: lazyComponent(() => import('./course-dialog.tsx'), 'window'),
   },
-  parts: { share: WayToPictures, scenes: WayToCourse },
-  commands: ({ kind }, { item }) => (kind === 'cluster' ? [item('picture', open)] : []),
+  parts: { share: PictureExportSection, scenes: CourseExportButton },
+  commands: ({ kind }, { item }) => (kind === 'cluster' ? [item('picture', openPictureDialog)] : []),
 };
 
-function WayToCourse({
+function CourseExportButton({
   name,
   list,
   isButton = list.length > 1,
@@ -41,7 +41,7 @@ function WayToCourse({
   );
 }
 
-function WayToPictures() {
+function PictureExportSection() {
   const { figures } = useText();
   const source = useAppState((state) => state.source);
   const title = useScenarioTitle();
@@ -50,11 +50,11 @@ function WayToPictures() {
       <h3>{figures.title}</h3>
       <p className="window-note">{figures.about}</p>
       <div className="share-row">
-        <Button className="button" onClick={open}>
+        <Button className="button" onClick={openPictureDialog}>
           {figures.open}
         </Button>
         {source.kind === 'scene' && (
-          <WayToCourse name={title} list={[{ id: source.id, variant: source.variant }]} isButton />
+          <CourseExportButton name={title} list={[{ id: source.id, variant: source.variant }]} isButton />
         )}
       </div>
     </>

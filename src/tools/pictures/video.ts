@@ -7,30 +7,33 @@ import {
   Quality,
   WebMOutputFormat,
 } from 'mediabunny';
-import type { Film, Grain } from './recorder.ts';
+import type { AnimationEncoder, AnimationFrameFormat } from './recorder.ts';
 
-export const VIDEO_GRAIN: Grain = { perSecond: 25, width: 1280 };
+export const VIDEO_FRAME_FORMAT: AnimationFrameFormat = { perSecond: 25, width: 1280 };
 
 /** What programs play that open such files, the most common first. */
-const KINDS = {
+const CONTAINERS = {
   mp4: { type: 'video/mp4', codecs: ['avc'], format: () => new Mp4OutputFormat() },
   webm: { type: 'video/webm', codecs: ['vp9', 'vp8', 'av1'], format: () => new WebMOutputFormat() },
 } as const;
-export type VideoKind = keyof typeof KINDS;
+export type VideoContainerFormat = keyof typeof CONTAINERS;
 
 /** Opens a video of this canvas; null where the browser cannot make one of this kind. */
-export async function openVideo(kind: VideoKind, canvas: HTMLCanvasElement): Promise<Film | null> {
-  const { type, codecs, format } = KINDS[kind];
+export async function createVideoEncoder(
+  kind: VideoContainerFormat,
+  canvas: HTMLCanvasElement,
+): Promise<AnimationEncoder | null> {
+  const { type, codecs, format } = CONTAINERS[kind];
   const { width, height } = canvas;
   const codec = 'VideoEncoder' in window ? await getFirstEncodableVideoCodec([...codecs], { width, height }) : null;
   if (codec === null) return null;
   const target = new BufferTarget();
   const output = new Output({ format: format(), target });
   const source = new CanvasSource(canvas, { codec, quality: new Quality('high') });
-  output.addVideoTrack(source, { frameRate: VIDEO_GRAIN.perSecond });
+  output.addVideoTrack(source, { frameRate: VIDEO_FRAME_FORMAT.perSecond });
   await output.start();
   return {
-    add: (frame) => source.add(frame / VIDEO_GRAIN.perSecond, 1 / VIDEO_GRAIN.perSecond),
+    add: (frame) => source.add(frame / VIDEO_FRAME_FORMAT.perSecond, 1 / VIDEO_FRAME_FORMAT.perSecond),
     finish: async () => {
       await output.finalize();
       return new Blob([target.buffer ?? new ArrayBuffer()], { type });

@@ -4,13 +4,18 @@ import { formatHostList } from '../../texts/say/event-context.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
 import type { TextTemplates } from '../../texts/texts.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import type { TermPlan, Unreachable } from './model/possible/possible.ts';
-import type { Contradiction } from './model/possible/tree.ts';
-import { type LogChoice, logText, type RandomQuestion, type RandomTexts } from './model/random/question.ts';
+import type { TermPlan, UnreachableReason } from './model/possible/reachability.ts';
+import type { LogContradiction } from './model/possible/tree.ts';
+import {
+  formatLogTerms,
+  type LogAnswerChoice,
+  type RandomQuestion,
+  type RandomQuestionTexts,
+} from './model/random/question.ts';
 
 /** Why logs that somebody has drawn cannot come about. */
-export function impossibleText(
-  why: Contradiction | Unreachable,
+export function describeImpossibleLogs(
+  why: LogContradiction | UnreachableReason,
   name: HostNamer,
   { drawnLogs }: TextTemplates,
 ): string {
@@ -27,7 +32,7 @@ export function impossibleText(
 }
 
 /** What happens in one term of the run that leads there. */
-export function termText(
+export function describeTermPlan(
   { term, leader, voters, appends, followers }: TermPlan,
   name: HostNamer,
   texts: TextTemplates,
@@ -41,34 +46,39 @@ export function termText(
 }
 
 /** What is said about a random question. */
-export function randomTexts(question: RandomQuestion, { randomQuestions: texts }: TextTemplates): RandomTexts {
+export function buildRandomQuestionTexts(
+  question: RandomQuestion,
+  { randomQuestions: texts }: TextTemplates,
+): RandomQuestionTexts {
   const { logs, leader, term } = question.moment;
   const values = {
     majority: majorityOf(logs.length),
     term,
     nextTerm: term + 1,
     leader: formatAddress(leader),
-    leaderLog: logText(logs[leader - 1] ?? []),
-    ...valuesOf(question),
+    leaderLog: formatLogTerms(logs[leader - 1] ?? []),
+    ...getPlaceholderValues(question),
   };
-  const say = (text: string): string => fillTemplateUnchecked(text, values);
+  const format = (text: string): string => fillTemplateUnchecked(text, values);
   const own = texts[question.kind];
   const replies =
     'choices' in question
       ? question.choices.map(({ why }) =>
-          why === null ? '' : fillTemplateUnchecked(texts.impossible[why.because], { ...values, ...placeOf(why) }),
+          why === null
+            ? ''
+            : fillTemplateUnchecked(texts.impossible[why.because], { ...values, ...getOffendingEntry(why) }),
         )
-      : question.beliefs.map(({ name }) => say(texts.beliefs[name]));
+      : question.beliefs.map(({ name }) => format(texts.beliefs[name]));
   return {
-    text: say(own.text),
-    question: say(own.question),
+    text: format(own.text),
+    question: format(own.question),
     replies,
-    because: say(own.because),
-    after: 'after' in own ? say(own.after) : '',
+    because: format(own.because),
+    after: 'after' in own ? format(own.after) : '',
   };
 }
 
-function valuesOf(question: RandomQuestion): { readonly [name: string]: string | number } {
+function getPlaceholderValues(question: RandomQuestion): { readonly [name: string]: string | number } {
   if ('choices' in question) return { who: formatAddress(question.server) };
   const candidate = formatAddress(question.candidate);
   return question.kind === 'winners'
@@ -77,7 +87,10 @@ function valuesOf(question: RandomQuestion): { readonly [name: string]: string |
 }
 
 /** The entry that shows why a log is impossible. */
-function placeOf(why: NonNullable<LogChoice['why']>): { readonly index: number; readonly entryTerm: number } {
+function getOffendingEntry(why: NonNullable<LogAnswerChoice['why']>): {
+  readonly index: number;
+  readonly entryTerm: number;
+} {
   const { index } = 'cells' in why ? (why.cells.at(-1) ?? { index: 0 }) : why;
   return { index, entryTerm: 'term' in why ? why.term : 0 };
 }

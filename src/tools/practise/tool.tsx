@@ -11,68 +11,77 @@ import { openRoute } from '../../page/state/route.ts';
 import { sceneHasQuestions } from '../../page/state/scene-stops.ts';
 import type { ToolPlugin } from '../../page/state/tool.ts';
 import type { ScenarioOrigin } from '../../page/state/types.ts';
-import type { LabEnd } from './model/lab.ts';
-import type { RandomOrder } from './model/random/question.ts';
+import type { LabOutcome } from './model/lab.ts';
+import type { RandomQuestionParams } from './model/random/question.ts';
 
 declare module '../../page/state/types.ts' {
   interface ScenarioOriginParams {
     /** A random question. `inTurn`: the next one is of another kind. */
-    random: { readonly order: RandomOrder; readonly inTurn: boolean };
+    random: { readonly order: RandomQuestionParams; readonly inTurn: boolean };
     /** `end` is null until somebody knows which rule is broken. */
-    lab: { readonly end: LabEnd | null };
+    lab: { readonly end: LabOutcome | null };
     task: { readonly name: string };
   }
 }
 
 const LabCard = lazyComponent(() => import('./view/lab-card.tsx'), 'story');
-const loadTrying = () => import('./state/trying.ts');
-let loaded: Awaited<ReturnType<typeof loadTrying>> | null = null;
+const importTaskAttempt = () => import('./state/task-attempt.ts');
+let taskAttemptModule: Awaited<ReturnType<typeof importTaskAttempt>> | null = null;
 
 /** The headline of a task is there when this is. */
-async function trying() {
-  if (loaded === null) {
-    loaded = await loadTrying();
+async function loadTaskAttemptModule() {
+  if (taskAttemptModule === null) {
+    taskAttemptModule = await importTaskAttempt();
     appStore.setState(({ revision }) => ({ revision: revision + 1 }));
   }
-  return loaded;
+  return taskAttemptModule;
 }
 
-const TaskCard = lazyComponent(async () => (await Promise.all([import('./view/task-card.tsx'), trying()]))[0], 'story');
-const NextQuestion = lazyComponent(() => import('./view/ask-me.tsx'), 'story');
-const asking = () => import('./state/asking.ts');
+const TaskCard = lazyComponent(
+  async () => (await Promise.all([import('./view/task-card.tsx'), loadTaskAttemptModule()]))[0],
+  'story',
+);
+const NextQuestion = lazyComponent(() => import('./view/quiz-setup.tsx'), 'story');
+const importQuizSession = () => import('./state/quiz-session.ts');
 
 /** A question that Practise has asked, so that another one follows it. It marks the scenes that it opens. */
-const isAsked = (source: ScenarioOrigin): boolean => source.kind === 'random' || 'isPractised' in source;
+const isQuizQuestion = (source: ScenarioOrigin): boolean => source.kind === 'random' || 'isPractised' in source;
 
 /** Tasks, questions, random ones too, and a cluster whose broken rule is to be found. */
-export const practise: ToolPlugin = {
+export const practiseTool: ToolPlugin = {
   parts: {
-    practise: preload(lazyComponent(() => import('./view/practise-place.tsx'))),
-    card: Card,
-    nextQuestion: AfterQuestion,
+    practise: preload(lazyComponent(() => import('./view/practise-page.tsx'))),
+    card: PractiseCard,
+    nextQuestion: NextQuestionSlot,
   },
   commands,
-  headline: (state, said) => loaded?.headlineOf(state, said) ?? null,
+  headline: (state, defaultHeadline) => taskAttemptModule?.getTaskHeadline(state, defaultHeadline) ?? null,
   openLink: async (view, request) =>
-    request?.kind === 'task' || view.task !== undefined ? (await trying()).openTaskLink(appStore, view, request) : null,
+    request?.kind === 'task' || view.task !== undefined
+      ? (await loadTaskAttemptModule()).openTaskLink(appStore, view, request)
+      : null,
   getLinkHash: (app, view) => {
     const { source } = app.getState();
-    return source.kind === 'task' ? trying().then(({ hashOfTry }) => hashOfTry(app, source.name, view)) : null;
+    return source.kind === 'task'
+      ? loadTaskAttemptModule().then(({ buildTaskAttemptHash }) => buildTaskAttemptHash(app, source.name, view))
+      : null;
   },
-  next: (source) => (source.kind === 'random' ? async (app) => (await asking()).askNext(app) : null),
+  next: (source) =>
+    source.kind === 'random' ? async (app) => (await importQuizSession()).openNextQuizQuestion(app) : null,
   onAnswered: (source, isRight) => {
-    if (isAsked(source)) void asking().then(({ countAnswer }) => countAnswer(source, isRight));
+    if (isQuizQuestion(source))
+      void importQuizSession().then(({ recordQuizAnswer }) => recordQuizAnswer(source, isRight));
   },
 };
 
-function Card() {
+function PractiseCard() {
   const isTask = useAppState(({ source }) => source.kind === 'task');
   const isLab = useAppState(({ scenario, source }) => scenario.secret === true || source.kind === 'lab');
   return isTask ? <TaskCard /> : isLab && <LabCard />;
 }
 
-function AfterQuestion() {
-  return useAppState(({ source }) => isAsked(source)) && <NextQuestion />;
+function NextQuestionSlot() {
+  return useAppState(({ source }) => isQuizQuestion(source)) && <NextQuestion />;
 }
 
 function commands({ kind }: MenuTarget, { store, text }: CommandContext): readonly MenuCommand[] {
@@ -85,7 +94,7 @@ function commands({ kind }: MenuTarget, { store, text }: CommandContext): readon
     createMenuCommand(
       'lab',
       text.lab.title,
-      () => void import('./view/lab-card.tsx').then(({ openLab }) => openLab(appStore)),
+      () => void import('./view/lab-card.tsx').then(({ openNextLabExercise }) => openNextLabExercise(appStore)),
     ),
     createMenuCommand('drawnLogs', text.drawnLogs.title, () => openRoute('practise', 'logs')),
   ];

@@ -1,6 +1,6 @@
 import { runCommandLine } from '../../../src/package/cli/command.ts';
 import type { CliIo } from '../../../src/package/cli/io.ts';
-import { COMMANDS } from '../../../src/tools/commands.ts';
+import { TOOL_CLI_COMMANDS } from '../../../src/tools/commands.ts';
 
 /** A terminal and a disk in memory. */
 class Desk implements CliIo {
@@ -54,7 +54,7 @@ export async function sim(
   const exit = await runCommandLine(
     typeof line === 'string' ? line.split(' ').filter((word) => word !== '') : line,
     desk,
-    COMMANDS,
+    TOOL_CLI_COMMANDS,
   );
   return { exit, desk, output: desk.output, errors: desk.errors };
 }

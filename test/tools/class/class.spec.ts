@@ -7,7 +7,7 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
-import { type Choice, NO, YES } from '../../../src/tools/class/model/decisions.ts';
+import { NO_OPTION, type ServerDecision, YES_OPTION } from '../../../src/tools/class/model/decisions.ts';
 import { complaints } from '../../browser/axe.ts';
 import { test as base, expect } from '../../browser/fixture.ts';
 import { hashOf, openScene, positionOf, scenarioOf, toQuestion } from '../../browser/raftlight.ts';
@@ -121,7 +121,7 @@ async function answerInGroups(
   room: Page,
   phones: readonly SimulatedPhone[],
   dice: RandomStream,
-  round: readonly Choice[],
+  round: readonly ServerDecision[],
   wrong: readonly string[],
 ): Promise<void> {
   const answers = new Map(
@@ -132,7 +132,7 @@ async function answerInGroups(
     phone.onPoll = async (line) => {
       const meant = answers.get(line.screen?.view.title ?? '');
       if (line.screen?.isOpen !== true || meant === undefined) return;
-      await line.choose((dice.chance(10) ? dice.chance(50) : meant) ? YES : NO);
+      await line.choose((dice.chance(10) ? dice.chance(50) : meant) ? YES_OPTION : NO_OPTION);
       answered++;
     };
   }

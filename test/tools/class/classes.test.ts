@@ -1,36 +1,36 @@
 import { describe, expect, it } from 'vitest';
-import { Classes } from '../../../src/tools/class/command/classes.ts';
-import { PhoneLine, type Remembered } from '../../../src/tools/class/command/phone.ts';
-import { LIMITS, type Screen } from '../../../src/tools/class/model/wire.ts';
+import { ClassRegistry } from '../../../src/tools/class/command/class-registry.ts';
+import { PhoneClient, type PhoneSession } from '../../../src/tools/class/command/phone.ts';
+import { CLASS_SERVER_LIMITS, type ClassScreen } from '../../../src/tools/class/model/protocol.ts';
 import { KEY, OTHER_KEY, screenOf, viewOf } from './support.ts';
 
 /** A server in virtual time, with the program of real phones on the other end. */
 class Hall {
   nowMs = 1_000_000;
-  classes = new Classes(() => this.nowMs);
+  classes = new ClassRegistry(() => this.nowMs);
   readonly received: unknown[] = [];
 
   restart(): void {
-    this.classes = new Classes(() => this.nowMs);
+    this.classes = new ClassRegistry(() => this.nowMs);
   }
 
-  lead(screen: Screen = screenOf('one'), key = KEY, isDoorOpen = true) {
-    const led = this.classes.lead({ key, isDoorOpen, screen });
+  lead(screen: ClassScreen = screenOf('one'), key = KEY, isDoorOpen = true) {
+    const led = this.classes.handleLecturerRequest({ key, isDoorOpen, screen });
     if (!led.ok || led.value === null) throw new Error('the class is not open');
     return led.value;
   }
 
-  async phone(remembered: Remembered): Promise<PhoneLine> {
-    const phone = new PhoneLine(structuredClone(remembered), (asks) => {
-      const heard = this.classes.answer(asks);
+  async phone(remembered: PhoneSession): Promise<PhoneClient> {
+    const phone = new PhoneClient(structuredClone(remembered), (asks) => {
+      const heard = this.classes.handlePhoneRequest(asks);
       this.received.push(heard);
       return Promise.resolve(heard.ok ? heard.value : { refused: heard.error });
     });
-    await phone.ask();
+    await phone.sync();
     return phone;
   }
 
-  phones(count: number, code: string): Promise<PhoneLine[]> {
+  phones(count: number, code: string): Promise<PhoneClient[]> {
     return Promise.all(Array.from({ length: count }, () => this.phone({ class: code })));
   }
 }
@@ -64,7 +64,7 @@ describe('a phone', () => {
     const { hall, phone } = await opened();
     await phone.choose(1);
     hall.lead(screenOf('two'));
-    await phone.ask();
+    await phone.sync();
     expect([phone.chosen, hall.lead(screenOf('two')).counts, hall.lead().counts]).toEqual([null, [{}], [{ 1: 1 }]]);
   });
 
@@ -89,7 +89,9 @@ describe('a phone', () => {
       { class: code, token: 'mine' },
       { class: other, token },
     ];
-    expect(tries.map((asks) => hall.classes.answer(asks))).toEqual(tries.map(() => ({ ok: false, error: 'nonsense' })));
+    expect(tries.map((asks) => hall.classes.handlePhoneRequest(asks))).toEqual(
+      tries.map(() => ({ ok: false, error: 'nonsense' })),
+    );
   });
 
   it('is told that a code is wrong, and never reaches another class', async () => {
@@ -102,15 +104,19 @@ describe('a phone', () => {
 
   it('gets a link to this server or to the public copy, and to no other site', () => {
     const screen = { ...screenOf('one'), home: '#/run/abc' };
-    const homeAt = (classes: Classes) => {
-      const led = classes.lead({ key: KEY, isDoorOpen: true, screen });
-      const heard = classes.answer({ class: led.ok ? led.value?.code : '' });
+    const homeAt = (classes: ClassRegistry) => {
+      const led = classes.handleLecturerRequest({ key: KEY, isDoorOpen: true, screen });
+      const heard = classes.handlePhoneRequest({ class: led.ok ? led.value?.code : '' });
       return heard.ok ? heard.value.screen?.home : null;
     };
-    expect(homeAt(new Classes(Date.now))).toMatch(/^run\/\w+\/#\/run\/abc$/);
-    expect(homeAt(new Classes(Date.now, 'https://example.org/raft/'))).toBe('https://example.org/raft/#/run/abc');
+    expect(homeAt(new ClassRegistry(Date.now))).toMatch(/^run\/\w+\/#\/run\/abc$/);
+    expect(homeAt(new ClassRegistry(Date.now, 'https://example.org/raft/'))).toBe('https://example.org/raft/#/run/abc');
     expect(
-      new Classes(Date.now).lead({ key: KEY, isDoorOpen: true, screen: { ...screen, home: '//example.org' } }).ok,
+      new ClassRegistry(Date.now).handleLecturerRequest({
+        key: KEY,
+        isDoorOpen: true,
+        screen: { ...screen, home: '//example.org' },
+      }).ok,
     ).toBe(false);
   });
 });
@@ -124,7 +130,7 @@ describe('after a restart of the server', () => {
     await Promise.all(phones.map((phone, nth) => phone.choose(nth % 2)));
     hall.restart();
     expect(hall.lead(screen, KEY, false)).toMatchObject({ code, counts: [{}, {}] });
-    for (const phone of phones.reverse()) await phone.ask();
+    for (const phone of phones.reverse()) await phone.sync();
     expect(hall.lead(screen).counts).toEqual([{ 0: 2 }, { 1: 2 }]);
   });
 
@@ -132,7 +138,7 @@ describe('after a restart of the server', () => {
     const { hall, code, phone } = await opened();
     hall.restart();
     expect(hall.lead(screenOf('one'), OTHER_KEY).code).not.toBe(code);
-    await phone.ask();
+    await phone.sync();
     expect(phone.trouble).toBe('noClass');
   });
 });
@@ -142,57 +148,64 @@ describe('the limits', () => {
     const hall = new Hall();
     const { code } = hall.lead();
     const troubles = async (count: number) => (await hall.phones(count, code)).flatMap(({ trouble }) => trouble ?? []);
-    expect(await troubles(LIMITS.newAtOnce + 1)).toEqual(['busy']);
+    expect(await troubles(CLASS_SERVER_LIMITS.newAtOnce + 1)).toEqual(['busy']);
     hall.nowMs += 1_000;
-    expect(await troubles(LIMITS.newPerSecond + 1)).toEqual(['busy']);
+    expect(await troubles(CLASS_SERVER_LIMITS.newPerSecond + 1)).toEqual(['busy']);
     hall.nowMs += 10_000;
-    expect(await troubles(LIMITS.phones - LIMITS.newAtOnce - LIMITS.newPerSecond + 1)).toEqual(['full']);
+    expect(
+      await troubles(CLASS_SERVER_LIMITS.phones - CLASS_SERVER_LIMITS.newAtOnce - CLASS_SERVER_LIMITS.newPerSecond + 1),
+    ).toEqual(['full']);
   });
 
   it('keep new phones out while the door is closed', async () => {
     const { hall, code, phone } = await opened();
     hall.lead(screenOf('one'), KEY, false);
     const late = await hall.phone({ class: code });
-    await phone.ask();
+    await phone.sync();
     expect([phone.trouble, late.trouble]).toEqual([null, 'door']);
     hall.lead();
-    await late.ask();
+    await late.sync();
     expect(late.trouble).toBeNull();
   });
 
   it('free the place of a silent phone, which gets one again when it wakes', async () => {
     const { hall, code, phone } = await opened();
     await phone.choose(1);
-    hall.nowMs += LIMITS.silentMs;
-    hall.classes.forgetUnused();
+    hall.nowMs += CLASS_SERVER_LIMITS.silentMs;
+    hall.classes.evictIdle();
     expect(hall.lead()).toMatchObject({ phones: 0, counts: [{}] });
     expect((await hall.phone({ class: code })).remembered.token).toMatch(/^0\./);
-    await phone.ask();
+    await phone.sync();
     expect(hall.lead()).toMatchObject({ phones: 2, counts: [{ 1: 1 }] });
   });
 
   it('end a class that no lecturer has used for three hours, whatever its phones do', async () => {
     const { hall, phone } = await opened();
     for (const [laterMs, trouble] of [
-      [LIMITS.unusedMs - 1, null],
+      [CLASS_SERVER_LIMITS.unusedMs - 1, null],
       [1, 'noClass'],
     ] as const) {
       hall.nowMs += laterMs;
-      hall.classes.forgetUnused();
-      await phone.ask();
+      hall.classes.evictIdle();
+      await phone.sync();
       expect(phone.trouble).toBe(trouble);
     }
   });
 
   it('refuse one class too many, and keep nothing of one that has ended', () => {
     const hall = new Hall();
-    const codes = Array.from({ length: LIMITS.classes }, (_, nth) => hall.lead(screenOf('one'), `${KEY}${nth}`).code);
-    expect(new Set(codes).size).toBe(LIMITS.classes);
-    expect(hall.classes.lead({ key: KEY, isDoorOpen: true, screen: screenOf('one') })).toEqual({
+    const codes = Array.from(
+      { length: CLASS_SERVER_LIMITS.classes },
+      (_, nth) => hall.lead(screenOf('one'), `${KEY}${nth}`).code,
+    );
+    expect(new Set(codes).size).toBe(CLASS_SERVER_LIMITS.classes);
+    expect(hall.classes.handleLecturerRequest({ key: KEY, isDoorOpen: true, screen: screenOf('one') })).toEqual({
       ok: false,
       error: 'full',
     });
-    codes.forEach((_, nth) => void hall.classes.lead({ key: `${KEY}${nth}`, isDoorOpen: true, screen: null }));
+    codes.forEach(
+      (_, nth) => void hall.classes.handleLecturerRequest({ key: `${KEY}${nth}`, isDoorOpen: true, screen: null }),
+    );
     expect(hall.classes.size).toBe(0);
   });
 });

@@ -7,8 +7,18 @@ import { encodeRunLink, parseLink } from '../../../src/run/scenario/link.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { answerOfGroup, culpritsOf, nextRound, withAnswers } from '../../../src/tools/class/model/decisions.ts';
-import { adviceFor, answerOfGuess, barsOf, percentRight } from '../../../src/tools/class/model/poll.ts';
+import {
+  applyGroupAnswers,
+  findDecisionsCausingViolation,
+  findNextDecisionRound,
+  resolveGroupVote,
+} from '../../../src/tools/class/model/decisions.ts';
+import {
+  computePercentCorrect,
+  countVotesPerOption,
+  encodeGuessAsPhoneAnswer,
+  getPeerInstructionAdvice,
+} from '../../../src/tools/class/model/poll.ts';
 import { classScene, MISTAKES, playedBy, told, viewOf } from './support.ts';
 
 const scene = await classScene();
@@ -46,8 +56,8 @@ describe('the class as the cluster', () => {
   });
 
   it('does what the majority of a group says, and what Raft does after a tie or without answers', () => {
-    expect([answerOfGroup(3, 2, false), answerOfGroup(2, 3, true)]).toEqual([true, false]);
-    expect([answerOfGroup(4, 4, true), answerOfGroup(4, 4, false), answerOfGroup(0, 0, true)]).toEqual([
+    expect([resolveGroupVote(3, 2, false), resolveGroupVote(2, 3, true)]).toEqual([true, false]);
+    expect([resolveGroupVote(4, 4, true), resolveGroupVote(4, 4, false), resolveGroupVote(0, 0, true)]).toEqual([
       true,
       false,
       true,
@@ -58,7 +68,9 @@ describe('the class as the cluster', () => {
     'names the decisions that broke each safety rule: %s',
     async (_, { wrong, breaks, by }) => {
       const { timeline, lastStep } = await wrongIn(wrong);
-      const blamed = timeline.violations.map((one) => [one.invariant, culpritsOf(timeline, one).map(told)] as const);
+      const blamed = timeline.violations.map(
+        (one) => [one.invariant, findDecisionsCausingViolation(timeline, one).map(told)] as const,
+      );
       expect(blamed).toContainEqual([breaks, by]);
       expect(blamed.filter(([, culprits]) => culprits.length === 0)).toEqual([]);
       expect(await hashByLink(scene, timeline, lastStep)).toBe(stateHash(timeline.worldAt(lastStep)));
@@ -69,14 +81,14 @@ describe('the class as the cluster', () => {
     const { wrong, breaks, by } = MISTAKES['a vote for an older log'];
     const { timeline } = await wrongIn(['S4 vote S1 at 25', 'S5 entries S1 at 130', ...wrong]);
     const [violation] = timeline.violations.filter(({ invariant }) => invariant === breaks);
-    expect(violation && culpritsOf(timeline, violation).map(told)).toEqual(by);
+    expect(violation && findDecisionsCausingViolation(timeline, violation).map(told)).toEqual(by);
   });
 
   it('forgets later decisions when the groups decide again', async () => {
     const { timeline } = await wrongIn(MISTAKES['a vote for an older log'].wrong);
-    const round = nextRound(timeline, 0);
+    const round = findNextDecisionRound(timeline, 0);
     expect(
-      withAnswers(
+      applyGroupAnswers(
         timeline,
         round,
         round.map(({ raft }) => raft),
@@ -94,7 +106,9 @@ describe('the class as the cluster', () => {
       const { timeline, lastStep } = await playedBy(scenario, (round) =>
         round.map(({ raft }) => raft !== dice.chance(20)),
       );
-      expect(timeline.violations.filter((one) => culpritsOf(timeline, one).length === 0)).toEqual([]);
+      expect(timeline.violations.filter((one) => findDecisionsCausingViolation(timeline, one).length === 0)).toEqual(
+        [],
+      );
       expect(await hashByLink(scenario, timeline, lastStep)).toBe(stateHash(timeline.worldAt(lastStep)));
     },
   );
@@ -106,20 +120,20 @@ describe('the answers to a question', () => {
 
   it('give the same bars whether they were typed or came from phones, and add up', () => {
     const counts = { 0: 14, 1: 11, 2: 6 };
-    expect(barsOf(letters, { typed: counts, heard: {} })).toEqual([14, 11, 6]);
-    expect(barsOf(letters, { typed: {}, heard: counts })).toEqual([14, 11, 6]);
-    expect(percentRight(letters, { typed: { 1: 9 }, heard: counts }, 1)).toBe(50);
+    expect(countVotesPerOption(letters, { typed: counts, heard: {} })).toEqual([14, 11, 6]);
+    expect(countVotesPerOption(letters, { typed: {}, heard: counts })).toEqual([14, 11, 6]);
+    expect(computePercentCorrect(letters, { typed: { 1: 9 }, heard: counts }, 1)).toBe(50);
   });
 
   it('count for each server that was chosen, and are right only if all servers are', () => {
-    const right = answerOfGuess([1, 3]);
-    const heard = { [right]: 3, [answerOfGuess([1])]: 2, [answerOfGuess([])]: 1 };
-    expect(barsOf(servers, { typed: {}, heard })).toEqual([5, 0, 3]);
-    expect(percentRight(servers, { typed: {}, heard }, right)).toBe(50);
-    expect(percentRight(servers, { typed: { 0: 4 }, heard }, right)).toBeNull();
+    const right = encodeGuessAsPhoneAnswer([1, 3]);
+    const heard = { [right]: 3, [encodeGuessAsPhoneAnswer([1])]: 2, [encodeGuessAsPhoneAnswer([])]: 1 };
+    expect(countVotesPerOption(servers, { typed: {}, heard })).toEqual([5, 0, 3]);
+    expect(computePercentCorrect(servers, { typed: {}, heard }, right)).toBe(50);
+    expect(computePercentCorrect(servers, { typed: { 0: 4 }, heard }, right)).toBeNull();
   });
 
   it('call for a talk from 30 to 70 % right', () => {
-    expect([29, 30, 70, 71].map(adviceFor)).toEqual(['explain', 'talk', 'talk', 'goOn']);
+    expect([29, 30, 70, 71].map(getPeerInstructionAdvice)).toEqual(['explain', 'talk', 'talk', 'goOn']);
   });
 });

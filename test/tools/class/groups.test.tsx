@@ -5,37 +5,49 @@ import { appStore } from '../../../src/page/state/hooks.ts';
 import { openSceneByRef } from '../../../src/page/state/playlist.ts';
 import { currentTimeline, seekToCursor } from '../../../src/page/state/store.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
-import { NO, placeOfRound, YES } from '../../../src/tools/class/model/decisions.ts';
-import type { Counts } from '../../../src/tools/class/model/wire.ts';
-import { comingRound, groupViews, openRound, serversHeadline, settle } from '../../../src/tools/class/state/servers.ts';
-import { NO_CLASS, shared } from '../../../src/tools/class/state/shared.ts';
+import { getRoundPosition, NO_OPTION, YES_OPTION } from '../../../src/tools/class/model/decisions.ts';
+import type { AnswerCounts } from '../../../src/tools/class/model/protocol.ts';
+import { classroomStore, INITIAL_CLASSROOM_STATE } from '../../../src/tools/class/state/class-store.ts';
+import {
+  applyGroupDecisions,
+  buildGroupPhoneViews,
+  getGroupDecisionHeadline,
+  getPendingDecisions,
+  getUpcomingDecisions,
+} from '../../../src/tools/class/state/group-decisions.ts';
 
 beforeAll(() => Promise.all([loadEngine(), loadMessages('en')]));
-afterEach(() => shared.setState(NO_CLASS));
+afterEach(() => classroomStore.setState(INITIAL_CLASSROOM_STATE));
 
-const headline = () => serversHeadline(appStore.getState(), shared.getState());
+const headline = () => getGroupDecisionHeadline(appStore.getState(), classroomStore.getState());
 
 async function open(id: string): Promise<void> {
   await openSceneByRef(appStore, { id, variant: null });
-  shared.setState({ ...NO_CLASS, salt: 'salt', playsServers: true });
+  classroomStore.setState({ ...INITIAL_CLASSROOM_STATE, salt: 'salt', playsServers: true });
 }
 
 function toNextRound() {
-  seekToCursor(appStore, placeOfRound(comingRound(appStore.getState(), shared.getState())) ?? { step: 0, atUs: 0 });
-  return openRound(appStore.getState(), shared.getState());
+  seekToCursor(
+    appStore,
+    getRoundPosition(getUpcomingDecisions(appStore.getState(), classroomStore.getState())) ?? { step: 0, atUs: 0 },
+  );
+  return getPendingDecisions(appStore.getState(), classroomStore.getState());
 }
 
 /** The answers of the groups of S1, S2 and so on. */
-function decide(...groups: readonly Counts[]): void {
+function decide(...groups: readonly AnswerCounts[]): void {
   const round = toNextRound();
-  shared.setState({ deciding: { poll: 'poll', endsAtMs: null, isOver: true, hands: {} }, heard: { poll: groups } });
-  settle(shared.getState(), round);
+  classroomStore.setState({
+    deciding: { poll: 'poll', endsAtMs: null, isOver: true, hands: {} },
+    heard: { poll: groups },
+  });
+  applyGroupDecisions(classroomStore.getState(), round);
 }
 
 async function secondVoteOfS2(yes: number) {
   await open('class-is-the-cluster');
   decide();
-  decide({}, { [YES]: yes });
+  decide({}, { [YES_OPTION]: yes });
   const afterRound = headline();
   const timeline = currentTimeline(appStore.getState());
   timeline.extendTo({ atUs: 50_000 });
@@ -58,7 +70,7 @@ it('shows each group only what its own server knows', async () => {
   await open('class-is-the-cluster');
   decide();
   const round = toNextRound();
-  const views = groupViews(appStore.getState(), round);
+  const views = buildGroupPhoneViews(appStore.getState(), round);
   expect(views.map(({ logs }) => logs?.rows.map(({ name }) => name))).toEqual([['S1'], ['S2'], ['S3'], ['S4'], ['S5']]);
   expect(views[1]).toMatchObject({
     above: 'S5 wants your vote for term 1. Its log is empty. Your log is empty. You voted for S1 in term 1.',
@@ -71,7 +83,7 @@ it('shows each group only what its own server knows', async () => {
 it('keeps the stops of the scene for the class after a mistake, and lets those of another scene rest', async () => {
   const isWhatIf = async (id: string): Promise<boolean> => {
     await open(id);
-    decide({}, { [NO]: 9 });
+    decide({}, { [NO_OPTION]: 9 });
     return findOriginalSceneBranch(appStore.getState()) !== null;
   };
   expect([await isWhatIf('class-is-the-cluster'), await isWhatIf('first-election')]).toEqual([false, true]);

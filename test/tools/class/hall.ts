@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { PhoneLine, type Post, type Remembered } from '../../../src/tools/class/command/phone.ts';
-import { PHONE_EVERY_MS } from '../../../src/tools/class/model/wire.ts';
+import { PhoneClient, type PhoneSession, type PostPhoneRequest } from '../../../src/tools/class/command/phone.ts';
+import { PHONE_POLL_INTERVAL_MS } from '../../../src/tools/class/model/protocol.ts';
 
 /** A lecture hall on this machine: the real command on 127.0.0.1, and phones that run the real program without a page. */
 
@@ -114,20 +114,22 @@ export class ClassServer {
 
 /** A phone with a connection of its own, which asks as often as the page of a phone does. */
 export class SimulatedPhone {
-  readonly line: PhoneLine;
+  readonly line: PhoneClient;
   readonly refusals: string[] = [];
   readonly answerTimesMs: number[] = [];
   /** An offline phone asks in vain, and one that sleeps does not ask. */
   state: 'awake' | 'asleep' | 'offline' | 'gone' = 'awake';
   /** Called when another poll is on show. */
-  onPoll: (line: PhoneLine) => unknown = () => undefined;
+  onPoll: (line: PhoneClient) => unknown = () => undefined;
   private readonly agent = new Agent({ keepAlive: true, maxSockets: 1 });
 
-  constructor(server: ClassServer, remembered: Remembered, delayMs: number) {
-    this.line = new PhoneLine(structuredClone(remembered), async (asks) => {
+  constructor(server: ClassServer, remembered: PhoneSession, delayMs: number) {
+    this.line = new PhoneClient(structuredClone(remembered), async (asks) => {
       if (this.state === 'offline') throw new Error('no network');
       const startMs = performance.now();
-      const heard = (await post(`${server.phones}phone`, asks, this.agent)).body as Awaited<ReturnType<Post>>;
+      const heard = (await post(`${server.phones}phone`, asks, this.agent)).body as Awaited<
+        ReturnType<PostPhoneRequest>
+      >;
       if ('refused' in heard) this.refusals.push(heard.refused);
       else if (asks.answer !== undefined) this.answerTimesMs.push(performance.now() - startMs);
       return heard;
@@ -138,11 +140,11 @@ export class SimulatedPhone {
   private async keepAsking(delayMs: number): Promise<void> {
     await sleep(delayMs);
     for (let poll = ''; this.state !== 'gone'; ) {
-      if (this.state !== 'asleep') await this.line.ask();
+      if (this.state !== 'asleep') await this.line.sync();
       const { screen } = this.line;
       if (screen !== null && screen.poll !== poll) this.onPoll(this.line);
       poll = screen?.poll ?? '';
-      await sleep(PHONE_EVERY_MS);
+      await sleep(PHONE_POLL_INTERVAL_MS);
     }
     this.agent.destroy();
   }
@@ -152,6 +154,6 @@ export class SimulatedPhone {
 export function phonesFor(server: ClassServer, code: string, count: number): SimulatedPhone[] {
   return Array.from(
     { length: count },
-    (_, nth) => new SimulatedPhone(server, { class: code }, (nth * PHONE_EVERY_MS) / count),
+    (_, nth) => new SimulatedPhone(server, { class: code }, (nth * PHONE_POLL_INTERVAL_MS) / count),
   );
 }

@@ -5,8 +5,8 @@ import { Agent } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { totalOf } from '../../../src/tools/class/model/poll.ts';
-import type { LecturerHears, Screen, View } from '../../../src/tools/class/model/wire.ts';
+import { sumCounts } from '../../../src/tools/class/model/poll.ts';
+import type { ClassScreen, LecturerResponse, PhoneQuestionView } from '../../../src/tools/class/model/protocol.ts';
 import { ClassServer, nonsenseFor, phonesFor, post, SimulatedPhone } from './hall.ts';
 import { KEY, OTHER_KEY, screenOf, viewOf } from './support.ts';
 
@@ -33,12 +33,16 @@ function report(what: string, holds: boolean, figures: string): void {
   if (!holds) process.exitCode = 1;
 }
 
-async function lead(screen: Screen | null, key = KEY): Promise<LecturerHears> {
-  return (await post(`${server.page}class`, { key, isDoorOpen: true, screen })).body as LecturerHears;
+async function lead(screen: ClassScreen | null, key = KEY): Promise<LecturerResponse> {
+  return (await post(`${server.page}class`, { key, isDoorOpen: true, screen })).body as LecturerResponse;
 }
 
 /** Asks once a second as the lecturer's window does. Returns how many seconds it took, or Infinity. */
-async function leadUntil(screen: Screen, isDone: (heard: LecturerHears) => boolean, key = KEY): Promise<number> {
+async function leadUntil(
+  screen: ClassScreen,
+  isDone: (heard: LecturerResponse) => boolean,
+  key = KEY,
+): Promise<number> {
   const startMs = performance.now();
   for (let second = 0; second < 40; second++) {
     if (isDone(await lead(screen, key))) return (performance.now() - startMs) / 1000;
@@ -59,7 +63,7 @@ function usage(): { readonly seconds: number; readonly peakMb: number; readonly 
 }
 
 /** Each phone answers at random within three seconds of seeing the question. */
-async function ask(phones: readonly SimulatedPhone[], poll: string, view: View, key = KEY) {
+async function ask(phones: readonly SimulatedPhone[], poll: string, view: PhoneQuestionView, key = KEY) {
   const sent: Record<number, number> = {};
   const screen = screenOf(poll, [view]);
   const startMs = performance.now();
@@ -74,9 +78,9 @@ async function ask(phones: readonly SimulatedPhone[], poll: string, view: View, 
       setTimeout(() => void line.choose(value), thinkingMs);
     };
   }
-  const isCounted = ({ counts }: LecturerHears): boolean => isDeepStrictEqual(counts, [sent]);
+  const isCounted = ({ counts }: LecturerResponse): boolean => isDeepStrictEqual(counts, [sent]);
   const isRight = (await leadUntil(screen, isCounted, key)) < Infinity;
-  return { screen, isCounted, isRight, seenMs, total: totalOf(sent) };
+  return { screen, isCounted, isRight, seenMs, total: sumCounts(sent) };
 }
 
 async function join(count: number, key: string): Promise<SimulatedPhone[]> {
@@ -154,11 +158,11 @@ async function interrupted(phones: SimulatedPhone[]): Promise<void> {
     chosen,
   );
   const [after = {}] = (await lead(screen)).counts;
-  const figures = `own answers ${isSame ? 'still marked' : 'lost'}, ${totalOf(after)} answers from ${total + 1} phones`;
+  const figures = `own answers ${isSame ? 'still marked' : 'lost'}, ${sumCounts(after)} answers from ${total + 1} phones`;
   report('reload, 60 s asleep, 30 s offline, late arrival', isSame && isDeepStrictEqual(after, expected), figures);
 }
 
-async function nonsense(code: string, token: string, screen: Screen): Promise<void> {
+async function nonsense(code: string, token: string, screen: ClassScreen): Promise<void> {
   const before = (await lead(screen)).counts;
   const bodies = nonsenseFor(code, token, screen.poll);
   const agent = new Agent({ keepAlive: true });

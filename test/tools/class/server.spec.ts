@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import type { LecturerHears, PhoneHears } from '../../../src/tools/class/model/wire.ts';
+import type { LecturerResponse, PhoneResponse } from '../../../src/tools/class/model/protocol.ts';
 import { sendRandomRequests } from '../../package/cli/random-requests.ts';
 import { ClassServer, nonsenseFor, post } from './hall.ts';
 import { KEY, screenOf } from './support.ts';
@@ -13,19 +13,19 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => server.stop());
 
-async function lead(poll: string): Promise<LecturerHears> {
+async function lead(poll: string): Promise<LecturerResponse> {
   const screen = { ...screenOf(poll), home: '#/run/abc' };
-  return (await post(`${server.page}class`, { key: KEY, isDoorOpen: true, screen })).body as LecturerHears;
+  return (await post(`${server.page}class`, { key: KEY, isDoorOpen: true, screen })).body as LecturerResponse;
 }
 
-const askAsPhone = async (body: object) => (await post(`${server.phones}phone`, body)).body as PhoneHears;
-const takeHomePath = ({ screen }: PhoneHears) => screen?.home?.split('#')[0] ?? '';
+const askAsPhone = async (body: object) => (await post(`${server.phones}phone`, body)).body as PhoneResponse;
+const takeHomePath = ({ screen }: PhoneResponse) => screen?.home?.split('#')[0] ?? '';
 
 test('the server survives 100,000 random requests, and a class loses no answer meanwhile', async () => {
   test.setTimeout(600_000);
   const { code, life } = await lead('');
   const phones = await Promise.all(Array.from({ length: 30 }, () => askAsPhone({ class: code })));
-  const [first] = phones as [PhoneHears];
+  const [first] = phones as [PhoneResponse];
   const home = `/${takeHomePath(first)}`;
   const asset = `assets/${readdirSync('dist/assets').find((name) => name.startsWith('engine-'))}`;
   const paths = ['/', '/open', '/class', '/phone', `/${code}`, `/${code}/`, '/%23', `/${asset}`, home, home + asset];

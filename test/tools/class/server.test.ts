@@ -6,10 +6,10 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, assert, describe, expect, it } from 'vitest';
 import { listen, withErrorHandling } from '../../../src/package/cli/http.ts';
 import { pageHandler } from '../../../src/package/cli/page.ts';
-import { Classes } from '../../../src/tools/class/command/classes.ts';
-import { ownListener, publicListener } from '../../../src/tools/class/command/server.ts';
-import { addressesOf, greetingOf } from '../../../src/tools/class/command.ts';
-import type { LecturerHears, PhoneHears } from '../../../src/tools/class/model/wire.ts';
+import { ClassRegistry } from '../../../src/tools/class/command/class-registry.ts';
+import { createLocalhostListener, createPublicListener } from '../../../src/tools/class/command/server.ts';
+import { formatStartupMessage, listServerUrls } from '../../../src/tools/class/command.ts';
+import type { LecturerResponse, PhoneResponse } from '../../../src/tools/class/model/protocol.ts';
 import { sim } from '../../package/cli/desk.ts';
 import { sendRandomRequests } from '../../package/cli/random-requests.ts';
 import { nonsenseFor, post } from './hall.ts';
@@ -43,15 +43,17 @@ async function served(listener: RequestListener): Promise<string> {
   return `http://127.0.0.1:${await listen(server, 0, false)}/`;
 }
 
-const serving = { classes: new Classes(Date.now), folder, hash: '', addresses: () => [], password: null };
-const own = await served(ownListener(serving));
-const phones = await served(publicListener(serving));
-const hosted = await served(publicListener({ ...serving, password: PASSWORD }));
+const serving = { classes: new ClassRegistry(Date.now), folder, hash: '', addresses: () => [], password: null };
+const own = await served(createLocalhostListener(serving));
+const phones = await served(createPublicListener(serving));
+const hosted = await served(createPublicListener({ ...serving, password: PASSWORD }));
 const plain = await served(withErrorHandling(pageHandler(folder, '')));
-const failing = await served(ownListener({ ...serving, addresses: () => assert.fail('no network interfaces') }));
+const failing = await served(
+  createLocalhostListener({ ...serving, addresses: () => assert.fail('no network interfaces') }),
+);
 
 const lead = async (screen = screenOf('one')) =>
-  (await post(`${own}class`, { key: KEY, isDoorOpen: true, screen })).body as LecturerHears;
+  (await post(`${own}class`, { key: KEY, isDoorOpen: true, screen })).body as LecturerResponse;
 const statusOf = async (url: string, headers = {}) => (await fetch(url, { headers })).status;
 
 describe('a phone', () => {
@@ -83,7 +85,7 @@ describe('a phone', () => {
 
   it('opens the run that it takes home, but no scene, and nothing after the class has ended', async () => {
     const { code } = await lead({ ...screenOf('one'), home: '#/run/abc' });
-    const { screen } = (await post(`${phones}phone`, { class: code })).body as PhoneHears;
+    const { screen } = (await post(`${phones}phone`, { class: code })).body as PhoneResponse;
     const home = phones + (screen?.home?.split('#')[0] ?? '');
     const paths = [
       '',
@@ -102,7 +104,7 @@ describe('a phone', () => {
   it('changes no count with nonsense', async () => {
     const { code } = await lead();
     const { token } = (await post(`${phones}phone`, { class: code, answer: { poll: 'one', value: 1 } }))
-      .body as PhoneHears;
+      .body as PhoneResponse;
     for (const body of nonsenseFor(code, token, 'one')) {
       expect((await post(`${phones}phone`, body)).status, body.slice(0, 80)).toBeGreaterThanOrEqual(400);
     }
@@ -158,7 +160,7 @@ describe('the servers', () => {
   it('survive random requests, which change no count', async () => {
     const { code } = await lead(screenOf('random'));
     const { token } = (await post(`${phones}phone`, { class: code, answer: { poll: 'random', value: 2 } }))
-      .body as PhoneHears;
+      .body as PhoneResponse;
     const statuses = await sendRandomRequests({
       seed: 1,
       count: 1000,
@@ -183,10 +185,10 @@ describe('the command', () => {
   });
 
   it('says where it listens, and names the real network first', () => {
-    const addresses = addressesOf('0.0.0.0', 4176, networks);
+    const addresses = listServerUrls('0.0.0.0', 4176, networks);
     expect(addresses).toEqual(['http://192.0.2.20:4176/', 'http://192.0.2.1:4176/']);
-    expect(addressesOf('::1', 4176, networks)).toEqual(['http://[::1]:4176/']);
-    const said = greetingOf('http://127.0.0.1:4175/open', '0.0.0.0', 4176, addresses, false);
+    expect(listServerUrls('::1', 4176, networks)).toEqual(['http://[::1]:4176/']);
+    const said = formatStartupMessage('http://127.0.0.1:4175/open', '0.0.0.0', 4176, addresses, false);
     expect(said).toMatch(/127\.0\.0\.1 only.*port 4176 of 0\.0\.0\.0, which means every network.*192\.0\.2\.20/s);
   });
 

@@ -3,17 +3,25 @@ import { loadSceneScenario } from '../../../src/run/scenario/scene.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { type Choice, nextRound, withAnswers } from '../../../src/tools/class/model/decisions.ts';
-import type { Screen, View } from '../../../src/tools/class/model/wire.ts';
+import {
+  applyGroupAnswers,
+  findNextDecisionRound,
+  type ServerDecision,
+} from '../../../src/tools/class/model/decisions.ts';
+import type { ClassScreen, PhoneQuestionView } from '../../../src/tools/class/model/protocol.ts';
 
 export const KEY = 'a'.repeat(32);
 export const OTHER_KEY = 'b'.repeat(32);
 
-export function viewOf(kind: View['kind'], options: readonly string[]): View {
+export function viewOf(kind: PhoneQuestionView['kind'], options: readonly string[]): PhoneQuestionView {
   return { title: '', above: '', question: 'Which one?', kind, options, logs: null };
 }
 
-export function screenOf(poll: string, views = [viewOf('letters', ['Yes', 'No', 'Perhaps'])], isOpen = true): Screen {
+export function screenOf(
+  poll: string,
+  views = [viewOf('letters', ['Yes', 'No', 'Perhaps'])],
+  isOpen = true,
+): ClassScreen {
   return { poll, isOpen, language: 'en', right: null, home: null, views };
 }
 
@@ -26,18 +34,18 @@ export async function classScene(): Promise<Scenario> {
 /** The scene of the class ends before this time. */
 export const END_US = 560_000;
 
-type Answer = (round: readonly Choice[]) => Promise<readonly boolean[]> | readonly boolean[];
+type Answer = (round: readonly ServerDecision[]) => Promise<readonly boolean[]> | readonly boolean[];
 
 /** Plays a run round by round, as the page does. */
 export async function playedBy(scenario: Scenario, answer: Answer) {
   let timeline = Timeline.of(scenarioToSpec(scenario));
-  const rounds: (readonly Choice[])[] = [];
+  const rounds: (readonly ServerDecision[])[] = [];
   for (let step = 0; ; ) {
-    const round = nextRound(timeline, step);
+    const round = findNextDecisionRound(timeline, step);
     const last = round.at(-1);
     if (last === undefined || last.atUs > END_US) break;
     rounds.push(round);
-    timeline = withAnswers(timeline, round, await answer(round));
+    timeline = applyGroupAnswers(timeline, round, await answer(round));
     step = last.step;
   }
   timeline.extendTo({ atUs: END_US });
@@ -45,7 +53,7 @@ export async function playedBy(scenario: Scenario, answer: Answer) {
 }
 
 /** `S3 vote S5 at 30`: who decides what, on whose message, and when. */
-export function told({ message, kind, atUs }: Choice): string {
+export function told({ message, kind, atUs }: ServerDecision): string {
   return `S${message.to} ${kind} S${message.from} at ${atUs / 1000}`;
 }
 

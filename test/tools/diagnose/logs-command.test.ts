@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { runCommandLine } from '../../../src/package/cli/command.ts';
 import type { CliIo } from '../../../src/package/cli/io.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
-import { COMMANDS } from '../../../src/tools/commands.ts';
+import { TOOL_CLI_COMMANDS } from '../../../src/tools/commands.ts';
 import { localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
 import { CLUSTERS, logsOf, reportOf, utf8 } from './samples.ts';
 
@@ -30,7 +30,7 @@ async function logs(line: string, files: Readonly<Record<string, string>> = {}) 
     },
     open: () => ({ write: () => undefined, close: () => undefined }),
   };
-  const exit = await runCommandLine(['logs', ...line.split(' ').filter((word) => word !== '')], io, COMMANDS);
+  const exit = await runCommandLine(['logs', ...line.split(' ').filter((word) => word !== '')], io, TOOL_CLI_COMMANDS);
   return { exit, output, errors };
 }
 

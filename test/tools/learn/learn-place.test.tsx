@@ -16,7 +16,7 @@ import { routeStore } from '../../../src/page/state/route.ts';
 import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { AfterPath, pathHeadline } from '../../../src/tools/learn/path.tsx';
+import { ContinueToPractiseButton, getLearningPathHeadline } from '../../../src/tools/learn/path.tsx';
 import { app, openWindow, showPlace } from '../../page/page.tsx';
 
 const { learn: words, palette } = en;
@@ -55,22 +55,22 @@ it('leads through ten scenes of Raft, each to the next', async () => {
 
 it('says on the path what is at stake, hands over at the last stop, and ends at Practise', async () => {
   expect(Object.keys(en.path)).toEqual(NAMED_PLAYLISTS.path.map(({ id }) => id));
-  render(<AfterPath />);
+  render(<ContinueToPractiseButton />);
   for (const [place, { before, stake, handOver }] of Object.values(en.path).entries()) {
     expect(screen.queryByRole('button')).toBeNull();
     await act(() => openPlaylist(appStore, NAMED_PLAYLISTS.path, place));
     expect(getStopAtCursor(app())).toBeNull();
-    expect(pathHeadline(app())).toMatchObject({ above: before, main: stake });
+    expect(getLearningPathHeadline(app())).toMatchObject({ above: before, main: stake });
     const [first, last] = [0, (app().scenario.beats?.length ?? 0) - 1];
     act(() => seekToStop(appStore, first));
-    expect(pathHeadline(app())).toBeNull();
+    expect(getLearningPathHeadline(app())).toBeNull();
     act(() => seekToStop(appStore, last));
-    expect(pathHeadline(app())).toEqual({ below: handOver });
+    expect(getLearningPathHeadline(app())).toEqual({ below: handOver });
   }
   await userEvent.click(screen.getByRole('button', { name: words.toPractise }));
   expect(routeStore.getState()).toMatchObject({ place: 'practise' });
   act(() => leavePlaylist(appStore));
-  expect(pathHeadline(app())).toBeNull();
+  expect(getLearningPathHeadline(app())).toBeNull();
 });
 
 it('keeps the answers to a scene that has become a variant', () => {

@@ -4,7 +4,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { buildScenarioFile } from '../../../src/page/state/share.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import AuthorWindow from '../../../src/tools/lecture/author-window.tsx';
+import AuthorWindow from '../../../src/tools/lecture/scene-editor-dialog.tsx';
 import { app, deeds, openRun, seek, write } from '../../page/page.tsx';
 
 beforeEach(() => openRun({}, 300));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { inPalette } from '../../../src/tools/pictures/gif.ts';
+import { quantizePixels } from '../../../src/tools/pictures/gif.ts';
 
 it('gives the ground its exact colour back where a message was, also beside edges of almost that colour', () => {
   const [paper, ground] = [
@@ -12,7 +12,7 @@ it('gives the ground its exact colour back where a message was, also beside edge
     250 - (nth % 7),
   ]);
   const wanted = [...edges, ...Array.from({ length: 200 }, (_, nth) => (nth % 2 === 0 ? paper : ground))];
-  const { colours, indexes } = inPalette(
+  const { colours, indexes } = quantizePixels(
     new Uint32Array(Uint8Array.from(wanted.flatMap((rgb) => [...rgb, 255])).buffer),
   );
   const shown = [...indexes].map((index) => colours[index]);

@@ -2,14 +2,18 @@ import { expect, it } from 'vitest';
 import { getHostNamer } from '../../../src/page/state/text.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { loadLessonTexts } from '../../../src/texts/lessons.ts';
-import { type PrintedStop, partsOf, printedStops } from '../../../src/tools/pictures/printed-stops.ts';
+import {
+  buildPrintedStops,
+  type PrintedStop,
+  splitQuestionsIntoSheets,
+} from '../../../src/tools/pictures/printed-stops.ts';
 import { app, openSceneAt } from '../../page/page.tsx';
 
 async function stripOf(id: string) {
   await openSceneAt(id);
   await loadLessonTexts('en');
   const words = { text: en, localize: (text: unknown) => String(text), name: getHostNamer(app().scenario) };
-  const stops = await printedStops(app(), words, null, true);
+  const stops = await buildPrintedStops(app(), words, null, true);
   return stops.flatMap(({ pictures }) => pictures.slice(-1));
 }
 
@@ -32,14 +36,14 @@ it('does not tell a long story again at each stop', async () => {
 async function handoutOf(id: string): Promise<readonly PrintedStop[]> {
   await openSceneAt(id);
   const words = { text: en, localize: (text: unknown) => JSON.stringify(text), name: getHostNamer(app().scenario) };
-  return printedStops(app(), words, 'logs', false);
+  return buildPrintedStops(app(), words, 'logs', false);
 }
 
 it('has one question of each scene in a part of a handout, and nothing that follows the last question', async () => {
   const stops = await handoutOf('old-term-trap');
   const asking = stops.filter(({ item }) => item !== null);
   const twice = [...stops, ...stops.map((stop) => ({ ...stop, text: `again ${stop.text}` }))];
-  const parts = partsOf([
+  const parts = splitQuestionsIntoSheets([
     { title: 'one', stops: twice },
     { title: 'other', stops },
   ]);

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { figureToSvg } from '../../../src/picture/figure/svg.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { frameAt, stretchOf } from '../../../src/tools/pictures/recorder.ts';
+import { computeAnimationLayout, renderAnimationFrame } from '../../../src/tools/pictures/recorder.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { sceneOf, subjectAt } from '../../picture/figure/moments.ts';
 
@@ -33,8 +33,8 @@ test('each frame of a GIF shows the cluster at its time', async ({ page }) => {
   ]);
   const gif = (await readFile(await download.path())).toString('base64');
   const subject = { ...subjectAt(await sceneOf('figure-3-8', 'off'), 185), fromUs: timeOf(0) };
-  const stretch = stretchOf(subject, 'cluster');
-  const pictures = FRAMES.map((frame) => figureToSvg(frameAt(stretch, timeOf(frame)), 'light'));
+  const stretch = computeAnimationLayout(subject, 'cluster');
+  const pictures = FRAMES.map((frame) => figureToSvg(renderAnimationFrame(stretch, timeOf(frame)), 'light'));
   const [nearest, traces] = await page.evaluate(
     async ([data, frames, svgs]) => {
       const pointsOf = (image: CanvasImageSource): Uint8ClampedArray => {

@@ -7,8 +7,12 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { getVisibleBrokenRules, type Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { failingScenario, LAB_RULES, labScenario } from '../../../src/tools/practise/model/lab.ts';
-import LabCard, { foundRules, openLab } from '../../../src/tools/practise/view/lab-card.tsx';
+import {
+  createFailingLabScenario,
+  createLabScenario,
+  LAB_BROKEN_RULES,
+} from '../../../src/tools/practise/model/lab.ts';
+import LabCard, { labRulesFoundByUser, openNextLabExercise } from '../../../src/tools/practise/view/lab-card.tsx';
 import { app, openRun, timeline, watch } from '../../page/page.tsx';
 
 const { lab, brokenRules, ruleTitle } = en;
@@ -77,19 +81,22 @@ function violationsIn(scenario: Scenario): number {
   return run.violations.length;
 }
 
-it.each(LAB_RULES)('%s: a safety rule falls after the acts to try, but not without them, and not in Raft', (rule) => {
-  const failing = failingScenario('', rule);
-  expect(violationsIn(failing)).toBeGreaterThan(0);
-  expect(violationsIn(labScenario('', rule))).toBe(0);
-  expect(violationsIn({ ...failing, broken: [] })).toBe(0);
-});
+it.each(LAB_BROKEN_RULES)(
+  '%s: a safety rule falls after the acts to try, but not without them, and not in Raft',
+  (rule) => {
+    const failing = createFailingLabScenario('', rule);
+    expect(violationsIn(failing)).toBeGreaterThan(0);
+    expect(violationsIn(createLabScenario('', rule))).toBe(0);
+    expect(violationsIn({ ...failing, broken: [] })).toBe(0);
+  },
+);
 
 it('begins with a rule that fails after one act, says which act, and goes on when it is found', async () => {
-  foundRules.update(() => []);
-  act(() => openLab(appStore));
+  labRulesFoundByUser.update(() => []);
+  act(() => openNextLabExercise(appStore));
   expect(screen.getByText(lab.toTry.forgetVoteOnRestart)).toBeInTheDocument();
   act(() => app().act({ do: 'restart', server: 5 }));
   expect(await screen.findByRole('heading', { name: lab.ends.found })).toBeInTheDocument();
-  act(() => openLab(appStore));
-  expect(app().scenario.broken).toEqual([LAB_RULES[1]]);
+  act(() => openNextLabExercise(appStore));
+  expect(app().scenario.broken).toEqual([LAB_BROKEN_RULES[1]]);
 });

@@ -2,9 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import { playPlan } from '../../../src/tools/practise/model/possible/play-plan.ts';
-import { type DrawnMoment, isPossible } from '../../../src/tools/practise/model/possible/possible.ts';
-import { treeOf } from '../../../src/tools/practise/model/possible/tree.ts';
+import { buildRunFromTermPlans } from '../../../src/tools/practise/model/possible/play-plan.ts';
+import {
+  checkStateReachability,
+  type DrawnClusterState,
+} from '../../../src/tools/practise/model/possible/reachability.ts';
+import { buildLogPrefixTree } from '../../../src/tools/practise/model/possible/tree.ts';
 import { ExhaustiveSearch } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
 import { specOf } from '../../engine/safety/spec.ts';
 import { isWhole, many } from '../../whole.ts';
@@ -40,16 +43,16 @@ const FIGURE_3_6 = ['1114455666', '111445566', '1114', '11144556666', '111445566
 
 describe('what can have happened', () => {
   test('figure 3.6: all six followers are possible at once, and a run shows it', () => {
-    const drawn: DrawnMoment = { logs: FIGURE_3_6.map(termsOf), leader: { server: 1, term: 8 } };
-    const verdict = isPossible(drawn);
+    const drawn: DrawnClusterState = { logs: FIGURE_3_6.map(termsOf), leader: { server: 1, term: 8 } };
+    const verdict = checkStateReachability(drawn);
     if (verdict.possible !== true) throw new Error('it was not found');
-    const run = played(playPlan(specOf({ servers: 7 }), verdict.terms, drawn));
+    const run = played(buildRunFromTermPlans(specOf({ servers: 7 }), verdict.terms, drawn));
     expect(logsOf(run)).toEqual(FIGURE_3_6);
     expect(run.host(1).state).toMatchObject({ raft: { role: 'leader', currentTerm: 8 } });
   });
 
   test('a leader that only brings others what they lack leads the next term', () => {
-    const verdict = isPossible({ logs: ['112', '112', '113'].map(termsOf) });
+    const verdict = checkStateReachability({ logs: ['112', '112', '113'].map(termsOf) });
     expect(verdict.possible === true && verdict.terms.map(({ term }) => term)).toEqual([1, 2, 3, 4]);
   });
 
@@ -61,14 +64,14 @@ describe('what can have happened', () => {
     [['11', '12', '13'], 'noMajority'],
     [['1', '2', '3'], 'noMajority'],
   ])('%j is not possible: %s', (logs, because) => {
-    expect(isPossible({ logs: logs.map(termsOf) })).toMatchObject({ possible: false, why: { because } });
+    expect(checkStateReachability({ logs: logs.map(termsOf) })).toMatchObject({ possible: false, why: { because } });
   });
 
   test('a committed entry is not lost', () => {
     const logs = ['12', '13', '1'].map(termsOf);
-    expect(isPossible({ logs }).possible).toBe(true);
-    expect(isPossible({ logs, committed: { server: 1, index: 1 } }).possible).toBe(true);
-    expect(isPossible({ logs, committed: { server: 1, index: 2 } })).toEqual({
+    expect(checkStateReachability({ logs }).possible).toBe(true);
+    expect(checkStateReachability({ logs, committed: { server: 1, index: 1 } }).possible).toBe(true);
+    expect(checkStateReachability({ logs, committed: { server: 1, index: 2 } })).toEqual({
       possible: false,
       why: { because: 'committedIsLost' },
     });
@@ -76,11 +79,11 @@ describe('what can have happened', () => {
 
   test('it says which part of a drawing is wrong', () => {
     const logs = ['1', '12', '1'].map(termsOf);
-    const whyNot = (drawn: Omit<DrawnMoment, 'logs'>) => isPossible({ logs, ...drawn });
+    const whyNot = (drawn: Omit<DrawnClusterState, 'logs'>) => checkStateReachability({ logs, ...drawn });
     expect(whyNot({ leader: { server: 1, term: 3 } }).possible).toBe(true);
     expect(whyNot({ leader: { server: 1, term: 2 } })).toMatchObject({ why: { because: 'leaderCannotWin' } });
     expect(whyNot({ currentTerms: [1, 2, 1] })).toMatchObject({ why: { because: 'termsTooLow' } });
-    expect(isPossible({ logs: ['1', '2', '3'].map(termsOf) })).toMatchObject({
+    expect(checkStateReachability({ logs: ['1', '2', '3'].map(termsOf) })).toMatchObject({
       why: { because: 'noMajority', term: 3 },
     });
   });
@@ -110,10 +113,10 @@ describe('what can have happened', () => {
     for (const a of logs)
       for (const b of logs)
         for (const c of logs) {
-          const tree = treeOf([a, b, c].map(termsOf));
+          const tree = buildLogPrefixTree([a, b, c].map(termsOf));
           if (a > b || b > c || ('nodes' in tree && tree.nodes.length - 1 > commands)) continue;
           const drawn = { logs: [a, b, c].map(termsOf), currentTerms: [2, 2, 2] };
-          expect(isPossible(drawn).possible, [a, b, c].join()).toBe(reached.has([a, b, c].join()));
+          expect(checkStateReachability(drawn).possible, [a, b, c].join()).toBe(reached.has([a, b, c].join()));
         }
   });
 });

@@ -11,7 +11,7 @@ import { downloadFile } from '../../../src/page/windows/save-file.ts';
 import type { QuizItem } from '../../../src/run/questions/answer.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { getMessages } from '../../../src/texts/index.ts';
-import { SceneQuestions } from '../../../src/tools/practise/view/questions.tsx';
+import { SceneQuestionList } from '../../../src/tools/practise/view/questions.tsx';
 import { app, deeds, openSceneAt, timeline, toNextStop } from '../../page/page.tsx';
 
 function items() {
@@ -97,7 +97,7 @@ it('prints the sheet or the key, also where the browser draws the paper later', 
   await openSceneAt('old-term-trap');
   const print = vi.fn();
   vi.stubGlobal('print', print);
-  const { unmount } = render(<SceneQuestions />);
+  const { unmount } = render(<SceneQuestionList />);
   await userEvent.click(await screen.findByRole('button', { name: 'Print the key' }));
   expect(print).toHaveBeenCalledOnce();
   expect(document.documentElement).toHaveAttribute('data-print', 'key');
@@ -112,7 +112,7 @@ it('lists what was answered, and gives the questions with the key that the run c
   toNextStop(7);
   render(<LivePicture />);
   await userEvent.click(screen.getByRole('button', { name: /^No, because x is from an older term/ }));
-  const { container } = render(<SceneQuestions />);
+  const { container } = render(<SceneQuestionList />);
   await userEvent.click(await screen.findByRole('button', { name: 'Save as GIFT' }));
   expect(container).toHaveTextContent('1 of 1 question right');
   const reader = new FileReader();

@@ -9,13 +9,13 @@ import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
 import { isClaimChoice } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { AskMe } from '../../../src/tools/practise/view/ask-me.tsx';
+import { QuizSetupForm } from '../../../src/tools/practise/view/quiz-setup.tsx';
 import { app, watch } from '../../page/page.tsx';
 
 const { randomQuestions: words, quiz } = en;
 
 async function ask(kind: string): Promise<void> {
-  const { unmount } = render(<AskMe />);
+  const { unmount } = render(<QuizSetupForm />);
   await userEvent.selectOptions(screen.getByLabelText(en.practise.subject), kind);
   await userEvent.click(screen.getByRole('button', { name: words.start }));
   await expect.poll(() => app().source.kind).toBe('random');
@@ -59,7 +59,7 @@ it('goes on with the next question on the stage, too', async () => {
 });
 
 it('puts ten questions on a sheet, with the logs that the page shows in its picture', async () => {
-  render(<AskMe />);
+  render(<QuizSetupForm />);
   await userEvent.click(screen.getByRole('button', { name: words.sheet }));
   vi.spyOn(window, 'print').mockReturnValue();
   await userEvent.click(await screen.findByRole('button', { name: quiz.printSheet }));
@@ -68,7 +68,7 @@ it('puts ten questions on a sheet, with the logs that the page shows in its pict
 });
 
 it('asks the questions of scenes and random ones in one row, each once', async () => {
-  const { unmount } = render(<AskMe />);
+  const { unmount } = render(<QuizSetupForm />);
   await userEvent.selectOptions(screen.getByLabelText(en.practise.subject), en.practise.anything);
   let before = app().source;
   await userEvent.click(screen.getByRole('button', { name: words.start }));

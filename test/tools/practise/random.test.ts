@@ -8,34 +8,36 @@ import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
-import { isPossible } from '../../../src/tools/practise/model/possible/possible.ts';
-import type { LogTerms } from '../../../src/tools/practise/model/possible/tree.ts';
-import { drawQuestion } from '../../../src/tools/practise/model/random/draw.ts';
-import { sharedLength, winners } from '../../../src/tools/practise/model/random/election.ts';
+import { checkStateReachability } from '../../../src/tools/practise/model/possible/reachability.ts';
+import type { LogEntryTerms } from '../../../src/tools/practise/model/possible/tree.ts';
+import { commonLogPrefixLength, listPossibleWinners } from '../../../src/tools/practise/model/random/election.ts';
+import { generateRandomQuestion } from '../../../src/tools/practise/model/random/generate.ts';
 import {
-  LEVELS,
-  type Level,
-  RANDOM_KINDS,
-  type RandomKind,
+  buildRandomQuestionScenario,
+  DIFFICULTY_LEVELS,
+  type DifficultyLevel,
+  RANDOM_QUESTION_KINDS,
   type RandomQuestion,
-  scenarioOf,
+  type RandomQuestionKind,
 } from '../../../src/tools/practise/model/random/question.ts';
-import { randomTexts } from '../../../src/tools/practise/say.ts';
+import { buildRandomQuestionTexts } from '../../../src/tools/practise/say.ts';
 import { answerIn } from '../../scenes/keys.ts';
 import { isWhole } from '../../whole.ts';
 
 const SEEDS = Array.from({ length: isWhole ? 40 : 2 }, (_, place) => place + 1);
-const EACH = RANDOM_KINDS.flatMap((kind) => LEVELS.map((level) => [kind, level] as const));
+const EACH = RANDOM_QUESTION_KINDS.flatMap((kind) => DIFFICULTY_LEVELS.map((level) => [kind, level] as const));
 
-type Of<K extends RandomKind> = RandomQuestion & { readonly kind: K };
+type Of<K extends RandomQuestionKind> = RandomQuestion & { readonly kind: K };
 
-function questionsOf<K extends RandomKind>(kind: K, level: Level): readonly Of<K>[] {
-  return SEEDS.map((seed) => drawQuestion({ kind, level, seed }) as Of<K>);
+function questionsOf<K extends RandomQuestionKind>(kind: K, level: DifficultyLevel): readonly Of<K>[] {
+  return SEEDS.map((seed) => generateRandomQuestion({ kind, level, seed }) as Of<K>);
 }
 
 function sceneOf(question: RandomQuestion): Scenario {
-  const texts = { en: randomTexts(question, en), 'zh-Hans': randomTexts(question, zhHans) };
-  const parsed = parseScenario(JSON.stringify(scenarioOf(question, en.randomQuestions[question.kind].title, texts)));
+  const texts = { en: buildRandomQuestionTexts(question, en), 'zh-Hans': buildRandomQuestionTexts(question, zhHans) };
+  const parsed = parseScenario(
+    JSON.stringify(buildRandomQuestionScenario(question, en.randomQuestions[question.kind].title, texts)),
+  );
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   return parsed.value;
 }
@@ -59,7 +61,7 @@ describe.each(EACH)('a random question of %s, level %i', (kind, level) => {
   it('is about a moment to which a run of Raft leads', () => {
     for (const { moment } of questionsOf(kind, level)) {
       const { logs, leader, term } = moment;
-      expect(isPossible({ logs, leader: { server: leader, term } }).possible).toBe(true);
+      expect(checkStateReachability({ logs, leader: { server: leader, term } }).possible).toBe(true);
     }
   });
 
@@ -80,7 +82,7 @@ describe.each(EACH)('a random question of %s, level %i', (kind, level) => {
 });
 
 describe('the keys, found in another way', () => {
-  it.each(LEVELS)('a server wins if it starts elections and nobody else does: level %i', (level) => {
+  it.each(DIFFICULTY_LEVELS)('a server wins if it starts elections and nobody else does: level %i', (level) => {
     for (const question of questionsOf('winners', level)) {
       const { servers } = sceneOf(question);
       const wins = question.moment.logs.flatMap((_, place) => {
@@ -96,24 +98,24 @@ describe('the keys, found in another way', () => {
     }
   });
 
-  it.each(LEVELS)(
+  it.each(DIFFICULTY_LEVELS)(
     'random later leaders never replace an entry up to the safe index, and some replace the next: level %i',
     (level) => {
       for (const { moment, answer } of questionsOf('safeIndex', level)) {
-        const own = moment.logs[moment.leader - 1] as LogTerms;
+        const own = moment.logs[moment.leader - 1] as LogEntryTerms;
         const kept = new Set<number>();
         for (let future = 0; future < 400; future++) {
           const dice = new RandomStream(future);
           let { logs } = moment;
           for (let term = moment.term + 1; term < moment.term + 5; term++) {
-            const leader = dice.pick(winners(logs)) - 1;
-            const sent = [...(logs[leader] as LogTerms), term];
+            const leader = dice.pick(listPossibleWinners(logs)) - 1;
+            const sent = [...(logs[leader] as LogEntryTerms), term];
             logs = logs.map((log, place) => {
               if (place === leader) return sent;
               const part = sent.slice(0, dice.between(0, sent.length));
-              return sharedLength(part, log) === part.length ? log : part;
+              return commonLogPrefixLength(part, log) === part.length ? log : part;
             });
-            kept.add(sharedLength(own, logs[moment.leader - 1] as LogTerms));
+            kept.add(commonLogPrefixLength(own, logs[moment.leader - 1] as LogEntryTerms));
           }
         }
         expect(Math.min(...kept)).toBe(answer);

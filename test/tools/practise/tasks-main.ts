@@ -1,6 +1,10 @@
 // npm run more -- tasks [SECONDS] [NAME...]: looks for solutions that are shorter than the best known ones.
-import { fewestActs, judgeActs, verdictOf } from '../../../src/tools/practise/model/judge.ts';
-import { startOf, TASKS, type Task } from '../../../src/tools/practise/model/tasks.ts';
+import {
+  countMovesInBestSolution,
+  judgeTaskAttempt,
+  simulateAndJudgeMoves,
+} from '../../../src/tools/practise/model/judge.ts';
+import { createTaskStartScenario, PRACTISE_TASKS, type PractiseTask } from '../../../src/tools/practise/model/tasks.ts';
 import { randomRun } from './shorter.ts';
 
 const [seconds = '600', ...names] = process.argv.slice(2);
@@ -11,15 +15,15 @@ function processorSeconds(): number {
 }
 
 /** Each solution that is found sets the length to beat. Whether the file of the task is right as it is. */
-function search(task: Task): boolean {
-  const isSolved = judgeActs(task, task.solution).state === 'solved';
-  const known = isSolved ? fewestActs(task) : task.acts + 1;
+function search(task: PractiseTask): boolean {
+  const isSolved = simulateAndJudgeMoves(task, task.solution).state === 'solved';
+  const known = isSolved ? countMovesInBestSolution(task) : task.acts + 1;
   const end = processorSeconds() + Number(seconds);
   let best = known;
   let runs = 0;
   for (; best > 1 && processorSeconds() < end; runs++) {
-    const { timeline, acts } = randomRun(startOf(task), best - 1, runs);
-    const verdict = verdictOf(task, timeline, timeline.steps);
+    const { timeline, acts } = randomRun(createTaskStartScenario(task), best - 1, runs);
+    const verdict = judgeTaskAttempt(task, timeline, timeline.steps);
     if (verdict.state !== 'solved') continue;
     best = verdict.acts.length;
     console.log(`  ${best} acts: ${acts.split(',').slice(0, best).join(',')}`);
@@ -29,9 +33,9 @@ function search(task: Task): boolean {
   return isSolved && best === known;
 }
 
-const chosen = TASKS.filter(({ name }) => names.length === 0 || names.includes(name));
+const chosen = PRACTISE_TASKS.filter(({ name }) => names.length === 0 || names.includes(name));
 if (chosen.length < names.length || !(Number(seconds) > 0)) {
-  console.error(`Give the seconds for each task, and some of: ${TASKS.map(({ name }) => name).join(', ')}`);
+  console.error(`Give the seconds for each task, and some of: ${PRACTISE_TASKS.map(({ name }) => name).join(', ')}`);
   process.exit(2);
 }
 if (chosen.map(search).includes(false)) process.exitCode = 1;

@@ -7,36 +7,46 @@ import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import type { LinkParamWarning } from '../../../src/run/scenario/handwritten-link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { judgeActs, scenarioWith } from '../../../src/tools/practise/model/judge.ts';
-import { startOf, TASK_LEVELS, TASKS, type Task, taskNamed } from '../../../src/tools/practise/model/tasks.ts';
-import { openTask, solvedTasks, tryOf } from '../../../src/tools/practise/state/trying.ts';
-import { practise } from '../../../src/tools/practise/tool.tsx';
+import { createTaskScenarioWithMoves, simulateAndJudgeMoves } from '../../../src/tools/practise/model/judge.ts';
+import {
+  createTaskStartScenario,
+  findTaskByNameOrNumber,
+  PRACTISE_TASKS,
+  type PractiseTask,
+  TASK_DIFFICULTIES,
+} from '../../../src/tools/practise/model/tasks.ts';
+import {
+  bestMoveCountByTask,
+  getCurrentTaskAttempt,
+  openTask,
+} from '../../../src/tools/practise/state/task-attempt.ts';
+import { practiseTool } from '../../../src/tools/practise/tool.tsx';
 import { app, deeds, seek, watch } from '../../page/page.tsx';
 
 const { tasks: words } = en;
 
-function task(name: string): Task {
-  const found = taskNamed(name);
+function task(name: string): PractiseTask {
+  const found = findTaskByNameOrNumber(name);
   if (found === undefined) throw new Error(`no task ${name}`);
   return found;
 }
 
 describe('the files of the tasks', () => {
-  it.each(TASKS)('$name: its solution solves it, and waiting does not', (one) => {
+  it.each(PRACTISE_TASKS)('$name: its solution solves it, and waiting does not', (one) => {
     const slips: LinkParamWarning[] = [];
-    expect(parseScenario(startOf(one))).toMatchObject({ ok: true });
-    const { actions = [] } = scenarioWith(one, one.solution, slips);
+    expect(parseScenario(createTaskStartScenario(one))).toMatchObject({ ok: true });
+    const { actions = [] } = createTaskScenarioWithMoves(one, one.solution, slips);
     expect(slips).toEqual([]);
-    const { state, acts } = judgeActs(one, one.solution, 3);
+    const { state, acts } = simulateAndJudgeMoves(one, one.solution, 3);
     expect({ state, acts: acts.length }).toEqual({ state: 'solved', acts: actions.length });
-    expect(judgeActs(one, '', 3)).toMatchObject({ state: 'open', reachedAt: null });
+    expect(simulateAndJudgeMoves(one, '', 3)).toMatchObject({ state: 'open', reachedAt: null });
   });
 
   it('have names of their own, both languages, and go from easy to hard', () => {
-    expect(new Set(TASKS.map(({ name }) => name)).size).toBe(TASKS.length);
-    const texts = TASKS.flatMap(({ title, hint, because }) => [title, hint, because]);
+    expect(new Set(PRACTISE_TASKS.map(({ name }) => name)).size).toBe(PRACTISE_TASKS.length);
+    const texts = PRACTISE_TASKS.flatMap(({ title, hint, because }) => [title, hint, because]);
     expect(texts.filter((text) => !/\p{Script=Han}/u.test(text['zh-Hans'] ?? ''))).toEqual([]);
-    const levels = TASKS.map(({ level }) => TASK_LEVELS.indexOf(level));
+    const levels = PRACTISE_TASKS.map(({ level }) => TASK_DIFFICULTIES.indexOf(level));
     expect(levels).toEqual(levels.toSorted());
     expect(levels).not.toContain(-1);
   });
@@ -55,11 +65,11 @@ describe('the judge', () => {
     // The parts of a goal come true in their order.
     ['three-are-enough', 'set-x-1@10ms,crash-S4@200ms,crash-S5@200ms', 'open'],
   ])('%s with %s is %s', (name, acts, state) => {
-    expect(judgeActs(task(name), acts, 1).state).toBe(state);
+    expect(simulateAndJudgeMoves(task(name), acts, 1).state).toBe(state);
   });
 
   it('counts the cuts of one server at one moment as one act, and no others', () => {
-    const count = (acts: string): number => judgeActs(task('one-command'), acts, 0.1).acts.length;
+    const count = (acts: string): number => simulateAndJudgeMoves(task('one-command'), acts, 0.1).acts.length;
     expect(count('cut-S1-S2@10ms,cut-S1-S3@10ms')).toBe(1);
     expect(count('cut-S1-S2@10ms,cut-S3-S4@10ms')).toBe(2);
     expect(count('cut-S1-S2@10ms,cut-S1-S3@11ms')).toBe(2);
@@ -70,11 +80,11 @@ describe('the judge', () => {
 async function follow(hash: string): Promise<string | null | undefined> {
   const opening = await act(() => openUrlHash(appStore, hash));
   const request = opening.kind === 'written' ? opening.request : null;
-  return act(async () => practise.openLink?.(app().view, request));
+  return act(async () => practiseTool.openLink?.(app().view, request));
 }
 
 describe('a task on the page', () => {
-  beforeEach(() => solvedTasks.update(() => ({})));
+  beforeEach(() => bestMoveCountByTask.update(() => ({})));
 
   it('stops where it is solved, keeps the result, and has a link that plays it for others', async () => {
     act(() => openTask(appStore, task('two-leaders')));
@@ -86,19 +96,19 @@ describe('a task on the page', () => {
     await userEvent.click(await screen.findByRole('button', { name: words.wait }));
     watch();
     const { step } = app().cursor;
-    expect(tryOf(app())).toMatchObject({ state: 'solved', reachedAt: step });
+    expect(getCurrentTaskAttempt(app())).toMatchObject({ state: 'solved', reachedAt: step });
     expect(screen.getByText(words.solved(2))).toBeInTheDocument();
     expect(screen.getByText(words.canBeShorter(1))).toBeInTheDocument();
-    expect(solvedTasks.get()).toEqual({ 'two-leaders': 2 });
+    expect(bestMoveCountByTask.get()).toEqual({ 'two-leaders': 2 });
     const { hash } = new URL(screen.getByLabelText<HTMLInputElement>(words.link).value);
     expect(hash).toBe('#/task/two-leaders?do=time-out-S3@e0,freeze-S3@100.5ms');
 
-    solvedTasks.update(() => ({}));
+    bestMoveCountByTask.update(() => ({}));
     expect(await follow(hash)).toBe('');
     watch();
     expect(app().cursor.step).toBe(step);
     expect(screen.getByText(words.shown(2))).toBeInTheDocument();
-    expect(solvedTasks.get()).toEqual({});
+    expect(bestMoveCountByTask.get()).toEqual({});
   });
 
   it('has a link also where an act has no words', async () => {
@@ -109,20 +119,20 @@ describe('a task on the page', () => {
     const hash = await buildLinkHash(appStore);
     expect(hash).toMatch(/^#\/run\/v1\./);
     await follow(hash);
-    expect(tryOf(app())).toMatchObject({ task: { name: 'two-leaders' }, given: 1 });
+    expect(getCurrentTaskAttempt(app())).toMatchObject({ task: { name: 'two-leaders' }, given: 1 });
     expect(app().cursor.step).toBe(step);
   });
 
   it('does not count a value that was set by hand', () => {
     act(() => openTask(appStore, task('two-leaders')));
     deeds({ do: 'tell', address: 2, order: { type: 'Edit', edit: { field: 'role', value: 'leader' } } });
-    expect(tryOf(app())?.state).toBe('forbidden');
-    expect(solvedTasks.get()).toEqual({});
+    expect(getCurrentTaskAttempt(app())?.state).toBe('forbidden');
+    expect(bestMoveCountByTask.get()).toEqual({});
   });
 
   it('says what its link has that it does not know', async () => {
     expect(await follow('#/task/two-leader')).toBe(words.noTask('two-leader', 'two-leaders'));
     expect(await follow('#/TASK/10?do=crash-S9')).toContain('there is no server S9');
-    expect(tryOf(app())?.task.name).toBe('two-leaders');
+    expect(getCurrentTaskAttempt(app())?.task.name).toBe('two-leaders');
   });
 });

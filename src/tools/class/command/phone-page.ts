@@ -3,20 +3,20 @@ import type { ColourToken, FigureTheme } from '../../../picture/figure/mark.ts';
 import { resolveColour, TERM_COLOURS } from '../../../picture/figure/svg.ts';
 import { theClass as en } from '../../../texts/en/class.ts';
 import { theClass as zhHans } from '../../../texts/zh-Hans/class.ts';
-import { CODE_DIGITS, PHONE_EVERY_MS } from '../model/wire.ts';
-import { PhoneLine, type PhoneSettings, PhoneView } from './phone.ts';
+import { JOIN_CODE_DIGITS, PHONE_POLL_INTERVAL_MS } from '../model/protocol.ts';
+import { PhoneClient, PhonePage, type PhonePageSettings } from './phone.ts';
 
 /** The page of the phones is one small file without fonts or libraries: a whole lecture room loads it at once. */
 
-const SETTINGS: PhoneSettings = {
+const SETTINGS: PhonePageSettings = {
   words: { en: en.phone, 'zh-Hans': zhHans.phone },
-  everyMs: PHONE_EVERY_MS,
-  codeDigits: CODE_DIGITS,
+  everyMs: PHONE_POLL_INTERVAL_MS,
+  codeDigits: JOIN_CODE_DIGITS,
 };
 
-const SCRIPT = `new (${String(PhoneView)})(${String(PhoneLine)}, ${JSON.stringify(SETTINGS)})`;
+const SCRIPT = `new (${String(PhonePage)})(${String(PhoneClient)}, ${JSON.stringify(SETTINGS)})`;
 
-export const PHONE_POLICY = [
+export const PHONE_CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   `script-src 'sha256-${createHash('sha256').update(SCRIPT).digest('base64')}'`,
   "style-src 'unsafe-inline'",
@@ -25,19 +25,19 @@ export const PHONE_POLICY = [
   "base-uri 'none'",
 ].join('; ');
 
-function coloursOf(theme: FigureTheme): string {
+function buildThemeCss(theme: FigureTheme): string {
   const inks: readonly ColourToken[] = ['paper', 'text', 'text-2', 'line-strong', 'accent', 'lit'];
   return `:root { ${inks.map((ink) => `--${ink}: ${resolveColour(theme, ink)};`).join(' ')} }`;
 }
 
-const TERMS = TERM_COLOURS.map(
+const TERM_CSS_RULES = TERM_COLOURS.map(
   (hue, term) =>
     `.term${term} { background: ${hue}; color: ${resolveColour('light', `on-term-${term}` as ColourToken)} }`,
 );
 
 const STYLE = `
-${coloursOf('light')}
-@media (prefers-color-scheme: dark) { ${coloursOf('dark')} }
+${buildThemeCss('light')}
+@media (prefers-color-scheme: dark) { ${buildThemeCss('dark')} }
 * { box-sizing: border-box }
 body { max-width: 560px; margin: 0 auto; padding: 0 16px 24px; background: var(--paper); color: var(--text);
   font: 17px/1.35 system-ui, sans-serif; overflow-wrap: anywhere }
@@ -68,9 +68,9 @@ th { font-weight: 400 }
 small { display: block; width: 6em; font-size: 13px; font-weight: 400; line-height: 1.15; white-space: normal }
 td { min-width: 21px; padding: 0 4px; border-radius: 5px; font-size: 14px; text-align: center }
 td b { display: block; font-size: 17px }
-${TERMS.join('\n')}`;
+${TERM_CSS_RULES.join('\n')}`;
 
-export function phonePage(): string {
+export function renderPhonePageHtml(): string {
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">

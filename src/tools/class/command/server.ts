@@ -11,12 +11,12 @@ import {
   withErrorHandling,
 } from '../../../package/cli/http.ts';
 import { pageHandler } from '../../../package/cli/page.ts';
-import { LIMITS, REFUSALS, type Refusal } from '../model/wire.ts';
-import type { Classes } from './classes.ts';
-import { PHONE_POLICY, phonePage } from './phone-page.ts';
+import { CLASS_SERVER_LIMITS, HTTP_STATUS_BY_REJECTION, type RejectionReason } from '../model/protocol.ts';
+import type { ClassRegistry } from './class-registry.ts';
+import { PHONE_CONTENT_SECURITY_POLICY, renderPhonePageHtml } from './phone-page.ts';
 
-export interface Serving {
-  readonly classes: Classes;
+export interface ClassServerOptions {
+  readonly classes: ClassRegistry;
   /** The built page, and the link that `/open` leads to. */
   readonly folder: string;
   readonly hash: string;
@@ -27,8 +27,8 @@ export interface Serving {
 }
 
 /** For this computer only: the whole page, and the requests that lead a class. */
-export function ownListener(serving: Serving): RequestListener {
-  const lecturer = lecturerHandler(serving);
+export function createLocalhostListener(options: ClassServerOptions): RequestListener {
+  const lecturer = lecturerHandler(options);
   return withErrorHandling(async (request, response) => {
     // Guards against DNS rebinding: the browser then still sends the foreign site's name as the host.
     if (/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(request.headers.host ?? '')) await lecturer(request, response);
@@ -36,25 +36,28 @@ export function ownListener(serving: Serving): RequestListener {
   });
 }
 
-function lecturerHandler({ classes, folder, hash, addresses }: Serving): RequestHandler {
+function lecturerHandler({ classes, folder, hash, addresses }: ClassServerOptions): RequestHandler {
   const page = pageHandler(folder, hash);
   return (request, response) => {
     if (request.url !== '/class') return page(request, response);
-    return answerJson(request, response, LIMITS.lecturerBytes, (body) => {
-      const led = classes.lead(body);
-      return led.ok ? { ok: true, value: led.value && { ...led.value, addresses: addresses() } } : led;
+    return handleJsonRequest(request, response, CLASS_SERVER_LIMITS.lecturerBytes, (body) => {
+      const result = classes.handleLecturerRequest(body);
+      return result.ok ? { ok: true, value: result.value && { ...result.value, addresses: addresses() } } : result;
     });
   };
 }
 
 /** For everybody else: the page of the phones, its one request, and the page for a run that is taken home. */
-export function publicListener(serving: Serving): RequestListener {
-  const { classes, folder, password } = serving;
+export function createPublicListener(options: ClassServerOptions): RequestListener {
+  const { classes, folder, password } = options;
   const phone = phonePageHandler();
-  const lecturer = lecturerHandler(serving);
+  const lecturer = lecturerHandler(options);
   return withErrorHandling((request, response) => {
     const path = requestPath(request);
-    if (path === '/phone') return answerJson(request, response, LIMITS.phoneBytes, (body) => classes.answer(body));
+    if (path === '/phone')
+      return handleJsonRequest(request, response, CLASS_SERVER_LIMITS.phoneBytes, (body) =>
+        classes.handlePhoneRequest(body),
+      );
     if (/^\/\d*$/.test(path)) return phone(request, response);
     // The phone page uses relative URLs. Redirects are relative too, because a proxy may serve all this under a prefix.
     if (/^\/\d+\/$/.test(path)) return redirect(response, `..${path.slice(0, -1)}`);
@@ -62,7 +65,7 @@ export function publicListener(serving: Serving): RequestListener {
     if (pass !== undefined && classes.hasPass(pass)) return sendTakeHomeFile(folder, file, request, response);
     if (password === null || !/^\/lecture(\/|$)/.test(path)) return sendText(response, 404, NOTHING_HERE);
     if (path === '/lecture') return redirect(response, 'lecture/');
-    if (knows(request, password))
+    if (hasValidPassword(request, password))
       return lecturer(Object.assign(request, { url: path.slice('/lecture'.length) }), response);
     response.setHeader('www-authenticate', 'Basic realm="Raftlight", charset="UTF-8"');
     return sendText(response, 401, 'This page is for lecturers. Give any name, and the password of this server.');
@@ -76,12 +79,12 @@ function redirect(response: ServerResponse, location: string): void {
 }
 
 function phonePageHandler(): RequestHandler {
-  const html = phonePage();
+  const html = renderPhonePageHtml();
   const gzipped = gzipSync(html);
   const headers = {
     ...PRIVATE_HEADERS,
     'content-type': 'text/html; charset=utf-8',
-    'content-security-policy': PHONE_POLICY,
+    'content-security-policy': PHONE_CONTENT_SECURITY_POLICY,
   };
   return (request, response) => {
     if (/\bgzip\b/.test(String(request.headers['accept-encoding'])))
@@ -107,18 +110,18 @@ async function sendTakeHomeFile(
   } else sendText(response, 404, NOTHING_HERE);
 }
 
-function knows({ headers }: IncomingMessage, password: string): boolean {
+function hasValidPassword({ headers }: IncomingMessage, password: string): boolean {
   const given = Buffer.from(/^Basic (.*)$/i.exec(headers.authorization ?? '')?.[1] ?? '', 'base64').toString();
   const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
   return timingSafeEqual(digest(given.slice(given.indexOf(':') + 1)), digest(password));
 }
 
 /** A browser sends JSON to another site only if that site agrees, so no foreign page can speak for a lecturer. */
-async function answerJson(
+async function handleJsonRequest(
   request: IncomingMessage,
   response: ServerResponse,
   maxBytes: number,
-  answer: (body: unknown) => Result<object | null, Refusal>,
+  handle: (body: unknown) => Result<object | null, RejectionReason>,
 ): Promise<void> {
   const isJson = request.method === 'POST' && request.headers['content-type'] === 'application/json';
   const chunks: Buffer[] = [];
@@ -127,13 +130,13 @@ async function answerJson(
     bytes += chunk.length;
     if (bytes <= maxBytes) chunks.push(chunk);
   }
-  const result = answer(isJson && bytes <= maxBytes ? parsed(Buffer.concat(chunks).toString()) : null);
-  const status = result.ok ? 200 : REFUSALS[result.error];
+  const result = handle(isJson && bytes <= maxBytes ? tryParseJson(Buffer.concat(chunks).toString()) : null);
+  const status = result.ok ? 200 : HTTP_STATUS_BY_REJECTION[result.error];
   response.writeHead(status, { ...PRIVATE_HEADERS, 'content-type': 'application/json' });
   response.end(JSON.stringify(result.ok ? result.value : { refused: result.error }));
 }
 
-function parsed(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

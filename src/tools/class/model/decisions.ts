@@ -15,7 +15,7 @@ import type { Timeline } from '../../../run/timeline/timeline.ts';
 
 /** The class plays the servers: which decisions it gets, what its answers do to the run, and which of them did harm. */
 
-type Matter =
+type DecisionSubject =
   | { readonly kind: 'vote'; readonly request: RequestVoteRequest }
   | { readonly kind: 'entries'; readonly request: AppendEntriesRequest }
   | {
@@ -26,7 +26,7 @@ type Matter =
     };
 
 /** A message arrives, and its receiver has to say yes or no. */
-export type Choice = Matter & {
+export type ServerDecision = DecisionSubject & {
   readonly step: number;
   readonly atUs: number;
   readonly message: MessageRef;
@@ -38,74 +38,82 @@ export type Choice = Matter & {
 };
 
 /** The places of yes and no among the options of a phone. */
-export const YES = 0;
-export const NO = 1;
+export const YES_OPTION = 0;
+export const NO_OPTION = 1;
 
 /** The majority of a group decides. A tie, and a group without answers, does what Raft does. */
-export function answerOfGroup(yes: number, no: number, raft: boolean): boolean {
+export function resolveGroupVote(yes: number, no: number, raft: boolean): boolean {
   return yes === no ? raft : yes > no;
 }
 
 /** The choice that the last step of an explaining run has made. Heartbeats and repeated messages leave none. */
-function choiceIn({ record, events }: ClusterRun): Choice | null {
+function findDecisionInLastStep({ record, events }: ClusterRun): ServerDecision | null {
   const { envelope, before, after, step, atUs } = record;
   if (envelope === null || before?.state.kind !== 'server' || after?.state.kind !== 'server') return null;
   const { message: sent, from, to, ordinal, copy, sentStep } = envelope;
   const server = before.state.raft;
-  const place = { step, atUs, message: { from, to, ordinal, copy }, sentStep, server };
+  const base = { step, atUs, message: { from, to, ordinal, copy }, sentStep, server };
   for (const { fact } of events) {
     if (fact.type === 'VoteDecided' && sent.type === 'RequestVoteRequest') {
       if (server.currentTerm === sent.term && server.votedFor === from) return null;
-      return { ...place, kind: 'vote', request: sent, raft: evaluate('voteRule', fact.decision.values) };
+      return { ...base, kind: 'vote', request: sent, raft: evaluate('voteRule', fact.decision.values) };
     }
     if (fact.type === 'ConsistencyChecked' && sent.type === 'AppendEntriesRequest') {
-      if (!bringsEntries(sent, server)) return null;
-      return { ...place, kind: 'entries', request: sent, raft: evaluate('logMatchingCheck', fact.decision.values) };
+      if (!hasNewEntries(sent, server)) return null;
+      return { ...base, kind: 'entries', request: sent, raft: evaluate('logMatchingCheck', fact.decision.values) };
     }
-    if (fact.type === 'MatchAdvanced') return commitChoice(place, after.state.raft, fact.to);
+    if (fact.type === 'MatchAdvanced') return createCommitDecision(base, after.state.raft, fact.to);
   }
   return null;
 }
 
-function bringsEntries({ entries }: AppendEntriesRequest, { log }: Server): boolean {
+function hasNewEntries({ entries }: AppendEntriesRequest, { log }: Server): boolean {
   const last = entries.first + entries.count - 1;
   return entries.count > 0 && last > log.baseIndex && log.termAt(last) !== entries.log.termAt(last);
 }
 
-function commitChoice(place: Omit<Choice, keyof Matter | 'raft'>, leader: Server, index: number): Choice | null {
-  const { commitIndex } = place.server;
+function createCommitDecision(
+  base: Omit<ServerDecision, keyof DecisionSubject | 'raft'>,
+  leader: Server,
+  index: number,
+): ServerDecision | null {
+  const { commitIndex } = base.server;
   if (leader.role !== 'leader' || index <= commitIndex) return null;
   const values = { ...commitValues(leader, index, storedBy), commitIndex };
   const holders = leader.configuration.voters.filter((id) => storedBy(leader, id) >= index);
-  return { ...place, kind: 'commit', index, entryTerm: values.entryTerm, holders, raft: rules.commitRule(values) };
+  return { ...base, kind: 'commit', index, entryTerm: values.entryTerm, holders, raft: rules.commitRule(values) };
 }
 
 /** So far ahead of the moment on show the next choice is looked for. */
-const AHEAD_US = 3 * US_PER_SECOND;
-const SLICE = 64;
+const LOOKAHEAD_US = 3 * US_PER_SECOND;
+const STEPS_PER_BATCH = 64;
 
 /** What has been looked through. The page asks at every event while it plays. */
-const searched = new WeakMap<Timeline, { readonly from: number; to: number; readonly choices: Choice[] }>();
+const searchCache = new WeakMap<Timeline, { readonly from: number; to: number; readonly choices: ServerDecision[] }>();
 
 /** The first choice after `step` that is wanted. The run is played on as far as needed. */
-function nextChoice(timeline: Timeline, step: number, isWanted: (choice: Choice) => boolean): Choice | null {
+function findNextDecision(
+  timeline: Timeline,
+  step: number,
+  isWanted: (choice: ServerDecision) => boolean,
+): ServerDecision | null {
   timeline.extendTo({ steps: step });
-  const known = searched.get(timeline);
+  const cached = searchCache.get(timeline);
   const seen =
-    known !== undefined && known.from <= step && step <= known.to ? known : { from: step, to: step, choices: [] };
-  searched.set(timeline, seen);
-  const untilUs = timeline.index.atUs(step) + AHEAD_US;
-  const note = (run: ClusterRun): undefined => {
-    const choice = choiceIn(run);
+    cached !== undefined && cached.from <= step && step <= cached.to ? cached : { from: step, to: step, choices: [] };
+  searchCache.set(timeline, seen);
+  const untilUs = timeline.index.atUs(step) + LOOKAHEAD_US;
+  const collect = (run: ClusterRun): undefined => {
+    const choice = findDecisionInLastStep(run);
     if (choice !== null) seen.choices.push(choice);
   };
   for (;;) {
     const found = seen.choices.find((choice) => choice.step > step && isWanted(choice));
     if (found !== undefined) return found;
-    timeline.extendTo({ atUs: untilUs, steps: seen.to + SLICE });
-    const to = Math.min(timeline.steps, seen.to + SLICE);
+    timeline.extendTo({ atUs: untilUs, steps: seen.to + STEPS_PER_BATCH });
+    const to = Math.min(timeline.steps, seen.to + STEPS_PER_BATCH);
     if (to === seen.to || timeline.index.atUs(seen.to) > untilUs) return null;
-    timeline.visitRuns(seen.to + 1, to, note, () => true);
+    timeline.visitRuns(seen.to + 1, to, collect, () => true);
     seen.to = to;
   }
 }
@@ -114,25 +122,32 @@ function nextChoice(timeline: Timeline, step: number, isWanted: (choice: Choice)
  * The choices after `step` that the groups make at the same time: those that follow each other, are of one kind and sender, go to
  * different servers, and whose messages are all on their way already. `decided` names messages that need no answer any more.
  */
-export function nextRound(timeline: Timeline, step: number, decided: readonly string[] = []): readonly Choice[] {
-  const round: Choice[] = [];
+export function findNextDecisionRound(
+  timeline: Timeline,
+  step: number,
+  decided: readonly string[] = [],
+): readonly ServerDecision[] {
+  const round: ServerDecision[] = [];
   for (;;) {
-    const next = nextChoice(
+    const next = findNextDecision(
       timeline,
       step,
       (one) => !round.includes(one) && !decided.includes(formatMessageRef(one.message)),
     );
     if (next === null) return round;
     const [first = next] = round;
-    const isAgain = round.some(({ message }) => message.to === next.message.to);
+    const isRepeatedServer = round.some(({ message }) => message.to === next.message.to);
     const isAlike = next.kind === first.kind && next.message.from === first.message.from;
-    if (isAgain || !isAlike || next.sentStep >= first.step) return round;
+    if (isRepeatedServer || !isAlike || next.sentStep >= first.step) return round;
     round.push(next);
   }
 }
 
 /** Where the run stands while a round is decided: its first message has reached the server. */
-export function placeOfRound([first]: readonly Choice[]): { readonly step: number; readonly atUs: number } | null {
+export function getRoundPosition([first]: readonly ServerDecision[]): {
+  readonly step: number;
+  readonly atUs: number;
+} | null {
   return first === undefined ? null : { step: first.step - 1, atUs: first.atUs };
 }
 
@@ -140,8 +155,12 @@ export function placeOfRound([first]: readonly Choice[]): { readonly step: numbe
  * The run in which the servers give these answers. What Raft does anyway needs no action, so a class that makes no mistake
  * keeps the very same run. What the class had decided later on, before the lecturer went back, is forgotten.
  */
-export function withAnswers(timeline: Timeline, round: readonly Choice[], answers: readonly boolean[]): Timeline {
-  const from = placeOfRound(round)?.step ?? 0;
+export function applyGroupAnswers(
+  timeline: Timeline,
+  round: readonly ServerDecision[],
+  answers: readonly boolean[],
+): Timeline {
+  const from = getRoundPosition(round)?.step ?? 0;
   const taken = timeline.actionsUntil(from);
   const kept = timeline.spec.actions.filter((placed) => placed.action.do !== 'decide' || taken.includes(placed));
   let run = kept.length === timeline.spec.actions.length ? timeline : timeline.branchWithActionList(from, kept);
@@ -149,7 +168,7 @@ export function withAnswers(timeline: Timeline, round: readonly Choice[], answer
     const answer = answers[nth] ?? raft;
     if (answer === raft) return;
     // An earlier answer of the round can change how many events come before this one.
-    const choice = nextChoice(run, from, (one) => formatMessageRef(one.message) === formatMessageRef(message));
+    const choice = findNextDecision(run, from, (one) => formatMessageRef(one.message) === formatMessageRef(message));
     if (choice === null) return;
     const { step, atUs } = choice;
     const place = atUs > run.index.atUs(step - 1) ? { atUs } : { afterStep: step - 1 };
@@ -165,38 +184,40 @@ export function withAnswers(timeline: Timeline, round: readonly Choice[], answer
  * The decisions against Raft that broke a safety rule. Each is taken back on trial, the latest first, and stays out if the
  * rule breaks all the same. Those that are left are enough to break it, and none of them can be spared.
  */
-export function culpritsOf(timeline: Timeline, violation: Violation): readonly Choice[] {
+export function findDecisionsCausingViolation(timeline: Timeline, violation: Violation): readonly ServerDecision[] {
   let culprits = listOverruledSteps(timeline, violation.step).flatMap(
-    (step) => nextChoice(timeline, step - 1, (one) => one.step === step) ?? [],
+    (step) => findNextDecision(timeline, step - 1, (one) => one.step === step) ?? [],
   );
   const others = timeline.spec.actions.filter(({ action }) => action.do !== 'decide');
-  const spec = { ...timeline.spec, actions: others.map((placed) => byTime(timeline, placed)) };
+  const spec = { ...timeline.spec, actions: others.map((placed) => rescheduleByTime(timeline, placed)) };
   for (const choice of [...culprits].reverse()) {
     const fewer = culprits.filter((other) => other !== choice);
-    if (breaksWith(spec, fewer, violation)) culprits = fewer;
+    if (reproducesViolation(spec, fewer, violation)) culprits = fewer;
   }
   return culprits;
 }
 
 /** In another run the number of a step means another moment. */
-function byTime(timeline: Timeline, placed: ClusterPlacedAction): ClusterPlacedAction {
+function rescheduleByTime(timeline: Timeline, placed: ClusterPlacedAction): ClusterPlacedAction {
   const { place } = placed;
   if (!('afterStep' in place) || place.afterStep > timeline.steps) return placed;
   return { ...placed, place: { atUs: timeline.index.atUs(place.afterStep) + 1 } };
 }
 
-function breaksWith(spec: ClusterSpec, wrong: readonly Choice[], violation: Violation): boolean {
+function reproducesViolation(spec: ClusterSpec, wrong: readonly ServerDecision[], violation: Violation): boolean {
   const run = openClusterRun(spec);
   const monitor = createInvariantMonitor(spec, run.world());
   const isSame = ({ invariant, servers, atUs }: Violation): boolean =>
     invariant === violation.invariant && servers[0] === violation.servers[0] && atUs === violation.atUs;
-  for (let left = wrong; run.nextAtUs() <= violation.atUs; ) {
+  for (let remaining = wrong; run.nextAtUs() <= violation.atUs; ) {
     const item = run.nextAction() === null ? run.queue.peek() : undefined;
     const isDue = item?.kind === 'envelope' && item.dueAtUs === run.nextAtUs();
-    const choice = isDue ? left.find(({ message }) => formatMessageRef(message) === formatMessageRef(item)) : undefined;
+    const choice = isDue
+      ? remaining.find(({ message }) => formatMessageRef(message) === formatMessageRef(item))
+      : undefined;
     if (choice === undefined) run.advance();
     else runActionStep(run, { do: 'decide', message: choice.message, answer: !choice.raft }, run.nextAtUs());
-    left = left.filter((other) => other !== choice);
+    remaining = remaining.filter((other) => other !== choice);
     if (monitor.observe(run).some(isSame)) return true;
   }
   return false;

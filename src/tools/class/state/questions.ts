@@ -10,37 +10,47 @@ import type { AppState } from '../../../page/state/types.ts';
 import type { Server } from '../../../raft/server.ts';
 import { getChoiceText, type StopJson } from '../../../run/scenario/types.ts';
 import { getMessages } from '../../../texts/index.ts';
-import { type Advice, adviceFor, answerOfGuess, hasAnswers, percentRight, type Tally } from '../model/poll.ts';
-import { LIMITS, type Logs, type View } from '../model/wire.ts';
-import { change, type Progress, type Shared } from './shared.ts';
+import {
+  computePercentCorrect,
+  encodeGuessAsPhoneAnswer,
+  getPeerInstructionAdvice,
+  hasAnswers,
+  type PeerInstructionAdvice,
+  type PollTally,
+} from '../model/poll.ts';
+import { CLASS_SERVER_LIMITS, type PhoneLogTable, type PhoneQuestionView } from '../model/protocol.ts';
+import { type ClassroomState, type PollProgress, updateClassroomState } from './class-store.ts';
 
 /** Peer instruction: the class answers alone, perhaps talks and answers again, sees the bars, and then sees the run. */
 
 /** The question on show, as the class gets it. */
-export interface Poll extends DisplayedQuestion, Progress {
+export interface ClassPoll extends DisplayedQuestion, PollProgress {
   readonly question: string;
   /** The name of the round that is on. */
   readonly name: string;
   readonly isOpen: boolean;
-  readonly view: View;
+  readonly view: PhoneQuestionView;
   /** One for each round so far. */
-  readonly tallies: readonly Tally[];
+  readonly tallies: readonly PollTally[];
 }
 
 /** A phone shows the last entries only, and their commands only if there are few. */
-const MOST_CELLS = 10;
-const MOST_WITH_COMMANDS = 5;
+const MAX_LOG_CELLS = 10;
+const MAX_CELLS_WITH_COMMANDS = 5;
 
-export function serversIn({ hosts }: World): { readonly raft: Server; readonly up: boolean }[] {
+export function listServerStates({ hosts }: World): { readonly raft: Server; readonly up: boolean }[] {
   return hosts.flatMap(({ state, up }) => (state.kind === 'server' ? [{ raft: state.raft, up }] : []));
 }
 
 /** Roles, terms and entries. Nothing in it tells what is committed, or when a timer runs out. */
-export function logsOf(state: AppState, servers: ReturnType<typeof serversIn>): Logs | null {
+export function buildPhoneLogTable(
+  state: AppState,
+  servers: ReturnType<typeof listServerStates>,
+): PhoneLogTable | null {
   if (servers.length === 0) return null;
   const { theClass, common } = getMessages(state.language);
-  const firstIndex = Math.max(1, ...servers.map(({ raft }) => raft.log.lastIndex - MOST_CELLS + 1));
-  const isShort = servers.every(({ raft }) => raft.log.lastIndex - firstIndex < MOST_WITH_COMMANDS);
+  const firstIndex = Math.max(1, ...servers.map(({ raft }) => raft.log.lastIndex - MAX_LOG_CELLS + 1));
+  const isShort = servers.every(({ raft }) => raft.log.lastIndex - firstIndex < MAX_CELLS_WITH_COMMANDS);
   const rows = servers.map(({ raft: { id, role, currentTerm, log }, up }) => ({
     name: getHostNamer(state.scenario)(id),
     state: up ? theClass.inTerm(common.roles[role], currentTerm) : common.down,
@@ -54,68 +64,95 @@ export function logsOf(state: AppState, servers: ReturnType<typeof serversIn>): 
   return { firstIndex, rows };
 }
 
-function viewOf(state: AppState, { beat, json }: DisplayedQuestion): View {
-  const say = createSceneTextLocalizer(state.language);
-  const servers = serversIn(currentTimeline(state).worldAt(findStopByIndex(getStopFinder(state), beat)?.step ?? 0));
-  const view = { title: '', above: say(json.text), question: say(json.question ?? ''), logs: logsOf(state, servers) };
+function buildQuestionView(state: AppState, { beat, json }: DisplayedQuestion): PhoneQuestionView {
+  const localize = createSceneTextLocalizer(state.language);
+  const servers = listServerStates(
+    currentTimeline(state).worldAt(findStopByIndex(getStopFinder(state), beat)?.step ?? 0),
+  );
+  const view = {
+    title: '',
+    above: localize(json.text),
+    question: localize(json.question ?? ''),
+    logs: buildPhoneLogTable(state, servers),
+  };
   if (json.tap === undefined) {
-    return { ...view, kind: 'letters', options: (json.choices ?? []).map((choice) => say(getChoiceText(choice))) };
+    return { ...view, kind: 'letters', options: (json.choices ?? []).map((choice) => localize(getChoiceText(choice))) };
   }
   if ('servers' in json.tap) {
     return { ...view, kind: 'many', options: servers.map(({ raft }) => getHostNamer(state.scenario)(raft.id)) };
   }
   const { noEntry } = getMessages(state.language).theClass;
   const count = Math.max(0, ...servers.map(({ raft }) => raft.log.lastIndex)) + 1;
-  const options = Array.from({ length: count > LIMITS.options ? 0 : count }, (_, index) => String(index || noEntry));
+  const options = Array.from({ length: count > CLASS_SERVER_LIMITS.options ? 0 : count }, (_, index) =>
+    String(index || noEntry),
+  );
   return { ...view, kind: 'one', options };
 }
 
 /** The page asks at every event while the run plays to the answer. */
-const known = new WeakMap<StopJson, { readonly language: string; readonly question: string; readonly view: View }>();
+const viewCache = new WeakMap<
+  StopJson,
+  { readonly language: string; readonly question: string; readonly view: PhoneQuestionView }
+>();
 
-export function pollOf(state: AppState, { salt, progress, typed, heard }: Shared): Poll | null {
+export function getCurrentPoll(state: AppState, { salt, progress, typed, heard }: ClassroomState): ClassPoll | null {
   const shown = getDisplayedQuestion(state);
   if (salt === null || shown === null) return null;
   const { language, scenario } = state;
-  let seen = known.get(shown.json);
-  if (seen?.language !== language) {
-    seen = { language, question: hash64(JSON.stringify([scenario, shown.beat])), view: viewOf(state, shown) };
-    known.set(shown.json, seen);
+  let cached = viewCache.get(shown.json);
+  if (cached?.language !== language) {
+    cached = {
+      language,
+      question: hash64(JSON.stringify([scenario, shown.beat])),
+      view: buildQuestionView(state, shown),
+    };
+    viewCache.set(shown.json, cached);
   }
-  const { question, view } = seen;
+  const { question, view } = cached;
   const { round, hasBars } = progress[question] ?? { round: 1, hasBars: false };
-  const nameOf = (nth: number): string => hash64(`${salt} ${question} ${nth}`);
+  const getRoundId = (nth: number): string => hash64(`${salt} ${question} ${nth}`);
   const tallies = [1, 2]
     .slice(0, round)
-    .map((nth) => ({ typed: typed[nameOf(nth)] ?? {}, heard: heard[nameOf(nth)]?.[0] ?? {} }));
+    .map((nth) => ({ typed: typed[getRoundId(nth)] ?? {}, heard: heard[getRoundId(nth)]?.[0] ?? {} }));
   const isOpen = shown.stage === 'asked' && !hasBars;
-  return { ...shown, question, view, round, hasBars: !isOpen, isOpen, name: nameOf(round), tallies };
+  return { ...shown, question, view, round, hasBars: !isOpen, isOpen, name: getRoundId(round), tallies };
 }
 
 /** The right answer as a phone would send it. Null where nobody can be right. */
-export function rightOf(state: AppState, { beat }: Poll): number | null {
+export function getCorrectPollAnswer(state: AppState, { beat }: ClassPoll): number | null {
   const guess = toCorrectGuess(computeCorrectAnswer(state, beat));
-  return guess === null ? null : answerOfGuess(guess);
+  return guess === null ? null : encodeGuessAsPhoneAnswer(guess);
 }
 
 /** How many of the round are right, and what to do about it. Null while that is not known. */
-export function judge(state: AppState, poll: Poll): { readonly percent: number; readonly advice: Advice } | null {
+export function evaluatePollRound(
+  state: AppState,
+  poll: ClassPoll,
+): { readonly percent: number; readonly advice: PeerInstructionAdvice } | null {
   const tally = poll.tallies[poll.round - 1];
-  const percent = tally === undefined ? null : percentRight(poll.view, tally, rightOf(state, poll));
-  return percent === null ? null : { percent, advice: poll.round === 2 ? 'goOn' : adviceFor(percent) };
+  const percent =
+    tally === undefined ? null : computePercentCorrect(poll.view, tally, getCorrectPollAnswer(state, poll));
+  return percent === null ? null : { percent, advice: poll.round === 2 ? 'goOn' : getPeerInstructionAdvice(percent) };
 }
 
-export function moveTo({ progress }: Shared, { question }: Poll, round: 1 | 2, hasBars: boolean): true {
-  change({ progress: { ...progress, [question]: { round, hasBars } } });
+export function setPollProgress(
+  { progress }: ClassroomState,
+  { question }: ClassPoll,
+  round: 1 | 2,
+  hasBars: boolean,
+): true {
+  updateClassroomState({ progress: { ...progress, [question]: { round, hasBars } } });
   return true;
 }
 
 /** What an arrow does to an open question. False if it is the run's turn. */
-export function turnPoll(state: AppState, now: Shared, poll: Poll, direction: 1 | -1): boolean {
+export function stepPoll(state: AppState, classState: ClassroomState, poll: ClassPoll, direction: 1 | -1): boolean {
   if (poll.stage !== 'asked') return false;
   if (direction === -1)
-    return (poll.hasBars || poll.round === 2) && moveTo(now, poll, poll.hasBars ? poll.round : 1, false);
+    return (
+      (poll.hasBars || poll.round === 2) && setPollProgress(classState, poll, poll.hasBars ? poll.round : 1, false)
+    );
   if (poll.hasBars || !poll.tallies.some(hasAnswers)) return false;
-  const asksAgain = (judge(state, poll)?.advice ?? 'goOn') !== 'goOn';
-  return moveTo(now, poll, asksAgain ? 2 : poll.round, !asksAgain);
+  const asksAgain = (evaluatePollRound(state, poll)?.advice ?? 'goOn') !== 'goOn';
+  return setPollProgress(classState, poll, asksAgain ? 2 : poll.round, !asksAgain);
 }

@@ -9,7 +9,7 @@ import { ModalDialog } from '../../../page/windows/modal-dialog.tsx';
 const LETTERS = ['A', 'B', 'C', 'D', 'E'] as const;
 
 /** One sheet to fold. The style sheet can also give each letter a page of its own. */
-export function PrintedCards() {
+export function PrintableAnswerCards() {
   return (
     <PrintOnlyContent className="class-sheet">
       {LETTERS.map((letter) => (
@@ -23,13 +23,13 @@ export function PrintedCards() {
 }
 
 /** A phone as a card. Once it is loaded it needs no network. */
-export default function CardsWindow() {
-  const words = useText().theClass;
+export default function AnswerCardDialog() {
+  const messages = useText().theClass;
   const [shown, setShown] = useState('');
   return (
-    <ModalDialog title={words.cardsLink} full>
+    <ModalDialog title={messages.cardsLink} full>
       <div className="class-card class-held" data-letter={shown} role="status">
-        {shown === '' ? <small>{words.holdUp}</small> : shown}
+        {shown === '' ? <small>{messages.holdUp}</small> : shown}
       </div>
       <div className="ways class-letters-row">
         {LETTERS.map((letter) => (

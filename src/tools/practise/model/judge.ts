@@ -5,15 +5,15 @@ import { addShorthandActions, type LinkParamWarning } from '../../../run/scenari
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
-import { type ActKind, startOf, type Task } from './tasks.ts';
+import { createTaskStartScenario, type PractiseTask, type TaskMoveKind } from './tasks.ts';
 
 /** Whether a run solves a task. The page, the tests and the search for shorter solutions all ask here. */
 
 /** What a person does with one click. That can be several actions: a connection is cut in each direction. */
-export type Act = readonly [ClusterPlacedAction, ...ClusterPlacedAction[]];
+export type TaskMove = readonly [ClusterPlacedAction, ...ClusterPlacedAction[]];
 
 /** What can happen to any cluster. Everything else, such as a value set by hand, would solve every task at once. */
-const KINDS: { readonly [D in ClusterAction['do']]?: ActKind } = {
+const MOVE_KIND_BY_ACTION: { readonly [D in ClusterAction['do']]?: TaskMoveKind } = {
   crash: 'crash',
   restart: 'crash',
   pause: 'freeze',
@@ -32,35 +32,37 @@ const KINDS: { readonly [D in ClusterAction['do']]?: ActKind } = {
   takeMessage: 'message',
 };
 
-export function isAllowed({ without = [] }: Task, { action, place }: ClusterPlacedAction): boolean {
-  const kind = action.do === 'tell' && isClientOrder(action.order) ? 'command' : KINDS[action.do];
+export function isActionAllowedInTask({ without = [] }: PractiseTask, { action, place }: ClusterPlacedAction): boolean {
+  const kind = action.do === 'tell' && isClientOrder(action.order) ? 'command' : MOVE_KIND_BY_ACTION[action.do];
   return kind !== undefined && !without.includes(kind) && !('repeat' in place) && !('when' in place);
 }
 
 /** When an action is taken; Infinity if that is after an event that has not been played. */
-export function timeOf({ index, steps }: Timeline, { place }: ClusterPlacedAction): number {
+export function getActionTimeUs({ index, steps }: Timeline, { place }: ClusterPlacedAction): number {
   if ('atUs' in place) return place.atUs;
   return 'afterStep' in place && place.afterStep <= steps ? index.atUs(place.afterStep) : Infinity;
 }
 
 /** In the order in which they are taken. An action at a time comes before the events of that time. */
-export function inOrder(timeline: Timeline, actions: readonly ClusterPlacedAction[]): ClusterPlacedAction[] {
-  const stepOf = ({ place }: ClusterPlacedAction): number => ('afterStep' in place ? place.afterStep : -1);
-  return actions.toSorted((a, b) => timeOf(timeline, a) - timeOf(timeline, b) || stepOf(a) - stepOf(b));
+export function sortActionsByTime(timeline: Timeline, actions: readonly ClusterPlacedAction[]): ClusterPlacedAction[] {
+  const getStep = ({ place }: ClusterPlacedAction): number => ('afterStep' in place ? place.afterStep : -1);
+  return actions.toSorted(
+    (a, b) => getActionTimeUs(timeline, a) - getActionTimeUs(timeline, b) || getStep(a) - getStep(b),
+  );
 }
 
 /** Connections of one server that are cut, or restored, at the same moment are one act. */
-export function actsOf(actions: readonly ClusterPlacedAction[]): Act[] {
-  const acts: Act[] = [];
+export function groupActionsIntoMoves(actions: readonly ClusterPlacedAction[]): TaskMove[] {
+  const acts: TaskMove[] = [];
   for (const placed of actions) {
     const last = acts.at(-1);
-    if (last !== undefined && isOneAct([...last, placed])) acts[acts.length - 1] = [...last, placed];
+    if (last !== undefined && isSingleMove([...last, placed])) acts[acts.length - 1] = [...last, placed];
     else acts.push([placed]);
   }
   return acts;
 }
 
-function isOneAct(all: Act): boolean {
+function isSingleMove(all: TaskMove): boolean {
   const [{ action: first, place }] = all;
   if (first.do !== 'cut' && first.do !== 'heal') return false;
   const isAt = (server: number): boolean =>
@@ -71,24 +73,24 @@ function isOneAct(all: Act): boolean {
 }
 
 /** Follows a run that grows, and looks at each step once. */
-class GoalWatch {
+class GoalTracker {
   private readonly timeline: Timeline;
   /** The conditions that have not come true yet. */
-  private readonly open: Query[];
+  private readonly pending: Query[];
   private seen = 0;
   private reached: number | null = null;
 
   constructor(timeline: Timeline, goal: readonly string[]) {
     this.timeline = timeline;
-    this.open = goal.map((source) => {
+    this.pending = goal.map((source) => {
       const parsed = parseCondition(source, timeline.spec.servers);
       if ('problem' in parsed) throw new Error(`the goal ${source} cannot be read: ${JSON.stringify(parsed.problem)}`);
       return parsed.query;
     });
   }
 
-  reachedUntil(last: number): number | null {
-    const { open } = this;
+  findGoalStep(last: number): number | null {
+    const { pending } = this;
     if (this.reached === null && last > this.seen) {
       this.timeline.visitRuns(
         this.seen + 1,
@@ -96,53 +98,57 @@ class GoalWatch {
         ({ step, nowUs, hosts, events }) => {
           const holds = ({ usesEvents, read }: Query): boolean =>
             (usesEvents ? events : [null]).some((event) => read({ step, nowUs, hosts, event, broken: [] }) === true);
-          while (open[0] !== undefined && holds(open[0])) open.shift();
+          while (pending[0] !== undefined && holds(pending[0])) pending.shift();
           this.seen = step;
-          if (open.length === 0) this.reached = step;
-          return open.length > 0;
+          if (pending.length === 0) this.reached = step;
+          return pending.length > 0;
         },
-        () => open.some(({ usesEvents }) => usesEvents),
+        () => pending.some(({ usesEvents }) => usesEvents),
       );
     }
     return this.reached !== null && this.reached <= last ? this.reached : null;
   }
 }
 
-const watches = new WeakMap<Timeline, GoalWatch>();
+const goalTrackers = new WeakMap<Timeline, GoalTracker>();
 
-export interface Verdict {
+export interface TaskVerdict {
   /** The acts so far, or those before the goal was reached. */
-  readonly acts: readonly Act[];
+  readonly acts: readonly TaskMove[];
   /** The event at which the goal was reached, fairly or not. */
   readonly reachedAt: number | null;
   readonly state: 'open' | 'solved' | 'tooMany' | 'forbidden';
 }
 
 /** How a try stands after a step that has been played. A timeline belongs to one task. */
-export function verdictOf(task: Task, timeline: Timeline, step: number): Verdict {
-  const watch = watches.get(timeline) ?? new GoalWatch(timeline, task.goal);
-  watches.set(timeline, watch);
-  const reachedAt = watch.reachedUntil(step);
-  const actions = inOrder(timeline, timeline.actionsUntil(reachedAt ?? step));
-  const acts = actsOf(actions);
-  if (!actions.every((placed) => isAllowed(task, placed))) return { acts, reachedAt, state: 'forbidden' };
+export function judgeTaskAttempt(task: PractiseTask, timeline: Timeline, step: number): TaskVerdict {
+  const tracker = goalTrackers.get(timeline) ?? new GoalTracker(timeline, task.goal);
+  goalTrackers.set(timeline, tracker);
+  const reachedAt = tracker.findGoalStep(step);
+  const actions = sortActionsByTime(timeline, timeline.actionsUntil(reachedAt ?? step));
+  const acts = groupActionsIntoMoves(actions);
+  if (!actions.every((placed) => isActionAllowedInTask(task, placed))) return { acts, reachedAt, state: 'forbidden' };
   if (acts.length > task.acts) return { acts, reachedAt, state: 'tooMany' };
   return { acts, reachedAt, state: reachedAt === null ? 'open' : 'solved' };
 }
 
 /** The start of a task with acts that are written as in a link. */
-export function scenarioWith(task: Task, acts: string, slips: LinkParamWarning[] = []): Scenario {
-  return addShorthandActions(startOf(task), acts, slips);
+export function createTaskScenarioWithMoves(
+  task: PractiseTask,
+  acts: string,
+  slips: LinkParamWarning[] = [],
+): Scenario {
+  return addShorthandActions(createTaskStartScenario(task), acts, slips);
 }
 
 /** How many acts the shortest known solution has. */
-export function fewestActs(task: Task): number {
-  return actsOf(scenarioToSpec(scenarioWith(task, task.solution)).actions).length;
+export function countMovesInBestSolution(task: PractiseTask): number {
+  return groupActionsIntoMoves(scenarioToSpec(createTaskScenarioWithMoves(task, task.solution)).actions).length;
 }
 
 /** Plays written acts for so long, and judges the run. */
-export function judgeActs(task: Task, acts: string, seconds = 5): Verdict {
-  const timeline = Timeline.of(scenarioToSpec(scenarioWith(task, acts)));
+export function simulateAndJudgeMoves(task: PractiseTask, acts: string, seconds = 5): TaskVerdict {
+  const timeline = Timeline.of(scenarioToSpec(createTaskScenarioWithMoves(task, acts)));
   timeline.extendTo({ atUs: seconds * US_PER_SECOND });
-  return verdictOf(task, timeline, timeline.steps);
+  return judgeTaskAttempt(task, timeline, timeline.steps);
 }

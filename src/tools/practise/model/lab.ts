@@ -1,13 +1,13 @@
 import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
 import { addShorthandActions } from '../../../run/scenario/handwritten-link.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { startOf } from './tasks.ts';
+import { createTaskStartScenario } from './tasks.ts';
 
 /**
  * The rules that the lab breaks, in the order in which it asks for them, each with acts after which a safety rule falls.
  * The first five need one act. The page words these acts as what to try.
  */
-const FAILS_AFTER = {
+const VIOLATING_MOVES = {
   forgetVoteOnRestart: 'restart-S5@20ms',
   skipConsistencyCheck: 'restart-S5@20ms',
   forgetTailOnRestart: 'crash-S2@20ms',
@@ -22,14 +22,20 @@ const FAILS_AFTER = {
   countRepeatedVotes: 'crash-S1@20ms,crash-S4@20ms,time-out-S2@20ms,duplicate-S3-S2-1@40ms',
 } as const satisfies { readonly [R in BrokenRuleName]?: string };
 
-export type LabRule = keyof typeof FAILS_AFTER;
-export const LAB_RULES = Object.keys(FAILS_AFTER) as readonly LabRule[];
+export type LabBrokenRule = keyof typeof VIOLATING_MOVES;
+export const LAB_BROKEN_RULES = Object.keys(VIOLATING_MOVES) as readonly LabBrokenRule[];
 
 /** How it came out which rule was broken. */
-export type LabEnd = 'found' | 'guessed' | 'gaveUp';
+export type LabOutcome = 'found' | 'guessed' | 'gaveUp';
 
 const entry = (term: number, value: number) => ({ term, command: `set x ${value}` });
-const CURRENT = { currentTerm: 2, votedFor: 'S1', leaderId: 'S1', log: [entry(1, 1), entry(2, 4)], commitIndex: 2 };
+const UP_TO_DATE_STATE = {
+  currentTerm: 2,
+  votedFor: 'S1',
+  leaderId: 'S1',
+  log: [entry(1, 1), entry(2, 4)],
+  commitIndex: 2,
+};
 const FOLLOWERS = ['S2', 'S3', 'S4'];
 
 /**
@@ -37,27 +43,30 @@ const FOLLOWERS = ['S2', 'S3', 'S4'];
  * none of them away.
  */
 const SERVERS: Scenario['servers'] = [
-  { id: 'S1', state: { ...CURRENT, role: 'leader', votes: ['S1', ...FOLLOWERS], matchIndex: { S2: 2, S3: 2, S4: 2 } } },
-  ...FOLLOWERS.map((id) => ({ id, state: CURRENT })),
+  {
+    id: 'S1',
+    state: { ...UP_TO_DATE_STATE, role: 'leader', votes: ['S1', ...FOLLOWERS], matchIndex: { S2: 2, S3: 2, S4: 2 } },
+  },
+  ...FOLLOWERS.map((id) => ({ id, state: UP_TO_DATE_STATE })),
   { id: 'S5', state: { currentTerm: 1, votedFor: 'S5', log: [entry(1, 1), entry(1, 2), entry(1, 3)], down: true } },
 ];
 
 /** A cluster in which this rule is broken. */
-export function labScenario(title: string, rule: LabRule): Scenario {
-  return startOf({ start: { title, servers: SERVERS, clients: 1, broken: [rule] } });
+export function createLabScenario(title: string, rule: LabBrokenRule): Scenario {
+  return createTaskStartScenario({ start: { title, servers: SERVERS, clients: 1, broken: [rule] } });
 }
 
 /** The same cluster with the acts after which a safety rule falls. */
-export function failingScenario(title: string, rule: LabRule): Scenario {
-  return addShorthandActions(labScenario(title, rule), FAILS_AFTER[rule], []);
+export function createFailingLabScenario(title: string, rule: LabBrokenRule): Scenario {
+  return addShorthandActions(createLabScenario(title, rule), VIOLATING_MOVES[rule], []);
 }
 
 /** The rule of the lab that a scenario breaks, if it breaks just one. */
-export function labRuleOf({ broken = [] }: Scenario): LabRule | undefined {
-  return LAB_RULES.find((rule) => broken.length === 1 && rule === broken[0]);
+export function findLabBrokenRule({ broken = [] }: Scenario): LabBrokenRule | undefined {
+  return LAB_BROKEN_RULES.find((rule) => broken.length === 1 && rule === broken[0]);
 }
 
 /** Whether a guess is right: several broken rules can break the same rule of Raft, and to name that is enough. */
-export function isFound({ broken = [] }: Scenario, guess: BrokenRuleName): boolean {
+export function isBrokenRuleGuessCorrect({ broken = [] }: Scenario, guess: BrokenRuleName): boolean {
   return broken.some((name) => name === guess || getBrokenRule(name).breaks === getBrokenRule(guess).breaks);
 }

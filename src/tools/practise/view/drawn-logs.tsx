@@ -14,48 +14,52 @@ import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spe
 import type { Messages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import type { HostNamer } from '../../../texts/types.ts';
-import { playPlan } from '../model/possible/play-plan.ts';
-import { type DrawnMoment, isPossible, type PlanOrReason } from '../model/possible/possible.ts';
-import { impossibleText, termText } from '../say.ts';
+import { buildRunFromTermPlans } from '../model/possible/play-plan.ts';
+import {
+  checkStateReachability,
+  type DrawnClusterState,
+  type ReachabilityResult,
+} from '../model/possible/reachability.ts';
+import { describeImpossibleLogs, describeTermPlan } from '../say.ts';
 
 /** The drawn servers are new ones, whatever the servers of the run on show are called. */
 const name = (server: number): string => `S${server}`;
 
 interface Answer {
-  readonly drawn: DrawnMoment;
-  readonly verdict: PlanOrReason;
+  readonly drawn: DrawnClusterState;
+  readonly verdict: ReachabilityResult;
 }
 
 /** Somebody writes down logs, and learns whether Raft can lead there, by a run or by a reason. */
-export function DrawnLogs() {
+export function LogReachabilityForm() {
   const text = useText();
-  const words = text.drawnLogs;
+  const messages = text.drawnLogs;
   const { world } = useWorldAtCursor();
-  const [drawing, setDrawing] = useState(() => firstDrawing(world));
+  const [drawing, setDrawing] = useState(() => getInitialFields(world));
   const [problems, setProblems] = useState<readonly string[]>([]);
   const [answer, setAnswer] = useState<Answer | null>(null);
-  const change = (next: Partial<Drawing>): void => {
+  const change = (next: Partial<LogFormFields>): void => {
     setDrawing({ ...drawing, ...next });
     setAnswer(null);
   };
   const { logs, leader, committed } = drawing;
-  const look = (event: SubmitEvent): void => {
+  const onSubmit = (event: SubmitEvent): void => {
     event.preventDefault();
-    const read = readDrawing(drawing, name, text);
+    const read = parseFields(drawing, name, text);
     setProblems('problems' in read ? read.problems : []);
-    setAnswer('drawn' in read ? { drawn: read.drawn, verdict: isPossible(read.drawn) } : null);
+    setAnswer('drawn' in read ? { drawn: read.drawn, verdict: checkStateReachability(read.drawn) } : null);
   };
-  const whoOptions = (nobody: string, some: (server: string) => string) => [
+  const serverOptions = (nobody: string, some: (server: string) => string) => [
     { value: '0', label: nobody },
-    ...logs.map((_, place) => ({ value: String(place + 1), label: some(name(place + 1)) })),
+    ...logs.map((_, position) => ({ value: String(position + 1), label: some(name(position + 1)) })),
   ];
   return (
-    <form className="place-narrow" onSubmit={look}>
-      <RoutePageHeader title={words.title} about={words.about} />
+    <form className="place-narrow" onSubmit={onSubmit}>
+      <RoutePageHeader title={messages.title} about={messages.about} />
       <SelectField
-        label={words.servers}
+        label={messages.servers}
         value={String(logs.length)}
-        options={Array.from({ length: MOST_SERVERS }, (_, place) => String(place + 1)).map((value) => ({
+        options={Array.from({ length: MAX_SERVERS }, (_, position) => String(position + 1)).map((value) => ({
           value,
           label: value,
         }))}
@@ -63,45 +67,45 @@ export function DrawnLogs() {
           const count = Number(value);
           const who = (one: number): number => (one > count ? 0 : one);
           change({
-            logs: Array.from({ length: count }, (_, place) => logs[place] ?? ''),
+            logs: Array.from({ length: count }, (_, position) => logs[position] ?? ''),
             leader: { ...leader, who: who(leader.who) },
             committed: { ...committed, who: who(committed.who) },
           });
         }}
       />
-      {logs.map((log, place) => (
+      {logs.map((log, position) => (
         <TextField
-          key={name(place + 1)}
-          label={fillTemplate(words.log, { server: name(place + 1) })}
+          key={name(position + 1)}
+          label={fillTemplate(messages.log, { server: name(position + 1) })}
           value={log}
           inputMode="numeric"
           className="long mono"
-          onChange={(value) => change({ logs: logs.map((old, other) => (other === place ? value : old)) })}
+          onChange={(value) => change({ logs: logs.map((old, other) => (other === position ? value : old)) })}
         />
       ))}
       <SelectField
-        label={words.leader}
+        label={messages.leader}
         value={String(leader.who)}
-        options={whoOptions(words.anybody, (server) => server)}
+        options={serverOptions(messages.anybody, (server) => server)}
         onChange={(who) => change({ leader: { ...leader, who: Number(who) } })}
       />
       {leader.who !== 0 && (
         <TextField
-          label={words.term}
+          label={messages.term}
           value={leader.term}
           inputMode="numeric"
           onChange={(term) => change({ leader: { ...leader, term } })}
         />
       )}
       <SelectField
-        label={words.committed}
+        label={messages.committed}
         value={String(committed.who)}
-        options={whoOptions(words.anything, (server) => fillTemplate(words.upTo, { server }))}
+        options={serverOptions(messages.anything, (server) => fillTemplate(messages.upTo, { server }))}
         onChange={(who) => change({ committed: { ...committed, who: Number(who) } })}
       />
       {committed.who !== 0 && (
         <TextField
-          label={words.index}
+          label={messages.index}
           value={committed.index}
           inputMode="numeric"
           onChange={(index) => change({ committed: { ...committed, index } })}
@@ -109,61 +113,61 @@ export function DrawnLogs() {
       )}
       <div className="place-row">
         <button type="submit" className="button primary">
-          {words.look}
+          {messages.look}
         </button>
       </div>
       <ValidationErrorList problems={problems} />
-      <section aria-live="polite">{answer !== null && <AnswerPart {...answer} />}</section>
+      <section aria-live="polite">{answer !== null && <ReachabilityAnswer {...answer} />}</section>
     </form>
   );
 }
 
-function AnswerPart({ drawn, verdict }: Answer) {
+function ReachabilityAnswer({ drawn, verdict }: Answer) {
   const text = useText();
-  const { drawnLogs: words } = text;
-  if (verdict.possible === null) return <p>{words.undecided}</p>;
+  const { drawnLogs: messages } = text;
+  if (verdict.possible === null) return <p>{messages.undecided}</p>;
   if (!verdict.possible) {
     const { why } = verdict;
     return (
       <>
-        <p>{impossibleText(why, name, text)}</p>
-        <DrawnCells drawn={drawn} shown={'cells' in why ? why.cells : []} />
+        <p>{describeImpossibleLogs(why, name, text)}</p>
+        <LogTable drawn={drawn} shown={'cells' in why ? why.cells : []} />
       </>
     );
   }
   const { terms } = verdict;
   return (
     <>
-      <p>{fillTemplate(words.possible, { count: terms.length })}</p>
+      <p>{fillTemplate(messages.possible, { count: terms.length })}</p>
       <ol className="place-steps">
         {terms.map((plan) => (
-          <li key={plan.term}>{termText(plan, name, text)}</li>
+          <li key={plan.term}>{describeTermPlan(plan, name, text)}</li>
         ))}
       </ol>
-      <DrawnCells drawn={drawn} shown={[]} />
-      <Button className="button" onClick={() => show(drawn, terms)}>
-        {words.show}
+      <LogTable drawn={drawn} shown={[]} />
+      <Button className="button" onClick={() => openRun(drawn, terms)}>
+        {messages.show}
       </Button>
     </>
   );
 }
 
 /** The logs as everywhere on the page: a colour for each term. What shows the contradiction has a frame. */
-function DrawnCells(props: {
-  readonly drawn: DrawnMoment;
+function LogTable(props: {
+  readonly drawn: DrawnClusterState;
   readonly shown: readonly { server: number; index: number }[];
 }) {
   return (
     <div className="place-table" aria-hidden="true">
       <table>
         <tbody>
-          {props.drawn.logs.map((log, place) => (
-            <tr key={name(place + 1)}>
-              <th>{name(place + 1)}</th>
+          {props.drawn.logs.map((log, position) => (
+            <tr key={name(position + 1)}>
+              <th>{name(position + 1)}</th>
               {log
                 .map((term, before) => ({ term, index: before + 1 }))
                 .map(({ term, index }) => {
-                  const isShown = props.shown.some((cell) => cell.server === place + 1 && cell.index === index);
+                  const isShown = props.shown.some((cell) => cell.server === position + 1 && cell.index === index);
                   return (
                     <td key={index} className={isShown ? 'shown' : ''} style={getTermCssVariables(term)}>
                       {term}
@@ -179,10 +183,10 @@ function DrawnCells(props: {
 }
 
 /** Opens the run, at its end. */
-function show(drawn: DrawnMoment, terms: Parameters<typeof playPlan>[1]): void {
+function openRun(drawn: DrawnClusterState, terms: Parameters<typeof buildRunFromTermPlans>[1]): void {
   const { title: _, ...ordinary } = defaultScenario;
   const scenario = { ...ordinary, servers: drawn.logs.length };
-  const spec = playPlan(scenarioToSpec(scenario), terms, drawn);
+  const spec = buildRunFromTermPlans(scenarioToSpec(scenario), terms, drawn);
   closeRoute();
   const { changeScenario, seekStep } = appStore.getState();
   const steps = spec.actions.length;
@@ -192,18 +196,18 @@ function show(drawn: DrawnMoment, terms: Parameters<typeof playPlan>[1]): void {
 }
 
 /** What stands in the fields while somebody draws. `who` is 0 for nobody in particular. */
-export interface Drawing {
+export interface LogFormFields {
   readonly logs: readonly string[];
   readonly leader: { readonly who: number; readonly term: string };
   readonly committed: { readonly who: number; readonly index: string };
 }
 
-const MOST_SERVERS = 9;
+const MAX_SERVERS = 9;
 /** Figures and exams have about ten entries and terms. */
-const MOST = 60;
+const MAX_FIELD_VALUE = 60;
 
 /** The logs at the moment on show or, while they are empty, some in which something has happened. */
-function firstDrawing(world: World): Drawing {
+function getInitialFields(world: World): LogFormFields {
   const logs = world.hosts.flatMap(({ state }) =>
     state.kind === 'server'
       ? [
@@ -214,7 +218,7 @@ function firstDrawing(world: World): Drawing {
         ]
       : [],
   );
-  const hasAny = logs.some((log) => log !== '') && logs.length <= MOST_SERVERS;
+  const hasAny = logs.some((log) => log !== '') && logs.length <= MAX_SERVERS;
   return {
     logs: hasAny ? logs : ['1 1 2', '1 1 2', '1 1 3'],
     leader: { who: 0, term: '' },
@@ -223,35 +227,38 @@ function firstDrawing(world: World): Drawing {
 }
 
 /** Whole numbers between anything else. Without anything between them, each digit is a term. */
-function numbersIn(written: string): number[] {
+function parseNumbers(written: string): number[] {
   const text = written.normalize('NFKC').trim();
   return /^\d+$/.test(text) ? text.split('').map(Number) : (text.match(/\d+/g) ?? []).map(Number);
 }
 
 /** What was drawn, or a sentence for each field that does not take what was written in it. */
-function readDrawing(
-  { logs, leader, committed }: Drawing,
+function parseFields(
+  { logs, leader, committed }: LogFormFields,
   name: HostNamer,
-  { drawnLogs: words }: Messages,
-): { readonly drawn: DrawnMoment } | { readonly problems: readonly string[] } {
-  const terms = logs.map(numbersIn);
-  const problems = terms.flatMap((log, place) => {
-    const server = name(place + 1);
-    const written = logs[place] ?? '';
-    const isWrong = log.some((term) => term < 1 || term > MOST) || /[^\d\s,;.|/、，；]/.test(written.normalize('NFKC'));
-    if (isWrong) return [fillTemplate(words.noTerm, { server, written, most: MOST })];
-    return log.length > MOST ? [fillTemplate(words.tooLong, { server, most: MOST })] : [];
+  { drawnLogs: messages }: Messages,
+): { readonly drawn: DrawnClusterState } | { readonly problems: readonly string[] } {
+  const terms = logs.map(parseNumbers);
+  const problems = terms.flatMap((log, position) => {
+    const server = name(position + 1);
+    const written = logs[position] ?? '';
+    const isWrong =
+      log.some((term) => term < 1 || term > MAX_FIELD_VALUE) || /[^\d\s,;.|/、，；]/.test(written.normalize('NFKC'));
+    if (isWrong) return [fillTemplate(messages.noTerm, { server, written, most: MAX_FIELD_VALUE })];
+    return log.length > MAX_FIELD_VALUE ? [fillTemplate(messages.tooLong, { server, most: MAX_FIELD_VALUE })] : [];
   });
-  const numberOf = (text: string, field: string): number => {
-    const [number = 0] = numbersIn(text.length > 1 ? `${text} ` : text);
-    if (number < 1 || number > MOST) problems.push(fillTemplate(words.noNumber, { field, most: MOST }));
+  const parseNumberField = (text: string, field: string): number => {
+    const [number = 0] = parseNumbers(text.length > 1 ? `${text} ` : text);
+    if (number < 1 || number > MAX_FIELD_VALUE)
+      problems.push(fillTemplate(messages.noNumber, { field, most: MAX_FIELD_VALUE }));
     return number;
   };
-  const leads = leader.who === 0 ? undefined : { server: leader.who, term: numberOf(leader.term, words.term) };
+  const leads =
+    leader.who === 0 ? undefined : { server: leader.who, term: parseNumberField(leader.term, messages.term) };
   const isCommitted = committed.who !== 0;
-  const index = isCommitted ? numberOf(committed.index, words.committed) : 0;
+  const index = isCommitted ? parseNumberField(committed.index, messages.committed) : 0;
   if (isCommitted && index > (terms[committed.who - 1]?.length ?? 0))
-    problems.push(fillTemplate(words.noEntry, { server: name(committed.who), index }));
+    problems.push(fillTemplate(messages.noEntry, { server: name(committed.who), index }));
   if (problems.length > 0) return { problems };
   return {
     drawn: { logs: terms, leader: leads, committed: isCommitted ? { server: committed.who, index } : undefined },

@@ -16,24 +16,24 @@ import type { Scenario } from '../../../run/scenario/types.ts';
 import { findFirstManualEditStep } from '../../../run/timeline/edit.ts';
 import { getMessages } from '../../../texts/index.ts';
 import {
-  failingScenario,
-  isFound,
-  LAB_RULES,
-  type LabEnd,
-  type LabRule,
-  labRuleOf,
-  labScenario,
+  createFailingLabScenario,
+  createLabScenario,
+  findLabBrokenRule,
+  isBrokenRuleGuessCorrect,
+  LAB_BROKEN_RULES,
+  type LabBrokenRule,
+  type LabOutcome,
 } from '../model/lab.ts';
 
 /** The rules that the person has found. */
-export const foundRules = persistedValue<readonly LabRule[]>(
+export const labRulesFoundByUser = persistedValue<readonly LabBrokenRule[]>(
   'lab',
-  (text) => LAB_RULES.filter((rule) => text?.split(',').includes(rule) === true),
+  (text) => LAB_BROKEN_RULES.filter((rule) => text?.split(',').includes(rule) === true),
   String,
 );
 
 /** In another order than that of the lab, which would give the first one away. */
-const CHOICES = LAB_RULES.toSorted();
+const CHOICES = LAB_BROKEN_RULES.toSorted();
 
 /** One rule of Raft is broken, and the user finds out which. */
 export default function LabCard() {
@@ -42,24 +42,24 @@ export default function LabCard() {
   const end = useAppState(({ source }) => (source.kind === 'lab' ? source.end : null));
   return (
     <aside style={{ minWidth: 0 }} aria-label={lab.title}>
-      <div role="status">{!isSecret && end !== null && <Told end={end} />}</div>
-      {isSecret && <Guessing />}
+      <div role="status">{!isSecret && end !== null && <RevealedRule end={end} />}</div>
+      {isSecret && <GuessForm />}
     </aside>
   );
 }
 
-function Guessing() {
+function GuessForm() {
   const { lab, brokenRules } = useText();
   const [guess, setGuess] = useState<BrokenRuleName>('alwaysTruncate');
   // What to try is known only for the cluster of the lab.
-  const rule = useAppState(({ scenario, source }) => (source.kind === 'lab' ? labRuleOf(scenario) : undefined));
+  const rule = useAppState(({ scenario, source }) => (source.kind === 'lab' ? findLabBrokenRule(scenario) : undefined));
   const [wrong, setWrong] = useState<BrokenRuleName | null>(null);
-  const isBroken = useAppState(hasFallen);
+  const isBroken = useAppState(hasViolation);
   useEffect(() => {
-    if (isBroken) tellSecret(appStore, 'found');
+    if (isBroken) revealBrokenRule(appStore, 'found');
   }, [isBroken]);
   const commit = (): void => {
-    if (isFound(appStore.getState().scenario, guess)) tellSecret(appStore, 'guessed');
+    if (isBrokenRuleGuessCorrect(appStore.getState().scenario, guess)) revealBrokenRule(appStore, 'guessed');
     else setWrong(guess);
   };
   return (
@@ -72,7 +72,7 @@ function Guessing() {
         label={lab.guess}
         value={guess}
         options={CHOICES.map((value) => ({ value, label: brokenRules[value] }))}
-        onChange={(value) => setGuess(LAB_RULES.find((name) => name === value) ?? guess)}
+        onChange={(value) => setGuess(LAB_BROKEN_RULES.find((name) => name === value) ?? guess)}
       />
       <p role="status">{wrong !== null && lab.wrong(brokenRules[wrong])}</p>
       <div className="ways">
@@ -87,13 +87,13 @@ function Guessing() {
   );
 }
 
-function Told({ end }: { readonly end: LabEnd }) {
+function RevealedRule({ end }: { readonly end: LabOutcome }) {
   const { lab, brokenRules, ruleTitle } = useText();
   const broken = useAppState(({ scenario }) => scenario.broken) ?? [];
   const [first] = broken;
-  const rule = useAppState(({ scenario }) => labRuleOf(scenario));
+  const rule = useAppState(({ scenario }) => findLabBrokenRule(scenario));
   // Each rule that the lab breaks has its sentence; a scenario that somebody wrote can break others.
-  const instead: Record<LabRule, string> & Partial<Record<BrokenRuleName, string>> = lab.instead;
+  const instead: Record<LabBrokenRule, string> & Partial<Record<BrokenRuleName, string>> = lab.instead;
   return (
     <>
       <h2>{lab.ends[end]}</h2>
@@ -110,11 +110,11 @@ function Told({ end }: { readonly end: LabEnd }) {
           </Button>
         )}
         {rule !== undefined && end !== 'found' && (
-          <Button className="way" onClick={() => showFailing(appStore, rule, end)}>
+          <Button className="way" onClick={() => playFailingRun(appStore, rule, end)}>
             {lab.watch}
           </Button>
         )}
-        <Button className="way primary" onClick={() => openLab(appStore, rule)}>
+        <Button className="way primary" onClick={() => openNextLabExercise(appStore, rule)}>
           {lab.next}
         </Button>
       </div>
@@ -123,28 +123,28 @@ function Told({ end }: { readonly end: LabEnd }) {
 }
 
 /** Breaks the next rule that the person has not found. One that was just told comes again after all the others. */
-export function openLab(app: App, after?: LabRule): void {
-  const from = after === undefined ? 0 : LAB_RULES.indexOf(after) + 1;
-  const inTurn = [...LAB_RULES.slice(from), ...LAB_RULES.slice(0, from)];
-  const rule = inTurn.find((one) => !foundRules.get().includes(one)) ?? at(inTurn, 0);
-  const scenario = { ...labScenario(getMessages('en').lab.title, rule), secret: true };
+export function openNextLabExercise(app: App, after?: LabBrokenRule): void {
+  const from = after === undefined ? 0 : LAB_BROKEN_RULES.indexOf(after) + 1;
+  const rotated = [...LAB_BROKEN_RULES.slice(from), ...LAB_BROKEN_RULES.slice(0, from)];
+  const rule = rotated.find((one) => !labRulesFoundByUser.get().includes(one)) ?? at(rotated, 0);
+  const scenario = { ...createLabScenario(getMessages('en').lab.title, rule), secret: true };
   app.getState().openScenario(scenario, { kind: 'lab', end: null });
 }
 
 /** Play stops by itself where the safety rule falls. */
-function showFailing(app: App, rule: LabRule, end: LabEnd): void {
-  app.getState().openScenario(failingScenario(getMessages('en').lab.title, rule), { kind: 'lab', end });
+function playFailingRun(app: App, rule: LabBrokenRule, end: LabOutcome): void {
+  app.getState().openScenario(createFailingLabScenario(getMessages('en').lab.title, rule), { kind: 'lab', end });
   app.getState().play();
 }
 
 function giveUp(app: App): void {
-  const rule = labRuleOf(app.getState().scenario);
-  if (rule === undefined) tellSecret(app, 'gaveUp');
-  else showFailing(app, rule, 'gaveUp');
+  const rule = findLabBrokenRule(app.getState().scenario);
+  if (rule === undefined) revealBrokenRule(app, 'gaveUp');
+  else playFailingRun(app, rule, 'gaveUp');
 }
 
 /** Whether a safety rule has fallen up to the moment on show, without a value that was set by hand. */
-function hasFallen(state: AppState): boolean {
+function hasViolation(state: AppState): boolean {
   const { step } = state.cursor;
   const timeline = currentTimeline(state);
   return (
@@ -153,13 +153,13 @@ function hasFallen(state: AppState): boolean {
 }
 
 /** From here on the page says which rule is broken, also of what has happened before. */
-function tellSecret(app: App, end: LabEnd): void {
+function revealBrokenRule(app: App, end: LabOutcome): void {
   const state = app.getState();
   const { secret: _, ...scenario }: Scenario = state.scenario;
-  const told = restoreSession(
+  const session = restoreSession(
     serializeSession({ ...state, scenario, source: { kind: 'lab', end } }, app.playhead.settle()),
   );
-  if (told !== null) state.openSession(told);
-  const rule = labRuleOf(scenario);
-  if (rule !== undefined && end !== 'gaveUp') foundRules.update((found) => [...new Set([...found, rule])]);
+  if (session !== null) state.openSession(session);
+  const rule = findLabBrokenRule(scenario);
+  if (rule !== undefined && end !== 'gaveUp') labRulesFoundByUser.update((found) => [...new Set([...found, rule])]);
 }

@@ -16,14 +16,14 @@ import { downloadFile, getCsvSeparator } from '../../../page/windows/save-file.t
 import type { QuizItem } from '../../../run/questions/answer.ts';
 import { quizToCsv, quizToGift } from '../../../run/questions/quiz-files.ts';
 
-export interface Listed extends QuizItem {
+export interface QuizItemWithResult extends QuizItem {
   readonly beat: number;
   /** Null where nothing was answered. */
   readonly wasRight: boolean | null;
 }
 
 /** All questions of the scene: what was answered, and the ways to take them into a course or onto paper. */
-export function SceneQuestions() {
+export function SceneQuestionList() {
   const { quiz, common } = useText();
   const items = useQuestions() ?? [];
   const title = useScenarioTitle();
@@ -48,21 +48,27 @@ export function SceneQuestions() {
           </li>
         ))}
       </ol>
-      {items.length > 0 && <Ways title={title} items={items} />}
+      {items.length > 0 && <QuizExportButtons title={title} items={items} />}
     </section>
   );
 }
 
-const printed = createStore<string | null>()(() => null);
+const printingSheetStore = createStore<string | null>()(() => null);
 
-export function Ways({ title, items }: { readonly title: string; readonly items: readonly Listed[] }) {
+export function QuizExportButtons({
+  title,
+  items,
+}: {
+  readonly title: string;
+  readonly items: readonly QuizItemWithResult[];
+}) {
   const { quiz } = useText();
   const base = titleToFileName(title) || 'questions';
   // The page can offer two sheets, and the browser prints every paper that is there.
   const id = useId();
-  const isOnPaper = useStore(printed) === id;
+  const isOnPaper = useStore(printingSheetStore) === id;
   const print = (what: 'sheet' | 'key'): void => {
-    flushSync(() => printed.setState(id, true));
+    flushSync(() => printingSheetStore.setState(id, true));
     openPrintDialog(what);
   };
   return (
@@ -86,12 +92,18 @@ export function Ways({ title, items }: { readonly title: string; readonly items:
           {quiz.saveCsv}
         </Button>
       </div>
-      {isOnPaper && <Sheet title={title} items={items} />}
+      {isOnPaper && <PrintableQuizSheet title={title} items={items} />}
     </>
   );
 }
 
-function Sheet({ title, items }: { readonly title: string; readonly items: readonly Listed[] }) {
+function PrintableQuizSheet({
+  title,
+  items,
+}: {
+  readonly title: string;
+  readonly items: readonly QuizItemWithResult[];
+}) {
   const { quiz, stage } = useText();
   return (
     <PrintOnlyContent className="quiz-sheet">
@@ -105,10 +117,10 @@ function Sheet({ title, items }: { readonly title: string; readonly items: reado
               <b>{question}</b>
             </p>
             <ol>
-              {choices.map((choice, place) => (
+              {choices.map((choice, index) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: a choice is its place
-                <li key={place} className={key?.kind === 'choice' && key.right === place ? 'quiz-right' : undefined}>
-                  {stage.letter(place)}. {choice}
+                <li key={index} className={key?.kind === 'choice' && key.right === index ? 'quiz-right' : undefined}>
+                  {stage.letter(index)}. {choice}
                 </li>
               ))}
             </ol>
@@ -124,15 +136,15 @@ function Sheet({ title, items }: { readonly title: string; readonly items: reado
 }
 
 /** Null until they are found. */
-function useQuestions(): readonly Listed[] | null {
+function useQuestions(): readonly QuizItemWithResult[] | null {
   const words = { text: useText(), localize: useSceneTextLocalizer(), name: useHostNamer() };
-  const [finding] = useState(() => buildQuizItems(appStore.getState(), words));
-  const [items, setItems] = useState<readonly Listed[] | null>(null);
+  const [loading] = useState(() => buildQuizItems(appStore.getState(), words));
+  const [items, setItems] = useState<readonly QuizItemWithResult[] | null>(null);
   useEffect(() => {
     const { source } = appStore.getState();
-    const kept =
+    const stored =
       source.kind === 'scene' ? persistedAnswers.get()[getSceneAnswerKey(source.id, source.variant)] : undefined;
-    void finding.then((found) => setItems(found.map((item) => ({ ...item, wasRight: kept?.[item.beat] ?? null }))));
-  }, [finding]);
+    void loading.then((found) => setItems(found.map((item) => ({ ...item, wasRight: stored?.[item.beat] ?? null }))));
+  }, [loading]);
   return items;
 }

@@ -8,39 +8,56 @@ import { appStore, useAppState, useCurrentTimeline } from '../../../page/state/h
 import { openRoute } from '../../../page/state/route.ts';
 import { useHostNamer, useSceneTextLocalizer, useText } from '../../../page/state/text.ts';
 import { TextField } from '../../../page/windows/fields.tsx';
-import { type Act, fewestActs, isAllowed, scenarioWith, timeOf } from '../model/judge.ts';
-import { TASKS } from '../model/tasks.ts';
-import { hashInWords, hashOfTry, openTask, type Try, tryOf } from '../state/trying.ts';
+import {
+  countMovesInBestSolution,
+  createTaskScenarioWithMoves,
+  getActionTimeUs,
+  isActionAllowedInTask,
+  type TaskMove,
+} from '../model/judge.ts';
+import { PRACTISE_TASKS } from '../model/tasks.ts';
+import {
+  buildReadableTaskHash,
+  buildTaskAttemptHash,
+  getCurrentTaskAttempt,
+  openTask,
+  type TaskAttempt,
+} from '../state/task-attempt.ts';
 
 /** Beside the cluster of a task: the acts so far, and how to go on. */
 export default function TaskCard() {
   const { tasks } = useText();
-  const now = useAppState(tryOf);
-  if (now === null) return null;
+  const attempt = useAppState(getCurrentTaskAttempt);
+  if (attempt === null) return null;
   return (
     <aside className="task-card" aria-label={tasks.region}>
-      <Acts {...now} />
-      {now.state === 'solved' ? <Solved {...now} /> : <Trying key={now.task.name} {...now} />}
+      <MoveList {...attempt} />
+      {attempt.state === 'solved' ? (
+        <SolvedControls {...attempt} />
+      ) : (
+        <AttemptControls key={attempt.task.name} {...attempt} />
+      )}
     </aside>
   );
 }
 
-function Acts({ task, acts, state, given }: Try) {
+function MoveList({ task, acts, state, given }: TaskAttempt) {
   const { tasks, actionText, common } = useText();
   const name = useHostNamer();
   const timeline = useCurrentTimeline();
   const isOpen = state === 'open' && given === 0 && acts.length < task.acts;
-  const textOf = (act: Act): string => act.map(({ action }) => actionText(action, name)).join(common.signs.saying);
+  const describeMove = (act: TaskMove): string =>
+    act.map(({ action }) => actionText(action, name)).join(common.signs.saying);
   return (
     <ol className="task-acts">
-      {acts.map((act, place) => (
+      {acts.map((act, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: an act is its place
-        <li key={place}>
-          <b className="task-number done">{place + 1}</b>
-          <span>{textOf(act)}</span>
+        <li key={index}>
+          <b className="task-number done">{index + 1}</b>
+          <span>{describeMove(act)}</span>
           <small>
-            {act.every((placed) => isAllowed(task, placed))
-              ? tasks.at(Math.round(usToMs(timeOf(timeline, act[0]))))
+            {act.every((placed) => isActionAllowedInTask(task, placed))
+              ? tasks.at(Math.round(usToMs(getActionTimeUs(timeline, act[0]))))
               : tasks.notAllowed}
           </small>
         </li>
@@ -55,13 +72,13 @@ function Acts({ task, acts, state, given }: Try) {
   );
 }
 
-function Trying({ task, state, given }: Try) {
+function AttemptControls({ task, state, given }: TaskAttempt) {
   const { tasks, menus } = useText();
-  const say = useSceneTextLocalizer();
+  const localize = useSceneTextLocalizer();
   const playing = useAppState((app) => app.playing);
   const [isHinted, setHinted] = useState(false);
   const { play, pause, undo } = appStore.getState();
-  const showSolution = (): void => openTask(appStore, task, scenarioWith(task, task.solution));
+  const showSolution = (): void => openTask(appStore, task, createTaskScenarioWithMoves(task, task.solution));
   return (
     <>
       <div className="ways">
@@ -83,17 +100,17 @@ function Trying({ task, state, given }: Try) {
           </Button>
         )}
       </div>
-      <p role="status">{isHinted && say(task.hint)}</p>
+      <p role="status">{isHinted && localize(task.hint)}</p>
     </>
   );
 }
 
-function Solved({ task, acts, given, reachedAt }: Try) {
+function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
   const { tasks } = useText();
-  const say = useSceneTextLocalizer();
+  const localize = useSceneTextLocalizer();
   const hash = useSolutionHash(task.name, reachedAt ?? 0);
-  const fewest = fewestActs(task);
-  const next = TASKS[task.number];
+  const fewest = countMovesInBestSolution(task);
+  const next = PRACTISE_TASKS[task.number];
   const isLonger = acts.length > fewest;
   return (
     <>
@@ -102,7 +119,7 @@ function Solved({ task, acts, given, reachedAt }: Try) {
       </p>
       <div className="ways">
         <Button className="way primary" onClick={() => (next ? openTask(appStore, next) : openRoute('practise'))}>
-          {next ? tasks.next(say(next.title)) : tasks.all}
+          {next ? tasks.next(localize(next.title)) : tasks.all}
         </Button>
         <Button className="way" onClick={() => openTask(appStore, task)}>
           {given > 0 ? tasks.tryYourself : tasks.again}
@@ -126,10 +143,10 @@ function Solved({ task, acts, given, reachedAt }: Try) {
 
 /** A solution that cannot be said in words has the packed link of its run. */
 function useSolutionHash(name: string, reachedAt: number): string {
-  const inWords = useAppState((state) => hashInWords(state, name, reachedAt));
+  const readableHash = useAppState((state) => buildReadableTaskHash(state, name, reachedAt));
   const [packed, setPacked] = useState('');
   useEffect(() => {
-    if (inWords === null) void hashOfTry(appStore, name, {}).then(setPacked);
-  }, [inWords, name]);
-  return inWords ?? packed;
+    if (readableHash === null) void buildTaskAttemptHash(appStore, name, {}).then(setPacked);
+  }, [readableHash, name]);
+  return readableHash ?? packed;
 }

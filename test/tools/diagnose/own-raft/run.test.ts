@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runCommandLine } from '../../../../src/package/cli/command.ts';
 import { Timeline } from '../../../../src/run/timeline/timeline.ts';
 import { en } from '../../../../src/texts/en/index.ts';
-import { COMMANDS } from '../../../../src/tools/commands.ts';
+import { TOOL_CLI_COMMANDS } from '../../../../src/tools/commands.ts';
 import {
   buildRunFromTrace,
   findStepOfTraceLine,
@@ -22,7 +22,7 @@ async function logs(content: string | Uint8Array, ...flags: string[]) {
   const exit = await runCommandLine(
     ['logs', '-', ...flags],
     { out, err: out, read: never, open: never, readChunks: () => partsOf(content) },
-    COMMANDS,
+    TOOL_CLI_COMMANDS,
   );
   return { exit, output };
 }

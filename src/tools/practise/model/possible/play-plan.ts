@@ -11,21 +11,25 @@ import { runActionNow } from '../../../../engine/simulation/actions.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../../engine/simulation/types.ts';
 import type { Message } from '../../../../raft/messages.ts';
 import type { Server } from '../../../../raft/server.ts';
-import type { DrawnMoment, TermPlan } from './possible.ts';
+import type { DrawnClusterState, TermPlan } from './reachability.ts';
 
 /** A run in which the drawn moment comes about, with every event as an action. `spec` is a cluster that has just started. */
-export function playPlan(spec: ClusterSpec, terms: readonly TermPlan[], drawn: DrawnMoment): ClusterSpec {
+export function buildRunFromTermPlans(
+  spec: ClusterSpec,
+  terms: readonly TermPlan[],
+  drawn: DrawnClusterState,
+): ClusterSpec {
   // So a follower can get a part of what it lacks.
   const raft = { ...spec.raft, maxEntriesPerAppend: 1 };
-  const director = new Director({ ...spec, raft, actions: [] });
-  for (const plan of terms) director.playTerm(plan);
-  for (const [place, term] of (drawn.currentTerms ?? []).entries())
-    if (term !== null) director.reachTerm(place + 1, term);
-  return { ...spec, raft, actions: director.actions };
+  const recorder = new ActionRecorder({ ...spec, raft, actions: [] });
+  for (const plan of terms) recorder.playTerm(plan);
+  for (const [index, term] of (drawn.currentTerms ?? []).entries())
+    if (term !== null) recorder.reachTerm(index + 1, term);
+  return { ...spec, raft, actions: recorder.actions };
 }
 
 /** Lets one event happen after the other, and writes them down. */
-class Director {
+class ActionRecorder {
   readonly actions: ClusterPlacedAction[] = [];
   private readonly run: ClusterRun;
 
@@ -40,7 +44,7 @@ class Director {
       this.deliver(leader, voter, 'RequestVoteRequest');
       this.deliver(voter, leader, 'RequestVoteResponse');
     }
-    for (let nth = 0; nth < appends; nth++) this.command(leader);
+    for (let nth = 0; nth < appends; nth++) this.submitCommand(leader);
     for (const { server, lastIndex } of followers) this.replicate(leader, server, lastIndex);
   }
 
@@ -48,17 +52,21 @@ class Director {
   reachTerm(server: number, term: number): void {
     while (this.raft(server).currentTerm < term) {
       if (this.raft(server).role === 'leader') {
-        this.do({ do: 'crash', server });
-        this.do({ do: 'restart', server });
+        this.perform({ do: 'crash', server });
+        this.perform({ do: 'restart', server });
       }
-      this.do({ do: 'takeTimer', server, timer: ELECTION_TIMER });
+      this.perform({ do: 'takeTimer', server, timer: ELECTION_TIMER });
     }
   }
 
-  private command(leader: number): void {
+  private submitCommand(leader: number): void {
     const client = CLIENT_ADDRESS_BASE + 1;
     const value = this.raft(leader).log.lastIndex + 1;
-    this.do({ do: 'tell', address: client, order: { operation: { kind: 'set', key: 'x', value }, server: leader } });
+    this.perform({
+      do: 'tell',
+      address: client,
+      order: { operation: { kind: 'set', key: 'x', value }, server: leader },
+    });
     this.deliver(client, leader, 'ClientRequest');
   }
 
@@ -72,7 +80,7 @@ class Director {
     // Each exchange goes back by one entry, or forward by one.
     for (let left = 4 * log.lastIndex + 20; left > 0 && !isThere(); left--) {
       if (!this.deliver(leader, follower, 'AppendEntriesRequest')) {
-        this.do({ do: 'takeTimer', server: leader, timer: HEARTBEAT_TIMER });
+        this.perform({ do: 'takeTimer', server: leader, timer: HEARTBEAT_TIMER });
         this.deliver(leader, follower, 'AppendEntriesRequest');
       }
       if (!isThere()) this.deliver(follower, leader, 'AppendEntriesResponse');
@@ -90,11 +98,11 @@ class Director {
     }
     if (newest === null) return false;
     const { ordinal, copy } = newest;
-    this.do({ do: 'takeMessage', message: { from, to, ordinal, copy } });
+    this.perform({ do: 'takeMessage', message: { from, to, ordinal, copy } });
     return true;
   }
 
-  private do(action: ClusterAction): void {
+  private perform(action: ClusterAction): void {
     this.actions.push({ place: { afterStep: this.run.step }, action });
     runActionNow(this.run, action);
   }

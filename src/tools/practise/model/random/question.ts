@@ -3,69 +3,69 @@ import { formatAddress } from '../../../../engine/cluster/names.ts';
 import { scheduledActionToJson } from '../../../../run/scenario/action-json.ts';
 import { scenarioToSpec } from '../../../../run/scenario/spec.ts';
 import type { Scenario, ServerJson, StopJson, TranslatedTextJson } from '../../../../run/scenario/types.ts';
-import { playPlan } from '../possible/play-plan.ts';
-import type { Contradiction, LogTerms } from '../possible/tree.ts';
-import type { ElectionOutcome } from './election.ts';
+import { buildRunFromTermPlans } from '../possible/play-plan.ts';
+import type { LogContradiction, LogEntryTerms } from '../possible/tree.ts';
+import type { PostElectionState } from './election.ts';
 
-export const RANDOM_KINDS = ['legalLog', 'followerLog', 'safeIndex', 'winners'] as const;
-export type RandomKind = (typeof RANDOM_KINDS)[number];
+export const RANDOM_QUESTION_KINDS = ['legalLog', 'followerLog', 'safeIndex', 'winners'] as const;
+export type RandomQuestionKind = (typeof RANDOM_QUESTION_KINDS)[number];
 
-export const LEVELS = [1, 2, 3] as const;
-export type Level = (typeof LEVELS)[number];
+export const DIFFICULTY_LEVELS = [1, 2, 3] as const;
+export type DifficultyLevel = (typeof DIFFICULTY_LEVELS)[number];
 
 /** What a question is drawn from. The same order always gives the same question. */
-export interface RandomOrder {
-  readonly kind: RandomKind;
-  readonly level: Level;
+export interface RandomQuestionParams {
+  readonly kind: RandomQuestionKind;
+  readonly level: DifficultyLevel;
   readonly seed: number;
 }
 
 /** A log that can be chosen, and why no run of Raft leads to it. Null for the only one that is possible. */
-export interface LogChoice {
-  readonly log: LogTerms;
+export interface LogAnswerChoice {
+  readonly log: LogEntryTerms;
   readonly why:
-    | Contradiction
+    | LogContradiction
     | { readonly because: 'newerThanTerm'; readonly index: number; readonly term: number }
     | null;
 }
 
 /** Which server is asked about, and which of these logs it can have at the end of the moment's history. */
 interface LogQuestion {
-  readonly moment: ElectionOutcome;
+  readonly moment: PostElectionState;
   readonly server: number;
-  readonly choices: readonly LogChoice[];
+  readonly choices: readonly LogAnswerChoice[];
 }
 
 /** A wrong rule that people believe, and the answer that follows from it. */
-export interface Belief<Name extends string, Answer> {
+export interface Misconception<Name extends string, Answer> {
   readonly name: Name;
   readonly answer: Answer;
 }
 
-export type SafeBelief = 'allOfLeader' | 'onMajority' | 'onAll';
-export type VoteBelief = 'longerLog' | 'lastTermOnly' | 'bestLogOnly' | 'everybody';
+export type SafeIndexMisconception = 'allOfLeader' | 'onMajority' | 'onAll';
+export type VoteMisconception = 'longerLog' | 'lastTermOnly' | 'bestLogOnly' | 'everybody';
 
 export type RandomQuestion =
   | ({ readonly kind: 'legalLog' | 'followerLog' } & LogQuestion)
   | {
       readonly kind: 'safeIndex';
-      readonly moment: ElectionOutcome;
+      readonly moment: PostElectionState;
       readonly answer: number;
       /** Who can lead next, and then replaces the entry after it. */
       readonly candidate: number;
-      readonly beliefs: readonly Belief<SafeBelief, number>[];
+      readonly beliefs: readonly Misconception<SafeIndexMisconception, number>[];
     }
   | {
       readonly kind: 'winners';
-      readonly moment: ElectionOutcome;
+      readonly moment: PostElectionState;
       readonly answer: readonly number[];
       /** The one of them that gets the fewest votes. */
       readonly candidate: number;
-      readonly beliefs: readonly Belief<VoteBelief, readonly number[]>[];
+      readonly beliefs: readonly Misconception<VoteMisconception, readonly number[]>[];
     };
 
 /** What is said about a random question in one language. */
-export interface RandomTexts {
+export interface RandomQuestionTexts {
   readonly text: string;
   readonly question: string;
   /** One for each choice, or for each belief. Empty for the right choice. */
@@ -76,55 +76,63 @@ export interface RandomTexts {
 }
 
 /** The texts of all languages. English is always there. */
-export type TextsByLanguage = { readonly en: RandomTexts } & { readonly [language: string]: RandomTexts };
+export type QuestionTextsByLanguage = { readonly en: RandomQuestionTexts } & {
+  readonly [language: string]: RandomQuestionTexts;
+};
 
 /** `1 1 3`. */
-export function logText(log: LogTerms): string {
+export function formatLogTerms(log: LogEntryTerms): string {
   return log.join(' ');
 }
 
 /** By term: so entries of different terms also have different commands. */
-const LETTERS = ' abcdefgh';
+const LETTER_BY_TERM = ' abcdefgh';
 /** When it is asked. At the very start, the page would first introduce the scene. */
-const ASKED_MS = 1;
+const QUESTION_AT_MS = 1;
 /** Before the first heartbeat, and before any other server can start an election. */
-const ELECTION_MS = 20;
+const ELECTION_AT_MS = 20;
 /** How long somebody watches a run that leads to an answer, in seconds. */
-const WATCHED_S = 6;
+const PLAYBACK_SECONDS = 6;
 
 /** The question as a scene, whose answer is read off its run. */
-export function scenarioOf(question: RandomQuestion, title: string, texts: TextsByLanguage): Scenario {
-  const say = (textOf: (texts: RandomTexts) => string): TranslatedTextJson =>
-    Object.fromEntries(Object.entries(texts).map(([language, text]) => [language, textOf(text)])) as TranslatedTextJson;
+export function buildRandomQuestionScenario(
+  question: RandomQuestion,
+  title: string,
+  texts: QuestionTextsByLanguage,
+): Scenario {
+  const inAllLanguages = (selectText: (texts: RandomQuestionTexts) => string): TranslatedTextJson =>
+    Object.fromEntries(
+      Object.entries(texts).map(([language, text]) => [language, selectText(text)]),
+    ) as TranslatedTextJson;
   const beat = {
-    at: ASKED_MS,
-    text: say(({ text }) => text),
-    question: say(({ question }) => question),
-    because: say(({ because }) => because),
+    at: QUESTION_AT_MS,
+    text: inAllLanguages(({ text }) => text),
+    question: inAllLanguages(({ question }) => question),
+    because: inAllLanguages(({ because }) => because),
   };
-  const reply = (nth: number): TranslatedTextJson => say(({ replies }) => replies[nth] ?? '');
+  const reply = (nth: number): TranslatedTextJson => inAllLanguages(({ replies }) => replies[nth] ?? '');
   const common = { raftlight: 1, title, network: { latencyMs: 15 } } as const;
   if ('choices' in question) {
-    const { afterStep, ...run } = historyOf(question.moment);
+    const { afterStep, ...run } = buildHistoryRun(question.moment);
     const choices = question.choices.map(({ log, why }, nth) => ({
-      says: { en: logText(log) },
-      holds: hasLog(formatAddress(question.server), log),
+      says: { en: formatLogTerms(log) },
+      holds: buildLogCondition(formatAddress(question.server), log),
       ...(why !== null && { reply: reply(nth) }),
     }));
     return { ...common, ...run, beats: [{ ...beat, choices, reveal: { afterStep } }] };
   }
   const server = formatAddress(question.candidate);
-  const leads = { when: { type: 'RoleChanged', server, to: 'leader' }, text: say(({ after }) => after) };
+  const leads = { when: { type: 'RoleChanged', server, to: 'leader' }, text: inAllLanguages(({ after }) => after) };
   return {
     ...common,
-    servers: serversAt(question.moment, question.kind === 'safeIndex'),
-    actions: [{ at: ELECTION_MS, do: 'fireTimer', server, timer: 'election' }],
-    beats: [{ ...beat, tap: tapOf(question, reply) }, leads],
+    servers: buildServerStates(question.moment, question.kind === 'safeIndex'),
+    actions: [{ at: ELECTION_AT_MS, do: 'fireTimer', server, timer: 'election' }],
+    beats: [{ ...beat, tap: buildTapAnswer(question, reply) }, leads],
     view: { speed: 0.02 },
   };
 }
 
-function tapOf(
+function buildTapAnswer(
   question: Extract<RandomQuestion, { readonly beliefs: unknown }>,
   reply: (nth: number) => TranslatedTextJson,
 ): NonNullable<StopJson['tap']> {
@@ -137,21 +145,21 @@ function tapOf(
 }
 
 /** The condition that a server has this log. */
-function hasLog(server: string, log: LogTerms): string {
-  const entries = log.map((term, place) => `${server}.log[${place + 1}].term == ${term}`);
+function buildLogCondition(server: string, log: LogEntryTerms): string {
+  const entries = log.map((term, position) => `${server}.log[${position + 1}].term == ${term}`);
   return [`${server}.lastLogIndex == ${log.length}`, ...entries].join(' && ');
 }
 
 /** A run that begins with empty logs and leads to the moment, and the step at which it is there. */
-function historyOf(
-  moment: ElectionOutcome,
+function buildHistoryRun(
+  moment: PostElectionState,
 ): Pick<Scenario, 'servers' | 'raft' | 'actions' | 'view'> & { afterStep: number } {
   const { logs, terms } = moment;
   const start: Scenario = { raftlight: 1, servers: logs.length, network: { latencyMs: 15 } };
-  const { raft, actions, ...spec } = playPlan(scenarioToSpec(start), terms, { logs });
+  const { raft, actions, ...spec } = buildRunFromTermPlans(scenarioToSpec(start), terms, { logs });
   const run = openClusterRun({ ...spec, raft, actions });
   while (run.step < actions.length) run.advance();
-  const speed = Math.min(1, Math.ceil(run.nowUs / WATCHED_S / 10_000) / 100);
+  const speed = Math.min(1, Math.ceil(run.nowUs / PLAYBACK_SECONDS / 10_000) / 100);
   return {
     servers: logs.length,
     raft: { maxEntriesPerAppend: raft.maxEntriesPerAppend },
@@ -162,15 +170,15 @@ function historyOf(
 }
 
 /** The servers as they are when all have restarted and know nothing but what is on disk. `leads`: and one of them was elected. */
-function serversAt({ logs, leader, term, terms }: ElectionOutcome, leads: boolean): ServerJson[] {
+function buildServerStates({ logs, leader, term, terms }: PostElectionState, leads: boolean): ServerJson[] {
   const voters = terms.at(-1)?.voters ?? [];
-  return logs.map((log, place) => {
+  return logs.map((log, position) => {
     const state = {
       currentTerm: term,
-      ...(voters.includes(place + 1) && { votedFor: formatAddress(leader) }),
-      log: log.map((entry, before) => ({ term: entry, command: `set x ${before + 1}${LETTERS[entry]}` })),
+      ...(voters.includes(position + 1) && { votedFor: formatAddress(leader) }),
+      log: log.map((entry, before) => ({ term: entry, command: `set x ${before + 1}${LETTER_BY_TERM[entry]}` })),
     };
     const role = { role: 'leader', votes: voters.map(formatAddress) } as const;
-    return { id: formatAddress(place + 1), state: leads && place === leader - 1 ? { ...state, ...role } : state };
+    return { id: formatAddress(position + 1), state: leads && position === leader - 1 ? { ...state, ...role } : state };
   });
 }

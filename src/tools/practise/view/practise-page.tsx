@@ -15,46 +15,49 @@ import { createFigureInput } from '../../../picture/figure/subject.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
-import { LAB_RULES } from '../model/lab.ts';
-import { startOf, TASK_LEVELS, TASKS, type Task } from '../model/tasks.ts';
-import { askNext, askScene, SUBJECTS } from '../state/asking.ts';
-import { openTask, solvedTasks } from '../state/trying.ts';
-import { AskMe } from './ask-me.tsx';
-import { DrawnLogs } from './drawn-logs.tsx';
-import { foundRules, openLab } from './lab-card.tsx';
-import { SceneQuestions } from './questions.tsx';
+import { LAB_BROKEN_RULES } from '../model/lab.ts';
+import { createTaskStartScenario, PRACTISE_TASKS, type PractiseTask, TASK_DIFFICULTIES } from '../model/tasks.ts';
+import { openNextQuizQuestion, openSceneAtQuestion, QUIZ_CHAPTERS } from '../state/quiz-session.ts';
+import { bestMoveCountByTask, openTask } from '../state/task-attempt.ts';
+import { LogReachabilityForm } from './drawn-logs.tsx';
+import { labRulesFoundByUser, openNextLabExercise } from './lab-card.tsx';
+import { SceneQuestionList } from './questions.tsx';
+import { QuizSetupForm } from './quiz-setup.tsx';
 
-export default function PractisePlace({ part }: ToolSlotProps['practise']) {
-  if (part === 'logs') return <DrawnLogs />;
-  return part === 'questions' ? <Questions /> : <Tasks />;
+export default function PractisePage({ part }: ToolSlotProps['practise']) {
+  if (part === 'logs') return <LogReachabilityForm />;
+  return part === 'questions' ? <QuestionOverview /> : <TaskOverview />;
 }
 
 /** The next task, the other ways to practise, and all tasks by their level. */
-function Tasks() {
+function TaskOverview() {
   const { tasks } = useText();
-  const say = useSceneTextLocalizer();
-  const solved = useSyncExternalStore(solvedTasks.subscribe, solvedTasks.get);
-  const open = TASKS.filter(({ name }) => solved[name] === undefined);
-  const next = open[0] ?? TASKS.at(-1);
+  const localize = useSceneTextLocalizer();
+  const solved = useSyncExternalStore(bestMoveCountByTask.subscribe, bestMoveCountByTask.get);
+  const unsolved = PRACTISE_TASKS.filter(({ name }) => solved[name] === undefined);
+  const next = unsolved[0] ?? PRACTISE_TASKS.at(-1);
   return (
     <>
-      <RoutePageHeader title={tasks.title(TASKS.length)} about={tasks.about(TASKS.length - open.length)} />
+      <RoutePageHeader
+        title={tasks.title(PRACTISE_TASKS.length)}
+        about={tasks.about(PRACTISE_TASKS.length - unsolved.length)}
+      />
       <div className="place-sides practise-top">
         {next !== undefined && <NextTask task={next} />}
-        <OtherWays />
+        <OtherExercises />
       </div>
       <div className="place-grid task-list">
-        {TASK_LEVELS.map((level) => (
+        {TASK_DIFFICULTIES.map((level) => (
           <section key={level}>
             <h2>{tasks.levels[level]}</h2>
             <ol className="place-list">
-              {TASKS.filter((task) => task.level === level).map((task) => {
+              {PRACTISE_TASKS.filter((task) => task.level === level).map((task) => {
                 const used = solved[task.name];
                 return (
                   <li key={task.name}>
                     <Button aria-current={task === next} onClick={() => openTask(appStore, task)}>
                       <b className={used === undefined ? 'task-number' : 'task-number done'}>{task.number}</b>
-                      <span>{say(task.title)}</span>
+                      <span>{localize(task.title)}</span>
                       <small>{used === undefined ? tasks.acts(task.acts) : tasks.solvedBefore(used)}</small>
                     </Button>
                   </li>
@@ -68,16 +71,16 @@ function Tasks() {
   );
 }
 
-const PICTURE = { width: 420, height: 290 };
+const PREVIEW_SIZE = { width: 420, height: 290 };
 
-function NextTask({ task }: { readonly task: Task }) {
+function NextTask({ task }: { readonly task: PractiseTask }) {
   const text = useText();
-  const say = useSceneTextLocalizer();
+  const localize = useSceneTextLocalizer();
   const { marks, width, height } = useMemo(() => {
-    const start = { ...startOf(task), clients: 0 };
+    const start = { ...createTaskStartScenario(task), clients: 0 };
     return buildClusterFigure(
       createFigureInput(start, Timeline.of(scenarioToSpec(start)), { step: 0, atUs: 0 }, 0, text),
-      PICTURE,
+      PREVIEW_SIZE,
     );
   }, [task, text]);
   return (
@@ -88,8 +91,8 @@ function NextTask({ task }: { readonly task: Task }) {
         </SvgCanvas>
       </span>
       <div>
-        <small>{text.tasks.number(task.number, TASKS.length)}</small>
-        <h2>{say(task.title)}</h2>
+        <small>{text.tasks.number(task.number, PRACTISE_TASKS.length)}</small>
+        <h2>{localize(task.title)}</h2>
         <p>{text.tasks.youHave(task.acts)}</p>
         <Button className="button primary" onClick={() => openTask(appStore, task)}>
           {text.tasks.begin}
@@ -103,30 +106,36 @@ function NextTask({ task }: { readonly task: Task }) {
 function useAnswers() {
   const { practise } = useText();
   const given = useSyncExternalStore(persistedAnswers.subscribe, persistedAnswers.get);
-  const rightIn = ({ id, questions }: ListedScene) => questions.filter((beat) => given[id]?.[beat] === true);
+  const getCorrectStops = ({ id, questions }: ListedScene) => questions.filter((beat) => given[id]?.[beat] === true);
   const all = LIBRARY.flatMap(({ questions }) => questions).length;
-  return { rightIn, about: practise.about(LIBRARY.flatMap(rightIn).length, all) };
+  return { rightIn: getCorrectStops, about: practise.about(LIBRARY.flatMap(getCorrectStops).length, all) };
 }
 
-function OtherWays() {
-  const { practise: words, lab, drawnLogs, betweenSentences } = useText();
-  const found = useSyncExternalStore(foundRules.subscribe, foundRules.get).length;
-  const aboutLab = words.lab.about + (found === 0 ? '' : betweenSentences + words.found(found, LAB_RULES.length));
-  const ways = [
-    { title: words.questions, about: useAnswers().about, start: words.answer, open: () => void askNext(appStore) },
-    { title: lab.title, about: aboutLab, start: words.lab.start, open: () => openLab(appStore) },
-    { title: drawnLogs.title, ...words.logs, open: () => openRoute('practise', 'logs') },
+function OtherExercises() {
+  const { practise: messages, lab, drawnLogs, betweenSentences } = useText();
+  const found = useSyncExternalStore(labRulesFoundByUser.subscribe, labRulesFoundByUser.get).length;
+  const aboutLab =
+    messages.lab.about + (found === 0 ? '' : betweenSentences + messages.found(found, LAB_BROKEN_RULES.length));
+  const exercises = [
+    {
+      title: messages.questions,
+      about: useAnswers().about,
+      start: messages.answer,
+      open: () => void openNextQuizQuestion(appStore),
+    },
+    { title: lab.title, about: aboutLab, start: messages.lab.start, open: () => openNextLabExercise(appStore) },
+    { title: drawnLogs.title, ...messages.logs, open: () => openRoute('practise', 'logs') },
   ];
   return (
     <section className="practise-other">
-      {ways.map(({ title, about, start, open }) => (
+      {exercises.map(({ title, about, start, open }) => (
         <div key={title}>
           <div>
             <h2>{title}</h2>
             <p>{about}</p>
-            {title === words.questions && (
+            {title === messages.questions && (
               <RouteLink route="practise" part="questions" className="quiet place-link">
-                {words.choose}
+                {messages.choose}
               </RouteLink>
             )}
           </div>
@@ -140,28 +149,29 @@ function OtherWays() {
 }
 
 /** All questions: what to be asked about, those of the scene on show, and those of every other scene. */
-function Questions() {
-  const { practise: words } = useText();
-  const say = useSceneTextLocalizer();
-  const { rightIn, about } = useAnswers();
+function QuestionOverview() {
+  const { practise: messages } = useText();
+  const localize = useSceneTextLocalizer();
+  const { rightIn: getCorrectStops, about } = useAnswers();
   const isQuiz = useAppState(sceneHasQuestions);
   return (
     <>
-      <RoutePageHeader title={words.questions} about={about} />
+      <RoutePageHeader title={messages.questions} about={about} />
       <div className="place-grid practise-questions">
-        <AskMe />
-        {isQuiz && <SceneQuestions />}
+        <QuizSetupForm />
+        {isQuiz && <SceneQuestionList />}
       </div>
-      {SUBJECTS.map(({ title, scenes }) => (
+      {QUIZ_CHAPTERS.map(({ title, scenes }) => (
         <section key={title}>
-          <h2>{say(title)}</h2>
+          <h2>{localize(title)}</h2>
           <ul className="place-grid place-list">
             {scenes
               .filter(({ questions }) => questions.length > 0)
               .map((scene) => (
                 <li key={scene.id}>
-                  <Button onClick={() => void askScene(appStore, scene)}>
-                    {say(scene.title)} <small>{words.count(rightIn(scene).length, scene.questions.length)}</small>
+                  <Button onClick={() => void openSceneAtQuestion(appStore, scene)}>
+                    {localize(scene.title)}{' '}
+                    <small>{messages.count(getCorrectStops(scene).length, scene.questions.length)}</small>
                   </Button>
                 </li>
               ))}

@@ -14,58 +14,74 @@ import type { LinkViewOptions } from '../../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
 import { getMessages, type Language } from '../../../texts/index.ts';
-import { actsOf, inOrder, scenarioWith, type Verdict, verdictOf } from '../model/judge.ts';
-import { nearestTask, startOf, TASKS, type Task, taskNamed } from '../model/tasks.ts';
+import {
+  createTaskScenarioWithMoves,
+  groupActionsIntoMoves,
+  judgeTaskAttempt,
+  sortActionsByTime,
+  type TaskVerdict,
+} from '../model/judge.ts';
+import {
+  createTaskStartScenario,
+  findTaskByNameOrNumber,
+  PRACTISE_TASKS,
+  type PractiseTask,
+  suggestClosestTaskName,
+} from '../model/tasks.ts';
 
 /** A task on the page: how it opens, how the try stands, and its links. */
 
 /** With how few acts the person has solved each task, by its name. */
-export const solvedTasks = persistedValue<{ readonly [name: string]: number }>(
+export const bestMoveCountByTask = persistedValue<{ readonly [name: string]: number }>(
   'tasks',
   (text) => {
-    const kept = Object.entries({ ...(JSON.parse(text ?? '{}') as Record<string, number>) });
-    return Object.fromEntries(kept.filter(([, acts]) => Number.isInteger(acts)));
+    const stored = Object.entries({ ...(JSON.parse(text ?? '{}') as Record<string, number>) });
+    return Object.fromEntries(stored.filter(([, acts]) => Number.isInteger(acts)));
   },
   JSON.stringify,
 );
 
-export interface Try extends Verdict {
-  readonly task: Task;
+export interface TaskAttempt extends TaskVerdict {
+  readonly task: PractiseTask;
   /** How many acts came with the link, if the person has done none of their own. Otherwise 0. */
   readonly given: number;
 }
 
-let last: { readonly key: readonly unknown[]; readonly now: Try } | null = null;
+let cachedAttempt: { readonly key: readonly unknown[]; readonly now: TaskAttempt } | null = null;
 
 /** How the task on show stands at the cursor; the same object until that changes. Null if no task is on show. */
-export function tryOf(state: AppState): Try | null {
+export function getCurrentTaskAttempt(state: AppState): TaskAttempt | null {
   const { source, cursor, scenario } = state;
-  const task = source.kind === 'task' ? taskNamed(source.name) : undefined;
+  const task = source.kind === 'task' ? findTaskByNameOrNumber(source.name) : undefined;
   if (task === undefined) return null;
   const timeline = currentTimeline(state);
   const key = [timeline, cursor.step];
-  if (last?.key.every((part, place) => part === key[place]) === true) return last.now;
-  const verdict = verdictOf(task, timeline, cursor.step);
+  if (cachedAttempt?.key.every((part, index) => part === key[index]) === true) return cachedAttempt.now;
+  const verdict = judgeTaskAttempt(task, timeline, cursor.step);
   const planned = scenario.actions === undefined ? [] : scenarioToSpec(scenario).actions;
   const written = new Set(planned.map((placed) => JSON.stringify(placed)));
   const isGiven = verdict.acts.flat().every((placed) => written.has(JSON.stringify(placed)));
-  last = { key, now: { ...verdict, task, given: isGiven ? actsOf(planned).length : 0 } };
-  return last.now;
+  cachedAttempt = { key, now: { ...verdict, task, given: isGiven ? groupActionsIntoMoves(planned).length : 0 } };
+  return cachedAttempt.now;
 }
 
 // Play stops where the goal is reached, and the result is kept.
 appStore.subscribe((state, before) => {
-  const now = state.cursor === before.cursor ? null : tryOf(state);
-  if (now === null || now.reachedAt === null) return;
-  const { task, acts, reachedAt } = now;
-  if (now.state === 'solved' && now.given === 0 && acts.length < (solvedTasks.get()[task.name] ?? Infinity))
-    solvedTasks.update((all) => ({ ...all, [task.name]: acts.length }));
+  const attempt = state.cursor === before.cursor ? null : getCurrentTaskAttempt(state);
+  if (attempt === null || attempt.reachedAt === null) return;
+  const { task, acts, reachedAt } = attempt;
+  if (
+    attempt.state === 'solved' &&
+    attempt.given === 0 &&
+    acts.length < (bestMoveCountByTask.get()[task.name] ?? Infinity)
+  )
+    bestMoveCountByTask.update((all) => ({ ...all, [task.name]: acts.length }));
   if (state.playing && before.playing && before.cursor.step < reachedAt) state.seekStep(reachedAt);
 });
 
 /** Opens a task at its start. Acts that come with it are played at once. */
-export function openTask(app: App, task: Task, start: Scenario = startOf(task)): void {
-  const title = getMessages(app.getState().language).tasks.number(task.number, TASKS.length);
+export function openTask(app: App, task: PractiseTask, start: Scenario = createTaskStartScenario(task)): void {
+  const title = getMessages(app.getState().language).tasks.number(task.number, PRACTISE_TASKS.length);
   app.getState().openScenario({ ...start, title }, { kind: 'task', name: task.name });
   closeRoute();
   if (start.actions !== undefined) app.getState().play();
@@ -80,68 +96,76 @@ export async function openTaskLink(
   const { scenario, language } = app.getState();
   const { tasks, slipsText } = getMessages(language);
   const name = request?.kind === 'task' ? request.name : (view.task ?? '');
-  const task = taskNamed(name);
+  const task = findTaskByNameOrNumber(name);
   if (task === undefined) {
     if (request !== null) openRoute('practise');
-    return name === '' ? null : tasks.noTask(name, nearestTask(name));
+    return name === '' ? null : tasks.noTask(name, suggestClosestTaskName(name));
   }
   if (request?.kind !== 'task') {
     // Only the acts of the link count: whoever made it could have changed the cluster.
     const { cursor } = app.getState();
-    const read = parseScenario({ ...startOf(task), ...(scenario.actions && { actions: scenario.actions }) });
+    const read = parseScenario({
+      ...createTaskStartScenario(task),
+      ...(scenario.actions && { actions: scenario.actions }),
+    });
     if (!read.ok) return null;
     openTask(app, task, read.value);
     if (cursor.step > 0) await seekToLinkPosition(app, { event: cursor.step });
     return null;
   }
   const slips: LinkParamWarning[] = [];
-  openTask(app, task, scenarioWith(task, request.acts, slips));
+  openTask(app, task, createTaskScenarioWithMoves(task, request.acts, slips));
   if (request.moment !== null) await seekToLinkPosition(app, request.moment);
   return slipsText(slips);
 }
 
 /** The link of a try in words, from its start; null if one of its acts has none. */
-export function hashInWords(state: AppState, name: string, until?: number): string | null {
+export function buildReadableTaskHash(state: AppState, name: string, until?: number): string | null {
   const timeline = currentTimeline(state);
   const actions = until === undefined ? timeline.spec.actions : timeline.actionsUntil(until);
-  const acts = formatActionsShorthand(inOrder(timeline, actions).map(scheduledActionToJson), timeline.spec.servers);
+  const acts = formatActionsShorthand(
+    sortActionsByTime(timeline, actions).map(scheduledActionToJson),
+    timeline.spec.servers,
+  );
   return acts === null ? null : `#/task/${name}${acts === '' ? '' : `?do=${acts}`}`;
 }
 
 /** The link to the moment on show, for the address bar and for sharing. */
-export async function hashOfTry(app: App, name: string, view: LinkViewOptions): Promise<string> {
+export async function buildTaskAttemptHash(app: App, name: string, view: LinkViewOptions): Promise<string> {
   const state = app.getState();
-  const hash = hashInWords(state, name);
+  const hash = buildReadableTaskHash(state, name);
   if (hash === null) return buildScenarioLinkHash(app, { ...view, task: name });
   const { step, atUs } = app.playhead.position();
   const isAtEvent = atUs === currentTimeline(state).index.atUs(step);
   const moment = isAtEvent ? `event=${step}` : `at=${usToMs(atUs)}ms`;
-  const looks = (['language', 'mode', 'theme'] as const).flatMap((one) => (view[one] ? `${one}=${view[one]}` : []));
-  const more = [...(step === 0 && isAtEvent && !hash.includes('?') ? [] : [moment]), ...looks];
+  const viewParams = (['language', 'mode', 'theme'] as const).flatMap((one) =>
+    view[one] ? `${one}=${view[one]}` : [],
+  );
+  const more = [...(step === 0 && isAtEvent && !hash.includes('?') ? [] : [moment]), ...viewParams];
   return more.length === 0 ? hash : `${hash}${hash.includes('?') ? '&' : '?'}${more.join('&')}`;
 }
 
-function inLanguage(text: TranslatedTextJson, language: Language): string {
+function localize(text: TranslatedTextJson, language: Language): string {
   return (text as Partial<TranslatedTextJson>)[language] ?? text.en;
 }
 
 /** The goal is the headline, and what the page would say otherwise stands below it. */
-export const headlineOf: NonNullable<ToolPlugin['headline']> = (state, said) => {
-  const now = tryOf(state);
-  if (now === null) return null;
+export const getTaskHeadline: NonNullable<ToolPlugin['headline']> = (state, defaultHeadline) => {
+  const attempt = getCurrentTaskAttempt(state);
+  if (attempt === null) return null;
   const { tasks, betweenSentences } = getMessages(state.language);
-  const { task, acts, given, reachedAt } = now;
-  const title = inLanguage(task.title, state.language);
-  if (now.state === 'solved') {
+  const { task, acts, given, reachedAt } = attempt;
+  const title = localize(task.title, state.language);
+  if (attempt.state === 'solved') {
     const tag = (given > 0 ? tasks.shown : tasks.solved)(acts.length);
-    return { tag, above: title, main: inLanguage(task.because, state.language), below: '' };
+    return { tag, above: title, main: localize(task.because, state.language), below: '' };
   }
   const rules = (task.without ?? []).map((kind) => tasks.without[kind]);
   const above = {
     open: given > 0 ? [tasks.watching(given)] : [tasks.left(task.acts - acts.length, task.acts), ...rules],
     tooMany: [tasks.tooMany(acts.length, task.acts)],
     forbidden: [tasks.forbidden],
-  }[now.state];
+  }[attempt.state];
   const reached = reachedAt === null ? [] : [tasks.reachedAnyway];
-  return { tag: '', above: [...reached, ...above].join(betweenSentences), main: title, below: said.main };
+  return { tag: '', above: [...reached, ...above].join(betweenSentences), main: title, below: defaultHeadline.main };
 };

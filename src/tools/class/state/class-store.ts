@@ -5,17 +5,17 @@ import { getStorageKey } from '../../../page/state/persisted.ts';
 import { overlayStore } from '../../../page/state/presentation-overlay.ts';
 import type { ToolPlugin } from '../../../page/state/tool.ts';
 import type { RunCursor } from '../../../page/state/types.ts';
-import type { Choice } from '../model/decisions.ts';
-import type { Counts, LecturerHears } from '../model/wire.ts';
+import type { ServerDecision } from '../model/decisions.ts';
+import type { AnswerCounts, LecturerResponse } from '../model/protocol.ts';
 
 /** How far the class is with a question. */
-export interface Progress {
+export interface PollProgress {
   readonly round: 1 | 2;
   readonly hasBars: boolean;
 }
 
 /** What one group has decided. `isNamed`: it is large enough that nobody can be singled out. */
-export interface Verdict {
+export interface GroupVerdict {
   readonly message: string;
   readonly server: number;
   readonly raft: boolean;
@@ -26,18 +26,18 @@ export interface Verdict {
 }
 
 /** All that is known of the class. The speaker's window and the room's share it, and a reload brings it back. */
-export interface Shared {
+export interface ClassroomState {
   /** Null while there is no class. It makes the names of polls, so that they tell phones nothing. */
   readonly salt: string | null;
   /** By question. */
-  readonly progress: { readonly [question: string]: Progress };
+  readonly progress: { readonly [question: string]: PollProgress };
   /** By poll. What phones have answered is counted by group. */
-  readonly typed: { readonly [poll: string]: Counts };
-  readonly heard: { readonly [poll: string]: readonly Counts[] };
+  readonly typed: { readonly [poll: string]: AnswerCounts };
+  readonly heard: { readonly [poll: string]: readonly AnswerCounts[] };
 
   /** Null while the class has no phones. */
   readonly key: string | null;
-  readonly server: Omit<LecturerHears, 'counts'> | null;
+  readonly server: Omit<LecturerResponse, 'counts'> | null;
   readonly trouble: 'noServer' | 'lost' | 'tooMany' | null;
   readonly chosenAddress: string | null;
   readonly hasPhoneArrived: boolean;
@@ -57,14 +57,14 @@ export interface Shared {
   } | null;
   readonly decided: {
     readonly at: RunCursor;
-    readonly kind: Choice['kind'];
-    readonly verdicts: readonly Verdict[];
+    readonly kind: ServerDecision['kind'];
+    readonly verdicts: readonly GroupVerdict[];
   } | null;
   /** The messages whose decision may be told with the name of its group. */
   readonly named: readonly string[];
 }
 
-export const NO_CLASS: Shared = {
+export const INITIAL_CLASSROOM_STATE: ClassroomState = {
   salt: null,
   progress: {},
   typed: {},
@@ -83,67 +83,75 @@ export const NO_CLASS: Shared = {
   named: [],
 };
 
-const NAME = getStorageKey('class');
+const STORAGE_KEY = getStorageKey('class');
 
-function recalled(): Shared {
+function loadState(): ClassroomState {
   try {
-    return { ...NO_CLASS, ...(JSON.parse(sessionStorage.getItem(NAME) ?? '{}') as Partial<Shared>) };
+    return {
+      ...INITIAL_CLASSROOM_STATE,
+      ...(JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '{}') as Partial<ClassroomState>),
+    };
   } catch {
-    return NO_CLASS;
+    return INITIAL_CLASSROOM_STATE;
   }
 }
 
-export const shared = createStore<Shared>()(recalled);
+export const classroomStore = createStore<ClassroomState>()(loadState);
 
-shared.subscribe((now) => {
+classroomStore.subscribe((state) => {
   try {
-    if (now.salt === null) sessionStorage.removeItem(NAME);
-    else sessionStorage.setItem(NAME, JSON.stringify(now));
+    if (state.salt === null) sessionStorage.removeItem(STORAGE_KEY);
+    else sessionStorage.setItem(STORAGE_KEY, JSON.stringify(state));
   } catch {
     // Without storage, a reload ends the class for this window.
   }
 });
 
-export function useShared<T>(selector: (state: Shared) => T): T {
-  return useStore(shared, selector);
+export function useClassroomStore<T>(selector: (state: ClassroomState) => T): T {
+  return useStore(classroomStore, selector);
 }
 
 /** What the class does to headline and arrows. Empty until its program has been loaded. */
-export const running: { hooks: Pick<ToolPlugin, 'headline' | 'onArrowKey'> } = { hooks: {} };
+export const classToolHooks: { hooks: Pick<ToolPlugin, 'headline' | 'onArrowKey'> } = { hooks: {} };
 
-function secret(): string {
+function generateSecret(): string {
   return [...crypto.getRandomValues(new Uint32Array(4))].map((part) => part.toString(16).padStart(8, '0')).join('');
 }
 
 /** Only with phones does the page send anything, and only to the server that it came from. */
 export function beginClass(withPhones: boolean): void {
-  const { salt, key } = shared.getState();
-  change({ salt: salt ?? secret(), trouble: null, ...(withPhones && { key: key ?? secret() }) });
+  const { salt, key } = classroomStore.getState();
+  updateClassroomState({
+    salt: salt ?? generateSecret(),
+    trouble: null,
+    ...(withPhones && { key: key ?? generateSecret() }),
+  });
   appStore.setState({ firstVisit: false });
 }
 
 let channel: BroadcastChannel | null = null;
 
 /** Changes the class in this window and the other one. A frozen room hears of it later. */
-export function change(part: Partial<Shared>): void {
-  shared.setState(part);
-  if (!overlayStore.getState().frozen) channel?.postMessage(part);
+export function updateClassroomState(patch: Partial<ClassroomState>): void {
+  classroomStore.setState(patch);
+  if (!overlayStore.getState().frozen) channel?.postMessage(patch);
 }
 
 /** Each window tells the other what it changes. The speaker's also tells everything when the room's needs it. Returns how to stop. */
-export function shareWithOtherWindow(isSpeaker: boolean): () => void {
-  const own = new BroadcastChannel(NAME);
-  channel = own;
-  const tellAll = (): void => (isSpeaker ? change(shared.getState()) : own.postMessage('hello'));
-  own.onmessage = ({ data }: MessageEvent<Partial<Shared> | 'hello'>) => {
-    if (data !== 'hello') shared.setState(data);
-    else if (isSpeaker) tellAll();
+export function syncClassWithOtherWindow(isSpeaker: boolean): () => void {
+  const ownChannel = new BroadcastChannel(STORAGE_KEY);
+  channel = ownChannel;
+  const requestOrSendFullState = (): void =>
+    isSpeaker ? updateClassroomState(classroomStore.getState()) : ownChannel.postMessage('hello');
+  ownChannel.onmessage = ({ data }: MessageEvent<Partial<ClassroomState> | 'hello'>) => {
+    if (data !== 'hello') classroomStore.setState(data);
+    else if (isSpeaker) requestOrSendFullState();
   };
-  const stop = overlayStore.subscribe(({ frozen }, before) => before.frozen && !frozen && tellAll());
-  tellAll();
+  const stop = overlayStore.subscribe(({ frozen }, before) => before.frozen && !frozen && requestOrSendFullState());
+  requestOrSendFullState();
   return () => {
     stop();
-    own.close();
-    if (channel === own) channel = null;
+    ownChannel.close();
+    if (channel === ownChannel) channel = null;
   };
 }

@@ -1,6 +1,6 @@
 /** What the lecturer's window, the server and the phones tell each other (docs/class.md). */
 
-export const LIMITS = {
+export const CLASS_SERVER_LIMITS = {
   phones: 1_000,
   classes: 200,
   /** So many phones can join at once. After that, `newPerSecond` places come free each second. */
@@ -14,12 +14,12 @@ export const LIMITS = {
   lecturerBytes: 500_000,
 } as const;
 
-export const CODE_DIGITS = 6;
+export const JOIN_CODE_DIGITS = 6;
 /** How often a phone asks. A question is on all phones so long after the room shows it. */
-export const PHONE_EVERY_MS = 2_500;
+export const PHONE_POLL_INTERVAL_MS = 2_500;
 
 /** The logs as far as they fit a phone. A cell is the term of an entry and its command. */
-export interface Logs {
+export interface PhoneLogTable {
   readonly firstIndex: number;
   readonly rows: readonly {
     readonly name: string;
@@ -32,16 +32,16 @@ export interface Logs {
  * What a phone shows. An answer is a number: the place of an option or, where `many` can be chosen, the sum of 2 to the
  * power of each place. Without options there is nothing to answer.
  */
-export interface View {
+export interface PhoneQuestionView {
   readonly title: string;
   readonly above: string;
   readonly question: string;
   readonly kind: 'letters' | 'one' | 'many';
   readonly options: readonly string[];
-  readonly logs: Logs | null;
+  readonly logs: PhoneLogTable | null;
 }
 
-interface Asked {
+interface PollScreenBase {
   /** Names one round of one question, and tells nothing about it. */
   readonly poll: string;
   readonly isOpen: boolean;
@@ -52,26 +52,26 @@ interface Asked {
 }
 
 /** What the phones of a class show: one view for all, or one for each group. */
-export interface Screen extends Asked {
-  readonly views: readonly View[];
+export interface ClassScreen extends PollScreenBase {
+  readonly views: readonly PhoneQuestionView[];
 }
 
-export interface PhoneScreen extends Asked {
-  readonly view: View;
+export interface PhoneScreen extends PollScreenBase {
+  readonly view: PhoneQuestionView;
 }
 
 /** How many have given each answer. */
-export type Counts = Readonly<Record<number, number>>;
+export type AnswerCounts = Readonly<Record<number, number>>;
 
 /** The lecturer's window says everything each time, so a server that has forgotten the class has it back at once. */
-export interface LecturerAsks {
+export interface LecturerRequest {
   readonly key: string;
   readonly isDoorOpen: boolean;
   /** Null ends the class. */
-  readonly screen: Screen | null;
+  readonly screen: ClassScreen | null;
 }
 
-export interface LecturerHears {
+export interface LecturerResponse {
   readonly code: string;
   /** Differs after a restart of the server. */
   readonly life: string;
@@ -79,10 +79,10 @@ export interface LecturerHears {
   readonly addresses: readonly string[];
   readonly phones: number;
   /** By group. */
-  readonly counts: readonly Counts[];
+  readonly counts: readonly AnswerCounts[];
 }
 
-export interface PhoneAsks {
+export interface PhoneRequest {
   /** The short code at first, and from then on the long name that the server has told. */
   readonly class: string;
   readonly token?: string;
@@ -91,7 +91,7 @@ export interface PhoneAsks {
   readonly answer?: { readonly poll: string; readonly value: number };
 }
 
-export interface PhoneHears {
+export interface PhoneResponse {
   readonly class: string;
   readonly token: string;
   readonly version: string;
@@ -102,5 +102,12 @@ export interface PhoneHears {
 }
 
 /** Why the server does not do what was asked, with the status of its response. */
-export const REFUSALS = { nonsense: 400, door: 403, noClass: 404, closed: 409, full: 503, busy: 429 } as const;
-export type Refusal = keyof typeof REFUSALS;
+export const HTTP_STATUS_BY_REJECTION = {
+  nonsense: 400,
+  door: 403,
+  noClass: 404,
+  closed: 409,
+  full: 503,
+  busy: 429,
+} as const;
+export type RejectionReason = keyof typeof HTTP_STATUS_BY_REJECTION;

@@ -11,37 +11,37 @@ import { SelectField } from '../../../page/windows/fields.tsx';
 import { buildQuizItems } from '../../../page/windows/quiz-items.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { fillTemplate } from '../../../texts/text.ts';
-import { LEVELS, RANDOM_KINDS } from '../model/random/question.ts';
+import { DIFFICULTY_LEVELS, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';
 import {
-  askNext,
-  nextRandom,
-  RANDOM,
-  type RandomSource,
-  randomNow,
-  randomScenario,
-  SUBJECTS,
-  useScore,
-  wish,
-} from '../state/asking.ts';
-import { type Listed, Ways } from './questions.tsx';
+  createRandomQuestionSource,
+  loadRandomQuestionScenario,
+  nextRandomQuestionSource,
+  openNextQuizQuestion,
+  QUIZ_CHAPTERS,
+  quizPreferencesStore,
+  RANDOM_QUESTIONS_SUBJECT,
+  type RandomQuestionSource,
+  useQuizScore,
+} from '../state/quiz-session.ts';
+import { QuizExportButtons, type QuizItemWithResult } from './questions.tsx';
 
-const ON_A_SHEET = 10;
+const QUESTIONS_PER_SHEET = 10;
 
 /** What to be asked about: one question after the other on the page, or ten at once on paper. */
-export function AskMe() {
+export function QuizSetupForm() {
   const words = useTextContext();
   const { randomQuestions, practise } = words.text;
-  const { about, level } = useStore(wish);
-  const [items, setItems] = useState<readonly Listed[]>([]);
+  const { about, level } = useStore(quizPreferencesStore);
+  const [items, setItems] = useState<readonly QuizItemWithResult[]>([]);
   const subjects = [
     { value: '', label: practise.anything },
-    ...SUBJECTS.map(({ title }) => ({ value: title, label: words.localize(title) })),
-    { value: RANDOM, label: randomQuestions.window },
-    ...RANDOM_KINDS.map((value) => ({ value, label: randomQuestions[value].title })),
+    ...QUIZ_CHAPTERS.map(({ title }) => ({ value: title, label: words.localize(title) })),
+    { value: RANDOM_QUESTIONS_SUBJECT, label: randomQuestions.window },
+    ...RANDOM_QUESTION_KINDS.map((value) => ({ value, label: randomQuestions[value].title })),
   ];
   const makeSheet = async (): Promise<void> => {
-    const first = randomNow(RANDOM_KINDS.find((kind) => kind === about) ?? null, level);
-    setItems(await withLoadError('scene', randomItems(appStore.getState(), first, words)));
+    const first = createRandomQuestionSource(RANDOM_QUESTION_KINDS.find((kind) => kind === about) ?? null, level);
+    setItems(await withLoadError('scene', generateSheetItems(appStore.getState(), first, words)));
   };
   return (
     <section>
@@ -49,45 +49,51 @@ export function AskMe() {
         label={practise.subject}
         value={about}
         options={subjects}
-        onChange={(value) => wish.setState({ about: value })}
+        onChange={(value) => quizPreferencesStore.setState({ about: value })}
       />
       <SelectField
         label={randomQuestions.level}
         value={String(level)}
-        options={LEVELS.map((value) => ({ value: String(value), label: randomQuestions.levels[value] }))}
-        onChange={(value) => wish.setState({ level: LEVELS.find((one) => String(one) === value) ?? 1 })}
+        options={DIFFICULTY_LEVELS.map((value) => ({ value: String(value), label: randomQuestions.levels[value] }))}
+        onChange={(value) =>
+          quizPreferencesStore.setState({ level: DIFFICULTY_LEVELS.find((one) => String(one) === value) ?? 1 })
+        }
       />
       <div className="place-row">
-        <Button className="button primary" onClick={() => void askNext(appStore)}>
+        <Button className="button primary" onClick={() => void openNextQuizQuestion(appStore)}>
           {randomQuestions.start}
         </Button>
         <Button className="button" onClick={() => void makeSheet()}>
           {randomQuestions.sheet}
         </Button>
       </div>
-      {items.length > 0 && <Ways title={randomQuestions.window} items={items} />}
+      {items.length > 0 && <QuizExportButtons title={randomQuestions.window} items={items} />}
     </section>
   );
 }
 
 /** Ten questions from this one on, for paper or a course. */
-async function randomItems(state: AppState, first: RandomSource, words: TextContext): Promise<readonly Listed[]> {
-  const items: Listed[] = [];
+async function generateSheetItems(
+  state: AppState,
+  first: RandomQuestionSource,
+  words: TextContext,
+): Promise<readonly QuizItemWithResult[]> {
+  const items: QuizItemWithResult[] = [];
   let source = first;
-  while (items.length < ON_A_SHEET) {
-    const scenario = await randomScenario(source.order);
+  while (items.length < QUESTIONS_PER_SHEET) {
+    const scenario = await loadRandomQuestionScenario(source.order);
     const [item] = await buildQuizItems({ ...withReplacedScenario(state, scenario), source }, words);
     if (item !== undefined) {
-      const text = [item.text, logsIn(scenario, words)].join(' ').trim();
+      const text = [item.text, describeInitialLogs(scenario, words)].join(' ').trim();
       items.push({ ...item, text, beat: items.length, wasRight: null });
     }
-    source = nextRandom(source);
+    source = nextRandomQuestionSource(source);
   }
   return items;
 }
 
 /** What the page shows in the picture and paper does not: the logs at the start, where there are any. */
-function logsIn({ servers }: Scenario, { text }: TextContext): string {
+function describeInitialLogs({ servers }: Scenario, { text }: TextContext): string {
   if (typeof servers === 'number') return '';
   const logs = servers.map(({ id, state }) => {
     const terms = (state?.log ?? []).map((entry) => (typeof entry === 'number' ? entry : entry.term));
@@ -97,15 +103,15 @@ function logsIn({ servers }: Scenario, { text }: TextContext): string {
 }
 
 /** How many questions were answered right, and the way to the next one once this one is answered. */
-export default function NextQuestion() {
+export default function NextQuestionControls() {
   const { quiz, randomQuestions } = useText();
   const isAnswered = useAppState(({ guesses }) => Object.keys(guesses).length > 0);
-  const { right, all } = useScore();
+  const { right, all } = useQuizScore();
   return (
     <>
       {all > 0 && <p>{quiz.score(right, all)}</p>}
       {isAnswered && (
-        <Button className="way primary" onClick={() => void askNext(appStore)}>
+        <Button className="way primary" onClick={() => void openNextQuizQuestion(appStore)}>
           {randomQuestions.next}
         </Button>
       )}

@@ -20,36 +20,36 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario, StopJson, TriggerJson } from '../../run/scenario/types.ts';
 import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
-import { AnswerFields } from './answer-fields.tsx';
+import { QuestionAnswerEditor } from './answer-fields.tsx';
 
 const NO_BEATS: readonly StopJson[] = [];
 
 /** A scene is written by playing it: stops are added where the cursor stands, and the whole is checked by playing it. */
-export default function AuthorWindow() {
+export default function SceneEditorDialog() {
   const { author, sceneProblem } = useText();
-  const placeText = usePlaceText();
+  const formatPosition = usePositionFormatter();
   const beats = useAppState((state) => state.scenario.beats) ?? NO_BEATS;
   const title = useAppState((state) => state.scenario.title) ?? '';
   const [problems, setProblems] = useState<readonly string[]>([]);
-  const [told, setTold] = useState('');
+  const [status, setStatus] = useState('');
   const [open, setOpen] = useState<number | null>(null);
   const { broken = [], secret = false } = useAppState((state) => state.scenario);
   const change = (next: readonly StopJson[], more?: Pick<Scenario, 'title' | 'secret'>): boolean => {
-    const wrong = setBeats(appStore, next, more);
+    const wrong = setStops(appStore, next, more);
     setProblems(wrong);
-    setTold('');
+    setStatus('');
     return wrong.length === 0;
   };
   const add = (): void => {
-    const fresh: StopJson = { ...placeHere(appStore), text: { en: '…' } };
+    const fresh: StopJson = { ...getCursorPosition(appStore), text: { en: '…' } };
     if (!change([...beats, fresh])) return;
-    const now = appStore.getState().scenario.beats ?? NO_BEATS;
-    setOpen(now.findIndex((beat) => !beats.some((known) => JSON.stringify(known) === JSON.stringify(beat))));
+    const updated = appStore.getState().scenario.beats ?? NO_BEATS;
+    setOpen(updated.findIndex((beat) => !beats.some((known) => JSON.stringify(known) === JSON.stringify(beat))));
   };
   const check = (): void => {
     const found = checkScene(appStore).map(sceneProblem);
     setProblems(found);
-    setTold(found.length === 0 ? author.fine : '');
+    setStatus(found.length === 0 ? author.fine : '');
   };
   return (
     <ModalDialog title={author.title} wide>
@@ -73,20 +73,20 @@ export default function AuthorWindow() {
         </Button>
       </div>
       <ValidationErrorList problems={problems} />
-      <p role="status">{told}</p>
+      <p role="status">{status}</p>
       <h3>{author.stops}</h3>
       <ol className="author-beats">
-        {beats.map((beat, place) => (
+        {beats.map((beat, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a stop is its place
-          <li key={place}>
+          <li key={index}>
             <div className="author-head">
-              <Button aria-expanded={open === place} onClick={() => setOpen(open === place ? null : place)}>
-                <b>{author.stop(place + 1)}</b> <span>{placeText(beat)}</span> {(beat.question ?? beat.text).en}
+              <Button aria-expanded={open === index} onClick={() => setOpen(open === index ? null : index)}>
+                <b>{author.stop(index + 1)}</b> <span>{formatPosition(beat)}</span> {(beat.question ?? beat.text).en}
               </Button>
               <Button
                 onClick={() => {
                   closeDialog();
-                  seekToStop(appStore, place);
+                  seekToStop(appStore, index);
                 }}
               >
                 {author.go}
@@ -94,13 +94,13 @@ export default function AuthorWindow() {
               <Button
                 onClick={() => {
                   setOpen(null);
-                  change(beats.toSpliced(place, 1));
+                  change(beats.toSpliced(index, 1));
                 }}
               >
                 {author.remove}
               </Button>
             </div>
-            {open === place && <BeatFields beat={beat} onChange={(next) => change(beats.with(place, next))} />}
+            {open === index && <StopEditor beat={beat} onChange={(next) => change(beats.with(index, next))} />}
           </li>
         ))}
       </ol>
@@ -114,21 +114,25 @@ interface Props {
 }
 
 /** What a stop says and asks. Every change is taken at once; what cannot be read is told at its place. */
-function BeatFields({ beat, onChange }: Props) {
+function StopEditor({ beat, onChange }: Props) {
   const { author } = useText();
   const { text, question } = beat;
   const line = (member: 'because' | 'notes') => (
-    <Line
+    <TextAreaField
       label={author[member]}
       value={beat[member]?.en ?? ''}
-      onChange={(en) => onChange(changed(beat, member, en === '' ? undefined : { ...beat[member], en }))}
+      onChange={(en) => onChange(withField(beat, member, en === '' ? undefined : { ...beat[member], en }))}
     />
   );
   return (
     <div className="author-fields">
-      <Line label={author.text} value={text.en} onChange={(en) => onChange({ ...beat, text: { ...text, en } })} />
-      <Light beat={beat} onChange={onChange} />
-      <Line
+      <TextAreaField
+        label={author.text}
+        value={text.en}
+        onChange={(en) => onChange({ ...beat, text: { ...text, en } })}
+      />
+      <HighlightField beat={beat} onChange={onChange} />
+      <TextAreaField
         label={author.question}
         value={question?.en ?? ''}
         onChange={(en) =>
@@ -139,7 +143,7 @@ function BeatFields({ beat, onChange }: Props) {
           )
         }
       />
-      {question !== undefined && <Answers beat={beat} onChange={onChange} />}
+      {question !== undefined && <AnswerSection beat={beat} onChange={onChange} />}
       {question !== undefined && line('because')}
       {line('notes')}
     </div>
@@ -147,12 +151,16 @@ function BeatFields({ beat, onChange }: Props) {
 }
 
 /** A beat with a member, or without it where there is nothing to say. */
-function changed<K extends keyof StopJson>(beat: StopJson, key: K, value: StopJson[K] | undefined): StopJson {
+function withField<K extends keyof StopJson>(beat: StopJson, key: K, value: StopJson[K] | undefined): StopJson {
   const { [key]: _, ...rest } = beat;
   return (value === undefined ? rest : { ...rest, [key]: value }) as StopJson;
 }
 
-function Line(props: { readonly label: string; readonly value: string; readonly onChange: (value: string) => void }) {
+function TextAreaField(props: {
+  readonly label: string;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}) {
   const id = useId();
   return (
     <div className="author-line">
@@ -163,9 +171,9 @@ function Line(props: { readonly label: string; readonly value: string; readonly 
 }
 
 /** What is selected in the picture can be lit when the stop is reached. */
-function Light({ beat, onChange }: Props) {
+function HighlightField({ beat, onChange }: Props) {
   const { author } = useText();
-  const take = (): void => {
+  const highlightSelection = (): void => {
     const { selection } = appStore.getState();
     const light =
       selection?.kind === 'server' || selection?.kind === 'client'
@@ -173,12 +181,12 @@ function Light({ beat, onChange }: Props) {
         : selection?.kind === 'entry'
           ? { index: selection.index, term: selection.term }
           : undefined;
-    onChange(changed(beat, 'focus', light === undefined ? undefined : { ...beat.focus, light }));
+    onChange(withField(beat, 'focus', light === undefined ? undefined : { ...beat.focus, light }));
   };
   const light = beat.focus?.light;
   return (
     <p className="author-light">
-      <Button className="button" onClick={take}>
+      <Button className="button" onClick={highlightSelection}>
         {author.lightSelected}
       </Button>
       {light !== undefined && author.lit(typeof light === 'string' ? light : `${light.index} (${light.term})`)}
@@ -187,23 +195,23 @@ function Light({ beat, onChange }: Props) {
 }
 
 /** How the question is answered, and where in the run the answer is decided. */
-function Answers({ beat, onChange }: Props) {
+function AnswerSection({ beat, onChange }: Props) {
   const { author } = useText();
-  const place = usePlaceText();
+  const formatPosition = usePositionFormatter();
   return (
     <fieldset className="author-choices">
       <legend>{author.choices}</legend>
-      <AnswerFields beat={beat} onChange={onChange} />
-      <Button className="button" onClick={() => onChange({ ...beat, reveal: placeHere(appStore) })}>
+      <QuestionAnswerEditor beat={beat} onChange={onChange} />
+      <Button className="button" onClick={() => onChange({ ...beat, reveal: getCursorPosition(appStore) })}>
         {author.revealHere}
       </Button>
-      {beat.reveal !== undefined && <span>{author.revealAt(place(beat.reveal))}</span>}
+      {beat.reveal !== undefined && <span>{author.revealAt(formatPosition(beat.reveal))}</span>}
     </fieldset>
   );
 }
 
 /** Where the cursor stands, as a place of a beat: after a step, or at a time between two. */
-function placeHere(app: App): TriggerJson {
+function getCursorPosition(app: App): TriggerJson {
   const { step, atUs } = app.playhead.position();
   const { index } = currentTimeline(app.getState());
   return atUs > index.atUs(step) ? { at: atUs / 1000 } : { afterStep: step };
@@ -213,13 +221,13 @@ function placeHere(app: App): TriggerJson {
  * Puts other beats into the scenario that is on show; the run stays. They are kept in the order of the run as far as it was
  * played. Returns what is wrong with them, in sentences; then nothing is changed.
  */
-function setBeats(
+function setStops(
   app: App,
   beats: readonly StopJson[],
   more: Pick<Scenario, 'title' | 'secret'> = {},
 ): readonly string[] {
   const { scenario } = app.getState();
-  const sorted = inOrder(currentTimeline(app.getState()), beats);
+  const sorted = sortStops(currentTimeline(app.getState()), beats);
   const parsed = parseScenario({ ...scenario, beats: sorted, ...more });
   if (!parsed.ok) return parsed.error.map(formatScenarioProblem);
   app.setState({ scenario: parsed.value, source: { kind: 'custom' }, guesses: {}, told: null });
@@ -227,7 +235,7 @@ function setBeats(
 }
 
 /** In the order of the run, as far as it was played; then those that are still to come. */
-function inOrder(timeline: Timeline, beats: readonly StopJson[]): readonly StopJson[] {
+function sortStops(timeline: Timeline, beats: readonly StopJson[]): readonly StopJson[] {
   const reached = new StopFinder(timeline, beats.map(triggerFromJson)).all().map(({ beat }) => beat);
   const later = beats.map((_, beat) => beat).filter((beat) => !reached.includes(beat));
   return [...reached, ...later].map((beat) => beats[beat]).filter((beat) => beat !== undefined);
@@ -241,7 +249,7 @@ function checkScene(app: App): readonly SceneProblem[] {
 }
 
 /** A place in words. */
-function usePlaceText(): (place: TriggerJson) => string {
+function usePositionFormatter(): (position: TriggerJson) => string {
   const { author } = useText();
   return ({ at, afterStep, when }) => {
     if (at !== undefined) return author.at(at);

@@ -8,23 +8,29 @@ import { ModalDialog, SandboxWarning, ValidationErrorList } from '../../page/win
 import { downloadFile } from '../../page/windows/save-file.ts';
 import { type ExportFormatName, FIGURE_EXPORTERS } from '../../picture/figure/picture.ts';
 import { svgTextToPng } from '../../picture/marks/svg-file.ts';
-import { HandoutPart, type Printed, PrintedPaper } from './handout.tsx';
-import { fileNameOf, type PictureSettings, subjectNow, usePictureSettings, useSvg } from './picture-settings.tsx';
-import { RecordingPart } from './recording-part.tsx';
+import { HandoutSection, type PrintJob, PrintJobView } from './handout.tsx';
+import {
+  getCurrentFigureSubject,
+  getPictureFileName,
+  type PictureExportSettings,
+  useExportedSvg,
+  usePictureExportSettings,
+} from './picture-settings.tsx';
+import { AnimationExportSection } from './recording-section.tsx';
 
 /** Everything of a run that people take away: pictures, recordings, and the stops of a scene on paper. */
-export default function PictureWindow() {
+export default function PictureExportDialog() {
   const { figures } = useText();
   // What is saved is what is shown: the run does not go on meanwhile.
   const [{ scenario, cursor }] = useState(() => {
     appStore.getState().pause();
     return appStore.getState();
   });
-  const [problem, tell] = useState<string | null>(null);
-  const [settings, fields] = usePictureSettings();
+  const [problem, setProblem] = useState<string | null>(null);
+  const [settings, fields] = usePictureExportSettings();
   const { source } = settings;
-  const svg = useSvg(settings, () => tell(figures.picture.failed));
-  const [paper, print] = useState<Printed | null>(null);
+  const svg = useExportedSvg(settings, () => setProblem(figures.picture.failed));
+  const [paper, setPaper] = useState<PrintJob | null>(null);
   return (
     <ModalDialog title={figures.title} wide>
       <SandboxWarning />
@@ -37,57 +43,61 @@ export default function PictureWindow() {
         <div>
           {fields}
           <ValidationErrorList problems={problem === null ? [] : [problem]} />
-          {svg !== null && <PicturePart settings={settings} svg={svg} onProblem={tell} onPrint={print} />}
-          {typeof source === 'string' && cursor.atUs > 0 && (
-            <RecordingPart settings={settings} view={source} onProblem={tell} />
+          {svg !== null && (
+            <StillPictureSection settings={settings} svg={svg} onProblem={setProblem} onPrint={setPaper} />
           )}
-          {(scenario.beats ?? []).length > 0 && <HandoutPart onPrint={print} />}
+          {typeof source === 'string' && cursor.atUs > 0 && (
+            <AnimationExportSection settings={settings} view={source} onProblem={setProblem} />
+          )}
+          {(scenario.beats ?? []).length > 0 && <HandoutSection onPrint={setPaper} />}
         </div>
       </div>
-      {paper !== null && <PrintedPaper paper={paper} />}
+      {paper !== null && <PrintJobView paper={paper} />}
     </ModalDialog>
   );
 }
 
 const WIDTHS = [1280, 1920, 3840];
-const TEXTS = { svg: 'SVG', tex: 'TikZ', mmd: 'Mermaid', md: 'Markdown' } satisfies {
+const FORMAT_LABELS = { svg: 'SVG', tex: 'TikZ', mmd: 'Mermaid', md: 'Markdown' } satisfies {
   readonly [F in ExportFormatName]: string;
 };
 
 /** Saves the moment on show as a picture or a text. */
-function PicturePart({
+function StillPictureSection({
   settings,
   svg,
   onProblem,
   onPrint,
 }: {
-  readonly settings: PictureSettings;
+  readonly settings: PictureExportSettings;
   readonly svg: string;
-  readonly onPrint: (paper: Printed) => void;
+  readonly onPrint: (paper: PrintJob) => void;
   readonly onProblem: (text: string | null) => void;
 }) {
   const { picture } = useText().figures;
   const [width, setWidth] = useState(1920);
   const { source, theme } = settings;
   const isFigure = typeof source === 'string';
-  const textAs = (format: ExportFormatName): string =>
-    isFigure && format !== 'svg' ? FIGURE_EXPORTERS[format](subjectNow(settings), { view: source, theme }) : svg;
+  const renderAs = (format: ExportFormatName): string =>
+    isFigure && format !== 'svg'
+      ? FIGURE_EXPORTERS[format](getCurrentFigureSubject(settings), { view: source, theme })
+      : svg;
   const saveText = (format: ExportFormatName): void =>
     downloadFile(
-      `${fileNameOf(settings)}.${format}`,
-      textAs(format),
+      `${getPictureFileName(settings)}.${format}`,
+      renderAs(format),
       format === 'svg' ? 'image/svg+xml' : 'text/plain',
     );
   const savePng = async (): Promise<void> => {
     onProblem(null);
     try {
       const png = await svgTextToPng(svg, width);
-      downloadFile(`${fileNameOf(settings)}.png`, png, 'image/png');
+      downloadFile(`${getPictureFileName(settings)}.png`, png, 'image/png');
     } catch {
       onProblem(picture.failed);
     }
   };
-  const formats = (Object.keys(TEXTS) as ExportFormatName[]).filter((format) => isFigure || format === 'svg');
+  const formats = (Object.keys(FORMAT_LABELS) as ExportFormatName[]).filter((format) => isFigure || format === 'svg');
   return (
     <>
       <h3>{picture.heading}</h3>
@@ -107,7 +117,7 @@ function PicturePart({
         </Button>
         {formats.map((format) => (
           <Button key={format} className="button" onClick={() => saveText(format)}>
-            {TEXTS[format]}
+            {FORMAT_LABELS[format]}
           </Button>
         ))}
       </div>

@@ -1,10 +1,18 @@
 import { majorityOf } from '../../../../raft/configuration.ts';
-import { type Contradiction, commonEnd, isBelow, type LogTerms, type Tree, type TreeNode, treeOf } from './tree.ts';
+import {
+  buildLogPrefixTree,
+  findLastCommonEntry,
+  isLogPrefixOf,
+  type LogContradiction,
+  type LogEntryTerms,
+  type LogPrefixTree,
+  type LogTreeNode,
+} from './tree.ts';
 
 /** A moment that somebody has drawn. What is left out may be anything. */
-export interface DrawnMoment {
+export interface DrawnClusterState {
   /** By server, from S1 on: the terms of its entries. */
-  readonly logs: readonly LogTerms[];
+  readonly logs: readonly LogEntryTerms[];
   /** By server: its currentTerm. */
   readonly currentTerms?: readonly (number | null)[] | undefined;
   /** Who leads, in which term. */
@@ -25,14 +33,14 @@ export interface TermPlan {
   readonly followers: readonly { readonly server: number; readonly lastIndex: number }[];
 }
 
-export type PlanOrReason =
+export type ReachabilityResult =
   | { readonly possible: true; readonly terms: readonly TermPlan[] }
-  | { readonly possible: false; readonly why: Contradiction | Unreachable }
+  | { readonly possible: false; readonly why: LogContradiction | UnreachableReason }
   /** There was too much to try. Nobody draws that by hand. */
   | { readonly possible: null };
 
 /** Each entry fits the others, but no order of elections leads there. */
-export type Unreachable =
+export type UnreachableReason =
   /** Nobody could lead this term: a majority already has newer entries than the log before the first entry of the term. */
   | { readonly because: 'noMajority'; readonly term: number }
   /** Without this one part of the drawing it would be possible. */
@@ -43,17 +51,17 @@ export type Unreachable =
  * entries from it. Servers get only what they have at the end or need as a later leader. That leaves nothing out: whoever has
  * fewer new entries votes for more candidates, and can still get every entry that it needs.
  */
-export function isPossible(drawn: DrawnMoment): PlanOrReason {
-  const tree = treeOf(drawn.logs);
+export function checkStateReachability(drawn: DrawnClusterState): ReachabilityResult {
+  const tree = buildLogPrefixTree(drawn.logs);
   if ('because' in tree) return { possible: false, why: tree };
-  const planning = new Planning(tree, drawn);
-  const terms = planning.plan();
-  if (terms !== null) return { possible: true, terms: withoutGaps(terms, drawn) };
-  return planning.hasTriedAll ? { possible: false, why: whyNot(tree, drawn) } : { possible: null };
+  const planner = new TermPlanner(tree, drawn);
+  const terms = planner.plan();
+  if (terms !== null) return { possible: true, terms: compactTerms(terms, drawn) };
+  return planner.hasTriedAll ? { possible: false, why: explainUnreachable(tree, drawn) } : { possible: null };
 }
 
 /** A leader that appends nothing may lead the very next term, so that no term is left out without need. */
-function withoutGaps(terms: readonly TermPlan[], { leader }: DrawnMoment): readonly TermPlan[] {
+function compactTerms(terms: readonly TermPlan[], { leader }: DrawnClusterState): readonly TermPlan[] {
   let last = 0;
   return terms.map((plan) => {
     const isFixed = plan.appends > 0 || plan.term === leader?.term;
@@ -63,9 +71,9 @@ function withoutGaps(terms: readonly TermPlan[], { leader }: DrawnMoment): reado
 }
 
 /** Looks for the part of the drawing without which the rest would be possible. */
-function whyNot(tree: Tree, drawn: DrawnMoment): Unreachable {
+function explainUnreachable(tree: LogPrefixTree, drawn: DrawnClusterState): UnreachableReason {
   const without = (part: 'committed' | 'leader' | 'currentTerms'): boolean =>
-    drawn[part] !== undefined && new Planning(tree, { ...drawn, [part]: undefined }).plan() !== null;
+    drawn[part] !== undefined && new TermPlanner(tree, { ...drawn, [part]: undefined }).plan() !== null;
   if (without('committed')) return { because: 'committedIsLost' };
   if (without('leader')) return { because: 'leaderCannotWin' };
   if (without('currentTerms')) return { because: 'termsTooLow' };
@@ -73,7 +81,7 @@ function whyNot(tree: Tree, drawn: DrawnMoment): Unreachable {
   // The first term whose entries are too many.
   const term = terms.find((last) => {
     const logs = drawn.logs.map((log) => log.filter((other) => other <= last));
-    return new Planning(treeOf(logs) as Tree, { logs }).plan() === null;
+    return new TermPlanner(buildLogPrefixTree(logs) as LogPrefixTree, { logs }).plan() === null;
   });
   return { because: 'noMajority', term: term ?? 0 };
 }
@@ -88,7 +96,7 @@ interface TermEntries {
   readonly last: number;
 }
 
-interface SituationBefore {
+interface SearchState {
   readonly logs: LogEnds;
   readonly isCommitted: boolean;
   /** How many more leaders there may be that append nothing and only bring others what they lack. */
@@ -96,38 +104,43 @@ interface SituationBefore {
 }
 
 /** Of ways to hand out entries. It takes some seconds to try so many. */
-const MOST_TRIED = 1_000_000;
+const MAX_ATTEMPTS = 1_000_000;
 
-class Planning {
-  private readonly nodes: readonly TreeNode[];
+class TermPlanner {
+  private readonly nodes: readonly LogTreeNode[];
   private readonly ends: LogEnds;
-  private readonly drawn: DrawnMoment;
-  private readonly written = new Map<number, TermEntries>();
+  private readonly drawn: DrawnClusterState;
+  private readonly entriesByTerm = new Map<number, TermEntries>();
   private readonly lastTerm: number;
   /** The last entry that has to be committed. 0 if there is none. */
   private readonly committed: number;
   private readonly deadEnds = new Set<string>();
-  private left = MOST_TRIED;
+  private remainingAttempts = MAX_ATTEMPTS;
 
-  constructor({ nodes, ends }: Tree, drawn: DrawnMoment) {
+  constructor({ nodes, ends }: LogPrefixTree, drawn: DrawnClusterState) {
     this.nodes = nodes;
     this.ends = ends;
     this.drawn = drawn;
-    for (const [place, { term, parent }] of nodes.entries()) {
-      if (place === 0) continue;
-      const { before = parent, first = place } = this.written.get(term) ?? {};
-      this.written.set(term, { before, first, last: place });
+    for (const [position, { term, parent }] of nodes.entries()) {
+      if (position === 0) continue;
+      const { before = parent, first = position } = this.entriesByTerm.get(term) ?? {};
+      this.entriesByTerm.set(term, { before, first, last: position });
     }
     const { committed, leader, currentTerms = [], logs } = drawn;
     this.committed = committed === undefined ? 0 : this.entryAt(ends[committed.server - 1] ?? 0, committed.index);
-    const known = Math.max(0, ...this.written.keys(), leader?.term ?? 0, ...currentTerms.map((term) => term ?? 0));
+    const known = Math.max(
+      0,
+      ...this.entriesByTerm.keys(),
+      leader?.term ?? 0,
+      ...currentTerms.map((term) => term ?? 0),
+    );
     // Later leaders that append nothing can still bring old entries to others.
-    const isOpen = logs.some((_, place) => (currentTerms[place] ?? null) === null);
+    const isOpen = logs.some((_, position) => (currentTerms[position] ?? null) === null);
     this.lastTerm = known + (isOpen ? logs.length : 0);
   }
 
   get hasTriedAll(): boolean {
-    return this.left > 0;
+    return this.remainingAttempts > 0;
   }
 
   /** Most logs need no leader but those that appended entries, and then there is little to try. Null if nothing leads there. */
@@ -140,24 +153,25 @@ class Planning {
   }
 
   /** What can happen from this term on, so that every server ends with its log. Null if nothing leads there. */
-  private planFrom(term: number, before: SituationBefore): readonly TermPlan[] | null {
+  private planFrom(term: number, before: SearchState): readonly TermPlan[] | null {
     const { logs, isCommitted, helpers } = before;
     const leadsIn = this.drawn.leader?.term ?? 0;
-    if (isCommitted && term > leadsIn && logs.every((end, place) => end === this.ends[place])) return [];
+    if (isCommitted && term > leadsIn && logs.every((end, position) => end === this.ends[position])) return [];
     const key = `${term}:${isCommitted}:${helpers}:${logs.join()}`;
     if (term > this.lastTerm || this.deadEnds.has(key) || (helpers === 0 && this.isTooLate(term, logs))) return null;
-    const mustLead = term === leadsIn || this.written.has(term);
+    const mustLead = term === leadsIn || this.entriesByTerm.has(term);
     const plan = mustLead
-      ? this.led(term, before)
-      : (this.planFrom(term + 1, before) ?? (helpers > 0 ? this.led(term, { ...before, helpers: helpers - 1 }) : null));
+      ? this.planWithAnyLeader(term, before)
+      : (this.planFrom(term + 1, before) ??
+        (helpers > 0 ? this.planWithAnyLeader(term, { ...before, helpers: helpers - 1 }) : null));
     if (plan === null) this.deadEnds.add(key);
     return plan;
   }
 
   /** The same if somebody leads this term. */
-  private led(term: number, before: SituationBefore): readonly TermPlan[] | null {
+  private planWithAnyLeader(term: number, before: SearchState): readonly TermPlan[] | null {
     for (const leader of this.candidates(term)) {
-      const plan = this.ledBy(leader, term, before);
+      const plan = this.planWithLeader(leader, term, before);
       if (plan !== null) return plan;
     }
     return null;
@@ -165,39 +179,42 @@ class Planning {
 
   /** All servers. It is likely that the writer of entries still has them at the end. */
   private candidates(term: number): readonly number[] {
-    const last = this.written.get(term)?.last ?? 0;
-    const lost = this.ends.map((end) => (isBelow(this.nodes, last, end) ? 0 : 1));
-    return this.ends.map((_, place) => place).sort((a, b) => (lost[a] ?? 0) - (lost[b] ?? 0) || a - b);
+    const last = this.entriesByTerm.get(term)?.last ?? 0;
+    const lost = this.ends.map((end) => (isLogPrefixOf(this.nodes, last, end) ? 0 : 1));
+    return this.ends.map((_, position) => position).sort((a, b) => (lost[a] ?? 0) - (lost[b] ?? 0) || a - b);
   }
 
   /** Whether a server lacks what no leader from this term on can bring, if only those lead that append entries. */
   private isTooLate(term: number, logs: LogEnds): boolean {
-    const comes = (place: number, node: number, until: number): boolean =>
-      logs[place] === node ||
-      [...this.written].some(
+    const comes = (position: number, node: number, until: number): boolean =>
+      logs[position] === node ||
+      [...this.entriesByTerm].some(
         ([other, { last }]) =>
-          other >= term && other < until && this.knows(place, other) && isBelow(this.nodes, node, last),
+          other >= term && other < until && this.canBeInTerm(position, other) && isLogPrefixOf(this.nodes, node, last),
       );
-    if (this.ends.some((end, place) => !comes(place, end, Infinity))) return true;
-    return [...this.written].some(
+    if (this.ends.some((end, position) => !comes(position, end, Infinity))) return true;
+    return [...this.entriesByTerm].some(
       ([other, { before }]) =>
-        other >= term && !logs.some((_, place) => this.knows(place, other) && comes(place, before, other)),
+        other >= term &&
+        !logs.some((_, position) => this.canBeInTerm(position, other) && comes(position, before, other)),
     );
   }
 
-  private ledBy(leader: number, term: number, before: SituationBefore): readonly TermPlan[] | null {
+  private planWithLeader(leader: number, term: number, before: SearchState): readonly TermPlan[] | null {
     const { logs, isCommitted, helpers } = before;
     const own = logs[leader] as number;
-    const writes = this.written.get(term);
+    const writes = this.entriesByTerm.get(term);
     const voters = this.votersFor(leader, term, logs);
     if (voters === null) return null;
     const end = writes?.last ?? own;
     const isDrawn = this.drawn.leader?.term === term;
-    const choices = logs.map((log, place) => (place === leader ? [end] : this.choices(place, log, end, term)));
-    for (const next of combinations(choices)) {
-      if (this.left-- <= 0) return null;
-      const followers = next.flatMap((log, place) =>
-        place === leader || log === logs[place] ? [] : [{ server: place + 1, lastIndex: this.indexOf(log) }],
+    const choices = logs.map((log, position) =>
+      position === leader ? [end] : this.listLogChoices(position, log, end, term),
+    );
+    for (const next of cartesianProduct(choices)) {
+      if (this.remainingAttempts-- <= 0) return null;
+      const followers = next.flatMap((log, position) =>
+        position === leader || log === logs[position] ? [] : [{ server: position + 1, lastIndex: this.indexOf(log) }],
       );
       // Whoever appends nothing and helps nobody need not lead.
       if (writes === undefined && followers.length === 0 && !isDrawn) continue;
@@ -212,15 +229,17 @@ class Planning {
   /** A majority that elects this server, by their names. Null if it cannot lead the term. */
   private votersFor(leader: number, term: number, logs: LogEnds): readonly number[] | null {
     const own = logs[leader] as number;
-    const writes = this.written.get(term);
+    const writes = this.entriesByTerm.get(term);
     if (writes !== undefined && writes.before !== own) return null;
     const { leader: drawn } = this.drawn;
     if (drawn?.term === term && drawn.server !== leader + 1) return null;
-    const voters = logs.flatMap((end, place) => (this.knows(place, term) && !this.isNewer(end, own) ? [place] : []));
+    const voters = logs.flatMap((end, position) =>
+      this.canBeInTerm(position, term) && !this.isNewer(end, own) ? [position] : [],
+    );
     const majority = majorityOf(logs.length);
     if (!voters.includes(leader) || voters.length < majority) return null;
-    const others = voters.filter((place) => place !== leader).slice(0, majority - 1);
-    return [leader, ...others].map((place) => place + 1);
+    const others = voters.filter((position) => position !== leader).slice(0, majority - 1);
+    return [leader, ...others].map((position) => position + 1);
   }
 
   private indexOf(end: number): number {
@@ -228,45 +247,45 @@ class Planning {
   }
 
   /** Whether the server can be in this term, now or later. */
-  private knows(place: number, term: number): boolean {
+  private canBeInTerm(position: number, term: number): boolean {
     const { leader, currentTerms } = this.drawn;
-    const last = leader?.server === place + 1 ? leader.term : (currentTerms?.[place] ?? null);
+    const last = leader?.server === position + 1 ? leader.term : (currentTerms?.[position] ?? null);
     return last === null || last >= term;
   }
 
   /** What the leader's requests can make of a log, as far as it is of use: they replace or add at least one entry. */
-  private choices(place: number, log: number, end: number, term: number): number[] {
-    if (!this.knows(place, term)) return [log];
-    const { nodes, ends, written } = this;
-    const common = commonEnd(nodes, log, end);
-    const later = [...written].flatMap(([other, { before }]) => (other > term ? [before] : []));
-    const useful = new Set([ends[place] as number, ...later, this.markOf(term, end)]);
+  private listLogChoices(position: number, log: number, end: number, term: number): number[] {
+    if (!this.canBeInTerm(position, term)) return [log];
+    const { nodes, ends, entriesByTerm } = this;
+    const common = findLastCommonEntry(nodes, log, end);
+    const later = [...entriesByTerm].flatMap(([other, { before }]) => (other > term ? [before] : []));
+    const useful = new Set([ends[position] as number, ...later, this.getCommitEntry(term, end)]);
     const reached = [...useful].filter(
-      (node) => node !== common && isBelow(nodes, common, node) && isBelow(nodes, node, end),
+      (node) => node !== common && isLogPrefixOf(nodes, common, node) && isLogPrefixOf(nodes, node, end),
     );
     // New entries can cost a server its vote for others, so it gets them late.
-    const isLast = ![...written].some(
-      ([other, { last }]) => other > term && isBelow(nodes, ends[place] as number, last),
+    const isLast = ![...entriesByTerm].some(
+      ([other, { last }]) => other > term && isLogPrefixOf(nodes, ends[position] as number, last),
     );
     return isLast ? [...reached, log] : [log, ...reached];
   }
 
   /** The entry of this term by whose copies the leader commits what has to be committed. 0 if it cannot. */
-  private markOf(term: number, end: number): number {
-    const writes = this.written.get(term);
+  private getCommitEntry(term: number, end: number): number {
+    const writes = this.entriesByTerm.get(term);
     const { committed, nodes } = this;
-    if (committed === 0 || writes === undefined || !isBelow(nodes, committed, end)) return 0;
-    return isBelow(nodes, writes.first, committed) ? committed : writes.first;
+    if (committed === 0 || writes === undefined || !isLogPrefixOf(nodes, committed, end)) return 0;
+    return isLogPrefixOf(nodes, writes.first, committed) ? committed : writes.first;
   }
 
   private commits(term: number, logs: LogEnds, end: number): boolean {
-    const mark = this.markOf(term, end);
-    return mark !== 0 && logs.filter((log) => isBelow(this.nodes, mark, log)).length >= majorityOf(logs.length);
+    const mark = this.getCommitEntry(term, end);
+    return mark !== 0 && logs.filter((log) => isLogPrefixOf(this.nodes, mark, log)).length >= majorityOf(logs.length);
   }
 
   /** By the rule of votes: whether a server with this log refuses a candidate with the other one. */
   private isNewer(log: number, other: number): boolean {
-    const [a, b] = [this.nodes[log] as TreeNode, this.nodes[other] as TreeNode];
+    const [a, b] = [this.nodes[log] as LogTreeNode, this.nodes[other] as LogTreeNode];
     return a.term > b.term || (a.term === b.term && a.index > b.index);
   }
 
@@ -278,11 +297,11 @@ class Planning {
 }
 
 /** Every way to take one of each list. */
-function* combinations(lists: readonly (readonly number[])[], from = 0): Generator<number[]> {
+function* cartesianProduct(lists: readonly (readonly number[])[], from = 0): Generator<number[]> {
   const list = lists[from];
   if (list === undefined) {
     yield [];
     return;
   }
-  for (const item of list) for (const rest of combinations(lists, from + 1)) yield [item, ...rest];
+  for (const item of list) for (const rest of cartesianProduct(lists, from + 1)) yield [item, ...rest];
 }

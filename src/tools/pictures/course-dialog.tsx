@@ -19,12 +19,12 @@ import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { Messages } from '../../texts/index.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
-import { type Printed, PrintedPaper } from './handout.tsx';
-import { type PrintedStop, printedStops } from './printed-stops.ts';
+import { type PrintJob, PrintJobView } from './handout.tsx';
+import { buildPrintedStops, type PrintedStop } from './printed-stops.ts';
 
 type CourseRequest = Extract<DialogRequest, { readonly kind: 'course' }>;
 
-interface Planned {
+interface PlannedScene {
   readonly ref: SceneRef;
   readonly title: string;
   /** Minutes after the start, such as `4–9`. */
@@ -32,62 +32,73 @@ interface Planned {
   readonly stops: readonly PrintedStop[];
 }
 
-const itemsOf = ({ stops }: Planned) => stops.flatMap(({ item }) => item ?? []);
+const getQuizItems = ({ stops }: PlannedScene) => stops.flatMap(({ item }) => item ?? []);
 
 /** Everything that a course needs of a scene or a list of scenes: the plan, the link, frames, questions and paper. */
-export default function CourseWindow({ request: { name, list } }: { readonly request: CourseRequest }) {
+export default function CourseExportDialog({ request: { name, list } }: { readonly request: CourseRequest }) {
   const text = useText();
   const { course, handout } = text.figures;
   const { quiz, embed } = text;
-  const titleOf = useSceneTitle();
-  const stops = useStopsOf(list);
-  const [paper, setPaper] = useState<Printed | null>(null);
-  const scenes = buildPlaylistSchedule(list).map(({ ref, from, to }, place): Planned => {
-    return { ref, title: titleOf(ref), minutes: `${from}–${to}`, stops: stops?.[place] ?? [] };
+  const getTitle = useSceneTitle();
+  const stops = usePrintedStops(list);
+  const [paper, setPaper] = useState<PrintJob | null>(null);
+  const scenes = buildPlaylistSchedule(list).map(({ ref, from, to }, index): PlannedScene => {
+    return { ref, title: getTitle(ref), minutes: `${from}–${to}`, stops: stops?.[index] ?? [] };
   });
   const { url } = getPageBaseUrl();
   const [first] = list;
-  const hash = first === undefined ? '' : hashOf(first, list.length > 1 ? { list: formatPlaylist(list) } : {});
+  const hash = first === undefined ? '' : buildSceneHash(first, list.length > 1 ? { list: formatPlaylist(list) } : {});
   const file = titleToFileName(name) || 'raftlight';
-  const frames = framesOf(scenes, text);
-  const asking = scenes.filter((scene) => itemsOf(scene).length > 0);
-  const gift = (): string => asking.map((scene) => quizToGift(scene.title, itemsOf(scene), quiz)).join('\n');
-  const ways = [
+  const frames = buildEmbedHtml(scenes, text);
+  const scenesWithQuestions = scenes.filter((scene) => getQuizItems(scene).length > 0);
+  const gift = (): string =>
+    scenesWithQuestions.map((scene) => quizToGift(scene.title, getQuizItems(scene), quiz)).join('\n');
+  const exportActions = [
     [quiz.saveGift, () => downloadFile(`${file}.gift.txt`, gift())],
-    [quiz.saveCsv, () => downloadFile(`${file}.csv`, quizToCsv(quiz.columns, scenes.flatMap(itemsOf)), 'text/csv')],
+    [
+      quiz.saveCsv,
+      () => downloadFile(`${file}.csv`, quizToCsv(quiz.columns, scenes.flatMap(getQuizItems)), 'text/csv'),
+    ],
     [handout.print.handout, () => setPaper({ kind: 'handout', title: name, hash, scenes })],
     [handout.print.key, () => setPaper({ kind: 'key', title: name, hash, scenes })],
   ] as const;
-  const savePage = (): void => downloadFile(`${file}.html`, pageOf(name, url + hash, scenes, text), 'text/html');
+  const savePage = (): void =>
+    downloadFile(`${file}.html`, buildCoursePageHtml(name, url + hash, scenes, text), 'text/html');
   return (
     <ModalDialog title={course.title + text.common.signs.colon + name} wide>
       <SandboxWarning />
       {isLocalUrl(url) && <p className="window-note">{embed.onlyHere}</p>}
-      <ToCopy label={course.link} value={url + hash} rows={1} />
-      <ToCopy label={course.frames} value={frames} rows={2}>
+      <CopyField label={course.link} value={url + hash} rows={1} />
+      <CopyField label={course.frames} value={frames} rows={2}>
         <Button className="button" onClick={savePage}>
           {course.savePage}
         </Button>
-      </ToCopy>
+      </CopyField>
       <h3>{course.questions}</h3>
       <p className="window-note" role="status">
-        {stops === null ? course.coming : asking.length === 0 ? quiz.none : course.aboutQuestions}
+        {stops === null ? course.coming : scenesWithQuestions.length === 0 ? quiz.none : course.aboutQuestions}
       </p>
       <div className="share-row">
-        {ways.map(([label, take]) => (
-          <Button key={label} className="button" disabled={asking.length === 0} onClick={take}>
+        {exportActions.map(([label, onClick]) => (
+          <Button key={label} className="button" disabled={scenesWithQuestions.length === 0} onClick={onClick}>
             {label}
           </Button>
         ))}
       </div>
       <h3>{course.plan}</h3>
-      <Plan scenes={scenes} isCounted={stops !== null} />
-      {paper !== null && <PrintedPaper paper={paper} />}
+      <SchedulePlan scenes={scenes} isCounted={stops !== null} />
+      {paper !== null && <PrintJobView paper={paper} />}
     </ModalDialog>
   );
 }
 
-function Plan({ scenes, isCounted }: { readonly scenes: readonly Planned[]; readonly isCounted: boolean }) {
+function SchedulePlan({
+  scenes,
+  isCounted,
+}: {
+  readonly scenes: readonly PlannedScene[];
+  readonly isCounted: boolean;
+}) {
   const { columns } = useText().figures.course;
   return (
     <table className="course-plan">
@@ -103,7 +114,7 @@ function Plan({ scenes, isCounted }: { readonly scenes: readonly Planned[]; read
           <tr key={formatSceneRef(scene.ref)}>
             <td>{scene.minutes}</td>
             <td>{scene.title}</td>
-            <td>{isCounted && itemsOf(scene).length}</td>
+            <td>{isCounted && getQuizItems(scene).length}</td>
           </tr>
         ))}
       </tbody>
@@ -112,7 +123,7 @@ function Plan({ scenes, isCounted }: { readonly scenes: readonly Planned[]; read
 }
 
 /** Where the browser does not let the page copy, the text is selected, to be copied by hand. */
-function ToCopy(props: {
+function CopyField(props: {
   readonly label: string;
   readonly value: string;
   readonly rows: number;
@@ -120,14 +131,14 @@ function ToCopy(props: {
 }) {
   const { figures, dialogs } = useText();
   const field = useRef<HTMLTextAreaElement>(null);
-  const [said, say] = useState('');
+  const [status, setStatus] = useState('');
   const copy = async (): Promise<void> => {
     try {
       await navigator.clipboard.writeText(props.value);
-      say(figures.course.copied);
+      setStatus(figures.course.copied);
     } catch {
       field.current?.select();
-      say(dialogs.share.notCopied);
+      setStatus(dialogs.share.notCopied);
     }
   };
   return (
@@ -146,23 +157,23 @@ function ToCopy(props: {
           {figures.course.copy}
         </Button>
         {props.children}
-        <span role="status">{said}</span>
+        <span role="status">{status}</span>
       </div>
     </section>
   );
 }
 
 /** The stops of each scene, with its questions and their answers; null until all scenes have been played. */
-function useStopsOf(list: Playlist): readonly (readonly PrintedStop[])[] | null {
+function usePrintedStops(list: Playlist): readonly (readonly PrintedStop[])[] | null {
   const [words] = useState(useTextContext());
   const [stops, setStops] = useState<readonly (readonly PrintedStop[])[] | null>(null);
   useEffect(() => {
-    void loadWithRetry('scene', () => playAll(list, words)).then(setStops);
+    void loadWithRetry('scene', () => simulateScenes(list, words)).then(setStops);
   }, [list, words]);
   return stops;
 }
 
-async function playAll(list: Playlist, words: TextContext): Promise<readonly (readonly PrintedStop[])[]> {
+async function simulateScenes(list: Playlist, words: TextContext): Promise<readonly (readonly PrintedStop[])[]> {
   const pause = createBackgroundYielder();
   const all: (readonly PrintedStop[])[] = [];
   for (const ref of list) {
@@ -171,14 +182,14 @@ async function playAll(list: Playlist, words: TextContext): Promise<readonly (re
     const state = appStore.getState();
     if (scene.value.lesson !== undefined) await loadLessonTexts(state.language);
     const alone = { ...withReplacedScenario(state, scene.value), source: { kind: 'scene', ...ref } as const };
-    all.push(await printedStops(alone, { ...words, name: getHostNamer(scene.value) }, null, false));
+    all.push(await buildPrintedStops(alone, { ...words, name: getHostNamer(scene.value) }, null, false));
     await pause(0);
   }
   return all;
 }
 
 /** The links of a course open in the language in which it was made, unless that is English. */
-function hashOf({ id, variant }: SceneRef, view: LinkViewOptions): string {
+function buildSceneHash({ id, variant }: SceneRef, view: LinkViewOptions): string {
   const { language } = appStore.getState();
   return formatSceneLink({
     scene: id,
@@ -189,16 +200,19 @@ function hashOf({ id, variant }: SceneRef, view: LinkViewOptions): string {
 }
 
 /** A frame shows one scene, so a list has a heading and a frame for each. */
-function framesOf(scenes: readonly Planned[], { embed }: Messages): string {
+function buildEmbedHtml(scenes: readonly PlannedScene[], { embed }: Messages): string {
   const frames = scenes.map(({ ref, title }) => {
-    const frame = buildIframeHtml(getPageBaseUrl().url + hashOf(ref, { mode: 'embed' }), embed.frameTitle(title));
+    const frame = buildIframeHtml(
+      getPageBaseUrl().url + buildSceneHash(ref, { mode: 'embed' }),
+      embed.frameTitle(title),
+    );
     return scenes.length === 1 ? frame : `<h3>${escapeHtml(title)}</h3>\n${frame}`;
   });
   return frames.join('\n');
 }
 
 /** The link, the plan and the frames as a page of their own. */
-function pageOf(name: string, link: string, scenes: readonly Planned[], text: Messages): string {
+function buildCoursePageHtml(name: string, link: string, scenes: readonly PlannedScene[], text: Messages): string {
   const { columns, plan } = text.figures.course;
   const row = (tag: string, cells: readonly string[]): string =>
     `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join('')}</tr>`;
@@ -210,6 +224,6 @@ function pageOf(name: string, link: string, scenes: readonly Planned[], text: Me
     `<h1>${escapeHtml(name)}</h1>\n<p><a href="${escapeHtml(link)}">${escapeHtml(link)}</a></p>\n<h2>${escapeHtml(plan)}</h2>\n<table>`,
     row('th', columns.slice(0, 2)),
     ...scenes.map(({ minutes, title }) => row('td', [minutes, title])),
-    `</table>\n${framesOf(scenes, text)}\n`,
+    `</table>\n${buildEmbedHtml(scenes, text)}\n`,
   ].join('\n');
 }

@@ -15,7 +15,7 @@ import { titleToFileName } from '../../page/state/share.ts';
 import { useSceneTextLocalizer, useText } from '../../page/state/text.ts';
 import type { ToolSlotProps } from '../../page/state/tool.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
-import { AddButton, Playlists } from './playlists.tsx';
+import { AddToPlaylistButton, PlaylistsSection } from './playlists.tsx';
 
 /** Scenes, and what people believe, under a heading. */
 interface Subject {
@@ -29,38 +29,38 @@ const isRaft = ({ isLesson }: ListedScene): boolean => !isLesson;
 const OTHER_PROTOCOLS = LIBRARY.filter(({ isLesson }) => isLesson);
 
 /** A path of ten scenes and all subjects; or the scenes of one subject; or those that a search has found. */
-export default function LearnPlace({ part }: ToolSlotProps['learn']) {
-  const { learn: words } = useText();
-  const [sought, setSought] = useState('');
+export default function LearnPage({ part }: ToolSlotProps['learn']) {
+  const { learn: messages } = useText();
+  const [query, setQuery] = useState('');
   const subjects = useSubjects();
-  const subject = useFound(sought) ?? subjects.get(part);
+  const subject = useSearchResults(query) ?? subjects.get(part);
   const answered = useSyncExternalStore(persistedAnswers.subscribe, persistedAnswers.get);
   const done = NAMED_PLAYLISTS.path.map(({ id }) => id in answered);
-  const aboutPath = words.about(
+  const aboutPath = messages.about(
     buildPlaylistSchedule(NAMED_PLAYLISTS.path).at(-1)?.to ?? 0,
     done.filter(Boolean).length,
   );
   const about = <span role="status">{subject === undefined ? aboutPath : subject.about}</span>;
   return (
     <>
-      <RoutePageHeader title={subject?.title ?? words.title} about={about}>
+      <RoutePageHeader title={subject?.title ?? messages.title} about={about}>
         <input
           type="search"
           className="palette-input"
-          aria-label={words.search}
-          placeholder={words.examples}
-          value={sought}
-          onChange={(event) => setSought(event.target.value)}
+          aria-label={messages.search}
+          placeholder={messages.examples}
+          value={query}
+          onChange={(event) => setQuery(event.target.value)}
           onKeyDown={({ key, nativeEvent }) => {
-            const [first] = sought.trim() === '' ? [] : (subject?.scenes ?? []);
+            const [first] = query.trim() === '' ? [] : (subject?.scenes ?? []);
             // While Chinese is being typed, Enter only confirms the letters.
             if (key === 'Enter' && !nativeEvent.isComposing && first)
               void openSceneByRef(appStore, { id: first.id, variant: null });
           }}
         />
       </RoutePageHeader>
-      {subject === undefined ? <Path done={done} /> : <Scenes {...subject} />}
-      <h2>{words.subjects(LIBRARY.length)}</h2>
+      {subject === undefined ? <LearningPath done={done} /> : <SubjectScenes {...subject} />}
+      <h2>{messages.subjects(LIBRARY.length)}</h2>
       <ul className="place-grid place-list learn-subjects">
         {[...subjects].map(([name, { title, scenes, myths }]) => (
           <li key={name}>
@@ -70,59 +70,62 @@ export default function LearnPlace({ part }: ToolSlotProps['learn']) {
           </li>
         ))}
       </ul>
-      <Playlists />
+      <PlaylistsSection />
     </>
   );
 }
 
 /** By the name in their address. What follows the colon in the title of a chapter explains it. */
 function useSubjects(): ReadonlyMap<string, Subject> {
-  const { learn: words } = useText();
-  const say = useSceneTextLocalizer();
+  const { learn: messages } = useText();
+  const localize = useSceneTextLocalizer();
   const subjects = new Map<string, Subject>();
   for (const chapter of CHAPTERS.filter(({ scenes }) => scenes.some(isRaft))) {
-    const [title = '', about = ''] = say(chapter.title).split(/: |：/);
+    const [title = '', about = ''] = localize(chapter.title).split(/: |：/);
     subjects.set(titleToFileName(chapter.title.replace(/:.*/, '')), {
       title,
       about,
       scenes: chapter.scenes.filter(isRaft),
     });
   }
-  subjects.set('other-protocols', { title: words.others, about: words.aboutOthers, scenes: OTHER_PROTOCOLS });
-  return subjects.set('beliefs', { title: words.myths, about: words.aboutMyths, scenes: [], myths: MYTHS });
+  subjects.set('other-protocols', { title: messages.others, about: messages.aboutOthers, scenes: OTHER_PROTOCOLS });
+  return subjects.set('beliefs', { title: messages.myths, about: messages.aboutMyths, scenes: [], myths: MYTHS });
 }
 
-function useFound(sought: string): Subject | null {
-  const { learn: words, palette } = useText();
-  const say = useSceneTextLocalizer();
-  if (sought.trim() === '') return null;
+function useSearchResults(query: string): Subject | null {
+  const { learn: messages, palette } = useText();
+  const localize = useSceneTextLocalizer();
+  if (query.trim() === '') return null;
   const all = [
-    ...[...LIBRARY.filter(isRaft), ...OTHER_PROTOCOLS].map((scene) => ({ ...toSearchableScene(scene, say), scene })),
-    ...MYTHS.map((myth) => ({ label: '', said: say(myth.statement), myth })),
+    ...[...LIBRARY.filter(isRaft), ...OTHER_PROTOCOLS].map((scene) => ({
+      ...toSearchableScene(scene, localize),
+      scene,
+    })),
+    ...MYTHS.map((myth) => ({ label: '', said: localize(myth.statement), myth })),
   ];
-  const { found, isNear } = searchItems(all, sought);
+  const { found, isNear } = searchItems(all, query);
   return {
-    title: words.search,
-    about: isNear ? (found.length > 0 ? palette.near : words.none) : palette.found(found.length),
+    title: messages.search,
+    about: isNear ? (found.length > 0 ? palette.near : messages.none) : palette.found(found.length),
     scenes: found.flatMap((one) => ('scene' in one ? one.scene : [])),
     myths: found.flatMap((one) => ('myth' in one ? one.myth : [])),
   };
 }
 
 /** The scenes open within their list, so that each hands over to the next. */
-function Path({ done }: { readonly done: readonly boolean[] }) {
-  const titleOf = useSceneTitle();
+function LearningPath({ done }: { readonly done: readonly boolean[] }) {
+  const getTitle = useSceneTitle();
   return (
     <ol className="place-grid learn-path">
-      {NAMED_PLAYLISTS.path.map((ref, place) => (
+      {NAMED_PLAYLISTS.path.map((ref, index) => (
         <li key={ref.id}>
           <Button
             className="place-card"
-            aria-current={place === done.indexOf(false)}
-            onClick={() => void openPlaylist(appStore, NAMED_PLAYLISTS.path, place)}
+            aria-current={index === done.indexOf(false)}
+            onClick={() => void openPlaylist(appStore, NAMED_PLAYLISTS.path, index)}
           >
             <LazySceneThumbnail scene={ref.id} />
-            <b>{done[place] ? '✓' : place + 1}</b> {titleOf(ref)}
+            <b>{done[index] ? '✓' : index + 1}</b> {getTitle(ref)}
           </Button>
         </li>
       ))}
@@ -130,9 +133,9 @@ function Path({ done }: { readonly done: readonly boolean[] }) {
   );
 }
 
-function Scenes({ scenes, myths = [] }: Subject) {
-  const { learn: words } = useText();
-  const say = useSceneTextLocalizer();
+function SubjectScenes({ scenes, myths = [] }: Subject) {
+  const { learn: messages } = useText();
+  const localize = useSceneTextLocalizer();
   return (
     <>
       <ul className="place-grid learn-scenes">
@@ -144,7 +147,7 @@ function Scenes({ scenes, myths = [] }: Subject) {
         {myths.map(({ statement, scene: id, variant }) => (
           <li key={statement}>
             <Button onClick={() => void openSceneByRef(appStore, { id, variant })}>
-              {words.quoted(say(statement))}
+              {messages.quoted(localize(statement))}
             </Button>
           </li>
         ))}
@@ -154,12 +157,12 @@ function Scenes({ scenes, myths = [] }: Subject) {
 }
 
 function SceneCard({ id, goal, minutes, slide, variants }: ListedScene) {
-  const { learn: words, embed } = useText();
-  const say = useSceneTextLocalizer();
-  const titleOf = useSceneTitle();
+  const { learn: messages, embed } = useText();
+  const localize = useSceneTextLocalizer();
+  const getTitle = useSceneTitle();
   const { url, isPublic } = getPageBaseUrl();
   const scene = { id, variant: null };
-  const title = titleOf(scene);
+  const title = getTitle(scene);
   const showCode = (): void => openDialog({ kind: 'code', url: `${url}#/scene/${id}`, title });
   return (
     <li>
@@ -167,19 +170,19 @@ function SceneCard({ id, goal, minutes, slide, variants }: ListedScene) {
         <LazySceneThumbnail scene={id} />
         {title}
       </Button>
-      <small>{words.goal(say(goal), minutes, slide === undefined ? null : say(slide))}</small>
+      <small>{messages.goal(localize(goal), minutes, slide === undefined ? null : localize(slide))}</small>
       <div className="place-row">
         {variants.map(({ id: variant, title: own }) => (
           <Button
             key={variant}
             className="place-link"
-            aria-label={titleOf({ id, variant })}
+            aria-label={getTitle({ id, variant })}
             onClick={() => void openSceneByRef(appStore, { id, variant })}
           >
-            {say(own)}
+            {localize(own)}
           </Button>
         ))}
-        <AddButton scene={scene} title={title} />
+        <AddToPlaylistButton scene={scene} title={title} />
         <ToolSlot at="scenes" name={title} list={[scene]} />
         {isPublic && (
           <Button className="place-link" aria-label={embed.qrOf(title)} onClick={showCode}>

@@ -1,0 +1,184 @@
+import { stateHash } from '../../../engine/cluster/encode.ts';
+import { deflateCompression } from '../../../page/state/compression.ts';
+import { appStore } from '../../../page/state/hooks.ts';
+import { overlayStore } from '../../../page/state/presentation-overlay.ts';
+import { compareCursors } from '../../../page/state/quiz.ts';
+import { getStopFinder } from '../../../page/state/scene-stops.ts';
+import { toScenarioWithActions } from '../../../page/state/session.ts';
+import { currentTimeline } from '../../../page/state/store.ts';
+import { createSceneTextLocalizer } from '../../../page/state/text.ts';
+import type { AppState } from '../../../page/state/types.ts';
+import { encodeRunLink, isLinkTooLong } from '../../../run/scenario/link.ts';
+import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
+import { getMessages, type Language } from '../../../texts/index.ts';
+import { sumCounts } from '../model/poll.ts';
+import type { AnswerCounts, ClassScreen, LecturerRequest, LecturerResponse } from '../model/protocol.ts';
+import { type ClassroomState, classroomStore, INITIAL_CLASSROOM_STATE, updateClassroomState } from './class-store.ts';
+import {
+  buildGroupPhoneViews,
+  getDecisionPollId,
+  getPendingDecisions,
+  isClassPlayingServers,
+} from './group-decisions.ts';
+import { getCorrectPollAnswer, getCurrentPoll } from './questions.ts';
+
+/** The line between the lecturer's window and the class server. The window knows everything, and tells it each time. */
+
+const REQUEST_TIMEOUT_MS = 4_000;
+/** After a restart of the server, phones need a few seconds to bring their answers back. */
+const RECOVERY_MS = 10_000;
+
+/** The link to the moment on show. Questions that are still to come are left out, with what is planned for them. */
+async function buildTakeHomeLink(state: AppState): Promise<string | null> {
+  const { cursor } = state;
+  const timeline = currentTimeline(state);
+  if (timeline.spec.recorded !== undefined) return null;
+  const { beats = [] } = state.scenario;
+  const passed = getStopFinder(state)
+    .all()
+    .filter((stop) => compareCursors(stop, cursor) <= 0);
+  const isAnswered = (beat: number): boolean =>
+    passed.some((stop) => stop.beat === beat) && state.guesses[beat] !== undefined;
+  const coming = beats.findLastIndex((json, beat) => json.question !== undefined && !isAnswered(beat));
+  const last = beats.findLastIndex((_, beat) => isAnswered(beat));
+  // The summary of a scene tells its answers, too.
+  const { about: _, ...revealed } = { ...state.scenario, beats: beats.slice(0, last + 1) };
+  const scenario =
+    coming > last
+      ? toScenarioWithActions(revealed, timeline.branch(cursor.step, []))
+      : toScenarioWithActions(state.scenario, timeline);
+  const position = { step: cursor.step, offsetUs: cursor.atUs - timeline.index.atUs(cursor.step) };
+  const fingerprint = stateHash(timeline.worldAt(cursor.step));
+  const link = { scenario, position, fingerprint, branch: null, view: {} };
+  const hash = await encodeRunLink(link, deflateCompression);
+  if (isLinkTooLong(hash)) return null;
+  if (state.language === 'en') return hash;
+  return encodeRunLink({ ...link, scenario: withTranslations(scenario, state.language) }, deflateCompression);
+}
+
+/** Embeds the translations of a scenario's texts, because the class server withholds those of the library from phones. */
+function withTranslations(scenario: Scenario, language: Language): Scenario {
+  const translate = createSceneTextLocalizer(language);
+  const { title, about, beats } = scenario;
+  const embed = (_: string, value: unknown): unknown =>
+    typeof value === 'object' && value !== null && 'en' in value
+      ? { ...value, [language]: translate(value as TranslatedTextJson) }
+      : value;
+  return {
+    ...scenario,
+    ...(beats !== undefined && { beats: JSON.parse(JSON.stringify(beats), embed) as typeof beats }),
+    ...(title !== undefined && { title: translate(title) }),
+    ...(about !== undefined && { about: translate(about) }),
+  };
+}
+
+/** The last run that the class has seen revealed. It stays on the phones until the next question. */
+let takeHome: { readonly of: readonly unknown[]; readonly link: string | null } = { of: [], link: null };
+
+async function updateTakeHomeLink(state: AppState): Promise<void> {
+  const of = [currentTimeline(state), state.cursor.step, state.cursor.atUs];
+  if (of.some((part, nth) => part !== takeHome.of[nth])) takeHome = { of, link: await buildTakeHomeLink(state) };
+}
+
+async function buildScreen(state: AppState, classState: ClassroomState): Promise<ClassScreen> {
+  const idle = { poll: '', isOpen: false, language: state.language, right: null, home: null };
+  const poll = getCurrentPoll(state, classState);
+  if (poll !== null) {
+    const messages = getMessages(state.language).theClass;
+    const views = [{ ...poll.view, title: poll.round === 2 ? messages.secondRound : '' }];
+    const asked = { ...idle, poll: poll.name, isOpen: poll.isOpen, views };
+    if (poll.stage !== 'resolved') return asked;
+    await updateTakeHomeLink(state);
+    return { ...asked, right: getCorrectPollAnswer(state, poll), home: takeHome.link };
+  }
+  if (!isClassPlayingServers(state, classState)) {
+    const question = getMessages(state.language).theClass.look;
+    return {
+      ...idle,
+      home: takeHome.link,
+      views: [{ title: '', above: '', question, kind: 'one', options: [], logs: null }],
+    };
+  }
+  const round = getPendingDecisions(state, classState);
+  const views = buildGroupPhoneViews(state, round);
+  if (round.length > 0)
+    return { ...idle, poll: getDecisionPollId(classState, round), isOpen: classState.deciding?.isOver !== true, views };
+  if (!state.playing && classState.decided !== null) await updateTakeHomeLink(state);
+  return { ...idle, home: takeHome.link, views };
+}
+
+/** Null if no class server has answered. */
+async function post(request: LecturerRequest): Promise<LecturerResponse | 'tooMany' | null> {
+  try {
+    const headers = { 'content-type': 'application/json' };
+    const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
+    const response = await fetch('./class', { method: 'POST', headers, body: JSON.stringify(request), signal });
+    const reply = (await response.json()) as LecturerResponse | { readonly refused?: string } | null;
+    if (reply === null || 'life' in reply) return reply;
+    return reply.refused === 'full' ? 'tooMany' : null;
+  } catch {
+    return null;
+  }
+}
+
+let shownScreen: ClassScreen | null = null;
+let restartedMs = -Infinity;
+let queue = Promise.resolve();
+
+/** Tells the server what the phones are to show, and takes their answers. Requests never overtake each other. */
+export function syncWithClassServer(): Promise<void> {
+  queue = queue.then(syncNow, syncNow);
+  return queue;
+}
+
+async function syncNow(): Promise<void> {
+  const { key, isDoorOpen } = classroomStore.getState();
+  if (key === null) return;
+  // What the speaker tries behind a frozen picture is not for the phones either.
+  const frozenScreen = overlayStore.getState().frozen ? shownScreen : null;
+  const screen = frozenScreen ?? (await buildScreen(appStore.getState(), classroomStore.getState()));
+  shownScreen = screen;
+  const reply = await post({ key, isDoorOpen, screen });
+  const classState = classroomStore.getState();
+  if (classState.key !== key) return;
+  if (reply !== null && reply !== 'tooMany') applyResponse(classState, screen, reply);
+  else if (classState.server === null) updateClassroomState({ key: null, trouble: reply ?? 'noServer' });
+  else if (classState.trouble === null) updateClassroomState({ trouble: reply ?? 'lost' });
+}
+
+function applyResponse(
+  classState: ClassroomState,
+  { poll, isOpen }: ClassScreen,
+  { counts, ...server }: LecturerResponse,
+): void {
+  if (classState.server !== null && classState.server.life !== server.life) restartedMs = Date.now();
+  const sum = (groups: readonly AnswerCounts[] = []): number =>
+    groups.reduce((all, group) => all + sumCounts(group), 0);
+  const mayHaveForgotten = !isOpen || Date.now() - restartedMs < RECOVERY_MS;
+  const keepsOldCounts = poll === '' || (mayHaveForgotten && sum(counts) < sum(classState.heard[poll]));
+  const next = {
+    server,
+    trouble: null,
+    hasPhoneArrived: classState.hasPhoneArrived || server.phones > 0,
+    ...(classState.server === null && { isCodeLarge: true }),
+    ...(!keepsOldCounts && { heard: { ...classState.heard, [poll]: counts } }),
+  };
+  if (JSON.stringify({ ...classState, ...next }) !== JSON.stringify(classState)) updateClassroomState(next);
+}
+
+export function endClass(): void {
+  const { key } = classroomStore.getState();
+  updateClassroomState(INITIAL_CLASSROOM_STATE);
+  takeHome = { of: [], link: null };
+  if (key !== null) void queue.then(() => post({ key, isDoorOpen: false, screen: null }));
+}
+
+/** Where phones may reach the server. A hosted copy knows that best from the address of this page. */
+export function listJoinUrls({ server }: ClassroomState): readonly string[] {
+  return location.pathname.endsWith('/lecture/') ? [new URL('../', location.href).href] : (server?.addresses ?? []);
+}
+
+export function getSelectedJoinUrl(classState: ClassroomState): string | null {
+  const all = listJoinUrls(classState);
+  return all.find((address) => address === classState.chosenAddress) ?? all[0] ?? null;
+}

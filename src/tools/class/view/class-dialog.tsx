@@ -1,0 +1,183 @@
+import './class.css';
+import { useEffect, useState } from 'react';
+import { Button } from '../../../page/shared/button.tsx';
+import { getPageBaseUrl } from '../../../page/shared/page-url.ts';
+import { openPrintDialog } from '../../../page/shared/print-layout.tsx';
+import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { closeDialog, openDialog } from '../../../page/state/open-dialog.ts';
+import { openSceneByRef } from '../../../page/state/playlist.ts';
+import { startPresenting } from '../../../page/state/presenting.ts';
+import { isPresentationMode } from '../../../page/state/store.ts';
+import { useText } from '../../../page/state/text.ts';
+import { CheckboxField } from '../../../page/windows/fields.tsx';
+import { ModalDialog, ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';
+import { QrCode } from '../../../page/windows/qr-code.tsx';
+import { beginClass, updateClassroomState, useClassroomStore } from '../state/class-store.ts';
+import { canClassPlayServers, isClassPlayingServers } from '../state/group-decisions.ts';
+import { endClass, getSelectedJoinUrl, listJoinUrls } from '../state/server-sync.ts';
+import { PrintableAnswerCards } from './cards.tsx';
+
+/** Begins and ends a class, with phones or with cards. */
+export default function ClassDialog() {
+  const { theClass: messages, menus } = useText();
+  const isOn = useClassroomStore(({ salt }) => salt !== null);
+  const isPresenting = useAppState(isPresentationMode);
+  const enterMode = (mode: 'stage' | 'speaker'): void => {
+    closeDialog();
+    startPresenting(mode);
+  };
+  return (
+    <ModalDialog title={messages.title} wide>
+      <p className="window-note">{messages.about}</p>
+      <PhonesSection />
+      <CardsSection />
+      <ServersSection />
+      {isOn && (
+        <footer>
+          <Button onClick={endClass}>{messages.end}</Button>
+          {!isPresenting && <Button onClick={() => enterMode('speaker')}>{menus.speaker}</Button>}
+          {!isPresenting && (
+            <Button className="primary" onClick={() => enterMode('stage')}>
+              {menus.present}
+            </Button>
+          )}
+        </footer>
+      )}
+    </ModalDialog>
+  );
+}
+
+/** A phone joins within seconds. If none has after so long, something is in its way. */
+const TROUBLESHOOTING_DELAY_MS = 20_000;
+
+/** The code, and whether it works. It stands in the window, and fills the room's picture before the lecture. */
+export function JoinInstructions() {
+  const { theClass: messages, embed } = useText();
+  const classState = useClassroomStore((all) => all);
+  const [hasWaited, setHasWaited] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setHasWaited(true), TROUBLESHOOTING_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  const { server, hasPhoneArrived } = classState;
+  const address = getSelectedJoinUrl(classState);
+  if (server === null) return null;
+  return (
+    <span className="class-invitation">
+      {address !== null && <QrCode url={address + server.code} label={embed.qrImage(address + server.code)} />}
+      <span>
+        <strong>{messages.named(server.code)}</strong>
+        <span>{address === null ? messages.noNetwork : messages.orType(address.replace(/\/$/, ''), server.code)}</span>
+        <b role="status">{hasPhoneArrived ? messages.here(server.phones) : messages.nobody}</b>
+        {!hasPhoneArrived && address !== null && (
+          <small>
+            {messages.tryOwn} {hasWaited && messages.nextWays}
+          </small>
+        )}
+      </span>
+    </span>
+  );
+}
+
+function PhonesSection() {
+  const messages = useText().theClass;
+  const classState = useClassroomStore((all) => all);
+  const { key, server, trouble } = classState;
+  const addresses = listJoinUrls(classState);
+  return (
+    <section>
+      <h3>{messages.phones}</h3>
+      <ValidationErrorList problems={trouble === null ? [] : [messages[trouble]]} />
+      {server === null ? (
+        <>
+          <p className="window-note">{messages.phonesAbout}</p>
+          <Button className="button" disabled={key !== null} onClick={() => beginClass(true)}>
+            {key === null ? messages.open : messages.opening}
+          </Button>
+        </>
+      ) : (
+        <>
+          <JoinInstructions />
+          {addresses.length > 1 && (
+            <label className="field">
+              {messages.address}
+              <select
+                value={getSelectedJoinUrl(classState) ?? ''}
+                onChange={({ target }) => updateClassroomState({ chosenAddress: target.value })}
+              >
+                {addresses.map((address) => (
+                  <option key={address}>{address}</option>
+                ))}
+              </select>
+            </label>
+          )}
+          <CheckboxField
+            label={messages.door}
+            checked={!classState.isDoorOpen}
+            onChange={(isClosed) => updateClassroomState({ isDoorOpen: !isClosed })}
+          />
+          <p className="window-note">{messages.privacy}</p>
+        </>
+      )}
+    </section>
+  );
+}
+
+function CardsSection() {
+  const messages = useText().theClass;
+  const isOn = useClassroomStore(({ salt }) => salt !== null);
+  const { url, isPublic } = getPageBaseUrl();
+  const link = `${url}#/scene/first-election?p=cards`;
+  return (
+    <section>
+      <h3>{messages.cards}</h3>
+      <p className="window-note">
+        {messages.cardsAbout} {messages.pagesAbout}
+      </p>
+      <div className="share-row">
+        {!isOn && (
+          <Button className="button" onClick={() => beginClass(false)}>
+            {messages.count}
+          </Button>
+        )}
+        <Button className="button" onClick={() => openPrintDialog('cards')}>
+          {messages.print}
+        </Button>
+        <Button className="button" onClick={() => openPrintDialog('letters')}>
+          {messages.printPages}
+        </Button>
+        {isPublic && (
+          <Button className="button" onClick={() => openDialog({ kind: 'code', url: link, title: messages.cardsLink })}>
+            {messages.cardsLink}
+          </Button>
+        )}
+      </div>
+      <PrintableAnswerCards />
+    </section>
+  );
+}
+
+function ServersSection() {
+  const messages = useText().theClass;
+  const classState = useClassroomStore((all) => all);
+  const isPossible = useAppState(canClassPlayServers);
+  const plays = useAppState((state) => isClassPlayingServers(state, classState));
+  const choose = (wanted: boolean): void => {
+    beginClass(false);
+    updateClassroomState({ playsServers: wanted });
+  };
+  const openScene = async (): Promise<void> => {
+    await openSceneByRef(appStore, { id: 'class-is-the-cluster', variant: null });
+    choose(true);
+  };
+  return (
+    <section>
+      <h3>{messages.servers}</h3>
+      <p className="window-note">{isPossible ? messages.playsAbout : messages.onlyRaft}</p>
+      {isPossible && <CheckboxField label={messages.plays} checked={plays} onChange={choose} />}
+      <Button className="button" onClick={() => void openScene()}>
+        {messages.openScene}
+      </Button>
+    </section>
+  );
+}

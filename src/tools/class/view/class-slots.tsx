@@ -1,0 +1,228 @@
+import './class.css';
+import { useEffect, useState } from 'react';
+import { Button } from '../../../page/shared/button.tsx';
+import { isAudienceWindow } from '../../../page/state/audience.ts';
+import { useAppState } from '../../../page/state/hooks.ts';
+import { openDialog } from '../../../page/state/open-dialog.ts';
+import { currentTimeline, isPresentationMode } from '../../../page/state/store.ts';
+import { useHostNamer, useText } from '../../../page/state/text.ts';
+import type { ToolSlotProps } from '../../../page/state/tool.ts';
+import type { AppState } from '../../../page/state/types.ts';
+import { QrCode } from '../../../page/windows/qr-code.tsx';
+import type { ServerDecision } from '../model/decisions.ts';
+import { sumCounts } from '../model/poll.ts';
+import { startClassController } from '../state/class-controller.ts';
+import {
+  type ClassroomState,
+  type GroupVerdict,
+  updateClassroomState,
+  useClassroomStore,
+} from '../state/class-store.ts';
+import {
+  describeViolationCause,
+  getDisplayedVerdicts,
+  getPendingDecisions,
+  isClassPlayingServers,
+} from '../state/group-decisions.ts';
+import {
+  type ClassPoll,
+  evaluatePollRound,
+  getCorrectPollAnswer,
+  getCurrentPoll,
+  setPollProgress,
+} from '../state/questions.ts';
+import { getSelectedJoinUrl } from '../state/server-sync.ts';
+import { JoinInstructions } from './class-dialog.tsx';
+import { PollResults } from './poll-results.tsx';
+
+/** What the class adds to the picture, and to the speaker's window. */
+
+function useLecture(): { readonly state: AppState; readonly now: ClassroomState; readonly poll: ClassPoll | null } {
+  const state = useAppState((all) => all);
+  const classState = useClassroomStore((all) => all);
+  const poll = getCurrentPoll(state, classState);
+  return { state, now: classState, poll: poll !== null && poll.view.options.length > 0 ? poll : null };
+}
+
+/** Beside the headline: how to join, and how many have answered. */
+export function ClassHead() {
+  const { theClass: messages, embed } = useText();
+  const { state, now: classState, poll } = useLecture();
+  useEffect(startClassController, []);
+  const { server, trouble } = classState;
+  const address = getSelectedJoinUrl(classState);
+  const isPresenting = isPresentationMode(state);
+  if (server === null) return null;
+  const groups = classState.heard[poll?.isOpen === true ? poll.name : (classState.deciding?.poll ?? '')];
+  const answers = groups?.reduce((sum, group) => sum + sumCounts(group), 0);
+  const phones = classState.hasPhoneArrived ? messages.here(server.phones) : messages.nobody;
+  return (
+    <>
+      <Button
+        className="class-head"
+        onClick={() => (isPresenting ? updateClassroomState({ isCodeLarge: true }) : openDialog({ kind: 'class' }))}
+      >
+        <span>
+          <b>{messages.named(server.code)}</b>
+          {trouble !== null
+            ? messages.lostShort
+            : answers === undefined || !classState.hasPhoneArrived
+              ? phones
+              : messages.answers(answers)}
+        </span>
+        {address !== null && <QrCode url={address + server.code} label={embed.qrImage(address + server.code)} />}
+      </Button>
+      {isPresenting && classState.isCodeLarge && (
+        <Button className="class-large" onClick={() => updateClassroomState({ isCodeLarge: false })}>
+          <JoinInstructions />
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** A question gets bars and fields, and decisions get a line for each group. Everything else stays as the page has it. */
+export function ClassAnswers({ children }: ToolSlotProps['answers']) {
+  const { state, now: classState, poll } = useLecture();
+  if (poll !== null) {
+    // With a speaker's window the counts are typed there, where the room does not see them before it has talked.
+    const hasFields =
+      poll.isOpen && classState.key === null && state.view.mode !== 'speaker' && !isAudienceWindow(state);
+    const right = poll.stage === 'resolved' ? getCorrectPollAnswer(state, poll) : null;
+    return <PollResults poll={poll} hasBars={poll.hasBars} hasFields={hasFields} right={right} />;
+  }
+  const round = getPendingDecisions(state, classState);
+  if (round.length > 0) return <GroupDecisionList round={round} now={classState} />;
+  const decided = getDisplayedVerdicts(state, classState);
+  return decided === null ? children : <VerdictList verdicts={decided.verdicts} />;
+}
+
+function GroupDecisionList({
+  round,
+  now: { deciding, heard, key },
+}: {
+  readonly round: readonly ServerDecision[];
+  readonly now: ClassroomState;
+}) {
+  const messages = useText().theClass;
+  const name = useHostNamer();
+  const enter = (server: number, answer: boolean): void => {
+    if (deciding !== null)
+      updateClassroomState({ deciding: { ...deciding, hands: { ...deciding.hands, [server]: answer } } });
+  };
+  return (
+    <fieldset className="answers class-groups" aria-label={messages.servers}>
+      {round.map(({ message: { to } }) => (
+        <div key={to} className="answer">
+          <strong>{name(to)}</strong>
+          {key !== null && messages.answers(sumCounts(heard[deciding?.poll ?? '']?.[to - 1] ?? {}))}
+          {key === null &&
+            [true, false].map((answer) => (
+              <Button
+                key={String(answer)}
+                className="way"
+                aria-pressed={deciding?.hands[to] === answer}
+                onClick={() => enter(to, answer)}
+              >
+                {answer ? messages.yes : messages.no}
+              </Button>
+            ))}
+        </div>
+      ))}
+      {typeof deciding?.endsAtMs === 'number' && <Countdown key={deciding.poll} endsAtMs={deciding.endsAtMs} />}
+    </fieldset>
+  );
+}
+
+function Countdown({ endsAtMs }: { readonly endsAtMs: number }) {
+  const [nowMs, setNowMs] = useState(Date.now);
+  useEffect(() => {
+    const timer = setInterval(() => setNowMs(Date.now()), 250);
+    return () => clearInterval(timer);
+  }, []);
+  return <p role="timer">{useText().theClass.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000)))}</p>;
+}
+
+/** Small groups are left out. */
+function VerdictList({ verdicts }: { readonly verdicts: readonly GroupVerdict[] }) {
+  const messages = useText().theClass;
+  const name = useHostNamer();
+  return (
+    <fieldset className="answers class-groups" aria-label={messages.servers}>
+      {verdicts
+        .filter(({ isNamed }) => isNamed)
+        .map(({ server, answer, raft, votes }) => (
+          <div key={server} className={answer === raft ? 'answer' : 'answer class-against'}>
+            <strong>
+              {name(server)} {answer ? messages.yes : messages.no}
+            </strong>
+            {votes !== null && (votes[0] === votes[1] ? messages.byRaft : messages.split(...votes))}
+          </div>
+        ))}
+    </fieldset>
+  );
+}
+
+/** What only the speaker sees: the answers so far and what to do with them, or which decisions broke which rule. */
+export function ClassNotes() {
+  const { theClass: messages, invariants } = useText();
+  const { state, now: classState, poll } = useLecture();
+  const broken = isClassPlayingServers(state, classState)
+    ? currentTimeline(state).violations.filter(({ step }) => step <= state.cursor.step)
+    : [];
+  const causesByInvariant = new Map(
+    broken.map((violation) => [
+      invariants[violation.invariant].title,
+      describeViolationCause(state, classState, violation),
+    ]),
+  );
+  return (
+    <section className="class-notes" aria-label={messages.title}>
+      {classState.trouble !== null && <p role="alert">{messages[classState.trouble]}</p>}
+      {poll !== null && <PollNotes state={state} now={classState} poll={poll} />}
+      {[...causesByInvariant].map(([rule, blame]) => (
+        <p key={rule}>
+          <b className="safety broken">{rule}</b> {blame}
+        </p>
+      ))}
+    </section>
+  );
+}
+
+function PollNotes({
+  state,
+  now,
+  poll,
+}: {
+  readonly state: AppState;
+  readonly now: ClassroomState;
+  readonly poll: ClassPoll;
+}) {
+  const messages = useText().theClass;
+  const evaluation = poll.isOpen ? evaluatePollRound(state, poll) : null;
+  const asksAgain = evaluation !== null && evaluation.advice !== 'goOn';
+  return (
+    <>
+      <PollResults poll={poll} hasBars hasFields={poll.isOpen} right={getCorrectPollAnswer(state, poll)} />
+      <p role="status">
+        {evaluation !== null && <b>{messages.percentRight(evaluation.percent)}</b>}{' '}
+        {evaluation !== null && messages.advice[evaluation.advice]}
+      </p>
+      {poll.isOpen && (
+        <div className="ways">
+          {poll.round === 1 && (
+            <Button className={asksAgain ? 'way primary' : 'way'} onClick={() => setPollProgress(now, poll, 2, false)}>
+              {messages.askAgain} {asksAgain && <kbd>→</kbd>}
+            </Button>
+          )}
+          <Button
+            className={evaluation?.advice === 'goOn' ? 'way primary' : 'way'}
+            onClick={() => setPollProgress(now, poll, poll.round, true)}
+          >
+            {messages.showBars} {evaluation?.advice === 'goOn' && <kbd>→</kbd>}
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,108 @@
+import { useEffect, useRef, useState } from 'react';
+import { Button } from '../../page/shared/button.tsx';
+import { useText } from '../../page/state/text.ts';
+import { SelectField } from '../../page/windows/fields.tsx';
+import { downloadFile } from '../../page/windows/save-file.ts';
+import type { FigureName } from '../../picture/figure/picture.ts';
+import { getCurrentFigureSubject, getPictureFileName, type PictureExportSettings } from './picture-settings.tsx';
+import { getAnimationSeconds, recordAnimation } from './recorder.ts';
+
+/** How much virtual time a second shows. */
+const PACES_US = [10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000, 10_000_000, 100_000_000, 1_000_000_000];
+/** What is usual to watch, and the longest that can be made. */
+const DEFAULT_LENGTH_SECONDS = 12;
+const MAX_LENGTH_SECONDS = 180;
+
+const FORMAT_LABELS = { gif: 'GIF', mp4: 'MP4', webm: 'WebM' } as const;
+type AnimationFormat = keyof typeof FORMAT_LABELS;
+
+interface Props {
+  readonly settings: PictureExportSettings;
+  readonly view: FigureName;
+  /** Null: there is none any more. */
+  readonly onProblem: (text: string | null) => void;
+}
+
+/** Saves the time that leads to the moment on show as an animation. */
+export function AnimationExportSection({ settings, view, onProblem }: Props) {
+  const { recording, picture } = useText().figures;
+  const [chosen, setPace] = useState<number | null>(null);
+  /** What is being recorded, and how much of it is drawn. */
+  const [progress, setProgress] = useState<{ readonly kind: AnimationFormat; readonly share: number } | null>(null);
+  const isWanted = useRef(false);
+  useEffect(
+    () => () => {
+      isWanted.current = false;
+    },
+    [],
+  );
+  const subject = getCurrentFigureSubject(settings);
+  const possible = PACES_US.filter((paceUs) => getAnimationSeconds({ subject, paceUs }) <= MAX_LENGTH_SECONDS);
+  const usual =
+    possible.find((paceUs) => getAnimationSeconds({ subject, paceUs }) <= DEFAULT_LENGTH_SECONDS) ?? possible.at(-1);
+  const paceUs = chosen !== null && possible.includes(chosen) ? chosen : usual;
+  if (paceUs === undefined) return null;
+  const exportAnimation = async (kind: AnimationFormat): Promise<void> => {
+    isWanted.current = true;
+    onProblem(null);
+    setProgress({ kind, share: 0 });
+    const onShare = (drawn: number): boolean => {
+      if (isWanted.current) setProgress({ kind, share: drawn });
+      return isWanted.current;
+    };
+    try {
+      const [frameFormat, open] = await loadEncoder(kind);
+      const result = await recordAnimation(
+        { subject, view, theme: settings.theme, paceUs },
+        frameFormat,
+        open,
+        onShare,
+      );
+      if (result instanceof Blob) downloadFile(`${getPictureFileName(settings)}.${kind}`, result, result.type);
+      else if (result === 'impossible') onProblem(recording.impossible(FORMAT_LABELS[kind]));
+    } catch {
+      onProblem(recording.failed);
+    }
+    setProgress(null);
+  };
+  return (
+    <>
+      <h3>{recording.heading}</h3>
+      <p className="window-note">{recording.about(Math.round(getAnimationSeconds({ subject, paceUs })))}</p>
+      <SelectField
+        label={recording.pace}
+        value={String(paceUs)}
+        options={possible.map((pace) => ({ value: String(pace), label: picture.ms(pace / 1000) }))}
+        onChange={(value) => setPace(Number(value))}
+      />
+      <div className="share-row">
+        {(Object.keys(FORMAT_LABELS) as AnimationFormat[])
+          .filter((kind) => progress === null || progress.kind === kind)
+          .map((kind) => (
+            // The same button ends what it has begun, so that the focus stays.
+            <Button
+              key={kind}
+              className="button"
+              onClick={() => {
+                if (progress === null) void exportAnimation(kind);
+                else isWanted.current = false;
+              }}
+            >
+              {progress === null ? FORMAT_LABELS[kind] : recording.stop}
+            </Button>
+          ))}
+        {progress !== null && <span role="status">{recording.drawn(Math.floor(progress.share * 100))}</span>}
+      </div>
+    </>
+  );
+}
+
+/** Who records nothing needs no encoder. */
+async function loadEncoder(kind: AnimationFormat) {
+  if (kind === 'gif') {
+    const { GIF_FRAME_FORMAT, createGifEncoder } = await import('./gif.ts');
+    return [GIF_FRAME_FORMAT, createGifEncoder] as const;
+  }
+  const { createVideoEncoder, VIDEO_FRAME_FORMAT } = await import('./video.ts');
+  return [VIDEO_FRAME_FORMAT, (canvas: HTMLCanvasElement) => createVideoEncoder(kind, canvas)] as const;
+}
