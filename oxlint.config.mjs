@@ -1,7 +1,7 @@
 /** Everything here must compute the same in every engine, on every machine, for years: see docs/architecture.md. */
-const pureLayers = ['base', 'raft', 'engine', 'run', 'tools/*/model'].map((room) => `src/${room}/**`);
+const pureLayers = ['base', 'raft', 'engine', 'run', 'tools/*/model'].map((layer) => `src/${layer}/**`);
 
-const globalsThatVary = {
+const nondeterministicGlobals = {
   clock: ['Date', 'performance', 'Temporal'],
   timers: [
     'setTimeout',
@@ -18,7 +18,7 @@ const globalsThatVary = {
   'garbage collector': ['WeakRef', 'FinalizationRegistry'],
 };
 
-const forbiddenGlobals = Object.entries(globalsThatVary).flatMap(([what, names]) =>
+const forbiddenGlobals = Object.entries(nondeterministicGlobals).flatMap(([what, names]) =>
   names.map((name) => ({ name, message: `A run is a pure function of its scenario: no ${what} here.` })),
 );
 

@@ -12,9 +12,9 @@ interface Browsers {
   readonly firefox: { readonly executablePath: string; readonly channel?: string } | null;
 }
 
-const MAIN_WAYS = 'main.spec.ts';
+const MAIN_FLOWS = 'main.spec.ts';
 /** About full screens, frames of other hosts, files on a disk and installed apps: only a browser with a window has all that. */
-const IN_A_WINDOW = ['embed.spec.ts', 'offline.spec.ts', 'smoke.spec.ts', 'whole-lecture.spec.ts'];
+const NEEDS_FULL_BROWSER = ['embed.spec.ts', 'offline.spec.ts', 'smoke.spec.ts', 'whole-lecture.spec.ts'];
 /** The current build against the released versions. */
 const COMPAT = 'compat/*.spec.ts';
 
@@ -71,17 +71,17 @@ export default defineConfig({
     navigationTimeout: 90_000,
   },
   projects: [
-    { name: 'main', testMatch: MAIN_WAYS, use: chromium(browsers?.chromium) },
-    { name: 'window', testMatch: IN_A_WINDOW, use: chromium(browsers?.chromium) },
+    { name: 'main', testMatch: MAIN_FLOWS, use: chromium(browsers?.chromium) },
+    { name: 'window', testMatch: NEEDS_FULL_BROWSER, use: chromium(browsers?.chromium) },
     // What is about motion asks for it. To draw it is a third of the work of a step.
     {
       name: 'rest',
-      testIgnore: [MAIN_WAYS, ...IN_A_WINDOW, COMPAT],
+      testIgnore: [MAIN_FLOWS, ...NEEDS_FULL_BROWSER, COMPAT],
       use: { ...chromium(browsers?.headless ?? browsers?.chromium), contextOptions: { reducedMotion: 'reduce' } },
     },
     { name: 'releases', testMatch: 'compat/build.setup.ts' },
     { name: 'compat', testMatch: COMPAT, dependencies: ['releases'], use: chromium(browsers?.chromium) },
     // Without a Firefox the project has no tests, so that it can always be named.
-    { name: 'firefox', testMatch: firefox ? [MAIN_WAYS, 'picture-texts.spec.ts'] : [], use: firefox ?? {} },
+    { name: 'firefox', testMatch: firefox ? [MAIN_FLOWS, 'picture-texts.spec.ts'] : [], use: firefox ?? {} },
   ],
 });

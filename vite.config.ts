@@ -4,12 +4,12 @@ import { defineConfig } from 'vitest/config';
 import manifest from './package.json' with { type: 'json' };
 import { scenes } from './scripts/lib/scenes.mjs';
 import { BUILD_TARGET } from './scripts/vite/browsers.ts';
-import { firstMomentOf, firstSentence } from './scripts/vite/first-moment.ts';
-import { hosting } from './scripts/vite/hosting.ts';
-import { jsonSchema } from './scripts/vite/json-schema.ts';
-import { offline } from './scripts/vite/offline.ts';
+import { inlineFirstSentencePlugin, precomputedStatePlugin } from './scripts/vite/first-moment.ts';
+import { linkPreviewPlugin } from './scripts/vite/hosting.ts';
+import { scenarioSchemaPlugin } from './scripts/vite/json-schema.ts';
+import { offlinePlugin } from './scripts/vite/offline.ts';
 import { contentSecurityPolicy } from './scripts/vite/policy.ts';
-import { singleFile } from './scripts/vite/single-file.ts';
+import { singleFilePlugin } from './scripts/vite/single-file.ts';
 
 interface Graph {
   getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null;
@@ -19,7 +19,7 @@ interface Graph {
  * A module and all that it imports, as one file: cut up by who else uses what, it is packed worse and asked for more often.
  * What belongs to an earlier file stays there.
  */
-function together(name: string, priority: number, ...entries: string[]) {
+function chunkGroup(name: string, priority: number, ...entries: string[]) {
   const all = new Set<string>();
   const collect = (id: string, graph: Graph): void => {
     if (all.has(id)) return;
@@ -30,13 +30,13 @@ function together(name: string, priority: number, ...entries: string[]) {
     priority,
     debugName: name,
     name: (id: string, graph: Graph): string | null => {
-      if (all.size === 0) for (const entry of entries) collect(pathOf(`src/${entry}`), graph);
+      if (all.size === 0) for (const entry of entries) collect(resolvePath(`src/${entry}`), graph);
       return all.has(id) ? name : null;
     },
   };
 }
 
-function pathOf(file: string): string {
+function resolvePath(file: string): string {
   return fileURLToPath(new URL(file, import.meta.url));
 }
 
@@ -44,7 +44,7 @@ function pathOf(file: string): string {
 const TEST_TIMEOUT_MS = 120_000;
 
 /** Tests that need a page in which something can be drawn and clicked. */
-const WITH_A_PAGE = ['test/page/**/*.test.ts', 'test/**/*.test.tsx'];
+const DOM_TESTS = ['test/page/**/*.test.ts', 'test/**/*.test.tsx'];
 
 /** Scenes and their translations get folders of their own, because the class server withholds them from phones. */
 function chunkFolder(moduleId: string): string {
@@ -61,9 +61,9 @@ const served = {
     `${chunkFolder(facadeModuleId ?? '')}/[name]-[hash].js`,
   codeSplitting: {
     groups: [
-      together('first', 5, 'page/main.tsx'),
-      together('engine', 4, 'page/state/whole-engine.ts', 'page/shell/first-steps.tsx'),
-      together(
+      chunkGroup('first', 5, 'page/main.tsx'),
+      chunkGroup('engine', 4, 'page/state/whole-engine.ts', 'page/shell/first-steps.tsx'),
+      chunkGroup(
         'desk',
         3,
         ...[
@@ -75,8 +75,8 @@ const served = {
         ].map((file) => `page/${file}`),
         ...['tools/list.ts', 'picture/cluster/dragging.tsx', 'picture/gestures/zoom.ts', 'picture/logs/logs-view.tsx'],
       ),
-      together('words', 2, 'texts/en/index.ts'),
-      together(
+      chunkGroup('words', 2, 'texts/en/index.ts'),
+      chunkGroup(
         'panels',
         1,
         'picture/space-time/space-time-view.tsx',
@@ -94,9 +94,11 @@ export default defineConfig(({ mode }) => ({
   plugins: [
     react(),
     scenes(),
-    firstMomentOf(),
-    hosting(process.env['RAFTLIGHT_URL'] ?? (manifest as { readonly homepage?: string }).homepage),
-    ...(mode === 'single' ? [singleFile()] : [contentSecurityPolicy(), firstSentence(), jsonSchema(), offline()]),
+    precomputedStatePlugin(),
+    linkPreviewPlugin(process.env['RAFTLIGHT_URL'] ?? (manifest as { readonly homepage?: string }).homepage),
+    ...(mode === 'single'
+      ? [singleFilePlugin()]
+      : [contentSecurityPolicy(), inlineFirstSentencePlugin(), scenarioSchemaPlugin(), offlinePlugin()]),
   ],
   build: {
     target: BUILD_TARGET,
@@ -117,7 +119,7 @@ export default defineConfig(({ mode }) => ({
           environment: 'node',
           isolate: false, // nothing here changes what another file sees: modules are loaded once a worker
           include: ['test/**/*.test.ts'],
-          exclude: ['test/browser/**', ...WITH_A_PAGE],
+          exclude: ['test/browser/**', ...DOM_TESTS],
         },
       },
       {
@@ -128,7 +130,7 @@ export default defineConfig(({ mode }) => ({
           environment: 'jsdom',
           isolate: false,
           expect: { poll: { timeout: 20_000 } }, // a limit, not a measure
-          include: WITH_A_PAGE,
+          include: DOM_TESTS,
           setupFiles: ['test/setup.ts'],
         },
       },

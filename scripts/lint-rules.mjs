@@ -5,7 +5,7 @@ import { join, relative, sep } from 'node:path';
  * The rooms of src, from the ground up. A room uses itself and the rooms of the rows above it in this list; those of one
  * row do not know each other. The longest name that fits says where a file belongs.
  */
-const ROOMS = [
+const LAYERS = [
   ['base'],
   ['raft', 'engine/simulation'],
   ['engine/broken-rules', 'engine/protocols'],
@@ -29,9 +29,9 @@ const ROOMS = [
 ];
 
 /** Below them, but none of their business: small protocols are not Raft, and no program needs the page. */
-const STRANGERS = { 'engine/protocols': ['raft'], package: ['page'] };
+const FORBIDDEN_LOWER_LAYERS = { 'engine/protocols': ['raft'], package: ['page'] };
 
-const DRAWN = [
+const UI_LAYERS = [
   'page',
   'page/main.tsx',
   'page/state',
@@ -43,12 +43,12 @@ const DRAWN = [
 ];
 
 /** The rooms, or folders of a room, that may import a package. No other package belongs into src. */
-const mayUse = {
-  react: DRAWN,
-  'react-dom': DRAWN,
+const allowedImporters = {
+  react: UI_LAYERS,
+  'react-dom': UI_LAYERS,
   'framer-motion': ['page', 'picture', 'tools/*'],
   d3: ['picture/layout', 'picture/gestures', 'tools/*'],
-  zustand: DRAWN,
+  zustand: UI_LAYERS,
   valibot: ['run/scenario', 'run/timeline', 'tools/class'],
   'jsonc-parser': ['run/scenario'],
   fflate: ['tools/diagnose'],
@@ -60,42 +60,42 @@ const mayUse = {
 };
 
 /** Only the command line runs in Node, and with it the command of a tool. */
-const seesNode = (file) => /^src\/(package\/cli|tools\/[^/]+\/command)/.test(file);
+const mayUseNode = (file) => /^src\/(package\/cli|tools\/[^/]+\/command)/.test(file);
 
 /** The room of a file, and its row. `name` is as in the list, `folder` says which of several it is. */
-function roomOf(path) {
-  const rooms = ROOMS.flatMap((names, row) =>
+function findLayer(path) {
+  const matches = LAYERS.flatMap((names, row) =>
     names.flatMap((name) => {
       const [folder] = new RegExp(`^src/${name.replace('*', '[^/.]+')}(?=/|$)`).exec(path) ?? [];
       return folder === undefined ? [] : { name, row, folder };
     }),
   );
-  return rooms.sort((a, b) => b.name.length - a.name.length)[0];
+  return matches.sort((a, b) => b.name.length - a.name.length)[0];
 }
 
 /** What is below the file, and yet none of its business. */
-function strangersOf(file, { name }) {
-  return seesNode(file) ? ['page'] : (STRANGERS[name] ?? []);
+function forbiddenLayers(file, { name }) {
+  return mayUseNode(file) ? ['page'] : (FORBIDDEN_LOWER_LAYERS[name] ?? []);
 }
 
 /** Why the file may not import this; nothing if it may. Both paths start at the root of the project. */
-function objection(file, imported) {
-  const room = roomOf(file);
-  if (room === undefined) return `${file} stands in no room: scripts/lint-rules.mjs has the list.`;
+function importViolation(file, imported) {
+  const layer = findLayer(file);
+  if (layer === undefined) return `${file} stands in no room: scripts/lint-rules.mjs has the list.`;
   if (imported.startsWith('.')) {
     const target = join(file, '..', imported).split(sep).join('/');
     if (target === 'package.json')
       return file.startsWith('src/package/cli/') ? undefined : 'Only src/package/cli tells its version.';
-    const other = roomOf(target);
+    const other = findLayer(target);
     if (other === undefined) return `${target} stands in no room of src.`;
-    const isBelow = other.row < room.row && !strangersOf(file, room).some((name) => other.name.startsWith(name));
-    return isBelow || other.folder === room.folder ? undefined : `${room.folder} may not import ${other.folder}.`;
+    const isBelow = other.row < layer.row && !forbiddenLayers(file, layer).some((name) => other.name.startsWith(name));
+    return isBelow || other.folder === layer.folder ? undefined : `${layer.folder} may not import ${other.folder}.`;
   }
   if (imported.startsWith('virtual:')) return undefined; // made by the build: scripts/lib/scenes.mjs
-  if (imported.startsWith('node:')) return seesNode(file) ? undefined : 'Only commands run in Node.';
+  if (imported.startsWith('node:')) return mayUseNode(file) ? undefined : 'Only commands run in Node.';
   const name = imported.split('/')[0];
-  const users = mayUse[name] ?? [];
-  const isUser = (user) => user === room.name || (file.startsWith(`src/${user}/`) && !ROOMS.flat().includes(user));
+  const users = allowedImporters[name] ?? [];
+  const isUser = (user) => user === layer.name || (file.startsWith(`src/${user}/`) && !LAYERS.flat().includes(user));
   if (users.some(isUser)) return undefined;
   return users.length === 0
     ? `No file of src may import ${imported}.`
@@ -106,16 +106,16 @@ const layers = {
   create(context) {
     const file = relative(context.cwd, context.filename).split(sep).join('/');
     if (!file.startsWith('src/')) return {};
-    const look = ({ source }) => {
-      const message = typeof source?.value === 'string' ? objection(file, source.value) : undefined;
+    const check = ({ source }) => {
+      const message = typeof source?.value === 'string' ? importViolation(file, source.value) : undefined;
       if (message) context.report({ node: source, message });
     };
     return {
-      ImportDeclaration: look,
-      ImportExpression: look,
-      ExportNamedDeclaration: look,
-      ExportAllDeclaration: look,
-      TSImportType: look,
+      ImportDeclaration: check,
+      ImportExpression: check,
+      ExportNamedDeclaration: check,
+      ExportAllDeclaration: check,
+      TSImportType: check,
     };
   },
 };

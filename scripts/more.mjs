@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
-const PREPARES = {
+const SETUP_SCRIPTS = {
   page: 'scripts/build.mjs',
   package: 'scripts/lib/build-package.mjs',
   browsers: 'scripts/lib/ensure-browsers.mjs',
@@ -34,7 +34,7 @@ else if (!commands.has(name)) {
   process.exitCode = 2;
 } else {
   const { needs = [], environment, runs } = commands.get(name);
-  for (const need of needs) run(PREPARES[need]);
+  for (const need of needs) run(SETUP_SCRIPTS[need]);
   Object.assign(process.env, environment);
   run(...runs, ...args);
 }

@@ -83,15 +83,15 @@ function readVitest({ numPassedTests, numPendingTests, numTodoTests, testResults
 }
 
 function readPlaywright({ stats, suites, errors }) {
-  const specsOf = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsOf)];
-  const specs = suites.flatMap(specsOf);
-  const nameOf = ({ file, line, title }) => `test/${file}:${line}: ${title}`;
+  const listSpecs = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(listSpecs)];
+  const specs = suites.flatMap(listSpecs);
+  const formatSpec = ({ file, line, title }) => `test/${file}:${line}: ${title}`;
   return {
     passed: stats.expected + stats.flaky,
     // What a busy machine can do to a test is no failure, but a test that often needs it is to be mended.
-    unsteady: specs.filter(({ tests }) => tests.some(({ status }) => status === 'flaky')).map(nameOf),
+    unsteady: specs.filter(({ tests }) => tests.some(({ status }) => status === 'flaky')).map(formatSpec),
     failed: [
-      ...specs.filter(({ ok }) => !ok).map(nameOf),
+      ...specs.filter(({ ok }) => !ok).map(formatSpec),
       ...errors.map(({ message }) => stripVTControlCharacters(message).split('\n')[0]),
     ],
     skipped: stats.skipped,
@@ -99,28 +99,28 @@ function readPlaywright({ stats, suites, errors }) {
 }
 
 /** Runs a command to its end, and tells the line that it is at. Its output is kept, to be shown if it failed. */
-function run([command, ...args], env, tellLine) {
+function run([command, ...args], env, onLine) {
   return new Promise((resolve) => {
     const child = spawn(command, args, { stdio: ['ignore', 'pipe', 'pipe'], timeout: 20 * 60_000, env });
     let output = '';
-    const keep = (chunk) => {
+    const append = (chunk) => {
       output += chunk;
-      tellLine(stripVTControlCharacters(String(chunk)).trim().split('\n').at(-1));
+      onLine(stripVTControlCharacters(String(chunk)).trim().split('\n').at(-1));
     };
-    child.stdout.on('data', keep);
-    child.stderr.on('data', keep);
-    child.on('error', (error) => keep(`${error.message}\n`));
+    child.stdout.on('data', append);
+    child.stderr.on('data', append);
+    child.on('error', (error) => append(`${error.message}\n`));
     child.on('close', (code) => resolve({ ok: code === 0, output }));
   });
 }
 
 /** Runs the commands of a stage until one fails, and counts its tests: by its own report, or itself as one. */
-async function runStage({ name, commands, report, read, env }, tellLine) {
+async function runStage({ name, commands, report, read, env }, onLine) {
   if (report) rmSync(report, { force: true }); // never count the tests of an earlier run
   let result = { ok: true, output: '' };
   for (const command of commands) {
     if (!result.ok) break;
-    const { ok, output } = await run(command, { ...process.env, TEST_PORT: port, ...env }, tellLine);
+    const { ok, output } = await run(command, { ...process.env, TEST_PORT: port, ...env }, onLine);
     result = { ok, output: result.output + output };
   }
   const { ok, output } = result;
@@ -165,13 +165,13 @@ function showProgress() {
   else console.log(`          ${shown.slice(0, 160)}`);
 }
 
-function tell(text) {
+function print(text) {
   if (process.stdout.isTTY) process.stdout.write('\r\x1b[K');
   console.log(text);
 }
 
 /** Runs a stage and tells how it ended: whether nothing failed. */
-async function runAndTell(stage) {
+async function runAndReport(stage) {
   const { name } = stage;
   const start = performance.now();
   lines.set(name, 'starts');
@@ -180,10 +180,10 @@ async function runAndTell(stage) {
   total.passed += passed;
   total.failed.push(...failed);
   total.skipped += skipped;
-  if (failed.length > 0) tell(output);
+  if (failed.length > 0) print(output);
   const counts = stage.report ? `${passed} passed, ${failed.length} failed, ${skipped} skipped` : '';
-  tell(`${name.padEnd(9)}${failed.length > 0 ? 'FAILED' : 'ok    '}${secondsSince(start).padStart(7)}  ${counts}`);
-  for (const test of unsteady) tell(`          passed at the second try: ${test}`);
+  print(`${name.padEnd(9)}${failed.length > 0 ? 'FAILED' : 'ok    '}${secondsSince(start).padStart(7)}  ${counts}`);
+  for (const test of unsteady) print(`          passed at the second try: ${test}`);
   return failed.length === 0;
 }
 
@@ -195,23 +195,23 @@ async function runAll(waiting) {
   const isReady = ({ cores = 1, needs = [] }) =>
     cores <= free && needs.every((name) => !ended.has(name) || ended.get(name) !== undefined);
   while (waiting.length > 0 || running.size > 0) {
-    const place = waiting.findIndex(isReady);
-    if (place < 0) {
+    const index = waiting.findIndex(isReady);
+    if (index < 0) {
       await Promise.race(running);
       continue;
     }
-    const [stage] = waiting.splice(place, 1);
+    const [stage] = waiting.splice(index, 1);
     const { name, needs = [], cores = 1 } = stage;
     const missing = needs.find((other) => ended.get(other) === false);
     if (missing !== undefined) {
       total.skipped += 1;
       ended.set(name, false);
-      tell(`${name.padEnd(9)}skipped, since ${missing} failed`);
+      print(`${name.padEnd(9)}skipped, since ${missing} failed`);
       continue;
     }
     free -= cores;
-    const run = runAndTell(stage).then((isFine) => {
-      ended.set(name, isFine);
+    const run = runAndReport(stage).then((succeeded) => {
+      ended.set(name, succeeded);
       free += cores;
       running.delete(run);
     });
@@ -225,6 +225,6 @@ const progress = setInterval(showProgress, process.stdout.isTTY ? 500 : 30_000);
 await runAll(chosenStages());
 clearInterval(progress);
 
-if (total.failed.length > 0) tell(`\nFailed:\n${total.failed.map((test) => `  ${test}`).join('\n')}\n`);
-tell(`tests: ${total.passed} passed, ${total.failed.length} failed, ${total.skipped} skipped`);
+if (total.failed.length > 0) print(`\nFailed:\n${total.failed.map((test) => `  ${test}`).join('\n')}\n`);
+print(`tests: ${total.passed} passed, ${total.failed.length} failed, ${total.skipped} skipped`);
 if (total.failed.length > 0 || total.passed === 0) process.exitCode = 1;

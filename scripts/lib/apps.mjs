@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 
 /** A file that a page of the manual gives, as it stands there. Its name follows the language of the block. */
-export function example(name, page = 'docs/element.md') {
+export function readDocExample(name, page = 'docs/element.md') {
   const blocks = [...readFileSync(page, 'utf8').matchAll(/^```\w+ (\S+)\n([\s\S]*?)^```/gm)];
   const [, , text] = blocks.find(([, file]) => file === name) ?? [];
   if (text === undefined) throw new Error(`${page} has no example ${name}`);
@@ -22,16 +22,19 @@ const vite = (template, files, checks = []) => ({
  * `creates` is the command for npx that writes the usual template, and `builds` are commands of npm. The build is served
  * from `folder`, or by the command `starts`.
  */
-export const APPS = {
-  react: vite('react-ts', { 'src/App.tsx': example('App.tsx'), 'src/without-framework.ts': example('main.js') }),
-  vue: vite('vue-ts', { 'src/App.vue': example('App.vue'), 'vite.config.ts': example('vite.config.ts') }),
-  svelte: vite('svelte-ts', { 'src/App.svelte': example('App.svelte') }, [['run', 'check']]),
+export const SAMPLE_APPS = {
+  react: vite('react-ts', {
+    'src/App.tsx': readDocExample('App.tsx'),
+    'src/without-framework.ts': readDocExample('main.js'),
+  }),
+  vue: vite('vue-ts', { 'src/App.vue': readDocExample('App.vue'), 'vite.config.ts': readDocExample('vite.config.ts') }),
+  svelte: vite('svelte-ts', { 'src/App.svelte': readDocExample('App.svelte') }, [['run', 'check']]),
   webpack: {
     needs: ['webpack@5.114.2', 'webpack-cli@6.0.1', 'webpack-dev-server@5.2.2', 'html-webpack-plugin@5.6.4'],
     files: {
       'package.json': '{ "private": true }',
       'webpack.config.js': "module.exports = { plugins: [new (require('html-webpack-plugin'))()] };",
-      'src/index.js': example('main.js'),
+      'src/index.js': readDocExample('main.js'),
     },
     builds: [['exec', '--', 'webpack', '--mode', 'production']],
     develops: (port) => ['webpack', 'serve', '--mode', 'development', '--host', '127.0.0.1', '--port', port],
@@ -48,7 +51,7 @@ export const APPS = {
       '--skip-install',
       '--disable-git',
     ],
-    files: { 'app/page.tsx': example('App.tsx') },
+    files: { 'app/page.tsx': readDocExample('App.tsx') },
     builds: [['run', 'build']],
     develops: (port) => ['next', 'dev', '--hostname', '127.0.0.1', '--port', port],
     starts: (port) => ['next', 'start', '--hostname', '127.0.0.1', '--port', port],

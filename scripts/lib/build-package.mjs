@@ -69,12 +69,12 @@ for (const [name, types] of Object.entries(TEMPLATES)) {
 const cli = 'lib/raftlight.js';
 writeFileSync(cli, `#!/usr/bin/env node\n${readFileSync(cli, 'utf8')}`, { mode: 0o755 });
 const compiler = new API();
-const program = typesOf();
+const program = createTypeProgram();
 const { checker } = program.getProject();
 for (const name of ['index', 'run', 'element']) {
   const file = resolve(`src/package/${name}.ts`);
   const [{ text }] = program.getDeclarationEmit([file]).outputFiles.values();
-  writeFileSync(`lib/${name}.d.ts`, ownTypes(text, program.getSourceFile(file)));
+  writeFileSync(`lib/${name}.d.ts`, inlineImportedTypes(text, program.getSourceFile(file)));
 }
 compiler.close();
 
@@ -82,7 +82,7 @@ compiler.close();
  * The types of what is exported. They name nothing of the sources but the type of a scenario, which follows from its
  * schema: it is written out whole.
  */
-function typesOf() {
+function createTypeProgram() {
   const files = ['src/package/index.ts', 'src/package/element.ts', 'src/run/scenario/virtual.d.ts'].map((file) =>
     resolve(file),
   );
@@ -90,8 +90,8 @@ function typesOf() {
 }
 
 /** Types that are imported from elsewhere in src are written out in place of the import. */
-function ownTypes(text, source) {
-  const written = (symbol) => {
+function inlineImportedTypes(text, source) {
+  const expand = (symbol) => {
     const flags = TypeFormatFlags.NoTruncation | TypeFormatFlags.InTypeAlias;
     const type = checker.typeToString(checker.getDeclaredTypeOfSymbol(symbol), source, flags);
     // Where optional members may be undefined, an index of all members has to allow for it.
@@ -102,13 +102,13 @@ function ownTypes(text, source) {
     return open.replace(/import\("([^"]+)"\)\.(\w+)/g, (_, file, name) => {
       const module = program.getSourceFile(resolve('src/package', file));
       const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(module));
-      return `(${written(exported.find((one) => one.name === name))})`;
+      return `(${expand(exported.find((one) => one.name === name))})`;
     });
   };
   return text
     .replace(/^import type \{ (\w+) \} from '\.\.\/[^']+';$/gm, (_, name) => {
       const symbol = checker.resolveName(name, SymbolFlags.Alias | SymbolFlags.Type, source);
-      return `type ${name} = ${written(checker.getAliasedSymbol(symbol))};`;
+      return `type ${name} = ${expand(checker.getAliasedSymbol(symbol))};`;
     })
     .replace(/(from '\.\/[\w-]+)\.ts'/g, "$1.js'");
 }

@@ -18,7 +18,7 @@ export function bundleForAnyEngine(entry) {
 
 async function bundle(entry, output, { ssr }) {
   if (!existsSync(entry)) throw new Error(`${entry} does not exist`);
-  if (existsSync(output) && statSync(output).mtimeMs > newest([entry, ...sources])) return output;
+  if (existsSync(output) && statSync(output).mtimeMs > latestMtime([entry, ...sources])) return output;
   const { build } = await import('vite');
   const result = await build({
     configFile: false,
@@ -38,20 +38,20 @@ async function bundle(entry, output, { ssr }) {
   });
   const [chunk] = [result].flat()[0].output;
   // Written beside and renamed: two runs at the same time never see half a file.
-  const halfway = `${output}.${process.pid}`;
+  const temporary = `${output}.${process.pid}`;
   mkdirSync(dirname(output), { recursive: true });
-  writeFileSync(halfway, chunk.code);
-  renameSync(halfway, output);
+  writeFileSync(temporary, chunk.code);
+  renameSync(temporary, output);
   return output;
 }
 
-function newest(paths) {
+function latestMtime(paths) {
   let time = 0;
   for (const path of paths) {
     if (!existsSync(path)) continue;
     const stat = statSync(path);
     time = Math.max(time, stat.mtimeMs);
-    if (stat.isDirectory()) time = Math.max(time, newest(readdirSync(path).map((name) => join(path, name))));
+    if (stat.isDirectory()) time = Math.max(time, latestMtime(readdirSync(path).map((name) => join(path, name))));
   }
   return time;
 }

@@ -10,7 +10,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { chromium, firefox } from '@playwright/test';
 
-const chromiumPlaces = [
+const chromiumPaths = [
   '/usr/bin/chromium',
   '/usr/bin/chromium-browser',
   '/usr/bin/google-chrome-stable',
@@ -20,14 +20,14 @@ const chromiumPlaces = [
   'C:\\Program Files (x86)\\Microsoft\\Edge\\Application\\msedge.exe',
 ];
 const headlessShell = '/usr/bin/chromium-headless-shell';
-const firefoxPlaces = ['/usr/bin/firefox-esr', '/usr/bin/firefox'];
+const firefoxPaths = ['/usr/bin/firefox-esr', '/usr/bin/firefox'];
 const aptChromium = ['chromium', 'fonts-dejavu-core', 'fonts-noto-color-emoji'];
 const aptEngines = ['firefox-esr', 'gjs', 'libjavascriptcoregtk-4.0-bin'];
 
-const firstThere = (paths) => paths.find((path) => path && existsSync(path));
+const firstExisting = (paths) => paths.find((path) => path && existsSync(path));
 
 /** Where Playwright would keep its own copy. It throws on a system that Playwright does not know. */
-function playwrightsOwn(browser) {
+function playwrightBrowserPath(browser) {
   try {
     return browser.executablePath();
   } catch {
@@ -36,7 +36,7 @@ function playwrightsOwn(browser) {
 }
 
 function findChromium() {
-  const executablePath = firstThere([process.env.CHROMIUM_PATH, playwrightsOwn(chromium), ...chromiumPlaces]);
+  const executablePath = firstExisting([process.env.CHROMIUM_PATH, playwrightBrowserPath(chromium), ...chromiumPaths]);
   return executablePath ? { executablePath } : null;
 }
 
@@ -46,9 +46,9 @@ function findHeadless() {
 
 /** Playwright drives its own patched Firefox, or a stock one over WebDriver BiDi: an experimental channel. */
 function findFirefox() {
-  const own = firstThere([playwrightsOwn(firefox)]);
+  const own = firstExisting([playwrightBrowserPath(firefox)]);
   if (own) return { executablePath: own };
-  const stock = firstThere([process.env.FIREFOX_PATH, ...firefoxPlaces]);
+  const stock = firstExisting([process.env.FIREFOX_PATH, ...firefoxPaths]);
   return stock ? { executablePath: stock, channel: 'moz-firefox' } : null;
 }
 
@@ -62,9 +62,9 @@ function run(command, args, minutes) {
 }
 
 function aptInstall(packages) {
-  const patience = ['-qq', '-o', 'DPkg::Lock::Timeout=300', '-o', 'Acquire::Retries=3'];
-  run('apt-get', [...patience, 'update'], 3);
-  run('apt-get', [...patience, 'install', '-y', '--no-install-recommends', ...packages], 9);
+  const aptOptions = ['-qq', '-o', 'DPkg::Lock::Timeout=300', '-o', 'Acquire::Retries=3'];
+  run('apt-get', [...aptOptions, 'update'], 3);
+  run('apt-get', [...aptOptions, 'install', '-y', '--no-install-recommends', ...packages], 9);
 }
 
 const canApt = process.platform === 'linux' && existsSync('/usr/bin/apt-get') && process.getuid?.() === 0;

@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 
 /** A folder in it, named for a language, has the translations. */
 const SCENES = 'src/scenes';
-const NEEDED = ['chapter', 'place', 'goal', 'minutes'];
+const REQUIRED_LIBRARY_FIELDS = ['chapter', 'place', 'goal', 'minutes'];
 
 /** The modules that are made, by the name under which they are imported. */
 const MODULES = {
@@ -20,7 +20,7 @@ const MODULES = {
         former,
         then,
         variants: variants && Object.keys(variants),
-        merged: mergedInto(variants),
+        merged: formerSceneNames(variants),
       });
       return `{ ${known.slice(1, -1)}, load: () => ${importJson(file)} }`;
     });
@@ -38,19 +38,19 @@ const MODULES = {
     readdirSync(SCENES, { withFileTypes: true })
       .filter((entry) => entry.isDirectory())
       .flatMap(({ name: language }) => [
-        [`virtual:sayings/${language}`, () => saying(language, true)],
-        [`virtual:sayings/${language}/lessons`, () => saying(language, false)],
+        [`virtual:sayings/${language}`, () => translationModule(language, true)],
+        [`virtual:sayings/${language}/lessons`, () => translationModule(language, false)],
       ]),
   ),
 };
 
 /** The program of such a module; undefined for every other name. `importJson` writes how a file is loaded later. */
-export function moduleOf(name, importJson) {
+export function generateVirtualModule(name, importJson) {
   return Object.hasOwn(MODULES, name) ? MODULES[name](importJson) : undefined;
 }
 
 /** The variants that were scenes of their own, by the names that they had. */
-function mergedInto(variants = {}) {
+function formerSceneNames(variants = {}) {
   const names = Object.entries(variants).flatMap(([id, { formerly }]) => (formerly ? [[formerly, id]] : []));
   return names.length === 0 ? undefined : Object.fromEntries(names);
 }
@@ -58,7 +58,7 @@ function mergedInto(variants = {}) {
 function readScenes() {
   const scenes = jsonFiles(SCENES).map((file) => ({ id: basename(file, '.json'), file, ...readJson(file) }));
   for (const { file, library } of scenes) {
-    const missing = NEEDED.filter((member) => library?.[member] === undefined);
+    const missing = REQUIRED_LIBRARY_FIELDS.filter((member) => library?.[member] === undefined);
     if (missing.length > 0) throw new Error(`${file}: "library" needs ${missing.join(', ')}`);
   }
   return scenes.sort((a, b) => a.library.place - b.library.place || (a.id < b.id ? -1 : 1));
@@ -93,24 +93,24 @@ function myths() {
   );
 }
 
-function saying(language, isOfRaft) {
-  const ofRaft = new Set(textsIn([chapters(), myths(), runsOfRaft()]));
-  const sayings = jsonFiles(`${SCENES}/${language}`).flatMap((file) => Object.entries(readJson(file)));
-  const chosen = sayings.filter(([english]) => ofRaft.has(english) === isOfRaft);
+function translationModule(language, isOfRaft) {
+  const ofRaft = new Set(collectStrings([chapters(), myths(), listRaftScenes()]));
+  const translations = jsonFiles(`${SCENES}/${language}`).flatMap((file) => Object.entries(readJson(file)));
+  const chosen = translations.filter(([english]) => ofRaft.has(english) === isOfRaft);
   return `export const scenes = ${JSON.stringify(Object.fromEntries(chosen))};`;
 }
 
 /** The scenes and variants that play Raft. Those with a small protocol can stand in the same file. */
-function runsOfRaft() {
+function listRaftScenes() {
   const runs = readScenes().flatMap(({ variants = {}, ...scene }) => {
     return [scene, ...Object.values(variants).map((variant) => ({ ...scene, ...variant }))];
   });
   return runs.filter(({ lesson }) => lesson === undefined || lesson === null);
 }
 
-function textsIn(json) {
+function collectStrings(json) {
   if (typeof json === 'string') return [json];
-  return typeof json === 'object' && json !== null ? Object.values(json).flatMap(textsIn) : [];
+  return typeof json === 'object' && json !== null ? Object.values(json).flatMap(collectStrings) : [];
 }
 
 function jsonFiles(folder) {
@@ -130,7 +130,7 @@ export function scenes() {
   return {
     name: 'scenes',
     resolveId: (name) => (Object.hasOwn(MODULES, name) ? own(name) : undefined),
-    load: (id) => moduleOf(id.slice(1), (file) => `import(${JSON.stringify(`/${file}`)})`),
+    load: (id) => generateVirtualModule(id.slice(1), (file) => `import(${JSON.stringify(`/${file}`)})`),
     configureServer({ watcher, moduleGraph, ws }) {
       watcher.on('all', (_, file) => {
         if (!/[\\/]scenes[\\/].+\.json$/.test(file)) return;

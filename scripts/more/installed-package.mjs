@@ -13,15 +13,15 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { expect as quickly } from '@playwright/test';
 import sirv from 'sirv';
-import { APPS, example } from '../lib/apps.mjs';
+import { readDocExample, SAMPLE_APPS } from '../lib/apps.mjs';
 import { startChromium } from '../lib/chromium.mjs';
 
 const { values: asked } = parseArgs({
   options: { git: { type: 'boolean' }, apps: { type: 'string', default: 'react' } },
 });
-const apps = asked.apps === 'all' ? Object.keys(APPS) : asked.apps.split(',');
-if (!apps.every((name) => name in APPS)) {
-  console.error(`--apps: expected all, or some of ${Object.keys(APPS).join(', ')}; found ${asked.apps}`);
+const apps = asked.apps === 'all' ? Object.keys(SAMPLE_APPS) : asked.apps.split(',');
+if (!apps.every((name) => name in SAMPLE_APPS)) {
+  console.error(`--apps: expected all, or some of ${Object.keys(SAMPLE_APPS).join(', ')}; found ${asked.apps}`);
   process.exit(2);
 }
 
@@ -65,7 +65,7 @@ function write(folder, files) {
   }
 }
 
-async function serving(listener, work) {
+async function withHttpServer(listener, work) {
   const server = createServer(listener);
   await new Promise((done) => server.listen(0, '127.0.0.1', done));
   try {
@@ -77,8 +77,8 @@ async function serving(listener, work) {
 }
 
 /** Starts a server with npx on a free port, and stops it with all that it has started. */
-async function running(cwd, command, work) {
-  const address = await serving(undefined, (free) => free);
+async function withNpxServer(cwd, command, work) {
+  const address = await withHttpServer(undefined, (free) => free);
   const child = spawn('npx', ['--no', '--', ...command(new URL(address).port)], {
     cwd,
     env,
@@ -102,7 +102,7 @@ async function running(cwd, command, work) {
   }
 }
 
-const leaderIn = (page) => page.frameLocator('raft-light iframe').getByRole('button', { name: /^S\d, leader/ });
+const leaderButton = (page) => page.frameLocator('raft-light iframe').getByRole('button', { name: /^S\d, leader/ });
 
 const npx = (folder, ...args) => run(folder, 'npx', '--yes', ...args);
 
@@ -123,13 +123,13 @@ const INSTALLERS = {
     npx(folder, 'yarn@1.22.22', 'add', source, '--cache-folder', join(scratch, 'yarn-cache')),
 };
 
-async function tryFrom(name, installInto) {
+async function checkInstallFrom(name, installInto) {
   const folder = mkdtempSync(join(scratch, 'plain-'));
   write(folder, {
     'package.json': '{ "type": "module" }',
     'mine.json': '{ "raftlight": 1, "servers": 3, // mine\n }',
-    'program.js': example('program.js', 'docs/package.md'),
-    'index.html': example('index.html'),
+    'program.js': readDocExample('program.js', 'docs/package.md'),
+    'index.html': readDocExample('index.html'),
     'module.html': '<!doctype html><script type="module" src="node_modules/raftlight/lib/element.js"></script><body>',
   });
   await check(`${name}: is installed, brings nothing else, and has what its README links to`, () => {
@@ -150,10 +150,10 @@ async function tryFrom(name, installInto) {
     );
   });
   await check(`${name}: the program of the manual prints what the manual says`, () => {
-    assert.equal(run(folder, process.execPath, 'program.js'), example('printed', 'docs/package.md'));
+    assert.equal(run(folder, process.execPath, 'program.js'), readDocExample('printed', 'docs/package.md'));
   });
   await check(`${name}: the page is served with a scenario, and undoes %23`, (page) =>
-    running(
+    withNpxServer(
       folder,
       (port) => ['raftlight', 'mine.json', '--no-open', '--port', port],
       async (address) => {
@@ -166,13 +166,13 @@ async function tryFrom(name, installInto) {
   );
   await check(`${name}: the plain page of the manual works from a disk`, async (page) => {
     await page.goto(pathToFileURL(join(folder, 'index.html')).href);
-    await expect(leaderIn(page)).toBeVisible();
+    await expect(leaderButton(page)).toBeVisible();
   });
   // As many sites do, this one answers every address that it lacks with its first page.
-  await serving(sirv(folder, { dev: true, single: true, ignores: false }), async (address) => {
+  await withHttpServer(sirv(folder, { dev: true, single: true, ignores: false }), async (address) => {
     await check(`${name}: the plain page of the manual and the engine work from a server`, async (page) => {
       await page.goto(address);
-      await expect(leaderIn(page)).toBeVisible();
+      await expect(leaderButton(page)).toBeVisible();
       await expect(
         page.frameLocator('raft-light iframe').getByRole('button', { name: /^S2, .*crashed/ }),
       ).toBeVisible();
@@ -181,12 +181,12 @@ async function tryFrom(name, installInto) {
       assert.match(await page.evaluate(`${opened}.then((run) => run.state().hash)`), /^[0-9a-f]{16}$/);
     });
     await check(`${name}: the element does what it is told, and says what is wrong`, (page) =>
-      tryElement(page, address),
+      checkElement(page, address),
     );
   });
 }
 
-async function tryElement(page, address) {
+async function checkElement(page, address) {
   await page.goto(`${address}module.html`);
   const told = (type) => page.evaluate((of) => globalThis.told.filter((one) => one.type === of), type);
   const show = (attributes) =>
@@ -228,18 +228,18 @@ async function tryElement(page, address) {
   }
 }
 
-async function tryApp(name, packed) {
-  const { creates, needs = [], files, builds, develops, folder: built, starts } = APPS[name];
+async function checkApp(name, packed) {
+  const { creates, needs = [], files, builds, develops, folder: built, starts } = SAMPLE_APPS[name];
   const folder = join(scratch, name);
   mkdirSync(folder);
   const seeLeader = (page) => async (address) => {
-    const complaints = [];
-    page.on('pageerror', ({ message }) => complaints.push(message));
-    page.on('console', (line) => /hydrat|raft-?light/i.test(line.text()) && complaints.push(line.text()));
+    const errors = [];
+    page.on('pageerror', ({ message }) => errors.push(message));
+    page.on('console', (line) => /hydrat|raft-?light/i.test(line.text()) && errors.push(line.text()));
     await page.goto(address);
-    await expect(leaderIn(page)).toBeVisible();
+    await expect(leaderButton(page)).toBeVisible();
     await expect(page.getByText(/^Event [1-9]\d+$/)).toBeVisible();
-    assert.deepEqual(complaints, []);
+    assert.deepEqual(errors, []);
   };
   const { failed } = tally;
   await check(`${name}: is built with the example of the manual`, () => {
@@ -250,9 +250,11 @@ async function tryApp(name, packed) {
   });
   if (tally.failed > failed) return;
   await check(`${name}: the build shows the leader`, (page) =>
-    starts ? running(folder, starts, seeLeader(page)) : serving(sirv(join(folder, built)), seeLeader(page)),
+    starts
+      ? withNpxServer(folder, starts, seeLeader(page))
+      : withHttpServer(sirv(join(folder, built)), seeLeader(page)),
   );
-  await check(`${name}: development shows the leader`, (page) => running(folder, develops, seeLeader(page)));
+  await check(`${name}: development shows the leader`, (page) => withNpxServer(folder, develops, seeLeader(page)));
 }
 
 try {
@@ -266,9 +268,9 @@ try {
   const sources = { 'a file': join(scratch, packed), ...(asked.git && { git: `git+${pathToFileURL(resolve('.'))}` }) };
   for (const [manager, installer] of Object.entries(INSTALLERS)) {
     for (const [kind, source] of Object.entries(sources))
-      await tryFrom(`${manager} from ${kind}`, (folder) => installer(folder, source));
+      await checkInstallFrom(`${manager} from ${kind}`, (folder) => installer(folder, source));
   }
-  for (const name of apps) await tryApp(name, join(scratch, packed));
+  for (const name of apps) await checkApp(name, join(scratch, packed));
 } finally {
   await browser.close();
   rmSync(scratch, { recursive: true, force: true });

@@ -59,10 +59,10 @@ function difference(expected, actual) {
 const tally = { passed: 0, failed: [], skipped: 0 };
 let expected;
 for (const { name, isThere, run } of engines) {
-  const tell = (result) => console.log(`${name.padEnd(9)}${result}`);
+  const printResult = (result) => console.log(`${name.padEnd(9)}${result}`);
   if (!isThere) {
     tally.skipped += 1;
-    tell('skipped: not installed');
+    printResult('skipped: not installed');
     continue;
   }
   const start = performance.now();
@@ -76,7 +76,7 @@ for (const { name, isThere, run } of engines) {
   }
   if (problem) tally.failed.push(name);
   else tally.passed += 1;
-  tell(
+  printResult(
     problem
       ? `FAILED: ${problem}`
       : `${expected.split('\n').length} lines, equal, ${Math.round(performance.now() - start)} ms`,

@@ -21,13 +21,13 @@ const SAMPLES = readdirSync(SAMPLE).map((name) => readFileSync(`${SAMPLE}/${name
 const START_MS = Date.parse(JSON.parse(SAMPLES[0][0]).ts);
 
 /** One log for each server. `roundOf` gives the lines that a server writes in a round. */
-async function writeLogs(roundOf) {
+async function writeLogs(linesForRound) {
   rmSync(FOLDER, { recursive: true, force: true });
   mkdirSync(FOLDER, { recursive: true });
   const files = SAMPLES.map((_, server) => createWriteStream(`${FOLDER}/n${server + 1}.log`));
   for (let lines = 0, round = 0; lines < lineCount; round++) {
     for (const [server, file] of files.entries()) {
-      const written = roundOf(server, round);
+      const written = linesForRound(server, round);
       lines += written.length;
       if (!file.write(`${written.join('\n')}\n`)) await new Promise((go) => file.once('drain', go));
     }
@@ -39,7 +39,7 @@ async function writeLogs(roundOf) {
 /** `quiet` ordinary lines, one a second, follow each incident. */
 const incidents = (quiet) => (server, round) => {
   const laterMs = round * (INCIDENT_MS + quiet * 1000);
-  const incident = SAMPLES[server].map((line) => later(line, laterMs, round * TERMS));
+  const incident = SAMPLES[server].map((line) => shiftLine(line, laterMs, round * TERMS));
   const rest = Array.from({ length: quiet }, (_, nth) =>
     ordinaryLine(START_MS + laterMs + INCIDENT_MS + nth * 1000, nth),
   );
@@ -60,7 +60,7 @@ function lostElections(server, round) {
   ].map((text) => `{"level":"info","ts":"${ts}","caller":"raft/raft.go:706","msg":"${id} ${text}"}`);
 }
 
-function later(line, ms, terms) {
+function shiftLine(line, ms, terms) {
   return line
     .replace(/"ts":"([^"]+)"/, (_, time) => `"ts":"${new Date(Date.parse(time) + ms).toISOString()}"`)
     .replace(/\b(term:? |logterm: |lastterm: )(\d+)/g, (_, word, term) => `${word}${Number(term) + terms}`);
@@ -90,13 +90,13 @@ function watchFrames() {
 }
 
 /** Of the process that draws the page and reads the logs, in MB. Linux only. */
-function memoryOf(browserId) {
+function rendererMemoryMb(browserId) {
   const sizes = readdirSync('/proc').flatMap((id) => {
     if (!/^\d+$/.test(id)) return [];
     try {
       const isOurs = readFileSync(`/proc/${id}/cmdline`, 'utf8').includes('--type=renderer');
       const status = readFileSync(`/proc/${id}/status`, 'utf8');
-      return isOurs && isBelow(id, browserId) ? [Number(/VmRSS:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1024] : [];
+      return isOurs && isDescendant(id, browserId) ? [Number(/VmRSS:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1024] : [];
     } catch {
       return []; // it has ended
     }
@@ -104,7 +104,7 @@ function memoryOf(browserId) {
   return Math.max(0, ...sizes);
 }
 
-function isBelow(id, ancestor) {
+function isDescendant(id, ancestor) {
   for (let at = id; at !== '0' && at !== undefined; ) {
     if (at === ancestor) return true;
     at = /PPid:\s+(\d+)/.exec(readFileSync(`/proc/${at}/status`, 'utf8'))?.[1];
@@ -112,16 +112,16 @@ function isBelow(id, ancestor) {
   return false;
 }
 
-async function bench(label, roundOf) {
-  const files = await writeLogs(roundOf);
+async function bench(label, linesForRound) {
+  const files = await writeLogs(linesForRound);
   const browser = await startChromium();
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   await page.goto(`${pathToFileURL(resolve(PAGE)).href}#/diagnose`);
   await page.locator('input[type=file]').waitFor({ state: 'attached' });
   await page.evaluate(watchFrames);
-  let mostMb = 0;
+  let peakMb = 0;
   const timer = setInterval(() => {
-    mostMb = Math.max(mostMb, memoryOf(String(process.pid)));
+    peakMb = Math.max(peakMb, rendererMemoryMb(String(process.pid)));
   }, 250);
   const start = performance.now();
   await page.locator('input[type=file]').setInputFiles(files);
@@ -131,7 +131,7 @@ async function bench(label, roundOf) {
   clearInterval(timer);
   const { apartMs, taskMs } = await page.evaluate(() => window.longest);
   console.log(
-    `${lineCount} lines, ${label}: report after ${seconds.toFixed(1)} s, at most ${mostMb.toFixed(0)} MB, ` +
+    `${lineCount} lines, ${label}: report after ${seconds.toFixed(1)} s, at most ${peakMb.toFixed(0)} MB, ` +
       `longest task of the page ${taskMs.toFixed(0)} ms, longest time between two frames ${apartMs.toFixed(0)} ms`,
   );
   await browser.close();

@@ -80,11 +80,11 @@ async function measure(browser, page, wait) {
   await browser.stopTracing();
   const { traceEvents } = JSON.parse(readFileSync(TRACE, 'utf8'));
   rmSync(TRACE);
-  return framesOf(mainThreadOf(traceEvents));
+  return splitIntoFrames(findMainThread(traceEvents));
 }
 
 /** The main thread of the renderer that drew: by process and thread. */
-function mainThreadOf(events) {
+function findMainThread(events) {
   const byThread = new Map();
   for (const event of events) {
     const key = `${event.pid} ${event.tid}`;
@@ -100,7 +100,7 @@ function countFrames(thread) {
   return thread.filter(({ name }) => name === 'FireAnimationFrame').length;
 }
 
-function framesOf(thread) {
+function splitIntoFrames(thread) {
   const starts = thread
     .filter(({ name }) => name === 'FireAnimationFrame')
     .map(({ ts }) => ts)
@@ -119,11 +119,11 @@ function framesOf(thread) {
   }
   const tasks = thread.filter(({ ph, name }) => ph === 'X' && name.endsWith('RunTask'));
   const longest = Math.max(0, ...tasks.map(({ tdur = 0 }) => tdur / 1000));
-  return { frames: frames.slice(1, -1), costs: costsOf(thread), longest };
+  return { frames: frames.slice(1, -1), costs: selfTimeByEvent(thread), longest };
 }
 
 /** CPU milliseconds by kind of work, each without what happened inside of it. */
-function costsOf(thread) {
+function selfTimeByEvent(thread) {
   const costs = new Map();
   const open = [];
   const add = (name, ms) => costs.set(name, (costs.get(name) ?? 0) + ms);
@@ -168,10 +168,10 @@ async function wheel(page, turns, { deltaX = 0, deltaY = 0, zooms = false }) {
         let done = 0;
         const turn = () => {
           const sign = done % 40 < 20 ? 1 : -1;
-          const place = { clientX: left + width * 0.6, clientY: top + height / 2 };
+          const position = { clientX: left + width * 0.6, clientY: top + height / 2 };
           svg.dispatchEvent(
             new WheelEvent('wheel', {
-              ...place,
+              ...position,
               deltaX: dx * sign,
               deltaY: dy * sign,
               ctrlKey,

@@ -15,7 +15,7 @@ import { gzipSync } from 'node:zlib';
 import { startChromium } from '../lib/chromium.mjs';
 
 const DIST = process.env.PAGE_DIST ?? 'dist';
-const [BYTES_A_MS, LATENCY_MS, PACKET] = [200, 150, 4000];
+const [BYTES_PER_MS, LATENCY_MS, PACKET] = [200, 150, 4000];
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml' };
 
 /** Answers share the line packet by packet. `sent` has every file with the bytes that have left. */
@@ -34,7 +34,7 @@ async function slowHost() {
     response.writeHead(200, { 'content-type': type, 'content-encoding': 'gzip', 'cache-control': 'max-age=600' });
     while (file.bytes < body.length) {
       const packet = body.subarray(file.bytes, file.bytes + PACKET);
-      freeAtMs = Math.max(freeAtMs, performance.now()) + packet.length / BYTES_A_MS;
+      freeAtMs = Math.max(freeAtMs, performance.now()) + packet.length / BYTES_PER_MS;
       await rest(freeAtMs - performance.now());
       response.write(packet);
       file.bytes += packet.length;
@@ -47,16 +47,16 @@ async function slowHost() {
 }
 
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
-const tell = (what, figure) => console.log(`  ${what.padEnd(58)}${figure}`);
+const printRow = (what, figure) => console.log(`  ${what.padEnd(58)}${figure}`);
 const newPage = (width, height) => browser.newPage({ viewport: { width, height } });
 
 /** In the page: the time of the frame that follows the one in which the selector first fits. */
-function shown(selector) {
+function waitUntilRendered(selector) {
   return new Promise((resolve) => {
-    const look = () => {
-      requestAnimationFrame(document.querySelector(selector) === null ? look : () => resolve(performance.now()));
+    const poll = () => {
+      requestAnimationFrame(document.querySelector(selector) === null ? poll : () => resolve(performance.now()));
     };
-    look();
+    poll();
   });
 }
 
@@ -75,7 +75,7 @@ async function firstVisit() {
   const page = await newPage(1366, 768);
   await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
   host.sent.length = 0;
-  await page.addInitScript(`window.times = (${watchFirstVisit})(${shown})`);
+  await page.addInitScript(`window.times = (${watchFirstVisit})(${waitUntilRendered})`);
   const aim = page.waitForEvent('console');
   await page.goto(host.url, { waitUntil: 'commit' });
   await page.mouse.click(...JSON.parse((await aim).text()));
@@ -90,14 +90,14 @@ async function start() {
   const visits = [];
   for (let nth = 0; nth < 5; nth++) visits.push(await firstVisit());
   const middle = (name) => Math.round(median(visits.map((visit) => visit[name])));
-  tell('the first sentence shows after', `${middle('sentence')} ms`);
-  tell('the cluster can be clicked after', `${middle('picture')} ms`);
-  tell('the first click is answered after', `${middle('answered')} ms`);
-  tell('until then arrive', `${Math.round(middle('bytes') / 1000)} kB in ${middle('files')} files`);
+  printRow('the first sentence shows after', `${middle('sentence')} ms`);
+  printRow('the cluster can be clicked after', `${middle('picture')} ms`);
+  printRow('the first click is answered after', `${middle('answered')} ms`);
+  printRow('until then arrive', `${Math.round(middle('bytes') / 1000)} kB in ${middle('files')} files`);
 }
 
 /** A page that somebody has looked at for a while. */
-async function opened(hash = '') {
+async function openWarmPage(hash = '') {
   const page = await newPage(1920, 1080);
   await page.goto(host.url + hash);
   await page.evaluate(() => navigator.serviceWorker.ready);
@@ -106,16 +106,16 @@ async function opened(hash = '') {
 }
 
 /** From the last letter of a deed until the selector fits. */
-async function timed(page, deed, selector) {
+async function timed(page, action, selector) {
   await page.evaluate(() => addEventListener('input', (event) => (window.askedMs = event.timeStamp), true));
-  const seen = page.evaluate(shown, selector);
-  await deed();
+  const seen = page.evaluate(waitUntilRendered, selector);
+  await action();
   return `${Math.round((await seen) - (await page.evaluate(() => window.askedMs)))} ms`;
 }
 
 /** A thousand commands a second. */
 const LOAD = { at: 500, every: 1, until: 99_000, do: 'submit', client: 'C1', command: 'set k 1' };
-const scenarioOf = (title, actions) => ({ raftlight: 1, title, seed: 10, servers: 5, clients: 1, actions });
+const createScenario = (title, actions) => ({ raftlight: 1, title, seed: 10, servers: 5, clients: 1, actions });
 
 const S1_FIRST = { at: 0, do: 'fireTimer', server: 'S1', timer: 'election' };
 const crash = (at, server) => ({ at, do: 'crash', server });
@@ -123,9 +123,9 @@ const times = (count, make) => Array.from({ length: count }, (_, nth) => make(nt
 
 /** Each is dense in another way: with entries, crashes, terms, reads that wait, and entries applied in one step. */
 const RUNS = [
-  scenarioOf('Load', [LOAD]),
+  createScenario('Load', [LOAD]),
   {
-    ...scenarioOf('Crashes', [
+    ...createScenario('Crashes', [
       ...times(3, (nth) => ({ ...LOAD, every: 15, client: `C${nth + 1}`, command: `add k${nth} 1` })),
       ...times(40, (nth) => crash(2000 + 2500 * nth, 'leader')),
       ...times(9, (nth) => ({ at: 3200, every: 2500, until: 99_000, do: 'restart', server: `S${nth + 1}` })),
@@ -136,25 +136,35 @@ const RUNS = [
     network: { latencyMs: [5, 30], lossPercent: 3 },
   },
   {
-    ...scenarioOf('Elections', []),
+    ...createScenario('Elections', []),
     servers: 7,
     raft: { electionTimeoutMs: [20, 25], heartbeatMs: 10 },
     network: { latencyMs: [10, 30] },
   },
   {
-    ...scenarioOf('Reads', [S1_FIRST, { ...LOAD, command: 'get k', server: 'S1' }, crash(900, 'S2'), crash(900, 'S3')]),
+    ...createScenario('Reads', [
+      S1_FIRST,
+      { ...LOAD, command: 'get k', server: 'S1' },
+      crash(900, 'S2'),
+      crash(900, 'S3'),
+    ]),
     servers: 3,
     raft: { reads: 'readIndex', noOpOnElection: true },
   },
   {
-    ...scenarioOf('Catching up', [S1_FIRST, LOAD, crash(30_000, 'S3'), { at: 30_100, do: 'restart', server: 'S3' }]),
+    ...createScenario('Catching up', [
+      S1_FIRST,
+      LOAD,
+      crash(30_000, 'S3'),
+      { at: 30_100, do: 'restart', server: 'S3' },
+    ]),
     servers: 3,
     raft: { sessions: 'scanLog', clientRetries: 2 },
   },
 ];
 
 /** Makes the files in the page, and returns the deed that drops them. */
-async function toDrop(page, files) {
+async function prepareDrop(page, files) {
   const dataTransfer = await page.evaluateHandle((all) => {
     const carried = new DataTransfer();
     for (const [name, text] of all) carried.items.add(new File([text], name));
@@ -163,12 +173,12 @@ async function toDrop(page, files) {
   return () => page.dispatchEvent('body', 'drop', { dataTransfer });
 }
 
-async function toOpen(page, scenario) {
-  const drop = await toDrop(page, [['run.json', JSON.stringify(scenario)]]);
+async function prepareOpen(page, scenario) {
+  const drop = await prepareDrop(page, [['run.json', JSON.stringify(scenario)]]);
   return () => drop().then(() => page.locator(`.topbar-title:text-is("${scenario.title}")`).waitFor());
 }
 
-async function ask(page, words) {
+async function runPaletteCommand(page, words) {
   await page.keyboard.press('Control+k');
   await page.locator('.palette-input').fill(words);
   await page.keyboard.press('Enter');
@@ -180,41 +190,41 @@ const atStep = (page, step) => until(page, (wanted) => window.raftlight.position
 const whenDone = (page, ms = 300) =>
   rest(ms).then(() => until(page, () => document.querySelector('progress') === null));
 
-async function pressed(page, key, count = 1, waitMs = 300) {
+async function pressKey(page, key, count = 1, waitMs = 300) {
   for (let nth = 0; nth < count; nth++) await page.keyboard.press(key).then(() => rest(350));
   await whenDone(page, waitMs);
 }
 
-async function actsIn(page, run) {
+async function listInteractions(page, run) {
   const field = page.locator('.events input[type=search]');
   const search = (words) => field.fill(words).then(() => whenDone(page));
   const breakAt = async (condition, key) => {
-    await ask(page, 'Breakpoints');
+    await runPaletteCommand(page, 'Breakpoints');
     await page.locator('dialog:not(:has(.palette-input)) input:focus').fill(condition);
-    await pressed(page, 'Enter');
-    await pressed(page, 'Escape');
-    await pressed(page, key);
+    await pressKey(page, 'Enter');
+    await pressKey(page, 'Escape');
+    await pressKey(page, key);
   };
-  const click = (thing) => thing.click({ force: true }).then(() => rest(500));
+  const click = (locator) => locator.click({ force: true }).then(() => rest(500));
   const zoom = (name) => click(page.getByRole('button', { name }));
-  const detailsOf = (host) => click(page.locator(host).first()).then(() => pressed(page, 'Escape', 2));
+  const detailsOf = (host) => click(page.locator(host).first()).then(() => pressKey(page, 'Escape', 2));
   const sample = 'test/tools/diagnose/logs/etcd-restarts';
   const logs = readdirSync(sample).map((name) => [name, readFileSync(`${sample}/${name}`, 'utf8').repeat(100)]);
   const single = times(20_000, (nth) => ({ ...LOAD, every: undefined, until: undefined, at: 500 + nth }));
   const beats = [0, 4000, 8000].map((at) => ({ at, text: { en: `This is at ${at} ms.` } }));
-  const done = (words) => ask(page, words).then(() => whenDone(page, 800));
-  const dropLogs = await toDrop(page, logs);
+  const done = (words) => runPaletteCommand(page, words).then(() => whenDone(page, 800));
+  const dropLogs = await prepareDrop(page, logs);
   return {
-    'opening a file': await toOpen(page, run),
-    'opening all panels': () => pressed(page, 'p'),
-    'playing to event 160,000': () => ask(page, '#160000').then(() => atStep(page, 160_000)),
-    'going back, event by event': () => pressed(page, 'ArrowLeft', 3),
-    stepping: () => pressed(page, 'ArrowRight', 5),
-    'to the next event of a kind': () => pressed(page, 'F10').then(() => done('Next role change')),
+    'opening a file': await prepareOpen(page, run),
+    'opening all panels': () => pressKey(page, 'p'),
+    'playing to event 160,000': () => runPaletteCommand(page, '#160000').then(() => atStep(page, 160_000)),
+    'going back, event by event': () => pressKey(page, 'ArrowLeft', 3),
+    stepping: () => pressKey(page, 'ArrowRight', 5),
+    'to the next event of a kind': () => pressKey(page, 'F10').then(() => done('Next role change')),
     'details of a server and of a client': () => detailsOf('[data-server="1"]').then(() => detailsOf('[data-client]')),
-    'asking why not': () => pressed(page, 'w', 1, 1000).then(() => pressed(page, 'Escape')),
-    'to the start and to the end': () => pressed(page, 'Home').then(() => pressed(page, 'End')),
-    'playing on': () => pressed(page, 'Space', 1, 1500).then(() => pressed(page, 'Space')),
+    'asking why not': () => pressKey(page, 'w', 1, 1000).then(() => pressKey(page, 'Escape')),
+    'to the start and to the end': () => pressKey(page, 'Home').then(() => pressKey(page, 'End')),
+    'playing on': () => pressKey(page, 'Space', 1, 1500).then(() => pressKey(page, 'Space')),
     'the diagram of the whole run, and closer': async () => {
       await zoom('Whole run');
       for (let nth = 0; nth < 12; nth++) await zoom('Zoom in');
@@ -223,15 +233,15 @@ async function actsIn(page, run) {
     'searching for a condition': () => search('event.type == "VoteDecided"').then(() => search('')),
     'back to a breakpoint on events': () => breakAt('event.type == "VoteDecided"', 'Shift+F8'),
     'on to a breakpoint on the state': () => breakAt('S1.commitIndex > 9000', 'F8'),
-    'comparing two moments': () => pressed(page, '=').then(() => done('#80000')),
+    'comparing two moments': () => pressKey(page, '=').then(() => done('#80000')),
     'a crash in the past': () => done('S1: Crash'),
-    'the map of what-ifs': () => done('All what-ifs').then(() => pressed(page, 'Escape')),
-    'to another place and back': () => done('Experiment').then(() => pressed(page, 'Escape')),
+    'the map of what-ifs': () => done('All what-ifs').then(() => pressKey(page, 'Escape')),
+    'to another place and back': () => done('Experiment').then(() => pressKey(page, 'Escape')),
     'another language and back': () => done('中文').then(() => done('English')),
     'opening logs': () => dropLogs().then(() => page.locator('.diagnose-report').waitFor()),
-    'opening a file with 20,000 actions': await toOpen(page, scenarioOf('Single', single)),
-    'opening a scene with far stops': await toOpen(page, { ...scenarioOf('Far', [LOAD]), beats }),
-    'skipping to its stops': () => pressed(page, 'ArrowRight', 2).then(() => pressed(page, 'ArrowRight', 2)),
+    'opening a file with 20,000 actions': await prepareOpen(page, createScenario('Single', single)),
+    'opening a scene with far stops': await prepareOpen(page, { ...createScenario('Far', [LOAD]), beats }),
+    'skipping to its stops': () => pressKey(page, 'ArrowRight', 2).then(() => pressKey(page, 'ArrowRight', 2)),
     'loading the page again': () => page.reload().then(() => whenDone(page, 1500)),
   };
 }
@@ -255,20 +265,20 @@ async function tasks() {
     ['ms of the processor (and by the clock)', runs.map(({ title }) => title.padEnd(12)).join('')],
   ]);
   for (const run of runs) {
-    const page = await opened('#/scene/split-vote');
-    for (const [what, act] of Object.entries(await actsIn(page, run)))
+    const page = await openWarmPage('#/scene/split-vote');
+    for (const [what, act] of Object.entries(await listInteractions(page, run)))
       rows.set(what, (rows.get(what) ?? '') + (await longestTask(page, act)));
     await page.close();
   }
-  for (const [what, figures] of rows) tell(what, figures);
+  for (const [what, figures] of rows) printRow(what, figures);
 }
 
 async function search() {
-  const page = await opened('#/scene/split-vote');
-  await (await toOpen(page, scenarioOf('Load', [LOAD, crash(60_000, 'leader')])))();
-  await ask(page, '#1000000');
+  const page = await openWarmPage('#/scene/split-vote');
+  await (await prepareOpen(page, createScenario('Load', [LOAD, crash(60_000, 'leader')])))();
+  await runPaletteCommand(page, '#1000000');
   await atStep(page, 1_000_000);
-  await pressed(page, 'e');
+  await pressKey(page, 'e');
   const field = page.locator('.events input[type=search]');
   for (const words of [
     'vote',
@@ -281,7 +291,7 @@ async function search() {
   ]) {
     await field.fill('nothing < <');
     await rest(500);
-    tell(words, await timed(page, () => field.fill(words), '.events:has([aria-invalid=false]) .event-row'));
+    printRow(words, await timed(page, () => field.fill(words), '.events:has([aria-invalid=false]) .event-row'));
   }
   await page.close();
 }

@@ -12,7 +12,7 @@ const MODULE = '/src/page/state/first-moment.ts';
  * Plays the start of the first visit's run while the page is built, so that the page shows it at once. The engine comes
  * while the first picture is drawn.
  */
-export function firstMomentOf(): Plugin {
+export function precomputedStatePlugin(): Plugin {
   return {
     name: 'first-moment',
     apply: 'build',
@@ -24,12 +24,12 @@ export function firstMomentOf(): Plugin {
 }
 
 /** Picks the first sentence before the first paint; links and restored sessions show none. ES5, as it ships with the browser check. */
-const CHOOSING = `document.documentElement.dataset.early = location.hash.length > 2 || history.state ? '' :
+const EARLY_SCRIPT = `document.documentElement.dataset.early = location.hash.length > 2 || history.state ? '' :
   /^zh/i.test((/[?&]l=([\\w-]+)/.exec(location.href) || [])[1] || navigator.language) ? 'zh-Hans' : 'en';
 if (matchMedia('(prefers-color-scheme: dark)').matches) document.documentElement.dataset.theme = 'dark';`;
 
 /** Writes the first sentence into index.html, where it shows before any of the program has come. */
-export function firstSentence(): Plugin {
+export function inlineFirstSentencePlugin(): Plugin {
   const { world } = JSON.parse(firstMoment) as { readonly world: World };
   const leader = `S${findCurrentLeader(world)?.host.address}`;
   const sentences = Object.entries({ en: english, 'zh-Hans': chinese }).map(
@@ -40,7 +40,7 @@ export function firstSentence(): Plugin {
     apply: 'build',
     buildStart() {
       // The page allows no script inside itself. This one comes together with the styles, and so costs no time.
-      this.emitFile({ type: 'asset', fileName: 'early.js', source: `${BROWSER_CHECK}\n${CHOOSING}` });
+      this.emitFile({ type: 'asset', fileName: 'early.js', source: `${BROWSER_CHECK}\n${EARLY_SCRIPT}` });
     },
     transformIndexHtml: (html) => ({
       html: html.replace('<div id="root">', `$&<div id="early" class="first-words">${sentences.join('')}</div>`),

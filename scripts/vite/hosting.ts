@@ -19,21 +19,25 @@ const SIZE = { width: 800, height: 480 };
  * What other programs want to know of the page before they show a link to it. Most of them want whole addresses, which
  * only who serves the page can know: `RAFTLIGHT_URL` says it (docs/embedding.md). Without it, that part is left out.
  */
-export function hosting(address: string | undefined): Plugin {
-  const base = address === undefined ? null : baseOf(address);
+export function linkPreviewPlugin(address: string | undefined): Plugin {
+  const base = address === undefined ? null : toBaseUrl(address);
   return {
     name: 'hosting',
     apply: 'build',
     transformIndexHtml: () => [...aboutTags(), ...(base === null ? [] : addressTags(base))],
     generateBundle() {
       if (base === null) return;
-      this.emitFile({ type: 'asset', fileName: 'oembed.json', source: `${JSON.stringify(oembed(base), null, 2)}\n` });
+      this.emitFile({
+        type: 'asset',
+        fileName: 'oembed.json',
+        source: `${JSON.stringify(buildOembedResponse(base), null, 2)}\n`,
+      });
     },
   };
 }
 
 /** The folder that the page is in. */
-function baseOf(address: string): string {
+function toBaseUrl(address: string): string {
   if (!/^https?:\/\/[^?#\s]+$/.test(address)) {
     throw new Error(
       `RAFTLIGHT_URL: expected the address of the page, as in https://example.org/raftlight/: ${address}`,
@@ -69,7 +73,7 @@ function addressTags(base: string): HtmlTagDescriptor[] {
 }
 
 /** https://oembed.com. WordPress keeps of the frame only its address, title, width, height and `frameborder`. */
-export function oembed(base: string) {
+export function buildOembedResponse(base: string) {
   const address = (base + SCENE).replaceAll('&', '&amp;');
   const size = `width="${SIZE.width}" height="${SIZE.height}" frameborder="0" style="max-width: 100%"`;
   return {

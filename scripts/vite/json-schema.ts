@@ -2,7 +2,7 @@ import type { Plugin } from 'vite';
 import { scenarioJsonSchema } from '../../src/run/scenario/json-schema.ts';
 
 /** Puts the format of scenarios beside the page, for editors (docs/scenario-format.md). */
-export function jsonSchema(): Plugin {
+export function scenarioSchemaPlugin(): Plugin {
   return {
     name: 'json-schema',
     apply: 'build',

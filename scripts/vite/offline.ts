@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import type { Plugin } from 'vite';
 
 /** What the page never asks for: other programs do, or it is another way to have the page. */
-const NOT_NEEDED =
+const NOT_PRECACHED =
   /^(\.vite\/|service-worker\.js$|(raftlight|404)\.html$|preview\.png$|oembed\.json$|scenario\.schema\.json$)|\.(map|woff)$/;
 
 /** Makes the page installable, and writes the service worker that keeps all of it for times without a network. */
-export function offline(): Plugin {
+export function offlinePlugin(): Plugin {
   return {
     name: 'offline',
     apply: 'build',
@@ -28,7 +28,7 @@ function serviceWorker(dir: string): string {
         .slice(dir.length + 1)
         .replaceAll('\\', '/'),
     )
-    .filter((file) => !NOT_NEEDED.test(file))
+    .filter((file) => !NOT_PRECACHED.test(file))
     .sort();
   const version = createHash('sha256');
   for (const file of files) version.update(file).update(readFileSync(join(dir, file)));

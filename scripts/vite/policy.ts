@@ -9,11 +9,11 @@ export function contentSecurityPolicy(): Plugin {
   return {
     name: 'content-security-policy',
     apply: 'build', // the dev server needs inline scripts
-    transformIndexHtml: () => [{ tag: 'meta', attrs: policyTag(SERVED), injectTo: 'head-prepend' }],
+    transformIndexHtml: () => [{ tag: 'meta', attrs: policyTag(SERVED_PAGE_DIRECTIVES), injectTo: 'head-prepend' }],
   };
 }
 
-const SERVED = [
+const SERVED_PAGE_DIRECTIVES = [
   "default-src 'self'",
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data: blob:",
@@ -30,7 +30,7 @@ export function singleFilePolicy(...scripts: readonly string[]): {
 } {
   return policyTag([
     "default-src 'none'",
-    `script-src ${scripts.map(hashOf).join(' ')}`,
+    `script-src ${scripts.map(scriptHash).join(' ')}`,
     "style-src 'unsafe-inline'",
     'img-src data: blob:',
     'font-src data:',
@@ -39,7 +39,7 @@ export function singleFilePolicy(...scripts: readonly string[]): {
   ]);
 }
 
-function hashOf(script: string): string {
+function scriptHash(script: string): string {
   return `'sha256-${createHash('sha256').update(script).digest('base64')}'`;
 }
 

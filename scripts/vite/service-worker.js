@@ -4,19 +4,19 @@
 // Each version has its own cache, filled completely or not at all. On a web host, a new version waits until the last page
 // of the old one is closed, so a running lecture keeps its version. On this machine, the installed version always wins:
 // a new worker takes over at once, and the cache is only a fallback. The worker never reloads a page.
-const MINE = `raftlight ${registration.scope} `;
-const CACHE = MINE + VERSION;
+const CACHE_PREFIX = `raftlight ${registration.scope} `;
+const CACHE = CACHE_PREFIX + VERSION;
 const PAGE = registration.scope;
 const KNOWN = new Set(FILES.map((file) => new URL(file, PAGE).href));
 const IS_LOCAL = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
 
-addEventListener('install', (event) => event.waitUntil(fill().then(() => IS_LOCAL && skipWaiting())));
-addEventListener('activate', (event) => event.waitUntil(takeOver()));
+addEventListener('install', (event) => event.waitUntil(precache().then(() => IS_LOCAL && skipWaiting())));
+addEventListener('activate', (event) => event.waitUntil(activate()));
 // Sent by a tab that needs the new version to open a link (src/page/start/offline.ts).
 addEventListener('message', (event) => event.data === 'skipWaiting' && event.waitUntil(skipWaiting()));
 addEventListener('fetch', (event) => {
   const { request } = event;
-  const url = fileOf(request);
+  const url = toFileUrl(request);
   // Some chat programs write the # of a link as %23. Not every host serves 404.html, which undoes that.
   if (request.mode === 'navigate' && url.includes('%23'))
     event.respondWith(Response.redirect(request.url.replace('%23', '#')));
@@ -26,14 +26,16 @@ addEventListener('fetch', (event) => {
   if (request.mode === 'navigate') event.waitUntil(deleteUnusedCaches(event.resultingClientId));
 });
 
-async function fill() {
+async function precache() {
   const cache = await caches.open(CACHE);
   // What has a hash in its name is never another; of the rest the browser may hold an old copy.
-  const asked = [...KNOWN].map((url) => new Request(url, { cache: url.includes('/assets/') ? 'default' : 'no-cache' }));
-  await cache.addAll(asked);
+  const requests = [...KNOWN].map(
+    (url) => new Request(url, { cache: url.includes('/assets/') ? 'default' : 'no-cache' }),
+  );
+  await cache.addAll(requests);
 }
 
-async function takeOver() {
+async function activate() {
   await deleteUnusedCaches();
   // The first visit has its panels from here, too: it may lose the network at any moment.
   await clients.claim();
@@ -46,10 +48,12 @@ async function deleteUnusedCaches(ownClientId) {
   // A version that is installing or waiting has a cache, too.
   if (registration.installing !== null || registration.waiting !== null) return;
   const names = await caches.keys();
-  await Promise.all(names.filter((name) => name.startsWith(MINE) && name !== CACHE).map((name) => caches.delete(name)));
+  await Promise.all(
+    names.filter((name) => name.startsWith(CACHE_PREFIX) && name !== CACHE).map((name) => caches.delete(name)),
+  );
 }
 
-function fileOf(request) {
+function toFileUrl(request) {
   const [url] = request.url.split(/[?#]/);
   return url === `${PAGE}index.html` ? PAGE : url;
 }

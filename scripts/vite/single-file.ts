@@ -14,7 +14,7 @@ const NO_SCRIPT =
  * Puts script, styles, fonts and scenes into the page, which then needs nothing but itself: it opens from a disk, where
  * browsers let no page load modules from other files. It is the only file that this build writes.
  */
-export function singleFile(): Plugin {
+export function singleFilePlugin(): Plugin {
   return {
     name: 'single-file',
     enforce: 'post', // after Vite has made the page
@@ -48,8 +48,8 @@ interface Parts {
 }
 
 function assemble({ html, script, styles }: Parts): string {
-  const code = unmarked(script);
-  const loader = loaderOf(code);
+  const code = stripPreloadMarkers(script);
+  const loader = buildLoader(code);
   const { 'http-equiv': name, content } = singleFilePolicy(BROWSER_CHECK, loader, code);
   const icon = Buffer.from(readFileSync('public/favicon.svg')).toString('base64');
   const head = [
@@ -64,13 +64,15 @@ function assemble({ html, script, styles }: Parts): string {
     // What is put in must not be read as a pattern.
     .replace(/(?<=<meta charset="utf-8" \/>)/, () => `\n    ${head.join('\n    ')}`)
     .replace(/(?=\s*<\/body>)/, () => `\n    <script type="module">${loader}</script>`);
-  const asks = /<(?:script|link|img)[^>]*(?:src|href)="(?!data:|https:)[^"]*"/.exec(page.replace(loader, ''));
-  if (asks !== null) throw new Error(`The page in one file asks for another one: ${asks[0]}`);
+  const externalReference = /<(?:script|link|img)[^>]*(?:src|href)="(?!data:|https:)[^"]*"/.exec(
+    page.replace(loader, ''),
+  );
+  if (externalReference !== null) throw new Error(`The page in one file asks for another one: ${externalReference[0]}`);
   return page;
 }
 
 /** Vite marks where it would list what to load ahead, and fills that in only where there are several files. */
-function unmarked(script: string): string {
+function stripPreloadMarkers(script: string): string {
   return script.replace(/"?__VITE_PRELOAD__\w*"?/g, 'void 0');
 }
 
@@ -78,7 +80,7 @@ function unmarked(script: string): string {
  * The script is packed: with all scenes in all languages it would be twice as long. It runs as a script of the page, which
  * the policy knows by its hash; the packed text has no character that could end the script around it.
  */
-function loaderOf(code: string): string {
+function buildLoader(code: string): string {
   const packed = deflateRawSync(code, { level: 9 }).toString('base64');
   return [
     `const bytes=Uint8Array.from(atob("${packed}"),(c)=>c.charCodeAt(0));`,

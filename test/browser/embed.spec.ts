@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { FrameLocator, Page } from '@playwright/test';
-import { oembed } from '../../scripts/vite/hosting.ts';
+import { buildOembedResponse } from '../../scripts/vite/hosting.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { complaints } from './axe.ts';
 import { expect, test } from './fixture.ts';
@@ -105,7 +105,7 @@ test('an article in WordPress shows a frame that works, although it may open, se
   browser,
   baseURL,
 }) => {
-  const host = await serve(null, { 'index.html': hostPage(asInWordPress(oembed(baseURL ?? '').html)) });
+  const host = await serve(null, { 'index.html': hostPage(asInWordPress(buildOembedResponse(baseURL ?? '').html)) });
   const page = await browser.newPage();
   await page.goto(host.url);
   const box = await page.locator('iframe').boundingBox();

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { build, type HtmlTagDescriptor } from 'vite';
 import { describe, expect, test } from 'vitest';
-import { hosting } from '../../scripts/vite/hosting.ts';
+import { linkPreviewPlugin } from '../../scripts/vite/hosting.ts';
 
 /** The tags that a page gets, as [name, value] pairs. */
 async function built(address: string | undefined): Promise<{ tags: Map<string, unknown>; oembed: unknown }> {
   const tags = new Map<string, unknown>();
   let oembed: unknown = null;
-  const plugin = hosting(address);
+  const plugin = linkPreviewPlugin(address);
   const transform = plugin.transformIndexHtml as () => HtmlTagDescriptor[];
   for (const { attrs = {} } of transform()) {
     const { property, name, rel, content, href } = attrs as Record<string, string>;
@@ -55,8 +55,8 @@ describe('what other programs are told of the page', () => {
   });
 
   test('an address that is none stops the build', () => {
-    expect(() => hosting('raftlight')).toThrow('expected the address of the page');
-    expect(() => hosting('https://example.org/#/scene')).toThrow('expected the address of the page');
+    expect(() => linkPreviewPlugin('raftlight')).toThrow('expected the address of the page');
+    expect(() => linkPreviewPlugin('https://example.org/#/scene')).toThrow('expected the address of the page');
   });
 
   test('the picture is as large as is said of it, and small to load', async () => {
