@@ -4,7 +4,7 @@ import { runSwarm } from '../src/engine/safety/swarm/swarm.ts';
 import { scenarioToSpec } from '../src/run/scenario/spec.ts';
 
 /** What is done by hand, and never by chance. */
-const BY_HAND = scenarioToSpec({
+const MANUAL_ACTIONS = scenarioToSpec({
   raftlight: 1,
   servers: 3,
   actions: [
@@ -23,7 +23,7 @@ const BY_HAND = scenarioToSpec({
 });
 
 /** A server loses its disk, and catches up before it votes. */
-const EMPTIED = scenarioToSpec({
+const WIPED_DISK = scenarioToSpec({
   raftlight: 1,
   servers: 3,
   raft: { noOpOnElection: true, preVote: true, catchUpBeforeVote: true },
@@ -42,7 +42,7 @@ const EMPTIED = scenarioToSpec({
  */
 const SEEDS = [41, 59, 65, 67, 80, 128, 131, 136, 143, 187];
 
-function stepsOf(spec: ClusterSpec, count: number): readonly TraceEvent[][] {
+function collectStepEvents(spec: ClusterSpec, count: number): readonly TraceEvent[][] {
   const run = openClusterRun(spec, null, true);
   const steps = [[...run.events]];
   while (run.step < count && run.advance()) steps.push([...run.events]);
@@ -50,11 +50,11 @@ function stepsOf(spec: ClusterSpec, count: number): readonly TraceEvent[][] {
 }
 
 /** The events of each step, in runs that together show all that can happen to a cluster. */
-export const EVERY_STEP: readonly (readonly TraceEvent[])[] = [
-  ...stepsOf(BY_HAND, 200),
-  ...stepsOf(EMPTIED, 200),
+export const COVERAGE_STEP_EVENTS: readonly (readonly TraceEvent[])[] = [
+  ...collectStepEvents(MANUAL_ACTIONS, 200),
+  ...collectStepEvents(WIPED_DISK, 200),
   ...SEEDS.flatMap((seed) => {
     const { spec, faultySteps } = runSwarm(seed);
-    return stepsOf(spec, faultySteps);
+    return collectStepEvents(spec, faultySteps);
   }),
 ];

@@ -40,15 +40,15 @@ const RAFTSCOPE: Scenario = {
   network: { latencyMs: [10, 15] },
 };
 
-function specOf(scenario: Scenario): ClusterSpec {
+function toValidSpec(scenario: Scenario): ClusterSpec {
   const parsed = parseScenario(scenario);
   if (!parsed.ok) throw new Error(parsed.error.map((problem) => JSON.stringify(problem)).join('\n'));
   return scenarioToSpec(parsed.value);
 }
 
 /** `perSecond` commands every simulated second, from one client to the server it last heard of as leader. */
-function loaded(seconds: number, perSecond: number): ClusterSpec {
-  const spec = specOf({ ...RAFTSCOPE, clients: 1, network: { latencyMs: [10, 15], lossPercent: 1 } });
+function specUnderLoad(seconds: number, perSecond: number): ClusterSpec {
+  const spec = toValidSpec({ ...RAFTSCOPE, clients: 1, network: { latencyMs: [10, 15], lossPercent: 1 } });
   const actions: ClusterPlacedAction[] = [];
   const client = CLIENT_ADDRESS_BASE + 1;
   for (let nth = 0; nth < seconds * perSecond; nth++) {
@@ -101,9 +101,9 @@ function heapBytes(): number {
   return process.memoryUsage().heapUsed + process.memoryUsage().arrayBuffers;
 }
 
-function idle(): void {
+function benchIdle(): void {
   const run = (seed: number): number => {
-    const timeline = Timeline.of({ ...specOf(RAFTSCOPE), seed });
+    const timeline = Timeline.of({ ...toValidSpec(RAFTSCOPE), seed });
     return timed(() => timeline.extendTo({ atUs: 60 * SECOND })).ms;
   };
   const cold = run(1);
@@ -123,9 +123,9 @@ function idle(): void {
   print('idle, warm, per calibration unit', (perSecond / median(calibration)).toFixed(2), '');
 }
 
-function idleHistory(): void {
+function benchIdleMemory(): void {
   const before = heapBytes();
-  const timeline = Timeline.of(specOf(RAFTSCOPE));
+  const timeline = Timeline.of(toValidSpec(RAFTSCOPE));
   const early = heapBytes();
   timeline.extendTo({ atUs: 600 * SECOND });
   const bytes = (heapBytes() - early) / 600;
@@ -134,10 +134,10 @@ function idleHistory(): void {
   if (timeline.violations.length > 0) throw new Error('a plain run broke an invariant');
 }
 
-function load(): void {
+function benchLoad(): void {
   const rates: number[] = [];
   for (let round = 0; round < 16; round++) {
-    const timeline = Timeline.of(loaded(20, 1000));
+    const timeline = Timeline.of(specUnderLoad(20, 1000));
     const { ms, value: steps } = timed(() => timeline.extendTo({ atUs: 20 * SECOND }));
     rates.push((steps / ms) * 1000);
   }
@@ -146,8 +146,8 @@ function load(): void {
   print('load, steps/s, best of them', percentile(rates, 1).toFixed(0), '');
 }
 
-function loadHistory(): void {
-  const spec = loaded(60, 1000);
+function benchLoadMemory(): void {
+  const spec = specUnderLoad(60, 1000);
   const timeline = Timeline.of(spec);
   const early = heapBytes();
   const steps = timeline.extendTo({ atUs: 60 * SECOND });
@@ -160,14 +160,14 @@ function loadHistory(): void {
  * What one invariant costs: the same run with it and without it. Each goes first once: where the same one always does, even
  * two equal runs differ by up to a tenth.
  */
-function answers(): void {
+function benchLinearizability(): void {
   const others = INVARIANTS_IN_CHECK_ORDER.filter(({ name }) => name !== 'linearizability');
-  const asChosen = loaded(10, 1000);
+  const asChosen = specUnderLoad(10, 1000);
   const raft = { ...asChosen.raft, sessions: 'sessions', clientRetries: 10 } as const;
   for (const [name, spec] of Object.entries({ load: asChosen, 'load, with sessions': { ...asChosen, raft } })) {
     const ratios = Array.from({ length: 13 }, () => {
-      const [all = 0, without = 1] = costs(spec, [INVARIANTS_IN_CHECK_ORDER, others]);
-      const [withoutFirst = 1, allSecond = 0] = costs(spec, [others, INVARIANTS_IN_CHECK_ORDER]);
+      const [all = 0, without = 1] = measureMonitorCpu(spec, [INVARIANTS_IN_CHECK_ORDER, others]);
+      const [withoutFirst = 1, allSecond = 0] = measureMonitorCpu(spec, [others, INVARIANTS_IN_CHECK_ORDER]);
       return (all + allSecond) / (without + withoutFirst);
     });
     print(`${name}: time with / without checked answers`, median(ratios.slice(2)).toFixed(2), 'wanted at most 1.10');
@@ -175,7 +175,7 @@ function answers(): void {
 }
 
 /** The processor's time for the same run under each of these lists. They take turns: a busy machine is not always as fast. */
-function costs(spec: ClusterSpec, lists: readonly (typeof INVARIANTS_IN_CHECK_ORDER)[]): number[] {
+function measureMonitorCpu(spec: ClusterSpec, lists: readonly (typeof INVARIANTS_IN_CHECK_ORDER)[]): number[] {
   const runs = lists.map((invariants) => {
     const run = openClusterRun(spec);
     return { run, monitor: createInvariantMonitor(spec, run.world(), invariants), us: 0 };
@@ -193,8 +193,8 @@ function costs(spec: ClusterSpec, lists: readonly (typeof INVARIANTS_IN_CHECK_OR
 }
 
 /** Looking through a run for where a question is met, as breakpoints, properties and the search of events do. */
-function scans(): void {
-  const timeline = Timeline.of(loaded(20, 1000));
+function benchScans(): void {
+  const timeline = Timeline.of(specUnderLoad(20, 1000));
   timeline.extendTo({ steps: 100_000 });
   for (const [name, source] of [
     ['state', 'leader(S3) && S3.commitIndex >= 99999'],
@@ -213,8 +213,8 @@ function scans(): void {
   }
 }
 
-function million(): void {
-  const timeline = Timeline.of(loaded(140, 1000));
+function benchMillionSteps(): void {
+  const timeline = Timeline.of(specUnderLoad(140, 1000));
   const marks: { steps: number; us: number }[] = [];
   for (const goal of [10_000, 50_000, 100_000, 200_000, 500_000, 800_000, 990_000, 1_000_000]) {
     const from = timeline.steps;
@@ -226,10 +226,10 @@ function million(): void {
   const early = marks[1]?.us ?? 1;
   const worst = Math.max(...marks.slice(2).map((mark) => mark.us));
   print('cost per step, worst later stretch / 10k-50k', (worst / early).toFixed(2), 'wanted within 1.5');
-  seeks(timeline);
+  benchSeeks(timeline);
 }
 
-function seeks(timeline: Timeline): void {
+function benchSeeks(timeline: Timeline): void {
   const times: number[] = [];
   let key = 12345;
   for (let nth = 0; nth < 6000; nth++) {
@@ -246,12 +246,12 @@ function seeks(timeline: Timeline): void {
 }
 
 /** What somebody waits for who asks "what if": each figure is the first of its kind in a run that was just opened. */
-function whatIfs(): void {
+function benchBranches(): void {
   const branching: number[] = [];
   const comparing: number[] = [];
   const editing: number[] = [];
   for (let round = 0; round < 9; round++) {
-    const short = Timeline.of({ ...loaded(4, 1000), seed: round + 1 });
+    const short = Timeline.of({ ...specUnderLoad(4, 1000), seed: round + 1 });
     short.extendTo({ steps: 2000 });
     const half = 1000 + round;
     const crash: ClusterPlacedAction = { place: { afterStep: half }, action: { do: 'crash', server: 1 } };
@@ -266,7 +266,7 @@ function whatIfs(): void {
       diffWorlds(short.worldAt(short.steps), branched.value.worldAt(branched.value.steps)),
     ]);
     comparing.push(compared.ms);
-    const long = Timeline.of({ ...loaded(10, 1000), seed: round + 1 });
+    const long = Timeline.of({ ...specUnderLoad(10, 1000), seed: round + 1 });
     long.extendTo({ steps: 20_000 });
     const [first] = long.spec.actions;
     if (first === undefined) throw new Error('nothing was done');
@@ -286,11 +286,11 @@ function whatIfs(): void {
 }
 
 console.log(`node ${process.version}, one core, switches: ${preset.title}`);
-idle();
-idleHistory();
-load();
-answers();
-whatIfs();
-loadHistory();
-scans();
-million();
+benchIdle();
+benchIdleMemory();
+benchLoad();
+benchLinearizability();
+benchBranches();
+benchLoadMemory();
+benchScans();
+benchMillionSteps();

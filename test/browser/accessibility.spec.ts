@@ -1,35 +1,36 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { complaints, complaintsInBothThemes } from './axe.ts';
-import { faint } from './faint.ts';
+import { findAxeViolations, findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { handOf } from './hands.ts';
-import { cluster, ELECTED_MS, momentAt, THREE_COMMANDS } from './moments.ts';
-import { dress, openFirst, openMoment } from './raftlight.ts';
-import { entry, link, message, server, type Thing } from './things.ts';
+import { createInputMethod } from './input-methods.ts';
+import { findLowContrastText } from './low-contrast.ts';
+import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';
+import { openFirstVisit, openMoment, setTheme } from './raftlight.ts';
+import { entryTarget, linkTarget, messageTarget, type PageTarget, serverTarget } from './targets.ts';
 
 async function expectAccessible(page: Page, what: string): Promise<void> {
-  await test.step(what, async () => expect.soft(await complaints(page), what).toEqual([]));
+  await test.step(what, async () => expect.soft(await findAxeViolations(page), what).toEqual([]));
 }
 
 /** Also that its text can be read in the dark; contrast.spec.ts looks at whole modes in both themes. */
 async function expectAccessibleInDark(page: Page, what: string): Promise<void> {
   await expectAccessible(page, what);
-  await dress(page, 'dark');
-  await test.step(`${what}, dark`, async () => expect.soft(await faint(page, 4.5), `${what}, dark`).toEqual([]));
-  await dress(page, 'light');
+  await setTheme(page, 'dark');
+  await test.step(`${what}, dark`, async () =>
+    expect.soft(await findLowContrastText(page, 4.5), `${what}, dark`).toEqual([]));
+  await setTheme(page, 'light');
 }
 
-const THINGS: readonly [what: string, atMs: number, thing: Thing][] = [
-  ['a message selected', ELECTED_MS, message(1, 3)],
-  ['a link selected', ELECTED_MS, link(3, 4)],
-  ['the leader selected', 400, server(1)],
-  ['an entry selected', 400, entry(2, 2, 1)],
+const TARGETS: readonly [what: string, atMs: number, thing: PageTarget][] = [
+  ['a message selected', LEADER_ELECTED_MS, messageTarget(1, 3)],
+  ['a link selected', LEADER_ELECTED_MS, linkTarget(3, 4)],
+  ['the leader selected', 400, serverTarget(1)],
+  ['an entry selected', 400, entryTarget(2, 2, 1)],
   ['a client selected', 400, { kind: 'client', id: 101 }],
 ];
 
 /** Windows that a menu opens, and how. */
-const WINDOWS: readonly (readonly [string, string])[] = [
+const DIALOGS: readonly (readonly [string, string])[] = [
   ['partition', en.menus.partition],
   ['settings', en.menus.settings],
   ['share', en.menus.share],
@@ -45,17 +46,17 @@ test.describe('the page', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
   test('axe finds nothing serious on the first visit and on the page', async ({ page }) => {
-    await openFirst(page);
+    await openFirstVisit(page);
     await page.keyboard.press('Space');
     await expectAccessibleInDark(page, 'the first visit');
-    await openMoment(page, await momentAt(cluster(THREE_COMMANDS), ELECTED_MS));
+    await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS));
     await page.keyboard.press('p');
     await page.getByRole('tab', { name: en.shell.events }).click();
     await page.getByLabel(en.events.search).waitFor();
     await expectAccessibleInDark(page, 'the current event');
-    const hand = handOf('pointer', page);
-    for (const [what, atMs, thing] of THINGS) {
-      await openMoment(page, await momentAt(cluster(THREE_COMMANDS), atMs));
+    const hand = createInputMethod('pointer', page);
+    for (const [what, atMs, thing] of TARGETS) {
+      await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), atMs));
       await hand.select(thing);
       await expectAccessibleInDark(page, what);
     }
@@ -64,7 +65,7 @@ test.describe('the page', () => {
     await expectAccessibleInDark(page, 'choosing the next event');
     await page.locator('[data-server="2"]').first().click({ button: 'right' });
     await page.getByRole('menu').waitFor();
-    expect(await complaintsInBothThemes(page, '[role="menu"]')).toEqual([]);
+    expect(await findAxeViolationsInBothThemes(page, '[role="menu"]')).toEqual([]);
   });
 });
 
@@ -72,18 +73,18 @@ test.describe('windows', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
   test('axe finds nothing serious in the windows', async ({ page }) => {
-    await openMoment(page, await momentAt(cluster(THREE_COMMANDS), ELECTED_MS));
-    const hand = handOf('pointer', page);
-    for (const [what, item] of WINDOWS) {
+    await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS));
+    const hand = createInputMethod('pointer', page);
+    for (const [what, item] of DIALOGS) {
       await hand.choose('cluster', item);
       await page.getByRole('dialog').waitFor();
       await expectAccessible(page, what);
       await page.keyboard.press('Escape');
     }
-    await hand.choose(link(3, 4), en.menus.editLink);
+    await hand.choose(linkTarget(3, 4), en.menus.editLink);
     await expectAccessible(page, 'link');
     await page.keyboard.press('Escape');
-    await hand.choose(message(1, 3), en.menus.delay);
+    await hand.choose(messageTarget(1, 3), en.menus.delay);
     await expectAccessible(page, 'delay');
     await page.keyboard.press('Escape');
     await page.keyboard.press('Control+k');
@@ -96,14 +97,17 @@ test.describe('phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('axe finds nothing serious on a phone, nor where a safety rule is broken', async ({ page }) => {
-    await openFirst(page);
+    await openFirstVisit(page);
     await expectAccessible(page, 'the first visit');
-    await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
+    await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
     for (const tab of await page.getByRole('tab').all()) {
       await tab.tap();
       await expectAccessible(page, (await tab.textContent()) ?? '');
     }
-    await openMoment(page, await momentAt(cluster([], { broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }), 200));
+    await openMoment(
+      page,
+      await createMomentLink(defaultScenarioWith([], { broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }), 200),
+    );
     await expectAccessible(page, 'a broken safety rule');
   });
 });

@@ -1,19 +1,19 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
-import { dress } from './raftlight.ts';
+import { setTheme } from './raftlight.ts';
 
 /** What axe finds, serious and critical, in few words: the rule and the elements. */
-export function complaints(page: Page): Promise<string[]> {
-  // What text stands out from is measured off the picture of the page (faint.ts), which is quicker and sees gradients.
-  return analyse(axeFor(page).disableRules(['color-contrast']));
+export function findAxeViolations(page: Page): Promise<string[]> {
+  // What text stands out from is measured off the picture of the page (low-contrast.ts), which is quicker and sees gradients.
+  return analyse(createAxe(page).disableRules(['color-contrast']));
 }
 
 /** The same in a part of the page, and whether its text can be read in either theme: they differ in nothing but colours. */
-export async function complaintsInBothThemes(page: Page, part: string): Promise<string[]> {
-  const found = await analyse(axeFor(page).include(part));
-  await dress(page, 'dark');
-  found.push(...(await analyse(axeFor(page).include(part).withRules(['color-contrast']))));
-  await dress(page, 'light');
+export async function findAxeViolationsInBothThemes(page: Page, selector: string): Promise<string[]> {
+  const found = await analyse(createAxe(page).include(selector));
+  await setTheme(page, 'dark');
+  found.push(...(await analyse(createAxe(page).include(selector).withRules(['color-contrast']))));
+  await setTheme(page, 'light');
   return found;
 }
 
@@ -21,7 +21,7 @@ export async function complaintsInBothThemes(page: Page, part: string): Promise<
  * Axe's other mode opens one more page each time, for frames of other origins. That takes longer than all of its rules,
  * and so does the list of all that is right.
  */
-function axeFor(page: Page): AxeBuilder {
+function createAxe(page: Page): AxeBuilder {
   return new AxeBuilder({ page: page }).setLegacyMode().options({ resultTypes: ['violations'] });
 }
 

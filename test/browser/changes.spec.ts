@@ -1,14 +1,22 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { complaints } from './axe.ts';
-import { eachHand } from './each-hand.ts';
+import { findAxeViolations } from './axe.ts';
+import { testWithEachInputMethod } from './each-input-method.ts';
 import { expect, test } from './fixture.ts';
-import type { Hand } from './hands.ts';
-import { cluster, ELECTED_MS, momentAt, THREE_COMMANDS } from './moments.ts';
-import { take } from './palette.ts';
-import { eventsBetween, hashOf, open, openMoment, positionOf, scenarioOf, stepOf } from './raftlight.ts';
-import { server } from './things.ts';
+import type { InputMethod } from './input-methods.ts';
+import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';
+import { runPaletteCommand } from './palette.ts';
+import {
+  getCursorPosition,
+  getCursorStep,
+  getEventsBetween,
+  getPageScenario,
+  getStateHash,
+  openMoment,
+  openPage,
+} from './raftlight.ts';
+import { serverTarget } from './targets.ts';
 
 const { dialogs, menus, topbar } = en;
 
@@ -17,52 +25,52 @@ function inDialog(page: Page, name: string) {
 }
 
 async function actionsOf(page: Page): Promise<unknown[]> {
-  return [...((await scenarioOf(page)).actions ?? [])];
+  return [...((await getPageScenario(page)).actions ?? [])];
 }
 
-eachHand('undo and redo of an action', async (hand, page) => {
-  const moment = await momentAt(cluster(), ELECTED_MS);
+testWithEachInputMethod('undo and redo of an action', async (input, page) => {
+  const moment = await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS);
   await openMoment(page, moment);
-  await hand.choose(server(3), menus.crash);
+  await input.choose(serverTarget(3), menus.crash);
   await expect.poll(() => actionsOf(page)).toHaveLength(1);
-  const crashed = await hashOf(page);
-  if (hand.name === 'keys') await page.keyboard.press('Control+z');
-  else await hand.choose('cluster', menus.undo);
+  const crashed = await getStateHash(page);
+  if (input.name === 'keys') await page.keyboard.press('Control+z');
+  else await input.choose('cluster', menus.undo);
   await expect.poll(() => actionsOf(page)).toHaveLength(0);
-  expect(await hashOf(page)).toBe(moment.stateHash);
-  if (hand.name === 'keys') await page.keyboard.press('Control+y');
-  else await hand.choose('cluster', menus.redo);
+  expect(await getStateHash(page)).toBe(moment.stateHash);
+  if (input.name === 'keys') await page.keyboard.press('Control+y');
+  else await input.choose('cluster', menus.redo);
   await expect.poll(() => actionsOf(page)).toHaveLength(1);
-  expect(await hashOf(page)).toBe(crashed);
+  expect(await getStateHash(page)).toBe(crashed);
 });
 
 /** Crashes S3 in the past, which leaves the old future on a branch of its own. */
-async function forkInThePast(hand: Hand, page: Page): Promise<void> {
-  await openMoment(page, await momentAt(cluster(), 300));
+async function forkInThePast(input: InputMethod, page: Page): Promise<void> {
+  await openMoment(page, await createMomentLink(defaultScenarioWith(), 300));
   for (let back = 0; back < 5; back++) await page.keyboard.press('ArrowLeft');
-  await hand.choose(server(3), menus.crash);
-  await expect.poll(async () => (await positionOf(page)).branch).toBe(2);
+  await input.choose(serverTarget(3), menus.crash);
+  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
 }
 
-eachHand('an action in the past keeps the old future on a branch', async (hand, page) => {
-  await forkInThePast(hand, page);
-  const forked = await hashOf(page);
-  if (hand.name === 'keys') await page.keyboard.press('o');
+testWithEachInputMethod('an action in the past keeps the old future on a branch', async (input, page) => {
+  await forkInThePast(input, page);
+  const forked = await getStateHash(page);
+  if (input.name === 'keys') await page.keyboard.press('o');
   else {
-    await hand.choose('cluster', menus.branches);
-    await hand.press(inDialog(page, en.branches.switchToName('main')));
+    await input.choose('cluster', menus.branches);
+    await input.press(inDialog(page, en.branches.switchToName('main')));
     await page.keyboard.press('Escape');
   }
-  await expect.poll(async () => (await positionOf(page)).branch).toBe(1);
+  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(1);
   expect(await actionsOf(page)).toEqual([]);
-  if (hand.name === 'keys') await page.keyboard.press('o');
-  else await hand.choose('cluster', menus.undo);
-  await expect.poll(async () => (await positionOf(page)).branch).toBe(hand.name === 'keys' ? 2 : 1);
-  if (hand.name === 'keys') expect(await hashOf(page)).toBe(forked);
+  if (input.name === 'keys') await page.keyboard.press('o');
+  else await input.choose('cluster', menus.undo);
+  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(input.name === 'keys' ? 2 : 1);
+  if (input.name === 'keys') expect(await getStateHash(page)).toBe(forked);
 });
 
 test('a past action is turned off by keys, and the two runs are put side by side', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster([{ do: 'crash', server: 'S1', at: 350 }]), 700));
+  await openMoment(page, await createMomentLink(defaultScenarioWith([{ do: 'crash', server: 'S1', at: 350 }]), 700));
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
   await page.keyboard.type(menus.branches);
@@ -77,75 +85,75 @@ test('a past action is turned off by keys, and the two runs are put side by side
   await dialog.getByRole('button', { name: /^They first differ at event/ }).focus();
   await page.keyboard.press('Enter');
   await expect(dialog.getByRole('row', { name: 'S1 up true false' })).toBeVisible();
-  expect(await complaints(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await page.keyboard.press('ArrowLeft');
   await expect(dialog.getByText(en.branches.side.differences(0))).toBeVisible();
 });
 
-eachHand('number of servers, seed, timer ranges and switches', async (hand, page) => {
-  await openMoment(page, await momentAt(cluster(), ELECTED_MS));
-  await hand.choose('cluster', menus.settings);
+testWithEachInputMethod('number of servers, seed, timer ranges and switches', async (input, page) => {
+  await openMoment(page, await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS));
+  await input.choose('cluster', menus.settings);
   const { settings } = dialogs;
   const field = (name: string) => page.getByRole('dialog').getByLabel(name, { exact: true });
-  await hand.write(field(settings.servers), '3');
-  await hand.write(field(settings.seed), '77');
-  await hand.write(field(settings.low(settings.election)), '200');
-  await hand.write(field(settings.high(settings.election)), '400');
-  await hand.write(field(settings.heartbeat), '60');
-  await hand.press(field(settings.switches.noOpOnElection));
-  await hand.press(inDialog(page, settings.apply));
+  await input.write(field(settings.servers), '3');
+  await input.write(field(settings.seed), '77');
+  await input.write(field(settings.low(settings.election)), '200');
+  await input.write(field(settings.high(settings.election)), '400');
+  await input.write(field(settings.heartbeat), '60');
+  await input.press(field(settings.switches.noOpOnElection));
+  await input.press(inDialog(page, settings.apply));
   await expect(page.locator('.cluster-drawing [data-server]')).toHaveCount(3);
-  expect(await scenarioOf(page)).toMatchObject({
+  expect(await getPageScenario(page)).toMatchObject({
     servers: 3,
     seed: 77,
     raft: { electionTimeoutMs: [200, 400], heartbeatMs: 60, noOpOnElection: true },
   });
-  await take(page, en.transport.jumpNext(en.transport.kinds.roleChanged));
-  const step = await stepOf(page);
-  const [event] = (await eventsBetween(page, step - 1, step)).filter(({ type }) => type === 'RoleChanged');
+  await runPaletteCommand(page, en.transport.jumpNext(en.transport.kinds.roleChanged));
+  const step = await getCursorStep(page);
+  const [event] = (await getEventsBetween(page, step - 1, step)).filter(({ type }) => type === 'RoleChanged');
   expect(event?.step).toBe(step);
-  const { atUs } = await positionOf(page);
+  const { atUs } = await getCursorPosition(page);
   expect(atUs).toBeGreaterThanOrEqual(200_000);
   expect(atUs).toBeLessThanOrEqual(400_000);
 });
 
-eachHand('copying a link that opens elsewhere at the same state', async (hand, page) => {
+testWithEachInputMethod('copying a link that opens elsewhere at the same state', async (input, page) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 230));
-  await hand.choose(server(2), menus.crash);
-  await expect.poll(() => actionsOf(page)).toHaveLength(THREE_COMMANDS.length + 1);
-  const [hash, position] = [await hashOf(page), await positionOf(page)];
-  await hand.press(page.getByRole('button', { name: topbar.share, exact: true }));
-  await hand.press(inDialog(page, dialogs.share.copy));
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 230));
+  await input.choose(serverTarget(2), menus.crash);
+  await expect.poll(() => actionsOf(page)).toHaveLength(THREE_CLIENT_COMMANDS.length + 1);
+  const [hash, position] = [await getStateHash(page), await getCursorPosition(page)];
+  await input.press(page.getByRole('button', { name: topbar.share, exact: true }));
+  await input.press(inDialog(page, dialogs.share.copy));
   await expect(page.getByText(dialogs.share.copied)).toBeVisible();
   const address = await page.evaluate(() => navigator.clipboard.readText());
   const other = await (await page.context().browser()?.newContext())?.newPage();
   if (other === undefined) throw new Error('there is no second browser window');
   await other.goto(address);
   await other.locator('[data-server]').first().waitFor();
-  await expect.poll(() => stepOf(other)).toBe(position.step);
-  expect(await hashOf(other)).toBe(hash);
-  expect((await positionOf(other)).atUs).toBe(position.atUs);
+  await expect.poll(() => getCursorStep(other)).toBe(position.step);
+  expect(await getStateHash(other)).toBe(hash);
+  expect((await getCursorPosition(other)).atUs).toBe(position.atUs);
   await other.context().close();
 });
 
-eachHand('saving as a file and opening it again', async (hand, page) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 230));
-  await hand.press(page.getByRole('button', { name: topbar.share, exact: true }));
+testWithEachInputMethod('saving as a file and opening it again', async (input, page) => {
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 230));
+  await input.press(page.getByRole('button', { name: topbar.share, exact: true }));
   const download = page.waitForEvent('download');
-  await hand.press(inDialog(page, dialogs.share.save));
+  await input.press(inDialog(page, dialogs.share.save));
   const path = await (await download).path();
   const saved = JSON.parse(readFileSync(path, 'utf8')) as unknown;
-  expect(saved).toEqual(await scenarioOf(page));
+  expect(saved).toEqual(await getPageScenario(page));
   const chooser = page.waitForEvent('filechooser');
-  await hand.press(inDialog(page, dialogs.share.open));
+  await input.press(inDialog(page, dialogs.share.open));
   await (await chooser).setFiles(path);
   await expectStart(page);
-  expect(await scenarioOf(page)).toEqual(saved);
+  expect(await getPageScenario(page)).toEqual(saved);
 });
 
 async function expectStart(page: Page): Promise<void> {
-  await expect.poll(() => positionOf(page)).toMatchObject({ step: 0, branch: 1 });
+  await expect.poll(() => getCursorPosition(page)).toMatchObject({ step: 0, branch: 1 });
 }
 
 async function dropFile(page: Page, name: string, text: string): Promise<void> {
@@ -163,12 +171,12 @@ async function dropFile(page: Page, name: string, text: string): Promise<void> {
 test('a file that is dropped on the page opens; one that cannot be read is answered with a sentence', async ({
   page,
 }) => {
-  await open(page, '');
-  const scenario = cluster(THREE_COMMANDS, { title: 'Dropped', servers: 7 });
+  await openPage(page, '');
+  const scenario = defaultScenarioWith(THREE_CLIENT_COMMANDS, { title: 'Dropped', servers: 7 });
   await dropFile(page, 'mine.json', JSON.stringify(scenario));
   await expect(page.locator('.cluster-drawing [data-server]')).toHaveCount(7);
   await expectStart(page);
-  expect(await scenarioOf(page)).toEqual(scenario);
+  expect(await getPageScenario(page)).toEqual(scenario);
   await dropFile(page, 'broken.json', '{"raftlight": 1, "seed": "many"}');
   await expect(page.getByRole('alert')).toContainText('broken.json');
   await expect(page.getByRole('alert')).toContainText('seed');

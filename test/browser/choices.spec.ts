@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
-import { cluster, momentAt } from './moments.ts';
-import { hashOf, open, openMoment, positionOf, scenarioOf, stepOf } from './raftlight.ts';
+import { createMomentLink, defaultScenarioWith } from './moments.ts';
+import { getCursorPosition, getCursorStep, getPageScenario, getStateHash, openMoment, openPage } from './raftlight.ts';
 
 const { choices, dialogs } = en;
 
@@ -14,7 +14,7 @@ const panel = (page: Page) => page.getByRole('region', { name: choices.region })
 async function choose(page: Page, of: string, row: RegExp): Promise<void> {
   const wanted = panel(page).getByRole('region', { name: of, exact: true }).getByRole('button', { name: row }).first();
   await expect(wanted).toBeVisible();
-  const before = await stepOf(page);
+  const before = await getCursorStep(page);
   const rowsAway = await wanted.evaluate((element) => {
     const rows = [...document.querySelectorAll('.choice')];
     return rows.indexOf(element) - rows.indexOf(document.activeElement ?? document.body);
@@ -22,11 +22,11 @@ async function choose(page: Page, of: string, row: RegExp): Promise<void> {
   for (let row = 0; row < Math.abs(rowsAway); row++) await page.keyboard.press(rowsAway < 0 ? 'ArrowUp' : 'ArrowDown');
   await expect(wanted).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect.poll(() => stepOf(page)).toBe(before + 1);
+  await expect.poll(() => getCursorStep(page)).toBe(before + 1);
 }
 
 test('a split vote is scheduled with nothing but keys, and its link opens at the same state', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(), 0));
+  await openMoment(page, await createMomentLink(defaultScenarioWith(), 0));
   await page.keyboard.press('n');
   await expect(panel(page).getByRole('heading', { name: choices.title })).toBeFocused();
   await expect(panel(page)).toContainText('S1 starts an election');
@@ -39,9 +39,9 @@ test('a split vote is scheduled with nothing but keys, and its link opens at the
 
   const roles = () => page.locator('.cluster-drawing [data-server]').allTextContents();
   expect((await roles()).filter((text) => text.includes('term 1')).length).toBe(5);
-  const { step } = await positionOf(page);
-  const hash = await hashOf(page);
-  const { actions = [] } = await scenarioOf(page);
+  const { step } = await getCursorPosition(page);
+  const hash = await getStateHash(page);
+  const { actions = [] } = await getPageScenario(page);
   expect(actions.map((action) => action.do)).toEqual([
     ...['takeTimer', 'takeTimer', 'takeTimer'],
     ...['takeMessage', 'takeMessage', 'takeMessage', 'takeMessage', 'takeMessage'],
@@ -49,9 +49,9 @@ test('a split vote is scheduled with nothing but keys, and its link opens at the
 
   // One taken back, and taken again.
   await page.keyboard.press('Backspace');
-  await expect.poll(() => stepOf(page)).toBe(step - 1);
+  await expect.poll(() => getCursorStep(page)).toBe(step - 1);
   await choose(page, 'S2', /S4’s vote/);
-  expect(await hashOf(page)).toBe(hash);
+  expect(await getStateHash(page)).toBe(hash);
 
   await page.keyboard.press('Control+k');
   await expect(page.getByPlaceholder(en.palette.placeholder)).toBeFocused();
@@ -61,9 +61,9 @@ test('a split vote is scheduled with nothing but keys, and its link opens at the
   await expect(field).toHaveValue(/#\/run\/v2\./);
   const link = await field.inputValue();
   const other = await page.context().newPage();
-  await open(other, link.slice(link.indexOf('#')));
-  await expect.poll(() => hashOf(other)).toBe(hash);
-  expect(await scenarioOf(other)).toEqual(await scenarioOf(page));
+  await openPage(other, link.slice(link.indexOf('#')));
+  await expect.poll(() => getStateHash(other)).toBe(hash);
+  expect(await getPageScenario(other)).toEqual(await getPageScenario(page));
   await other.close();
   await page.keyboard.press('Escape');
 
@@ -72,5 +72,5 @@ test('a split vote is scheduled with nothing but keys, and its link opens at the
   await page.keyboard.press('Enter');
   await expect(panel(page)).toHaveCount(0);
   await page.keyboard.press('ArrowRight');
-  await expect.poll(() => stepOf(page)).toBe(step + 1);
+  await expect.poll(() => getCursorStep(page)).toBe(step + 1);
 });

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { faint } from './faint.ts';
 import { expect, test } from './fixture.ts';
-import { dress, openScene } from './raftlight.ts';
+import { findLowContrastText } from './low-contrast.ts';
+import { openScenePage, setTheme } from './raftlight.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -23,7 +23,7 @@ const MODES: readonly (readonly [what: string, hash: string, stops: number, leas
 ];
 
 async function goTo(page: Page, hash: string, stops: number, hasPanels: boolean): Promise<void> {
-  await openScene(page, hash);
+  await openScenePage(page, hash);
   for (let nth = 0; nth < stops; nth++) await page.keyboard.press('PageDown');
   if (hasPanels) await page.keyboard.press('p');
   await expect(page.locator('[data-coming]')).toHaveCount(0);
@@ -34,9 +34,9 @@ test('all text in sight has its contrast, in every mode and theme', async ({ pag
   for (const [what, hash, stops, least] of MODES) {
     await goTo(page, hash, stops, what === 'the debugger');
     for (const theme of ['light', 'dark'] as const) {
-      await dress(page, theme);
+      await setTheme(page, theme);
       await test.step(`${what}, ${theme}`, async () =>
-        expect.soft(await faint(page, least), `${what}, ${theme}`).toEqual([]));
+        expect.soft(await findLowContrastText(page, least), `${what}, ${theme}`).toEqual([]));
     }
   }
 });

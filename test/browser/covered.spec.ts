@@ -8,11 +8,11 @@ import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { ScheduledActionJson } from '../../src/run/scenario/types.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { coveredOn } from './covered.ts';
+import { findClusterDrawingProblems } from './covered.ts';
 import { expect, test } from './fixture.ts';
-import { cluster, momentAt } from './moments.ts';
-import { hashOf, open } from './raftlight.ts';
-import { playToStops } from './stops.ts';
+import { createMomentLink, defaultScenarioWith } from './moments.ts';
+import { getStateHash, openPage } from './raftlight.ts';
+import { simulateSceneToLastStop } from './stops.ts';
 
 /** Nothing in the cluster covers anything else. The suite takes a sample; `npm run more -- covered` looks at everything. */
 
@@ -29,7 +29,7 @@ const SCREENS: readonly (readonly [name: string, width: number, height: number, 
 const isAll = process.env['EVERY_STOP'] !== undefined;
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 0);
 /** The sample has every so many scenes, and others on each screen. */
-const EVERY = isAll ? 1 : 43;
+const SCENE_STRIDE = isAll ? 1 : 43;
 const RANDOM = isAll ? 200 : 7;
 
 interface Moment {
@@ -39,7 +39,7 @@ interface Moment {
 }
 
 /** Numbers from 0 to 1 that depend on nothing but the seed. */
-function drawer(seed: number): () => number {
+function createRandom(seed: number): () => number {
   let state = seed * 2_654_435_761;
   return () => {
     state = (Math.imul(state ^ (state >>> 15), 0x2c1b3c6d) + 0x9e3779b9) >>> 0;
@@ -49,7 +49,7 @@ function drawer(seed: number): () => number {
 
 /** A cluster of 3 to 9 servers to which something happens, at a moment in which messages are under way. */
 async function randomMoment(seed: number, view: View): Promise<Moment> {
-  const draw = drawer(seed);
+  const draw = createRandom(seed);
   const count = 3 + (seed % 7);
   const names = Array.from({ length: count }, (_, nth) => `S${nth + 1}`);
   const some = (): string => names[Math.floor(draw() * count)] ?? 'S1';
@@ -63,18 +63,18 @@ async function randomMoment(seed: number, view: View): Promise<Moment> {
   ];
   // Timeouts that lie close together make many candidates, and crowds of messages.
   const raft = { electionTimeoutMs: [150, draw() < 0.4 ? 175 : 300] } as const;
-  const scenario = cluster(actions, { servers: count, seed, raft });
+  const scenario = defaultScenarioWith(actions, { servers: count, seed, raft });
   const timeline = Timeline.of(scenarioToSpec(scenario));
   for (let atMs = 150 + Math.round(draw() * 500); ; atMs += 7) {
     timeline.extendTo({ atUs: atMs * 1000 });
     const world = timeline.worldAt(timeline.steps);
     if (messagesInFlight(world).length === 0) continue;
-    return { said: `seed ${seed}`, hash: (await momentAt(scenario, atMs, view)).hash, world };
+    return { said: `seed ${seed}`, hash: (await createMomentLink(scenario, atMs, view)).hash, world };
   }
 }
 
 async function stopsOf(scene: string, variant: string | null, view: View): Promise<Moment[]> {
-  const { timeline, stops } = await playToStops(scene, variant);
+  const { timeline, stops } = await simulateSceneToLastStop(scene, variant);
   return stops.map(({ step, atUs }, nth) => {
     const position = { step, offsetUs: atUs - timeline.index.atUs(step) };
     const world = timeline.worldAt(step);
@@ -84,23 +84,23 @@ async function stopsOf(scene: string, variant: string | null, view: View): Promi
 }
 
 /** Goes from moment to moment in one page. */
-async function troublesAt(page: Page, moments: readonly Moment[]): Promise<string[]> {
+async function findProblemsAt(page: Page, moments: readonly Moment[]): Promise<string[]> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await open(page, moments[0]?.hash ?? '');
+  await openPage(page, moments[0]?.hash ?? '');
   const troubles: string[] = [];
   let looked = 0;
   for (const { said, hash, world } of moments) {
     await page.evaluate((to) => location.assign(to), hash);
-    await expect.poll(() => hashOf(page), { message: said, intervals: [10] }).toBe(stateHash(world));
-    await page.evaluate(settled);
+    await expect.poll(() => getStateHash(page), { message: said, intervals: [10] }).toBe(stateHash(world));
+    await page.evaluate(waitUntilSettled);
     if (!(await page.locator('.cluster-drawing').isVisible())) {
       // On a phone the cluster is behind a tab then. A room gives its whole width to some other pictures.
       if (await page.locator('.shell-stage').isVisible()) continue;
       await page.getByRole('tab', { name: en.shell.cluster }).click();
-      await page.evaluate(settled);
+      await page.evaluate(waitUntilSettled);
     }
     looked++;
-    troubles.push(...(await coveredOn(page, world)).map((trouble) => `${said}: ${trouble}`));
+    troubles.push(...(await findClusterDrawingProblems(page, world)).map((trouble) => `${said}: ${trouble}`));
   }
   expect(looked, 'moments with a cluster on show').toBeGreaterThan(0);
   if (isAll) process.stdout.write(`${looked} of ${moments.length} moments show a cluster\n`);
@@ -108,7 +108,7 @@ async function troublesAt(page: Page, moments: readonly Moment[]): Promise<strin
 }
 
 /** Runs in the page: waits until all its parts have come, and the cluster has taken the size of its box. */
-async function settled(): Promise<void> {
+async function waitUntilSettled(): Promise<void> {
   for (let calm = 0; calm < 2; ) {
     await new Promise(requestAnimationFrame);
     const svg = document.querySelector('.cluster-drawing');
@@ -124,21 +124,21 @@ for (const [nth, [screen, width, height, view]] of SCREENS.entries()) {
     if (isAll) test.describe.configure({ timeout: 900_000 });
 
     test('at the stops of scenes', async ({ page }) => {
-      const scenes = SCENES.filter((_, scene) => scene % EVERY === nth % EVERY);
+      const scenes = SCENES.filter((_, scene) => scene % SCENE_STRIDE === nth % SCENE_STRIDE);
       const stops = (await Promise.all(scenes.map(({ id }) => stopsOf(id, null, view)))).flat();
-      expect(await troublesAt(page, stops)).toEqual([]);
+      expect(await findProblemsAt(page, stops)).toEqual([]);
     });
 
     test('at the stops of variants', async ({ page }) => {
       const all = SCENES.flatMap(({ id, variants = [] }) => variants.map((variant) => ({ id, variant })));
       const some = isAll ? all : all.slice(-1 - nth).slice(0, 1);
       const stops = await Promise.all(some.map(({ id, variant }) => stopsOf(id, variant, view)));
-      expect(await troublesAt(page, stops.flat())).toEqual([]);
+      expect(await findProblemsAt(page, stops.flat())).toEqual([]);
     });
 
     test('at random moments', async ({ page }) => {
       const moments = Array.from({ length: RANDOM }, (_, one) => randomMoment(FIRST_SEED + nth * RANDOM + one, view));
-      expect(await troublesAt(page, await Promise.all(moments))).toEqual([]);
+      expect(await findProblemsAt(page, await Promise.all(moments))).toEqual([]);
     });
   });
 }

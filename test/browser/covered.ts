@@ -10,7 +10,7 @@ interface Box {
 }
 
 /** Something drawn. Parts of one thing, such as a message and its arrow, may touch each other. */
-interface Part {
+interface DrawnPart {
   readonly said: string;
   readonly thing: number;
   readonly box: Box;
@@ -35,14 +35,14 @@ interface Arrow {
 }
 
 /** The cluster as it is drawn, in its own px: the room enlarges them. */
-interface Drawn {
+interface DrawnCluster {
   readonly room: Box;
-  readonly parts: readonly Part[];
+  readonly parts: readonly DrawnPart[];
   /** What is written in servers and clients. */
-  readonly names: readonly Part[];
-  readonly texts: readonly Part[];
+  readonly names: readonly DrawnPart[];
+  readonly texts: readonly DrawnPart[];
   readonly discs: readonly Disc[];
-  readonly letters: readonly Part[];
+  readonly letters: readonly DrawnPart[];
   readonly arrows: readonly Arrow[];
   /** How many messages all marks stand for. */
   readonly messages: number;
@@ -53,24 +53,24 @@ interface Drawn {
 }
 
 /** What is wrong with the cluster of a world as it is drawn now: missing, covered, cut off, or pointing the wrong way. */
-export async function coveredOn(page: Page, world: World): Promise<string[]> {
-  const drawn = await page.evaluate(drawnNow);
+export async function findClusterDrawingProblems(page: Page, world: World): Promise<string[]> {
+  const drawn = await page.evaluate(measureCluster);
   if (drawn === null) return ['no cluster is on show'];
-  const hidden = await page.evaluate(hiddenByPage);
+  const hidden = await page.evaluate(findHiddenElements);
   return [
     ...new Set([
-      ...missing(drawn, world),
-      ...touching(drawn),
-      ...cutOff(drawn),
-      ...astray(drawn),
-      ...innerLetters(drawn),
+      ...findMissing(drawn, world),
+      ...findOverlaps(drawn),
+      ...findClipped(drawn),
+      ...findMisdirectedArrows(drawn),
+      ...findInwardBadges(drawn),
       ...hidden,
     ]),
   ];
 }
 
 /** To leave something out is no way to keep it from being covered. */
-function missing({ messages, tallies }: Drawn, world: World): string[] {
+function findMissing({ messages, tallies }: DrawnCluster, world: World): string[] {
   const sent = messagesInFlight(world).length;
   const candidates = world.hosts.filter(
     ({ up, state }) => up && state.kind === 'server' && state.raft.role.endsWith('candidate'),
@@ -84,7 +84,7 @@ function missing({ messages, tallies }: Drawn, world: World): string[] {
 }
 
 /** Runs in the page: the texts and messages that lie outside of the window, or under another part of the page. */
-function hiddenByPage(): string[] {
+function findHiddenElements(): string[] {
   return [...document.querySelectorAll('.cluster-drawing :is(text, .message-body)')].flatMap((element) => {
     const { x, y, width, height } = element.getBoundingClientRect();
     const over = document.elementFromPoint(x + width / 2, y + height / 2);
@@ -95,25 +95,25 @@ function hiddenByPage(): string[] {
 }
 
 /** Strokes and letters are a little smaller than their boxes. */
-const SLACK = 1.5;
+const TOLERANCE_PX = 1.5;
 
 function overlap(one: Box, other: Box): boolean {
   return (
-    Math.min(one.right, other.right) - Math.max(one.left, other.left) > 2 * SLACK &&
-    Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 2 * SLACK
+    Math.min(one.right, other.right) - Math.max(one.left, other.left) > 2 * TOLERANCE_PX &&
+    Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 2 * TOLERANCE_PX
   );
 }
 
-function isOn({ left, right, top, bottom }: Box, { x, y, radius }: Disc): boolean {
-  const aside = Math.max(0, left + SLACK - x, x - right + SLACK);
-  const upright = Math.max(0, top + SLACK - y, y - bottom + SLACK);
-  return Math.hypot(aside, upright) < radius - SLACK;
+function overlapsDisc({ left, right, top, bottom }: Box, { x, y, radius }: Disc): boolean {
+  const aside = Math.max(0, left + TOLERANCE_PX - x, x - right + TOLERANCE_PX);
+  const upright = Math.max(0, top + TOLERANCE_PX - y, y - bottom + TOLERANCE_PX);
+  return Math.hypot(aside, upright) < radius - TOLERANCE_PX;
 }
 
-function touching({ parts, names, discs }: Drawn): string[] {
+function findOverlaps({ parts, names, discs }: DrawnCluster): string[] {
   return parts.flatMap((part, nth) => [
     ...discs
-      .filter((disc) => disc.thing !== part.thing && isOn(part.box, disc))
+      .filter((disc) => disc.thing !== part.thing && overlapsDisc(part.box, disc))
       .map((disc) => `${part.said} is on ${disc.name}`),
     ...parts
       .slice(nth + 1)
@@ -125,7 +125,7 @@ function touching({ parts, names, discs }: Drawn): string[] {
   ]);
 }
 
-function cutOff({ room, parts, texts }: Drawn): string[] {
+function findClipped({ room, parts, texts }: DrawnCluster): string[] {
   return [...parts, ...texts]
     .filter(
       ({ box }) =>
@@ -138,7 +138,7 @@ function cutOff({ room, parts, texts }: Drawn): string[] {
 }
 
 /** The arrows that point past their receivers; that of several messages points to the middle of these. */
-function astray({ arrows, hosts }: Drawn): string[] {
+function findMisdirectedArrows({ arrows, hosts }: DrawnCluster): string[] {
   return arrows
     .filter(({ from, to, x, y, dx, dy }) => {
       const middle = (axis: 'x' | 'y') => to.reduce((sum, one) => sum + (hosts[one]?.[axis] ?? 0), 0) / to.length;
@@ -151,7 +151,7 @@ function astray({ arrows, hosts }: Drawn): string[] {
 }
 
 /** The letters of roles that are not on the outer side of their server. */
-function innerLetters({ discs, letters }: Drawn): string[] {
+function findInwardBadges({ discs, letters }: DrawnCluster): string[] {
   const middle = {
     x: discs.reduce((sum, { x }) => sum + x, 0) / discs.length,
     y: discs.reduce((sum, { y }) => sum + y, 0) / discs.length,
@@ -167,7 +167,7 @@ function innerLetters({ discs, letters }: Drawn): string[] {
 }
 
 /** Runs in the page. */
-function drawnNow(): Drawn | null {
+function measureCluster(): DrawnCluster | null {
   const svg = document.querySelector<SVGSVGElement>('.cluster-drawing');
   if (!svg?.querySelector('.server-node') || svg.querySelector('[data-coming]')) return null;
   const zoom = svg.getScreenCTM()?.a ?? 1;
@@ -181,7 +181,7 @@ function drawnNow(): Drawn | null {
     ),
   ];
   const thingOf = (element: Element): number => things.findIndex((thing) => thing.contains(element));
-  const partsOf = (selector: string, what: string): Part[] =>
+  const partsOf = (selector: string, what: string): DrawnPart[] =>
     [...svg.querySelectorAll(selector)].flatMap((element) => {
       const { left, right, top, bottom } = boxOf(element);
       const thing = thingOf(element);

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { makePicture } from './doc-picture.ts';
+import { saveDocScreenshot } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
-import { handOf } from './hands.ts';
-import { open, stepOf } from './raftlight.ts';
-import { entry } from './things.ts';
+import { createInputMethod } from './input-methods.ts';
+import { getCursorStep, openPage } from './raftlight.ts';
+import { entryTarget } from './targets.ts';
 
 /**
  * The bug hunt of docs/debugging.md, step by step, by the keys and words that it names. With PICTURES set it also makes
@@ -19,84 +19,84 @@ const text = readFileSync('docs/debugging.md', 'utf8');
 test.use({ viewport: { width: 1366, height: 768 } });
 
 /** What is done or seen here stands in the document in these words. */
-function written(words: string): string {
+function quotedInDoc(words: string): string {
   expect(text.replace(/\s+/g, ' '), `docs/debugging.md says “${words}”`).toContain(words);
   return words;
 }
 
 async function picture(page: Page, name: string): Promise<void> {
   expect(text).toContain(`](debugging/${name}.webp)`);
-  await makePicture(page, `docs/debugging/${name}.webp`);
+  await saveDocScreenshot(page, `docs/debugging/${name}.webp`);
 }
 
 const panel = (page: Page) => page.getByRole('complementary', { name: inspector.region });
 const headline = (page: Page) => page.locator('.headline');
-const inWindow = (page: Page, name: string) => page.getByRole('dialog').getByRole('button', { name, exact: true });
+const dialogButton = (page: Page, name: string) => page.getByRole('dialog').getByRole('button', { name, exact: true });
 
 async function command(page: Page, words: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').waitFor();
-  await page.keyboard.type(written(words));
+  await page.keyboard.type(quotedInDoc(words));
   await page.keyboard.press('Enter');
 }
 
 async function symptom(page: Page): Promise<void> {
-  await open(page, written('#/scene/old-term-trap/off'));
+  await openPage(page, quotedInDoc('#/scene/old-term-trap/off'));
   await page.keyboard.press('p');
-  await page.getByRole('tab', { name: written(en.shell.events) }).click();
+  await page.getByRole('tab', { name: quotedInDoc(en.shell.events) }).click();
   await page
     .getByRole('combobox', { name: transport.jumpTo })
-    .selectOption({ label: written(en.events.by(transport.kinds.violation)) });
+    .selectOption({ label: quotedInDoc(en.events.by(transport.kinds.violation)) });
   for (const step of [91, 111, 120, 125]) {
     await page.getByRole('button', { name: NEXT_BROKEN }).click();
-    await expect.poll(() => stepOf(page)).toBe(step);
+    await expect.poll(() => getCursorStep(page)).toBe(step);
   }
-  await expect(headline(page)).toContainText(written('“State Machine Safety” is broken at event 125'));
-  await expect(headline(page)).toContainText(written('S5 applies y as entry 2, where S1 has applied x.'));
+  await expect(headline(page)).toContainText(quotedInDoc('“State Machine Safety” is broken at event 125'));
+  await expect(headline(page)).toContainText(quotedInDoc('S5 applies y as entry 2, where S1 has applied x.'));
   await picture(page, '1-symptom');
   await panel(page)
-    .getByRole('button', { name: written(order.keep) })
+    .getByRole('button', { name: quotedInDoc(order.keep) })
     .click();
 }
 
 async function backwards(page: Page): Promise<void> {
   await command(page, 'Breakpoints');
-  await page.getByLabel(dialogs.breakpoints.condition).fill(written('S1.lastApplied >= 2'));
-  await inWindow(page, dialogs.breakpoints.add).click();
+  await page.getByLabel(dialogs.breakpoints.condition).fill(quotedInDoc('S1.lastApplied >= 2'));
+  await dialogButton(page, dialogs.breakpoints.add).click();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await page.keyboard.press(written('Shift F8').replace(' ', '+'));
-  await expect.poll(() => stepOf(page)).toBe(91);
-  written('event 91');
-  await page.getByRole('button', { name: written(en.beat.skip) }).click();
-  await expect(panel(page)).toContainText(written('#91 and #125 are concurrent'));
+  await page.keyboard.press(quotedInDoc('Shift F8').replace(' ', '+'));
+  await expect.poll(() => getCursorStep(page)).toBe(91);
+  quotedInDoc('event 91');
+  await page.getByRole('button', { name: quotedInDoc(en.beat.skip) }).click();
+  await expect(panel(page)).toContainText(quotedInDoc('#91 and #125 are concurrent'));
   await panel(page).getByText('are concurrent').scrollIntoViewIfNeeded();
   await picture(page, '2-concurrent');
 }
 
 async function chain(page: Page): Promise<void> {
   await panel(page)
-    .getByRole('button', { name: new RegExp(`#84\\s*${written('S3 hears from S1')}`) })
+    .getByRole('button', { name: new RegExp(`#84\\s*${quotedInDoc('S3 hears from S1')}`) })
     .click();
-  await expect.poll(() => stepOf(page)).toBe(84);
-  await expect(panel(page)).toContainText(written('#84 happened before #125'));
-  await expect(panel(page)).toContainText(new RegExp(written('the shortest chain: 1 message'), 'i'));
+  await expect.poll(() => getCursorStep(page)).toBe(84);
+  await expect(panel(page)).toContainText(quotedInDoc('#84 happened before #125'));
+  await expect(panel(page)).toContainText(new RegExp(quotedInDoc('the shortest chain: 1 message'), 'i'));
   await expect(panel(page)).toContainText(order.arrives('S3', 'S5'));
   await page.keyboard.press('Escape');
   for (let step = 84; step < 91; step++) await page.keyboard.press('Shift+ArrowRight');
-  await expect.poll(() => stepOf(page)).toBe(91);
+  await expect.poll(() => getCursorStep(page)).toBe(91);
 }
 
 async function onePage(page: Page): Promise<void> {
   await expect(panel(page)).toContainText(
-    written('3 of 5 servers store index 2, but the entry is from term 2 and S1 leads term 4.'),
+    quotedInDoc('3 of 5 servers store index 2, but the entry is from term 2 and S1 leads term 4.'),
   );
   await panel(page)
-    .getByRole('button', { name: written(en.ruleAndSource('commitRule')) })
+    .getByRole('button', { name: quotedInDoc(en.ruleAndSource('commitRule')) })
     .click();
-  const view = page.getByRole('region', { name: written(summary.title) }).first();
-  await expect(view.locator('.first')).toContainText(written(summary.broken(en.ruleTitle('commitRule'))));
+  const view = page.getByRole('region', { name: quotedInDoc(summary.title) }).first();
+  await expect(view.locator('.first')).toContainText(quotedInDoc(summary.broken(en.ruleTitle('commitRule'))));
   const places = view.getByRole('region', { name: summary.where });
   await expect(places.getByRole('listitem')).toHaveText([/#91/, /#125/]);
   await picture(page, '3-one-page');
@@ -107,7 +107,7 @@ async function onePage(page: Page): Promise<void> {
 async function whatIf(page: Page): Promise<void> {
   await command(page, 'All what-ifs');
   const crash = page.getByRole('listitem').filter({ hasText: '330.000 ms' });
-  await expect(crash).toContainText(written('crash S1'));
+  await expect(crash).toContainText(quotedInDoc('crash S1'));
   await crash.getByRole('checkbox').uncheck();
   await expect(page.getByRole('dialog')).toContainText(branches.without('crash S1'));
   await picture(page, '4-what-if');
@@ -118,9 +118,9 @@ async function sideBySide(page: Page): Promise<void> {
     .getByRole('dialog')
     .getByRole('button', { name: branches.compareName('main') })
     .click();
-  written(branches.compare);
+  quotedInDoc(branches.compare);
   const side = page.getByRole('dialog', { name: branches.side.title });
-  await side.getByRole('button', { name: new RegExp(written('They first differ at event 94')) }).click();
+  await side.getByRole('button', { name: new RegExp(quotedInDoc('They first differ at event 94')) }).click();
   await picture(page, '5-side-by-side');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -128,8 +128,8 @@ async function sideBySide(page: Page): Promise<void> {
 
 /** The branch without the crash: nothing is broken in it after the commit. */
 async function noCrash(page: Page): Promise<void> {
-  written('State Machine Safety holds, while the commit rule is still broken at event 91');
-  await expect.poll(() => stepOf(page)).toBe(91);
+  quotedInDoc('State Machine Safety holds, while the commit rule is still broken at event 91');
+  await expect.poll(() => getCursorStep(page)).toBe(91);
   await expect(page.locator('.broken-cell')).toHaveCount(1);
   await command(page, NEXT_BROKEN);
   await expect(page.locator('.notice')).toContainText(en.shell.noSuchEventAhead);
@@ -137,19 +137,19 @@ async function noCrash(page: Page): Promise<void> {
 
 async function ruleOn(page: Page): Promise<void> {
   await command(page, 'Cluster settings');
-  await page.getByRole('checkbox', { name: new RegExp(written(en.brokenRules.commitOldTerm)) }).uncheck();
-  await inWindow(page, written(dialogs.settings.apply)).click();
+  await page.getByRole('checkbox', { name: new RegExp(quotedInDoc(en.brokenRules.commitOldTerm)) }).uncheck();
+  await dialogButton(page, quotedInDoc(dialogs.settings.apply)).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await command(page, NEXT_BROKEN);
   await expect(page.locator('.notice')).toContainText(en.shell.noSuchEventAhead);
   await command(page, '91');
-  await expect.poll(() => stepOf(page)).toBe(91);
+  await expect.poll(() => getCursorStep(page)).toBe(91);
   await expect(page.locator('.log-cell.open[data-entry="2 2"]')).toHaveCount(3);
-  await handOf('pointer', page).select(entry(1, 2, 2));
+  await createInputMethod('pointer', page).select(entryTarget(1, 2, 2));
   await page.keyboard.press('w');
   const answer = page.getByRole('region', { name: whyNot.region });
-  await expect(answer).toContainText(written('As far as S1 knows, 1 of 5 voters store index 3, and 3 are needed.'));
-  await expect(answer).toContainText(written(en.ruleAndSource('olderTermEntries')));
+  await expect(answer).toContainText(quotedInDoc('As far as S1 knows, 1 of 5 voters store index 3, and 3 are needed.'));
+  await expect(answer).toContainText(quotedInDoc(en.ruleAndSource('olderTermEntries')));
   await picture(page, '6-why-not');
 }
 

@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 const MAKES_PICTURES = process.env['PICTURES'] !== undefined;
 
 /** What is on the page, as a file; only where pictures are made. The browser packs it into a third of what a PNG takes. */
-export async function makePicture(page: Page, path: string): Promise<void> {
+export async function saveDocScreenshot(page: Page, path: string): Promise<void> {
   if (!MAKES_PICTURES) return;
   const png = await page.screenshot({ animations: 'disabled' });
   const packer = await page.context().newPage();

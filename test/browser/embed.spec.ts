@@ -3,9 +3,9 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { FrameLocator, Page } from '@playwright/test';
 import { buildOembedResponse } from '../../scripts/vite/hosting.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { complaints } from './axe.ts';
+import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { serve } from './serve.ts';
+import { serveStaticFiles } from './serve.ts';
 
 // Playwright's own way to block service workers fails in a frame without an origin.
 test.use({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'allow' });
@@ -47,7 +47,7 @@ test('in a frame of 320 px without storage or origin it plays, takes keys after 
 }) => {
   const sandbox = 'allow-scripts allow-popups allow-popups-to-escape-sandbox';
   const frameCode = `<iframe src="${baseURL ?? ''}${SCENE}" title="Raftlight" width="320" height="400" sandbox="${sandbox}"></iframe>`;
-  const host = await serve(null, { 'index.html': hostPage(frameCode) });
+  const host = await serveStaticFiles(null, { 'index.html': hostPage(frameCode) });
   const context = await browser.newContext();
   const page = await context.newPage();
   const errors = await openHost(page, host.url);
@@ -80,7 +80,7 @@ test('in a frame of 320 px without storage or origin it plays, takes keys after 
     await expect.poll(address, 'the address of what was done').toMatch(/^#\/run\//);
     expect(await page.evaluate(() => history.length)).toBe(length);
   });
-  await expect.poll(() => complaints(page)).toEqual([]);
+  await expect.poll(() => findAxeViolations(page)).toEqual([]);
   await test.step('the whole page is one click away, at the same event', async () => {
     const link = frame.getByRole('link', { name: en.embed.openWhole });
     const shown = await eventIn(frame);
@@ -105,7 +105,9 @@ test('an article in WordPress shows a frame that works, although it may open, se
   browser,
   baseURL,
 }) => {
-  const host = await serve(null, { 'index.html': hostPage(asInWordPress(buildOembedResponse(baseURL ?? '').html)) });
+  const host = await serveStaticFiles(null, {
+    'index.html': hostPage(asInWordPress(buildOembedResponse(baseURL ?? '').html)),
+  });
   const page = await browser.newPage();
   await page.goto(host.url);
   const box = await page.locator('iframe').boundingBox();
@@ -153,7 +155,7 @@ test('the steps for a reveal.js deck, followed with reveal.js, lead to a frame t
   expect(pasted).toContain('title="Raftlight: Figure 3.8: elections keep committed entries"');
   // Beside the deck lies the folder of reveal.js, as the first step says.
   const beside = fileURLToPath(new URL('../..', import.meta.resolve('reveal.js')));
-  const host = await serve(beside, {
+  const host = await serveStaticFiles(beside, {
     'index.html': deckOfTheDocs().replace('<!-- the code of the frame -->', () => pasted),
   });
   const lecture = await browser.newPage({ viewport: { width: 1280, height: 720 } });
@@ -236,7 +238,7 @@ test('a link has a code for phones, with the link as its text; one that is too l
   await page.getByRole('searchbox').fill('lease');
   await page.getByRole('button', { name: en.embed.qrOf('Figure 6.3: a lease') }).click();
   await expect(page.getByRole('img', { name: /#\/scene\/lease$/ })).toBeVisible();
-  expect(await complaints(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: en.topbar.toPicture }).click();
   await page.locator('[data-server="2"]').first().click({ button: 'right' });

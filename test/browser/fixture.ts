@@ -22,25 +22,25 @@ export const test = base.extend<{ expectedErrors: readonly RegExp[]; cleanPage: 
   expectedErrors: [[], { option: true }],
   cleanPage: [
     async ({ page, baseURL, expectedErrors }, use) => {
-      const complaints: string[] = [];
-      const complain = (text: string): void => {
+      const problems: string[] = [];
+      const record = (text: string): void => {
         if (text.includes('Service Worker registration blocked by Playwright')) return; // as its configuration wants
-        if (!expectedErrors.some((expected) => expected.test(text))) complaints.push(text);
+        if (!expectedErrors.some((expected) => expected.test(text))) problems.push(text);
       };
       page.on('console', (message) => {
-        if (message.type() === 'error' || message.type() === 'warning') complain(`console: ${message.text()}`);
+        if (message.type() === 'error' || message.type() === 'warning') record(`console: ${message.text()}`);
       });
       page.on('pageerror', (error) => {
-        complain(`uncaught: ${error.stack ?? error.message}`);
+        record(`uncaught: ${error.stack ?? error.message}`);
       });
       page.on('request', (request) => {
         const url = new URL(request.url());
         const isLocal =
           url.protocol === 'data:' || url.protocol === 'blob:' || url.origin === new URL(baseURL ?? '').origin;
-        if (!isLocal) complain(`request to another origin: ${request.url()}`);
+        if (!isLocal) record(`request to another origin: ${request.url()}`);
       });
       await use(undefined);
-      expect(complaints, 'what the page complained about').toEqual([]);
+      expect(problems, 'what the page complained about').toEqual([]);
     },
     { auto: true },
   ],

@@ -2,9 +2,9 @@ import type { Page } from '@playwright/test';
 import { LECTURE_PLAYLIST } from '../../src/run/scenario/playlist.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
-import { handOf } from './hands.ts';
-import { openScene } from './raftlight.ts';
-import { entry, server } from './things.ts';
+import { createInputMethod } from './input-methods.ts';
+import { openScenePage } from './raftlight.ts';
+import { entryTarget, serverTarget } from './targets.ts';
 
 const { quiz } = en;
 
@@ -22,10 +22,10 @@ async function expectFocusInPicture(page: Page): Promise<void> {
 }
 
 test('a lecture is given by keys alone: answers, blank, pointer, pen, and on to the next scene', async ({ page }) => {
-  const hand = handOf('keys', page);
+  const hand = createInputMethod('keys', page);
   const heading = page.locator('.headline-main');
   const next = LECTURE_PLAYLIST[LECTURE_PLAYLIST.findIndex(({ id }) => id === 'old-term-trap') + 1];
-  await openScene(page, '#/scene/old-term-trap?m=stage');
+  await openScenePage(page, '#/scene/old-term-trap?m=stage');
   const answers = page.locator('.answer');
   await toQuestion(page, 'ArrowRight');
   await expect(heading).toHaveText('Is x committed?');
@@ -57,9 +57,9 @@ test('a lecture is given by keys alone: answers, blank, pointer, pen, and on to 
 test('it is followed by keys alone: answers by number or Tab and Enter, and the focus is never lost', async ({
   page,
 }) => {
-  const hand = handOf('keys', page);
+  const hand = createInputMethod('keys', page);
   const picture = page.locator('.live');
-  await openScene(page, '#/scene/old-term-trap');
+  await openScenePage(page, '#/scene/old-term-trap');
   const answers = page.locator('.answer');
   await toQuestion(page, 'ArrowRight');
   await page.keyboard.press('2');
@@ -77,20 +77,20 @@ test('it is followed by keys alone: answers by number or Tab and Enter, and the 
 });
 
 test('what a question asks for in the picture is chosen there by keys', async ({ page }) => {
-  const hand = handOf('keys', page);
+  const hand = createInputMethod('keys', page);
   const picture = page.locator('.live');
-  await openScene(page, '#/scene/who-could-win');
+  await openScenePage(page, '#/scene/who-could-win');
   await toQuestion(page, 'ArrowRight');
   for (const id of [1, 3, 4]) {
-    await hand.select(server(id));
+    await hand.select(serverTarget(id));
     await expect(picture.getByRole('button', { name: `S${id}`, exact: true, pressed: true })).toBeVisible();
   }
   await hand.press(picture.getByRole('button', { name: quiz.commit }));
   await expect(picture).toContainText(quiz.right);
   await expectFocusInPicture(page);
-  await openScene(page, '#/scene/safe-to-apply');
+  await openScenePage(page, '#/scene/safe-to-apply');
   await toQuestion(page, 'ArrowRight');
-  await hand.select(entry(1, 2, 1));
+  await hand.select(entryTarget(1, 2, 1));
   await expect(picture.getByRole('button', { name: quiz.index(2), pressed: true })).toBeVisible();
   await hand.press(picture.getByRole('button', { name: quiz.commit }));
   await expect(picture).toContainText(quiz.right);

@@ -2,9 +2,9 @@ import { scenes } from 'virtual:sayings/zh-Hans';
 import type { Locator, Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { zhHans } from '../../src/texts/zh-Hans/index.ts';
-import { complaints } from './axe.ts';
+import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { hashOf, stepOf } from './raftlight.ts';
+import { getCursorStep, getStateHash } from './raftlight.ts';
 
 const SCENE = '#/scene/old-term-trap?s=75';
 const TITLE = 'The old-term trap';
@@ -16,8 +16,8 @@ async function open(page: Page, hash: string): Promise<void> {
   await expect(page.locator('[data-coming]')).toHaveCount(0);
 }
 
-function learnLink(page: Page, words: typeof en): Locator {
-  return page.getByRole('link', { name: words.topbar.places.learn, exact: true });
+function learnLink(page: Page, messages: typeof en): Locator {
+  return page.getByRole('link', { name: messages.topbar.places.learn, exact: true });
 }
 
 function languageOf(page: Page): Promise<string> {
@@ -52,23 +52,23 @@ test.describe('a browser that asks for Chinese', () => {
     await open(page, SCENE);
     await expect(page.getByText(scenes[TITLE] ?? '')).toBeVisible();
     await expect(page.locator('.headline-main')).toHaveCSS('opacity', '1'); // it fades in
-    expect(await complaints(page)).toEqual([]);
+    expect(await findAxeViolations(page)).toEqual([]);
   });
 
   test('reads no English sentence, whatever kind of scene is on show', async ({ page }) => {
     for (const scene of ['old-term-trap?s=75', 'state-transfer?s=7', 'snapshot?s=1']) {
       await open(page, `#/scene/${scene}`);
       await expect(page.locator('.headline-main')).toBeVisible();
-      expect(await sentences(page)).toEqual([]);
+      expect(await findEnglishSentences(page)).toEqual([]);
     }
     await learnLink(page, zhHans).click();
     await expect(page.getByRole('heading', { name: zhHans.learn.title })).toBeVisible();
-    expect(await sentences(page)).toEqual([]);
+    expect(await findEnglishSentences(page)).toEqual([]);
   });
 });
 
 /** What has three English words in a row, of all that is seen or read out. */
-function sentences(page: Page): Promise<readonly string[]> {
+function findEnglishSentences(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const labels = [...document.querySelectorAll('[aria-label]')].map(
       (thing) => thing.getAttribute('aria-label') ?? '',
@@ -91,11 +91,11 @@ test('a link chooses the language, and what is shared from it does too', async (
 
 test('switching keeps the moment, and is remembered', async ({ page }) => {
   await open(page, SCENE);
-  await expect.poll(() => stepOf(page)).toBe(75);
-  const before = [await stepOf(page), await hashOf(page)];
+  await expect.poll(() => getCursorStep(page)).toBe(75);
+  const before = [await getCursorStep(page), await getStateHash(page)];
   await switchTo(page, en, '中文');
   await expect(learnLink(page, zhHans)).toBeVisible();
-  expect([await stepOf(page), await hashOf(page)]).toEqual(before);
+  expect([await getCursorStep(page), await getStateHash(page)]).toEqual(before);
   await page.reload();
   await expect(learnLink(page, zhHans)).toBeVisible();
   await switchTo(page, zhHans, 'English');

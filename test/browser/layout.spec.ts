@@ -2,10 +2,18 @@ import { SCENES } from 'virtual:scenes';
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
-import { handOf } from './hands.ts';
-import { cluster, momentAt, THREE_COMMANDS } from './moments.ts';
-import { open, openFirst, openMoment, openScene, scenarioOf, stepOf, toQuestion } from './raftlight.ts';
-import { server } from './things.ts';
+import { createInputMethod } from './input-methods.ts';
+import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';
+import {
+  advanceToQuestion,
+  getCursorStep,
+  getPageScenario,
+  openFirstVisit,
+  openMoment,
+  openPage,
+  openScenePage,
+} from './raftlight.ts';
+import { serverTarget } from './targets.ts';
 
 const SIZES = [
   { width: 1920, height: 1080, touch: false },
@@ -16,7 +24,7 @@ const SIZES = [
 ] as const;
 
 /** In the page: what does not fit, in words. */
-function whatDoesNotFit(): string[] {
+function findOverflows(): string[] {
   const found: string[] = [];
   const { scrollWidth, scrollHeight } = document.documentElement;
   if (scrollWidth > innerWidth || scrollHeight > innerHeight)
@@ -48,7 +56,7 @@ function whatDoesNotFit(): string[] {
 }
 
 /** In the page: text that is too small, by its computed size and the scale of what it is drawn in. */
-function whatIsTooSmall(): string[] {
+function findTinyText(): string[] {
   const found = new Set<string>();
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
@@ -72,7 +80,7 @@ function whatIsTooSmall(): string[] {
 }
 
 /** In the page: buttons that a finger misses. */
-function whatIsHardToHit(): string[] {
+function findSmallTouchTargets(): string[] {
   const found: string[] = [];
   for (const element of document.querySelectorAll('button, [role="tab"], select, input:not([type="file"])')) {
     if (element.closest('[popover]:not(:popover-open), .visually-hidden') !== null) continue;
@@ -89,9 +97,9 @@ function whatIsHardToHit(): string[] {
 
 async function expectGood(page: Page, touch: boolean, what: string): Promise<void> {
   await test.step(what, async () => {
-    expect.soft(await page.evaluate(whatDoesNotFit), `${what}: what does not fit`).toEqual([]);
-    expect.soft(await page.evaluate(whatIsTooSmall), `${what}: text below 12 px`).toEqual([]);
-    if (touch) expect.soft(await page.evaluate(whatIsHardToHit), `${what}: targets below 44 px`).toEqual([]);
+    expect.soft(await page.evaluate(findOverflows), `${what}: what does not fit`).toEqual([]);
+    expect.soft(await page.evaluate(findTinyText), `${what}: text below 12 px`).toEqual([]);
+    if (touch) expect.soft(await page.evaluate(findSmallTouchTargets), `${what}: targets below 44 px`).toEqual([]);
   });
 }
 
@@ -100,9 +108,9 @@ for (const { width, height, touch } of SIZES) {
     test.use({ viewport: { width, height }, hasTouch: touch, isMobile: width < 700 });
 
     test(`everything fits, can be read and can be hit at ${width}x${height}`, async ({ page }) => {
-      await openFirst(page);
+      await openFirstVisit(page);
       await expectGood(page, touch, 'the first visit');
-      await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
+      await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
       await expectGood(page, touch, 'the page');
       if (width > 1000) await page.getByRole('button', { name: en.shell.all, exact: true }).click();
       await expect(page.locator('[data-coming]')).toHaveCount(0);
@@ -111,14 +119,14 @@ for (const { width, height, touch } of SIZES) {
         await expectGood(page, touch, `the tab ${(await tab.textContent()) ?? ''}`);
       }
       if (width < 1000) await page.getByRole('tab').first().tap();
-      await handOf(touch ? 'touch' : 'pointer', page).select(server(1));
+      await createInputMethod(touch ? 'touch' : 'pointer', page).select(serverTarget(1));
       await expectGood(page, touch, 'a server selected');
       await page.keyboard.press('Escape');
-      await openMoment(page, await momentAt(cluster([], { servers: 9, clients: 3 }), 250));
+      await openMoment(page, await createMomentLink(defaultScenarioWith([], { servers: 9, clients: 3 }), 250));
       await expectGood(page, touch, 'nine servers and three clients');
       await openMoment(
         page,
-        await momentAt(cluster([], { broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }), 200),
+        await createMomentLink(defaultScenarioWith([], { broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }), 200),
       );
       await expectGood(page, touch, 'a broken safety rule');
     });
@@ -126,7 +134,7 @@ for (const { width, height, touch } of SIZES) {
 }
 
 /** The middles of all servers, in whole px. */
-function places(page: Page): Promise<string[]> {
+function getServerCentres(page: Page): Promise<string[]> {
   return page.locator('.cluster-drawing [data-server]').evaluateAll((servers) =>
     servers.map((element) => {
       const { left, top, width, height } = element.getBoundingClientRect();
@@ -150,16 +158,16 @@ for (const { width, height, touch } of SIZES) {
         await released;
         await route.continue();
       });
-      const { hash } = await momentAt(cluster(THREE_COMMANDS), 300);
+      const { hash } = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300);
       await page.goto(`./${hash}`);
       // A machine that is slow to read the link shows the first visit meanwhile.
       await expect(page.locator('.shell:not(.shell-first) .cluster-drawing [data-server]')).toHaveCount(5);
       await expect(page.locator('[data-coming]'), 'what has not come yet').not.toHaveCount(0);
-      const before = await places(page);
+      const before = await getServerCentres(page);
       release();
       await expect(page.locator('[data-coming]')).toHaveCount(0);
       await expect(page.locator('.headline')).toBeVisible();
-      expect(await places(page)).toEqual(before);
+      expect(await getServerCentres(page)).toEqual(before);
     });
   });
 }
@@ -168,8 +176,8 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
   test('the question of a stop covers no server', async ({ page }) => {
-    await openScene(page, '#/scene/lease');
-    await toQuestion(page);
+    await openScenePage(page, '#/scene/lease');
+    await advanceToQuestion(page);
     const card = page.locator('.answers');
     await expect(card).toBeVisible();
     const lowest = async (): Promise<number> => {
@@ -183,7 +191,7 @@ test.describe('on a phone', () => {
 });
 
 /** One variant in so many: the engine's tests play all of them. */
-const SHARE = 4;
+const VARIANT_STRIDE = 4;
 /** What the scene itself plays, under the name that older links have for it. */
 const SAME = ['old-term-trap/d1'];
 
@@ -193,14 +201,14 @@ test.describe('scenes', () => {
   // The scenes themselves are all opened on the stage (stage.spec.ts), and all are played by the engine's tests.
   test('a variant of a scene opens by its short link and plays', async ({ page }) => {
     const all = SCENES.flatMap(({ id, variants = [] }) => variants.map((variant) => `${id}/${variant}`));
-    const links = all.filter((link, nth) => !SAME.includes(link) && nth % SHARE === 0);
-    await open(page, '');
-    let before = JSON.stringify(await scenarioOf(page));
+    const links = all.filter((link, nth) => !SAME.includes(link) && nth % VARIANT_STRIDE === 0);
+    await openPage(page, '');
+    let before = JSON.stringify(await getPageScenario(page));
     for (const link of links) {
       await test.step(link, async () => {
         await page.goto(`./#/scene/${link}`);
-        await expect.poll(async () => JSON.stringify(await scenarioOf(page)), 'another scenario').not.toBe(before);
-        before = JSON.stringify(await scenarioOf(page));
+        await expect.poll(async () => JSON.stringify(await getPageScenario(page)), 'another scenario').not.toBe(before);
+        before = JSON.stringify(await getPageScenario(page));
         await expect(page.getByRole('alert')).toHaveCount(0);
         await page.keyboard.press('Shift+ArrowRight');
         await expect.poll(() => isUnderWay(page), 'a first event, or a word that a hand is needed').toBe(true);
@@ -211,5 +219,5 @@ test.describe('scenes', () => {
 
 /** A figure stands still until somebody lets a timer fire or a message go. */
 async function isUnderWay(page: Page): Promise<boolean> {
-  return (await stepOf(page)) > 0 || (await page.getByText(en.shell.nothingLeft).isVisible());
+  return (await getCursorStep(page)) > 0 || (await page.getByText(en.shell.nothingLeft).isVisible());
 }

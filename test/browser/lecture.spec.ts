@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { complaints } from './axe.ts';
+import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { hashOf, openScene, positionOf, toQuestion } from './raftlight.ts';
+import { advanceToQuestion, getCursorPosition, getStateHash, openScenePage } from './raftlight.ts';
 
 const { stage } = en;
 
@@ -34,7 +34,7 @@ for (const [width, height] of [
   test(`what the back row has to read is large enough at ${width}x${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openStage(page, 'old-term-trap');
-    await toQuestion(page);
+    await advanceToQuestion(page);
     const sizes = await page.evaluate(() =>
       [...document.querySelectorAll('.stage-enlarged *')]
         .filter((node) =>
@@ -56,7 +56,7 @@ test('the speaker’s window leads, the room’s follows, and can be frozen', as
   await page.goto('/#/scene/old-term-trap?m=speaker');
   const { speaker } = stage;
   await expect(page.getByRole('button', { name: speaker.next, exact: true })).toBeVisible();
-  expect(await complaints(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   const opening = context.waitForEvent('page');
   await page.getByRole('button', { name: speaker.open }).click();
   const room = await opening;
@@ -65,9 +65,9 @@ test('the speaker’s window leads, the room’s follows, and can be frozen', as
   const go = page.getByRole('button', { name: speaker.next, exact: true });
   await go.click();
   await go.click();
-  const step = async (which: Page): Promise<number> => (await positionOf(which)).step;
+  const step = async (which: Page): Promise<number> => (await getCursorPosition(which)).step;
   await expect.poll(() => step(room)).toBe(await step(page));
-  expect(await hashOf(room)).toBe(await hashOf(page));
+  expect(await getStateHash(room)).toBe(await getStateHash(page));
   await page.getByRole('button', { name: speaker.hold }).click();
   const frozen = await step(room);
   await go.click();
@@ -83,9 +83,9 @@ test('the speaker’s window leads, the room’s follows, and can be frozen', as
     await room.locator('.cluster-drawing [data-server="3"]').click();
     await room.getByRole('menuitem', { name: en.menus.crash, exact: true }).click();
     await expect(page.getByText(speaker.resting)).toBeVisible();
-    expect(await hashOf(page)).toBe(await hashOf(room));
+    expect(await getStateHash(page)).toBe(await getStateHash(room));
     await page.keyboard.press('r');
-    await expect.poll(async () => (await positionOf(room)).branch).toBe(1);
+    await expect.poll(async () => (await getCursorPosition(room)).branch).toBe(1);
   });
   await page.getByRole('button', { name: speaker.blank }).click();
   await expect(room.getByLabel(en.shell.blank)).toBeVisible();
@@ -116,7 +116,7 @@ test('on a phone, without keys and without a full screen, one can go on and leav
 test('a sheet with questions is printed from its first line to its last, alone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 300 });
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
-  await openScene(page, '#/scene/term-is-a-clock');
+  await openScenePage(page, '#/scene/term-is-a-clock');
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill(en.quiz.window);
   await expect(page.getByRole('option', { selected: true })).toContainText(en.quiz.window);

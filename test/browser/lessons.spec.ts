@@ -1,15 +1,15 @@
 import { en } from '../../src/texts/en/index.ts';
-import { complaints } from './axe.ts';
+import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { handOf } from './hands.ts';
-import { openScene, stepOf, toQuestion } from './raftlight.ts';
-import { server } from './things.ts';
+import { createInputMethod } from './input-methods.ts';
+import { advanceToQuestion, getCursorStep, openScenePage } from './raftlight.ts';
+import { serverTarget } from './targets.ts';
 
 /** The scene of happens-before, at its question. */
 const AT_QUESTION = '#/scene/happens-before';
 
 test('a lesson is stepped through both ways, asks, and answers from the run', async ({ page }) => {
-  await openScene(page, AT_QUESTION);
+  await openScenePage(page, AT_QUESTION);
   const headline = page.getByRole('region', { name: en.narration.region });
   for (const [key, step] of [
     ['Right', 1],
@@ -17,18 +17,18 @@ test('a lesson is stepped through both ways, asks, and answers from the run', as
     ['Left', 1],
   ] as const) {
     await page.keyboard.press(`Shift+Arrow${key}`);
-    await expect.poll(() => stepOf(page)).toBe(step);
+    await expect.poll(() => getCursorStep(page)).toBe(step);
   }
-  await toQuestion(page);
+  await advanceToQuestion(page);
   await expect(headline).toContainText('Did e happen before c');
   const right = page.locator('.answer.right');
   await expect(right).toHaveCount(0);
   await page.getByRole('button', { name: 'No, neither happened before the other' }).click();
   await expect(right).toContainText('No, neither happened before the other');
-  const step = await stepOf(page);
+  const step = await getCursorStep(page);
   await expect(page).toHaveURL(new RegExp(`s=${step}`));
-  await openScene(page, new URL(page.url()).hash);
-  await expect.poll(() => stepOf(page)).toBe(step);
+  await openScenePage(page, new URL(page.url()).hash);
+  await expect.poll(() => getCursorStep(page)).toBe(step);
 });
 
 test('a page about Raft loads nothing of the small protocols', async ({ page }) => {
@@ -36,15 +36,15 @@ test('a page about Raft loads nothing of the small protocols', async ({ page }) 
   page.on('request', (request) => {
     if (/\/(?:lesson|process|paxos|chord)/.test(request.url())) loaded.push(request.url());
   });
-  await openScene(page, '#/scene/figure-3-8');
-  await toQuestion(page);
+  await openScenePage(page, '#/scene/figure-3-8');
+  await advanceToQuestion(page);
   expect(loaded).toEqual([]);
   await page.goto(`/${AT_QUESTION}`);
   await expect.poll(() => loaded.length).toBeGreaterThan(2);
 });
 
 test('two events are compared by keys, number by number', async ({ page }) => {
-  await openScene(page, '#/scene/vector-clocks?s=3');
+  await openScenePage(page, '#/scene/vector-clocks?s=3');
   await page.keyboard.press('=');
   await page.keyboard.press('Shift+ArrowRight');
   // The scene asks about these two events, and the verdict would give the answer away.
@@ -59,9 +59,9 @@ test('two events are compared by keys, number by number', async ({ page }) => {
 });
 
 test('a lesson can be broken like a cluster', async ({ page }) => {
-  await openScene(page, '#/scene/bully?s=17');
-  await handOf('pointer', page).choose(server(7), 'Crash');
-  await handOf('pointer', page).choose(server(1), 'Notice that the coordinator does not answer');
+  await openScenePage(page, '#/scene/bully?s=17');
+  await createInputMethod('pointer', page).choose(serverTarget(7), 'Crash');
+  await createInputMethod('pointer', page).choose(serverTarget(1), 'Notice that the coordinator does not answer');
   await page.keyboard.press('k');
   await expect(
     page.getByRole('region', { name: 'Processes' }).getByRole('row', { name: /P5 ?, coordinates/ }),
@@ -69,8 +69,8 @@ test('a lesson can be broken like a cluster', async ({ page }) => {
 });
 
 test('Paxos chooses the same value again when somebody proposes another one', async ({ page }) => {
-  await openScene(page, '#/scene/paxos?s=23');
-  await handOf('pointer', page).choose(server(1), 'Propose x=2');
+  await openScenePage(page, '#/scene/paxos?s=23');
+  await createInputMethod('pointer', page).choose(serverTarget(1), 'Propose x=2');
   await page.keyboard.press('k');
   const processes = page.getByRole('region', { name: 'Processes' });
   await expect(processes.getByRole('row', { name: 'S1 4 x=1 (4) x=2' })).toBeVisible();
@@ -78,7 +78,7 @@ test('Paxos chooses the same value again when somebody proposes another one', as
 });
 
 test('axe finds nothing in a lesson', async ({ page }) => {
-  await openScene(page, AT_QUESTION);
-  await toQuestion(page);
-  expect(await complaints(page)).toEqual([]);
+  await openScenePage(page, AT_QUESTION);
+  await advanceToQuestion(page);
+  expect(await findAxeViolations(page)).toEqual([]);
 });

@@ -2,10 +2,18 @@ import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { hash64 } from '../../src/base/hash.ts';
 import { expect, test } from './fixture.ts';
-import { handOf } from './hands.ts';
-import { cluster, momentAt, THREE_COMMANDS } from './moments.ts';
-import { eventsBetween, hashOf, open, openMoment, positionOf, scenarioOf, stepOf } from './raftlight.ts';
-import { nodeOf, server } from './things.ts';
+import { createInputMethod } from './input-methods.ts';
+import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';
+import {
+  getCursorPosition,
+  getCursorStep,
+  getEventsBetween,
+  getPageScenario,
+  getStateHash,
+  openMoment,
+  openPage,
+} from './raftlight.ts';
+import { locateTarget, serverTarget } from './targets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -18,10 +26,14 @@ function packed(payload: Uint8Array | string): string {
 const BAD_LINKS: readonly (readonly [what: string, hash: string | (() => Promise<string>), says: RegExp])[] = [
   ['foreign', '#/elsewhere/42', /not a link of Raftlight/],
   ['of a newer version', '#/run/v3.abc.12345678', /newer Raftlight/],
-  ['cut short', async () => (await momentAt(cluster(), 200)).hash.slice(0, -20), /end of this link is missing/],
+  [
+    'cut short',
+    async () => (await createMomentLink(defaultScenarioWith(), 200)).hash.slice(0, -20),
+    /end of this link is missing/,
+  ],
   [
     'with one letter changed',
-    async () => flip((await momentAt(cluster(), 200)).hash),
+    async () => flip((await createMomentLink(defaultScenarioWith(), 200)).hash),
     /characters of this link were changed/,
   ],
   ['not compressed data', `#/run/v1.AAAA.${hash64('AAAA').slice(0, 8)}`, /not a link of Raftlight/],
@@ -44,38 +56,42 @@ test('a bad link gives a sentence and a page that works', async ({ page }) => {
   for (const [what, hash, says] of BAD_LINKS) {
     await test.step(what, async () => {
       await page.goto('about:blank');
-      await open(page, typeof hash === 'string' ? hash : await hash());
+      await openPage(page, typeof hash === 'string' ? hash : await hash());
       await expect(page.getByRole('alert')).toContainText(says);
       await expect(page.locator('.cluster-drawing [data-server]')).toHaveCount(5);
-      const { step } = await positionOf(page);
+      const { step } = await getCursorPosition(page);
       await page.keyboard.press('ArrowRight');
-      await expect.poll(() => stepOf(page)).toBeGreaterThan(step);
+      await expect.poll(() => getCursorStep(page)).toBeGreaterThan(step);
     });
   }
 });
 
 test('a link whose state today’s engine computes otherwise says so, and opens', async ({ page }) => {
-  const scenario = cluster();
+  const scenario = defaultScenarioWith();
   const payload = { scenario, engine: 1, step: 7, fingerprint: '0123456789abcdef' };
-  await open(page, packed(JSON.stringify(payload)));
+  await openPage(page, packed(JSON.stringify(payload)));
   await expect(page.getByRole('alert')).toContainText('at event 7');
-  expect(await stepOf(page)).toBe(7);
+  expect(await getCursorStep(page)).toBe(7);
 });
 
 /** All that must survive: branches and what was done on each, and the moment. */
 async function sessionOf(page: Page): Promise<unknown> {
-  const here = { ...(await positionOf(page)), hash: await hashOf(page), scenario: await scenarioOf(page) };
+  const here = {
+    ...(await getCursorPosition(page)),
+    hash: await getStateHash(page),
+    scenario: await getPageScenario(page),
+  };
   await page.keyboard.press('o');
-  const { branch } = await positionOf(page);
-  const there = { branch, hash: await hashOf(page), scenario: await scenarioOf(page) };
+  const { branch } = await getCursorPosition(page);
+  const there = { branch, hash: await getStateHash(page), scenario: await getPageScenario(page) };
   await page.keyboard.press('o');
-  await expect.poll(async () => (await positionOf(page)).branch).toBe(here.branch);
+  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(here.branch);
   return { here, there };
 }
 
 /** The address follows the page after a moment's rest. */
 async function expectSettled(page: Page): Promise<void> {
-  const { step } = await positionOf(page);
+  const { step } = await getCursorPosition(page);
   const kept = () =>
     page.evaluate(
       () =>
@@ -86,53 +102,53 @@ async function expectSettled(page: Page): Promise<void> {
 }
 
 test('what somebody does while the run plays is in the address at once', async ({ page, context }) => {
-  await open(page, '');
-  await nodeOf(page, server(1)).click();
+  await openPage(page, '');
+  await locateTarget(page, serverTarget(1)).click();
   await expect.poll(() => new URL(page.url()).hash).toMatch(/^#\/run\//);
-  expect((await positionOf(page)).playing).toBe(true);
+  expect((await getCursorPosition(page)).playing).toBe(true);
   const other = await context.newPage();
-  await open(other, new URL(page.url()).hash);
-  expect((await scenarioOf(other)).actions).toMatchObject([{ do: 'crash', server: 'S1' }]);
+  await openPage(other, new URL(page.url()).hash);
+  expect((await getPageScenario(other)).actions).toMatchObject([{ do: 'crash', server: 'S1' }]);
 });
 
 test('an entry of the history that is an object instead of a text opens whole', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 300));
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300));
   await page.keyboard.press('ArrowLeft');
   await expectSettled(page);
-  await handOf('pointer', page).choose(server(2), 'Crash');
-  await expect.poll(async () => (await positionOf(page)).branch).toBe(2);
+  await createInputMethod('pointer', page).choose(serverTarget(2), 'Crash');
+  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
   await expectSettled(page);
   const session = await sessionOf(page);
   await page.evaluate(() => history.replaceState(JSON.parse(String(history.state)), ''));
   await page.goBack();
-  await expect.poll(async () => (await positionOf(page)).branch).toBe(1);
+  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(1);
   await page.goForward();
-  await expect.poll(async () => (await positionOf(page)).branch).toBe(2);
+  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
   expect(await sessionOf(page)).toEqual(session);
 });
 
 test('reload, back and forward lose nothing, not even branches', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 300));
-  const before = await hashOf(page);
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300));
+  const before = await getStateHash(page);
   for (let back = 0; back < 6; back++) await page.keyboard.press('ArrowLeft');
   await expectSettled(page);
-  const inPast = await hashOf(page);
-  await handOf('pointer', page).choose(server(2), 'Crash');
-  await expect.poll(async () => (await positionOf(page)).branch).toBe(2);
+  const inPast = await getStateHash(page);
+  await createInputMethod('pointer', page).choose(serverTarget(2), 'Crash');
+  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
   await expectSettled(page);
   const session = await sessionOf(page);
   await expectSettled(page);
   await page.reload();
   await page.locator('[data-server]').first().waitFor();
-  await expect.poll(async () => (await positionOf(page)).branch).toBe(2);
+  await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
   expect(await sessionOf(page)).toEqual(session);
   await expectSettled(page);
   await page.goBack();
-  await expect.poll(async () => (await positionOf(page)).branch, 'back: before the crash').toBe(1);
-  expect([before, inPast]).toContain(await hashOf(page));
+  await expect.poll(async () => (await getCursorPosition(page)).branch, 'back: before the crash').toBe(1);
+  expect([before, inPast]).toContain(await getStateHash(page));
   await page.goForward();
-  await expect.poll(async () => (await positionOf(page)).branch, 'forward: after it').toBe(2);
+  await expect.poll(async () => (await getCursorPosition(page)).branch, 'forward: after it').toBe(2);
   expect(await sessionOf(page)).toEqual(session);
-  const last = await stepOf(page);
-  expect((await eventsBetween(page, last - 1, last)).map(({ type }) => type)).toContain('Crashed');
+  const last = await getCursorStep(page);
+  expect((await getEventsBetween(page, last - 1, last)).map(({ type }) => type)).toContain('Crashed');
 });

@@ -1,10 +1,17 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { makePicture } from './doc-picture.ts';
+import { saveDocScreenshot } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
-import { handOf } from './hands.ts';
-import { hashOf, openScene, positionOf, scenarioOf, stepOf, toQuestion } from './raftlight.ts';
-import { itemInMenu, nodeOf, server } from './things.ts';
+import { createInputMethod } from './input-methods.ts';
+import {
+  advanceToQuestion,
+  getCursorPosition,
+  getCursorStep,
+  getPageScenario,
+  getStateHash,
+  openScenePage,
+} from './raftlight.ts';
+import { locateMenuItem, locateTarget, serverTarget } from './targets.ts';
 
 /** The one picture: the same at a desk and in a room, and everything in it can be clicked. */
 
@@ -32,10 +39,10 @@ async function openDebugger(page: Page): Promise<void> {
 }
 
 test('F, twice: the same servers stand in the same places, and nothing was lost', async ({ page }) => {
-  await openScene(page, SCENE);
-  await toQuestion(page);
+  await openScenePage(page, SCENE);
+  await advanceToQuestion(page);
   await openDebugger(page);
-  const shown = async () => [await servers(page), await hashOf(page), await headline(page).innerText()];
+  const shown = async () => [await servers(page), await getStateHash(page), await headline(page).innerText()];
   const before = await shown();
   await page.keyboard.press('f');
   await expect(page.locator('.stage .region')).toHaveCount(2);
@@ -47,8 +54,8 @@ test('F, twice: the same servers stand in the same places, and nothing was lost'
 test('with all panels open, servers are at least 90 px wide, and the panels are back after a reload', async ({
   page,
 }) => {
-  await openScene(page, SCENE);
-  await toQuestion(page);
+  await openScenePage(page, SCENE);
+  await advanceToQuestion(page);
   await openDebugger(page);
   expect(Math.min(...(await servers(page)).map(({ width }) => width))).toBeGreaterThanOrEqual(90);
   await page.reload();
@@ -58,16 +65,16 @@ test('with all panels open, servers are at least 90 px wide, and the panels are 
 test('"what if S3 crashes?" takes two clicks in the room, and until R no planned sentence appears', async ({
   page,
 }) => {
-  await openScene(page, `${SCENE}?m=stage`);
-  await toQuestion(page);
-  const { beats = [] } = await scenarioOf(page);
+  await openScenePage(page, `${SCENE}?m=stage`);
+  await advanceToQuestion(page);
+  const { beats = [] } = await getPageScenario(page);
   const question = await headline(page).innerText();
-  await nodeOf(page, server(3)).click();
-  await itemInMenu(page, en.menus.crash).click();
+  await locateTarget(page, serverTarget(3)).click();
+  await locateMenuItem(page, en.menus.crash).click();
   await expect(page.locator('.headline')).toContainText(en.beat.changes(['crash S3']));
   for (const key of [']', ']', ']', 'Space']) await page.keyboard.press(key);
   const seen: string[] = [];
-  while ((await positionOf(page)).atUs < 1_000_000) seen.push(await page.locator('.live').innerText());
+  while ((await getCursorPosition(page)).atUs < 1_000_000) seen.push(await page.locator('.live').innerText());
   expect(beats.filter(({ text }) => seen.join().includes(text.en.slice(0, 40)))).toEqual([]);
   await expect(page.getByRole('button', { name: en.menus.healAll })).toBeVisible();
   await page.keyboard.press('r');
@@ -76,8 +83,8 @@ test('"what if S3 crashes?" takes two clicks in the room, and until R no planned
 });
 
 test('without panels, an election is told once', async ({ page }) => {
-  await openScene(page, '#/scene/first-election');
-  for (const { text } of ((await scenarioOf(page)).beats ?? []).filter(({ question }) => question === undefined)) {
+  await openScenePage(page, '#/scene/first-election');
+  for (const { text } of ((await getPageScenario(page)).beats ?? []).filter(({ question }) => question === undefined)) {
     const here = page.locator('.headline', { hasText: text.en.slice(0, 30) });
     for (let press = 0; press < 4 && (await here.count()) === 0; press++) await page.keyboard.press('ArrowRight');
     await expect(here).toBeVisible();
@@ -87,10 +94,10 @@ test('without panels, an election is told once', async ({ page }) => {
 });
 
 test('a what-if offers its link, and the address has it, too', async ({ page }) => {
-  await openScene(page, SCENE);
-  await toQuestion(page);
-  await makePicture(page, 'docs/picture.webp');
-  await handOf('pointer', page).choose(server(4), en.menus.crash);
+  await openScenePage(page, SCENE);
+  await advanceToQuestion(page);
+  await saveDocScreenshot(page, 'docs/picture.webp');
+  await createInputMethod('pointer', page).choose(serverTarget(4), en.menus.crash);
   await expect(page).toHaveURL(/#\/run\//);
   await page.getByRole('button', { name: en.beat.send }).click();
   await expect(page.getByRole('textbox', { name: en.dialogs.share.link })).toHaveValue(page.url());
@@ -100,12 +107,12 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('a swipe goes to the next stop', async ({ page, context }) => {
-    await openScene(page, SCENE);
+    await openScenePage(page, SCENE);
     const finger = await context.newCDPSession(page);
     await finger.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 300, y: 120 }] });
     await finger.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: 120, y: 125 }] });
     await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-    await expect.poll(() => stepOf(page)).toBeGreaterThan(1);
+    await expect.poll(() => getCursorStep(page)).toBeGreaterThan(1);
   });
 });
 
@@ -137,8 +144,8 @@ for (let nth = 0; nth < CLICKS; nth++) {
     const { x = 0, y = 0, ms = 0 } = (await aim.jsonValue()) ?? {};
     await page.waitForFunction((untilMs) => performance.now() >= untilMs, ms + afterMs);
     await page.mouse.click(x, y, { delay: 80 });
-    await expect(nodeOf(page, server(1))).toHaveAccessibleName(new RegExp(en.common.down));
-    expect(await page.waitForFunction(() => 'raftlight' in window).then(() => scenarioOf(page))).toMatchObject({
+    await expect(locateTarget(page, serverTarget(1))).toHaveAccessibleName(new RegExp(en.common.down));
+    expect(await page.waitForFunction(() => 'raftlight' in window).then(() => getPageScenario(page))).toMatchObject({
       actions: [{ do: 'crash' }],
     });
     if (target === 3) await expect(page.locator('.first-hint')).toContainText('bet on S3');

@@ -1,10 +1,19 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
-import { handOf } from './hands.ts';
-import { cluster, ELECTED_MS, momentAt, THREE_COMMANDS } from './moments.ts';
-import { eventsBetween, hashOf, open, openFirst, openMoment, openScene, positionOf, stepOf } from './raftlight.ts';
-import { type Subject, server } from './things.ts';
+import { createInputMethod } from './input-methods.ts';
+import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';
+import {
+  getCursorPosition,
+  getCursorStep,
+  getEventsBetween,
+  getStateHash,
+  openFirstVisit,
+  openMoment,
+  openPage,
+  openScenePage,
+} from './raftlight.ts';
+import { type MenuSubject, serverTarget } from './targets.ts';
 
 /** The main ways through the page. `npm test` goes them in Chromium, `npm run test:all` in Firefox, too. */
 
@@ -13,73 +22,73 @@ const { dialogs, inspector, menus, topbar, whyNot } = en;
 test.use({ viewport: { width: 1366, height: 768 } });
 
 /** Does something by a menu, and expects an event that tells of it. */
-async function act(page: Page, thing: Subject, item: string, type: string, confirm?: string): Promise<void> {
-  const before = await stepOf(page);
-  await handOf('pointer', page).choose(thing, item);
+async function act(page: Page, subject: MenuSubject, item: string, type: string, confirm?: string): Promise<void> {
+  const before = await getCursorStep(page);
+  await createInputMethod('pointer', page).choose(subject, item);
   if (confirm !== undefined) await page.getByRole('dialog').getByRole('button', { name: confirm, exact: true }).click();
-  await expect.poll(() => stepOf(page), `a step for: ${item}`).toBeGreaterThan(before);
-  const events = await eventsBetween(page, before, await stepOf(page));
+  await expect.poll(() => getCursorStep(page), `a step for: ${item}`).toBeGreaterThan(before);
+  const events = await getEventsBetween(page, before, await getCursorStep(page));
   expect(events.map((event) => event.type)).toContain(type);
 }
 
 test('the page opens, plays by itself, and stops', async ({ page }) => {
-  await openFirst(page);
+  await openFirstVisit(page);
   await expect(page).toHaveTitle(/Raftlight/);
-  const { step } = await positionOf(page);
-  await expect.poll(() => stepOf(page), 'a later event').toBeGreaterThan(step);
+  const { step } = await getCursorPosition(page);
+  await expect.poll(() => getCursorStep(page), 'a later event').toBeGreaterThan(step);
   await page.keyboard.press('Space');
-  await expect.poll(async () => (await positionOf(page)).playing).toBe(false);
-  await act(page, server(3), menus.crash, 'Crashed');
+  await expect.poll(async () => (await getCursorPosition(page)).playing).toBe(false);
+  await act(page, serverTarget(3), menus.crash, 'Crashed');
   await expect.poll(() => page.url(), 'the address is a link to this run').toContain('#/run/');
 });
 
 test('a server crashes, a command is sent, the network is cut, and a step back undoes the time', async ({ page }) => {
-  const moment = await momentAt(cluster(), ELECTED_MS);
+  const moment = await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS);
   await openMoment(page, moment);
-  await act(page, server(3), menus.crash, 'Crashed');
+  await act(page, serverTarget(3), menus.crash, 'Crashed');
   await act(page, 'cluster', menus.partition, 'Partitioned', dialogs.partition.apply);
-  await handOf('pointer', page).choose(server(1), menus.sendCommand);
+  await createInputMethod('pointer', page).choose(serverTarget(1), menus.sendCommand);
   await page.getByRole('dialog').getByLabel(dialogs.command.text, { exact: true }).fill('set colour 3');
   await page.getByRole('dialog').getByRole('button', { name: dialogs.command.send, exact: true }).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  const last = await stepOf(page);
-  const types = (await eventsBetween(page, moment.step, last)).map((event) => event.type);
+  const last = await getCursorStep(page);
+  const types = (await getEventsBetween(page, moment.step, last)).map((event) => event.type);
   expect(types).toContain('OperationStarted');
-  while ((await stepOf(page)) > moment.step) {
-    const before = await stepOf(page);
+  while ((await getCursorStep(page)) > moment.step) {
+    const before = await getCursorStep(page);
     await page.getByRole('button', { name: en.transport.stepBack, exact: true }).click();
-    await expect.poll(() => stepOf(page)).toBe(before - 1);
+    await expect.poll(() => getCursorStep(page)).toBe(before - 1);
   }
-  expect(await hashOf(page), 'the state from before all that').toBe(moment.stateHash);
+  expect(await getStateHash(page), 'the state from before all that').toBe(moment.stateHash);
 });
 
 test('an event says why it came out so, and a server why it does not lead', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(), ELECTED_MS));
+  await openMoment(page, await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS));
   const panel = page.getByRole('complementary', { name: inspector.region });
   await page.keyboard.press('p');
   await page.getByRole('tab', { name: en.shell.events }).click();
-  await handOf('pointer', page).select({ kind: 'event', step: 7 });
+  await createInputMethod('pointer', page).select({ kind: 'event', step: 7 });
   await expect(panel).toContainText(inspector.because);
-  await handOf('pointer', page).select(server(2));
+  await createInputMethod('pointer', page).select(serverTarget(2));
   await page.keyboard.press('w');
   await expect(page.getByRole('region', { name: whyNot.region })).toContainText('S2');
 });
 
 test('a link that is shared opens the same state in another window', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 230));
-  await act(page, server(2), menus.crash, 'Crashed');
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 230));
+  await act(page, serverTarget(2), menus.crash, 'Crashed');
   await page.getByRole('button', { name: topbar.share, exact: true }).click();
   const field = page.getByRole('textbox', { name: dialogs.share.link });
   await expect(field).toHaveValue(/#\/run\/v/);
   const link = await field.inputValue();
   const other = await page.context().newPage();
-  await open(other, link.slice(link.indexOf('#')));
-  await expect.poll(() => stepOf(other)).toBe(await stepOf(page));
-  expect(await hashOf(other)).toBe(await hashOf(page));
+  await openPage(other, link.slice(link.indexOf('#')));
+  await expect.poll(() => getCursorStep(other)).toBe(await getCursorStep(page));
+  expect(await getStateHash(other)).toBe(await getStateHash(page));
 });
 
 test('a scene asks, takes an answer, and says what the run says', async ({ page }) => {
-  await openScene(page, '#/scene/old-term-trap');
+  await openScenePage(page, '#/scene/old-term-trap');
   const card = page.locator('.live');
   await page.locator('.scrub-stop').nth(6).click();
   await expect(card).toContainText('Is x committed?');
@@ -89,7 +98,7 @@ test('a scene asks, takes an answer, and says what the run says', async ({ page 
 });
 
 test('the stage asks the room and shows the answer, by the key of a clicker', async ({ page }) => {
-  await openScene(page, '#/scene/old-term-trap?m=stage');
+  await openScenePage(page, '#/scene/old-term-trap?m=stage');
   for (let press = 0; press < 14; press++) await page.keyboard.press('PageDown');
   await expect(page.locator('.stage-box .headline-main')).toHaveText('Is x committed?');
   await expect(page.locator('.answer.right')).toHaveCount(0);

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { zhHans } from '../../src/texts/zh-Hans/index.ts';
-import { complaints } from './axe.ts';
+import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { openScene } from './raftlight.ts';
+import { openScenePage } from './raftlight.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -51,17 +51,17 @@ const STATES: { readonly [language in 'en' | 'zh-Hans']: readonly State[] } = {
     QUESTION,
   ],
 };
-const WORDS = { en, 'zh-Hans': zhHans } as const;
+const MESSAGES = { en, 'zh-Hans': zhHans } as const;
 
 async function goTo(page: Page, { hash, keys = [], shows }: State, language: string): Promise<void> {
-  await openScene(page, `${hash}&l=${language}`);
+  await openScenePage(page, `${hash}&l=${language}`);
   for (const key of keys) await page.keyboard.press(key);
   await expect(page.locator(shows).first()).toBeVisible();
   await expect(page.locator('[data-coming]')).toHaveCount(0);
 }
 
 async function expectAccessible(page: Page, what: string): Promise<void> {
-  await test.step(what, async () => expect.soft(await complaints(page), what).toEqual([]));
+  await test.step(what, async () => expect.soft(await findAxeViolations(page), what).toEqual([]));
 }
 
 /** The writing of a scene has no link: it is found like every deed. */
@@ -80,7 +80,7 @@ for (const language of ['en', 'zh-Hans'] as const) {
       await goTo(page, state, language);
       await expectAccessible(page, state.what);
     }
-    await openAuthor(page, WORDS[language].author);
+    await openAuthor(page, MESSAGES[language].author);
     await expectAccessible(page, 'writing a scene');
   });
 }

@@ -7,32 +7,35 @@ import type { Scenario, ScheduledActionJson } from '../../src/run/scenario/types
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 
 /** A place in a run that a test starts from, as the address after `#`. Computed here, in Node, by the same engine. */
-export interface Moment {
+export interface MomentLink {
   readonly hash: string;
   readonly step: number;
   readonly stateHash: string;
 }
 
 /** The first visit's cluster, with things done to it. */
-export function cluster(actions: readonly ScheduledActionJson[] = [], change: Partial<Scenario> = {}): Scenario {
+export function defaultScenarioWith(
+  actions: readonly ScheduledActionJson[] = [],
+  change: Partial<Scenario> = {},
+): Scenario {
   return { ...defaultScenario, ...change, ...(actions.length > 0 && { actions }) };
 }
 
 /** S1 was elected 5 ms ago: its first heartbeats are in the middle of their roads, nothing is due for 5 ms. */
-export const ELECTED_MS = 185;
+export const LEADER_ELECTED_MS = 185;
 
 /** Three commands through S1, from 200 ms on; all are stored and applied well before 400 ms. */
-export const THREE_COMMANDS: readonly ScheduledActionJson[] = [
+export const THREE_CLIENT_COMMANDS: readonly ScheduledActionJson[] = [
   { at: 200, do: 'submit', client: 'C1', command: 'set x 1' },
   { at: 210, do: 'submit', client: 'C1', command: 'add x 2' },
   { at: 220, do: 'submit', client: 'C1', command: 'set y 7' },
 ];
 
-export async function momentAt(
+export async function createMomentLink(
   scenario: Scenario,
   atMs: number,
   view: Parameters<typeof encodeRunLink>[0]['view'] = {},
-): Promise<Moment> {
+): Promise<MomentLink> {
   const atUs = atMs * 1000;
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ atUs });

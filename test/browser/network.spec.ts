@@ -11,7 +11,7 @@ test.use({
 });
 
 /** The page, or the frame of another page that it is in, and who sits before it. */
-class Person {
+class User {
   readonly page: Page;
   readonly frame: Frame;
 
@@ -47,7 +47,7 @@ class Person {
 
 interface Moment {
   readonly name: string;
-  readonly deed: (person: Person) => Promise<unknown>;
+  readonly deed: (user: User) => Promise<unknown>;
   /** What is there when the deed has succeeded. */
   readonly shows: string;
   /** The page does not go on with this by itself: the person does it again. */
@@ -55,21 +55,21 @@ interface Moment {
   /** It is another moment, or another run, afterwards. */
   readonly moves?: boolean;
   /** What makes room for the next. */
-  readonly end?: (person: Person) => Promise<unknown>;
+  readonly end?: (user: User) => Promise<unknown>;
 }
 
 const { menus, pictures, stage } = en;
-const WINDOW = 'dialog[open]:not(:has(.palette-input))';
-async function close(person: Person): Promise<void> {
-  await person.press('Escape');
-  await expect(person.frame.locator('dialog')).toHaveCount(0);
+const DIALOG_SELECTOR = 'dialog[open]:not(:has(.palette-input))';
+async function close(user: User): Promise<void> {
+  await user.press('Escape');
+  await expect(user.frame.locator('dialog')).toHaveCount(0);
 }
 
-const leaveStage = (person: Person) => person.press('q');
+const leaveStage = (user: User) => user.press('q');
 
 /** A window that is opened by a command. */
-function windowBy(words: string): Moment {
-  return { name: `the window of “${words}”`, deed: (person) => person.command(words), shows: WINDOW, end: close };
+function dialogCase(words: string): Moment {
+  return { name: `the window of “${words}”`, deed: (user) => user.command(words), shows: DIALOG_SELECTOR, end: close };
 }
 
 function titled(title: string): string {
@@ -79,74 +79,74 @@ function titled(title: string): string {
 const pictureMoments = (['elections', 'vote', 'clocks'] as const).map((picture): Moment => {
   const words = pictures.show(pictures.names[picture]);
   const shows = { elections: '.elections', vote: '.vote-code', clocks: '.two-clocks' }[picture];
-  return { name: `the picture “${words}”`, deed: (person) => person.command(words), shows };
+  return { name: `the picture “${words}”`, deed: (user) => user.command(words), shows };
 });
 
 /** In an order in which each finds what it needs. A frame leaves its own form with the stage. */
 const MOMENTS: readonly Moment[] = [
-  { name: 'the list of commands', deed: (person) => person.press('Control+K'), shows: '.palette-input', end: close },
-  ...[menus.share, menus.settings, menus.branches, menus.breakpoints, menus.watches].map(windowBy),
-  ...[menus.properties, menus.help, menus.partition, menus.sendCommand, en.author.title].map(windowBy),
-  ...[`${menus.link('S1', 'S2')}: ${menus.editLink}`, `S1: ${menus.edit}`].map(windowBy),
-  { name: 'Practise', deed: (person) => person.command(en.quiz.window), shows: '.place-list' },
-  { name: 'Learn', deed: (person) => person.follow('#/learn/elections'), shows: '.learn-scenes' },
+  { name: 'the list of commands', deed: (user) => user.press('Control+K'), shows: '.palette-input', end: close },
+  ...[menus.share, menus.settings, menus.branches, menus.breakpoints, menus.watches].map(dialogCase),
+  ...[menus.properties, menus.help, menus.partition, menus.sendCommand, en.author.title].map(dialogCase),
+  ...[`${menus.link('S1', 'S2')}: ${menus.editLink}`, `S1: ${menus.edit}`].map(dialogCase),
+  { name: 'Practise', deed: (user) => user.command(en.quiz.window), shows: '.place-list' },
+  { name: 'Learn', deed: (user) => user.follow('#/learn/elections'), shows: '.learn-scenes' },
   {
     name: 'the code of a scene',
     // By keyboard: styles that come late move the button away under a pointer.
-    deed: (person) => person.frame.getByRole('button', { name: en.embed.qrOf('Split vote') }).press('Enter'),
+    deed: (user) => user.frame.getByRole('button', { name: en.embed.qrOf('Split vote') }).press('Enter'),
     shows: '.code-large',
-    end: (person) => close(person).then(() => person.frame.getByText(en.topbar.toPicture).click()),
+    end: (user) => close(user).then(() => user.frame.getByText(en.topbar.toPicture).click()),
   },
   {
     name: 'a step',
-    deed: (person) => person.press('Shift+ArrowRight'),
+    deed: (user) => user.press('Shift+ArrowRight'),
     shows: '.transport :text("event 1,")',
     moves: true,
   },
   {
     name: 'the past is changed',
-    deed: async (person) => {
-      await person.press('Home');
-      await person.command(`S3: ${menus.crash}`);
+    deed: async (user) => {
+      await user.press('Home');
+      await user.command(`S3: ${menus.crash}`);
     },
     shows: '[data-server="3"][aria-label*="crashed"]',
     moves: true,
   },
   {
     name: 'that is undone',
-    deed: (person) => person.press('Control+Z'),
+    deed: (user) => user.press('Control+Z'),
     shows: '[data-server="3"]:not([aria-label*="crashed"])',
     moves: true,
   },
   {
     name: 'and done again',
-    deed: (person) => person.press('Control+Y'),
+    deed: (user) => user.press('Control+Y'),
     shows: '[data-server="3"][aria-label*="crashed"]',
     moves: true,
   },
-  { name: 'play', deed: (person) => person.press('k'), shows: `[aria-label="${en.transport.pause}"]`, moves: true },
-  { name: 'pause', deed: (person) => person.press('k'), shows: `[aria-label="${en.transport.play}"]`, moves: true },
+  { name: 'play', deed: (user) => user.press('k'), shows: `[aria-label="${en.transport.pause}"]`, moves: true },
+  { name: 'pause', deed: (user) => user.press('k'), shows: `[aria-label="${en.transport.play}"]`, moves: true },
   {
     name: 'two branches side by side',
-    deed: async (person) => {
-      if (await person.frame.locator(WINDOW).isHidden()) await person.command(menus.branches);
-      await person.frame.getByRole('button', { name: en.branches.compareName(en.shell.mainBranch) }).click();
+    deed: async (user) => {
+      if (await user.frame.locator(DIALOG_SELECTOR).isHidden()) await user.command(menus.branches);
+      await user.frame.getByRole('button', { name: en.branches.compareName(en.shell.mainBranch) }).click();
     },
     shows: '.window.full',
     end: close,
   },
   {
     name: 'a scene by its name',
-    deed: (person) => person.command('Figure 6.3: a lease'),
+    deed: (user) => user.command('Figure 6.3: a lease'),
     shows: titled('Figure 6.3: a lease'),
     isDoneAgain: true,
     moves: true,
   },
   {
     name: 'a scene from the library',
-    deed: async (person) => {
-      await person.follow('#/learn/elections');
-      await person.frame.getByRole('button', { name: 'Split vote', exact: true }).click();
+    deed: async (user) => {
+      await user.follow('#/learn/elections');
+      await user.frame.getByRole('button', { name: 'Split vote', exact: true }).click();
     },
     shows: titled('Split vote'),
     isDoneAgain: true,
@@ -154,57 +154,57 @@ const MOMENTS: readonly Moment[] = [
   },
   {
     name: 'a link to a small protocol',
-    deed: (person) => person.follow('#/scene/bully'),
+    deed: (user) => user.follow('#/scene/bully'),
     shows: titled('The bully algorithm'),
     moves: true,
   },
   {
     name: 'another language',
-    deed: (person) => person.command(menus.language('中文')),
+    deed: (user) => user.command(menus.language('中文')),
     shows: `html[lang="zh-Hans"] :text-is("${zhHans.topbar.more}")`,
     isDoneAgain: true,
-    end: async (person) => {
-      await person.command(zhHans.menus.language('English'));
-      await expect(person.frame.locator(`:text-is("${en.topbar.more}")`).first()).toBeVisible();
+    end: async (user) => {
+      await user.command(zhHans.menus.language('English'));
+      await expect(user.frame.locator(`:text-is("${en.topbar.more}")`).first()).toBeVisible();
     },
   },
-  { name: 'another theme', deed: (person) => person.command(menus.theme), shows: 'html[data-theme="dark"]' },
-  { name: 'the stage', deed: (person) => person.press('f'), shows: '.stage-enlarged .headline', end: leaveStage },
+  { name: 'another theme', deed: (user) => user.command(menus.theme), shows: 'html[data-theme="dark"]' },
+  { name: 'the stage', deed: (user) => user.press('f'), shows: '.stage-enlarged .headline', end: leaveStage },
   {
     name: 'the speaker’s window',
-    deed: (person) => person.command(stage.speaker.title),
+    deed: (user) => user.command(stage.speaker.title),
     shows: '.shell-speaker .headline',
     end: leaveStage,
   },
   {
     name: 'a link to a moment',
-    deed: (person) => person.follow('#/scene/old-term-trap?s=75'),
+    deed: (user) => user.follow('#/scene/old-term-trap?s=75'),
     shows: titled('The old-term trap'),
     moves: true,
   },
   {
     name: 'the list of events',
-    deed: (person) => person.press('e'),
+    deed: (user) => user.press('e'),
     shows: '.events',
-    end: (person) => person.frame.locator(':focus').blur(),
+    end: (user) => user.frame.locator(':focus').blur(),
   },
   {
     name: 'the rules',
-    deed: (person) => person.command(menus.summary),
+    deed: (user) => user.command(menus.summary),
     shows: '.summary',
   },
   ...pictureMoments,
   {
     name: 'what can happen next',
-    deed: (person) => person.press('n'),
+    deed: (user) => user.press('n'),
     shows: '.choices',
-    end: (person) => person.press('n'),
+    end: (user) => user.press('n'),
   },
   {
     name: 'a question why not',
-    deed: async (person) => {
-      await person.frame.locator('.cluster-drawing [data-server="2"]').click();
-      await person.press('w');
+    deed: async (user) => {
+      await user.frame.locator('.cluster-drawing [data-server="2"]').click();
+      await user.press('w');
     },
     shows: '.whynot',
     end: close,
@@ -212,41 +212,41 @@ const MOMENTS: readonly Moment[] = [
 ];
 
 /** A person does something in a page that has kept itself. */
-async function live(person: Person, moment: Moment): Promise<void> {
-  const before = await person.kept();
-  await moment.deed(person);
-  await expect(person.frame.locator(moment.shows).first()).toBeVisible();
-  await moment.end?.(person);
-  if (moment.moves !== true) expect(await person.kept()).toEqual(before);
+async function runCase(user: User, moment: Moment): Promise<void> {
+  const before = await user.kept();
+  await moment.deed(user);
+  await expect(user.frame.locator(moment.shows).first()).toBeVisible();
+  await moment.end?.(user);
+  if (moment.moves !== true) expect(await user.kept()).toEqual(before);
 }
 
 /** Without a network the page says what does not come, or has it already; with one it goes on. */
-async function cut(person: Person, context: BrowserContext, moment: Moment): Promise<void> {
-  const { frame } = person;
+async function runCaseOffline(user: User, context: BrowserContext, moment: Moment): Promise<void> {
+  const { frame } = user;
   const shown = frame.locator(moment.shows);
   const told = frame.locator('.trouble, [role="alert"]');
   const deed = async (): Promise<void> => {
     await context.setOffline(true);
-    await moment.deed(person);
+    await moment.deed(user);
     await expect(shown.or(told).first()).toBeVisible();
     await expect(frame.locator('[data-server], .trouble, .place').first()).toBeVisible();
     await context.setOffline(false);
-    if (moment.isDoneAgain === true) await moment.deed(person);
+    if (moment.isDoneAgain === true) await moment.deed(user);
   };
-  await live(person, { ...moment, deed });
+  await runCase(user, { ...moment, deed });
 }
 
 /** The worker is a file of its own, which the page does without. */
-async function refuseWorker(context: BrowserContext): Promise<void> {
+async function blockWorker(context: BrowserContext): Promise<void> {
   await context.route('**/service-worker.js', (route) => route.abort());
 }
 
 /** Waits until the page has kept itself for times without a network, and answers its own requests. */
-async function expectKept(page: Page): Promise<void> {
+async function expectCachedOffline(page: Page): Promise<void> {
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
 }
 
-async function expectWhole(frame: Frame): Promise<void> {
+async function expectFullyLoaded(frame: Frame): Promise<void> {
   await frame.waitForFunction(() => 'raftlight' in window);
   await expect(frame.locator('[data-coming]')).toHaveCount(0);
 }
@@ -256,7 +256,7 @@ const FIRST = '#/scene/split-vote';
 /** A link can take so long that the page shows its usual cluster first. What is done before it is there is done in that. */
 async function expectFirst(frame: Frame): Promise<void> {
   await expect(frame.locator(titled('Split vote'))).toBeVisible();
-  await expectWhole(frame);
+  await expectFullyLoaded(frame);
 }
 
 for (const isKept of [false, true]) {
@@ -264,16 +264,16 @@ for (const isKept of [false, true]) {
   for (const isFramed of process.env['EVERY_WAY'] === undefined ? [isKept] : [false, true]) {
     const where = `${isFramed ? 'in a frame' : 'served'}, ${isKept ? 'with' : 'without'} the offline worker`;
     test(`the network may go at any moment of use: ${where}`, async ({ page, context, baseURL }) => {
-      if (!isKept) await refuseWorker(context);
+      if (!isKept) await blockWorker(context);
       if (isKept || !isFramed) await page.goto(`./${FIRST}`);
-      if (isKept) await expectKept(page);
+      if (isKept) await expectCachedOffline(page);
       if (isFramed) await page.setContent(frameOf(baseURL));
       const frame = isFramed ? await frameIn(page) : page.mainFrame();
       await expectFirst(frame);
-      const person = new Person(page, frame);
+      const user = new User(page, frame);
       await context.setOffline(isKept);
       for (const moment of MOMENTS) {
-        await test.step(moment.name, () => (isKept ? live(person, moment) : cut(person, context, moment)));
+        await test.step(moment.name, () => (isKept ? runCase(user, moment) : runCaseOffline(user, context, moment)));
       }
     });
   }
@@ -292,24 +292,24 @@ async function frameIn(page: Page): Promise<Frame> {
 }
 
 /** Opens a scene, crashes a server in its past, and leaves the page on that second branch. */
-async function branchedIn(page: Page, frame: Frame): Promise<Person> {
-  const person = new Person(page, frame);
+async function branchedIn(page: Page, frame: Frame): Promise<User> {
+  const user = new User(page, frame);
   await expectFirst(frame);
-  for (const key of ['End', 'Shift+ArrowRight', 'Shift+ArrowRight', 'Shift+ArrowLeft']) await person.press(key);
-  await person.command(`S3: ${menus.crash}`);
+  for (const key of ['End', 'Shift+ArrowRight', 'Shift+ArrowRight', 'Shift+ArrowLeft']) await user.press(key);
+  await user.command(`S3: ${menus.crash}`);
   await expect(frame.locator('[data-server="3"][aria-label*="crashed"]').first()).toBeVisible();
-  expect(await person.kept()).toMatchObject([expect.anything(), { branch: 2 }, expect.anything()]);
-  return person;
+  expect(await user.kept()).toMatchObject([expect.anything(), { branch: 2 }, expect.anything()]);
+  return user;
 }
 
 /** Files do not come until they may. */
-async function withhold(page: Page, files: string | RegExp): Promise<() => Promise<void>> {
+async function blockFiles(page: Page, files: string | RegExp): Promise<() => Promise<void>> {
   await page.route(files, (route) => route.fulfill({ status: 404 }));
   return () => page.unroute(files);
 }
 
 test('a page of which nothing comes says so, and is there after a reload', async ({ page }) => {
-  const release = await withhold(page, '**/assets/*');
+  const release = await blockFiles(page, '**/assets/*');
   await page.goto(`./${FIRST}`);
   await page.evaluate(() => {
     for (const animation of document.getAnimations()) animation.finish();
@@ -321,18 +321,18 @@ test('a page of which nothing comes says so, and is there after a reload', async
 });
 
 test('what is clicked before the simulator comes is done when it does', async ({ page }) => {
-  const release = await withhold(page, /assets\/(?!index|first|rolldown)/);
+  const release = await blockFiles(page, /assets\/(?!index|first|rolldown)/);
   await page.goto('./');
   await expect(page.getByText(en.missing.things.simulator)).toBeVisible();
   await page.locator('[data-server="1"]').click();
   await release();
   await page.getByRole('button', { name: en.missing.tryNow }).click();
   await expect(page.locator('.cluster-drawing [data-server="1"][aria-label*="crashed"]')).toBeVisible();
-  await expectWhole(page.mainFrame());
+  await expectFullyLoaded(page.mainFrame());
 });
 
 test('a link that does not come gives way to what the person does instead, and is one step back', async ({ page }) => {
-  const release = await withhold(page, '**/lease-*.js');
+  const release = await blockFiles(page, '**/lease-*.js');
   await page.goto('./#/scene/lease');
   const told = page.getByText(en.missing.things.link);
   await expect(told).toBeVisible();
@@ -351,36 +351,36 @@ for (const isFramed of [false, true]) {
     context,
     baseURL,
   }) => {
-    await refuseWorker(context);
+    await blockWorker(context);
     await page.goto(`./${FIRST}`);
     if (isFramed) await page.setContent(frameOf(baseURL));
     const frame = isFramed ? await frameIn(page) : page.mainFrame();
-    const person = await branchedIn(page, frame);
-    await person.command(menus.breakpoints);
+    const user = await branchedIn(page, frame);
+    await user.command(menus.breakpoints);
     const condition = frame.getByRole('textbox');
     await condition.fill('any(role == "leader")');
     await condition.press('Enter');
     await expect(frame.getByRole('dialog').getByText('any(role == "leader")')).toBeVisible();
-    await close(person);
-    const before = await person.kept();
+    await close(user);
+    const before = await user.kept();
     const expectSame = async (): Promise<void> => {
       await frame.waitForFunction(() => 'raftlight' in window);
-      await expect.poll(() => person.kept()).toEqual(before);
-      await person.command(menus.breakpoints);
+      await expect.poll(() => user.kept()).toEqual(before);
+      await user.command(menus.breakpoints);
       await expect(frame.getByRole('dialog')).toContainText('any(role == "leader")');
-      await close(person);
+      await close(user);
     };
     const reload = frame.getByRole('button', { name: en.missing.reload }).first();
     await test.step('a file of the old version is gone', async () => {
-      await withhold(page, '**/settings-dialog-*.js');
-      await person.command(menus.settings);
+      await blockFiles(page, '**/settings-dialog-*.js');
+      await user.command(menus.settings);
       await reload.click();
       await expect(reload).toBeHidden();
       await expectSame();
     });
     if (isFramed) return;
     await test.step('the simulator does not come either', async () => {
-      const release = await withhold(page, '**/engine-*.js');
+      const release = await blockFiles(page, '**/engine-*.js');
       await page.reload();
       await expect(page.getByText(en.missing.things.simulator)).toBeVisible();
       await release();

@@ -3,9 +3,9 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
-import { findHarmOf, take } from './palette.ts';
-import { hashOf, positionOf, stepOf } from './raftlight.ts';
-import { expectControlled, serve } from './serve.ts';
+import { runPaletteCommand, startCounterexampleSearch } from './palette.ts';
+import { getCursorPosition, getCursorStep, getStateHash } from './raftlight.ts';
+import { expectControlled, serveStaticFiles } from './serve.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'allow' });
 
@@ -13,7 +13,7 @@ const SINGLE = 'dist/raftlight.html';
 
 /** The service worker treats 127.0.0.1 as this machine. Browsers resolve `*.localhost` to it too, and allow service workers. */
 async function serveAsWebHost() {
-  const host = await serve('dist');
+  const host = await serveStaticFiles('dist');
   return { ...host, url: host.url.replace('127.0.0.1', 'host.localhost') };
 }
 
@@ -54,7 +54,7 @@ test('once opened, the whole page is there without a network', async ({ page, co
     await page.goto('about:blank');
     await openScene(page, `${baseURL ?? ''}#/scene/lease`, 'Figure 6.3: a lease');
     await page.keyboard.press('Shift+ArrowRight');
-    await expect.poll(() => stepOf(page)).toBe(1);
+    await expect.poll(() => getCursorStep(page)).toBe(1);
   });
   await test.step('a window that was never opened', async () => {
     await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
@@ -139,7 +139,7 @@ test('a hosted page updates itself for a link that it does not understand, and l
 });
 
 test('a page from this machine is the installed version at once', async ({ browser }) => {
-  const host = await serve('dist');
+  const host = await serveStaticFiles('dist');
   const context = await browser.newContext({ serviceWorkers: 'allow' });
   const page = await context.newPage();
   await openScene(page, `${host.url}#/scene/first-election`, 'The first election');
@@ -182,17 +182,20 @@ test('one file holds everything, and plays from a disk', async ({ browser }) => 
   const first = await text.innerText();
   await page.keyboard.press('ArrowRight');
   await expect(text).not.toHaveText(first);
-  const beat = { step: await stepOf(page), hash: await hashOf(page), text: await text.innerText() };
+  const beat = { step: await getCursorStep(page), hash: await getStateHash(page), text: await text.innerText() };
   expect(beat.step).toBeGreaterThan(0);
   await expect.poll(() => page.url()).toContain(`s=${beat.step}`);
   await test.step('it reloads to the same beat', async () => {
     await page.reload();
     await expect(text).toHaveText(beat.text);
-    expect({ step: await stepOf(page), hash: await hashOf(page) }).toEqual({ step: beat.step, hash: beat.hash });
+    expect({ step: await getCursorStep(page), hash: await getStateHash(page) }).toEqual({
+      step: beat.step,
+      hash: beat.hash,
+    });
   });
   await test.step('it plays', async () => {
     await page.keyboard.press('Space');
-    await expect.poll(async () => (await positionOf(page)).step).toBeGreaterThan(beat.step);
+    await expect.poll(async () => (await getCursorPosition(page)).step).toBeGreaterThan(beat.step);
   });
   await test.step('its letters are its own', async () => {
     const loaded = await page.evaluate(async () => {
@@ -203,18 +206,18 @@ test('one file holds everything, and plays from a disk', async ({ browser }) => 
     expect(loaded.join()).toContain('IBM Plex Mono');
   });
   await test.step('it finds a run that breaks a rule', async () => {
-    await findHarmOf(page, en.brokenRules.voteTwice);
+    await startCounterexampleSearch(page, en.brokenRules.voteTwice);
     await expect(page.getByRole('button', { name: en.findRun.show })).toBeFocused();
     await page.keyboard.press('Escape');
   });
   await test.step('it recommends a timeout', async () => {
-    await take(page, en.topbar.places.experiment);
+    await runPaletteCommand(page, en.topbar.places.experiment);
     await expect(page.getByRole('main')).toContainText('Recommended: election timeouts from');
     await page.keyboard.press('Escape');
   });
   await test.step('it records', async () => {
-    await take(page, en.palette.goToTime('300'));
-    await take(page, en.menus.picture);
+    await runPaletteCommand(page, en.palette.goToTime('300'));
+    await runPaletteCommand(page, en.menus.picture);
     await page.getByLabel(en.figures.picture.stretch).selectOption('100 ms');
     await page.getByLabel(en.figures.recording.pace).selectOption('1 s');
     for (const [kind, width] of [

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixture.ts';
-import { cluster, ELECTED_MS, momentAt, THREE_COMMANDS } from './moments.ts';
-import { hashOf, openMoment, positionOf, stepOf } from './raftlight.ts';
+import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';
+import { getCursorPosition, getCursorStep, getStateHash, openMoment } from './raftlight.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -37,9 +37,9 @@ function framesInOneSecond(page: Page): Promise<number> {
 
 async function play(page: Page, until: number): Promise<void> {
   await page.keyboard.press('Space');
-  await expect.poll(() => stepOf(page)).toBeGreaterThan(until);
+  await expect.poll(() => getCursorStep(page)).toBeGreaterThan(until);
   await page.keyboard.press('Space');
-  await expect.poll(async () => (await positionOf(page)).playing).toBe(false);
+  await expect.poll(async () => (await getCursorPosition(page)).playing).toBe(false);
 }
 
 /** Goes to a step by number, through the palette. */
@@ -47,10 +47,10 @@ async function goTo(page: Page, step: number): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill(`#${step}`);
   await page.keyboard.press('Enter');
-  await expect.poll(() => stepOf(page)).toBe(step);
+  await expect.poll(() => getCursorStep(page)).toBe(step);
 }
 
-const SCENARIO = cluster([...THREE_COMMANDS, { at: 240, do: 'crash', server: 'S1' }], {
+const SCENARIO = defaultScenarioWith([...THREE_CLIENT_COMMANDS, { at: 240, do: 'crash', server: 'S1' }], {
   network: { latencyMs: [10, 15], lossPercent: 5, duplicatePercent: 5 },
 });
 const FAR = 120;
@@ -58,7 +58,7 @@ const FAR = 120;
 test('the same run at 60 frames a second, throttled six times, and stepped ends in the same state', async ({
   page,
 }) => {
-  const start = await momentAt(SCENARIO, 100);
+  const start = await createMomentLink(SCENARIO, 100);
   const hashes: string[] = [];
   const cdp = await page.context().newCDPSession(page);
   for (const rate of [1, 6]) {
@@ -68,19 +68,19 @@ test('the same run at 60 frames a second, throttled six times, and stepped ends 
     await play(page, FAR);
     await cdp.send('Emulation.setCPUThrottlingRate', { rate: 1 });
     await goTo(page, FAR);
-    hashes.push(await hashOf(page));
+    hashes.push(await getStateHash(page));
     await page.goto('about:blank');
   }
   await openMoment(page, start);
   for (let step = start.step; step < FAR; step++) await page.keyboard.press('ArrowRight');
-  await expect.poll(() => stepOf(page)).toBe(FAR);
-  hashes.push(await hashOf(page));
+  await expect.poll(() => getCursorStep(page)).toBe(FAR);
+  hashes.push(await getStateHash(page));
   expect(new Set(hashes).size, hashes.join(' ')).toBe(1);
 });
 
 test('nothing runs while paused, nor while hidden', async ({ page }) => {
   await countFrames(page);
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), ELECTED_MS));
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS));
   await expect.poll(() => framesInOneSecond(page), 'frames while paused').toBe(0);
   await page.keyboard.press('Space');
   await expect.poll(() => framesInOneSecond(page), 'frames while playing').toBeGreaterThan(5);
@@ -101,7 +101,7 @@ test('nothing runs while paused, nor while hidden', async ({ page }) => {
 test('a step glides, unless motion is to be reduced: then it cuts', async ({ page }) => {
   await countFrames(page);
   const frames = () => page.evaluate(() => (window as unknown as Counted).frames);
-  const moment = await momentAt(cluster(THREE_COMMANDS), ELECTED_MS);
+  const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS);
   for (const reducedMotion of ['no-preference', 'reduce'] as const) {
     await page.goto('about:blank');
     await page.emulateMedia({ reducedMotion });
@@ -109,7 +109,7 @@ test('a step glides, unless motion is to be reduced: then it cuts', async ({ pag
     await expect.poll(() => framesInOneSecond(page)).toBe(0);
     const before = await frames();
     await page.keyboard.press('ArrowRight');
-    await expect.poll(() => stepOf(page)).toBe(moment.step + 1);
+    await expect.poll(() => getCursorStep(page)).toBe(moment.step + 1);
     const drawn = (await frames()) - before;
     if (reducedMotion === 'reduce') expect(drawn, 'frames of a cut').toBe(0);
     else expect(drawn, 'frames of a glide').toBeGreaterThan(0);

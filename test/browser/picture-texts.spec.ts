@@ -1,11 +1,11 @@
 import { FIGURE_EXPORTERS } from '../../src/picture/figure/picture.ts';
-import { MOMENTS, sceneOf, subjectAt } from '../picture/figure/moments.ts';
+import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from '../picture/figure/moments.ts';
 import { expect, test } from './fixture.ts';
 
 test('with the fonts of this browser, no text of a picture leaves it or covers another', async ({ page }) => {
   const pictures: string[] = [];
-  for (const [id, atMs] of MOMENTS.filter((_, nth) => nth % 3 === 0)) {
-    const subject = subjectAt(await sceneOf(id), atMs);
+  for (const [id, atMs] of SAMPLE_SCENE_MOMENTS.filter((_, nth) => nth % 3 === 0)) {
+    const subject = createFigureInputAt(await loadTestScene(id), atMs);
     for (const view of ['cluster', 'diagram', 'logs'] as const) {
       pictures.push(FIGURE_EXPORTERS.svg(subject, { view, theme: 'light' }));
     }

@@ -1,8 +1,8 @@
 import { en } from '../../src/texts/en/index.ts';
-import { complaints } from './axe.ts';
+import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { take } from './palette.ts';
-import { dress, openScene } from './raftlight.ts';
+import { runPaletteCommand } from './palette.ts';
+import { openScenePage, setTheme } from './raftlight.ts';
 
 /** A scene that has a picture of its own, what is to be seen in it after its question, and after how many presses. */
 const PICTURES: readonly (readonly [hash: string, stops: number, seen: string])[] = [
@@ -14,21 +14,21 @@ const PICTURES: readonly (readonly [hash: string, stops: number, seen: string])[
 test('the pictures of scenes stand beside the cluster, and are for everybody', async ({ page }) => {
   for (const [hash, stops, seen] of PICTURES) {
     await page.setViewportSize({ width: 1366, height: 768 });
-    await openScene(page, hash);
+    await openScenePage(page, hash);
     for (let nth = 0; nth < stops; nth++) await page.keyboard.press('ArrowRight');
     await expect(page.locator(seen).first()).toBeVisible();
-    expect.soft(await complaints(page), `${hash}, light`).toEqual([]);
+    expect.soft(await findAxeViolations(page), `${hash}, light`).toEqual([]);
     await page.setViewportSize({ width: 390, height: 844 });
-    await dress(page, 'dark');
+    await setTheme(page, 'dark');
     await expect(page.locator(seen).first()).toBeAttached();
-    expect.soft(await complaints(page), `${hash}, dark on a phone`).toEqual([]);
+    expect.soft(await findAxeViolations(page), `${hash}, dark on a phone`).toEqual([]);
   }
 });
 
 test('a picture opens in any scene, and its times are set by keys', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await openScene(page, '#/scene/first-election');
-  await take(page, en.pictures.names.elections);
+  await openScenePage(page, '#/scene/first-election');
+  await runPaletteCommand(page, en.pictures.names.elections);
   const slider = page.getByRole('slider', { name: 'Election timeout' });
   await slider.focus();
   await page.keyboard.press('Home');
@@ -39,13 +39,13 @@ test('a picture opens in any scene, and its times are set by keys', async ({ pag
 });
 
 test('in the room, an entry, a name and a message of the diagram open their menus', async ({ page }) => {
-  await openScene(page, '#/scene/two-leaders?m=stage&s=60');
+  await openScenePage(page, '#/scene/two-leaders?m=stage&s=60');
   for (const thing of ['[data-entry]', '[data-server]']) {
     await page.locator(`.log-table ${thing}`).first().click();
     await expect(page.getByRole('menu')).toBeVisible();
     await page.keyboard.press('Escape');
   }
-  await openScene(page, '#/scene/vector-clocks?m=stage&s=5');
+  await openScenePage(page, '#/scene/vector-clocks?m=stage&s=5');
   await page.locator('.st-words text', { hasText: 'm1' }).click();
   await expect(page.getByRole('menuitem', { name: en.menus.drop })).toBeVisible();
 });

@@ -2,19 +2,19 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import type { RouteName } from '../../src/page/state/route.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { complaints, complaintsInBothThemes } from './axe.ts';
+import { findAxeViolations, findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { hashOf, positionOf, stepOf } from './raftlight.ts';
+import { getCursorPosition, getCursorStep, getStateHash } from './raftlight.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
 const { topbar } = en;
-const PLACES = Object.keys(topbar.places) as RouteName[];
-const linkTo = (page: Page, place: RouteName) => page.getByRole('link', { name: topbar.places[place], exact: true });
+const ROUTES = Object.keys(topbar.places) as RouteName[];
+const linkTo = (page: Page, route: RouteName) => page.getByRole('link', { name: topbar.places[route], exact: true });
 
-async function expectPlace(page: Page, place: RouteName): Promise<void> {
-  await expect(page.getByRole('main', { name: topbar.places[place] }).locator('h1')).toBeVisible();
-  await expect(page).toHaveURL(new RegExp(`#/${place}`));
+async function expectRoute(page: Page, route: RouteName): Promise<void> {
+  await expect(page.getByRole('main', { name: topbar.places[route] }).locator('h1')).toBeVisible();
+  await expect(page).toHaveURL(new RegExp(`#/${route}`));
 }
 
 for (const where of ['served', 'from a disk']) {
@@ -24,29 +24,29 @@ for (const where of ['served', 'from a disk']) {
       `${where === 'served' ? baseURL : pathToFileURL('dist/raftlight.html').href}#/scene/old-term-trap?s=75`,
     );
     await expect(page.locator('.topbar-title')).toHaveText('The old-term trap');
-    await expect.poll(() => stepOf(page)).toBe(75);
+    await expect.poll(() => getCursorStep(page)).toBe(75);
     await page.keyboard.press('Shift+ArrowLeft');
-    const state = await hashOf(page);
+    const state = await getStateHash(page);
     const expectMoment = async (): Promise<void> => {
       await expect(page.locator('.cluster-drawing')).toBeVisible();
       await expect(page).toHaveURL(/#\/scene\/old-term-trap\?s=74/);
-      expect(await hashOf(page)).toBe(state);
+      expect(await getStateHash(page)).toBe(state);
     };
-    for (const place of ['learn', 'diagnose'] as const) {
-      await linkTo(page, place).click();
-      await expectPlace(page, place);
-      await expect(linkTo(page, place)).toHaveAttribute('aria-current', 'page');
+    for (const route of ['learn', 'diagnose'] as const) {
+      await linkTo(page, route).click();
+      await expectRoute(page, route);
+      await expect(linkTo(page, route)).toHaveAttribute('aria-current', 'page');
     }
     await page.reload();
-    await expectPlace(page, 'diagnose');
+    await expectRoute(page, 'diagnose');
     await page.goBack();
-    await expectPlace(page, 'learn');
+    await expectRoute(page, 'learn');
     await page.goBack();
     await expectMoment();
     await page.goForward();
-    await expectPlace(page, 'learn');
+    await expectRoute(page, 'learn');
     await page.evaluate(() => location.assign('#/practise'));
-    await expectPlace(page, 'practise');
+    await expectRoute(page, 'practise');
     await page.getByRole('button', { name: topbar.toPicture }).click();
     await expectMoment();
     await page.close();
@@ -68,9 +68,9 @@ test('the bar has five words and Share from the first picture on, and keeps an e
   const before = await edges();
   await linkTo(page, 'learn').click();
   release();
-  await expectPlace(page, 'learn');
+  await expectRoute(page, 'learn');
   expect(await edges()).toEqual(before);
-  expect((await positionOf(page)).playing).toBe(false);
+  expect((await getCursorPosition(page)).playing).toBe(false);
   await page.goBack();
   await expect(page.locator('.cluster-drawing')).toBeVisible();
 });
@@ -82,7 +82,7 @@ test('Learn has small pictures, and votedFor leads to a scene about votes', asyn
   await page.getByRole('button', { name: /^One vote per term[^:]*$/ }).click();
   await expect(page).toHaveURL(/#\/scene\/one-vote-per-term/);
   await page.goBack();
-  await expectPlace(page, 'learn');
+  await expectRoute(page, 'learn');
 });
 
 test('on a phone no place is wider than the screen, and axe finds nothing serious', async ({ page }) => {
@@ -91,18 +91,18 @@ test('on a phone no place is wider than the screen, and axe finds nothing seriou
     ['learn', '/clients'],
     ['practise', '/logs'],
     ['practise', '/questions'],
-    ...PLACES.map((place) => [place, ''] as const),
+    ...ROUTES.map((route) => [route, ''] as const),
   ] as const;
-  for (const [place, part] of pages) {
-    await page.goto(`./#/${place}${part}`);
-    await expectPlace(page, place);
-    if (place === 'experiment') {
+  for (const [route, part] of pages) {
+    await page.goto(`./#/${route}${part}`);
+    await expectRoute(page, route);
+    if (route === 'experiment') {
       await page.locator('.experiment-plot').waitFor();
       await page.getByRole('button', { name: en.experiments.stop }).click();
     }
     const widths = await page.locator('html, main, .topbar').evaluateAll((all) => all.map((one) => one.scrollWidth));
-    expect(Math.max(...widths), place + part).toBe(390);
-    expect(await complaintsInBothThemes(page, '.shell-place')).toEqual([]);
+    expect(Math.max(...widths), route + part).toBe(390);
+    expect(await findAxeViolationsInBothThemes(page, '.shell-place')).toEqual([]);
   }
 });
 
@@ -112,7 +112,7 @@ test('a random question is answered by a key, and the next one follows', async (
   await page.getByLabel(en.practise.subject, { exact: true }).selectOption(words.legalLog.title);
   await page.getByRole('button', { name: words.start }).click();
   await expect(page.locator('.live')).toContainText('Which of these logs');
-  expect(await complaints(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await page.keyboard.press('2');
   await expect(page.locator('.answer.right')).toBeVisible();
   const before = page.url();
@@ -136,7 +136,7 @@ test('the lab does not say which rule is broken before somebody gives up', async
   await page.goto('./#/practise');
   await page.getByRole('button', { name: en.practise.lab.start }).click();
   await expect(page.getByText(lab.unknown)).toBeVisible();
-  expect(await complaints(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: lab.giveUp }).click();
   await expect(page.getByRole('heading', { name: lab.ends.gaveUp })).toBeVisible();
   await expect(page.getByText(lab.unknown)).toHaveCount(0);

@@ -1,18 +1,18 @@
 import type { Locator, Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { complaintsInBothThemes } from './axe.ts';
+import { findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { cluster, momentAt, THREE_COMMANDS } from './moments.ts';
-import { take } from './palette.ts';
-import { eventsBetween, openMoment, openScene, stepOf } from './raftlight.ts';
+import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';
+import { runPaletteCommand } from './palette.ts';
+import { getCursorStep, getEventsBetween, openMoment, openScenePage } from './raftlight.ts';
 
 const { claims, dialogs, events, inspector, menus, order } = en;
-const words = dialogs.breakpoints;
+const labels = dialogs.breakpoints;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
 async function expectAccessible(page: Page, part: string): Promise<void> {
-  expect(await complaintsInBothThemes(page, part)).toEqual([]);
+  expect(await findAxeViolationsInBothThemes(page, part)).toEqual([]);
 }
 
 async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<void> {
@@ -29,56 +29,58 @@ async function close(page: Page): Promise<void> {
 }
 
 async function stepsOf(page: Page, type: string, last: number): Promise<number[]> {
-  const lines = await eventsBetween(page, 0, last);
+  const lines = await getEventsBetween(page, 0, last);
   return lines.filter((line) => line.type === type).map(({ step }) => step);
 }
 
 test('breakpoints and properties by keys, and axe', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   await page.keyboard.press('p');
-  const last = await stepOf(page);
+  const last = await getCursorStep(page);
   const votes = await stepsOf(page, 'VoteDecided', last);
   expect(votes.length).toBeGreaterThan(2);
 
-  await take(page, menus.breakpoints);
-  await expect(page.getByLabel(words.condition)).toBeFocused();
+  await runPaletteCommand(page, menus.breakpoints);
+  await expect(page.getByLabel(labels.condition)).toBeFocused();
   await page.keyboard.type('event.type == "VoteDecied"');
   await expect(page.locator('mark')).toHaveText('"VoteDecied"');
   await page.keyboard.press('Control+a');
   await page.keyboard.type('event.type == "VoteDecided"');
   await page.keyboard.press('Enter');
-  await expect(page.getByText(words.count(votes.length, votes.length))).toBeVisible();
+  await expect(page.getByText(labels.count(votes.length, votes.length))).toBeVisible();
   await tabTo(page, page.getByRole('spinbutton'));
   await page.keyboard.press('Control+a');
   await page.keyboard.type('3');
   await expectAccessible(page, 'dialog');
   await tabTo(page, page.getByRole('button', { name: new RegExp(`^#${votes[0]} `) }));
   await page.keyboard.press('Enter');
-  await expect.poll(() => stepOf(page)).toBe(votes[0]);
+  await expect.poll(() => getCursorStep(page)).toBe(votes[0]);
   await page.keyboard.press('F8');
-  await expect.poll(() => stepOf(page)).toBe(votes[2]);
+  await expect.poll(() => getCursorStep(page)).toBe(votes[2]);
 
-  await take(page, menus.properties);
+  await runPaletteCommand(page, menus.properties);
   await expect(page.getByLabel(claims.condition)).toBeFocused();
   const source = 'sometimes any(role == "leader")';
   await page.keyboard.type(source);
   await page.keyboard.press('Enter');
-  const seen = (await eventsBetween(page, 0, last)).find(({ type, to }) => type === 'RoleChanged' && to === 'leader');
+  const seen = (await getEventsBetween(page, 0, last)).find(
+    ({ type, to }) => type === 'RoleChanged' && to === 'leader',
+  );
   const said = en.verdictText({ type: 'seen', step: seen?.step ?? 0 });
   const verdict = page.getByRole('dialog').getByRole('button', { name: claims.toVerdict(source, said) });
   await tabTo(page, verdict);
   await expectAccessible(page, 'dialog');
   await page.keyboard.press('Enter');
-  await expect.poll(() => stepOf(page)).toBe(seen?.step);
+  await expect.poll(() => getCursorStep(page)).toBe(seen?.step);
   await expect(page.getByRole('region', { name: claims.title })).toContainText(said);
   await expect(page.locator('.st-claims .claim-marks')).toHaveAttribute('d', /^M/);
   await expectAccessible(page, '.inspector');
 });
 
 test('events searched, folded and lit by keys, and axe', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 900));
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 900));
   await page.keyboard.press('p');
-  const last = await stepOf(page);
+  const last = await getCursorStep(page);
   const votes = await stepsOf(page, 'VoteDecided', last);
   await page.keyboard.press('e');
   const field = page.getByRole('combobox', { name: events.search });
@@ -98,7 +100,7 @@ test('events searched, folded and lit by keys, and axe', async ({ page }) => {
   await expect(page.getByText(events.found(votes.length))).toBeVisible();
   await expectAccessible(page, '.events');
   await page.keyboard.press('Enter');
-  await expect.poll(() => stepOf(page)).toBe(votes[0]);
+  await expect.poll(() => getCursorStep(page)).toBe(votes[0]);
   await page.keyboard.press('Escape');
   await tabTo(page, page.locator('.event-row').first());
 
@@ -118,22 +120,22 @@ test('events searched, folded and lit by keys, and axe', async ({ page }) => {
   await expectAccessible(page, '.inspector');
   await tabTo(page, reach.getByRole('button').last());
   await page.keyboard.press('Enter');
-  await expect.poll(() => stepOf(page)).not.toBe(votes[0]);
+  await expect.poll(() => getCursorStep(page)).not.toBe(votes[0]);
   await expect(page.getByRole('complementary', { name: inspector.region })).toContainText(order.future);
   await page.keyboard.press('F10');
   await page.keyboard.press('Shift+F11');
-  await take(page, menus.watches);
+  await runPaletteCommand(page, menus.watches);
   await expect(page.getByRole('dialog')).toBeVisible();
   await expectAccessible(page, 'dialog');
   await close(page);
 });
 
 test('two acts lead to the first event at which two logs differ', async ({ page }) => {
-  await openScene(page, '#/scene/two-leaders');
+  await openScenePage(page, '#/scene/two-leaders');
   await page.keyboard.press('p');
   await page.getByRole('button', { name: en.logs.toDifference }).click();
   await expect(page.locator('.log-cell.selected')).toHaveAttribute('data-entry', '2 2');
-  await expect(page.locator('.notice')).toContainText(en.logs.differSince(await stepOf(page), 2, 'S1', 'S3'));
+  await expect(page.locator('.notice')).toContainText(en.logs.differSince(await getCursorStep(page), 2, 'S1', 'S3'));
   await page.keyboard.press('Shift+ArrowLeft');
   await expect(page.locator('.log-table [data-entry="2 2"]')).toHaveCount(0);
   await page.keyboard.press('e');

@@ -3,18 +3,18 @@ import type { FactType } from '../../src/engine/cluster/types.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { expect } from './fixture.ts';
-import type { Moment } from './moments.ts';
+import type { MomentLink } from './moments.ts';
 
 /** What the page offers in the browser's console (src/page/start/console.ts), as tests read it. */
 interface Raftlight {
-  position(): Position;
+  position(): CursorPosition;
   stateHash(): string;
   state(): unknown;
   events(step?: number): TraceLine[];
   scenario(): Scenario;
 }
 
-export interface Position {
+export interface CursorPosition {
   readonly step: number;
   readonly atUs: number;
   readonly playing: boolean;
@@ -29,85 +29,85 @@ export interface TraceLine {
 }
 
 /** The page's own view of itself; evaluated in the page. */
-function ask<T>(page: Page, read: (raftlight: Raftlight) => T): Promise<T> {
+function readConsoleApi<T>(page: Page, read: (raftlight: Raftlight) => T): Promise<T> {
   return page.evaluate(`(${read.toString()})(window.raftlight)`);
 }
 
-export function positionOf(page: Page): Promise<Position> {
-  return ask(page, (raftlight) => raftlight.position());
+export function getCursorPosition(page: Page): Promise<CursorPosition> {
+  return readConsoleApi(page, (raftlight) => raftlight.position());
 }
 
-export async function stepOf(page: Page): Promise<number> {
-  return (await positionOf(page)).step;
+export async function getCursorStep(page: Page): Promise<number> {
+  return (await getCursorPosition(page)).step;
 }
 
-export function hashOf(page: Page): Promise<string> {
-  return ask(page, (raftlight) => raftlight.stateHash());
+export function getStateHash(page: Page): Promise<string> {
+  return readConsoleApi(page, (raftlight) => raftlight.stateHash());
 }
 
-export function scenarioOf(page: Page): Promise<Scenario> {
-  return ask(page, (raftlight) => raftlight.scenario());
+export function getPageScenario(page: Page): Promise<Scenario> {
+  return readConsoleApi(page, (raftlight) => raftlight.scenario());
 }
 
 /** The events of the steps after `after` up to `last`. */
-export function eventsBetween(page: Page, after: number, last: number): Promise<TraceLine[]> {
+export function getEventsBetween(page: Page, after: number, last: number): Promise<TraceLine[]> {
   return page.evaluate(
     ([from, to]) => {
       const { raftlight } = window as unknown as { raftlight: Raftlight };
-      return Array.from({ length: to - from }, (_, place) => raftlight.events(from + 1 + place)).flat();
+      return Array.from({ length: to - from }, (_, offset) => raftlight.events(from + 1 + offset)).flat();
     },
     [after, last] as const,
   );
 }
 
 /** Opens the page at `#...` and waits until it is whole and can be asked. */
-export async function open(page: Page, hash: string): Promise<void> {
+export async function openPage(page: Page, hash: string): Promise<void> {
   await page.goto(`./${hash}`);
   await page.getByRole('region', { name: en.transport.region, exact: true }).waitFor();
   await page.waitForFunction(() => 'raftlight' in window);
-  await expectWhole(page);
+  await expectFullyLoaded(page);
 }
 
 /** Opens a scene in a page of its own, in any mode, and waits until it is the one on show: keys before that mean another run. */
-export async function openScene(page: Page, hash: string): Promise<void> {
+export async function openScenePage(page: Page, hash: string): Promise<void> {
   await page.goto('about:blank');
   await page.goto(`./${hash}`);
   await page.waitForFunction(() => 'raftlight' in window);
   await expect
-    .poll(async () => (await scenarioOf(page)).beats?.length ?? 0, 'how many stops it has')
+    .poll(async () => (await getPageScenario(page)).beats?.length ?? 0, 'how many stops it has')
     .toBeGreaterThan(0);
   await page.locator('.headline').waitFor();
-  await expectWhole(page);
+  await expectFullyLoaded(page);
 }
 
 /** Panels come later than the frame around them. Who looks at all of them, or walks through them with keys, waits. */
-async function expectWhole(page: Page): Promise<void> {
+async function expectFullyLoaded(page: Page): Promise<void> {
   await expect(page.locator('[data-coming]'), 'what is still being loaded').toHaveCount(0);
 }
 
 /** In a page that is open already, another address opens a little later, and with it panels that were not there yet. */
-export async function openMoment(page: Page, { hash, step, stateHash }: Moment): Promise<void> {
-  await open(page, hash);
-  const shown = async () => ({ step: await stepOf(page), stateHash: await hashOf(page) });
+export async function openMoment(page: Page, { hash, step, stateHash }: MomentLink): Promise<void> {
+  await openPage(page, hash);
+  const shown = async () => ({ step: await getCursorStep(page), stateHash: await getStateHash(page) });
   await expect.poll(shown, 'the moment that the link names').toEqual({ step, stateHash });
-  await expectWhole(page);
+  await expectFullyLoaded(page);
 }
 
 /** The first visit; it plays by itself. */
-export async function openFirst(page: Page): Promise<void> {
-  await open(page, '');
-  await expect.poll(async () => (await positionOf(page)).playing, 'whether the first visit plays').toBe(true);
+export async function openFirstVisit(page: Page): Promise<void> {
+  await openPage(page, '');
+  await expect.poll(async () => (await getCursorPosition(page)).playing, 'whether the first visit plays').toBe(true);
 }
 
 /** The page in other colours, and nothing else about it: a test starts in the light ones. */
-export async function dress(page: Page, theme: 'light' | 'dark'): Promise<void> {
+export async function setTheme(page: Page, theme: 'light' | 'dark'): Promise<void> {
   await page.evaluate((name) => {
     document.documentElement.dataset['theme'] = name;
   }, theme);
 }
 
 /** Goes on as a clicker does, until a question is open. With reduced motion each press is one stop. */
-export async function toQuestion(page: Page): Promise<void> {
+export async function advanceToQuestion(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');
   const asking = page.locator('html[data-asking]');

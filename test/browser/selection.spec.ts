@@ -1,19 +1,25 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { eachHand } from './each-hand.ts';
+import { testWithEachInputMethod } from './each-input-method.ts';
 import { expect, test } from './fixture.ts';
-import { cluster, ELECTED_MS, momentAt, THREE_COMMANDS } from './moments.ts';
+import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';
 import { openMoment } from './raftlight.ts';
-import { entry, link, message, server, spotOn, type Thing } from './things.ts';
+import { entryTarget, findClickPoint, linkTarget, messageTarget, type PageTarget, serverTarget } from './targets.ts';
 
 const { inspector } = en;
 
 /** What the inspector has to show for each kind of thing. */
-const SELECTIONS: readonly { what: string; atMs: number; thing: Thing; shows: readonly string[]; noKeys?: true }[] = [
+const SELECTIONS: readonly {
+  what: string;
+  atMs: number;
+  thing: PageTarget;
+  shows: readonly string[];
+  noKeys?: true;
+}[] = [
   {
     what: 'the leader, disk apart from memory',
     atMs: 400,
-    thing: server(1),
+    thing: serverTarget(1),
     shows: [
       ...'currentTerm votedFor log commitIndex lastApplied'.split(' '),
       ...[inspector.disk, inspector.memory, inspector.keyValue, inspector.followers],
@@ -22,13 +28,13 @@ const SELECTIONS: readonly { what: string; atMs: number; thing: Thing; shows: re
   {
     what: 'a follower',
     atMs: 400,
-    thing: server(4),
+    thing: serverTarget(4),
     shows: [...'currentTerm votedFor log role leaderId commitIndex lastApplied'.split(' '), inspector.electionTimer],
   },
   {
     what: 'a heartbeat',
-    atMs: ELECTED_MS,
-    thing: message(1, 3),
+    atMs: LEADER_ELECTED_MS,
+    thing: messageTarget(1, 3),
     shows: [
       ...'AppendEntriesRequest term leaderId prevLogIndex prevLogTerm entries[] leaderCommit'.split(' '),
       ...[inspector.sent, inspector.arrives, inspector.latency],
@@ -37,7 +43,7 @@ const SELECTIONS: readonly { what: string; atMs: number; thing: Thing; shows: re
   {
     what: 'an entry',
     atMs: 400,
-    thing: entry(2, 2, 1),
+    thing: entryTarget(2, 2, 1),
     shows: ['Entry 2, term 1', 'add x 2', inspector.committed, inspector.hasIt],
   },
   {
@@ -48,8 +54,8 @@ const SELECTIONS: readonly { what: string; atMs: number; thing: Thing; shows: re
   },
   {
     what: 'a link',
-    atMs: ELECTED_MS,
-    thing: link(3, 4),
+    atMs: LEADER_ELECTED_MS,
+    thing: linkTarget(3, 4),
     shows: [inspector.latency, inspector.loss, inspector.duplicates, 'S3 → S4', 'S4 → S3'],
     noKeys: true,
   },
@@ -61,11 +67,11 @@ async function show(page: Page, name: string): Promise<void> {
   if ((await button.getAttribute('aria-pressed')) === 'false') await button.click();
 }
 
-eachHand('whatever is selected shows every field in the inspector', async (hand, page) => {
+testWithEachInputMethod('whatever is selected shows every field in the inspector', async (hand, page) => {
   for (const { what, atMs, thing, shows, noKeys } of SELECTIONS) {
     if (noKeys === true && hand.name === 'keys') continue; // a link is changed from the palette
     await test.step(what, async () => {
-      await openMoment(page, await momentAt(cluster(THREE_COMMANDS), atMs));
+      await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), atMs));
       await show(page, en.shell.details);
       await hand.select(thing);
       const panel = page.locator('.region-details');
@@ -75,8 +81,8 @@ eachHand('whatever is selected shows every field in the inspector', async (hand,
   }
 });
 
-eachHand('an event of the list explains itself', async (hand, page) => {
-  const moment = await momentAt(cluster(THREE_COMMANDS), ELECTED_MS);
+testWithEachInputMethod('an event of the list explains itself', async (hand, page) => {
+  const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS);
   await openMoment(page, moment);
   await show(page, en.shell.events);
   await hand.select({ kind: 'event', step: 7 });
@@ -93,7 +99,10 @@ test('a click on a cut offers to restore it, and a click on a count lists its me
     ['S4', 'S5', 'S6', 'S7', 'S8', 'S9'],
   ];
   const raft = { electionTimeoutMs: [150, 155] } as const;
-  await openMoment(page, await momentAt(cluster([{ at: 10, do: 'partition', groups }], { servers: 9, raft }), 156));
+  await openMoment(
+    page,
+    await createMomentLink(defaultScenarioWith([{ at: 10, do: 'partition', groups }], { servers: 9, raft }), 156),
+  );
   await page.locator('.message[data-count="5"] .message-body').first().click();
   await expect(page.getByRole('menuitem')).toHaveCount(5);
   await page.keyboard.press('Escape');
@@ -107,13 +116,13 @@ test('a click on a cut offers to restore it, and a click on a count lists its me
 });
 
 test('the wheel enlarges the cluster around the pointer, also in the room', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(), ELECTED_MS, { mode: 'stage' }));
-  const before = await spotOn(page, server(3));
+  await openMoment(page, await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS, { mode: 'stage' }));
+  const before = await findClickPoint(page, serverTarget(3));
   await page.mouse.move(before.x, before.y);
   await page.mouse.wheel(0, -300);
   const reset = page.getByRole('button', { name: en.cluster.resetZoom });
   await expect(reset).toBeVisible();
-  const after = await spotOn(page, server(3));
+  const after = await findClickPoint(page, serverTarget(3));
   expect(Math.hypot(after.x - before.x, after.y - before.y)).toBeLessThan(3);
   await reset.click();
   await expect(reset).toBeHidden();

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import type { Page } from '@playwright/test';
 
-const TYPES: Readonly<Record<string, string>> = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript',
   '.css': 'text/css',
@@ -15,14 +15,17 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** A static host whose files a test can change, as a new version does: null takes a file away. */
-interface Host {
+interface StaticServer {
   readonly url: string;
   readonly changed: Map<string, string | null>;
   readonly close: () => void;
 }
 
 /** Serves a folder, or nothing but what the test puts in. */
-export async function serve(folder: string | null, files: Readonly<Record<string, string>> = {}): Promise<Host> {
+export async function serveStaticFiles(
+  folder: string | null,
+  files: Readonly<Record<string, string>> = {},
+): Promise<StaticServer> {
   const changed = new Map<string, string | null>([['favicon.ico', ''], ...Object.entries(files)]);
   const read = (path: string): Promise<Buffer | string | null> | string | null => {
     const own = changed.get(path);
@@ -34,7 +37,7 @@ export async function serve(folder: string | null, files: Readonly<Record<string
     const path = pathname === '/' ? 'index.html' : pathname.slice(1);
     void Promise.resolve(read(path)).then((content) => {
       response.writeHead(content === null ? 404 : 200, {
-        'content-type': TYPES[extname(path)] ?? 'application/octet-stream',
+        'content-type': CONTENT_TYPES[extname(path)] ?? 'application/octet-stream',
         'cache-control': 'no-cache',
       });
       response.end(content ?? '');

@@ -1,5 +1,5 @@
 import { expect, test } from './fixture.ts';
-import { serve } from './serve.ts';
+import { serveStaticFiles } from './serve.ts';
 
 test('the same build works from a sub-path of a host, as an app of its own', async ({ page, context, baseURL }) => {
   const home = baseURL ?? '';
@@ -41,7 +41,7 @@ test.describe('the guard of every test', () => {
 
   test('fails it on a request to another origin, which the page forbids itself anyway', async ({ page }) => {
     test.fail();
-    const other = await serve(null, { planted: '' });
+    const other = await serveStaticFiles(null, { planted: '' });
     await page.goto('./');
     await page.evaluate((url) => fetch(url).catch(() => undefined), `${other.url}planted`);
     other.close();

@@ -8,20 +8,20 @@ import { formatSceneLink } from '../../src/run/scenario/scene-link.ts';
 import { getHostLabel, type Scenario, type StopJson } from '../../src/run/scenario/types.ts';
 import type { SceneStop } from '../../src/run/timeline/stop-finder.ts';
 import type { Timeline } from '../../src/run/timeline/timeline.ts';
-import { type Piece, piecesOn } from './faint.ts';
 import { expect, test } from './fixture.ts';
-import { hashOf, openScene } from './raftlight.ts';
-import { playToStops } from './stops.ts';
+import { listVisibleText, type VisibleText } from './low-contrast.ts';
+import { getStateHash, openScenePage } from './raftlight.ts';
+import { simulateSceneToLastStop } from './stops.ts';
 
 /** Every stop of every scene on the stage: what its text names is in the picture, large enough, and nothing covers it. */
 
 const HEIGHT = 720;
 /** In the room, words are 3 % of the height, and single letters 2.5 %. */
-const leastSize = (said: string): number => HEIGHT * (said.length > 1 ? 0.03 : 0.025) - 0.1;
+const getMinFontSize = (said: string): number => HEIGHT * (said.length > 1 ? 0.03 : 0.025) - 0.1;
 
 test.use({ viewport: { width: 1280, height: HEIGHT } });
 
-interface Told {
+interface StopContext {
   readonly scenario: Scenario;
   readonly timeline: Timeline;
   readonly stop: SceneStop;
@@ -29,7 +29,7 @@ interface Told {
 }
 
 /** What the sentences on the stage name: servers, indexes of the logs, and words of commands that the logs hold. */
-function namedIn({ scenario, timeline, stop, beat }: Told): { readonly said: string; readonly in: RegExp }[] {
+function namedIn({ scenario, timeline, stop, beat }: StopContext): { readonly said: string; readonly in: RegExp }[] {
   const text = (beat.question ?? beat.text).en;
   const world = timeline.worldAt(stop.step);
   const words = new Set(text.match(/[\p{L}\p{N}_]+/gu));
@@ -61,16 +61,16 @@ function logsIn(world: World) {
 }
 
 /** What the picture owes to its text, or shows otherwise than it is. */
-async function troublesAt(page: Page, told: Told): Promise<string[]> {
-  const picture = (await piecesOn(page)).filter(({ ink }) => ink[3] > 0);
+async function findProblemsAtStop(page: Page, told: StopContext): Promise<string[]> {
+  const picture = (await listVisibleText(page)).filter(({ ink }) => ink[3] > 0);
   const isThere = (said: string, place: RegExp): boolean =>
-    picture.some((piece: Piece) => place.test(piece.where) && piece.said.includes(said));
+    picture.some((piece: VisibleText) => place.test(piece.where) && piece.said.includes(said));
   const missing = namedIn(told).filter((named) => !isThere(named.said, named.in));
-  const small = picture.filter(({ said, size, where }) => where.startsWith('text') && size < leastSize(said));
+  const small = picture.filter(({ said, size, where }) => where.startsWith('text') && size < getMinFontSize(said));
   return [
     ...missing.map(({ said, in: place }) => `${said} is not in sight (${place.source})`),
     ...small.map(({ said, size }) => `"${said}" is only ${size.toFixed(1)} px high`),
-    ...(await shownWrongly(page, told)),
+    ...(await findMisdrawnElements(page, told)),
     ...(await page.locator('.fitted, .logs-view').evaluateAll(cutTables)),
   ];
 }
@@ -85,7 +85,7 @@ function cutTables(boxes: readonly Element[]): string[] {
 }
 
 /** No committed entry is drawn as one that can be lost, and no connection that is cut as one that is whole. */
-async function shownWrongly(page: Page, { timeline, stop }: Told): Promise<string[]> {
+async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext): Promise<string[]> {
   const safe = timeline.commitments.between(-1, stop.step).flatMap(({ index: last, log }) =>
     log.toArray().flatMap(({ term }, place) => {
       const index = log.baseIndex + place + 1;
@@ -127,9 +127,9 @@ async function shownWrongly(page: Page, { timeline, stop }: Told): Promise<strin
 }
 
 /** Opens each stop by its link. What is drawn late gets a second look. */
-async function troublesIn(page: Page, id: string): Promise<string[]> {
+async function findProblemsInScene(page: Page, id: string): Promise<string[]> {
   const troubles: string[] = [];
-  const { scenario, timeline, stops } = await playToStops(id);
+  const { scenario, timeline, stops } = await simulateSceneToLastStop(id);
   for (const [nth, stop] of stops.entries()) {
     const beat = scenario.beats?.[stop.beat];
     if (beat === undefined) continue;
@@ -138,24 +138,24 @@ async function troublesIn(page: Page, id: string): Promise<string[]> {
     const link = formatSceneLink({ scene: id, variant: null, position, fingerprint, view: { mode: 'stage' } });
     const said = `${id}, stop ${nth + 1}`;
     await page.evaluate((to) => location.assign(to), link);
-    await expect.poll(() => hashOf(page), said).toBe(fingerprint);
+    await expect.poll(() => getStateHash(page), said).toBe(fingerprint);
     const told = { scenario, timeline, stop, beat };
-    let found = await troublesAt(page, told);
-    for (let look = 0; look < 3 && found.length > 0; look++) found = await troublesAt(page, told);
+    let found = await findProblemsAtStop(page, told);
+    for (let look = 0; look < 3 && found.length > 0; look++) found = await findProblemsAtStop(page, told);
     troubles.push(...found.map((trouble) => `${said}: ${trouble}`));
   }
   return troubles;
 }
 
 /** Few enough that both cores have something to do until the end. */
-const AT_ONCE = 13;
+const SCENES_PER_TEST = 13;
 
-for (let first = 0; first < SCENES.length; first += AT_ONCE) {
-  const scenes = SCENES.slice(first, first + AT_ONCE).map(({ id }) => id);
+for (let first = 0; first < SCENES.length; first += SCENES_PER_TEST) {
+  const scenes = SCENES.slice(first, first + SCENES_PER_TEST).map(({ id }) => id);
   test(`the stage shows what its text names: ${scenes.join(', ')}`, async ({ page }) => {
     const troubles: string[] = [];
-    await openScene(page, `#/scene/${scenes[0]}?m=stage`);
-    for (const id of scenes) troubles.push(...(await troublesIn(page, id)));
+    await openScenePage(page, `#/scene/${scenes[0]}?m=stage`);
+    for (const id of scenes) troubles.push(...(await findProblemsInScene(page, id)));
     expect(troubles).toEqual([]);
   });
 }

@@ -9,7 +9,7 @@ import { Timeline } from '../../src/run/timeline/timeline.ts';
 const LIMIT = { atUs: 60_000_000, maxSteps: 64 };
 
 /** A scene, played until it has reached all its stops, by the engine without a browser. */
-export async function playToStops(
+export async function simulateSceneToLastStop(
   id: string,
   variant: string | null = null,
 ): Promise<{ readonly scenario: Scenario; readonly timeline: Timeline; readonly stops: readonly SceneStop[] }> {

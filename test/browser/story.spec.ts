@@ -1,9 +1,9 @@
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
-import { handOf } from './hands.ts';
-import { take } from './palette.ts';
-import { eventsBetween, hashOf, openFirst, positionOf, stepOf } from './raftlight.ts';
-import { server } from './things.ts';
+import { createInputMethod } from './input-methods.ts';
+import { runPaletteCommand } from './palette.ts';
+import { getCursorPosition, getCursorStep, getEventsBetween, getStateHash, openFirstVisit } from './raftlight.ts';
+import { serverTarget } from './targets.ts';
 
 const { jumpNext, jumpPrevious, kinds } = en.transport;
 
@@ -13,45 +13,45 @@ test('a whole story without a pointer: crash the leader, see who follows, rewind
   page,
 }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  const hand = handOf('keys', page);
-  await openFirst(page);
+  const hand = createInputMethod('keys', page);
+  await openFirstVisit(page);
   await test.step('the leader crashes by the one key that the first visit offers', async () => {
-    await hand.select(server(1));
+    await hand.select(serverTarget(1));
     // At once: a slow machine would see the election before it is looked for.
     await page.keyboard.press('k');
-    await expect.poll(async () => (await positionOf(page)).playing).toBe(false);
+    await expect.poll(async () => (await getCursorPosition(page)).playing).toBe(false);
     await page.keyboard.press('p');
     await expect(page.getByRole('region', { name: en.shell.logs })).toBeVisible();
-    const { step } = await positionOf(page);
-    const types = (await eventsBetween(page, 0, step)).map(({ type }) => type);
+    const { step } = await getCursorPosition(page);
+    const types = (await getEventsBetween(page, 0, step)).map(({ type }) => type);
     expect(types).toContain('Crashed');
   });
   let elected = 0;
   await test.step('somebody else is elected', async () => {
     for (let tries = 0; tries < 10 && elected === 0; tries++) {
-      const before = await stepOf(page);
-      await take(page, jumpNext(kinds.roleChanged));
-      await expect.poll(() => stepOf(page)).toBeGreaterThan(before);
-      const step = await stepOf(page);
-      const changes = await eventsBetween(page, step - 1, step);
+      const before = await getCursorStep(page);
+      await runPaletteCommand(page, jumpNext(kinds.roleChanged));
+      await expect.poll(() => getCursorStep(page)).toBeGreaterThan(before);
+      const step = await getCursorStep(page);
+      const changes = await getEventsBetween(page, step - 1, step);
       if (changes.some((event) => event.type === 'RoleChanged' && event['to'] === 'leader')) elected = step;
     }
     expect(elected).toBeGreaterThan(0);
     await expect(page.locator('.headline')).toContainText(/leads term \d|leader/);
   });
-  const oldFuture = await hashOf(page);
+  const oldFuture = await getStateHash(page);
   await test.step('back to before, and another server fails instead', async () => {
-    await take(page, jumpPrevious(kinds.roleChanged));
-    await expect.poll(() => stepOf(page)).toBeLessThan(elected);
-    await hand.choose(server(3), en.menus.crash);
-    await expect.poll(async () => (await positionOf(page)).branch).toBe(2);
+    await runPaletteCommand(page, jumpPrevious(kinds.roleChanged));
+    await expect.poll(() => getCursorStep(page)).toBeLessThan(elected);
+    await hand.choose(serverTarget(3), en.menus.crash);
+    await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
   });
   await test.step('the old future is one key away', async () => {
     await page.keyboard.press('o');
-    await expect.poll(async () => (await positionOf(page)).branch).toBe(1);
-    await take(page, jumpNext(kinds.roleChanged));
-    await expect.poll(() => stepOf(page)).toBe(elected);
-    expect(await hashOf(page)).toBe(oldFuture);
+    await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(1);
+    await runPaletteCommand(page, jumpNext(kinds.roleChanged));
+    await expect.poll(() => getCursorStep(page)).toBe(elected);
+    expect(await getStateHash(page)).toBe(oldFuture);
   });
   await test.step('the moment leaves as a link', async () => {
     await page.keyboard.press('Control+k');

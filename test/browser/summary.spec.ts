@@ -1,40 +1,40 @@
 import type { Page } from '@playwright/test';
 import { formatSceneLink } from '../../src/run/scenario/scene-link.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { complaints } from './axe.ts';
+import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { open, positionOf, stepOf } from './raftlight.ts';
+import { getCursorPosition, getCursorStep, openPage } from './raftlight.ts';
 
 const { summary, inspector } = en;
 
-const page1 = (page: Page) => page.getByRole('region', { name: summary.title });
-const clause = (page: Page, words: string) => page1(page).getByRole('button', { name: words });
+const summaryPanel = (page: Page) => page.getByRole('region', { name: summary.title });
+const clause = (page: Page, label: string) => summaryPanel(page).getByRole('button', { name: label });
 const commits = summary.clauses.leaderCommit;
 
 /** S1 commits an entry of an old term, as the rule against it is broken. */
 const COMMIT_STEP = 91;
 
 async function openCommit(page: Page): Promise<void> {
-  await open(page, '#/scene/old-term-trap/off');
+  await openPage(page, '#/scene/old-term-trap/off');
   for (const stop of [-1, 6]) await page.locator('.scrub-stop').nth(stop).dispatchEvent('pointerdown');
-  await expect.poll(() => stepOf(page)).toBe(COMMIT_STEP);
+  await expect.poll(() => getCursorStep(page)).toBe(COMMIT_STEP);
 }
 
 test.describe('on a screen of 1366 by 768', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
   test('all basic rules stand on one page without scrolling', async ({ page }) => {
-    await open(page, '#/scene/old-term-trap');
+    await openPage(page, '#/scene/old-term-trap');
     await page.keyboard.press('s');
-    const view = page1(page).locator('.summary-page');
+    const view = summaryPanel(page).locator('.summary-page');
     expect(await view.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThanOrEqual(0);
   });
 
   test('the rule that was used last is lit and in sight', async ({ page }) => {
     await openCommit(page);
     await page.keyboard.press('s');
-    await expect(page1(page)).toBeVisible();
-    const view = page1(page).locator('.summary-page');
+    await expect(summaryPanel(page)).toBeVisible();
+    const view = summaryPanel(page).locator('.summary-page');
     await expect(clause(page, commits)).toBeInViewport({ ratio: 1 });
     const sizes = await view.evaluate((element) =>
       [...element.querySelectorAll('button, button *')].map((one) => parseFloat(getComputedStyle(one).fontSize)),
@@ -45,7 +45,7 @@ test.describe('on a screen of 1366 by 768', () => {
         [...element.querySelectorAll('button')].filter((one) => one.getBoundingClientRect().height < 28).length,
     );
     expect(low).toBe(0);
-    await expect(page1(page).locator('.first')).toContainText(commits);
+    await expect(summaryPanel(page).locator('.first')).toContainText(commits);
     await expect(clause(page, commits)).toHaveAccessibleName(
       new RegExp(`${summary.broken(en.ruleTitle('commitRule'))}.*${summary.now}.*${summary.timesSpoken(2)}`),
     );
@@ -54,7 +54,7 @@ test.describe('on a screen of 1366 by 768', () => {
     await page.keyboard.press('Shift+ArrowLeft');
     await expect(clause(page, commits)).not.toHaveAccessibleName(new RegExp(summary.now));
     await page.keyboard.press('s');
-    await expect(page1(page)).toHaveCount(0);
+    await expect(summaryPanel(page)).toHaveCount(0);
   });
 
   test('a rule lists where it was used, each a jump, and leads to Details', async ({ page }) => {
@@ -62,14 +62,14 @@ test.describe('on a screen of 1366 by 768', () => {
     await page.keyboard.press('p');
     const chip = page.getByRole('button', { name: en.ruleAndSource('commitRule') });
     await chip.click();
-    const places = page1(page).getByRole('region', { name: summary.where });
+    const places = summaryPanel(page).getByRole('region', { name: summary.where });
     await expect(places).toContainText(summary.places(2, 1, 2));
     await expect(places.getByRole('listitem')).toHaveCount(2);
-    await expect(page1(page).locator('.chosen')).toContainText(commits);
+    await expect(summaryPanel(page).locator('.chosen')).toContainText(commits);
     await places.getByRole('listitem').nth(1).getByRole('button').click();
-    await expect.poll(() => stepOf(page)).not.toBe(COMMIT_STEP);
+    await expect.poll(() => getCursorStep(page)).not.toBe(COMMIT_STEP);
     await places.getByRole('listitem').nth(0).getByRole('button').click();
-    await expect.poll(() => stepOf(page)).toBe(COMMIT_STEP);
+    await expect.poll(() => getCursorStep(page)).toBe(COMMIT_STEP);
     await places.getByRole('button', { name: summary.toInspector }).click();
     await expect(page.getByRole('complementary', { name: inspector.region })).toContainText(
       en.ruleAndSource('commitRule'),
@@ -89,18 +89,18 @@ test.describe('on a screen of 1366 by 768', () => {
     await page.keyboard.type(en.menus.summary);
     await page.keyboard.press('Enter');
     await clause(page, commits).click();
-    expect(await complaints(page)).toEqual([]);
+    expect(await findAxeViolations(page)).toEqual([]);
   });
 
   test('a long run is counted in slices, while the page can be used', async ({ page }) => {
     const position = { step: 20_000, offsetUs: 0 };
-    await open(page, formatSceneLink({ scene: 'first-election', variant: null, position, view: {} }));
-    await expect.poll(() => stepOf(page)).toBe(20_000);
+    await openPage(page, formatSceneLink({ scene: 'first-election', variant: null, position, view: {} }));
+    await expect.poll(() => getCursorStep(page)).toBe(20_000);
     await page.keyboard.press('s');
-    await expect(page1(page)).toContainText(/counting, \d+ %/);
+    await expect(summaryPanel(page)).toContainText(/counting, \d+ %/);
     await page.keyboard.press('Shift+ArrowLeft');
-    await expect.poll(async () => (await positionOf(page)).step).toBe(19_999);
-    await expect(page1(page)).toContainText(summary.about);
+    await expect.poll(async () => (await getCursorPosition(page)).step).toBe(19_999);
+    await expect(summaryPanel(page)).toContainText(summary.about);
     await expect(clause(page, summary.clauses.leaderIdle)).toHaveAccessibleName(/used \d{4} times/);
   });
 });
@@ -111,12 +111,12 @@ test.describe('on a phone', () => {
   test('it is a tab of its own', async ({ page }) => {
     await openCommit(page);
     await page.getByRole('tab', { name: summary.tab }).click();
-    await expect(page1(page)).toBeVisible();
+    await expect(summaryPanel(page)).toBeVisible();
     await page.getByRole('tab', { name: en.shell.details }).click();
     await page.getByRole('button', { name: en.ruleAndSource('commitRule') }).click();
     await expect(page.getByRole('tab', { name: summary.tab })).toHaveAttribute('aria-selected', 'true');
     await page.keyboard.press('Shift+ArrowRight');
-    const places = page1(page).getByRole('region', { name: summary.where });
+    const places = summaryPanel(page).getByRole('region', { name: summary.where });
     await places.getByRole('button', { name: summary.toInspector }).click();
     await expect(page.getByRole('tab', { name: en.shell.details })).toHaveAttribute('aria-selected', 'true');
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);

@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test';
 import type { FactType } from '../../src/engine/cluster/types.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { eachHand } from './each-hand.ts';
+import { testWithEachInputMethod } from './each-input-method.ts';
 import { expect } from './fixture.ts';
-import type { Hand } from './hands.ts';
-import { cluster, momentAt, THREE_COMMANDS } from './moments.ts';
-import { take } from './palette.ts';
-import { eventsBetween, openMoment, positionOf, stepOf } from './raftlight.ts';
-import { itemInMenu } from './things.ts';
+import type { InputMethod } from './input-methods.ts';
+import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';
+import { runPaletteCommand } from './palette.ts';
+import { getCursorPosition, getCursorStep, getEventsBetween, openMoment } from './raftlight.ts';
+import { locateMenuItem } from './targets.ts';
 
 const { transport } = en;
 
@@ -16,38 +16,38 @@ function button(page: Page, name: string) {
 }
 
 /** The key does it for keys; the others press the button. */
-async function pressOr(key: string, name: string, hand: Hand, page: Page): Promise<void> {
-  if (hand.name === 'keys') await page.keyboard.press(key);
-  else await hand.press(button(page, name));
+async function pressOr(key: string, name: string, input: InputMethod, page: Page): Promise<void> {
+  if (input.name === 'keys') await page.keyboard.press(key);
+  else await input.press(button(page, name));
 }
 
 async function expectStep(page: Page, step: number): Promise<void> {
-  await expect.poll(() => stepOf(page)).toBe(step);
+  await expect.poll(() => getCursorStep(page)).toBe(step);
 }
 
-eachHand('one event forward and back', async (hand, page) => {
-  const moment = await momentAt(cluster(THREE_COMMANDS), 300);
+testWithEachInputMethod('one event forward and back', async (input, page) => {
+  const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300);
   await openMoment(page, moment);
-  await pressOr('ArrowLeft', transport.stepBack, hand, page);
+  await pressOr('ArrowLeft', transport.stepBack, input, page);
   await expectStep(page, moment.step - 1);
-  await pressOr('ArrowRight', transport.stepForward, hand, page);
+  await pressOr('ArrowRight', transport.stepForward, input, page);
   await expectStep(page, moment.step);
-  await pressOr('Shift+ArrowRight', transport.stepForward, hand, page);
+  await pressOr('Shift+ArrowRight', transport.stepForward, input, page);
   await expectStep(page, moment.step + 1);
 });
 
-eachHand('play and pause', async (hand, page) => {
-  const moment = await momentAt(cluster(), 300);
+testWithEachInputMethod('play and pause', async (input, page) => {
+  const moment = await createMomentLink(defaultScenarioWith(), 300);
   await openMoment(page, moment);
-  await pressOr(']', transport.play, hand, page);
-  if (hand.name === 'keys') await page.keyboard.press('Space');
-  await expect.poll(() => stepOf(page), 'events that happen by themselves').toBeGreaterThan(moment.step);
-  expect((await positionOf(page)).playing).toBe(true);
-  await pressOr('Space', transport.pause, hand, page);
-  await expect.poll(async () => (await positionOf(page)).playing).toBe(false);
-  const stopped = await positionOf(page);
+  await pressOr(']', transport.play, input, page);
+  if (input.name === 'keys') await page.keyboard.press('Space');
+  await expect.poll(() => getCursorStep(page), 'events that happen by themselves').toBeGreaterThan(moment.step);
+  expect((await getCursorPosition(page)).playing).toBe(true);
+  await pressOr('Space', transport.pause, input, page);
+  await expect.poll(async () => (await getCursorPosition(page)).playing).toBe(false);
+  const stopped = await getCursorPosition(page);
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', String(stopped.step));
-  expect(await positionOf(page)).toEqual(stopped);
+  expect(await getCursorPosition(page)).toEqual(stopped);
 });
 
 const JUMPS: readonly { kind: keyof typeof transport.kinds; type: FactType }[] = [
@@ -57,14 +57,14 @@ const JUMPS: readonly { kind: keyof typeof transport.kinds; type: FactType }[] =
   { kind: 'clientAnswered', type: 'OperationFinished' },
 ];
 
-eachHand('jumps to the next and previous event of each kind', async (hand, page) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 100));
-  await take(page, en.menus.searchEvents);
+testWithEachInputMethod('jumps to the next and previous event of each kind', async (input, page) => {
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 100));
+  await runPaletteCommand(page, en.menus.searchEvents);
   const jump = async (name: string): Promise<number> => {
-    const before = await stepOf(page);
-    await hand.press(page.getByRole('button', { name, exact: true }));
-    await expect.poll(() => stepOf(page), `whether “${name}” goes somewhere`).not.toBe(before);
-    return stepOf(page);
+    const before = await getCursorStep(page);
+    await input.press(page.getByRole('button', { name, exact: true }));
+    await expect.poll(() => getCursorStep(page), `whether “${name}” goes somewhere`).not.toBe(before);
+    return getCursorStep(page);
   };
   for (const { kind, type } of JUMPS) {
     const what = transport.kinds[kind];
@@ -73,17 +73,17 @@ eachHand('jumps to the next and previous event of each kind', async (hand, page)
     const second = await jump(transport.jumpNext(what));
     expect(second).toBeGreaterThan(first);
     for (const step of [first, second]) {
-      expect((await eventsBetween(page, step - 1, step)).map((event) => event.type)).toContain(type);
+      expect((await getEventsBetween(page, step - 1, step)).map((event) => event.type)).toContain(type);
     }
     expect(await jump(transport.jumpPrevious(what))).toBe(first);
   }
 });
 
-eachHand('scrubbing', async (hand, page) => {
-  const moment = await momentAt(cluster(THREE_COMMANDS), 600);
+testWithEachInputMethod('scrubbing', async (input, page) => {
+  const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 600);
   await openMoment(page, moment);
   const scrubber = page.getByRole('slider', { name: transport.scrubber });
-  if (hand.name === 'keys') {
+  if (input.name === 'keys') {
     await scrubber.focus();
     await page.keyboard.press('Home');
     await expectStep(page, 0);
@@ -96,35 +96,38 @@ eachHand('scrubbing', async (hand, page) => {
   const box = await scrubber.boundingBox();
   if (box === null) throw new Error('the scrubber is not on the screen');
   const position = { x: Math.round(box.width / 4), y: box.height / 2 };
-  if (hand.name === 'touch') await scrubber.tap({ position });
+  if (input.name === 'touch') await scrubber.tap({ position });
   else await scrubber.click({ position });
-  await expect.poll(() => stepOf(page)).toBeLessThan(moment.step);
-  const { atUs, playing } = await positionOf(page);
+  await expect.poll(() => getCursorStep(page)).toBeLessThan(moment.step);
+  const { atUs, playing } = await getCursorPosition(page);
   expect(playing).toBe(false);
   expect(atUs).toBeGreaterThan(0);
-  await expect(scrubber).toHaveAttribute('aria-valuenow', String(await stepOf(page)));
+  await expect(scrubber).toHaveAttribute('aria-valuenow', String(await getCursorStep(page)));
 });
 
-eachHand('speed', async (hand, page) => {
-  await openMoment(page, await momentAt(cluster(), 200));
+testWithEachInputMethod('speed', async (input, page) => {
+  await openMoment(page, await createMomentLink(defaultScenarioWith(), 200));
   await expect(page.locator('.transport-speed b')).toHaveText('1/100×');
-  if (hand.name === 'keys') {
+  if (input.name === 'keys') {
     await page.keyboard.press(']');
     await expect(page.locator('.transport-speed b')).toHaveText('1/50×');
     await page.keyboard.press('[');
     await expect(page.locator('.transport-speed b')).toHaveText('1/100×');
     return;
   }
-  await hand.press(page.locator('.transport-speed'));
-  await hand.press(itemInMenu(page, '1×'));
+  await input.press(page.locator('.transport-speed'));
+  await input.press(locateMenuItem(page, '1×'));
   await expect(page.locator('.transport-speed b')).toHaveText('1×');
 });
 
-eachHand('a jump to a broken safety rule, which is shown', async (hand, page) => {
-  await openMoment(page, await momentAt(cluster([], { broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }), 10));
-  await hand.choose('cluster', transport.jumpNext(transport.kinds.violation));
+testWithEachInputMethod('a jump to a broken safety rule, which is shown', async (input, page) => {
+  await openMoment(
+    page,
+    await createMomentLink(defaultScenarioWith([], { broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }), 10),
+  );
+  await input.choose('cluster', transport.jumpNext(transport.kinds.violation));
   const alert = page.getByRole('alert');
   await expect(alert).toContainText('is broken at event');
-  await expect(alert).toContainText(`is broken at event ${await stepOf(page)}`);
+  await expect(alert).toContainText(`is broken at event ${await getCursorStep(page)}`);
   await expect(page.getByText(en.topbar.notRaft, { exact: true })).toBeVisible();
 });

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { expect, test } from './fixture.ts';
-import { openScene, positionOf } from './raftlight.ts';
+import { getCursorPosition, openScenePage } from './raftlight.ts';
 
 /**
  * Nobody waits for the network to see an answer: the tests hold back every file that is asked for. They also print how many
@@ -57,11 +57,11 @@ function untilShown(selector: string | null): { readonly ms: Promise<number> } {
   return { ms };
 }
 
-type Deed = () => Promise<void>;
+type Action = () => Promise<void>;
 
 test('keys, menus, panels and a practice question show something at once', async ({ page }) => {
   const loadedAhead = page.waitForResponse(/practise-page.*\.js/);
-  await openScene(page, '#/scene/split-vote');
+  await openScenePage(page, '#/scene/split-vote');
   await loadedAhead;
   await page.waitForLoadState('networkidle');
   const letGo = await holdBack(page, '**/assets/*.js');
@@ -69,13 +69,13 @@ test('keys, menus, panels and a practice question show something at once', async
   const click = (what: string) => () => page.locator(what).first().click();
   const panel = (title: string) => click(`.panel-row button:text-is("${title}")`);
   const times: string[] = [];
-  const measure = async (what: string, deed: Deed, selector: string | null, end?: Deed): Promise<void> => {
+  const measure = async (what: string, deed: Action, selector: string | null, end?: Action): Promise<void> => {
     const seen = await page.evaluateHandle(untilShown, selector);
     await deed();
     times.push(`${what}: ${Math.round(await seen.evaluate(({ ms }) => ms))} ms`);
     await end?.();
   };
-  const atRest = () => expect.poll(async () => (await positionOf(page)).playing).toBe(false);
+  const atRest = () => expect.poll(async () => (await getCursorPosition(page)).playing).toBe(false);
   await measure('→ in a scene', key('ArrowRight'), null, atRest);
   await measure('← in a scene', key('ArrowLeft'), null);
   await measure('the menu of a server', click('[data-server="2"]'), '[role=menu]', key('Escape'));

@@ -2,7 +2,7 @@ import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContext, Page } from '@playwright/test';
 import { formatPlaylist, LECTURE_PLAYLIST, type Playlist } from '../../src/run/scenario/playlist.ts';
 import { expect, test } from './fixture.ts';
-import { playToStops } from './stops.ts';
+import { simulateSceneToLastStop } from './stops.ts';
 
 /**
  * The lecture of ninety minutes from its first stop to its last, by a clicker whose keys are held down, with reloads,
@@ -25,10 +25,10 @@ interface Shown extends Stop {
 }
 
 /** All stops of a playlist, as the engine finds them without a browser. */
-async function stopsOf(list: Playlist): Promise<Stop[]> {
+async function listStops(list: Playlist): Promise<Stop[]> {
   const stops: Stop[] = [];
   for (const { id } of list) {
-    const { scenario, stops: found } = await playToStops(id);
+    const { scenario, stops: found } = await simulateSceneToLastStop(id);
     for (const { step, atUs } of found) {
       const { title = '' } = scenario;
       const last = stops[stops.length - 1];
@@ -63,7 +63,7 @@ function shown(page: Page): Promise<Shown> {
 }
 
 /** How long after the start of its loading the page shows something; in real milliseconds. */
-async function watchArrival(context: BrowserContext): Promise<void> {
+async function measureFirstRender(context: BrowserContext): Promise<void> {
   await context.addInitScript(() => {
     const found = new MutationObserver(() => {
       if (document.querySelector('.stage-box .headline-main') === null) return;
@@ -75,7 +75,7 @@ async function watchArrival(context: BrowserContext): Promise<void> {
 }
 
 /** Numbers that look drawn, the same in every run of this test. */
-function draws(seed: number): (below: number) => number {
+function createRandom(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
@@ -89,8 +89,8 @@ const SIZES = [
   { width: 1024, height: 768 },
 ];
 /** A disturbance comes at one press in so many. */
-const SELDOM = 14;
-const MOST_PRESSES = 1_500;
+const DISTURBANCE_INTERVAL = 14;
+const MAX_PRESSES = 1_500;
 const SEED = 90;
 
 /** From a disk only the last third, unless EVERY_WAY is set: it is the same page. */
@@ -174,11 +174,11 @@ class Lecture {
   }
 }
 
-async function give(browser: Browser, url: string, list: Playlist): Promise<Lecture> {
-  const wanted = await stopsOf(list);
+async function giveLecture(browser: Browser, url: string, list: Playlist): Promise<Lecture> {
+  const wanted = await listStops(list);
   const context = await browser.newContext({ viewport: SIZES[1] ?? null, serviceWorkers: 'allow' });
   const complaints: string[] = [];
-  await watchArrival(context);
+  await measureFirstRender(context);
   const page = await context.newPage();
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(error.message));
@@ -188,14 +188,14 @@ async function give(browser: Browser, url: string, list: Playlist): Promise<Lect
   );
   if (url.startsWith('http')) await page.evaluate(() => navigator.serviceWorker.ready.then(() => null));
   const lecture = new Lecture(context, page);
-  const draw = draws(SEED);
+  const draw = createRandom(SEED);
   const last = wanted[wanted.length - 1];
-  for (let nth = 0; nth < MOST_PRESSES; nth++) {
+  for (let nth = 0; nth < MAX_PRESSES; nth++) {
     const now = await lecture.press(draw(4) === 0 ? 'Space' : 'PageDown', draw(3));
     if (now.title === last?.title && now.step === last.step && !now.playing) break;
     // At the end of a scene the next one may be on its way, and would seem to come from the disturbance.
     const isAtEnd = !wanted.some(({ title, step }) => title === now.title && step > now.step);
-    if (draw(SELDOM) !== 0 || isAtEnd) continue;
+    if (draw(DISTURBANCE_INTERVAL) !== 0 || isAtEnd) continue;
     await lecture.disturb(draw(5), draw);
     await lecture.look();
   }
@@ -213,7 +213,7 @@ for (const [name, list, urlOf] of [
   ['from a disk, in one file', FROM_DISK, () => pathToFileURL('dist/raftlight.html').href],
 ] as const) {
   test(`ninety minutes, ${name}: no stop is lost`, async ({ browser, baseURL }, testInfo) => {
-    const { arrivalsMs, seen } = await give(browser, urlOf(baseURL ?? ''), list);
+    const { arrivalsMs, seen } = await giveLecture(browser, urlOf(baseURL ?? ''), list);
     expect(arrivalsMs.length, 'reloads').toBeGreaterThan(0);
     const slowest = Math.max(...arrivalsMs);
     testInfo.annotations.push({ type: 'resumed', description: `${arrivalsMs.length} times, within ${slowest} ms` });

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { linkPreviewPlugin } from '../../scripts/vite/hosting.ts';
 
 /** The tags that a page gets, as [name, value] pairs. */
-async function built(address: string | undefined): Promise<{ tags: Map<string, unknown>; oembed: unknown }> {
+async function buildTags(address: string | undefined): Promise<{ tags: Map<string, unknown>; oembed: unknown }> {
   const tags = new Map<string, unknown>();
   let oembed: unknown = null;
   const plugin = linkPreviewPlugin(address);
@@ -38,7 +38,7 @@ async function built(address: string | undefined): Promise<{ tags: Map<string, u
 
 describe('what other programs are told of the page', () => {
   test('whole addresses, where it is known who serves it', async () => {
-    const { tags, oembed } = await built('https://example.org/raftlight');
+    const { tags, oembed } = await buildTags('https://example.org/raftlight');
     expect(tags.get('canonical')).toBe('https://example.org/raftlight/');
     expect(tags.get('alternate')).toBe('https://example.org/raftlight/oembed.json');
     expect(tags.get('og:image')).toBe('https://example.org/raftlight/preview.png');
@@ -49,7 +49,7 @@ describe('what other programs are told of the page', () => {
   });
 
   test('nothing that would be wrong, where it is not', async () => {
-    const { tags, oembed } = await built(undefined);
+    const { tags, oembed } = await buildTags(undefined);
     expect([...tags.keys()]).toEqual(['og:type', 'og:title', 'og:description', 'twitter:card']);
     expect(oembed).toBeNull();
   });
@@ -60,7 +60,7 @@ describe('what other programs are told of the page', () => {
   });
 
   test('the picture is as large as is said of it, and small to load', async () => {
-    const { tags } = await built('https://example.org/');
+    const { tags } = await buildTags('https://example.org/');
     const picture = readFileSync('public/preview.png');
     expect([picture.readUInt32BE(16), picture.readUInt32BE(20)]).toEqual([1200, 630]);
     expect([tags.get('og:image:width'), tags.get('og:image:height')]).toEqual(['1200', '630']);

@@ -9,45 +9,45 @@ import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 /** The random stream of these draws, apart from those of the swarm. */
 const STREAM = 20;
 
-function drawSwitch(choice: Switch, dice: RandomStream): boolean | number | string {
-  if (choice.kind === 'flag') return dice.chance(50);
-  if (choice.kind === 'choice') return dice.pick(choice.options);
+function sampleSwitch(choice: Switch, random: RandomStream): boolean | number | string {
+  if (choice.kind === 'flag') return random.chance(50);
+  if (choice.kind === 'choice') return random.pick(choice.options);
   // Small limits are reached within a short run; most of the range would never be.
-  return dice.pick([choice.absent, choice.least, Math.min(choice.most, choice.least + dice.between(1, 12))]);
+  return random.pick([choice.absent, choice.least, Math.min(choice.most, choice.least + random.between(1, 12))]);
 }
 
 /** What both engines know. */
-export interface Known {
+export interface SupportedFeatures {
   readonly switches: string[];
   readonly broken: BrokenRuleName[];
 }
 
 /** A cluster in which every setting varies, up to three rules are broken, and faults and commands come at random. */
-export function drawScenario(seed: number, known: Known): unknown {
-  const dice = new RandomStream(seed, STREAM);
-  const lowMs = dice.between(100, 300);
+export function sampleScenario(seed: number, known: SupportedFeatures): unknown {
+  const random = new RandomStream(seed, STREAM);
+  const lowMs = random.between(100, 300);
   const switches = Object.entries(SWITCHES).filter(([name]) => known.switches.includes(name));
-  const raft = Object.fromEntries(switches.map(([name, choice]) => [name, drawSwitch(choice, dice)]));
-  const broken = new Set(Array.from({ length: dice.pick([0, 1, 1, 2, 3]) }, () => dice.pick(known.broken)));
-  const servers = dice.weighted([
+  const raft = Object.fromEntries(switches.map(([name, choice]) => [name, sampleSwitch(choice, random)]));
+  const broken = new Set(Array.from({ length: random.pick([0, 1, 1, 2, 3]) }, () => random.pick(known.broken)));
+  const servers = random.weighted([
     [40, 3],
     [40, 5],
-    [20, dice.between(1, 7)],
+    [20, random.between(1, 7)],
   ]);
   const settings = {
     raftlight: 1,
     seed,
     servers,
-    clients: dice.between(1, 3),
-    raft: { ...raft, electionTimeoutMs: [lowMs, 2 * lowMs], heartbeatMs: Math.floor(lowMs / dice.between(2, 5)) },
+    clients: random.between(1, 3),
+    raft: { ...raft, electionTimeoutMs: [lowMs, 2 * lowMs], heartbeatMs: Math.floor(lowMs / random.between(2, 5)) },
     ...(broken.size > 0 && { broken: [...broken] }),
     network: {
-      latencyMs: [1, dice.between(2, 20)],
-      lossPercent: dice.pick([0, 0, 1, 10]),
-      duplicatePercent: dice.pick([0, 0, 1, 10]),
+      latencyMs: [1, random.between(2, 20)],
+      lossPercent: random.pick([0, 0, 1, 10]),
+      duplicatePercent: random.pick([0, 0, 1, 10]),
     },
-    disks: { writeMs: dice.pick([0, 2, 8]) },
-    ...(dice.chance(30) && { clocks: { S1: { ratePpm: dice.between(900_000, 1_100_000) } } }),
+    disks: { writeMs: random.pick([0, 2, 8]) },
+    ...(random.chance(30) && { clocks: { S1: { ratePpm: random.between(900_000, 1_100_000) } } }),
   };
   const parsed = parseScenario(settings);
   if (!parsed.ok) throw new Error(`seed ${seed}: ${JSON.stringify(parsed.error)}`);

@@ -12,14 +12,14 @@ import { deflateCompression } from '../../src/page/state/compression.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
 import { parseLink } from '../../src/run/scenario/link.ts';
 import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
-import { drawScenario, type Known } from './draw.ts';
+import { type SupportedFeatures, sampleScenario } from './draw.ts';
 import { play } from './play.ts';
 
 /** Hashing a state costs more than reaching it: a random scenario is followed for fewer steps. */
 const SCENE_STEPS = 800;
 const RANDOM_STEPS = 300;
 /** One of so many random scenarios is compared event by event. */
-const TRACED_EACH = 5;
+const TRACE_EVERY = 5;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -39,12 +39,12 @@ function isRefused([start = '']: readonly string[]): boolean {
   return start.startsWith('refused');
 }
 
-async function compare(name: string, scenario: unknown, most: number, traced: boolean): Promise<void> {
-  const then = await older.play(scenario, most, traced);
+async function compare(name: string, scenario: unknown, maxSteps: number, traced: boolean): Promise<void> {
+  const then = await older.play(scenario, maxSteps, traced);
   if (isRefused(then)) return;
-  const now = await play(scenario, most, traced);
+  const now = await play(scenario, maxSteps, traced);
   steps += now.length;
-  const step = now.findIndex((hash, place) => hash !== then[place]);
+  const step = now.findIndex((hash, index) => hash !== then[index]);
   if (step < 0 && then.length === now.length) return;
   different++;
   console.log(`${name}: differs ${step < 0 ? 'in length' : `from step ${step}: ${then[step]} became ${now[step]}`}`);
@@ -66,19 +66,19 @@ for (const { name, hash } of JSON.parse(readFileSync('test/golden/links.json', '
   await compare(`link ${name}`, link.value.scenario, SCENE_STEPS, true);
 }
 /** Whether the older engine reads a scenario with this setting. */
-async function reads(setting: object): Promise<boolean> {
+async function olderSupports(setting: object): Promise<boolean> {
   return !isRefused(await older.play({ raftlight: 1, servers: 3, ...setting }, 0, false));
 }
 
-const known: Known = { switches: [], broken: [] };
+const known: SupportedFeatures = { switches: [], broken: [] };
 for (const name of SWITCH_NAMES)
-  if (await reads({ raft: { [name]: SWITCHES[name].absent } })) known.switches.push(name);
-for (const name of BROKEN_RULE_NAMES) if (await reads({ broken: [name] })) known.broken.push(name);
+  if (await olderSupports({ raft: { [name]: SWITCHES[name].absent } })) known.switches.push(name);
+for (const name of BROKEN_RULE_NAMES) if (await olderSupports({ broken: [name] })) known.broken.push(name);
 
 const first = Number(values.first);
 for (let seed = first; seed < first + Number(values.seeds); seed++) {
   if (seed % 100 === 0) console.log(`seed ${seed}: ${steps} steps compared, ${different} scenarios differ`);
-  await compare(`seed ${seed}`, drawScenario(seed, known), RANDOM_STEPS, seed % TRACED_EACH === 0);
+  await compare(`seed ${seed}`, sampleScenario(seed, known), RANDOM_STEPS, seed % TRACE_EVERY === 0);
 }
 console.log(`${steps} steps compared, ${different} scenarios differ`);
 process.exitCode = different === 0 ? 0 : 1;

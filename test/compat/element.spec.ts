@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { serve } from '../browser/serve.ts';
+import { serveStaticFiles } from '../browser/serve.ts';
 import { CURRENT } from './releases.ts';
 
 const FAILURES = {
@@ -15,7 +15,7 @@ const CALLS = {
 for (const [failure, attribute] of Object.entries(FAILURES)) {
   for (const [moment, call] of Object.entries(CALLS)) {
     test(`after ${failure}, open() works ${moment}`, async ({ page }) => {
-      const host = await serve(CURRENT, {
+      const host = await serveStaticFiles(CURRENT, {
         'index.html': `<!doctype html>
           <script type="module" src="lib/element.js"></script>
           <raft-light ${attribute} style="height: 480px"></raft-light>

@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { serve } from '../browser/serve.ts';
+import { serveStaticFiles } from '../browser/serve.ts';
 import { CURRENT, manualBlocks, RELEASES, releaseFolder } from './releases.ts';
 
 /** What the manuals of released versions tell people to type or write must work with the current build. */
@@ -133,7 +133,7 @@ for (const release of RELEASES) {
       );
       expect(pages).not.toEqual([]);
       for (const { text } of pages) {
-        const host = await serve(createProject('site', CURRENT), { 'index.html': text });
+        const host = await serveStaticFiles(createProject('site', CURRENT), { 'index.html': text });
         const moment = page.waitForEvent('console', (message) => /^\d+ [\d.]+$/.test(message.text()));
         await page.goto(host.url);
         const frame = page.frameLocator('raft-light iframe');

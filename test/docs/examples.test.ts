@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../src/run/scenario/parse.ts';
-import { sim } from '../package/cli/desk.ts';
-import { isWhole } from '../whole.ts';
+import { isFullSuite } from '../full-suite.ts';
+import { runCliInMemory } from '../package/cli/memory-io.ts';
 
 /**
  * Types every command line of the manual, in a folder that has only the files which its page gives. Programs and pages are
@@ -15,59 +15,59 @@ const PAGES = ['README.md', ...readdirSync('docs').flatMap((name) => (name.endsW
 const LOGS = 'test/tools/diagnose/logs/hashicorp-cluster';
 
 /** These play thousands of runs, so only the whole suite types them. */
-const TAKES_LONG = /^(check|experiment|search) /;
+const SLOW_COMMANDS = /^(check|experiment|search) /;
 /** These serve a page until somebody stops them. Browser tests start them. */
-const SERVES = /^class\b/;
+const SERVER_COMMANDS = /^class\b/;
 
 const COMMAND = /^(?:\$ )?(?:(?:npx )?raftlight|npm run --silent sim --) (.*?)(?: +#.*)?$/;
 
-function blocksOf(page: string) {
+function listCodeBlocks(page: string) {
   return [...readFileSync(page, 'utf8').matchAll(/^```(\w*) ?(\S*)\n([\s\S]*?)^```/gm)].map(
     ([, language = '', file = '', text = '']) => ({ language, file, text }),
   );
 }
 
 /** The commands of a block, each with what the manual says that it prints. */
-function commandsOf(text: string) {
+function listCommands(text: string) {
   const hasOutput = text.startsWith('$ ');
   return text.split(hasOutput ? /^(?=\$ )/m : /(?<=\n)/).flatMap((part) => {
     const [first = '', ...printed] = part.trimEnd().split('\n');
     const [, line] = COMMAND.exec(first) ?? [];
-    return line === undefined || SERVES.test(line) ? [] : [{ line, printed: printed.join('\n') }];
+    return line === undefined || SERVER_COMMANDS.test(line) ? [] : [{ line, printed: printed.join('\n') }];
   });
 }
 
 /** `...` stands for what the manual leaves out. */
-function patternOf(printed: string): RegExp {
+function outputPattern(printed: string): RegExp {
   const parts = printed.split(/\n?\.\.\.\n?/).map((part) => part.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
   return new RegExp(printed === '' ? '.' : `^${parts.join('[\\s\\S]*')}\\n?$`);
 }
 
-const wordsOf = (line: string): string[] =>
+const splitArguments = (line: string): string[] =>
   [...line.matchAll(/'([^']*)'|"([^"]*)"|\S+/g)].map(([all, one, other]) => one ?? other ?? all);
 
 const examples = PAGES.flatMap((page) => {
-  const blocks = blocksOf(page);
+  const blocks = listCodeBlocks(page);
   const files = Object.fromEntries(blocks.filter(({ file }) => file !== '').map(({ file, text }) => [file, text]));
   const typed = blocks.filter(({ language, text }) => language === 'sh' || text.startsWith('$ '));
-  return typed.flatMap(({ text }) => commandsOf(text)).map((command) => ({ page, files, ...command }));
+  return typed.flatMap(({ text }) => listCommands(text)).map((command) => ({ page, files, ...command }));
 });
 
 describe('the manual says what happens', () => {
-  it.each(examples.filter(({ line }) => isWhole || !TAKES_LONG.test(line)))(
+  it.each(examples.filter(({ line }) => isFullSuite || !SLOW_COMMANDS.test(line)))(
     '$page: raftlight $line',
     async ({ files, line, printed }) => {
       const logs = line.match(/server-\d\.log/g) ?? [];
       const given = Object.fromEntries(logs.map((name) => [name, readFileSync(`${LOGS}/${name}`, 'utf8')]));
-      const { exit, output, errors } = await sim(wordsOf(line), { ...given, ...files });
+      const { exit, output, errors } = await runCliInMemory(splitArguments(line), { ...given, ...files });
       // The search ends with 3 when it has found a run.
       expect({ exit, errors }).toEqual({ exit: line.startsWith('search') ? 3 : 0, errors: '' });
-      expect(output).toMatch(patternOf(printed));
+      expect(output).toMatch(outputPattern(printed));
     },
   );
 
   it('with each scenario that it shows', () => {
-    const scenarios = PAGES.flatMap(blocksOf).filter(({ text }) => /^\{\s*"raftlight"/.test(text));
+    const scenarios = PAGES.flatMap(listCodeBlocks).filter(({ text }) => /^\{\s*"raftlight"/.test(text));
     expect(scenarios.length).toBeGreaterThan(1);
     for (const { text } of scenarios) expect(parseScenario(text), text).toMatchObject({ ok: true });
   });

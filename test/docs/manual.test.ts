@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import RARE_COMMANDS from '../../scripts/more/commands.json' with { type: 'json' };
-import { PAGES_WITH_TABLES, withTables } from './tables.ts';
+import { PAGES_WITH_TABLES, regenerateTables } from './tables.ts';
 
 const PAGES = [
   'README.md',
@@ -17,7 +17,7 @@ function isPage(name: string): boolean {
 }
 
 /** The anchors of a page's headings, as GitHub makes them. */
-function anchorsOf(page: string): string[] {
+function listAnchors(page: string): string[] {
   return [...readFileSync(page, 'utf8').matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
     heading
       .toLowerCase()
@@ -27,15 +27,15 @@ function anchorsOf(page: string): string[] {
 }
 
 /** Whether a link leads to a file and, if it names one, to a heading in it. */
-function leadsSomewhere(page: string, link: string): boolean {
+function isValidLink(page: string, link: string): boolean {
   const [path = '', anchor] = link.split('#');
   const file = path === '' ? page : join(dirname(page), path);
-  return existsSync(file) && (anchor === undefined || anchorsOf(file).includes(anchor));
+  return existsSync(file) && (anchor === undefined || listAnchors(file).includes(anchor));
 }
 
 test.each(PAGES_WITH_TABLES)('the tables of %s say what the code says (npm run docs writes them)', (page) => {
   const text = readFileSync(page, 'utf8');
-  expect(withTables(text)).toBe(text);
+  expect(regenerateTables(text)).toBe(text);
 });
 
 test('each rare command runs a file that exists', () => {
@@ -50,7 +50,7 @@ describe.each(PAGES)('%s', (page) => {
 
   test('has only links that lead somewhere', () => {
     const links = [...text.matchAll(/\]\(([^)\s]+)\)/g)].map(([, link = '']) => link);
-    expect(links.filter((link) => !/^https?:/.test(link) && !leadsSomewhere(page, link))).toEqual([]);
+    expect(links.filter((link) => !/^https?:/.test(link) && !isValidLink(page, link))).toEqual([]);
   });
 
   test('names only commands and source files that exist', () => {

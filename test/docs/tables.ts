@@ -24,7 +24,7 @@ const TABLES: { readonly [name: string]: () => string } = {
 /** The pages that have such tables. */
 export const PAGES_WITH_TABLES = ['docs/raft.md', 'docs/scenario-format.md', 'docs/traces.md', 'docs/cli.md'] as const;
 
-export function withTables(page: string): string {
+export function regenerateTables(page: string): string {
   return page.replace(
     /(<!-- table: (\w+) -->\n)[\s\S]*?(<!-- end of table -->)/g,
     (_, start: string, name: string, end: string) => {
@@ -47,7 +47,7 @@ interface Member {
   readonly comment: string;
 }
 
-function membersOf(file: string, object: string): Member[] {
+function parseMembers(file: string, object: string): Member[] {
   const source = readFileSync(file, 'utf8').split(`const ${object} =`)[1]?.split('\n}')[0] ?? '';
   let heading = '';
   let comment = '';
@@ -63,17 +63,21 @@ function membersOf(file: string, object: string): Member[] {
 }
 
 /** A table for each heading. */
-function grouped(members: readonly Member[], head: readonly string[], row: (member: Member) => string[]): string {
+function tablesByHeading(
+  members: readonly Member[],
+  head: readonly string[],
+  row: (member: Member) => string[],
+): string {
   const headings = [...new Set(members.map(({ heading }) => heading))];
   const groups = headings.map((title) => members.filter(({ heading }) => heading === title));
-  return groups.map((group, place) => `### ${headings[place] ?? ''}\n\n${table(head, group.map(row))}`).join('\n\n');
+  return groups.map((group, index) => `### ${headings[index] ?? ''}\n\n${table(head, group.map(row))}`).join('\n\n');
 }
 
 function rulesTable(): string {
-  return grouped(
+  return tablesByHeading(
     [
-      ...membersOf('src/raft/rules/catalog.ts', 'BASIC_RULES'),
-      ...membersOf('src/raft/rules/catalog-extensions.ts', 'EXTENSION_RULES'),
+      ...parseMembers('src/raft/rules/catalog.ts', 'BASIC_RULES'),
+      ...parseMembers('src/raft/rules/catalog-extensions.ts', 'EXTENSION_RULES'),
     ],
     ['Rule', 'Code', 'What it asks for', 'Source'],
     ({ name, comment }) => {
@@ -93,7 +97,7 @@ function safetyTable(): string {
   return table(['Safety rule', 'Name', 'Code', 'What it says'], rows);
 }
 
-function titleOf(invariant: string): string {
+function invariantTitle(invariant: string): string {
   const found = Object.values(INVARIANTS).find(({ name }) => name === invariant);
   if (found === undefined) throw new Error(`a broken rule names "${invariant}", which is no safety rule`);
   return found.title;
@@ -112,9 +116,9 @@ function brokenTable(): string {
       const heading = new RegExp(`/\\*\\* (.+)\\. \\*/\nexport const ${group} `);
       const found = files.find(({ source }) => heading.test(source));
       if (found === undefined) throw new Error(`no file of ${folder} says what "${group}" is about`);
-      const rows = membersOf(found.file, group).map(({ name, comment }) => {
+      const rows = parseMembers(found.file, group).map(({ name, comment }) => {
         const { breaks, falls = [] } = getBrokenRule(name as BrokenRuleName);
-        return [`\`${name}\``, comment, `\`${breaks}\``, falls.map(titleOf).join(', ')];
+        return [`\`${name}\``, comment, `\`${breaks}\``, falls.map(invariantTitle).join(', ')];
       });
       const [, title = group] = heading.exec(found.source) ?? [];
       return `### ${title}\n\n${table(['Broken rule', 'What happens instead', 'Rule', 'What falls'], rows)}`;
@@ -123,24 +127,29 @@ function brokenTable(): string {
 }
 
 function switchesTable(): string {
-  const members = membersOf('src/raft/switches.ts', 'SWITCHES');
-  const written = (value: boolean | number | string) =>
+  const members = parseMembers('src/raft/switches.ts', 'SWITCHES');
+  const formatValue = (value: boolean | number | string) =>
     typeof value === 'boolean' ? (value ? 'on' : 'off') : String(value);
   const [, ...presets] = PRESETS;
   const rows = SWITCH_NAMES.map((name) => {
     const comment = members.find((member) => member.name === name)?.comment ?? '';
-    return [`\`${name}\``, comment, written(SWITCHES[name].absent), ...presets.map(({ raft }) => written(raft[name]))];
+    return [
+      `\`${name}\``,
+      comment,
+      formatValue(SWITCHES[name].absent),
+      ...presets.map(({ raft }) => formatValue(raft[name])),
+    ];
   });
   return table(['Switch', 'What it does', 'Absent', ...presets.map(({ title }) => title)], rows);
 }
 
 function eventsTable(): string {
-  return grouped(
+  return tablesByHeading(
     [
-      ...membersOf('src/engine/simulation/events.ts', 'SIM_FACTS'),
-      ...membersOf('src/raft/notes.ts', 'RAFT_NOTES'),
-      ...membersOf('src/engine/cluster/types.ts', 'CLUSTER_NOTES'),
-      ...membersOf('src/engine/cluster/sessions.ts', 'SESSION_NOTES'),
+      ...parseMembers('src/engine/simulation/events.ts', 'SIM_FACTS'),
+      ...parseMembers('src/raft/notes.ts', 'RAFT_NOTES'),
+      ...parseMembers('src/engine/cluster/types.ts', 'CLUSTER_NOTES'),
+      ...parseMembers('src/engine/cluster/sessions.ts', 'SESSION_NOTES'),
     ],
     ['Event', 'Plain members', 'What it says'],
     ({ name, comment }) => [

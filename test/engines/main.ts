@@ -20,23 +20,23 @@ import { primaryBackupProtocol } from '../../src/engine/protocols/replicas.ts';
 import { ringElectionProtocol } from '../../src/engine/protocols/ring.ts';
 import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
-import { internalHash } from '../engine/cluster/internal-hash.ts';
+import { hashInternalState } from '../engine/cluster/internal-hash.ts';
 
-export const SCENARIOS = 50;
+export const SCENARIO_COUNT = 50;
 const STEPS = 400;
 
 /** The faults and settings of a swarm seed as a scenario of its own. */
-export function scenarioOfSeed(seed: number): ClusterSpec {
+export function swarmSpecForSeed(seed: number): ClusterSpec {
   return runSwarm(seed).spec;
 }
 
 /** The internal hash after every step, each chained to the ones before, so that one line stands for all of them. */
-export function chainOf(spec: ClusterSpec, steps: number): string {
+export function chainStateHashes(spec: ClusterSpec, steps: number): string {
   const run = openClusterRun(spec);
-  let chain = internalHash(run.world());
+  let chain = hashInternalState(run.world());
   let taken = 0;
   while (taken < steps && run.advance()) {
-    chain = hash64(chain + internalHash(run.world()));
+    chain = hash64(chain + hashInternalState(run.world()));
     taken++;
   }
   return `${taken} steps ${chain}`;
@@ -68,10 +68,10 @@ const LESSONS: readonly (readonly [name: string, protocol: Protocol, ...acts: re
   ],
 ];
 
-function lessonOf(protocol: Protocol, acts: readonly string[]): ClusterSpec {
-  const actions = acts.map((act, place) => {
+function createLessonSpec(protocol: Protocol, acts: readonly string[]): ClusterSpec {
+  const actions = acts.map((act, index) => {
     const [process = '1', ...what] = act.split(' ');
-    return { afterStep: place, do: 'act', server: `S${process}`, what: what.join(' ') } as const;
+    return { afterStep: index, do: 'act', server: `S${process}`, what: what.join(' ') } as const;
   });
   const spec = scenarioToSpec({
     raftlight: 1,
@@ -87,11 +87,11 @@ function lessonOf(protocol: Protocol, acts: readonly string[]): ClusterSpec {
 /** One line per scenario. */
 export function report(): string {
   const lines: string[] = [];
-  for (let seed = 1; seed <= SCENARIOS; seed++) {
-    lines.push(`seed ${seed}: ${chainOf(scenarioOfSeed(seed), STEPS)}`);
+  for (let seed = 1; seed <= SCENARIO_COUNT; seed++) {
+    lines.push(`seed ${seed}: ${chainStateHashes(swarmSpecForSeed(seed), STEPS)}`);
   }
   for (const [name, protocol, ...acts] of LESSONS) {
-    lines.push(`${name}: ${chainOf(lessonOf(protocol, acts), STEPS)}`);
+    lines.push(`${name}: ${chainStateHashes(createLessonSpec(protocol, acts), STEPS)}`);
   }
   return lines.join('\n');
 }

@@ -5,8 +5,8 @@ import { canonicalScenario } from '../../src/run/scenario/format.ts';
 import { parseLink } from '../../src/run/scenario/link.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import { deflateCompression } from '../../src/page/state/compression.ts';
-import { GOLDEN } from './links.ts';
-import { worldAt } from './world-at.ts';
+import { GOLDEN_LINK_SOURCES } from './links.ts';
+import { simulateToStep } from './world-at.ts';
 
 interface GoldenLink {
   readonly name: string;
@@ -24,12 +24,12 @@ describe('a link that was published', () => {
     const { scenario, position, fingerprint } = outcome.value;
     expect(position).toEqual({ step, offsetUs: 0 });
     expect(fingerprint).toBe(expected);
-    expect(stateHash(worldAt(scenarioToSpec(scenario), step))).toBe(expected);
-    const made = GOLDEN.find((golden) => golden.name === name);
+    expect(stateHash(simulateToStep(scenarioToSpec(scenario), step))).toBe(expected);
+    const made = GOLDEN_LINK_SOURCES.find((golden) => golden.name === name);
     expect(made && canonicalScenario(made.scenario)).toEqual(scenario);
   });
 
   it('is there for each of them', () => {
-    expect(links.map(({ name }) => name)).toEqual(GOLDEN.map(({ name }) => name));
+    expect(links.map(({ name }) => name)).toEqual(GOLDEN_LINK_SOURCES.map(({ name }) => name));
   });
 });

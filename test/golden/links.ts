@@ -6,7 +6,7 @@ import type { Scenario } from '../../src/run/scenario/types.ts';
 await loadLesson({ lesson: { protocol: 'bully' } });
 
 /** What the golden links are made of. The links themselves are in links.json and are never made anew. */
-export const GOLDEN: readonly { readonly name: string; readonly scenario: Scenario; readonly step: number }[] = [
+export const GOLDEN_LINK_SOURCES: readonly { readonly name: string; readonly scenario: Scenario; readonly step: number }[] = [
   { name: 'the first page after a second', scenario: defaultScenario, step: 200 },
   {
     name: 'loss, duplicates, slow disks, and commands',

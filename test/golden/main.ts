@@ -2,14 +2,14 @@ import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { encodeRunLink } from '../../src/run/scenario/link.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import { deflateCompression } from '../../src/page/state/compression.ts';
-import { GOLDEN } from './links.ts';
-import { worldAt } from './world-at.ts';
+import { GOLDEN_LINK_SOURCES } from './links.ts';
+import { simulateToStep } from './world-at.ts';
 
 // npm run more -- published-links: prints what links.json would be if it were made today. Only what is new
 // is copied from there: a published link stays as it is.
 const links = [];
-for (const { name, scenario, step } of GOLDEN) {
-  const fingerprint = stateHash(worldAt(scenarioToSpec(scenario), step));
+for (const { name, scenario, step } of GOLDEN_LINK_SOURCES) {
+  const fingerprint = stateHash(simulateToStep(scenarioToSpec(scenario), step));
   const position = { step, offsetUs: 0 };
   const hash = await encodeRunLink({ scenario, position, fingerprint, branch: null, view: {} }, deflateCompression);
   links.push({ name, step, stateHash: fingerprint, hash });

@@ -92,7 +92,7 @@ interface Report {
 }
 
 const root = mkdtempSync(join(tmpdir(), 'planted-'));
-const complaints = new Map<string, string>(); // by file
+const errorsByFile = new Map<string, string>(); // by file
 const severities = new Map<string, string>();
 
 /** All that is planted is looked at in one run, by the rules of the project. */
@@ -120,7 +120,7 @@ beforeAll(() => {
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   if (!stdout.startsWith('{')) throw new Error(stdout + stderr);
   for (const { filename, message, severity } of (JSON.parse(stdout) as Report).diagnostics) {
-    complaints.set(filename, message);
+    errorsByFile.set(filename, message);
     severities.set(filename, severity);
   }
 });
@@ -134,27 +134,27 @@ function resolveOxlint(): string {
 }
 
 it.each(forbiddenImports)('%s must not import %s', (file) => {
-  expect([...complaints.keys()]).toContain(file);
+  expect([...errorsByFile.keys()]).toContain(file);
 });
 
 it.each(allowedImports)('%s may import %s', (file) => {
-  expect(complaints.get(file)).toBeUndefined();
+  expect(errorsByFile.get(file)).toBeUndefined();
 });
 
 it.each(pureLayers)('src/%s is a pure layer', (layer) => {
-  expect(complaints.get(`src/${layer}/chance.ts`)).toMatch(/no clock here/);
+  expect(errorsByFile.get(`src/${layer}/chance.ts`)).toMatch(/no clock here/);
 });
 
 it.each(impure.map((code, nth) => [code, nth] as const))('a pure layer must not say: %s', (_, nth) => {
-  expect([...complaints.keys()]).toContain(`src/raft/impure${nth}.ts`);
+  expect([...errorsByFile.keys()]).toContain(`src/raft/impure${nth}.ts`);
 });
 
 it.each(pure.map((code, nth) => [code, nth] as const))('a pure layer may say: %s', (_, nth) => {
-  expect(complaints.get(`src/raft/pure${nth}.ts`)).toBeUndefined();
+  expect(errorsByFile.get(`src/raft/pure${nth}.ts`)).toBeUndefined();
 });
 
 it('the page may read the clock', () => {
-  expect(complaints.get('src/page/chance.ts')).toBeUndefined();
+  expect(errorsByFile.get('src/page/chance.ts')).toBeUndefined();
 });
 
 it.each(Object.keys(tooLong))('%s gets a warning, not an error', (file) => {

@@ -14,7 +14,7 @@ import { createSpaceTimeFrame } from '../../src/picture/layout/space-time.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { getMessages } from '../../src/texts/index.ts';
-import { app, raftOf, seekStep, timeline } from './page.tsx';
+import { app, getRaftState, seekStep, timeline } from './page.tsx';
 
 const LOAD = { at: 500, every: 1, until: 9000, do: 'submit', client: 'C1', command: 'set k 1' } as const;
 
@@ -22,9 +22,9 @@ function open(members: Partial<Scenario>): void {
   app().openScenario({ raftlight: 1, seed: 10, servers: 5, clients: 1, ...members }, { kind: 'custom' });
 }
 
-function arrive(deed?: () => void): void {
+function finishSeek(action?: () => void): void {
   act(() => {
-    deed?.();
+    action?.();
     while (app().progress !== null) appStore.playhead.frame(16);
   });
 }
@@ -90,21 +90,21 @@ it('lists the events of such a step fifty at a time', () => {
 });
 
 it('keeps thousands of reads waiting at a leader without a majority, and answers all when it has one again', () => {
-  const away = (at: number, deed: 'pause' | 'resume') => ['S2', 'S3'].map((server) => ({ at, do: deed, server }));
+  const away = (at: number, action: 'pause' | 'resume') => ['S2', 'S3'].map((server) => ({ at, do: action, server }));
   const reading = { ...LOAD, until: 3000, command: 'get k', server: 'S1' };
   const first = { at: 0, do: 'fireTimer', server: 'S1', timer: 'election' } as const;
   const raft = { reads: 'readIndex', noOpOnElection: true, electionTimeoutMs: [9000, 9500] } as const;
   open({ servers: 3, raft, actions: [first, reading, ...away(900, 'pause'), ...away(3500, 'resume')] });
-  arrive(() => app().seekTime(3_400_000));
-  const waiting = raftOf(1)
+  finishSeek(() => app().seekTime(3_400_000));
+  const waiting = getRaftState(1)
     .reads.toArray()
     .map(({ tag }) => tag.request);
   expect(new Set(waiting).size).toBeGreaterThan(2000);
   act(() => app().select({ kind: 'server', id: 1 }));
   render(<Inspector />);
   expect(screen.getByText(`Show 50 more (${waiting.length - 50} left)`)).toBeInTheDocument();
-  arrive(() => app().seekTime(4_000_000));
-  expect([raftOf(1).role, raftOf(1).reads.length]).toEqual(['leader', 0]);
+  finishSeek(() => app().seekTime(4_000_000));
+  expect([getRaftState(1).role, getRaftState(1).reads.length]).toEqual(['leader', 0]);
 });
 
 it('goes to the far stops of a scene, and to where its question is decided, in slices', () => {
@@ -113,17 +113,17 @@ it('goes to the far stops of a scene, and to where its question is decided, in s
   open({ actions: [LOAD], beats: [{ at: 0, text }, asked] });
   seekToStop(appStore, 1);
   expect([app().progress, timeline().steps < 8000]).toEqual([0, true]);
-  arrive();
+  finishSeek();
   expect(app().cursor.atUs).toBe(4_000_000);
   submitGuess(appStore, 1, 0);
   expect([app().progress, app().guesses]).toEqual([0, {}]);
-  arrive();
+  finishSeek();
   expect([app().guesses, app().playUntil?.atUs]).toEqual([{ 1: 0 }, 8_000_000]);
 });
 
 it('goes to a stop that comes minutes after the start', () => {
   open({ servers: 1, beats: [50_000, 100_000, 150_000].map((at) => ({ at, text: { en: 'Nothing happens.' } })) });
-  arrive(() => seekToStop(appStore, 2));
+  finishSeek(() => seekToStop(appStore, 2));
   expect(app().cursor.atUs).toBe(150_000_000);
 });
 

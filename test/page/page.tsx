@@ -19,45 +19,45 @@ export const app = () => appStore.getState();
 export const timeline = () => currentTimeline(app());
 export const world = () => timeline().worldAt(app().cursor.step);
 
-export function factsAt(step: number): FactType[] {
+export function factTypesAt(step: number): FactType[] {
   return timeline()
     .eventsOf(step)
     .map(({ fact }) => fact.type);
 }
 
-export const factsNow = () => factsAt(app().cursor.step);
+export const factTypesAtCursor = () => factTypesAt(app().cursor.step);
 
 /** Whether each server runs. */
-export const running = () => world().hosts.flatMap(({ state, up }) => (state.kind === 'server' ? [up] : []));
+export const serverUpStates = () => world().hosts.flatMap(({ state, up }) => (state.kind === 'server' ? [up] : []));
 
-export function raftOf(id: number): Server {
+export function getRaftState(id: number): Server {
   const state = world().hosts[id - 1]?.state;
   if (state?.kind !== 'server') throw new Error(`S${id} is no server`);
   return state.raft;
 }
 
 /** The server that leads now. */
-export const leader = () => [1, 2, 3, 4, 5].find((id) => raftOf(id).role === 'leader') ?? 0;
+export const currentLeaderId = () => [1, 2, 3, 4, 5].find((id) => getRaftState(id).role === 'leader') ?? 0;
 
 /** Opens the run of the first visit on the whole page, with whatever is to be otherwise in its scenario. */
-export function openRun(changes: Partial<Scenario> = {}, atMs = 0): void {
+export function openDefaultRun(changes: Partial<Scenario> = {}, atMs = 0): void {
   const raft = { ...defaultScenario.raft, ...changes.raft };
   act(() => {
     app().openScenario({ ...defaultScenario, ...changes, raft }, { kind: 'first' });
     appStore.setState({ firstVisit: false });
   });
-  if (atMs > 0) seek(atMs);
+  if (atMs > 0) seekToMs(atMs);
 }
 
 export async function openSceneAt(id: string, variant: string | null = null, atMs = 0): Promise<Scenario> {
   const scene = await loadSceneScenario(id, variant);
   if (!scene.ok) throw new Error(`no scene ${id} ${variant}`);
   act(() => app().openScenario(scene.value, { kind: 'scene', id, variant }));
-  if (atMs > 0) seek(atMs);
+  if (atMs > 0) seekToMs(atMs);
   return scene.value;
 }
 
-export function seek(atMs: number): void {
+export function seekToMs(atMs: number): void {
   act(() => app().seekTime(atMs * 1000));
 }
 
@@ -69,17 +69,17 @@ export function seekStep(step: number): void {
 }
 
 /** Goes to the first step with an event of a kind. */
-export function goTo(type: FactType): void {
+export function seekToFirstEvent(type: FactType): void {
   timeline().extendTo({ atUs: 500_000 });
-  for (let step = 1; step <= timeline().steps; step++) if (factsAt(step).includes(type)) return seekStep(step);
+  for (let step = 1; step <= timeline().steps; step++) if (factTypesAt(step).includes(type)) return seekStep(step);
   throw new Error(`no ${type} in the first half second`);
 }
 
-export function toNextStop(count = 1): void {
+export function goToNextStop(count = 1): void {
   for (let nth = 0; nth < count; nth++) act(() => app().jumpBeat(1));
 }
 
-export function deeds(...actions: readonly ClusterAction[]): void {
+export function applyActions(...actions: readonly ClusterAction[]): void {
   act(() => app().act(...actions));
 }
 
@@ -88,35 +88,35 @@ export function select(selection: Selection | null): void {
 }
 
 /** Opens a window of the page. */
-export async function openWindow(request: DialogRequest, name: string | RegExp): Promise<HTMLElement> {
+export async function renderDialog(request: DialogRequest, name: string | RegExp): Promise<HTMLElement> {
   render(<DialogHost />);
   act(() => openDialog(request));
   return screen.findByRole('dialog', { name });
 }
 
 /** Opens a place, and waits for its headline. */
-export async function showPlace(place: RouteName, part = ''): Promise<HTMLElement> {
-  act(() => openRoute(place, part));
+export async function renderRoute(route: RouteName, part = ''): Promise<HTMLElement> {
+  act(() => openRoute(route, part));
   const page = within(render(<PlacePage />).container);
   await page.findByRole('heading', { level: 1 });
   return page.getByRole('main');
 }
 
 /** The first thing that the search for scenes, events and actions finds. */
-export async function firstFound(words: string): Promise<string> {
-  await openWindow({ kind: 'palette' }, 'Find a scene, event or action');
-  await userEvent.type(screen.getByRole('combobox'), words);
+export async function getFirstPaletteResult(query: string): Promise<string> {
+  await renderDialog({ kind: 'palette' }, 'Find a scene, event or action');
+  await userEvent.type(screen.getByRole('combobox'), query);
   return screen.getAllByRole('option')[0]?.textContent ?? '';
 }
 
 /** Writes in a field, in place of what stands there. */
-export async function write(field: HTMLElement, text: string): Promise<void> {
+export async function replaceFieldText(field: HTMLElement, text: string): Promise<void> {
   await userEvent.clear(field);
   await userEvent.type(field, text);
 }
 
 /** Frames until play has stopped. */
-export function watch(): void {
+export function playUntilPaused(): void {
   act(() => {
     for (let nth = 0; nth < 4000 && app().playing; nth++) appStore.playhead.frame(50);
   });

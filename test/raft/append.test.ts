@@ -2,19 +2,19 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { configurationOfVoters } from '../../src/raft/configuration.ts';
 import { Log } from '../../src/raft/log.ts';
-import { byHand } from './stage.ts';
 import {
-  answerOf,
   append,
-  basics,
+  baseSettings,
   candidate,
   entries,
   follower,
   leader,
+  logTerms,
   receive,
   requestVote,
-  termsOf,
+  responseOf,
 } from './support.ts';
+import { manualCluster } from './test-cluster.ts';
 
 /** All logs of up to three entries of terms 1 and 2, none of them decreasing. */
 const logs: readonly (readonly number[])[] = [
@@ -61,7 +61,7 @@ describe('AppendEntries', () => {
     const server = follower({ term: 2, log: [1, 1, 2, 2] });
     const answer = { type: 'AppendEntriesResponse', term: 2, success: true, conflict: null };
     const asked = (prev: readonly [number, number], terms: readonly number[]) =>
-      answerOf(receive(server, 2, append({ term: 2, prev, terms })));
+      responseOf(receive(server, 2, append({ term: 2, prev, terms })));
     expect(asked([0, 0], [])).toEqual({ ...answer, matchIndex: 0, prevLogIndex: 0 });
     expect(asked([0, 0], [1])).toEqual({ ...answer, matchIndex: 1, prevLogIndex: 0 });
     expect(asked([2, 1], [2])).toEqual({ ...answer, matchIndex: 3, prevLogIndex: 2 });
@@ -74,46 +74,46 @@ describe('AppendEntries', () => {
     const stale = receive(server, 2, append({ term: 4, prev: [1, 1], terms: [4, 4], commit: 3 }));
     expect(stale.server).toBe(server);
     expect(stale.resetsTimer).toBe(false);
-    expect(answerOf(stale)).toMatchObject({ success: false, term: 5 });
-    expect(answerOf(receive(server, 2, append({ term: 5 })))).toMatchObject({ success: true, term: 5 });
-    expect(answerOf(receive(server, 2, append({ term: 7 })))).toMatchObject({ success: true, term: 7 });
+    expect(responseOf(stale)).toMatchObject({ success: false, term: 5 });
+    expect(responseOf(receive(server, 2, append({ term: 5 })))).toMatchObject({ success: true, term: 5 });
+    expect(responseOf(receive(server, 2, append({ term: 7 })))).toMatchObject({ success: true, term: 7 });
   });
 
   test('logMatchingCheck: refused iff there is no entry of prevLogTerm at prevLogIndex', () => {
     let refusals = 0;
     for (const { mine, prev, prevTerm, terms } of requests()) {
       const fits = prev === 0 || mine[prev - 1] === prevTerm;
-      const turnout = receive(follower({ term: 3, log: mine }), 2, append({ term: 3, prev: [prev, prevTerm], terms }));
-      expect(answerOf(turnout)).toMatchObject({ success: fits });
+      const result = receive(follower({ term: 3, log: mine }), 2, append({ term: 3, prev: [prev, prevTerm], terms }));
+      expect(responseOf(result)).toMatchObject({ success: fits });
       if (fits) continue;
       refusals++;
-      expect(termsOf(turnout.server.log)).toEqual(mine);
+      expect(logTerms(result.server.log)).toEqual(mine);
       // A refusal is still a word from the leader.
-      expect(turnout.resetsTimer).toBe(true);
-      expect(turnout.server.leaderId).toBe(2);
+      expect(result.resetsTimer).toBe(true);
+      expect(result.server.leaderId).toBe(2);
     }
     expect(refusals).toBeGreaterThan(100);
     // The slides' "AppendEntries consistency check".
     expect(
-      answerOf(receive(follower({ term: 3, log: [1, 1, 1, 2] }), 2, append({ term: 3, prev: [4, 2], terms: [3] }))),
+      responseOf(receive(follower({ term: 3, log: [1, 1, 1, 2] }), 2, append({ term: 3, prev: [4, 2], terms: [3] }))),
     ).toMatchObject({ success: true });
     expect(
-      answerOf(receive(follower({ term: 3, log: [1, 1, 1, 1] }), 2, append({ term: 3, prev: [4, 2], terms: [3] }))),
+      responseOf(receive(follower({ term: 3, log: [1, 1, 1, 1] }), 2, append({ term: 3, prev: [4, 2], terms: [3] }))),
     ).toMatchObject({ success: false });
   });
 
   test('snapshotMatchesLog: at the edge of a snapshot the check goes on, and below it nothing is a conflict', () => {
     const compacted = { ...follower({ term: 3, commit: 4 }), log: Log.after(4, 2, entries(3, 3)), durableIndex: 6 };
     const asked = (prev: readonly [number, number], terms: readonly number[]) => {
-      const turnout = receive(compacted, 2, append({ term: 3, prev, terms }));
-      return { ...answerOf(turnout), log: turnout.server.log };
+      const result = receive(compacted, 2, append({ term: 3, prev, terms }));
+      return { ...responseOf(result), log: result.server.log };
     };
     expect(asked([4, 2], [3])).toMatchObject({ success: true, matchIndex: 5 });
     expect(asked([4, 2], [3]).log).toBe(compacted.log);
     expect(asked([4, 1], [3])).toMatchObject({ success: false });
-    const refusing = { ...basics, broken: ['refuseCoveredPrefix'] as const };
+    const refusing = { ...baseSettings, broken: ['refuseCoveredPrefix'] as const };
     const refused = receive(compacted, 2, append({ term: 3, prev: [2, 1], terms: [1, 2, 3, 3, 3] }), refusing);
-    expect(answerOf(refused)).toMatchObject({ success: false });
+    expect(responseOf(refused)).toMatchObject({ success: false });
     // The covered prefix is committed, whatever terms the leader names there.
     for (const terms of [
       [1, 2],
@@ -137,7 +137,7 @@ describe('AppendEntries', () => {
       const server = follower({ term: 3, log: mine });
       const { server: after } = receive(server, 2, append({ term: 3, prev: [prev, prevTerm], terms }));
       const expected = stored(mine, prev, terms);
-      expect(termsOf(after.log)).toEqual(expected);
+      expect(logTerms(after.log)).toEqual(expected);
       if (expected.length < mine.length) truncations++;
       if (mine.length > prev + terms.length && expected.length === mine.length) {
         kept++;
@@ -150,7 +150,7 @@ describe('AppendEntries', () => {
 
   test('conflictRule: what was removed is no longer counted as on disk', () => {
     const { server } = receive(follower({ term: 3, log: [1, 1, 1] }), 2, append({ term: 3, prev: [1, 1], terms: [2] }));
-    expect(termsOf(server.log)).toEqual([1, 2]);
+    expect(logTerms(server.log)).toEqual([1, 2]);
     expect(server.durableIndex).toBe(1);
   });
 
@@ -173,10 +173,10 @@ describe('AppendEntries', () => {
       2,
       append({ term: 4, prev: [3, 2], terms: [4] }),
     );
-    expect(termsOf(conflict.server.log)).toEqual([1, 1, 2, 4]);
+    expect(logTerms(conflict.server.log)).toEqual([1, 1, 2, 4]);
     // Whoever is asked to all the same is not served by Raft, and the alarm goes off.
     const rogue = { currentTerm: 2, role: 'leader', votedFor: 1, votesGranted: [1, 3], log: [2] } as const;
-    const asked = byHand({ initial: [rogue, { currentTerm: 1, log: [1, 1], commitIndex: 2 }] });
+    const asked = manualCluster({ initial: [rogue, { currentTerm: 1, log: [1, 1], commitIndex: 2 }] });
     asked.heartbeat(1).settle(1, 2).command(1).settle(1, 2);
     expect(asked.broken).not.toEqual([]);
   });
@@ -209,10 +209,10 @@ describe('AppendEntries', () => {
     // No log entry changes the configuration yet, so what is left is the one that the server started with.
     const server = follower({ term: 3, log: [1, 2, 2], voters: [1, 2, 3, 4, 5] });
     const { server: after } = receive(server, 2, append({ term: 3, prev: [1, 1], terms: [3] }));
-    expect(termsOf(after.log)).toEqual([1, 3]);
+    expect(logTerms(after.log)).toEqual([1, 3]);
     expect(after.configuration).toEqual(configurationOfVoters([1, 2, 3, 4, 5]));
     const lead = { currentTerm: 3, role: 'leader', votedFor: 1, votesGranted: [1, 3], log: [1, 3] } as const;
-    const stage = byHand({ initial: [lead, { currentTerm: 2, log: [1, 2, 2] }] })
+    const stage = manualCluster({ initial: [lead, { currentTerm: 2, log: [1, 2, 2] }] })
       .heartbeat(1)
       .settle(1, 2);
     expect(stage.terms(2)).toEqual([1, 3]);
@@ -221,11 +221,11 @@ describe('AppendEntries', () => {
 
   test('heartbeat: a heartbeat is checked like any other request and carries leaderCommit', () => {
     const divergent = follower({ term: 3, log: [1, 2, 2] });
-    expect(answerOf(receive(divergent, 2, append({ term: 3, prev: [3, 3], commit: 3 })))).toMatchObject({
+    expect(responseOf(receive(divergent, 2, append({ term: 3, prev: [3, 3], commit: 3 })))).toMatchObject({
       success: false,
     });
     expect(receive(divergent, 2, append({ term: 3, prev: [3, 3], commit: 3 })).server.commitIndex).toBe(0);
-    expect(answerOf(receive(divergent, 2, append({ term: 3, prev: [4, 2], commit: 3 })))).toMatchObject({
+    expect(responseOf(receive(divergent, 2, append({ term: 3, prev: [4, 2], commit: 3 })))).toMatchObject({
       success: false,
     });
     const same = receive(divergent, 2, append({ term: 3, prev: [3, 2], commit: 2 }));
@@ -240,12 +240,12 @@ describe('AppendEntries', () => {
     const first = append({ term: 2, terms: [1, 2] });
     const second = append({ term: 2, prev: [2, 2], terms: [2] });
     const both = receive(receive(follower({ term: 2 }), 2, first).server, 2, second).server;
-    expect(termsOf(both.log)).toEqual([1, 2, 2]);
+    expect(logTerms(both.log)).toEqual([1, 2, 2]);
     for (const late of [first, second, first]) expect(receive(both, 2, late).server).toBe(both);
     const voted = receive(follower({ term: 1 }), 2, requestVote({ term: 2 })).server;
     expect(receive(voted, 2, requestVote({ term: 2 })).server).toBe(voted);
     const sender = leader({ term: 2, log: [2, 2], match: [0, 2, 0], next: [3, 3, 3] });
-    const answer = answerOf(receive(follower({ id: 2, term: 2, log: [2, 2] }), 1, append({ term: 2, prev: [2, 2] })));
+    const answer = responseOf(receive(follower({ id: 2, term: 2, log: [2, 2] }), 1, append({ term: 2, prev: [2, 2] })));
     expect(receive(sender, 2, answer).server).toBe(sender);
   });
 
@@ -261,11 +261,11 @@ describe('AppendEntries', () => {
         for (const place of [...order, ...log.keys()]) {
           const piece = pieces[place];
           if (piece === undefined) continue;
-          const { server: next } = receive(server, 2, { ...piece, entries: fullRange(piece, log) }, basics);
+          const { server: next } = receive(server, 2, { ...piece, entries: fullRange(piece, log) }, baseSettings);
           expect(next.commitIndex).toBeGreaterThanOrEqual(server.commitIndex);
           server = next;
         }
-        expect(termsOf(server.log)).toEqual(log);
+        expect(logTerms(server.log)).toEqual(log);
       }),
       { seed: 38, numRuns: 200 },
     );

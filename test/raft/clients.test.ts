@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../src/raft/command.ts';
-import { byHand, type Cast, CLIENT, ledByS1, Stage } from './stage.ts';
 import { set } from './support.ts';
+import { CLIENT, type ClusterOptions, ledByS1, manualCluster, TestCluster } from './test-cluster.ts';
 
 const get = (key: string): Operation => ({ kind: 'get', key });
 
 /** How often each kind of message was sent to a server or to the client. */
-function hops(stage: Stage): string[] {
+function hops(stage: TestCluster): string[] {
   return stage.of('MessageSent').flatMap(({ fact: { envelope } }) => {
     const { message, from, to } = envelope;
     if (message.type === 'ClientRequest') return [`ask S${to}`];
@@ -49,14 +49,14 @@ describe('leaderOnlyRule: to answerBelongsToEntry: a client', () => {
   });
 
   test('noFalseFailure: is refused when no leader is known, and nothing was appended', () => {
-    const stage = new Stage({ timeouts: [[900], [900], [900]] }).ask(2).until(100);
+    const stage = new TestCluster({ timeouts: [[900], [900], [900]] }).ask(2).until(100);
     expect(hops(stage)).toEqual(['ask S2', 'S2 refused']);
     expect(stage.finished).toMatchObject([{ outcome: 'failed', reason: 'noLeaderKnown', result: null }]);
     expect(stage.servers.every((server) => server.log.lastIndex === 0)).toBe(true);
   });
 
   test('noFalseFailure: never hears “failed” for what was appended: a deposed leader says it does not know', () => {
-    const stage = byHand().elect(1, 2).dropAll().command(1, set('x', 3));
+    const stage = manualCluster().elect(1, 2).dropAll().command(1, set('x', 3));
     stage.elect(3, 2).dropAll().elect(3, 2).deliver(3, 1, 'AppendEntriesRequest').deliver(1, CLIENT);
     expect(stage.raft(1)).toMatchObject({ role: 'follower', currentTerm: 2 });
     expect(stage.finished).toMatchObject([{ outcome: 'unknown', reason: 'leadershipLost' }]);
@@ -87,17 +87,17 @@ describe('leaderOnlyRule: to answerBelongsToEntry: a client', () => {
 
   test('noFalseFailure: a question that may have been appended once never fails, whatever the next server says', () => {
     const quiet = { timeouts: [[9000], [9000], [9000]], clientTimeout: 100 };
-    const unheard = new Stage({ ...quiet, raft: { clientRetries: 1 } });
+    const unheard = new TestCluster({ ...quiet, raft: { clientRetries: 1 } });
     unheard.act({ do: 'cut', from: 2, to: CLIENT }).ask(2).until(600);
     expect(hops(unheard).at(-1)).toMatch(/^S[13] refused$/);
     expect(unheard.finished).toMatchObject([{ outcome: 'unknown', reason: 'noLeaderKnown', retries: 1 }]);
-    const refused = new Stage({ ...quiet, raft: { clientRetries: 2 } }).ask(2).until(600);
+    const refused = new TestCluster({ ...quiet, raft: { clientRetries: 2 } }).ask(2).until(600);
     expect(refused.finished).toMatchObject([{ outcome: 'failed', reason: 'noLeaderKnown', retries: 2 }]);
   });
 
   test('clientRetry: asks another server when nobody answers, and rests when it is refused', () => {
     for (let seed = 1; seed <= 8; seed++) {
-      const silent = byHand({ seed, raft: { clientRetries: 4 }, clientTimeout: 100 })
+      const silent = manualCluster({ seed, raft: { clientRetries: 4 }, clientTimeout: 100 })
         .ask(1)
         .until(1000);
       const asked = hops(silent);
@@ -107,12 +107,14 @@ describe('leaderOnlyRule: to answerBelongsToEntry: a client', () => {
       });
       expect(silent.finished).toMatchObject([{ outcome: 'unknown', reason: 'timeout', finishedAtUs: 500_000 }]);
     }
-    const refused = new Stage({ timeouts: [[9000], [9000], [9000]], raft: { clientRetries: 1 } }).ask(2).until(500);
+    const refused = new TestCluster({ timeouts: [[9000], [9000], [9000]], raft: { clientRetries: 1 } })
+      .ask(2)
+      .until(500);
     expect(refused.of('OperationRetried')).toMatchObject([{ atUs: 70_000, fact: { retries: 1 } }]);
   });
 
   test('clientRetry: an old refusal does not count for the attempt that is under way', () => {
-    const stage = byHand({ raft: { clientRetries: 4 }, clientTimeout: 100 })
+    const stage = manualCluster({ raft: { clientRetries: 4 }, clientTimeout: 100 })
       .ask(1)
       .until(150);
     const { state } = stage.run.host(CLIENT);
@@ -121,22 +123,22 @@ describe('leaderOnlyRule: to answerBelongsToEntry: a client', () => {
   });
 
   /** S1 is cut off with index 2 of term 1; S2 commits another command there, and S1 learns of it. */
-  function taken(cast: Cast = {}): Stage {
-    const stage = byHand(cast).elect(1, 2).settle(1, 2, 3).command(1, set('x', 1));
+  function withEntryReplaced(options: ClusterOptions = {}): TestCluster {
+    const stage = manualCluster(options).elect(1, 2).settle(1, 2, 3).command(1, set('x', 1));
     stage.dropAll().elect(2, 3).settle(2, 3);
     expect(stage.raft(2).commitIndex).toBe(2);
     return stage.command(2, set('x', 2)).settle(2, 3).heartbeat(2).settle(1, 2, 3).settle(1, 2, 3, CLIENT);
   }
 
   test('answerBelongsToEntry: is told “ok” only if what was applied at its index is its own command', () => {
-    const stage = taken();
+    const stage = withEntryReplaced();
     expect(stage.terms(1)).toEqual([1, 2, 2]);
     expect(stage.finished.map(({ request, outcome }) => [request, outcome]).sort()).toEqual([
       [1, 'unknown'],
       [2, 'ok'],
     ]);
     expect([1, 2, 3].map((id) => stage.member(id).machine.contents.get('x'))).toEqual([2, 2, 2]);
-    const misled = taken({ brokenRules: { answerByIndex: true } });
+    const misled = withEntryReplaced({ brokenRules: { answerByIndex: true } });
     expect(misled.finished.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
     expect(misled.broken).toContain('acknowledgedStays');
   });
@@ -144,7 +146,7 @@ describe('leaderOnlyRule: to answerBelongsToEntry: a client', () => {
   test('leaderOnlyRule: gives up after ten redirections in a circle', () => {
     // Each of two followers takes the other for the leader.
     const follows = (leaderId: number) => ({ currentTerm: 1, leaderId });
-    const stage = new Stage({ timeouts: [[9000], [9000], [9000]], initial: [follows(2), follows(1)] })
+    const stage = new TestCluster({ timeouts: [[9000], [9000], [9000]], initial: [follows(2), follows(1)] })
       .ask(1)
       .until(900);
     expect(stage.finished).toMatchObject([{ outcome: 'failed', reason: 'tooManyRedirects' }]);

@@ -10,18 +10,27 @@ import {
   readClockAt,
 } from '../../src/engine/simulation/clock.ts';
 import type { Leader } from '../../src/raft/server.ts';
-import { internalHash } from '../engine/cluster/internal-hash.ts';
-import { at, heard, persist, played, type Script, send, setTimer, tell } from '../engine/simulation/toy.ts';
-import { ledWithX } from './readers.ts';
-import { type Cast, Stage } from './stage.ts';
+import { hashInternalState } from '../engine/cluster/internal-hash.ts';
+import {
+  atTime,
+  getRecordedInputs,
+  orderAction,
+  persistEffect,
+  runToyScript,
+  sendEffect,
+  setTimerEffect,
+  type ToyScript,
+} from '../engine/simulation/toy.ts';
+import { ledWithX } from './reads-support.ts';
+import { type ClusterOptions, TestCluster } from './test-cluster.ts';
 
 const FAST = 1_250_000;
 const SLOW = 800_000;
 /** S1 times out after 100 ms by its clock; the others wait. Nobody can be reached, so that nothing else happens. */
-const alone: Cast = { timeouts: [[100, 100, 100, 100], [9000], [9000]], latency: [5000, 5000] };
+const alone: ClusterOptions = { timeouts: [[100, 100, 100, 100], [9000], [9000]], latency: [5000, 5000] };
 
 /** When the election timer of a server ran out, in ms. */
-function firings(stage: Stage, server: number): number[] {
+function firings(stage: TestCluster, server: number): number[] {
   return stage
     .of('TimerFired')
     .filter((event) => event.server === server && event.fact.timer === ELECTION_TIMER)
@@ -32,26 +41,29 @@ const setClock = (server: number, ratePpm: number) => ({ do: 'setClock', server,
 
 describe('clocks', () => {
   test('localClocks: timers run by the clock of their server', () => {
-    expect(firings(new Stage(alone).until(250), 1)).toEqual([100, 200]);
-    expect(firings(new Stage({ ...alone, clocks: [FAST] }).until(250), 1)).toEqual([80, 160, 240]);
-    expect(firings(new Stage({ ...alone, clocks: [SLOW] }).until(250), 1)).toEqual([125, 250]);
-    const [set] = new Stage({ ...alone, clocks: [SLOW] }).of('TimerSet');
+    expect(firings(new TestCluster(alone).until(250), 1)).toEqual([100, 200]);
+    expect(firings(new TestCluster({ ...alone, clocks: [FAST] }).until(250), 1)).toEqual([80, 160, 240]);
+    expect(firings(new TestCluster({ ...alone, clocks: [SLOW] }).until(250), 1)).toEqual([125, 250]);
+    const [set] = new TestCluster({ ...alone, clocks: [SLOW] }).of('TimerSet');
     expect(set).toMatchObject({ server: 1, fact: { dueAtUs: 125_000, delayUs: 100_000 } });
   });
 
   test('localClocks: a host reads its own clock, with whatever it learns', () => {
-    const script: Script = [
-      [at(0), setClock(1, 2_000_000)],
-      [at(10), tell(2, send(1, 'hello'))],
-      [at(30), tell(1, setTimer(0, 20))],
-      [at(50), tell(1, persist)],
-      [at(60), { do: 'crash', server: 1 }],
-      [at(65), { do: 'restart', server: 1 }],
+    const script: ToyScript = [
+      [atTime(0), setClock(1, 2_000_000)],
+      [atTime(10), orderAction(2, sendEffect(1, 'hello'))],
+      [atTime(30), orderAction(1, setTimerEffect(0, 20))],
+      [atTime(50), orderAction(1, persistEffect)],
+      [atTime(60), { do: 'crash', server: 1 }],
+      [atTime(65), { do: 'restart', server: 1 }],
     ];
     const diary = ['40 S2 hello', '80 timer 0'];
-    expect(heard(played(script), 1)).toEqual([...diary, '130 Started']);
-    expect(heard(played(script.slice(0, 4)), 1)).toEqual([...diary, '100 written 2']);
-    expect(heard(played(script.slice(0, 4), { writeUs: [5, 5] }), 1)).toEqual([...diary, '110 written 2']);
+    expect(getRecordedInputs(runToyScript(script), 1)).toEqual([...diary, '130 Started']);
+    expect(getRecordedInputs(runToyScript(script.slice(0, 4)), 1)).toEqual([...diary, '100 written 2']);
+    expect(getRecordedInputs(runToyScript(script.slice(0, 4), { writeUs: [5, 5] }), 1)).toEqual([
+      ...diary,
+      '110 written 2',
+    ]);
   });
 
   test('localClocks: a leader measures by its own clock', () => {
@@ -70,12 +82,16 @@ describe('clocks', () => {
   });
 
   test('localClocks: a clock that is set to another rate goes on from what it reads, and so do the timers', () => {
-    const stage = new Stage(alone).until(50).act(setClock(1, SLOW)).until(200);
+    const stage = new TestCluster(alone).until(50).act(setClock(1, SLOW)).until(200);
     // 50 ms are left of 100, and take 62.5.
     expect(firings(stage, 1)).toEqual([112.5]);
     expect(stage.of('ClockSet')).toMatchObject([{ server: 1, atUs: 50_000, fact: { ratePpm: SLOW } }]);
     expect(readClockAt(stage.run.host(1).clock, 112_500)).toBe(100_000);
-    const back = new Stage(alone).until(50).act(setClock(1, SLOW)).until(75).act(setClock(1, NOMINAL_CLOCK_RATE_PPM));
+    const back = new TestCluster(alone)
+      .until(50)
+      .act(setClock(1, SLOW))
+      .until(75)
+      .act(setClock(1, NOMINAL_CLOCK_RATE_PPM));
     expect(firings(back.until(200), 1)).toEqual([105]);
     expect(stage.act(setClock(1, SLOW)).of('ActionIgnored')).toMatchObject([{ server: 1 }]);
   });
@@ -85,20 +101,20 @@ describe('clocks', () => {
     const thaw = { do: 'unfreezeTimer', server: 1, timer: ELECTION_TIMER } as const;
     const slow = { ...alone, clocks: [SLOW] };
     // At 25 ms the clock reads 20, so 80 are left, which take 100.
-    expect(firings(new Stage(slow).until(25).act(freeze).until(300).act(thaw).until(450), 1)).toEqual([400]);
-    const changed = new Stage(slow).until(25).act(freeze).until(200).act(setClock(1, FAST)).until(300).act(thaw);
+    expect(firings(new TestCluster(slow).until(25).act(freeze).until(300).act(thaw).until(450), 1)).toEqual([400]);
+    const changed = new TestCluster(slow).until(25).act(freeze).until(200).act(setClock(1, FAST)).until(300).act(thaw);
     expect(firings(changed.until(400), 1)).toEqual([364]);
-    const paused = new Stage(alone).until(50).act({ do: 'pause', server: 1 }, setClock(1, SLOW)).until(60);
+    const paused = new TestCluster(alone).until(50).act({ do: 'pause', server: 1 }, setClock(1, SLOW)).until(60);
     expect(firings(paused.act({ do: 'resume', server: 1 }).until(200), 1)).toEqual([112.5]);
   });
 
   test('localClocks: a clock runs on while its server is down, and a disk does not write by it', () => {
-    const stage = new Stage({ ...alone, clocks: [FAST] }).crash(1).until(1000).restart(1).until(1200);
+    const stage = new TestCluster({ ...alone, clocks: [FAST] }).crash(1).until(1000).restart(1).until(1200);
     expect(firings(stage, 1)).toEqual([1080, 1160]);
     expect(readClockAt(stage.run.host(1).clock, 1_000_000)).toBe(1_250_000);
-    const down = new Stage(alone).crash(1).act(setClock(1, FAST)).until(100).restart(1).until(200);
+    const down = new TestCluster(alone).crash(1).act(setClock(1, FAST)).until(100).restart(1).until(200);
     expect(firings(down, 1)).toEqual([180]);
-    const written = new Stage({ ...alone, clocks: [FAST], write: [7, 7] }).until(100).of('WriteStarted');
+    const written = new TestCluster({ ...alone, clocks: [FAST], write: [7, 7] }).until(100).of('WriteStarted');
     expect(written.map(({ atUs, fact }) => fact.dueAtUs - atUs)).toEqual([7000]);
   });
 
@@ -132,18 +148,22 @@ describe('clocks', () => {
   });
 
   test('localClocks: a clock that runs true leaves no trace in hashes, and one that does not is told from it', () => {
-    const world = (clocks?: readonly number[]) => new Stage({ ...alone, ...(clocks && { clocks }) }).run.world();
+    const world = (clocks?: readonly number[]) => new TestCluster({ ...alone, ...(clocks && { clocks }) }).run.world();
     const plain = world();
     expect(stateHash(world([NOMINAL_CLOCK_RATE_PPM]))).toBe(stateHash(plain));
-    expect(internalHash(world([NOMINAL_CLOCK_RATE_PPM]))).toBe(internalHash(plain));
+    expect(hashInternalState(world([NOMINAL_CLOCK_RATE_PPM]))).toBe(hashInternalState(plain));
     const off = { ...plain, hosts: plain.hosts.map((host) => ({ ...host, clock: clockAtRate(SLOW) })) };
     expect(stateHash(off)).not.toBe(stateHash(plain));
     // Back to true before it was off by anything, it is as if nothing had been.
-    const stage = new Stage(alone).until(50);
+    const stage = new TestCluster(alone).until(50);
     const there = stage.act(setClock(1, SLOW), setClock(1, NOMINAL_CLOCK_RATE_PPM)).run.world();
     expect(there.hosts[0]?.clock).toBeNull();
     // What it has lost stays lost.
-    const late = new Stage(alone).act(setClock(1, SLOW)).until(50).act(setClock(1, NOMINAL_CLOCK_RATE_PPM)).run.world();
+    const late = new TestCluster(alone)
+      .act(setClock(1, SLOW))
+      .until(50)
+      .act(setClock(1, NOMINAL_CLOCK_RATE_PPM))
+      .run.world();
     expect(late.hosts[0]?.clock).toMatchObject({ ratePpm: NOMINAL_CLOCK_RATE_PPM });
     expect(readClockAt(late.hosts[0]?.clock ?? null, 50_000)).toBe(40_000);
   });

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import type { Leader } from '../../src/raft/server.ts';
-import { byHand, Stage } from './stage.ts';
 import {
   append,
+  appendSuccess,
   type command,
+  completeWrite,
   follower,
   heartbeat,
   leader,
   receive,
   set,
-  stored,
-  tell,
+  stepWith,
   withoutNoOp,
-  written,
 } from './support.ts';
+import { manualCluster, TestCluster } from './test-cluster.ts';
 
 /** Three-entry logs of a leader in term 3. */
 const LOGS = [
@@ -25,8 +25,8 @@ const LOGS = [
 ];
 
 /** T-Fig 3.7 (Paper Fig 8) up to (c): S1 leads term 4, its entry of term 2 is on a majority. */
-function figure8(): Stage {
-  const stage = byHand({
+function figure8(): TestCluster {
+  const stage = manualCluster({
     servers: 5,
     raft: withoutNoOp,
     initial: [
@@ -51,7 +51,7 @@ describe('commitment and applying', () => {
         for (let second = 0; second <= 3; second++) {
           for (let says = 0; says <= 3; says++) {
             const shape = { term: 3, log, durable: own, match: [0, second, 0], next: [4, 4, 4] };
-            const { server } = receive(leader(shape), 3, stored(3, says));
+            const { server } = receive(leader(shape), 3, appendSuccess(3, says));
             const byMajority = [own, second, says].sort((a, b) => a - b)[1] ?? 0;
             const expected = says > 0 && log[byMajority - 1] === 3 ? byMajority : 0;
             expect(server.commitIndex, `${log.join()} ${own} ${second} ${says}`).toBe(expected);
@@ -62,7 +62,7 @@ describe('commitment and applying', () => {
     }
     expect(commits).toBeGreaterThan(50);
     // All earlier entries commit with it, and are applied in order.
-    const all = receive(leader({ term: 3, log: [1, 2, 3] }), 2, stored(3, 3));
+    const all = receive(leader({ term: 3, log: [1, 2, 3] }), 2, appendSuccess(3, 3));
     expect(all.applied).toEqual([1, 2, 3]);
   });
 
@@ -78,7 +78,7 @@ describe('commitment and applying', () => {
       let server: Leader = leader({ log: [1], voters });
       for (let ack = 1; ack <= acks; ack++) {
         expect(server.commitIndex).toBe(0);
-        server = receive(server, ack + 1, stored(1, 1)).server as Leader;
+        server = receive(server, ack + 1, appendSuccess(1, 1)).server as Leader;
       }
       expect(server.commitIndex, `${acks} of ${voters}`).toBe(1);
     }
@@ -90,14 +90,14 @@ describe('commitment and applying', () => {
     stage.exchange(1, 3);
     // The leader walks back to S3 and gives it index 2 and 3; between the two nothing is committed by counting.
     let server: Leader = leader({ term: 4, log: [1, 2, 4], voters: 5, next: [4, 4, 4, 2, 2] });
-    server = receive(server, 2, stored(4, 2)).server as Leader;
-    const onMajority = receive(server, 3, stored(4, 2));
+    server = receive(server, 2, appendSuccess(4, 2)).server as Leader;
+    const onMajority = receive(server, 3, appendSuccess(4, 2));
     expect(onMajority.server).toMatchObject({ matchIndex: [0, 0, 2, 2, 0, 0], commitIndex: 0 });
     let everywhere = onMajority.server;
-    for (const id of [4, 5]) everywhere = receive(everywhere, id, stored(4, 2)).server;
+    for (const id of [4, 5]) everywhere = receive(everywhere, id, appendSuccess(4, 2)).server;
     expect(everywhere).toMatchObject({ matchIndex: [0, 0, 2, 2, 2, 2], commitIndex: 0 });
     // (d2): one entry of its own term takes all of them along.
-    const own = receive(receive(everywhere, 2, stored(4, 3)).server, 3, stored(4, 3));
+    const own = receive(receive(everywhere, 2, appendSuccess(4, 3)).server, 3, appendSuccess(4, 3));
     expect(own.server.commitIndex).toBe(3);
   });
 
@@ -116,12 +116,12 @@ describe('commitment and applying', () => {
   test('leaderCountsAsVoter: a leader counts itself only as a voter, and only what is on its own disk', () => {
     // S1 leads S2 to S5 without being one of them: it takes three of the four.
     const outside = leader({ log: [1], voters: [2, 3, 4, 5] });
-    const two = receive(receive(outside, 2, stored(1, 1)).server, 3, stored(1, 1));
+    const two = receive(receive(outside, 2, appendSuccess(1, 1)).server, 3, appendSuccess(1, 1));
     expect(two.server.commitIndex).toBe(0);
-    expect(receive(two.server, 4, stored(1, 1)).server.commitIndex).toBe(1);
-    const unwritten = receive(leader({ log: [1], durable: 0 }), 2, stored(1, 1));
+    expect(receive(two.server, 4, appendSuccess(1, 1)).server.commitIndex).toBe(1);
+    const unwritten = receive(leader({ log: [1], durable: 0 }), 2, appendSuccess(1, 1));
     expect(unwritten.server.commitIndex).toBe(0);
-    expect(written(unwritten.server).server.commitIndex).toBe(1);
+    expect(completeWrite(unwritten.server).server.commitIndex).toBe(1);
     // completedWriteRule: the completion of a write that has been replaced since says nothing about what is there now.
     const replaced = receive(
       follower({ term: 2, log: [1, 1], durable: 0 }),
@@ -145,7 +145,7 @@ describe('commitment and applying', () => {
   });
 
   test('commitReachesFollowers: followers learn of a commit with the next request, at most a heartbeat and a way later', () => {
-    const stage = new Stage({ timeouts: [[100], [900], [900]], latency: [10, 10], heartbeat: 50 }).until(300);
+    const stage = new TestCluster({ timeouts: [[100], [900], [900]], latency: [10, 10], heartbeat: 50 }).until(300);
     stage.ask(1).until(1000);
     for (const index of [1, 2]) {
       const [first, ...others] = stage.of('CommitDecided').filter(({ fact }) => fact.to === index);
@@ -172,7 +172,7 @@ describe('commitment and applying', () => {
   test('commitAfterRestart: after a restart of all, nothing is known to be committed until the new leader commits an own entry', () => {
     const servers = [1, 2, 3];
     for (const noOpOnElection of [true, false]) {
-      const stage = byHand({ raft: { noOpOnElection } })
+      const stage = manualCluster({ raft: { noOpOnElection } })
         .elect(1, 2)
         .settle(...servers);
       stage
@@ -199,6 +199,6 @@ describe('commitment and applying', () => {
   });
 });
 
-function step9(server: Parameters<typeof command>[0], input: Parameters<typeof tell>[1]): number {
-  return tell(server, input).server.durableIndex;
+function step9(server: Parameters<typeof command>[0], input: Parameters<typeof stepWith>[1]): number {
+  return stepWith(server, input).server.durableIndex;
 }

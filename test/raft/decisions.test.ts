@@ -3,11 +3,11 @@ import type { VoteValues } from '../../src/raft/rules/basic.ts';
 import { type Comparison, isComposed } from '../../src/raft/rules/comparisons.ts';
 import { COMPARED_VALUES, type ComparisonName, explainComparisons } from '../../src/raft/rules/explain.ts';
 import { type Decision, evaluate, type RuleId, type RuleValue, rules } from '../../src/raft/rules.ts';
-import { EVERY_STEP } from '../every-step.ts';
-import { byHand } from './stage.ts';
+import { COVERAGE_STEP_EVENTS } from '../every-step.ts';
+import { manualCluster } from './test-cluster.ts';
 
 /** Decisions that chance comes to too seldom, with the values that they show. */
-const SELDOM: readonly Decision[] = [
+const RARE_DECISIONS: readonly Decision[] = [
   {
     rule: 'completedWriteRule',
     values: { lastIndex: 1, lastTerm: 1, termThere: 1, writeTerm: 1, replacedFrom: 1, replacedInTerm: 3 },
@@ -48,13 +48,13 @@ function altered({ values }: Decision): { readonly name: string; readonly values
   );
 }
 
-const flipsOf = new Map<string, string[]>();
+const flipsCache = new Map<string, string[]>();
 
 /** The names of the values that, altered alone, turn the decision round. Runs decide the same again and again. */
 function flips(decision: Decision): string[] {
   const key = JSON.stringify([decision.rule, decision.values, decision.outcome]);
-  const known = flipsOf.get(key) ?? triedFlips(decision);
-  flipsOf.set(key, known);
+  const known = flipsCache.get(key) ?? triedFlips(decision);
+  flipsCache.set(key, known);
   return known;
 }
 
@@ -64,7 +64,10 @@ function triedFlips(decision: Decision): string[] {
   return [...new Set(turned.map(({ name }) => name))];
 }
 
-const all = [...SELDOM, ...EVERY_STEP.flat().flatMap(({ fact }) => ('decision' in fact ? [fact.decision] : []))];
+const all = [
+  ...RARE_DECISIONS,
+  ...COVERAGE_STEP_EVENTS.flat().flatMap(({ fact }) => ('decision' in fact ? [fact.decision] : [])),
+];
 
 describe('every decision in a trace', () => {
   test('follows from the rule that it cites and the values that it shows', () => {
@@ -155,7 +158,7 @@ describe('an explanation', () => {
 
 describe('a decision that a broken rule overruled', () => {
   test('names the broken rule, and the rule says the opposite or something less', () => {
-    const stage = byHand({ brokenRules: { voteTwice: true } })
+    const stage = manualCluster({ brokenRules: { voteTwice: true } })
       .elect(1, 2)
       .elect(3, 2);
     const overruled = stage.of('VoteDecided').filter(({ fact }) => fact.decision.brokenBy !== undefined);

@@ -1,34 +1,40 @@
 import { describe, expect, test } from 'vitest';
 import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
 import { sampleWriteLatencyUs } from '../../src/engine/simulation/disk.ts';
-import { CLIENT, Stage, specOf } from './stage.ts';
 import {
   append,
-  basics,
+  appendSuccess,
+  baseSettings,
   command,
+  completeWrite,
   follower,
   heartbeat,
   leader,
+  logTerms,
   receive,
-  type Settings,
-  stored,
-  tell,
-  termsOf,
+  type ServerSettings,
+  stepWith,
   timeOut,
-  written,
 } from './support.ts';
+import { buildSpec, CLIENT, TestCluster } from './test-cluster.ts';
 
-const parallel = { ...basics, parallelLeaderWrite: true };
-const overlap = { ...basics, overlapVoteWrite: true };
+const parallel = { ...baseSettings, parallelLeaderWrite: true };
+const overlap = { ...baseSettings, overlapVoteWrite: true };
 const QUIET = [[100], [9000], [9000]];
 
 /** S1 leads from the start; links take 10 ms, disks 20; x is set at 1000 ms, when everything else is at rest. */
-function leaderWrites(cast: ConstructorParameters<typeof Stage>[0] = {}): Stage {
-  const stage = new Stage({ timeouts: QUIET, heartbeat: 5000, election: [9000, 9000], write: [20, 20], ...cast });
+function leaderWrites(options: ConstructorParameters<typeof TestCluster>[0] = {}): TestCluster {
+  const stage = new TestCluster({
+    timeouts: QUIET,
+    heartbeat: 5000,
+    election: [9000, 9000],
+    write: [20, 20],
+    ...options,
+  });
   return stage.until(1000).ask(1);
 }
 
-function commitTimes(stage: Stage): number[] {
+function commitTimes(stage: TestCluster): number[] {
   const commits = stage
     .of('CommitDecided')
     .filter(({ fact }) => fact.decision.rule === 'commitRule' && fact.to > fact.from);
@@ -74,7 +80,7 @@ describe('a disk that takes its time', () => {
   });
 
   test('diskLatency: writes end in the order in which they began, however long they take', () => {
-    const spec = specOf({ timeouts: QUIET, write: [1, 1] });
+    const spec = buildSpec({ timeouts: QUIET, write: [1, 1] });
     const slow = { lowUs: 1000, highUs: 1000, slow: { ppm: 500_000, lowUs: 100_000, highUs: 300_000 } };
     const run = openClusterRun({ ...spec, writeLatency: [slow, slow, slow] }, null, true);
     const ended: number[] = [];
@@ -112,10 +118,10 @@ describe('a leader that writes while it replicates', () => {
 
   test('parallelLeaderWrite: its own entries count when they are on its disk, no earlier', () => {
     const asked = command(leader({ log: [1], match: [0, 1, 1], commit: 1 }), undefined, parallel).server;
-    expect(receive(asked, 2, stored(1, 2), parallel).server.commitIndex).toBe(1);
-    const own = written(asked, parallel).server;
-    expect(receive(own, 2, stored(1, 2), parallel).server.commitIndex).toBe(2);
-    expect(written(receive(asked, 2, stored(1, 2), parallel).server, parallel).server.commitIndex).toBe(2);
+    expect(receive(asked, 2, appendSuccess(1, 2), parallel).server.commitIndex).toBe(1);
+    const own = completeWrite(asked, parallel).server;
+    expect(receive(own, 2, appendSuccess(1, 2), parallel).server.commitIndex).toBe(2);
+    expect(completeWrite(receive(asked, 2, appendSuccess(1, 2), parallel).server, parallel).server.commitIndex).toBe(2);
   });
 
   test('parallelLeaderWrite: only what a leader sends in its term leaves early, and only once its own vote is on its disk', () => {
@@ -131,20 +137,20 @@ describe('a leader that writes while it replicates', () => {
 
 describe('a candidate that asks while its vote is being written', () => {
   test('durableOwnVote: sends its requests at once, and counts its own vote when it is durable', () => {
-    const cast = { timeouts: QUIET, heartbeat: 5000, write: [20, 20] } as const;
-    const asks = (stage: Stage): number[] =>
+    const options = { timeouts: QUIET, heartbeat: 5000, write: [20, 20] } as const;
+    const asks = (stage: TestCluster): number[] =>
       stage
         .of('MessageSent')
         .filter(({ server, fact }) => server === 1 && fact.envelope.message.type === 'RequestVoteRequest')
         .map(({ atUs }) => atUs / 1000);
-    const wins = (stage: Stage): number[] =>
+    const wins = (stage: TestCluster): number[] =>
       stage
         .of('RoleChanged')
         .filter(({ fact }) => fact.to === 'leader')
         .map(({ atUs }) => atUs / 1000);
-    const waiting = new Stage(cast).until(200);
+    const waiting = new TestCluster(options).until(200);
     expect([asks(waiting), wins(waiting)]).toEqual([[120, 120], [160]]);
-    const early = new Stage({ ...cast, raft: { overlapVoteWrite: true } }).until(200);
+    const early = new TestCluster({ ...options, raft: { overlapVoteWrite: true } }).until(200);
     expect([asks(early), wins(early)]).toEqual([[100, 100], [140]]);
     expect(early.of('VoteCounted').map(({ fact, atUs }) => [fact.voter, atUs / 1000])).toEqual([
       [1, 120],
@@ -164,15 +170,15 @@ describe('a candidate that asks while its vote is being written', () => {
       snapshotIndex: 0,
       localUs: 0,
     } as const;
-    expect(tell(standing, ownVote, overlap).server).toMatchObject({ votesGranted: [1] });
+    expect(stepWith(standing, ownVote, overlap).server).toMatchObject({ votesGranted: [1] });
     const lost = receive(standing, 2, append({ term: 2 }), overlap).server;
-    expect(tell(lost, ownVote, overlap).server).toBe(lost);
+    expect(stepWith(lost, ownVote, overlap).server).toBe(lost);
     const again = timeOut(standing, overlap).server;
-    expect(tell(again, ownVote, overlap).server).toBe(again);
+    expect(stepWith(again, ownVote, overlap).server).toBe(again);
   });
 
   test('durableOwnVote: waits for the writes before its own vote: the log that it speaks of is on its disk', () => {
-    const stage = new Stage({
+    const stage = new TestCluster({
       timeouts: QUIET,
       election: [9000, 9000],
       writes: [
@@ -195,7 +201,7 @@ describe('a candidate that asks while its vote is being written', () => {
   });
 
   test('durableOwnVote: nobody leads before its own vote is on its disk, whatever majority it has', () => {
-    const cast = {
+    const options = {
       timeouts: QUIET,
       election: [9000, 9000],
       writes: [
@@ -205,12 +211,12 @@ describe('a candidate that asks while its vote is being written', () => {
       ],
       raft: { overlapVoteWrite: true, parallelLeaderWrite: true },
     } as const;
-    const stage = new Stage(cast).until(300);
+    const stage = new TestCluster(options).until(300);
     expect(stage.raft(1)).toMatchObject({ role: 'candidate', votesGranted: [2, 3] });
     stage.until(720);
     expect(stage.raft(1)).toMatchObject({ role: 'leader', votesGranted: [2, 3, 1] });
     // A crash before that forgets the term, and no leader of it was there twice.
-    const crashed = new Stage(cast).until(300).crash(1).restart(1).timeOut(1).until(3000);
+    const crashed = new TestCluster(options).until(300).crash(1).restart(1).timeOut(1).until(3000);
     expect(crashed.of('RoleChanged').filter(({ fact }) => fact.to === 'leader')).toHaveLength(1);
     expect([...stage.broken, ...crashed.broken]).toEqual([]);
   });
@@ -222,7 +228,7 @@ describe('a write that was overtaken', () => {
     const first = follower({ term: 1, log: [1], durable: 0 });
     const second = receive(first, 2, append({ term: 2, terms: [2] })).server;
     const third = receive(second, 3, append({ term: 3, leader: 3, terms: [1] })).server;
-    expect([termsOf(second.log), termsOf(third.log)]).toEqual([[2], [1]]);
+    expect([logTerms(second.log), logTerms(third.log)]).toEqual([[2], [1]]);
     return third;
   }
 
@@ -232,39 +238,39 @@ describe('a write that was overtaken', () => {
       2,
       append({ term: 2, terms: [2, 2] }),
     ).server;
-    expect(tell(replaced, completes(1, 2, 1)).server.durableIndex).toBe(0);
+    expect(stepWith(replaced, completes(1, 2, 1)).server.durableIndex).toBe(0);
     // Nor when it began in the term in which the entry was replaced, and before it was.
-    expect(tell(replaced, completes(2, 2, 1)).server.durableIndex).toBe(0);
-    const [told] = tell(replaced, completes(2, 2, 1), { ...basics, explain: true }).effects;
+    expect(stepWith(replaced, completes(2, 2, 1)).server.durableIndex).toBe(0);
+    const [told] = stepWith(replaced, completes(2, 2, 1), { ...baseSettings, explain: true }).effects;
     expect(told).not.toHaveProperty('note.decision.brokenBy');
-    expect(tell(replaced, completes(2, 2, 2)).server.durableIndex).toBe(2);
+    expect(stepWith(replaced, completes(2, 2, 2)).server.durableIndex).toBe(2);
     // A write that ended before the place where entries were replaced is as good as ever.
     const tail = receive(
       follower({ term: 1, log: [1, 1], durable: 0 }),
       2,
       append({ term: 2, prev: [1, 1], terms: [2] }),
     ).server;
-    expect(tell(tail, completes(1, 1, 1)).server.durableIndex).toBe(1);
+    expect(stepWith(tail, completes(1, 1, 1)).server.durableIndex).toBe(1);
   });
 
   test('completedWriteRule: nor what stands there again: the write of what was there in between still follows', () => {
     const server = aba();
-    const early = tell(server, completes(1, 1, 1), { ...basics, explain: true });
+    const early = stepWith(server, completes(1, 1, 1), { ...baseSettings, explain: true });
     expect(early.server.durableIndex).toBe(0);
     const values = { lastIndex: 1, lastTerm: 1, termThere: 1, writeTerm: 1, replacedFrom: 1, replacedInTerm: 3 };
     expect(early.effects).toMatchObject([
       { note: { type: 'WriteSuperseded', decision: { rule: 'completedWriteRule', values } } },
     ]);
-    const between = tell(early.server, completes(2, 1, 2)).server;
+    const between = stepWith(early.server, completes(2, 1, 2)).server;
     expect(between.durableIndex).toBe(0);
-    const done = tell(between, completes(3, 1, 1)).server;
+    const done = stepWith(between, completes(3, 1, 1)).server;
     expect(done).toMatchObject({ durableIndex: 1, superseded: null });
   });
 
   test('completedWriteRule: the broken rule takes it for durable', () => {
-    const broken: Settings = { ...basics, broken: ['trustSupersededWrite'] };
-    expect(tell(aba(), completes(1, 1, 1), broken).server.durableIndex).toBe(1);
-    const told = tell(aba(), completes(1, 1, 1), { ...broken, explain: true }).effects;
+    const broken: ServerSettings = { ...baseSettings, broken: ['trustSupersededWrite'] };
+    expect(stepWith(aba(), completes(1, 1, 1), broken).server.durableIndex).toBe(1);
+    const told = stepWith(aba(), completes(1, 1, 1), { ...broken, explain: true }).effects;
     expect(told).toMatchObject([{ note: { decision: { outcome: true, brokenBy: 'trustSupersededWrite' } } }]);
   });
 });

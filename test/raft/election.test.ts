@@ -1,25 +1,25 @@
 import { describe, expect, test } from 'vitest';
 import { Log } from '../../src/raft/log.ts';
 import { rules } from '../../src/raft/rules.ts';
-import { byHand, Stage } from './stage.ts';
 import {
-  answerOf,
   append,
+  appendSuccess,
   candidate,
+  completeWrite,
   entries,
   follower,
   heartbeat,
+  inEveryRole,
   leader,
   receive,
   removedS1,
   requestVote,
-  roles,
-  stored,
+  responseOf,
   timeOut,
   vote,
   withoutNoOp,
-  written,
 } from './support.ts';
+import { manualCluster, TestCluster } from './test-cluster.ts';
 
 const MS = 1000;
 
@@ -46,7 +46,7 @@ describe('election', () => {
       expect(resets(receive(server, 2, append({ term: 2 })))).toBe(false);
       expect(resets(receive(server, 2, requestVote({ term: 2, lastLogTerm: 9 })))).toBe(false);
       expect(resets(receive(server, 2, requestVote({ term: 4, lastLogTerm: 1, lastLogIndex: 9 })))).toBe(false);
-      for (const message of [vote(4), vote(4, false), stored(4, 0)]) {
+      for (const message of [vote(4), vote(4, false), appendSuccess(4, 0)]) {
         expect(resets(receive(server, 2, message)), message.type).toBe(false); // merely a newer term
       }
     }
@@ -55,12 +55,12 @@ describe('election', () => {
   });
 
   test('electionTimeoutRule: whoever hears from no leader for one timeout stands for election', () => {
-    const stage = new Stage({ timeouts: [[150], [200], [250]] }).until(149);
+    const stage = new TestCluster({ timeouts: [[150], [200], [250]] }).until(149);
     expect(stage.servers.map((server) => server.role)).toEqual(['follower', 'follower', 'follower']);
     stage.until(150);
     expect(stage.servers.map((server) => server.role)).toEqual(['candidate', 'follower', 'follower']);
     // A denied vote does not keep S3 from standing at its own time.
-    const late = new Stage({
+    const late = new TestCluster({
       timeouts: [[150], [1000], [165]],
       initial: [{}, {}, { currentTerm: 1, log: [1] }],
     }).until(165);
@@ -68,7 +68,7 @@ describe('election', () => {
   });
 
   test('randomTimeouts: timeouts are drawn anew from the whole of [T, 2T]', () => {
-    const stage = new Stage({ servers: 5, election: [100, 200], heartbeat: 30, latency: [1, 2] }).until(30_000);
+    const stage = new TestCluster({ servers: 5, election: [100, 200], heartbeat: 30, latency: [1, 2] }).until(30_000);
     const delays = stage.of('TimerSet').flatMap(({ fact }) => (fact.timer === 0 ? [fact.delayUs] : []));
     expect(delays.length).toBeGreaterThan(3000);
     expect(Math.min(...delays)).toBeGreaterThanOrEqual(100 * MS);
@@ -76,7 +76,7 @@ describe('election', () => {
     expect(new Set(delays.map((delay) => Math.min(99, Math.floor(delay / MS) - 100))).size).toBe(100);
     expect(delays.reduce((sum, delay) => sum + delay, 0) / delays.length / MS).toBeCloseTo(150, -1);
     // The ends belong to it.
-    const narrow = new Stage({ servers: 5, election: [0.1, 0.103], latency: [1, 1] }).until(20);
+    const narrow = new TestCluster({ servers: 5, election: [0.1, 0.103], latency: [1, 1] }).until(20);
     const drawn = narrow.of('TimerSet').flatMap(({ fact }) => (fact.timer === 0 ? [fact.delayUs] : []));
     expect([...new Set(drawn)].sort()).toEqual([100, 101, 102, 103]);
   });
@@ -98,7 +98,7 @@ describe('election', () => {
       expect(sent.every((order) => order.message.type === 'RequestVoteRequest')).toBe(true);
       // durableOwnVote: its own vote counts once it is on disk.
       expect(after).toMatchObject({ votesGranted: [] });
-      expect(written(after).server).toMatchObject({ votesGranted: [2] });
+      expect(completeWrite(after).server).toMatchObject({ votesGranted: [2] });
     }
     // Servers that are no voters are not asked.
     expect(timeOut(follower({ id: 2, voters: [2, 3] })).sent.map((order) => order.to)).toEqual([3]);
@@ -114,7 +114,7 @@ describe('election', () => {
     expect(asked(compacted)).toEqual({ ...request, lastLogIndex: 7, lastLogTerm: 3 });
     const longer = { ...compacted, log: Log.after(7, 3, entries(4)) };
     expect(asked(longer)).toEqual({ ...request, lastLogIndex: 8, lastLogTerm: 4 });
-    expect(answerOf(receive(follower({ term: 5 }), 2, requestVote({ term: 6 })))).toEqual({
+    expect(responseOf(receive(follower({ term: 5 }), 2, requestVote({ term: 6 })))).toEqual({
       type: 'RequestVoteResponse',
       term: 6,
       voteGranted: true,
@@ -134,7 +134,7 @@ describe('election', () => {
             const stale = myTerm > lastLogTerm || (myTerm === lastLogTerm && mine.length > theirs.length);
             const free = term > 4 || votedFor !== 3;
             const turnout = receive(voter, 2, request);
-            expect(answerOf(turnout)).toMatchObject({ voteGranted: term >= 4 && free && !stale });
+            expect(responseOf(turnout)).toMatchObject({ voteGranted: term >= 4 && free && !stale });
             if (term >= 4 && free && !stale) granted++;
           }
         }
@@ -146,19 +146,19 @@ describe('election', () => {
 
   test('oneVotePerTerm: first come, first served; one vote per term; the same candidate is granted it again', () => {
     const first = receive(follower({ term: 1 }), 2, requestVote({ term: 2, candidateId: 2 }));
-    expect(answerOf(first)).toMatchObject({ voteGranted: true });
+    expect(responseOf(first)).toMatchObject({ voteGranted: true });
     const second = receive(first.server, 3, requestVote({ term: 2, candidateId: 3 }));
-    expect(answerOf(second)).toMatchObject({ voteGranted: false });
+    expect(responseOf(second)).toMatchObject({ voteGranted: false });
     expect(second.server).toBe(first.server);
     const again = receive(second.server, 2, requestVote({ term: 2, candidateId: 2 }));
-    expect(answerOf(again)).toMatchObject({ voteGranted: true });
+    expect(responseOf(again)).toMatchObject({ voteGranted: true });
     expect(again.server).toBe(first.server);
-    expect(answerOf(receive(again.server, 3, requestVote({ term: 3, candidateId: 3 })))).toMatchObject({
+    expect(responseOf(receive(again.server, 3, requestVote({ term: 3, candidateId: 3 })))).toMatchObject({
       term: 3,
       voteGranted: true,
     });
-    for (const server of roles({ term: 2 }).filter((other) => other.role !== 'follower')) {
-      expect(answerOf(receive(server, 2, requestVote({ term: 2, lastLogTerm: 9 })))).toMatchObject({
+    for (const server of inEveryRole({ term: 2 }).filter((other) => other.role !== 'follower')) {
+      expect(responseOf(receive(server, 2, requestVote({ term: 2, lastLogTerm: 9 })))).toMatchObject({
         voteGranted: false,
       });
     }
@@ -167,7 +167,7 @@ describe('election', () => {
   test('electionRule: a majority of all voters elects, each voter counted once', () => {
     for (let size = 1; size <= 9; size++) {
       const needed = Math.floor(size / 2) + 1;
-      let server = written(timeOut(follower({ voters: size })).server).server;
+      let server = completeWrite(timeOut(follower({ voters: size })).server).server;
       for (let votes = 1; votes <= size; votes++) {
         expect(server.role, `${votes} of ${size}`).toBe(votes >= needed ? 'leader' : 'candidate');
         if (votes < size) server = receive(server, votes + 1, vote(2)).server;
@@ -185,7 +185,7 @@ describe('election', () => {
   });
 
   test('repeatVoteRequests: a candidate asks again those who have not answered, until the outcome', () => {
-    const stage = byHand({ servers: 5 }).timeOut(1).exchange(1, 2).drop(1, 3).drop(1, 4).drop(1, 5);
+    const stage = manualCluster({ servers: 5 }).timeOut(1).exchange(1, 2).drop(1, 3).drop(1, 4).drop(1, 5);
     stage.heartbeat(1);
     expect([2, 3, 4, 5].map((peer) => stage.between(1, peer, 'RequestVoteRequest').length)).toEqual([0, 1, 1, 1]);
     stage.exchange(1, 3);
@@ -197,7 +197,7 @@ describe('election', () => {
     }
     expect(heartbeat(follower()).sent).toEqual([]);
     // Left alone, it does so every heartbeat interval.
-    const alone = new Stage({ timeouts: [[100, 300], [9000], [9000]], heartbeat: 50 }).partition([1], [2, 3]);
+    const alone = new TestCluster({ timeouts: [[100, 300], [9000], [9000]], heartbeat: 50 }).partition([1], [2, 3]);
     const asked = alone
       .until(399)
       .of('MessageSent')
@@ -210,7 +210,9 @@ describe('election', () => {
 
   test('splitVote: simultaneous candidates split the vote; the next term decides', () => {
     for (const servers of [2, 3, 4, 5]) {
-      const stage = new Stage({ servers, timeouts: Array.from({ length: servers }, () => [100, 200]) }).until(299);
+      const stage = new TestCluster({ servers, timeouts: Array.from({ length: servers }, () => [100, 200]) }).until(
+        299,
+      );
       expect(stage.leaders).toEqual([]);
       expect(new Set(stage.servers.map((server) => server.currentTerm))).toEqual(new Set([1]));
       expect(stage.servers.every((server) => server.role === 'candidate')).toBe(true);
@@ -222,8 +224,8 @@ describe('election', () => {
   test('splitVote: the two examples of T-Fig 9.4', () => {
     // Five servers, one (S5) down; latency 20. The first wins iff fewer than c = s - floor(n/2) + 1 = 3 stand within it.
     const down = { up: false };
-    const play = (...at: readonly number[]): Stage =>
-      new Stage({
+    const play = (...at: readonly number[]): TestCluster =>
+      new TestCluster({
         servers: 5,
         latency: [20, 20],
         timeouts: at.map((ms) => [ms, 500]),
@@ -259,7 +261,7 @@ describe('election', () => {
     // The rule says so as well as the engine: whoever asks the rule alone gets the same answer.
     expect(rules.electionTimeoutRule({ isLeader: true, isVoter: true })).toBe(false);
     expect(rules.electionTimeoutRule({ isLeader: false, isVoter: true })).toBe(true);
-    const stage = new Stage({ servers: 1, timeouts: [[150]] }).until(149);
+    const stage = new TestCluster({ servers: 1, timeouts: [[150]] }).until(149);
     expect(stage.leaders).toEqual([]);
     stage.until(150);
     expect(stage.leaders).toEqual([1]);
@@ -269,7 +271,7 @@ describe('election', () => {
     expect(stage.of('MessageSent').filter(({ fact }) => fact.envelope.to === 1 && fact.envelope.from === 1)).toEqual(
       [],
     );
-    const busy = new Stage({ servers: 3 }).until(5000);
+    const busy = new TestCluster({ servers: 3 }).until(5000);
     expect(new Set(busy.of('RoleChanged').map(({ fact }) => `${fact.from} ${fact.to}`))).not.toContain(
       'leader candidate',
     );

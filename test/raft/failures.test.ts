@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { at } from '../../src/base/assert.ts';
 import { ELECTION_TIMER } from '../../src/engine/cluster/types.ts';
-import { byHand, CLIENT, ledByS1, Stage } from './stage.ts';
 import { set } from './support.ts';
+import { CLIENT, ledByS1, manualCluster, TestCluster } from './test-cluster.ts';
 
 const MS = 1000;
 
@@ -38,7 +38,7 @@ describe('crash, restart, pause', () => {
   });
 
   test('crashAndRestart: a restarted server waits a fresh timeout', () => {
-    const stage = new Stage({ timeouts: [[500, 300], [9000], [9000]] }).until(450).reboot(1).until(749);
+    const stage = new TestCluster({ timeouts: [[500, 300], [9000], [9000]] }).until(450).reboot(1).until(749);
     expect(stage.raft(1)).toMatchObject({ role: 'follower', currentTerm: 0 });
     stage.until(750);
     expect(stage.raft(1)).toMatchObject({ role: 'candidate', currentTerm: 1 });
@@ -55,13 +55,13 @@ describe('crash, restart, pause', () => {
     expect(stage.terms(3)).toEqual([1, 1, 1, 1, 1, 1]);
     expect(stage.leaders).toEqual([1]);
     // A crashed candidate is nobody's concern either.
-    const race = new Stage({ timeouts: [[100], [130], [900]], latency: [20, 20] }).until(105).crash(1).until(200);
+    const race = new TestCluster({ timeouts: [[100], [130], [900]], latency: [20, 20] }).until(105).crash(1).until(200);
     expect(race.leaders).toEqual([]);
     expect(race.until(600).leaders).toHaveLength(1);
   });
 
   test('repeatedRequest: a server that crashes before its answer is gone answers the same request again', () => {
-    const stage = byHand().timeOut(1).deliver(1, 2).drop(2, 1).reboot(2).heartbeat(1).deliver(1, 2);
+    const stage = manualCluster().timeOut(1).deliver(1, 2).drop(2, 1).reboot(2).heartbeat(1).deliver(1, 2);
     expect(stage.raft(2)).toMatchObject({ votedFor: 1, currentTerm: 1 });
     stage.deliver(2, 1);
     expect(stage.leaders).toEqual([1]);
@@ -106,7 +106,7 @@ describe('crash, restart, pause', () => {
     stage.act({ do: 'resume', server: 1 });
     expect(stage.member(1)).toBe(state);
     // It learns of its deposition from a message, not from the clock; what waited comes at once.
-    stage.untilIt(() => stage.raft(1).role === 'follower', 1500);
+    stage.untilTrue(() => stage.raft(1).role === 'follower', 1500);
     expect(stage.run.nowUs).toBeLessThanOrEqual(1500 * MS);
     expect(
       at(
@@ -117,7 +117,7 @@ describe('crash, restart, pause', () => {
       fact: { from: 'leader', to: 'follower', edge: 'discoversNewTerm' },
     });
     // A follower that slept through its timeout stands for election the moment it wakes.
-    const asleep = new Stage({ timeouts: [[300], [9000], [9000]] })
+    const asleep = new TestCluster({ timeouts: [[300], [9000], [9000]] })
       .until(100)
       .act({ do: 'pause', server: 1 })
       .until(5000);

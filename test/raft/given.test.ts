@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ServerEdit } from '../../src/engine/cluster/edit.ts';
-import { byHand, type Cast, type Stage } from './stage.ts';
+import { type ClusterOptions, manualCluster, type TestCluster } from './test-cluster.ts';
 
 /** Nobody sends again what a state says already, so what follows from it has to happen at once. */
 
@@ -8,13 +8,13 @@ const LED = { currentTerm: 2, votedFor: 1 };
 const LEADER = { ...LED, role: 'leader', votesGranted: [1, 2] } as const;
 
 /** S1 leads term 2 of three servers. It takes S2 to store so much of its log. */
-function led(log: readonly number[], matchIndex: number, cast: Cast = {}): Stage {
+function led(log: readonly number[], matchIndex: number, options: ClusterOptions = {}): TestCluster {
   const nextIndex = new Array<number>(4).fill(log.length + 1);
   const leader = { ...LEADER, log, nextIndex, matchIndex: [0, 0, matchIndex, 0] };
-  return byHand({ initial: [leader, { ...LED, log: log.slice(0, matchIndex) }, LED], ...cast });
+  return manualCluster({ initial: [leader, { ...LED, log: log.slice(0, matchIndex) }, LED], ...options });
 }
 
-function edit(stage: Stage, change: ServerEdit): Stage {
+function edit(stage: TestCluster, change: ServerEdit): TestCluster {
   return stage.act({ do: 'tell', address: 1, order: { type: 'Edit', edit: change } });
 }
 
@@ -28,7 +28,7 @@ describe('a state that is given', () => {
   });
 
   test('singleServerCluster: a leader without others commits what is on its disk', () => {
-    const alone = byHand({ servers: 1, initial: [{ ...LEADER, votesGranted: [1], log: [1, 2] }] });
+    const alone = manualCluster({ servers: 1, initial: [{ ...LEADER, votesGranted: [1], log: [1, 2] }] });
     expect(alone.raft(1).commitIndex).toBe(2);
   });
 
@@ -41,15 +41,15 @@ describe('a state that is given', () => {
 
   test('electionRule: a candidate that has the votes of a majority leads', () => {
     const asking = { ...LED, role: 'candidate', votesGranted: [1] } as const;
-    const stage = byHand({ initial: [asking, LED, { currentTerm: 2 }] });
+    const stage = manualCluster({ initial: [asking, LED, { currentTerm: 2 }] });
     expect(stage.raft(1).role).toBe('candidate');
     expect(edit(stage, { field: 'votes', value: [1, 2] }).raft(1).role).toBe('leader');
-    expect(byHand({ initial: [{ ...asking, votesGranted: [1, 2] }, LED, LED] }).leaders).toEqual([1]);
+    expect(manualCluster({ initial: [{ ...asking, votesGranted: [1, 2] }, LED, LED] }).leaders).toEqual([1]);
   });
 
   test('preVoteMajorityRule: a server that has the pre-votes of a majority starts its election', () => {
     const asking = { ...LED, role: 'pre-candidate', votesGranted: [1, 2] } as const;
-    const stage = byHand({ raft: { preVote: true }, initial: [asking, LED, LED] });
+    const stage = manualCluster({ raft: { preVote: true }, initial: [asking, LED, LED] });
     expect(stage.raft(1)).toMatchObject({ role: 'candidate', currentTerm: 3 });
   });
 });

@@ -2,41 +2,51 @@ import { describe, expect, test } from 'vitest';
 import { ELECTION_TIMER } from '../../src/engine/cluster/types.ts';
 import { rememberStart } from '../../src/raft/extensions/contact.ts';
 import type { Leader } from '../../src/raft/server.ts';
-import { answers, asksToRead, leasing, ledWithX, MS, served } from './readers.ts';
-import { CLIENT, type Stage } from './stage.ts';
-import { basics, deepFreeze, follower, heartbeat, leader, receive, requestVote, set, stored } from './support.ts';
+import { leaseSettings, ledWithX, MS, readOutcomes, receiveRead, servesRead } from './reads-support.ts';
+import {
+  appendSuccess,
+  baseSettings,
+  deepFreeze,
+  follower,
+  heartbeat,
+  leader,
+  receive,
+  requestVote,
+  set,
+} from './support.ts';
+import { CLIENT, type TestCluster } from './test-cluster.ts';
 
 describe('leases', () => {
-  const config = leasing;
+  const config = leaseSettings;
   /** A leader of term 2 that began its first round at 100 ms; S2 answers at `ms`. */
   function leased(ms: number, settings = config): Leader {
     const beats = heartbeat(leader({ term: 2, log: [1, 2], commit: 2, match: [2, 2, 0] }), settings, 100).server;
-    return receive(beats, 2, { ...stored(2, 2), round: 1 }, settings, ms).server as Leader;
+    return receive(beats, 2, { ...appendSuccess(2, 2), round: 1 }, settings, ms).server as Leader;
   }
 
   test('leaseRule: runs from the beginning of the last round that a majority has answered', () => {
     expect(leased(120).rounds.leaseUntilUs).toBe(250 * MS);
     expect(leased(240).rounds.leaseUntilUs).toBe(250 * MS);
-    expect(served(asksToRead(leased(120), 249, 'lease').effects)).toBe(true);
-    expect(served(asksToRead(leased(120), 250, 'lease').effects)).toBe(false);
+    expect(servesRead(receiveRead(leased(120), 249, 'lease').effects)).toBe(true);
+    expect(servesRead(receiveRead(leased(120), 250, 'lease').effects)).toBe(false);
     const open = heartbeat(leased(120), config, 150).server;
     expect(open).toMatchObject({ rounds: { started: 2, confirmed: 1, leaseUntilUs: 250 * MS } });
-    const late = receive(open, 3, { ...stored(2, 2), round: 1 }, config, 160).server;
+    const late = receive(open, 3, { ...appendSuccess(2, 2), round: 1 }, config, 160).server;
     expect(late).toMatchObject({ rounds: { confirmed: 1, leaseUntilUs: 250 * MS } });
   });
 
   test('leaseRule: is shorter than an election timeout by what clocks may drift', () => {
     const drifting = { ...config, clockDriftPercent: 20 };
     expect(leased(120, drifting).rounds.leaseUntilUs).toBe(225 * MS);
-    expect(served(asksToRead(leased(120, drifting), 225, 'lease', drifting).effects)).toBe(false);
+    expect(servesRead(receiveRead(leased(120, drifting), 225, 'lease', drifting).effects)).toBe(false);
     const careless = { ...drifting, broken: ['ignoreClockDrift'] as const };
     expect(leased(120, careless).rounds.leaseUntilUs).toBe(250 * MS);
   });
 
   test('leaseRule: needs something committed in its own term', () => {
     const fresh = deepFreeze({ ...leased(120), commitIndex: 1, lastApplied: 1 });
-    const { server, effects } = asksToRead(fresh, 130, 'lease', { ...config, explain: true });
-    expect(served(effects)).toBe(false);
+    const { server, effects } = receiveRead(fresh, 130, 'lease', { ...config, explain: true });
+    expect(servesRead(effects)).toBe(false);
     expect(server.reads.toArray()).toMatchObject([{ mode: 'readIndex', readIndex: null }]);
     const values = {
       termAtCommitIndex: 1,
@@ -84,7 +94,7 @@ describe('leases', () => {
   });
 
   test('leaseRule: needs stickiness: without it somebody else can lead while the lease runs', () => {
-    const play = (stickiness: boolean): Stage => {
+    const play = (stickiness: boolean): TestCluster => {
       const stage = ledWithX({ raft: { reads: 'lease', stickiness } }).partition([1], [2, 3]);
       // S2 stands although it has just heard from S1.
       stage.timeOut(2).until(450).ask(2, set('x', 9)).until(480).read(1).until(520);
@@ -92,12 +102,12 @@ describe('leases', () => {
     };
     expect(play(true).raft(3).currentTerm).toBe(1);
     expect(play(false).leaders).toEqual([1, 2]);
-    expect(answers(play(false))).toContainEqual(['ok', 9, undefined]);
-    expect(answers(play(false))).toContainEqual(['ok', 3, 'lease']);
+    expect(readOutcomes(play(false))).toContainEqual(['ok', 9, undefined]);
+    expect(readOutcomes(play(false))).toContainEqual(['ok', 3, 'lease']);
   });
 
   test('leaseRule: is void from the moment that it hands over, and a round serves instead', () => {
-    const play = (keepLeaseOnTransfer: boolean): Stage =>
+    const play = (keepLeaseOnTransfer: boolean): TestCluster =>
       ledWithX({
         raft: { reads: 'lease', stickiness: true, leadershipTransfer: true },
         brokenRules: { keepLeaseOnTransfer },
@@ -119,7 +129,7 @@ describe('leases', () => {
   test('leaseRule: a voter that restarts keeps the promise that it has forgotten', () => {
     const back = follower({ term: 2, log: [2] });
     expect(rememberStart(back, 70, config)).toMatchObject({ heardLeaderUs: 70 });
-    expect(rememberStart(back, 70, basics)).toBe(back);
+    expect(rememberStart(back, 70, baseSettings)).toBe(back);
     expect(rememberStart(follower({ term: 0 }), 70, config)).toMatchObject({ heardLeaderUs: null });
     const stage = ledWithX({ raft: { reads: 'lease', stickiness: true } })
       .partition([1], [2, 3])

@@ -1,14 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { haveDisjointQuorums } from '../../src/engine/safety/invariants/configurations.ts';
 import { type Configuration, isQuorum, majority } from '../../src/raft/configuration.ts';
-import { answers, byHandLed, joint, ledByS1, only, votersOf } from './membership-stage.ts';
-import { byHand, type Stage } from './stage.ts';
+import {
+  changeStatuses,
+  jointChanges,
+  ledByS1WithVoters,
+  manualWithVoters,
+  votersSeenBy,
+  withVoters,
+} from './membership-support.ts';
 import { follower, receive, removedS1, timeOut, vote } from './support.ts';
+import { manualCluster, type TestCluster } from './test-cluster.ts';
 
 describe('leaving', () => {
   test('removedLeaderRule: a leader that is left out leads on without counting itself, and steps down at the commit', () => {
-    const stage = byHandLed(3, 3).change(1, { kind: 'removeServer', server: 1 });
-    expect(stage.raft(1)).toMatchObject({ role: 'leader', configuration: only(2, 3) });
+    const stage = manualWithVoters(3, 3).change(1, { kind: 'removeServer', server: 1 });
+    expect(stage.raft(1)).toMatchObject({ role: 'leader', configuration: withVoters(2, 3) });
     // On S1 and S2: two servers store it, but only one of the two voters.
     stage.exchange(1, 2);
     expect(stage.raft(1)).toMatchObject({ role: 'leader', commitIndex: 1 });
@@ -18,11 +25,11 @@ describe('leaving', () => {
       edge: 'stepsDown',
       decision: { rule: 'removedLeaderRule', outcome: true },
     });
-    expect(answers(stage)).toEqual(['OK']);
+    expect(changeStatuses(stage)).toEqual(['OK']);
     // Its last word tells the others that C_new is committed.
     expect(stage.settle(2, 3).deliver(1, 2).raft(2).commitIndex).toBe(2);
     expect(stage.broken).toEqual([]);
-    const counting = byHandLed(3, 3, { brokenRules: { leaderCountsItself: true } }).change(1, {
+    const counting = manualWithVoters(3, 3, { brokenRules: { leaderCountsItself: true } }).change(1, {
       kind: 'removeServer',
       server: 1,
     });
@@ -30,7 +37,7 @@ describe('leaving', () => {
   });
 
   test('removedLeaderRule: what only the leader and one of the two hold does not keep C_new from being committed', () => {
-    const stage = byHandLed(3, 3).change(1, { kind: 'removeServer', server: 1 }).command(1);
+    const stage = manualWithVoters(3, 3).change(1, { kind: 'removeServer', server: 1 }).command(1);
     stage.exchange(1, 2).exchange(1, 2);
     expect(stage.raft(1)).toMatchObject({ role: 'leader', commitIndex: 1, matchIndex: [0, 0, 3, 1] });
     stage.exchange(1, 3);
@@ -39,7 +46,7 @@ describe('leaving', () => {
 
   test('removedServerElectionRule: who is left out of its own configuration still stands, and does not count its own vote', () => {
     // T-Fig 4.6: only S1 has C_new, which leaves it out. S2 cannot win.
-    const stage = byHandLed(2, 2).change(1, { kind: 'removeServer', server: 1 }).dropAll().reboot(1);
+    const stage = manualWithVoters(2, 2).change(1, { kind: 'removeServer', server: 1 }).dropAll().reboot(1);
     stage.timeOut(2).exchange(2, 1);
     expect(stage.raft(2).role).toBe('candidate');
     stage.dropAll().timeOut(1);
@@ -52,7 +59,7 @@ describe('leaving', () => {
     expect(stage.raft(1).role).toBe('leader');
     stage.settle(1, 2);
     expect(stage.raft(1).role).toBe('follower');
-    expect(stage.raft(2)).toMatchObject({ configuration: only(2), commitIndex: 3 });
+    expect(stage.raft(2)).toMatchObject({ configuration: withVoters(2), commitIndex: 3 });
     stage.timeOut(2);
     expect(stage.raft(2)).toMatchObject({ role: 'leader' });
     expect(stage.broken).toEqual([]);
@@ -62,7 +69,7 @@ describe('leaving', () => {
   });
 
   test('removedServerElectionRule: a removed leader starts no election while it knows that its removal is committed', () => {
-    const stage = byHandLed(3, 3).change(1, { kind: 'removeServer', server: 1 }).exchange(1, 2).exchange(1, 3);
+    const stage = manualWithVoters(3, 3).change(1, { kind: 'removeServer', server: 1 }).exchange(1, 2).exchange(1, 3);
     expect(stage.raft(1)).toMatchObject({ role: 'follower', commitIndex: 2 });
     expect(stage.timeOut(1).raft(1)).toMatchObject({ role: 'follower', currentTerm: 1 });
     // commitIndex does not survive a restart, so S1 does not know it any more.
@@ -72,7 +79,7 @@ describe('leaving', () => {
   test('removedServerElectionRule: who has no configuration never stands; who was just made a learner does until it knows that for sure', () => {
     const empty = follower({ id: 4, voters: [] });
     expect(timeOut(empty)).toMatchObject({ server: empty, effects: [] });
-    const stage = byHandLed(2, 2).change(1, { kind: 'demote', server: 1 }).dropAll().reboot(1);
+    const stage = manualWithVoters(2, 2).change(1, { kind: 'demote', server: 1 }).dropAll().reboot(1);
     stage.timeOut(2).exchange(2, 1).dropAll().timeOut(1).exchange(1, 2);
     expect(stage.raft(1).role).toBe('leader');
     stage.settle(1, 2);
@@ -82,8 +89,8 @@ describe('leaving', () => {
   });
 
   test('earlyStepDown: stepping down when C_new is only stored leaves the cluster without a leader', () => {
-    const play = (stepDownOnAppend: boolean): Stage =>
-      ledByS1(3, 3, { brokenRules: { stepDownOnAppend } })
+    const play = (stepDownOnAppend: boolean): TestCluster =>
+      ledByS1WithVoters(3, 3, { brokenRules: { stepDownOnAppend } })
         .act({ do: 'cut', from: 1, to: 2 }, { do: 'cut', from: 1, to: 3 })
         .change(1, { kind: 'removeServer', server: 1 })
         .until(450);
@@ -92,14 +99,14 @@ describe('leaving', () => {
     expect(early.leaders).toEqual([]);
     expect(early.raft(1).commitIndex).toBeLessThan(early.raft(1).configurationIndex);
     expect(
-      ledByS1(3, 3, { brokenRules: { stepDownOnAppend: true } })
+      ledByS1WithVoters(3, 3, { brokenRules: { stepDownOnAppend: true } })
         .change(1, { kind: 'removeServer', server: 1 })
         .until(5000).broken,
     ).toEqual([]);
   });
 
   test('initialConfiguration: a cluster begins with one server, and grows from there', () => {
-    const stage = ledByS1(1, 3);
+    const stage = ledByS1WithVoters(1, 3);
     expect(stage.leaders).toEqual([1]);
     stage.until(4000);
     expect([2, 3].map((id) => stage.raft(id))).toMatchObject([
@@ -111,7 +118,7 @@ describe('leaving', () => {
       .until(4400)
       .change(1, { kind: 'addServer', server: 3 })
       .until(5000);
-    expect([1, 2, 3].map((id) => votersOf(stage, id))).toEqual(new Array(3).fill([1, 2, 3]));
+    expect([1, 2, 3].map((id) => votersSeenBy(stage, id))).toEqual(new Array(3).fill([1, 2, 3]));
     expect(stage.crash(1).until(8000).leaders).toHaveLength(1);
     expect(stage.broken).toEqual([]);
   });
@@ -119,7 +126,7 @@ describe('leaving', () => {
   test('replaceServer: to replace a server add first: then one may fail all the time', () => {
     const tolerates = (configuration: Configuration): number => configuration.voters.length - majority(configuration);
     const seen: number[] = [];
-    const stage = ledByS1(3, 4);
+    const stage = ledByS1WithVoters(3, 4);
     stage.change(1, { kind: 'addServer', server: 4 }).until(800);
     seen.push(tolerates(stage.raft(1).configuration));
     const crashed = stage.crash(2).ask(1).until(1000).finished;
@@ -127,9 +134,9 @@ describe('leaving', () => {
     stage.restart(2).until(1200).change(1, { kind: 'removeServer', server: 3 }).until(1600);
     seen.push(tolerates(stage.raft(1).configuration));
     expect(seen).toEqual([1, 1]);
-    expect(answers(stage)).toEqual(['OK', 'OK']);
+    expect(changeStatuses(stage)).toEqual(['OK', 'OK']);
     expect(stage.crash(2).ask(1).until(1900).finished.at(-1)?.outcome).toBe('ok');
-    expect(tolerates(only(1, 2))).toBe(0);
+    expect(tolerates(withVoters(1, 2))).toBe(0);
   });
 });
 
@@ -137,7 +144,7 @@ describe('joint consensus', () => {
   const change = { kind: 'setVoters', voters: [3, 4, 5] } as const;
 
   test('jointConsensus: both halves decide, and C_new follows when C_old,new is committed', () => {
-    const stage = byHandLed(3, 5, { raft: joint }).change(1, change);
+    const stage = manualWithVoters(3, 5, { raft: jointChanges }).change(1, change);
     expect(stage.raft(1).configuration).toEqual({ voters: [3, 4, 5], learners: [], old: [1, 2, 3] });
     // S2 is enough for the old half, and the new half has nobody yet.
     stage.exchange(1, 2);
@@ -146,10 +153,10 @@ describe('joint consensus', () => {
     expect(stage.raft(1)).toMatchObject({ commitIndex: 1, configurationIndex: 2 });
     stage.settle(1, 5);
     // Committed by S1, S2 of the old and S4, S5 of the new voters: now C_new is appended and used.
-    expect(stage.raft(1)).toMatchObject({ configuration: only(3, 4, 5), configurationIndex: 3, role: 'leader' });
+    expect(stage.raft(1)).toMatchObject({ configuration: withVoters(3, 4, 5), configurationIndex: 3, role: 'leader' });
     stage.settle(1, 3, 4, 5);
     expect(stage.raft(1)).toMatchObject({ role: 'follower', commitIndex: 3 });
-    expect(answers(stage)).toEqual(['OK']);
+    expect(changeStatuses(stage)).toEqual(['OK']);
     expect(stage.broken).toEqual([]);
     const decision = stage.of('CommitDecided').find(({ fact }) => fact.to === 2)?.fact.decision;
     expect(decision?.values).toMatchObject({ stored: 2, voters: 3, oldStored: 2, oldVoters: 3 });
@@ -162,16 +169,21 @@ describe('joint consensus', () => {
     expect(isQuorum(both, [1, 4, 5, 6, 7, 8, 9])).toBe(false);
     expect(isQuorum(both, [1, 2, 3, 4])).toBe(false);
     const halfway = { currentTerm: 1, log: [[1, both] as const] };
-    const stage = byHand({ servers: 9, configuration: [1, 2, 3], raft: joint, initial: nine.map(() => halfway) });
+    const stage = manualCluster({
+      servers: 9,
+      configuration: [1, 2, 3],
+      raft: jointChanges,
+      initial: nine.map(() => halfway),
+    });
     stage.elect(1, 4, 5, 6, 7, 8, 9);
     expect(stage.raft(1).role).toBe('candidate');
     const counted = stage.of('VoteCounted').at(-1)?.fact.decision;
     expect(counted).toMatchObject({ outcome: false, values: { votes: 7, voters: 9, oldVotes: 1, oldVoters: 3 } });
     expect(stage.exchange(1, 2).raft(1).role).toBe('leader');
-    const early = byHand({
+    const early = manualCluster({
       servers: 9,
       configuration: [1, 2, 3],
-      raft: joint,
+      raft: jointChanges,
       initial: nine.map(() => halfway),
       brokenRules: { jointDecidesAlone: true },
     });
@@ -179,19 +191,19 @@ describe('joint consensus', () => {
   });
 
   test('jointConsensus: several servers come and go at once in a running cluster', () => {
-    const stage = ledByS1(3, 5, { raft: { ...joint, catchUpRounds: 3, stickiness: true } })
+    const stage = ledByS1WithVoters(3, 5, { raft: { ...jointChanges, catchUpRounds: 3, stickiness: true } })
       .ask(1)
       .until(500);
     stage.change(1, change).until(5000);
-    expect(answers(stage)).toEqual(['OK']);
-    expect([3, 4, 5].map((id) => stage.raft(id).configuration)).toEqual(new Array(3).fill(only(3, 4, 5)));
+    expect(changeStatuses(stage)).toEqual(['OK']);
+    expect([3, 4, 5].map((id) => stage.raft(id).configuration)).toEqual(new Array(3).fill(withVoters(3, 4, 5)));
     expect(stage.leaders.every((id) => id >= 3)).toBe(true);
     expect(stage.leaders).toHaveLength(1);
     expect(stage.broken).toEqual([]);
   });
 
   test('finishJointChange: a new leader that finds C_old,new commits it first, and only then goes on', () => {
-    const stage = byHandLed(3, 5, { raft: joint }).change(1, change);
+    const stage = manualWithVoters(3, 5, { raft: jointChanges }).change(1, change);
     stage.exchange(1, 2).exchange(1, 4).exchange(1, 4).dropAll().crash(1);
     expect(stage.raft(4).configuration.old).toEqual([1, 2, 3]);
     // S2 has C_old,new, so it needs S3 of the old and two of the new voters.
@@ -205,10 +217,18 @@ describe('joint consensus', () => {
     expect(committed?.step).toBe(adopted[0]?.step);
     expect(stage.broken).toEqual([]);
     // A leader without C_old,new is elected under C_old alone, and the joint entry goes.
-    const old = byHandLed(3, 5, { raft: joint }).change(1, change).dropAll().crash(1).elect(2, 3).settle(2, 3);
-    expect(old.restart(1).heartbeat(2).settle(1, 2, 3).raft(1).configuration).toEqual(only(1, 2, 3));
+    const old = manualWithVoters(3, 5, { raft: jointChanges })
+      .change(1, change)
+      .dropAll()
+      .crash(1)
+      .elect(2, 3)
+      .settle(2, 3);
+    expect(old.restart(1).heartbeat(2).settle(1, 2, 3).raft(1).configuration).toEqual(withVoters(1, 2, 3));
     expect(old.broken).toEqual([]);
-    const early = byHandLed(3, 5, { raft: joint, brokenRules: { leaveJointEarly: true } }).change(1, change);
+    const early = manualWithVoters(3, 5, { raft: jointChanges, brokenRules: { leaveJointEarly: true } }).change(
+      1,
+      change,
+    );
     early.exchange(1, 2).exchange(1, 4).exchange(1, 4).dropAll().crash(1);
     expect(early.timeOut(2).exchange(2, 3).exchange(2, 4).broken).toEqual(['oneChangeAtATime']);
   });
@@ -221,14 +241,14 @@ describe('joint consensus', () => {
     for (const old of sets) {
       for (const voters of sets) {
         const both: Configuration = { voters, learners: [], old };
-        if (haveDisjointQuorums(only(...old), only(...voters))) apart++;
-        expect(haveDisjointQuorums(only(...old), both)).toBe(false);
-        expect(haveDisjointQuorums(both, only(...voters))).toBe(false);
+        if (haveDisjointQuorums(withVoters(...old), withVoters(...voters))) apart++;
+        expect(haveDisjointQuorums(withVoters(...old), both)).toBe(false);
+        expect(haveDisjointQuorums(both, withVoters(...voters))).toBe(false);
       }
     }
     expect(apart).toBeGreaterThan(100);
     // T-Fig 4.2: three servers become five in one stroke, and both leaders of one term have their majority.
-    const stage = byHandLed(3, 5, { raft: joint, brokenRules: { directSwitch: true } });
+    const stage = manualWithVoters(3, 5, { raft: jointChanges, brokenRules: { directSwitch: true } });
     stage.change(1, { kind: 'setVoters', voters: [1, 2, 3, 4, 5] });
     expect(stage.broken).toEqual(['oneChangeAtATime', 'majoritiesOverlap']);
   });
@@ -236,7 +256,7 @@ describe('joint consensus', () => {
 
 test('majoritiesOverlap: is about neighbours in a log: an open change and the committed one of others need not meet', () => {
   const raft = { membership: 'single', commitBeforeChange: true } as const;
-  const stage = byHandLed(4, 5, { raft }).change(1, { kind: 'addServer', server: 5 });
+  const stage = manualWithVoters(4, 5, { raft }).change(1, { kind: 'addServer', server: 5 });
   stage.exchange(1, 5).exchange(1, 5).dropAll().elect(2, 3, 4).settle(2, 3, 4);
   stage.change(2, { kind: 'removeServer', server: 1 }).settle(2, 3, 4);
   const [open, committed] = [stage.raft(1), stage.raft(2)];

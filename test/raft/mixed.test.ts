@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Flags } from '../../src/raft/switches.ts';
-import { Stage } from './stage.ts';
+import { TestCluster } from './test-cluster.ts';
 
 const TIMEOUT_MS = 300;
 const on = { preVote: true };
@@ -19,7 +19,7 @@ describe.each(MIXES.map((flags) => [named(flags), flags] as const))('mixedPreVot
 
   test('mixedPreVote: elects within 20 election timeouts, again after each loss of a leader', () => {
     for (const seed of [1, 2, 3]) {
-      const stage = new Stage({ ...cast, seed }).until(20 * TIMEOUT_MS);
+      const stage = new TestCluster({ ...cast, seed }).until(20 * TIMEOUT_MS);
       for (let round = 1; round <= 3; round++) {
         const [leader] = stage.leaders;
         expect(stage.leaders, `seed ${seed}, round ${round}`).toHaveLength(1);
@@ -47,7 +47,7 @@ describe.each(MIXES.map((flags) => [named(flags), flags] as const))('mixedPreVot
         { currentTerm: second, log: [1] },
         { currentTerm: third, log: [1], up: false },
       ];
-      const stage = new Stage({ ...cast, initial }).until(20 * TIMEOUT_MS);
+      const stage = new TestCluster({ ...cast, initial }).until(20 * TIMEOUT_MS);
       expect(stage.leaders, `terms ${first} ${second} ${third}`).toEqual([1]);
       expect(stage.restart(3).until(40 * TIMEOUT_MS).leaders).toHaveLength(1);
       expect(stage.broken).toEqual([]);
@@ -55,7 +55,7 @@ describe.each(MIXES.map((flags) => [named(flags), flags] as const))('mixedPreVot
   });
 
   test('mixedPreVote: elects when a server that was away comes back in another term', () => {
-    const stage = new Stage({ ...cast, timeouts: [[100], [900], [900]] }).until(400);
+    const stage = new TestCluster({ ...cast, timeouts: [[100], [900], [900]] }).until(400);
     stage
       .partition([1, 2], [3])
       .until(4000)
@@ -69,7 +69,7 @@ describe.each(MIXES.map((flags) => [named(flags), flags] as const))('mixedPreVot
 
 describe('mixedPreVote: flags of single servers', () => {
   test('mixedPreVote: each server goes by its own', () => {
-    const stage = new Stage({ flags: [on, off, on], timeouts: [[100], [200], [300]], byHand: true });
+    const stage = new TestCluster({ flags: [on, off, on], timeouts: [[100], [200], [300]], byHand: true });
     stage.timeOut(1).timeOut(2).timeOut(3);
     expect(stage.servers.map(({ role, currentTerm }) => [role, currentTerm])).toEqual([
       ['pre-candidate', 0],
@@ -79,7 +79,7 @@ describe('mixedPreVote: flags of single servers', () => {
   });
 
   test('mixedPreVote: a server without PreVote answers, by term and log alone', () => {
-    const stage = new Stage({ flags: [on, off, off], timeouts: [[900, 300], [100], [900]] }).until(400);
+    const stage = new TestCluster({ flags: [on, off, off], timeouts: [[900, 300], [100], [900]] }).until(400);
     expect(stage.leaders).toEqual([2]);
     stage.timeOut(1).until(440);
     expect(
@@ -88,7 +88,7 @@ describe('mixedPreVote: flags of single servers', () => {
       [true, null],
       [true, null],
     ]);
-    const wary = new Stage({ raft: { preVote: true }, timeouts: [[900, 300], [100], [900]] }).until(400);
+    const wary = new TestCluster({ raft: { preVote: true }, timeouts: [[900, 300], [100], [900]] }).until(400);
     wary.timeOut(1).until(440);
     const answers = wary.of('PreVoteDecided').filter(({ fact }) => fact.candidate === 1);
     expect(answers.map(({ fact }) => fact.granted)).toEqual([false, false]);

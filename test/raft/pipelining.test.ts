@@ -2,9 +2,19 @@ import { describe, expect, test } from 'vitest';
 import type { BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.ts';
 import { flowOf } from '../../src/raft/extensions/state.ts';
 import type { Leader, Server } from '../../src/raft/server.ts';
-import { appendTo, basics, command, heartbeat, leader, receive, refused, set, stored } from './support.ts';
+import {
+  appendFailure,
+  appendSuccess,
+  appendTo,
+  baseSettings,
+  command,
+  heartbeat,
+  leader,
+  receive,
+  set,
+} from './support.ts';
 
-const piped = { ...basics, pipelining: true, maxInFlight: 3, maxEntriesPerAppend: 1 };
+const piped = { ...baseSettings, pipelining: true, maxInFlight: 3, maxEntriesPerAppend: 1 };
 
 function broken(name: BrokenRuleName) {
   return { ...piped, broken: [name] };
@@ -13,7 +23,7 @@ function broken(name: BrokenRuleName) {
 /** A leader of term 1 with one entry that everybody stores, in a pipeline to S2. */
 function streaming(config = piped): Leader {
   const start = leader({ log: [1], match: [0, 0, 0], next: [2, 2, 2] });
-  return receive(start, 2, stored(1, 1), config).server as Leader;
+  return receive(start, 2, appendSuccess(1, 1), config).server as Leader;
 }
 
 /** The leader after `count` commands, none of which is answered. */
@@ -37,43 +47,45 @@ describe('pipelineRollbackRule: a pipeline', () => {
     // A follower that is probed gets one request, and then none before it answers.
     expect(first.sent.map(({ to }) => to)).toEqual([2, 3]);
     expect(second.sent.map(({ to }) => to)).toEqual([2]);
-    const plain = command(command(streaming(basics), undefined, basics).server, undefined, basics);
+    const plain = command(command(streaming(baseSettings), undefined, baseSettings).server, undefined, baseSettings);
     expect(plain.sent).toEqual([]);
   });
 
   test('pipelineRollbackRule: a rejection of what is not acknowledged rolls it back, and it is sent again after a probe', () => {
-    const server = receive(busy(3), 2, stored(1, 2), piped).server as Leader;
-    const back = receive(server, 2, refused(1, 3), piped);
+    const server = receive(busy(3), 2, appendSuccess(1, 2), piped).server as Leader;
+    const back = receive(server, 2, appendFailure(1, 3), piped);
     expect(flowOf(back.server as Leader, 2)).toBe('probe');
     expect((back.server as Leader).nextIndex[2]).toBe(3);
     expect(appendTo(back, 2)).toMatchObject({ prevLogIndex: 2, entries: { first: 3, count: 1 } });
-    const found = receive(back.server, 2, stored(1, 3), piped);
+    const found = receive(back.server, 2, appendSuccess(1, 3), piped);
     expect(flowOf(found.server as Leader, 2)).toBe('replicate');
     expect(appendTo(found, 2)).toMatchObject({ prevLogIndex: 3, entries: { first: 4, count: 1 } });
     // What is known to be stored cannot be rejected any more.
-    const late = receive(server, 2, refused(1, 2), piped);
+    const late = receive(server, 2, appendFailure(1, 2), piped);
     expect(late.server).toBe(server);
     expect(late.sent).toEqual([]);
-    expect(receive(server, 2, refused(1, 3), broken('neverRollBack')).server).toBe(server);
+    expect(receive(server, 2, appendFailure(1, 3), broken('neverRollBack')).server).toBe(server);
   });
 
   test('pipelineRollbackRule: a lost request is noticed with the next heartbeat', () => {
     const server = busy(2);
     const beat = heartbeat(server, piped);
     expect(appendTo(beat, 2)).toMatchObject({ prevLogIndex: 3, entries: { count: 0 } });
-    const back = receive(beat.server, 2, refused(1, 3), piped);
+    const back = receive(beat.server, 2, appendFailure(1, 3), piped);
     expect(appendTo(back, 2)).toMatchObject({ prevLogIndex: 1, entries: { first: 2, count: 1 } });
   });
 
   test('pipelineRollbackRule: a late success never takes nextIndex back, nor is it taken for more than it says', () => {
-    const server = receive(busy(3), 2, stored(1, 3), piped).server as Leader;
-    expect(receive(busy(3), 2, stored(1, 3), piped).sent).toEqual([]);
-    const late = receive(server, 2, stored(1, 2), piped);
+    const server = receive(busy(3), 2, appendSuccess(1, 3), piped).server as Leader;
+    expect(receive(busy(3), 2, appendSuccess(1, 3), piped).sent).toEqual([]);
+    const late = receive(server, 2, appendSuccess(1, 2), piped);
     expect(late.server).toBe(server);
     expect([server.matchIndex[2], server.nextIndex[2]]).toEqual([3, 5]);
-    const early = receive(busy(3), 2, stored(1, 2), broken('rewindOnSuccess')).server as Leader;
+    const early = receive(busy(3), 2, appendSuccess(1, 2), broken('rewindOnSuccess')).server as Leader;
     expect(early.nextIndex[2]).not.toBe(5);
-    expect((receive(busy(3), 2, stored(1, 2), broken('matchFromNextIndex')).server as Leader).matchIndex[2]).toBe(4);
+    expect(
+      (receive(busy(3), 2, appendSuccess(1, 2), broken('matchFromNextIndex')).server as Leader).matchIndex[2],
+    ).toBe(4);
   });
 });
 
@@ -82,7 +94,7 @@ describe('pipelineWindowRule: flow control', () => {
     const server = busy(5);
     expect(server.inFlight[2]).toEqual([2, 3, 4]);
     expect(server.nextIndex[2]).toBe(5);
-    const room = receive(server, 2, stored(1, 3), piped);
+    const room = receive(server, 2, appendSuccess(1, 3), piped);
     expect((room.server as Leader).inFlight[2]).toEqual([4, 5, 6]);
     expect(room.sent).toHaveLength(2);
     const explained = command(server, undefined, { ...piped, explain: true }).effects;
@@ -94,7 +106,7 @@ describe('pipelineWindowRule: flow control', () => {
   test('pipelineWindowRule: a full window still hears heartbeats, and their answer frees all of it', () => {
     const beat = heartbeat(busy(5), piped);
     expect(appendTo(beat, 2)).toMatchObject({ prevLogIndex: 4, entries: { count: 0 } });
-    const free = receive(beat.server, 2, stored(1, 4, 4), piped);
+    const free = receive(beat.server, 2, appendSuccess(1, 4, 4), piped);
     expect((free.server as Leader).inFlight[2]).toEqual([5, 6]);
   });
 
@@ -103,11 +115,11 @@ describe('pipelineWindowRule: flow control', () => {
     expect(flowOf(server, 3)).toBe('probe');
     expect(command(server, undefined, piped).sent.filter(({ to }) => to === 3)).toEqual([]);
     // An answer that tells nothing new finds it, too: it is where the leader thought.
-    const known = receive(leader({ log: [1], match: [0, 1, 0], next: [2, 2, 2] }), 2, stored(1, 1), piped);
+    const known = receive(leader({ log: [1], match: [0, 1, 0], next: [2, 2, 2] }), 2, appendSuccess(1, 1), piped);
     expect(flowOf(known.server as Leader, 2)).toBe('replicate');
     const again = heartbeat(server, piped);
     expect(appendTo(again, 3)).toMatchObject({ prevLogIndex: 1, entries: { first: 2, count: 1 } });
-    const found = receive(again.server, 3, stored(1, 2), piped);
+    const found = receive(again.server, 3, appendSuccess(1, 2), piped);
     expect(flowOf(found.server as Leader, 3)).toBe('replicate');
     expect(appendTo(found, 3)).toMatchObject({ prevLogIndex: 2, entries: { first: 3, count: 1 } });
   });

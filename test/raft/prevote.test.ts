@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.ts';
 import type { Server } from '../../src/raft/server.ts';
-import { type Cast, ledByS1, type Stage } from './stage.ts';
 import {
-  answerOf,
   append,
-  basics,
+  appendSuccess,
+  baseSettings,
   candidate,
+  completeWrite,
   follower,
   heartbeat,
   leader,
@@ -16,14 +16,14 @@ import {
   receive,
   removedS1,
   requestVote,
-  stored,
+  responseOf,
   timeOut,
   vote,
-  written,
 } from './support.ts';
+import { type ClusterOptions, ledByS1, type TestCluster } from './test-cluster.ts';
 
 const MS = 1000;
-const asking = { ...basics, preVote: true };
+const asking = { ...baseSettings, preVote: true };
 
 function at(server: Server, message: Parameters<typeof receive>[2], ms = 1000, config = asking, from = 2) {
   return receive(server, from, message, config, ms);
@@ -33,7 +33,8 @@ function broken(name: BrokenRuleName) {
   return { ...asking, broken: [name] };
 }
 
-const ledWithPreVote = (cast: Cast = {}): Stage => ledByS1({ ...cast, raft: { preVote: true, ...cast.raft } });
+const ledWithPreVote = (options: ClusterOptions = {}): TestCluster =>
+  ledByS1({ ...options, raft: { preVote: true, ...options.raft } });
 
 describe('asking first', () => {
   test('preVoteMajorityRule: a server whose timer runs out asks all other voters about the next term', () => {
@@ -50,7 +51,7 @@ describe('asking first', () => {
     expect(timeOut(follower({ knows: 2 }), asking).server.leaderId).toBeNull();
     expect(timeOut(leader(), asking).effects).toEqual([]);
     expect(timeOut(removedS1(), asking).sent.map(({ to }) => to)).toEqual([2, 3]);
-    expect(timeOut(follower(), basics).server).toMatchObject({ role: 'candidate', currentTerm: 2 });
+    expect(timeOut(follower(), baseSettings).server).toMatchObject({ role: 'candidate', currentTerm: 2 });
   });
 
   test('preVoteMajorityRule: it stands for election when a majority, itself included, would vote for it', () => {
@@ -126,7 +127,7 @@ describe('answering', () => {
   const heard = at(voter, append({ term: 3, prev: [2, 2] }), 1000, asking, 3).server;
 
   test('preVoteRule: grants what it could vote for', () => {
-    expect(answerOf(at(voter, asks))).toEqual({ type: 'PreVoteResponse', term: 4, voteGranted: true });
+    expect(responseOf(at(voter, asks))).toEqual({ type: 'PreVoteResponse', term: 4, voteGranted: true });
     expect(at(voter, asks).sent).toMatchObject([{ to: 2 }]);
     // In its own term only while its vote there is free, or theirs.
     for (const [given, granted] of [
@@ -135,19 +136,19 @@ describe('answering', () => {
       [3, false],
     ] as const) {
       const server = follower({ term: 3, log: [1, 2], vote: given });
-      expect(answerOf(at(server, { ...asks, term: 3 }))).toMatchObject({ voteGranted: granted });
-      expect(answerOf(at(server, asks))).toMatchObject({ voteGranted: true });
+      expect(responseOf(at(server, { ...asks, term: 3 }))).toMatchObject({ voteGranted: granted });
+      expect(responseOf(at(server, asks))).toMatchObject({ voteGranted: true });
     }
-    expect(answerOf(at(voter, { ...asks, term: 2 }))).toMatchObject({ voteGranted: false });
-    expect(answerOf(at(candidate({ term: 3, log: [1, 2] }), asks))).toMatchObject({ voteGranted: true });
-    expect(answerOf(at(preCandidate({ term: 3, log: [1, 2] }), asks))).toMatchObject({ voteGranted: true });
+    expect(responseOf(at(voter, { ...asks, term: 2 }))).toMatchObject({ voteGranted: false });
+    expect(responseOf(at(candidate({ term: 3, log: [1, 2] }), asks))).toMatchObject({ voteGranted: true });
+    expect(responseOf(at(preCandidate({ term: 3, log: [1, 2] }), asks))).toMatchObject({ voteGranted: true });
   });
 
   test('preVoteRule: refuses within the shortest election timeout of hearing from a leader', () => {
-    expect(answerOf(at(heard, asks, 1149))).toEqual({ type: 'PreVoteResponse', term: 3, voteGranted: false });
-    expect(answerOf(at(heard, asks, 1150))).toMatchObject({ voteGranted: true });
-    expect(answerOf(at(heard, { ...asks, term: 9 }, 1149))).toMatchObject({ voteGranted: false });
-    expect(answerOf(at(heard, asks, 1149, broken('preVoteIgnoresLeader')))).toMatchObject({ voteGranted: true });
+    expect(responseOf(at(heard, asks, 1149))).toEqual({ type: 'PreVoteResponse', term: 3, voteGranted: false });
+    expect(responseOf(at(heard, asks, 1150))).toMatchObject({ voteGranted: true });
+    expect(responseOf(at(heard, { ...asks, term: 9 }, 1149))).toMatchObject({ voteGranted: false });
+    expect(responseOf(at(heard, asks, 1149, broken('preVoteIgnoresLeader')))).toMatchObject({ voteGranted: true });
     const [told] = at(heard, asks, 1149, { ...asking, explain: true }).effects;
     expect(told).toMatchObject({
       note: {
@@ -160,11 +161,11 @@ describe('answering', () => {
   });
 
   test('preVoteRule: so does a leader, while a majority answers it', () => {
-    const leading = at(leader({ term: 3, log: [1, 2] }), stored(3, 2), 1000, asking, 3).server;
-    expect(answerOf(at(leading, asks, 1149))).toEqual({ type: 'PreVoteResponse', term: 3, voteGranted: false });
-    expect(answerOf(at(leading, asks, 1150))).toMatchObject({ voteGranted: true });
+    const leading = at(leader({ term: 3, log: [1, 2] }), appendSuccess(3, 2), 1000, asking, 3).server;
+    expect(responseOf(at(leading, asks, 1149))).toEqual({ type: 'PreVoteResponse', term: 3, voteGranted: false });
+    expect(responseOf(at(leading, asks, 1150))).toMatchObject({ voteGranted: true });
     expect(at(leading, asks, 1150).server).toBe(leading);
-    expect(answerOf(at(leading, { ...asks, term: 3 }, 1150))).toMatchObject({ voteGranted: false });
+    expect(responseOf(at(leading, { ...asks, term: 3 }, 1150))).toMatchObject({ voteGranted: false });
   });
 
   test('preVoteLogCheck: its log test is that of the vote', () => {
@@ -174,14 +175,14 @@ describe('answering', () => {
         const lastLogIndex = theirs.length;
         const lastLogTerm = theirs.at(-1) ?? 0;
         const server = follower({ term: 3, log: own });
-        const pre = answerOf(at(server, { ...asks, lastLogIndex, lastLogTerm }));
-        const real = answerOf(at(server, requestVote({ term: 4, candidateId: 2, lastLogIndex, lastLogTerm })));
+        const pre = responseOf(at(server, { ...asks, lastLogIndex, lastLogTerm }));
+        const real = responseOf(at(server, requestVote({ term: 4, candidateId: 2, lastLogIndex, lastLogTerm })));
         expect(pre).toMatchObject({ voteGranted: real.type === 'RequestVoteResponse' && real.voteGranted });
       }
     }
     const behind = { ...asks, lastLogIndex: 1 };
-    expect(answerOf(at(voter, behind))).toMatchObject({ voteGranted: false });
-    expect(answerOf(at(voter, behind, 1000, broken('preVoteIgnoresLog')))).toMatchObject({ voteGranted: true });
+    expect(responseOf(at(voter, behind))).toMatchObject({ voteGranted: false });
+    expect(responseOf(at(voter, behind, 1000, broken('preVoteIgnoresLog')))).toMatchObject({ voteGranted: true });
   });
 
   test('preVoteChangesNothing: asking and granting change nothing', () => {
@@ -199,7 +200,7 @@ describe('answering', () => {
     expect(at(voter, asks, 1000, broken('preVoteSpreadsTerm')).server.currentTerm).toBe(4);
     // It can still vote for somebody else in that term.
     expect(
-      answerOf(at(at(voter, asks).server, requestVote({ ...asks, type: 'RequestVoteRequest', candidateId: 3 }))),
+      responseOf(at(at(voter, asks).server, requestVote({ ...asks, type: 'RequestVoteRequest', candidateId: 3 }))),
     ).toMatchObject({
       voteGranted: true,
     });
@@ -248,14 +249,14 @@ describe('terms', () => {
   test('preVoteTerm: a grant repeats the term that was asked about, whatever the voter’s own', () => {
     for (const term of [1, 2, 3]) {
       const lagging = follower({ term });
-      expect(answerOf(at(lagging, preVoteRequest({ term: 4 })))).toEqual({
+      expect(responseOf(at(lagging, preVoteRequest({ term: 4 })))).toEqual({
         type: 'PreVoteResponse',
         term: 4,
         voteGranted: true,
       });
     }
     const ownTerm = at(follower({ term: 3 }), preVoteRequest({ term: 4 }), 1000, broken('preVoteGrantsOwnTerm'));
-    expect(answerOf(ownTerm)).toMatchObject({ term: 3, voteGranted: true });
+    expect(responseOf(ownTerm)).toMatchObject({ term: 3, voteGranted: true });
     const asker = preCandidate({ term: 3 });
     expect(at(asker, preVote(4)).server).toMatchObject({ role: 'candidate', currentTerm: 4 });
     // One that was asked for in an older term is too old.
@@ -265,7 +266,7 @@ describe('terms', () => {
   test('preVoteTerm: a refusal names the voter’s own term, and a newer one is taken over', () => {
     for (const term of [3, 5]) {
       const server = follower({ term, log: [3] });
-      expect(answerOf(at(server, preVoteRequest({ term: 4 })))).toEqual({
+      expect(responseOf(at(server, preVoteRequest({ term: 4 })))).toEqual({
         type: 'PreVoteResponse',
         term,
         voteGranted: false,
@@ -287,7 +288,7 @@ describe('terms', () => {
     const stands = at(preCandidate({ term: 3, voters: 3 }), preVote(4), 1000, asking, 2).server;
     expect(stands).toMatchObject({ role: 'candidate', votesGranted: [], votesRefused: [] });
     // The own vote once, when it is durable, and no pre-vote that comes late.
-    const own = written(stands, asking).server;
+    const own = completeWrite(stands, asking).server;
     expect(own).toMatchObject({ role: 'candidate', votesGranted: [1] });
     for (const late of [preVote(4), preVote(5), preVote(4, false)]) {
       expect(at(own, late, 1000, asking, 3).server).toBe(own);

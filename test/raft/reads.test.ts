@@ -1,7 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { answers, asksToRead, deposedS1, leasing, ledWithX, served, standing } from './readers.ts';
-import { byHand, CLIENT, type Stage } from './stage.ts';
+import {
+  deposedS1,
+  leaseSettings,
+  ledWithX,
+  manualWithX,
+  readOutcomes,
+  receiveRead,
+  servesRead,
+} from './reads-support.ts';
 import { append, follower, leader, receive, set } from './support.ts';
+import { CLIENT, manualCluster, type TestCluster } from './test-cluster.ts';
 
 describe('reads by the log', () => {
   test('readByLog: a read is an entry, and sees what is committed before it', () => {
@@ -29,7 +37,7 @@ describe('reads by the log', () => {
 
 describe('ReadIndex', () => {
   test('readIndexRule: asks a majority once more, and answers without an entry', () => {
-    const stage = standing().read(1, 'readIndex').deliver(CLIENT, 1);
+    const stage = manualWithX().read(1, 'readIndex').deliver(CLIENT, 1);
     expect(stage.between(1, CLIENT)).toEqual([]);
     expect(stage.between(1, 2).map(({ message }) => message)).toMatchObject([{ round: 1 }]);
     stage.exchange(1, 3);
@@ -53,7 +61,10 @@ describe('ReadIndex', () => {
 
   test('readIndexRule: waits until an entry of the own term is committed', () => {
     const start = { currentTerm: 1, log: [1, 1], commitIndex: 1 };
-    const stage = byHand({ raft: { noOpOnElection: false }, initial: [start, { ...start, commitIndex: 2 }, start] });
+    const stage = manualCluster({
+      raft: { noOpOnElection: false },
+      initial: [start, { ...start, commitIndex: 2 }, start],
+    });
     stage.elect(1, 3).settle(1, 3).read(1, 'readIndex').deliver(CLIENT, 1).heartbeat(1).settle(1, 3);
     // Index 2 is committed, as S2 knows; S1 does not.
     expect(stage.raft(1)).toMatchObject({ commitIndex: 1 });
@@ -61,7 +72,7 @@ describe('ReadIndex', () => {
     expect(stage.between(1, CLIENT)).toEqual([]);
     stage.command(1, set('x', 8)).settle(1, 3);
     expect(stage.of('ReadServed')).toMatchObject([{ fact: { index: 3, decision: { values: { readIndex: 3 } } } }]);
-    const hasty = byHand({
+    const hasty = manualCluster({
       raft: { noOpOnElection: false },
       brokenRules: { skipReadBarrierCommit: true },
       initial: [start, start, start],
@@ -73,7 +84,7 @@ describe('ReadIndex', () => {
   });
 
   test('readIndexRule: sees what is committed when it comes, not what is only in the log', () => {
-    const stage = standing().command(1, set('x', 4)).read(1, 'readIndex').deliver(CLIENT, 1);
+    const stage = manualWithX().command(1, set('x', 4)).read(1, 'readIndex').deliver(CLIENT, 1);
     stage.drop(1, 2).drop(1, 3).heartbeat(1).deliver(1, 2);
     expect(stage.of('ReadServed')).toEqual([]);
     const [read] = stage.raft(1).reads.toArray();
@@ -81,7 +92,7 @@ describe('ReadIndex', () => {
   });
 
   test('readIndexRule: only a round that begins later counts', () => {
-    const stage = standing().heartbeat(1).read(1, 'readIndex').deliver(CLIENT, 1);
+    const stage = manualWithX().heartbeat(1).read(1, 'readIndex').deliver(CLIENT, 1);
     // The heartbeat left before the question came.
     stage.exchange(1, 2).exchange(1, 3);
     expect(stage.of('ReadServed')).toEqual([]);
@@ -96,8 +107,8 @@ describe('ReadIndex', () => {
   });
 
   test('readIndexRule: an answer of another round confirms nothing, unless a broken rule says so', () => {
-    const play = (reuseReadContext: boolean): Stage =>
-      standing({ brokenRules: { reuseReadContext } })
+    const play = (reuseReadContext: boolean): TestCluster =>
+      manualWithX({ brokenRules: { reuseReadContext } })
         .read(1, 'readIndex')
         .deliver(CLIENT, 1)
         .exchange(1, 2)
@@ -110,7 +121,7 @@ describe('ReadIndex', () => {
   });
 
   test('readIndexRule: one round serves many reads', () => {
-    const stage = standing().read(1, 'readIndex').deliver(CLIENT, 1);
+    const stage = manualWithX().read(1, 'readIndex').deliver(CLIENT, 1);
     for (let count = 0; count < 5; count++) stage.read(1, 'readIndex').deliver(CLIENT, 1);
     expect(stage.between(1, 2)).toHaveLength(1);
     stage.exchange(1, 2);
@@ -137,7 +148,7 @@ describe('ReadIndex', () => {
     const hasty = deposedS1({ brokenRules: { answerBeforeRound: true } })
       .read(1, 'readIndex')
       .until(1700);
-    expect(answers(hasty).at(-1)).toEqual(['ok', 3, 'readIndex']);
+    expect(readOutcomes(hasty).at(-1)).toEqual(['ok', 3, 'readIndex']);
     expect(hasty.of('ReadServed').at(-1)).toMatchObject({ fact: { decision: { brokenBy: 'answerBeforeRound' } } });
   });
 
@@ -153,7 +164,7 @@ describe('ReadIndex', () => {
 
 describe('reads at a follower', () => {
   test('followerReadRule: asks the leader for a readIndex, and answers from its own machine', () => {
-    const stage = standing().read(3, 'readIndex').deliver(CLIENT, 3);
+    const stage = manualWithX().read(3, 'readIndex').deliver(CLIENT, 3);
     expect(stage.between(3, 1)).toMatchObject([{ message: { type: 'ReadIndexRequest', term: 1, lease: false } }]);
     stage.deliver(3, 1);
     expect(stage.between(1, 3, 'ReadIndexResponse')).toEqual([]);
@@ -165,7 +176,7 @@ describe('reads at a follower', () => {
   });
 
   test('followerReadRule: waits until it has applied that much', () => {
-    const stage = standing()
+    const stage = manualWithX()
       .command(1, set('x', 4))
       .exchange(1, 2)
       .read(3, 'readIndex')
@@ -181,7 +192,7 @@ describe('reads at a follower', () => {
     expect(stage.of('ReadServed')).toMatchObject([
       { server: 3, fact: { decision: { rule: 'followerReadRule', values } } },
     ]);
-    const hasty = standing({ brokenRules: { readBeforeApplied: true } })
+    const hasty = manualWithX({ brokenRules: { readBeforeApplied: true } })
       .command(1, set('x', 4))
       .exchange(1, 2);
     hasty.read(3, 'readIndex').deliver(CLIENT, 3).deliver(3, 1).exchange(1, 2).deliver(1, 3, 'ReadIndexResponse');
@@ -189,9 +200,9 @@ describe('reads at a follower', () => {
   });
 
   test('followerReadRule: without a leader it is refused, and who does not lead does not vouch', () => {
-    const stage = byHand().read(2, 'readIndex').deliver(CLIENT, 2).deliver(2, CLIENT);
+    const stage = manualCluster().read(2, 'readIndex').deliver(CLIENT, 2).deliver(2, CLIENT);
     expect(stage.finished).toMatchObject([{ outcome: 'failed', reason: 'noLeaderKnown' }]);
-    const moved = standing().read(3, 'readIndex').deliver(CLIENT, 3).dropAll();
+    const moved = manualWithX().read(3, 'readIndex').deliver(CLIENT, 3).dropAll();
     moved.read(3, 'readIndex').deliver(CLIENT, 3);
     // S1 is no leader any more when the question comes.
     moved.timeOut(2).deliver(2, 1).deliver(3, 1).deliver(1, 3, 'ReadIndexResponse');
@@ -203,12 +214,12 @@ describe('reads at a follower', () => {
     const asks = { type: 'ReadIndexRequest', term: 1, read: { client: CLIENT, request: 7 }, lease: false } as const;
     const told = receive(leader({ term: 2, log: [2], commit: 1 }), 3, asks);
     expect(told.sent).toMatchObject([{ to: 3, message: { type: 'ReadIndexResponse', term: 2, readIndex: null } }]);
-    const waits = asksToRead(follower({ knows: 2, log: [1], commit: 1 }), 0, 'readIndex').server;
+    const waits = receiveRead(follower({ knows: 2, log: [1], commit: 1 }), 0, 'readIndex').server;
     const reply = { type: 'ReadIndexResponse', term: 1, read: { client: CLIENT, request: 7 }, readIndex: 1 } as const;
     const other = receive(waits, 3, reply);
-    expect(served(other.effects)).toBe(false);
+    expect(servesRead(other.effects)).toBe(false);
     const right = receive(waits, 2, reply);
-    expect(served(right.effects)).toBe(true);
+    expect(servesRead(right.effects)).toBe(true);
     const late = receive(waits, 3, append({ term: 2, leader: 3 }));
     expect(late.server.reads.toArray()).toEqual([]);
     expect(late.effects).toContainEqual({
@@ -222,8 +233,8 @@ describe('reads at a follower', () => {
 
 describe('other reads', () => {
   test('monotonicReadRule: a server that has applied less than the client has seen waits', () => {
-    const play = (monotonicReads: boolean): Stage =>
-      standing({ raft: { monotonicReads } })
+    const play = (monotonicReads: boolean): TestCluster =>
+      manualWithX({ raft: { monotonicReads } })
         .command(1, set('x', 4))
         .exchange(1, 2)
         .deliver(1, CLIENT)
@@ -242,13 +253,13 @@ describe('other reads', () => {
   });
 
   test('monotonicReadRule: a read counts as seen, too, and holds for a readIndex', () => {
-    const server = asksToRead(follower({ knows: 2, log: [1, 1], commit: 1 }), 0, 'readIndex', leasing, 2).server;
+    const server = receiveRead(follower({ knows: 2, log: [1, 1], commit: 1 }), 0, 'readIndex', leaseSettings, 2).server;
     const reply = { type: 'ReadIndexResponse', term: 1, read: { client: CLIENT, request: 7 }, readIndex: 1 } as const;
     const told = receive(server, 2, reply);
-    expect(served(told.effects)).toBe(false);
+    expect(servesRead(told.effects)).toBe(false);
     const caughtUp = append({ term: 1, prev: [2, 1], commit: 2 });
-    expect(served(receive(told.server, 2, caughtUp).effects)).toBe(true);
-    const stage = standing({ raft: { monotonicReads: true } })
+    expect(servesRead(receive(told.server, 2, caughtUp).effects)).toBe(true);
+    const stage = manualWithX({ raft: { monotonicReads: true } })
       .read(1, 'local')
       .deliver(CLIENT, 1)
       .deliver(1, CLIENT);

@@ -3,25 +3,25 @@ import { at } from '../../src/base/assert.ts';
 import { ELECTION_TIMER } from '../../src/engine/cluster/types.ts';
 import { entriesOf } from '../../src/raft/log.ts';
 import type { Leader } from '../../src/raft/server.ts';
-import { byHand, CLIENT, Stage } from './stage.ts';
 import {
   append,
+  appendFailure,
+  appendSuccess,
   appendTo,
-  basics,
+  baseSettings,
   command,
+  completeWrite,
   everyMessage,
   follower,
   heartbeat,
   leader,
+  logTerms,
   receive,
-  refused,
   set,
-  stored,
-  termsOf,
   timeOut,
   withoutNoOp,
-  written,
 } from './support.ts';
+import { CLIENT, manualCluster, TestCluster } from './test-cluster.ts';
 
 /** T-Fig 3.6: the leader of term 8 and six followers. */
 const FIGURE_3_6 = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
@@ -48,7 +48,7 @@ function repair(theirs: readonly number[], mine: readonly number[], term: number
     const heard = receive(lead, 2, answer.message, config);
     lead = heard.server as Leader;
     if (answer.message.success) {
-      if (heard.sent.length === 0) return { refusals, log: termsOf(other.log) };
+      if (heard.sent.length === 0) return { refusals, log: logTerms(other.log) };
     } else refusals++;
     message = appendTo(heard, 2);
   }
@@ -62,7 +62,7 @@ describe('replication', () => {
     expect(server.log.entryAt(2)).toEqual({ term: 2, command: { kind: 'client', operation: set('x', 3) } });
     expect(sent.map((order) => order.to)).toEqual([2, 3]);
     expect(effects.map((effect) => effect.type)).toEqual(['Persist', 'Track', 'Send', 'Send']);
-    const stage = new Stage({ timeouts: [[100], [900], [900]], latency: [10, 10] }).until(200);
+    const stage = new TestCluster({ timeouts: [[100], [900], [900]], latency: [10, 10] }).until(200);
     stage.ask(1, set('x', 3)).until(400);
     const appended = stage
       .of('EntriesAppended')
@@ -87,7 +87,7 @@ describe('replication', () => {
     expect(new Set(places).size).toBe(4);
     expect(stage.finished).toMatchObject([{ outcome: 'ok', index: 2, term: 1 }]);
     // Without a majority it is never answered.
-    const alone = byHand().elect(1, 2).dropAll().command(1);
+    const alone = manualCluster().elect(1, 2).dropAll().command(1);
     expect(alone.between(1, CLIENT)).toEqual([]);
     expect(command(follower({ knows: 2 })).server.log.lastIndex).toBe(0);
   });
@@ -101,7 +101,7 @@ describe('replication', () => {
       command(command(leading).server),
       heartbeat(leading),
       timeOut(leading),
-      written(leading),
+      completeWrite(leading),
     ];
     for (const { server } of turnouts) {
       if (server.role !== 'leader') continue;
@@ -114,7 +114,7 @@ describe('replication', () => {
     const log = [1, 1, 2, 3, 3];
     for (let next = 1; next <= 6; next++) {
       for (const limit of [1, 2, 100]) {
-        const config = { ...basics, maxEntriesPerAppend: limit };
+        const config = { ...baseSettings, maxEntriesPerAppend: limit };
         const request = appendTo(heartbeat(leader({ term: 3, log, next: [6, next, 6], commit: 2 }), config), 2);
         expect(request).toMatchObject({ term: 3, leaderId: 1, prevLogIndex: next - 1, leaderCommit: 2 });
         expect(request.prevLogTerm).toBe(log[next - 2] ?? 0);
@@ -127,7 +127,7 @@ describe('replication', () => {
     expect(first.sent.map((order) => order.to)).toEqual([2, 3]);
     const second = command(first.server);
     expect(second.sent).toEqual([]);
-    const answered = receive(second.server, 2, stored(1, 1));
+    const answered = receive(second.server, 2, appendSuccess(1, 1));
     expect(answered.sent).toHaveLength(1);
     expect(appendTo(answered, 2)).toMatchObject({ prevLogIndex: 1, entries: { first: 2, count: 1 } });
   });
@@ -138,7 +138,7 @@ describe('replication', () => {
       for (let next = match + 1; next <= 6; next++) {
         for (let says = 0; says <= 5; says++) {
           const before = leader({ log, next: [6, next, 6], match: [0, match, 0] });
-          const { server } = receive(before, 2, stored(1, says));
+          const { server } = receive(before, 2, appendSuccess(1, says));
           const expected = Math.max(match, says);
           expect(server).toMatchObject({ matchIndex: [0, 0, expected, 0] });
           expect(server).toMatchObject({ nextIndex: [0, 6, Math.max(next, expected + 1), 6] });
@@ -148,7 +148,10 @@ describe('replication', () => {
     // The leader has gone on since it asked: only what was asked is acknowledged.
     const asked = command(leader()).server;
     const busy = command(command(asked).server).server;
-    expect(receive(busy, 2, stored(1, 1)).server).toMatchObject({ matchIndex: [0, 0, 1, 0], nextIndex: [1, 1, 2, 1] });
+    expect(receive(busy, 2, appendSuccess(1, 1)).server).toMatchObject({
+      matchIndex: [0, 0, 1, 0],
+      nextIndex: [1, 1, 2, 1],
+    });
   });
 
   test('rejectionRule: a refusal lowers nextIndex by one, never to matchIndex, and a stale one not at all', () => {
@@ -157,7 +160,7 @@ describe('replication', () => {
       for (let next = match + 1; next <= 6; next++) {
         for (let about = 0; about <= 6; about++) {
           const before = leader({ log, next: [6, next, 6], match: [0, match, 0] });
-          const { server, sent } = receive(before, 2, refused(1, about));
+          const { server, sent } = receive(before, 2, appendFailure(1, about));
           const fresh = about === next - 1 && about > match;
           expect(server).toMatchObject({ nextIndex: [0, 6, fresh ? next - 1 : next, 6], matchIndex: [0, 0, match, 0] });
           expect(sent).toHaveLength(fresh ? 1 : 0);
@@ -166,7 +169,7 @@ describe('replication', () => {
       }
     }
     // A refusal that was sent before the success, and comes after it.
-    const late = byHand({
+    const late = manualCluster({
       initial: [
         { currentTerm: 1, log: [1, 1] },
         { currentTerm: 1, log: [1] },
@@ -187,7 +190,7 @@ describe('replication', () => {
     const lied = receive(
       leader({ log, next: [6, 5, 6], match: [0, 2, 0] }),
       2,
-      refused(1, 4, { term: null, index: 1 }),
+      appendFailure(1, 4, { term: null, index: 1 }),
     );
     expect(lied.server).toMatchObject({ nextIndex: [0, 6, 3, 6] });
   });
@@ -216,12 +219,12 @@ describe('replication', () => {
       expect(repair(log, [4, 6, 6, 6], 6, false)).toEqual({ refusals: 3, log: [4, 6, 6, 6] });
       expect(repair(log, [4, 6, 6, 6], 6, true)).toEqual({ refusals: fast, log: [4, 6, 6, 6] });
     }
-    const hints = { ...basics, conflictHint: true };
+    const hints = { ...baseSettings, conflictHint: true };
     const answer = receive(follower({ term: 6, log: [4, 5, 5] }), 2, append({ term: 6, prev: [3, 6] }), hints);
     expect(answer.sent).toMatchObject([{ message: { success: false, conflict: { term: 5, index: 2 } } }]);
     const short = receive(follower({ term: 6, log: [4] }), 2, append({ term: 6, prev: [3, 6] }), hints);
     expect(short.sent).toMatchObject([{ message: { success: false, conflict: { term: null, index: 2 } } }]);
-    const off = receive(follower({ term: 6, log: [4] }), 2, append({ term: 6, prev: [3, 6] }), basics);
+    const off = receive(follower({ term: 6, log: [4] }), 2, append({ term: 6, prev: [3, 6] }), baseSettings);
     expect(off.sent).toMatchObject([{ message: { success: false, conflict: null } }]);
   });
 
@@ -254,7 +257,7 @@ describe('replication', () => {
   });
 
   test('repeatAppendRequests: a lost request is sent again within a heartbeat, for ever, and holds up nobody else', () => {
-    const stage = new Stage({ timeouts: [[100], [900], [900]], latency: [10, 10], heartbeat: 50 }).until(200);
+    const stage = new TestCluster({ timeouts: [[100], [900], [900]], latency: [10, 10], heartbeat: 50 }).until(200);
     stage
       .act({ do: 'freezeTimer', server: 3, timer: ELECTION_TIMER }, { do: 'cut', from: 1, to: 3 })
       .ask(1, set('x', 3))
@@ -278,7 +281,9 @@ describe('replication', () => {
 
   test('heartbeatInterval: without loss no follower of an idle cluster ever times out', () => {
     for (const seed of [1, 2, 3]) {
-      const stage = new Stage({ servers: 5, seed, latency: [10, 15], election: [100, 200], heartbeat: 50 }).until(500);
+      const stage = new TestCluster({ servers: 5, seed, latency: [10, 15], election: [100, 200], heartbeat: 50 }).until(
+        500,
+      );
       expect(stage.leaders).toHaveLength(1);
       const changes = stage.of('RoleChanged').length;
       stage.until(20_000);

@@ -2,46 +2,46 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_SESSION_RULES, type SessionRules } from '../../src/engine/cluster/sessions.ts';
 import { CLIENT_ADDRESS_BASE } from '../../src/engine/simulation/types.ts';
 import { type Command, NO_OP, type Operation } from '../../src/raft/command.ts';
-import { applyAll } from '../engine/cluster/apply-command.ts';
-import { byHand, type Cast, CLIENT, Stage } from './stage.ts';
+import { applyCommands } from '../engine/cluster/apply-command.ts';
 import { set } from './support.ts';
+import { CLIENT, type ClusterOptions, manualCluster, TestCluster } from './test-cluster.ts';
 
 const OTHER = CLIENT_ADDRESS_BASE + 2;
 const add = (amount: number): Operation => ({ kind: 'add', key: 'x', amount });
 const cas = (expected: string, value: string): Operation => ({ kind: 'cas', key: 'lock', expected, value });
 
-type Switched = NonNullable<Cast['raft']>;
+type Switched = NonNullable<ClusterOptions['raft']>;
 
 const once: Switched = { clientRetries: 5, sessions: 'sessions' };
 const twice: Switched = { clientRetries: 5 };
 const scanning: Switched = { clientRetries: 5, sessions: 'scanLog' };
 
 /** S1 leads from 110 ms on, and nobody else stands; a client waits 100 ms for an answer. */
-function ledByS1(cast: Cast = {}): Stage {
-  return new Stage({ timeouts: [[100]], election: [20_000, 30_000], clientTimeout: 100, ...cast }).until(200);
+function ledByS1(options: ClusterOptions = {}): TestCluster {
+  return new TestCluster({ timeouts: [[100]], election: [20_000, 30_000], clientTimeout: 100, ...options }).until(200);
 }
 
-function told(stage: Stage, address: number, operation: Operation, server: number | null = 1): Stage {
+function submit(stage: TestCluster, address: number, operation: Operation, server: number | null = 1): TestCluster {
   return stage.act({ do: 'tell', address, order: { operation, server } });
 }
 
 /** The answers of S1 get lost for a while, so that the client asks again and again. */
-function unheard(stage: Stage, operation: Operation): Stage {
-  if (stage.spec.raft.sessions === 'sessions') told(stage, CLIENT, set('y', 0)).until(stage.run.nowUs / 1000 + 200);
+function submitWithLostResponses(stage: TestCluster, operation: Operation): TestCluster {
+  if (stage.spec.raft.sessions === 'sessions') submit(stage, CLIENT, set('y', 0)).until(stage.run.nowUs / 1000 + 200);
   const { nowUs } = stage.run;
   stage.act({ do: 'cut', from: 1, to: CLIENT });
-  told(stage, CLIENT, operation);
+  submit(stage, CLIENT, operation);
   return stage
     .until(nowUs / 1000 + 280)
     .act({ do: 'heal', from: 1, to: CLIENT })
     .until(nowUs / 1000 + 1000);
 }
 
-function contents(stage: Stage, key: string) {
+function contents(stage: TestCluster, key: string) {
   return [1, 2, 3].map((id) => stage.member(id).machine.contents.get(key));
 }
 
-function outcomes(stage: Stage) {
+function outcomes(stage: TestCluster) {
   return stage.finished.map(({ outcome, reason, result }) => [
     outcome,
     reason,
@@ -58,7 +58,7 @@ const register: Command = { kind: 'register' };
 
 describe('a command whose answer is lost', () => {
   test('commandRunsTwice: runs again without sessions, and the client cannot tell', () => {
-    const stage = unheard(ledByS1({ raft: twice }), add(1));
+    const stage = submitWithLostResponses(ledByS1({ raft: twice }), add(1));
     const copies = stage
       .raft(1)
       .log.toArray()
@@ -70,10 +70,10 @@ describe('a command whose answer is lost', () => {
   });
 
   test('commandRunsTwice: makes a client find its own lock taken (T-Fig 6.2), and with sessions it has the lock', () => {
-    const takes = (raft: Switched): Stage => {
+    const takes = (raft: Switched): TestCluster => {
       const stage = ledByS1({ raft });
-      told(stage, CLIENT, { kind: 'set', key: 'lock', value: 'free' }).until(400);
-      return unheard(stage, cas('free', 'C1'));
+      submit(stage, CLIENT, { kind: 'set', key: 'lock', value: 'free' }).until(400);
+      return submitWithLostResponses(stage, cas('free', 'C1'));
     };
     const off = takes(twice);
     expect(off.finished.at(-1)).toMatchObject({ outcome: 'ok', result: { ok: false, error: 'compareFailed' } });
@@ -88,10 +88,10 @@ describe('a command whose answer is lost', () => {
 describe('a session', () => {
   test('sessionRule: is opened by an entry, and its id is the index of that entry', () => {
     const stage = ledByS1({ raft: once, clients: 2 });
-    told(stage, CLIENT, set('x', 1)).until(260);
+    submit(stage, CLIENT, set('x', 1)).until(260);
     expect(stage.finished).toEqual([]);
     stage.until(400);
-    told(stage, OTHER, set('x', 2)).until(600);
+    submit(stage, OTHER, set('x', 2)).until(600);
     const log = stage
       .raft(3)
       .log.toArray()
@@ -112,20 +112,15 @@ describe('a session', () => {
   });
 
   test('sessionRule: gives copies of a command the answer of the first, and runs it once', () => {
-    expect(applyAll([register, stamped(1), stamped(2), stamped(1, 1), stamped(2, 1), stamped(3)]).results).toEqual([
-      1,
-      1,
-      2,
-      'sessionExpired',
-      2,
-      3,
-    ]);
-    const { results, machine } = applyAll([register, stamped(1, 1), stamped(2, 1), stamped(1, 1), stamped(2, 1)]);
+    expect(applyCommands([register, stamped(1), stamped(2), stamped(1, 1), stamped(2, 1), stamped(3)]).results).toEqual(
+      [1, 1, 2, 'sessionExpired', 2, 3],
+    );
+    const { results, machine } = applyCommands([register, stamped(1, 1), stamped(2, 1), stamped(1, 1), stamped(2, 1)]);
     expect(results).toEqual([1, 1, 2, 1, 2]);
     expect(machine.contents.get('x')).toBe(2);
     // Another session is another client.
-    expect(applyAll([register, register, stamped(1), stamped(1, 1, add(1), 2)]).results).toEqual([1, 2, 1, 2]);
-    const stage = unheard(ledByS1({ raft: once }), add(1));
+    expect(applyCommands([register, register, stamped(1), stamped(1, 1, add(1), 2)]).results).toEqual([1, 2, 1, 2]);
+    const stage = submitWithLostResponses(ledByS1({ raft: once }), add(1));
     expect(contents(stage, 'x')).toEqual([1, 1, 1]);
     expect(stage.of('CopyFiltered').length).toBeGreaterThan(2);
     expect(stage.finished[1]).toMatchObject({ outcome: 'ok', result: { value: 1 } });
@@ -133,27 +128,27 @@ describe('a session', () => {
   });
 
   test('sessionRule: that is not open runs nothing: its client hears that it has expired, and does not know', () => {
-    expect(applyAll([NO_OP, stamped(1), { kind: 'keepAlive', session: 1 }]).results).toEqual([
+    expect(applyCommands([NO_OP, stamped(1), { kind: 'keepAlive', session: 1 }]).results).toEqual([
       null,
       'sessionExpired',
       'sessionExpired',
     ]);
     const stage = ledByS1({ raft: { ...once, sessionLimit: 1 }, clients: 2 });
-    told(stage, CLIENT, add(1)).until(400);
-    told(stage, OTHER, set('y', 1)).until(600);
-    told(stage, CLIENT, add(1)).until(800);
+    submit(stage, CLIENT, add(1)).until(400);
+    submit(stage, OTHER, set('y', 1)).until(600);
+    submit(stage, CLIENT, add(1)).until(800);
     expect(outcomes(stage)).toEqual([
       ['ok', 'applied', 1],
       ['unknown', 'sessionExpired', null],
     ]);
     expect(contents(stage, 'x')).toEqual([1, 1, 1]);
     // The next command comes with a session of its own.
-    told(stage, CLIENT, add(1)).until(1000);
+    submit(stage, CLIENT, add(1)).until(1000);
     expect(stage.finished[2]).toMatchObject({ outcome: 'ok', result: { value: 2 }, session: 7 });
   });
 
   test('sessionRule: nothing is asked without one: if it cannot be had, what waited for it fails for certain', () => {
-    const stage = new Stage({
+    const stage = new TestCluster({
       raft: { ...once, clientRetries: 1 },
       timeouts: [[9000], [9000], [9000]],
       clientTimeout: 100,
@@ -166,11 +161,11 @@ describe('a session', () => {
 
 describe('copies of a command', () => {
   /** Two copies in the log of S1 before either is committed. */
-  function bothInLog(raft: Switched, brokenRules: NonNullable<Cast['brokenRules']> = {}): Stage {
+  function bothInLog(raft: Switched, brokenRules: NonNullable<ClusterOptions['brokenRules']> = {}): TestCluster {
     const stage = ledByS1({ raft, brokenRules });
-    told(stage, CLIENT, set('y', 1)).until(400);
+    submit(stage, CLIENT, set('y', 1)).until(400);
     stage.partition([1], [2, 3]);
-    return told(stage, CLIENT, add(1)).until(700).heal().until(1500);
+    return submit(stage, CLIENT, add(1)).until(700).heal().until(1500);
   }
 
   test('duplicateCommandRule: can both be in the log, so they are filtered when they are applied', () => {
@@ -205,7 +200,7 @@ describe('copies of a command', () => {
     ]);
     expect(stage.of('CopyFound')[0]?.fact).toMatchObject({ index: 3, tag: { request: 2 } });
     expect(stage.finished[1]).toMatchObject({ outcome: 'ok', index: 3, result: { value: 1 } });
-    const again = unheard(ledByS1({ raft: scanning }), add(1));
+    const again = submitWithLostResponses(ledByS1({ raft: scanning }), add(1));
     expect(contents(again, 'x')).toEqual([1, 1, 1]);
     expect(again.finished).toMatchObject([{ outcome: 'ok', index: 2, result: { value: 1 } }]);
     expect(again.violations).toEqual([]);
@@ -213,9 +208,9 @@ describe('copies of a command', () => {
 
   test('duplicateCommandRule: the scan waits for ever for a copy of an older term that nothing else commits (olderTermEntries); a session does not', () => {
     // S2 holds the command of S1's term and leads; without a no-op nothing of its own term comes.
-    const retried = (sessions: 'scanLog' | 'sessions'): Stage => {
+    const retried = (sessions: 'scanLog' | 'sessions'): TestCluster => {
       const raft = { clientRetries: 5, sessions, noOpOnElection: false } as const;
-      const stage = byHand({ raft }).elect(1, 2, 3).settle(1, 2, 3);
+      const stage = manualCluster({ raft }).elect(1, 2, 3).settle(1, 2, 3);
       stage.ask(1, add(1));
       if (sessions === 'sessions') stage.settle(1, 2, 3, CLIENT).ask(1, add(1));
       stage.deliver(CLIENT, 1).deliver(1, 2, 'AppendEntriesRequest').crash(1).dropAll().elect(2, 3).settle(2, 3);
@@ -234,7 +229,7 @@ describe('copies of a command', () => {
 
 describe('several requests in flight', () => {
   test('keptResponses: a session keeps the response to each until its client has it', () => {
-    const { machine, results } = applyAll([
+    const { machine, results } = applyCommands([
       register,
       stamped(1, 1),
       stamped(3, 1),
@@ -246,18 +241,20 @@ describe('several requests in flight', () => {
     const session = machine.sessions.get(1);
     expect(session?.firstKept).toBe(3);
     expect([...(session?.responses ?? [])]).toMatchObject([{ sequence: 3, index: 3 }]);
-    expect(applyAll([register, stamped(2, 2), stamped(1, 1)]).results).toEqual([1, 1, 'sessionExpired']);
+    expect(applyCommands([register, stamped(2, 2), stamped(1, 1)]).results).toEqual([1, 1, 'sessionExpired']);
     const broken: SessionRules = { ...DEFAULT_SESSION_RULES, keepsResponses: 'last' };
-    expect(applyAll([register, stamped(1, 1), stamped(2, 1), stamped(1, 1)], broken).results).toEqual([1, 1, 2, 3]);
+    expect(applyCommands([register, stamped(1, 1), stamped(2, 1), stamped(1, 1)], broken).results).toEqual([
+      1, 1, 2, 3,
+    ]);
   });
 
   test('keptResponses: the client sends the lowest request that it has no answer to', () => {
     const stage = ledByS1({ raft: once, clientTimeout: 5000 });
-    told(stage, CLIENT, add(1)).until(400);
+    submit(stage, CLIENT, add(1)).until(400);
     stage.act({ do: 'cut', from: 1, to: CLIENT });
-    told(told(stage, CLIENT, add(1)), CLIENT, add(1)).until(500);
+    submit(submit(stage, CLIENT, add(1)), CLIENT, add(1)).until(500);
     stage.act({ do: 'heal', from: 1, to: CLIENT });
-    told(stage, CLIENT, add(1)).until(600);
+    submit(stage, CLIENT, add(1)).until(600);
     const asked = stage.of('MessageSent').flatMap(
       ({
         fact: {
@@ -277,7 +274,7 @@ describe('several requests in flight', () => {
 
   test('keptResponses: the lowest is the lowest, also when a read past the log was asked before the session was there', () => {
     const stage = ledByS1({ raft: { ...once, reads: 'readIndex' }, clientTimeout: 5000 });
-    told(told(stage, CLIENT, set('x', 3)), CLIENT, { kind: 'get', key: 'x' }).until(600);
+    submit(submit(stage, CLIENT, set('x', 3)), CLIENT, { kind: 'get', key: 'x' }).until(600);
     const asked = stage.of('MessageSent').flatMap(({ fact: { envelope } }) => {
       const { message } = envelope;
       return message.type === 'ClientRequest' && message.session !== undefined ? [message.firstUnanswered] : [];
@@ -287,10 +284,10 @@ describe('several requests in flight', () => {
   });
 
   test('keptResponses: copies of all of them run once', () => {
-    const story = (brokenRules: NonNullable<Cast['brokenRules']>): Stage => {
+    const story = (brokenRules: NonNullable<ClusterOptions['brokenRules']>): TestCluster => {
       const stage = ledByS1({ raft: once, brokenRules });
-      told(stage, CLIENT, set('x', 0)).until(400).act({ do: 'cut', from: 1, to: CLIENT });
-      told(told(stage, CLIENT, add(1)), CLIENT, add(10)).until(650);
+      submit(stage, CLIENT, set('x', 0)).until(400).act({ do: 'cut', from: 1, to: CLIENT });
+      submit(submit(stage, CLIENT, add(1)), CLIENT, add(10)).until(650);
       return stage.act({ do: 'heal', from: 1, to: CLIENT }).until(1500);
     };
     const stage = story({});
@@ -308,40 +305,43 @@ describe('the end of a session', () => {
 
   test('sessionExpiryRule: when there are too many, the one goes that was used least recently', () => {
     const commands = [register, register, stamped(1), register];
-    expect([...applyAll(commands, limit(2)).machine.sessions.keys()]).toEqual([1, 4]);
-    expect([...applyAll([register, register, register], limit(2)).machine.sessions.keys()]).toEqual([2, 3]);
+    expect([...applyCommands(commands, limit(2)).machine.sessions.keys()]).toEqual([1, 4]);
+    expect([...applyCommands([register, register, register], limit(2)).machine.sessions.keys()]).toEqual([2, 3]);
     expect([
-      ...applyAll([register, register, { kind: 'keepAlive', session: 1 }, register], limit(2)).machine.sessions.keys(),
+      ...applyCommands(
+        [register, register, { kind: 'keepAlive', session: 1 }, register],
+        limit(2),
+      ).machine.sessions.keys(),
     ]).toEqual([1, 4]);
-    expect(applyAll(commands, limit(3)).machine.sessions.size).toBe(3);
-    expect(applyAll(commands).machine.sessions.size).toBe(3);
+    expect(applyCommands(commands, limit(3)).machine.sessions.size).toBe(3);
+    expect(applyCommands(commands).machine.sessions.size).toBe(3);
   });
 
   test('sessionExpiryRule: by time: the time of leaders in the entries, which never goes back', () => {
     const idle = [at(100, register), at(1100, register), at(1101, register)];
-    expect([...applyAll(idle, timeout(1000)).machine.sessions.keys()]).toEqual([2, 3]);
-    expect([...applyAll(idle.slice(0, 2), timeout(1000)).machine.sessions.keys()]).toEqual([1, 2]);
+    expect([...applyCommands(idle, timeout(1000)).machine.sessions.keys()]).toEqual([2, 3]);
+    expect([...applyCommands(idle.slice(0, 2), timeout(1000)).machine.sessions.keys()]).toEqual([1, 2]);
     const kept = [
       at(100, register),
       at(900, { kind: 'keepAlive', session: 1 }),
       at(1500, stamped(1)),
       at(2400, register),
     ];
-    expect([...applyAll(kept, timeout(1000)).machine.sessions.keys()]).toEqual([1, 4]);
+    expect([...applyCommands(kept, timeout(1000)).machine.sessions.keys()]).toEqual([1, 4]);
     // A new leader whose clock is behind.
-    const behind = applyAll(
+    const behind = applyCommands(
       [at(5000, register), at(100, register), at(5900, register), at(5950, register)],
       timeout(1000),
     );
     expect(behind.machine).toMatchObject({ leaderUs: 5950 });
     expect([...behind.machine.sessions.keys()]).toEqual([1, 2, 3, 4]);
-    expect(applyAll(idle).machine.sessions.size).toBe(3);
+    expect(applyCommands(idle).machine.sessions.size).toBe(3);
   });
 
   /** C1 is cut off for longer than a session lives, while C2 goes on; then S3 starts again and applies the whole log. */
-  function idle(brokenRules: NonNullable<Cast['brokenRules']> = {}): Stage {
+  function idle(brokenRules: NonNullable<ClusterOptions['brokenRules']> = {}): TestCluster {
     const stage = ledByS1({ raft: { ...once, sessionTimeoutMs: 500 }, clients: 2, brokenRules });
-    told(told(stage, CLIENT, add(1)), OTHER, add(1)).until(400);
+    submit(submit(stage, CLIENT, add(1)), OTHER, add(1)).until(400);
     for (const id of [1, 2, 3]) stage.act({ do: 'cut', from: CLIENT, to: id });
     return stage.until(1200).reboot(3).until(1500);
   }
@@ -365,10 +365,10 @@ describe('the end of a session', () => {
 
 describe('exactlyOnce', () => {
   /** S1 takes a snapshot while its client waits for an answer that was lost. */
-  function compacted(raft: Switched): Stage {
+  function compacted(raft: Switched): TestCluster {
     const stage = ledByS1({ raft });
-    told(stage, CLIENT, set('y', 1)).until(400).act({ do: 'cut', from: 1, to: CLIENT });
-    told(stage, CLIENT, add(1)).until(480);
+    submit(stage, CLIENT, set('y', 1)).until(400).act({ do: 'cut', from: 1, to: CLIENT });
+    submit(stage, CLIENT, add(1)).until(480);
     stage.act({ do: 'tell', address: 1, order: { type: 'TakeSnapshot' } }, { do: 'heal', from: 1, to: CLIENT });
     return stage.until(1000);
   }
@@ -384,6 +384,6 @@ describe('exactlyOnce', () => {
     const stage = compacted(scanning);
     expect(contents(stage, 'x')).toEqual([2, 2, 2]);
     expect(stage.broken).toEqual(['exactlyOnce', 'linearizability']);
-    expect(unheard(ledByS1({ raft: scanning }), add(1)).broken).toEqual([]);
+    expect(submitWithLostResponses(ledByS1({ raft: scanning }), add(1)).broken).toEqual([]);
   });
 });

@@ -2,44 +2,56 @@ import { describe, expect, test } from 'vitest';
 import { configurationOfVoters } from '../../src/raft/configuration.ts';
 import type { Snapshot } from '../../src/raft/extensions/state.ts';
 import type { Leader } from '../../src/raft/server.ts';
-import { askAll, chunkTo, contents, every3, fallenBehind, inTwos, order, took, wanted } from './snapshot-words.ts';
-import { byHand, ledByS1 } from './stage.ts';
 import {
-  answerOf,
+  chunksOfTwo,
+  chunkTo,
+  orderSnapshot,
+  requestedSnapshots,
+  snapshotEvery3,
+  snapshotWasTaken,
+  storeContents,
+  submitCommands,
+  withLaggingS3,
+} from './snapshots-support.ts';
+import {
   append,
+  appendFailure,
   appendTo,
-  basics,
+  baseSettings,
   candidate,
   command,
+  completeWrite,
   follower,
   heartbeat,
   installed,
   leader,
+  logTerms,
   receive,
-  refused,
   requestVote,
+  responseOf,
   set,
   snapshot,
-  tell,
-  termsOf,
+  stepWith,
   timeOut,
-  written,
 } from './support.ts';
+import { ledByS1, manualCluster } from './test-cluster.ts';
 
 describe('taking snapshots', () => {
   test('snapshotRule: a server snapshots by itself, what it has applied and no more', () => {
-    expect(wanted(order(follower({ log: [1, 1, 1, 1], commit: 2 })).effects)).toEqual([2]);
+    expect(requestedSnapshots(orderSnapshot(follower({ log: [1, 1, 1, 1], commit: 2 })).effects)).toEqual([2]);
     for (const server of [leader({ log: [1, 1], commit: 1 }), candidate({ log: [1, 1], commit: 1 })]) {
-      expect(wanted(order(server).effects)).toEqual([1]);
+      expect(requestedSnapshots(orderSnapshot(server).effects)).toEqual([1]);
     }
     // Nothing to cover, or nothing new.
-    expect(order(follower({ log: [1, 1] })).effects).toEqual([]);
-    expect(order(follower({ snapshot: snapshot(4, 1), log: [1, 1] })).effects).toEqual([]);
-    expect(wanted(order(follower({ snapshot: snapshot(4, 1), log: [1, 1], commit: 5 })).effects)).toEqual([5]);
+    expect(orderSnapshot(follower({ log: [1, 1] })).effects).toEqual([]);
+    expect(orderSnapshot(follower({ snapshot: snapshot(4, 1), log: [1, 1] })).effects).toEqual([]);
+    expect(
+      requestedSnapshots(orderSnapshot(follower({ snapshot: snapshot(4, 1), log: [1, 1], commit: 5 })).effects),
+    ).toEqual([5]);
     const early = follower({ log: [1, 1, 1], commit: 1 });
-    expect(took(early, snapshot(2, 1)).server).toBe(early);
+    expect(snapshotWasTaken(early, snapshot(2, 1)).server).toBe(early);
     // On one server only: the others neither help nor hear of it.
-    const stage = askAll(ledByS1(), 3);
+    const stage = submitCommands(ledByS1(), 3);
     const before = stage.run.step;
     stage.snapshot(2).until(1000);
     expect(stage.servers.map((server) => server.snapshot?.lastIndex ?? 0)).toEqual([0, 4, 0]);
@@ -58,20 +70,20 @@ describe('taking snapshots', () => {
   test('snapshotBeforeDiscard: it holds state, last index and term, and the configuration; the log goes once it is durable', () => {
     const of = snapshot(2, 1);
     const full = follower({ term: 3, log: [1, 1, 3, 3], commit: 3 });
-    const saved = took(full, of);
+    const saved = snapshotWasTaken(full, of);
     expect(saved.server.snapshot).toEqual({ ...of, configuration: full.configuration });
     expect(saved.effects[0]).toEqual({ type: 'Persist' });
     expect(saved.server.log).toBe(full.log);
-    const discarded = written(saved.server);
+    const discarded = completeWrite(saved.server);
     expect([discarded.server.log.baseIndex, discarded.server.log.baseTerm]).toEqual([2, 1]);
-    expect(termsOf(discarded.server.log)).toEqual([3, 3]);
+    expect(logTerms(discarded.server.log)).toEqual([3, 3]);
     expect(discarded.effects[0]).toEqual({ type: 'Persist' });
-    expect(written(discarded.server).server).toBe(discarded.server);
+    expect(completeWrite(discarded.server).server).toBe(discarded.server);
     // Only the write of this very snapshot counts: one that was under way before it does not.
     const earlier = { type: 'WriteCompleted', term: 3, votedFor: null, lastIndex: 4, lastTerm: 3, localUs: 0 } as const;
-    expect(tell(saved.server, { ...earlier, snapshotIndex: 0 }).server.log.baseIndex).toBe(0);
+    expect(stepWith(saved.server, { ...earlier, snapshotIndex: 0 }).server.log.baseIndex).toBe(0);
     // A newer one takes its place.
-    const newer = took(discarded.server, snapshot(3, 3));
+    const newer = snapshotWasTaken(discarded.server, snapshot(3, 3));
     expect(newer.server.snapshot).toMatchObject({ lastIndex: 3, lastTerm: 3 });
   });
 
@@ -79,7 +91,7 @@ describe('taking snapshots', () => {
     for (const waitMs of [0, 10, 25, 45]) {
       const stage = ledByS1({ write: [20, 20], clientTimeout: 5000 });
       for (const ms of [500, 700, 900]) stage.ask(1, { kind: 'add', key: 'x', amount: 1 }).until(ms);
-      expect(contents(stage, 2)).toEqual([['x', 3]]);
+      expect(storeContents(stage, 2)).toEqual([['x', 3]]);
       stage
         .snapshot(2)
         .until(900 + waitMs)
@@ -90,7 +102,7 @@ describe('taking snapshots', () => {
       );
       stage.restart(2).until(2000);
       stage.ask(1, { kind: 'add', key: 'x', amount: 1 }).until(3000);
-      for (const { id } of stage.servers) expect(contents(stage, id), `S${id}`).toEqual([['x', 4]]);
+      for (const { id } of stage.servers) expect(storeContents(stage, id), `S${id}`).toEqual([['x', 4]]);
       expect(stage.broken).toEqual([]);
     }
   });
@@ -103,7 +115,7 @@ describe('taking snapshots', () => {
     // Votes are asked for and granted by it.
     expect(timeOut(empty).sent[0]?.message).toMatchObject({ lastLogIndex: 5, lastLogTerm: 3 });
     const asks = (lastLogIndex: number, lastLogTerm: number) =>
-      answerOf(receive(empty, 2, requestVote({ term: 4, lastLogIndex, lastLogTerm })));
+      responseOf(receive(empty, 2, requestVote({ term: 4, lastLogIndex, lastLogTerm })));
     expect(asks(5, 3)).toMatchObject({ voteGranted: true });
     expect(asks(4, 3)).toMatchObject({ voteGranted: false });
     expect(asks(9, 2)).toMatchObject({ voteGranted: false });
@@ -111,37 +123,41 @@ describe('taking snapshots', () => {
     expect(receive(empty, 2, append({ term: 4, prev: [5, 3], terms: [4] })).server.log.lastIndex).toBe(6);
     const short = follower({ term: 4, snapshot: snapshot(5, 3), log: [3, 3] });
     const rejection = receive(short, 2, append({ term: 4, prev: [7, 4], terms: [4] }), {
-      ...basics,
+      ...baseSettings,
       conflictHint: true,
     });
-    expect(answerOf(rejection)).toMatchObject({ conflict: { term: 3, index: 6 } });
-    expect(written(leader({ term: 4, snapshot: snapshot(5, 3), log: [4], votes: [1] })).server.log.lastIndex).toBe(6);
+    expect(responseOf(rejection)).toMatchObject({ conflict: { term: 3, index: 6 } });
+    expect(
+      completeWrite(leader({ term: 4, snapshot: snapshot(5, 3), log: [4], votes: [1] })).server.log.lastIndex,
+    ).toBe(6);
     expect(short.log.discardTo(7).lastTerm).toBe(3);
     expect(short.log.coveredBy(4, 3)).toBe(short.log);
   });
 
   test('snapshotSizeRule: it is time when so many applied entries are in the log', () => {
-    const heard = (log: readonly number[], commit: number, config = every3, of: Snapshot | null = null) => {
+    const heard = (log: readonly number[], commit: number, config = snapshotEvery3, of: Snapshot | null = null) => {
       const base = of?.lastIndex ?? 0;
       const server = follower({ term: 1, log, snapshot: of });
-      return wanted(receive(server, 2, append({ prev: [base + log.length, 1], commit }), config).effects);
+      return requestedSnapshots(receive(server, 2, append({ prev: [base + log.length, 1], commit }), config).effects);
     };
     expect(heard([1, 1, 1, 1], 2)).toEqual([]);
     expect(heard([1, 1, 1, 1], 3)).toEqual([3]);
     expect(heard([1, 1, 1, 1], 4)).toEqual([4]);
-    expect(heard([1, 1, 1, 1], 4, basics)).toEqual([]);
+    expect(heard([1, 1, 1, 1], 4, baseSettings)).toEqual([]);
     // What the snapshot covers does not count again.
-    expect(heard([1, 1, 1, 1], 12, every3, snapshot(10, 1))).toEqual([]);
-    expect(heard([1, 1, 1, 1], 13, every3, snapshot(10, 1))).toEqual([13]);
+    expect(heard([1, 1, 1, 1], 12, snapshotEvery3, snapshot(10, 1))).toEqual([]);
+    expect(heard([1, 1, 1, 1], 13, snapshotEvery3, snapshot(10, 1))).toEqual([13]);
     // With a factor the size of the last one counts, too.
-    const factor = { ...every3, snapshotFactor: 2 };
+    const factor = { ...snapshotEvery3, snapshotFactor: 2 };
     expect(heard([1, 1, 1, 1], 13, factor, snapshot(10, 1, 2))).toEqual([]);
     expect(heard([1, 1, 1, 1], 14, factor, snapshot(10, 1, 2))).toEqual([14]);
     expect(heard([1, 1, 1, 1], 13, factor, snapshot(10, 1, 1))).toEqual([13]);
     // Not while the last one is still being written.
-    const saving = took(follower({ log: [1, 1, 1, 1, 1, 1], commit: 3 }), snapshot(3, 1)).server;
-    expect(wanted(receive(saving, 2, append({ prev: [6, 1], commit: 6 }), every3).effects)).toEqual([]);
-    const stage = askAll(ledByS1({ raft: { snapshotEntries: 3 } }), 10);
+    const saving = snapshotWasTaken(follower({ log: [1, 1, 1, 1, 1, 1], commit: 3 }), snapshot(3, 1)).server;
+    expect(requestedSnapshots(receive(saving, 2, append({ prev: [6, 1], commit: 6 }), snapshotEvery3).effects)).toEqual(
+      [],
+    );
+    const stage = submitCommands(ledByS1({ raft: { snapshotEntries: 3 } }), 10);
     for (const server of stage.servers) expect(server.log.lastIndex - server.log.baseIndex).toBeLessThan(4);
     expect(stage.of('SnapshotTaken').length).toBe(9);
   });
@@ -157,17 +173,17 @@ describe('sending snapshots', () => {
     expect(chunkTo(beat, 3)).toMatchObject({ lastIndex: 4, lastTerm: 2, done: true });
     expect(beat.sent).toHaveLength(2);
     // A rejection leads below the snapshot, and then to it.
-    const back = receive(leader({ ...six, next: [0, 7, 5] }), 3, refused(3, 4));
+    const back = receive(leader({ ...six, next: [0, 7, 5] }), 3, appendFailure(3, 4));
     expect(chunkTo(back, 3)).toMatchObject({ lastIndex: 4 });
-    expect(receive(leader({ ...six, next: [0, 7, 6] }), 3, refused(3, 5)).sent[0]?.message).toMatchObject({
+    expect(receive(leader({ ...six, next: [0, 7, 6] }), 3, appendFailure(3, 5)).sent[0]?.message).toMatchObject({
       type: 'AppendEntriesRequest',
       prevLogIndex: 4,
     });
-    const stage = fallenBehind();
+    const stage = withLaggingS3();
     stage.until(stage.run.nowUs / 1000 + 400);
     expect(new Set(stage.of('SnapshotSendingStarted').map(({ fact }) => fact.follower))).toEqual(new Set([3]));
     expect(stage.of('SnapshotInstalled').map(({ server }) => server)).toEqual([3]);
-    expect(contents(stage, 3)).toEqual(contents(stage, 1));
+    expect(storeContents(stage, 3)).toEqual(storeContents(stage, 1));
     expect(stage.broken).toEqual([]);
   });
 
@@ -184,9 +200,9 @@ describe('sending snapshots', () => {
       data: { data: lead.snapshot?.data, offset: 0, count: 4 },
       done: true,
     });
-    const first = heartbeat(lead, inTwos);
+    const first = heartbeat(lead, chunksOfTwo);
     expect(chunkTo(first, 3)).toMatchObject({ offset: 0, data: { offset: 0, count: 2 }, done: false });
-    const second = receive(first.server, 3, installed(3, 4, { received: 2, matchIndex: 0 }), inTwos);
+    const second = receive(first.server, 3, installed(3, 4, { received: 2, matchIndex: 0 }), chunksOfTwo);
     expect(chunkTo(second, 3)).toMatchObject({
       offset: 2,
       data: { offset: 2, count: 2 },
@@ -196,32 +212,32 @@ describe('sending snapshots', () => {
   });
 
   test('snapshotChunkRule: a lost chunk is sent again with the heartbeat, an answered one is followed by the next', () => {
-    const first = heartbeat(leader({ ...six, next: [0, 7, 3] }), inTwos);
+    const first = heartbeat(leader({ ...six, next: [0, 7, 3] }), chunksOfTwo);
     // Nothing else is sent meanwhile.
-    expect(command(first.server, set('x', 1), inTwos).sent.map(({ to }) => to)).toEqual([2]);
-    expect(chunkTo(heartbeat(first.server, inTwos), 3)).toMatchObject({ offset: 0 });
-    const second = receive(first.server, 3, installed(3, 4, { received: 2, matchIndex: 0 }), inTwos);
-    expect(chunkTo(heartbeat(second.server, inTwos), 3)).toMatchObject({ offset: 2 });
+    expect(command(first.server, set('x', 1), chunksOfTwo).sent.map(({ to }) => to)).toEqual([2]);
+    expect(chunkTo(heartbeat(first.server, chunksOfTwo), 3)).toMatchObject({ offset: 0 });
+    const second = receive(first.server, 3, installed(3, 4, { received: 2, matchIndex: 0 }), chunksOfTwo);
+    expect(chunkTo(heartbeat(second.server, chunksOfTwo), 3)).toMatchObject({ offset: 2 });
     // The same answer again, one about another snapshot, and one that brings nothing are passed over.
     for (const late of [
       installed(3, 4, { received: 2, matchIndex: 0 }),
       installed(3, 2, { offset: 2, received: 3, matchIndex: 0 }),
       installed(3, 4, { offset: 2, received: 2, matchIndex: 0 }),
     ]) {
-      expect(receive(second.server, 3, late, inTwos)).toMatchObject({ server: second.server, sent: [] });
+      expect(receive(second.server, 3, late, chunksOfTwo)).toMatchObject({ server: second.server, sent: [] });
     }
     // A follower that has lost what it had, as in a crash, says so.
-    const again = receive(second.server, 3, installed(3, 4, { offset: 2, received: 0, matchIndex: 0 }), inTwos);
+    const again = receive(second.server, 3, installed(3, 4, { offset: 2, received: 0, matchIndex: 0 }), chunksOfTwo);
     expect(chunkTo(again, 3)).toMatchObject({ offset: 0, lastConfig: configurationOfVoters([1, 2, 3]) });
     // A snapshot of which something has arrived is finished, though there is a newer one; else the newer one is sent.
-    const fresh = took({ ...first.server, commitIndex: 6, lastApplied: 6 }, snapshot(6, 3)).server;
-    expect(chunkTo(heartbeat(written(fresh).server, inTwos), 3)).toMatchObject({ lastIndex: 6, offset: 0 });
-    const newer = took({ ...second.server, commitIndex: 6, lastApplied: 6 }, snapshot(6, 3)).server;
-    expect(chunkTo(heartbeat(written(newer).server, inTwos), 3)).toMatchObject({ lastIndex: 4, offset: 2 });
+    const fresh = snapshotWasTaken({ ...first.server, commitIndex: 6, lastApplied: 6 }, snapshot(6, 3)).server;
+    expect(chunkTo(heartbeat(completeWrite(fresh).server, chunksOfTwo), 3)).toMatchObject({ lastIndex: 6, offset: 0 });
+    const newer = snapshotWasTaken({ ...second.server, commitIndex: 6, lastApplied: 6 }, snapshot(6, 3)).server;
+    expect(chunkTo(heartbeat(completeWrite(newer).server, chunksOfTwo), 3)).toMatchObject({ lastIndex: 4, offset: 2 });
   });
 
   test('replicationAfterSnapshot: what a pipeline had under way below the snapshot does not fill its window', () => {
-    const config = { ...basics, pipelining: true, maxInFlight: 1, explain: true };
+    const config = { ...baseSettings, pipelining: true, maxInFlight: 1, explain: true };
     const sending = heartbeat(leader({ ...six, next: [0, 7, 3] }), config).server as Leader;
     const stuck: Leader = { ...sending, inFlight: [null, null, null, [2]] };
     const done = receive(stuck, 3, installed(3, 4), config);
@@ -245,7 +261,7 @@ describe('sending snapshots', () => {
       commitIndex: 4,
       snapshot: { lastIndex: 4, lastTerm: 3, contents: [] },
     };
-    const stage = byHand({ initial: [ahead, ahead, { currentTerm: 3 }] });
+    const stage = manualCluster({ initial: [ahead, ahead, { currentTerm: 3 }] });
     stage.elect(1, 2).settle(1, 2, 3);
     expect(stage.of('SnapshotInstalled')).toMatchObject([{ server: 3, fact: { lastIndex: 4, retained: 0 } }]);
     expect(stage.servers.map(({ log }) => log.lastIndex)).toEqual([7, 7, 7]);

@@ -3,40 +3,40 @@ import { formatOperation } from '../../src/engine/cluster/command-text.ts';
 import { buildClientHistory } from '../../src/engine/safety/history.ts';
 import { checkLinearizable } from '../../src/engine/safety/linearizability.ts';
 import type { ReadMode } from '../../src/raft/command.ts';
-import { answers, deposedS1, ledWithX } from './readers.ts';
-import { type Cast, CLIENT, type Stage } from './stage.ts';
+import { deposedS1, ledWithX, readOutcomes } from './reads-support.ts';
+import { CLIENT, type ClusterOptions, type TestCluster } from './test-cluster.ts';
 
 /** What the checker makes of everything that the client saw, stale or not. */
-function verdictOn(stage: Stage) {
+function verdictOn(stage: TestCluster) {
   const { state } = stage.run.host(CLIENT);
   if (state.kind !== 'client') throw new Error('there is no client');
   return checkLinearizable(buildClientHistory([state]));
 }
 
 /** S1 led and was cut off; S2 leads, and x is 9 there. x is read at S1, and the network heals later. */
-function atDeposed(read: ReadMode, cast: Cast = {}): Stage {
-  return deposedS1(cast).read(1, read).until(1700).heal().until(4000);
+function atDeposed(read: ReadMode, options: ClusterOptions = {}): TestCluster {
+  return deposedS1(options).read(1, read).until(1700).heal().until(4000);
 }
 
-const LEASES: Cast = { raft: { reads: 'lease', stickiness: true } };
+const LEASES: ClusterOptions = { raft: { reads: 'lease', stickiness: true } };
 
 describe('a read at a deposed leader', () => {
   test('localRead: the naive local read is not linearizable', () => {
     const stage = atDeposed('local');
-    expect(answers(stage)).toContainEqual(['ok', 3, 'local']);
+    expect(readOutcomes(stage)).toContainEqual(['ok', 3, 'local']);
     expect(verdictOn(stage)).toMatchObject({ verdict: 'violated', key: 'x' });
     // Nobody promised that it would be.
     expect(stage.broken).toEqual([]);
     expect(verdictOn(ledWithX().read(3, 'local').until(600))).toMatchObject({ verdict: 'linearizable' });
   });
 
-  test.each<readonly [ReadMode, Cast]>([
+  test.each<readonly [ReadMode, ClusterOptions]>([
     ['log', {}],
     ['readIndex', {}],
     ['lease', LEASES],
-  ])('readByLog, readIndexRule, leaseRule: by %s it is', (read, cast) => {
-    const stage = atDeposed(read, cast);
-    expect(answers(stage)).not.toContainEqual(['ok', 3, read]);
+  ])('readByLog, readIndexRule, leaseRule: by %s it is', (read, options) => {
+    const stage = atDeposed(read, options);
+    expect(readOutcomes(stage)).not.toContainEqual(['ok', 3, read]);
     expect(verdictOn(stage)).toMatchObject({ verdict: 'linearizable' });
     expect(stage.broken).toEqual([]);
   });
@@ -62,18 +62,19 @@ describe('a read at a deposed leader', () => {
     ]);
   });
 
-  test.each<readonly [string, Cast]>([
+  test.each<readonly [string, ClusterOptions]>([
     ['a client that asks again', { raft: { clientRetries: 1 } }],
     ['a client that asks again in a session', { raft: { clientRetries: 1, sessions: 'sessions' } }],
     ['a network that doubles messages', { duplicatePpm: 1 }],
-  ])('readIndexRule: it does so too with %s', (_, cast) => {
-    expect(atDeposed('readIndex', { ...cast, brokenRules: { answerBeforeRound: true } }).broken).toEqual([
+  ])('readIndexRule: it does so too with %s', (_, options) => {
+    expect(atDeposed('readIndex', { ...options, brokenRules: { answerBeforeRound: true } }).broken).toEqual([
       'linearizability',
     ]);
   });
 
   test('localRead, leaseRule: an old value that the settings allow breaks nothing, and is told', () => {
-    const allowed = (stage: Stage) => stage.staleReads.map(({ allowedBy, values }) => [allowedBy, values['answer']]);
+    const allowed = (stage: TestCluster) =>
+      stage.staleReads.map(({ allowedBy, values }) => [allowedBy, values['answer']]);
     expect(allowed(atDeposed('local'))).toEqual([['localRead', 3]]);
     expect(allowed(ledWithX().read(3, 'local').until(600))).toEqual([]);
     // S1's clock nearly stops, so its lease seems to run on and on.
@@ -86,13 +87,13 @@ describe('a read at a deposed leader', () => {
 
 describe('commandRunsTwice', () => {
   test('a command that ran twice breaks nothing where nobody has promised that it runs once', () => {
-    const often: Cast = { duplicatePpm: 1_000_000 };
+    const often: ClusterOptions = { duplicatePpm: 1_000_000 };
     const stage = ledWithX(often)
       .ask(1, { kind: 'add', key: 'x', amount: 1 })
       .until(600)
       .read(1, 'readIndex')
       .until(800);
-    expect(answers(stage)).toContainEqual(['ok', 5, 'readIndex']);
+    expect(readOutcomes(stage)).toContainEqual(['ok', 5, 'readIndex']);
     expect(stage.violations).toEqual([]);
   });
 });

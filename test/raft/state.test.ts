@@ -2,29 +2,29 @@ import { describe, expect, test } from 'vitest';
 import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
 import { configurationOfVoters } from '../../src/raft/configuration.ts';
 import { createDurableState, restoreFromDisk } from '../../src/raft/server.ts';
-import { byHand, type Cast, CLIENT, type Stage, specOf } from './stage.ts';
 import {
-  answerOf,
   append,
-  basics,
+  appendSuccess,
+  baseSettings,
   candidate,
   command,
+  completeWrite,
   follower,
   leader,
   receive,
   requestVote,
+  responseOf,
   set,
-  stored,
   timeOut,
   vote,
   withoutNoOp,
-  written,
 } from './support.ts';
+import { buildSpec, CLIENT, type ClusterOptions, manualCluster, type TestCluster } from './test-cluster.ts';
 
 /** Section 1: what is kept where. */
 describe('state and persistence', () => {
   test('persistentState: currentTerm, votedFor and log survive a crash, and nothing else', () => {
-    const stage = byHand().elect(1, 2).settle(1, 2).command(1).settle(1, 2);
+    const stage = manualCluster().elect(1, 2).settle(1, 2).command(1).settle(1, 2);
     const before = stage.raft(1);
     expect(before).toMatchObject({ role: 'leader', currentTerm: 1, votedFor: 1, leaderId: 1, commitIndex: 2 });
     const after = stage.reboot(1).raft(1);
@@ -45,7 +45,7 @@ describe('state and persistence', () => {
       leaderId: null,
     };
     expect(restoreFromDisk(1, createDurableState(configurationOfVoters([1, 2, 3])))).toMatchObject(fresh);
-    for (const host of openClusterRun(specOf({ servers: 5 }))
+    for (const host of openClusterRun(buildSpec({ servers: 5 }))
       .world()
       .hosts.slice(0, 5)) {
       expect(host.state).toMatchObject({ kind: 'server', raft: fresh });
@@ -56,7 +56,7 @@ describe('state and persistence', () => {
   });
 
   test('volatileState: commitIndex, lastApplied and the machine are rebuilt after a restart', () => {
-    const stage = byHand().elect(1, 2, 3).settle(1, 2, 3);
+    const stage = manualCluster().elect(1, 2, 3).settle(1, 2, 3);
     stage.command(1, set('x', 1)).settle(1, 2, 3).command(1, set('y', 2)).settle(1, 2, 3);
     stage.heartbeat(1).settle(1, 2, 3);
     expect(stage.raft(3)).toMatchObject({ commitIndex: 3, lastApplied: 3 });
@@ -74,14 +74,14 @@ describe('state and persistence', () => {
 
   test('newLeaderState: every new leader starts with nextIndex just after its last entry and matchIndex 0', () => {
     const log = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]; // T-Fig 3.6
-    for (const config of [basics, withoutNoOp]) {
+    for (const config of [baseSettings, withoutNoOp]) {
       const won = receive(candidate({ term: 8, log }), 2, vote(8), config);
       expect(won.server).toMatchObject({ role: 'leader', matchIndex: [0, 0, 0, 0] });
       // Every follower is asked about the same place, whether or not a no-op follows it.
       expect(won.sent.map(({ message }) => message)).toMatchObject([{ prevLogIndex: 10 }, { prevLogIndex: 10 }]);
       expect(won.server).toMatchObject({ nextIndex: [11, 11, 11, 11] });
     }
-    const stage = byHand({ raft: withoutNoOp }).elect(1, 2).dropAll();
+    const stage = manualCluster({ raft: withoutNoOp }).elect(1, 2).dropAll();
     stage.command(1).settle(1, 2).command(1).settle(1, 2);
     expect(stage.raft(1)).toMatchObject({ matchIndex: [0, 0, 2, 0] });
     stage.elect(2, 1).dropAll().elect(1, 2);
@@ -110,19 +110,19 @@ describe('writeBeforeReply: what an answer promises is on disk before it leaves'
   test('writeBeforeReply: the leader counts itself only when its entry is on its own disk', () => {
     const one = command(leader({ voters: 1, votes: [1] }));
     expect(one.server.commitIndex).toBe(0);
-    expect(written(one.server).server.commitIndex).toBe(1);
-    const three = receive(command(leader()).server, 2, stored(1, 1));
+    expect(completeWrite(one.server).server.commitIndex).toBe(1);
+    const three = receive(command(leader()).server, 2, appendSuccess(1, 1));
     expect(three.server.commitIndex).toBe(0);
-    expect(written(three.server).server.commitIndex).toBe(1);
+    expect(completeWrite(three.server).server.commitIndex).toBe(1);
     // parallelLeaderWrite: without the leader's own disk, a majority of followers is as good.
-    expect(receive(three.server, 3, stored(1, 1)).server.commitIndex).toBe(1);
+    expect(receive(three.server, 3, appendSuccess(1, 1)).server.commitIndex).toBe(1);
   });
 });
 
 describe('wipedDisk: a server that lost its disk must not come back as itself', () => {
   test('wipedDisk: quiz Q6a: with its vote lost it elects a second leader in the same term', () => {
-    const play = (lose: (stage: Stage) => Stage, raft: Cast['raft'] = {}): Stage =>
-      lose(byHand({ raft: { noOpOnElection: false, ...raft } }).elect(1, 2))
+    const play = (lose: (stage: TestCluster) => TestCluster, raft: ClusterOptions['raft'] = {}): TestCluster =>
+      lose(manualCluster({ raft: { noOpOnElection: false, ...raft } }).elect(1, 2))
         .dropAll()
         .elect(3, 2);
     const wiped = play((stage) => stage.wipe(2));
@@ -137,8 +137,8 @@ describe('wipedDisk: a server that lost its disk must not come back as itself', 
   });
 
   test('wipedDisk: quiz Q6b: with its log lost, two values are committed at one index', () => {
-    const play = (lose: (stage: Stage) => Stage, raft: Cast['raft'] = {}): Stage => {
-      const stage = byHand({ raft: { noOpOnElection: false, ...raft } })
+    const play = (lose: (stage: TestCluster) => TestCluster, raft: ClusterOptions['raft'] = {}): TestCluster => {
+      const stage = manualCluster({ raft: { noOpOnElection: false, ...raft } })
         .elect(1, 2)
         .dropAll();
       stage.command(1, set('x', 1)).deliver(1, 2).deliver(2, 1);
@@ -161,7 +161,7 @@ describe('wipedDisk: a server that lost its disk must not come back as itself', 
   });
 
   test('emptiedServerRule: it votes again in the term after the one in which it has caught up', () => {
-    const stage = byHand({ raft: { catchUpBeforeVote: true } })
+    const stage = manualCluster({ raft: { catchUpBeforeVote: true } })
       .elect(1, 2, 3)
       .settle(1, 2, 3)
       .command(1)
@@ -175,7 +175,7 @@ describe('wipedDisk: a server that lost its disk must not come back as itself', 
     expect(stage.raft(2)).toMatchObject({ currentTerm: 1, mayVote: { afterTerm: 1 }, commitIndex: 2 });
     // In term 1 it may have voted, and it has: for S1.
     const late = requestVote({ term: 1, candidateId: 3, lastLogIndex: 9, lastLogTerm: 1 });
-    expect(answerOf(receive(stage.raft(2), 3, late))).toMatchObject({ voteGranted: false });
+    expect(responseOf(receive(stage.raft(2), 3, late))).toMatchObject({ voteGranted: false });
     expect(stage.reboot(2).raft(2).mayVote).toEqual({ afterTerm: 1 });
     expect(stage.crash(1).elect(3, 2).raft(3)).toMatchObject({ role: 'leader', currentTerm: 2 });
     expect(stage.broken).toEqual([]);
@@ -183,7 +183,7 @@ describe('wipedDisk: a server that lost its disk must not come back as itself', 
 
   test('emptiedServerRule: a leader that has not committed in its term may not know what is committed', () => {
     const log = [1, 1, 1];
-    const stage = byHand({
+    const stage = manualCluster({
       raft: { catchUpBeforeVote: true, noOpOnElection: false, maxEntriesPerAppend: 1 },
       initial: [{ currentTerm: 1, log }, { currentTerm: 1, log }, { currentTerm: 1 }],
     });

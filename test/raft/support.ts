@@ -33,18 +33,18 @@ import { DEFAULT_SWITCHES, type RaftConfig } from '../../src/raft/switches.ts';
 /** The words in which the tests of this folder speak of one server: a server from terms, a message, one step. */
 
 /** The settings of a server, and the rules that it breaks. */
-export interface Settings extends RaftConfig {
+export interface ServerSettings extends RaftConfig {
   readonly broken?: readonly BrokenRuleName[];
 }
 
-export const basics: Settings = {
+export const baseSettings: ServerSettings = {
   electionTimeoutUs: 150_000,
   ...DEFAULT_SWITCHES,
   noOpOnElection: true,
   explain: false,
 };
 
-export const withoutNoOp: Settings = { ...basics, noOpOnElection: false };
+export const withoutNoOp: ServerSettings = { ...baseSettings, noOpOnElection: false };
 
 /** Freezes a state all the way down, except the buffer that versions of a list share: growing it is no change. */
 export function deepFreeze<T>(value: T): T {
@@ -62,25 +62,25 @@ export function set(key: string, value: number): Operation {
 
 /** Entries from their terms. What an entry says follows from where it stands, as Log Matching demands. */
 export function entries(...terms: readonly number[]): Entry[] {
-  return terms.map((term, place) => ({
+  return terms.map((term, index) => ({
     term,
-    command: { kind: 'client', operation: { kind: 'set', key: `i${place + 1}`, value: term } },
+    command: { kind: 'client', operation: { kind: 'set', key: `i${index + 1}`, value: term } },
   }));
 }
 
-function logOf(...terms: readonly number[]): Log {
+function buildLog(...terms: readonly number[]): Log {
   return Log.of(entries(...terms));
 }
 
-export function termsOf(log: Log): number[] {
+export function logTerms(log: Log): number[] {
   return log.toArray().map((entry) => entry.term);
 }
 
 function upTo(count: number): number[] {
-  return Array.from({ length: count }, (_, place) => place + 1);
+  return Array.from({ length: count }, (_, index) => index + 1);
 }
 
-export interface Shape {
+export interface ServerOptions {
   readonly id?: ServerId;
   readonly term?: number;
   readonly vote?: ServerId | null;
@@ -98,10 +98,10 @@ export interface Shape {
   readonly durable?: number;
 }
 
-function logAndSnapshot({ log = [], snapshot = null }: Shape) {
-  if (snapshot === null) return { log: logOf(...log), snapshot };
+function logAndSnapshot({ log = [], snapshot = null }: ServerOptions) {
+  if (snapshot === null) return { log: buildLog(...log), snapshot };
   const { lastIndex, lastTerm } = snapshot;
-  return { log: logOf(...new Array<number>(lastIndex).fill(lastTerm), ...log).discardTo(lastIndex), snapshot };
+  return { log: buildLog(...new Array<number>(lastIndex).fill(lastTerm), ...log).discardTo(lastIndex), snapshot };
 }
 
 /** S1 of three in term 1, with an empty log, unless said otherwise. */
@@ -114,30 +114,30 @@ export function removedS1(): Follower {
   );
 }
 
-export function follower(shape: Shape = {}): Follower {
-  const { id = 1, term = 1, vote = null, voters = 3, knows = null } = shape;
+export function follower(options: ServerOptions = {}): Follower {
+  const { id = 1, term = 1, vote = null, voters = 3, knows = null } = options;
   const blank = createDurableState(configurationOfVoters(typeof voters === 'number' ? upTo(voters) : voters));
-  const { log, snapshot } = logAndSnapshot(shape);
+  const { log, snapshot } = logAndSnapshot(options);
   const server = restoreFromDisk(id, withLog({ ...blank, currentTerm: term, votedFor: vote, snapshot }, log));
-  const commit = Math.max(server.commitIndex, shape.commit ?? 0);
+  const commit = Math.max(server.commitIndex, options.commit ?? 0);
   return deepFreeze({
     ...server,
     commitIndex: commit,
     lastApplied: commit,
     leaderId: knows,
-    durableIndex: shape.durable ?? server.durableIndex,
+    durableIndex: options.durable ?? server.durableIndex,
   });
 }
 
-export function preCandidate(shape: Shape = {}): PreCandidate {
-  const { id = 1, votes = [id] } = shape;
-  return deepFreeze({ ...follower(shape), role: 'pre-candidate', preVotesGranted: votes, preVotesRefused: [] });
+export function preCandidate(options: ServerOptions = {}): PreCandidate {
+  const { id = 1, votes = [id] } = options;
+  return deepFreeze({ ...follower(options), role: 'pre-candidate', preVotesGranted: votes, preVotesRefused: [] });
 }
 
-export function candidate(shape: Shape = {}): Candidate {
-  const { id = 1, votes = [id] } = shape;
+export function candidate(options: ServerOptions = {}): Candidate {
+  const { id = 1, votes = [id] } = options;
   return deepFreeze({
-    ...follower({ vote: id, ...shape }),
+    ...follower({ vote: id, ...options }),
     role: 'candidate',
     votesGranted: votes,
     votesRefused: [],
@@ -146,9 +146,9 @@ export function candidate(shape: Shape = {}): Candidate {
 }
 
 /** `next` and `match` count from S1. */
-export function leader(shape: Shape = {}): Leader {
-  const { id = 1, votes = [1, 2], next, match } = shape;
-  const server = follower({ vote: id, knows: id, ...shape });
+export function leader(options: ServerOptions = {}): Leader {
+  const { id = 1, votes = [1, 2], next, match } = options;
+  const server = follower({ vote: id, knows: id, ...options });
   const size = Math.max(id, ...server.configuration.voters) + 1;
   const filled = (value: number): number[] => new Array<number>(size).fill(value);
   return deepFreeze({
@@ -168,12 +168,12 @@ export function leader(shape: Shape = {}): Leader {
   });
 }
 
-export function roles(shape: Shape = {}): readonly Server[] {
-  return [follower(shape), candidate(shape), leader(shape)];
+export function inEveryRole(options: ServerOptions = {}): readonly Server[] {
+  return [follower(options), candidate(options), leader(options)];
 }
 
 /** What one step did. */
-export interface Turnout {
+export interface StepResult {
   readonly server: Server;
   readonly effects: readonly Effect[];
   readonly sent: readonly { readonly to: ServerId; readonly message: Message }[];
@@ -183,7 +183,7 @@ export interface Turnout {
 }
 
 /** One step on frozen state. */
-export function tell(server: Server, input: Input, config: Settings = basics): Turnout {
+export function stepWith(server: Server, input: Input, config: ServerSettings = baseSettings): StepResult {
   const { server: next, effects } = createServerBehaviour(config.broken ?? []).step(
     deepFreeze(server),
     deepFreeze(input),
@@ -199,29 +199,39 @@ export function tell(server: Server, input: Input, config: Settings = basics): T
 }
 
 /** A message arrives when the server's clock reads `ms`. */
-export function receive(server: Server, from: ServerId, message: Message, config: Settings = basics, ms = 0): Turnout {
-  return tell(server, { type: 'MessageReceived', from, message, localUs: ms * 1000 }, config);
+export function receive(
+  server: Server,
+  from: ServerId,
+  message: Message,
+  config: ServerSettings = baseSettings,
+  ms = 0,
+): StepResult {
+  return stepWith(server, { type: 'MessageReceived', from, message, localUs: ms * 1000 }, config);
 }
 
-export function timeOut(server: Server, config: Settings = basics): Turnout {
-  return tell(server, { type: 'ElectionTimerFired', localUs: 0 }, config);
+export function timeOut(server: Server, config: ServerSettings = baseSettings): StepResult {
+  return stepWith(server, { type: 'ElectionTimerFired', localUs: 0 }, config);
 }
 
-export function heartbeat(server: Server, config: Settings = basics, ms = 0): Turnout {
-  return tell(server, { type: 'HeartbeatTimerFired', localUs: ms * 1000 }, config);
+export function heartbeat(server: Server, config: ServerSettings = baseSettings, ms = 0): StepResult {
+  return stepWith(server, { type: 'HeartbeatTimerFired', localUs: ms * 1000 }, config);
 }
 
-export function command(server: Server, operation: Operation = set('x', 3), config: Settings = basics): Turnout {
+export function command(
+  server: Server,
+  operation: Operation = set('x', 3),
+  config: ServerSettings = baseSettings,
+): StepResult {
   const tag = { client: 101, request: 1 };
-  return tell(server, { type: 'CommandReceived', command: { kind: 'client', operation }, tag, localUs: 0 }, config);
+  return stepWith(server, { type: 'CommandReceived', command: { kind: 'client', operation }, tag, localUs: 0 }, config);
 }
 
 /** The write of everything that the server holds by now is on its disk. */
-export function written(server: Server, config: Settings = basics): Turnout {
+export function completeWrite(server: Server, config: ServerSettings = baseSettings): StepResult {
   const { currentTerm: term, votedFor, log } = server;
   const { lastIndex, lastTerm } = log;
   const snapshotIndex = server.snapshot?.lastIndex ?? 0;
-  return tell(
+  return stepWith(
     server,
     { type: 'WriteCompleted', term, votedFor, lastIndex, lastTerm, snapshotIndex, localUs: 0 },
     config,
@@ -249,7 +259,7 @@ export function preVote(term: number, voteGranted = true): Message {
   return { type: 'PreVoteResponse', term, voteGranted };
 }
 
-export interface AppendShape {
+export interface AppendOptions {
   readonly term?: number;
   readonly leader?: ServerId;
   /** Where the new entries begin, after this (index, term). */
@@ -260,10 +270,10 @@ export interface AppendShape {
 }
 
 /** An AppendEntries whose entries stand right after `prev`. */
-export function append(shape: AppendShape = {}): AppendEntriesRequest {
-  const { term = 1, leader: leaderId = 2, prev = [0, 0], terms = [], commit = 0 } = shape;
+export function append(options: AppendOptions = {}): AppendEntriesRequest {
+  const { term = 1, leader: leaderId = 2, prev = [0, 0], terms = [], commit = 0 } = options;
   const before = new Array<number>(prev[0]).fill(prev[1]);
-  const log = logOf(...before, ...terms);
+  const log = buildLog(...before, ...terms);
   return {
     type: 'AppendEntriesRequest',
     term,
@@ -275,11 +285,11 @@ export function append(shape: AppendShape = {}): AppendEntriesRequest {
   };
 }
 
-export function stored(term: number, matchIndex: number, prevLogIndex = 0): AppendEntriesResponse {
+export function appendSuccess(term: number, matchIndex: number, prevLogIndex = 0): AppendEntriesResponse {
   return { type: 'AppendEntriesResponse', term, success: true, matchIndex, prevLogIndex, conflict: null };
 }
 
-export function refused(
+export function appendFailure(
   term: number,
   prevLogIndex: number,
   conflict: AppendEntriesResponse['conflict'] = null,
@@ -289,7 +299,7 @@ export function refused(
 
 /** A snapshot up to (lastIndex, lastTerm) with as many items as its index, unless said otherwise. */
 export function snapshot(lastIndex: number, lastTerm: number, size = lastIndex, voters = 3): Snapshot {
-  const contents = new Map(Array.from({ length: size }, (_, place) => [`i${place + 1}`, lastTerm]));
+  const contents = new Map(Array.from({ length: size }, (_, index) => [`i${index + 1}`, lastTerm]));
   return {
     lastIndex,
     lastTerm,
@@ -334,8 +344,8 @@ export function everyMessage(term: number): Message[] {
   return [
     ...votes,
     append({ term }),
-    stored(term, 0),
-    refused(term, 0),
+    appendSuccess(term, 0),
+    appendFailure(term, 0),
     timeoutNow({ term, lastLogIndex: 99 }),
     ...chunks(term),
   ];
@@ -349,8 +359,8 @@ function isResponse(message: Message): message is Response {
 }
 
 /** The answer that a step sent to a request. */
-export function answerOf(turnout: Turnout): Response {
-  const [first] = turnout.sent;
+export function responseOf(result: StepResult): Response {
+  const [first] = result.sent;
   if (first === undefined) throw new Error('nothing was answered');
   const { message } = first;
   if (!isResponse(message)) {
@@ -360,8 +370,8 @@ export function answerOf(turnout: Turnout): Response {
 }
 
 /** The AppendEntries that a step sent to `to`. */
-export function appendTo(turnout: Turnout, to: ServerId): AppendEntriesRequest {
-  const found = turnout.sent.find((order) => order.to === to && order.message.type === 'AppendEntriesRequest');
+export function appendTo(result: StepResult, to: ServerId): AppendEntriesRequest {
+  const found = result.sent.find((order) => order.to === to && order.message.type === 'AppendEntriesRequest');
   if (found?.message.type !== 'AppendEntriesRequest') throw new Error(`no AppendEntries was sent to S${to}`);
   return found.message;
 }

@@ -2,32 +2,32 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Message } from '../../src/raft/messages.ts';
 import type { Server } from '../../src/raft/server.ts';
-import { byHand, Stage } from './stage.ts';
 import {
-  answerOf,
   append,
+  appendFailure,
+  appendSuccess,
   candidate,
   everyMessage,
   follower,
   heartbeat,
+  inEveryRole,
   leader,
   receive,
-  refused,
   requestVote,
-  roles,
-  stored,
-  tell,
+  responseOf,
+  stepWith,
   timeOut,
   timeoutNow,
   vote,
 } from './support.ts';
+import { manualCluster, TestCluster } from './test-cluster.ts';
 
 const isRequest = (message: Message): boolean => message.type.endsWith('Request');
 
 /** Any server of three, in a term up to 3. */
 const anyServer: fc.Arbitrary<Server> = fc
   .record({ role: fc.nat(2), term: fc.integer({ min: 1, max: 3 }), log: fc.array(fc.constant(1), { maxLength: 3 }) })
-  .map(({ role, ...shape }) => roles(shape)[role] ?? follower(shape));
+  .map(({ role, ...shape }) => inEveryRole(shape)[role] ?? follower(shape));
 
 const anyMessage = fc.tuple(fc.integer({ min: 1, max: 5 }), fc.nat(6)).map(([term, kind]) => everyMessage(term)[kind]);
 
@@ -52,7 +52,7 @@ describe('terms', () => {
   });
 
   test('newerTermRule: a newer term, in a request or a response, is adopted before anything else', () => {
-    for (const server of roles({ term: 3, vote: 1, knows: 3 })) {
+    for (const server of inEveryRole({ term: 3, vote: 1, knows: 3 })) {
       for (const message of everyMessage(5)) {
         const { server: after } = receive(server, 2, message);
         expect(after, message.type).toMatchObject({ role: 'follower', currentTerm: 5 });
@@ -61,23 +61,23 @@ describe('terms', () => {
       }
     }
     // It is then handled: the request is granted, the entries are stored.
-    expect(answerOf(receive(leader({ term: 3 }), 2, requestVote({ term: 4 })))).toMatchObject({ voteGranted: true });
-    expect(answerOf(receive(leader({ term: 3 }), 2, append({ term: 4 })))).toMatchObject({ success: true });
+    expect(responseOf(receive(leader({ term: 3 }), 2, requestVote({ term: 4 })))).toMatchObject({ voteGranted: true });
+    expect(responseOf(receive(leader({ term: 3 }), 2, append({ term: 4 })))).toMatchObject({ success: true });
     // Adopted even where it is refused.
     const better = follower({ term: 3, log: [3, 3] });
     const denied = receive(better, 2, requestVote({ term: 9 }));
     expect(denied.server).toMatchObject({ currentTerm: 9, votedFor: null });
-    expect(answerOf(denied)).toMatchObject({ term: 9, voteGranted: false });
+    expect(responseOf(denied)).toMatchObject({ term: 9, voteGranted: false });
   });
 
   test('staleRequestRule: a request of an older term is answered with the current one and changes nothing', () => {
-    for (const server of roles({ term: 5, log: [1, 4], commit: 1, knows: 3 })) {
+    for (const server of inEveryRole({ term: 5, log: [1, 4], commit: 1, knows: 3 })) {
       for (const message of everyMessage(4).filter((other) => isRequest(other) && other.type !== 'TimeoutNowRequest')) {
         const turnout = receive(server, 2, message);
         expect(turnout.server).toBe(server);
         expect(turnout.resetsTimer).toBe(false);
         expect(turnout.sent).toMatchObject([{ to: 2, message: { term: 5 } }]);
-        const answer = answerOf(turnout);
+        const answer = responseOf(turnout);
         expect(answer).not.toMatchObject({ voteGranted: true });
         expect(answer).not.toMatchObject({ success: true });
         if ('matchIndex' in answer) expect(answer.matchIndex).toBe(0);
@@ -86,13 +86,13 @@ describe('terms', () => {
   });
 
   test('staleRequestRule: a TimeoutNow, which has no answer, is passed over in silence', () => {
-    for (const server of roles({ term: 5, log: [1, 4] })) {
+    for (const server of inEveryRole({ term: 5, log: [1, 4] })) {
       expect(receive(server, 2, timeoutNow({ term: 4, lastLogIndex: 2 }))).toMatchObject({ server, effects: [] });
     }
   });
 
   test('staleResponseRule: responses of an older term are ignored', () => {
-    for (const server of roles({ term: 5, log: [1, 4, 5] })) {
+    for (const server of inEveryRole({ term: 5, log: [1, 4, 5] })) {
       for (const message of everyMessage(4).filter((other) => !isRequest(other))) {
         expect(receive(server, 2, message)).toMatchObject({ server, effects: [] });
       }
@@ -100,7 +100,7 @@ describe('terms', () => {
     expect(receive(candidate({ term: 5 }), 2, vote(4)).server.role).toBe('candidate');
     expect(receive(candidate({ term: 5 }), 2, vote(5)).server.role).toBe('leader');
     // A whole run: the grant of term 1 comes when S1 stands in term 2.
-    const stage = byHand().timeOut(1).deliver(1, 2).timeOut(1);
+    const stage = manualCluster().timeOut(1).deliver(1, 2).timeOut(1);
     expect(stage.raft(1)).toMatchObject({ role: 'candidate', currentTerm: 2 });
     stage.deliver(2, 1);
     expect(stage.raft(1)).toMatchObject({ role: 'candidate', votesGranted: [1] });
@@ -109,7 +109,7 @@ describe('terms', () => {
   test('staleResponseRule: an answer to a role that is over is ignored', () => {
     expect(receive(follower({ term: 5 }), 2, vote(5)).effects).toEqual([]);
     expect(receive(leader({ term: 5 }), 3, vote(5)).effects).toEqual([]);
-    for (const message of [stored(5, 0), refused(5, 0)]) {
+    for (const message of [appendSuccess(5, 0), appendFailure(5, 0)]) {
       expect(receive(follower({ term: 5 }), 2, message).effects).toEqual([]);
       expect(receive(candidate({ term: 5 }), 2, message).effects).toEqual([]);
     }
@@ -117,7 +117,7 @@ describe('terms', () => {
 
   test('termWithoutLeader: a term can end without a leader, and terms can be skipped', () => {
     const together = [100, 200, 200];
-    const stage = new Stage({ timeouts: [[100, 120], together, together], latency: [5, 5] }).until(180);
+    const stage = new TestCluster({ timeouts: [[100, 120], together, together], latency: [5, 5] }).until(180);
     expect(stage.servers.map((server) => server.currentTerm)).toEqual([1, 1, 1]);
     expect(stage.leaders).toEqual([]);
     stage.until(400);
@@ -142,7 +142,7 @@ describe('terms', () => {
     }
     // A second leader of the same term cannot be; if it is, the first one stays as it was, and the alarm goes off.
     expect(receive(leader({ term: 3 }), 2, append({ term: 3 })).server.role).toBe('leader');
-    const twice = byHand({ brokenRules: { voteTwice: true } })
+    const twice = manualCluster({ brokenRules: { voteTwice: true } })
       .elect(1, 2)
       .elect(3, 2);
     expect(twice.leaders).toEqual([1, 3]);
@@ -150,13 +150,13 @@ describe('terms', () => {
   });
 
   test('currentLeaderRule: a deposed leader starts its election timer, stops its heartbeats and lets go of its clients', () => {
-    const { effects } = receive(leader({ term: 3 }), 2, refused(4, 0));
+    const { effects } = receive(leader({ term: 3 }), 2, appendFailure(4, 0));
     expect(effects.map((effect) => effect.type)).toEqual([
       'Persist',
       'Abandon',
       'ResetElectionTimer',
       'StopHeartbeatTimer',
     ]);
-    expect(tell(follower(), { type: 'HeartbeatTimerFired', localUs: 0 }).effects).toEqual([]);
+    expect(stepWith(follower(), { type: 'HeartbeatTimerFired', localUs: 0 }).effects).toEqual([]);
   });
 });

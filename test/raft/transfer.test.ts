@@ -5,10 +5,10 @@ import { configurationOfVoters, type ServerId } from '../../src/raft/configurati
 import { mayBeReplacedByOrder } from '../../src/raft/extensions/transfer.ts';
 import type { Leader, Server } from '../../src/raft/server.ts';
 import type { RaftConfig } from '../../src/raft/switches.ts';
-import { byHand, type Cast, ledByS1, type Stage } from './stage.ts';
 import {
   append,
-  basics,
+  appendSuccess,
+  baseSettings,
   candidate,
   command,
   deepFreeze,
@@ -17,41 +17,45 @@ import {
   leader,
   receive,
   requestVote,
+  type StepResult,
   set,
-  stored,
-  type Turnout,
-  tell,
+  stepWith,
   timeoutNow,
 } from './support.ts';
+import { type ClusterOptions, ledByS1, manualCluster, type TestCluster } from './test-cluster.ts';
 
 const MS = 1000;
-const handing = { ...basics, leadershipTransfer: true };
+const transferSettings = { ...baseSettings, leadershipTransfer: true };
 const on = { leadershipTransfer: true };
 
 /** S1 leads from 120 ms on; the others stay quiet as long as they hear from it. A message takes 10 ms. */
-function obeying(cast: Cast = {}): Stage {
-  return ledByS1({ ...cast, raft: { ...on, ...cast.raft } });
+function ledWithTransfers(options: ClusterOptions = {}): TestCluster {
+  return ledByS1({ ...options, raft: { ...on, ...options.raft } });
 }
 
 /** By hand, S1 leads term 1 with its no-op on all servers. */
-function ledByHand(cast: Cast = {}): Stage {
-  return byHand({ ...cast, raft: { ...on, ...cast.raft } })
+function manualWithLeader(options: ClusterOptions = {}): TestCluster {
+  return manualCluster({ ...options, raft: { ...on, ...options.raft } })
     .elect(1, 2, 3)
     .settle(1, 2, 3);
 }
 
-function order(server: Server, to: ServerId, ms = 0, config: RaftConfig = handing): Turnout {
-  return tell(server, { type: 'OrderReceived', order: { type: 'TransferLeadership', to }, localUs: ms * MS }, config);
+function order(server: Server, to: ServerId, ms = 0, config: RaftConfig = transferSettings): StepResult {
+  return stepWith(
+    server,
+    { type: 'OrderReceived', order: { type: 'TransferLeadership', to }, localUs: ms * MS },
+    config,
+  );
 }
 
-const heartbeatAt = (server: Server, ms: number, config = handing) => heartbeat(server, config, ms);
+const heartbeatAt = (server: Server, ms: number, config = transferSettings) => heartbeat(server, config, ms);
 
 /** Whom a step told to stand. */
-function invited({ sent }: Turnout): ServerId[] {
+function timeoutNowTargets({ sent }: StepResult): ServerId[] {
   return sent.filter(({ message }) => message.type === 'TimeoutNowRequest').map(({ to }) => to);
 }
 
-function notes(server: Server, to: ServerId, config: RaftConfig = handing) {
+function notes(server: Server, to: ServerId, config: RaftConfig = transferSettings) {
   return order(server, to, 0, { ...config, explain: true }).effects.flatMap((effect) =>
     effect.type === 'Note' ? [effect.note] : [],
   );
@@ -62,7 +66,7 @@ const uneven = leader({ term: 2, log: [1, 2], match: [0, 2, 1], next: [3, 3, 2] 
 
 describe('a transfer of leadership', () => {
   test('transferReadyRule: goes to a target that is up to date within two round trips, in the next term, without a timeout', () => {
-    const stage = obeying().transfer(1, 3).until(440);
+    const stage = ledWithTransfers().transfer(1, 3).until(440);
     expect(stage.leaders).toEqual([3]);
     expect(stage.raft(3)).toMatchObject({ role: 'leader', currentTerm: 2 });
     expect(stage.of('TransferDone')).toMatchObject([{ server: 3, fact: { term: 2 } }]);
@@ -75,22 +79,22 @@ describe('a transfer of leadership', () => {
 
   test('transferReadyRule: first brings the target up to date, by the replication that there is anyway', () => {
     const began = order(uneven, 3);
-    expect(invited(began)).toEqual([]);
+    expect(timeoutNowTargets(began)).toEqual([]);
     expect(began.server).toMatchObject({ role: 'leader', transfer: { to: 3, startedUs: 0 } });
-    const other = receive(began.server, 2, stored(2, 2), handing);
-    expect(invited(other)).toEqual([]);
-    const caughtUp = receive(other.server, 3, stored(2, 2), handing);
-    expect(invited(caughtUp)).toEqual([3]);
+    const other = receive(began.server, 2, appendSuccess(2, 2), transferSettings);
+    expect(timeoutNowTargets(other)).toEqual([]);
+    const caughtUp = receive(other.server, 3, appendSuccess(2, 2), transferSettings);
+    expect(timeoutNowTargets(caughtUp)).toEqual([3]);
     const [told] = caughtUp.sent.filter(({ message }) => message.type === 'TimeoutNowRequest');
     expect(told?.message).toEqual({ type: 'TimeoutNowRequest', term: 2, leaderId: 1, lastLogIndex: 2 });
     // A part of what is missing is not enough.
     const long = leader({ term: 2, log: [1, 1, 2], match: [0, 3, 1], next: [4, 4, 2] });
-    expect(invited(receive(order(long, 3).server, 3, stored(2, 2), handing))).toEqual([]);
-    expect(invited(order(uneven, 2))).toEqual([2]);
+    expect(timeoutNowTargets(receive(order(long, 3).server, 3, appendSuccess(2, 2), transferSettings))).toEqual([]);
+    expect(timeoutNowTargets(order(uneven, 2))).toEqual([2]);
   });
 
   test('transferReadyRule: asks a target that was brought up to date by a snapshot alone', () => {
-    const stage = ledByHand().crash(3).command(1).settle(1, 2, 3);
+    const stage = manualWithLeader().crash(3).command(1).settle(1, 2, 3);
     stage.act({ do: 'tell', address: 1, order: { type: 'TakeSnapshot' } });
     expect(stage.raft(1).log.baseIndex).toBe(2);
     stage.restart(3).transfer(1, 3).heartbeat(1);
@@ -116,10 +120,10 @@ describe('a transfer of leadership', () => {
 
   test('transferReadyRule: is off unless switched on: the order is refused with a sentence, and nothing changes', () => {
     const lead = leader({ term: 2, log: [1, 2], match: [0, 2, 2] });
-    const refusal = order(lead, 3, 0, basics);
+    const refusal = order(lead, 3, 0, baseSettings);
     expect(refusal.server).toBe(lead);
     expect(refusal.effects).toEqual([]);
-    const stage = obeying({ raft: { leadershipTransfer: false } })
+    const stage = ledWithTransfers({ raft: { leadershipTransfer: false } })
       .transfer(1, 3)
       .until(600);
     expect(stage.leaders).toEqual([1]);
@@ -132,8 +136,8 @@ describe('a transfer of leadership', () => {
 
 describe('the end of a transfer that does not succeed', () => {
   /** S1 hands over to S3, which is down. */
-  function toDeadS3(): Stage {
-    return obeying().crash(3).transfer(1, 3);
+  function toDeadS3(): TestCluster {
+    return ledWithTransfers().crash(3).transfer(1, 3);
   }
 
   test('transferTimeoutRule: is given up after an election timeout, and the leader takes commands again', () => {
@@ -158,7 +162,7 @@ describe('the end of a transfer that does not succeed', () => {
     const first = order(uneven, 3, 100).server;
     const again = order(first, 3, 200);
     expect(again.server).toBe(first);
-    expect(invited(again)).toEqual([]);
+    expect(timeoutNowTargets(again)).toEqual([]);
     expect((heartbeatAt(again.server, 249).server as Leader).transfer).toEqual({ to: 3, startedUs: 100 * MS });
     expect((heartbeatAt(again.server, 250).server as Leader).transfer).toBeNull();
     expect(notes(first, 3)).toMatchObject([
@@ -168,13 +172,13 @@ describe('the end of a transfer that does not succeed', () => {
 
   test('transferTimeoutRule: until then the target is told again with every heartbeat, once it is up to date', () => {
     const ready = order(uneven, 2).server;
-    expect(invited(heartbeatAt(ready, 50))).toEqual([2]);
-    expect(invited(heartbeatAt(ready, 150))).toEqual([]);
+    expect(timeoutNowTargets(heartbeatAt(ready, 50))).toEqual([2]);
+    expect(timeoutNowTargets(heartbeatAt(ready, 150))).toEqual([]);
     const behind = order(uneven, 3).server;
-    expect(invited(heartbeatAt(behind, 50))).toEqual([]);
-    expect(invited(heartbeatAt(uneven, 50))).toEqual([]);
+    expect(timeoutNowTargets(heartbeatAt(behind, 50))).toEqual([]);
+    expect(timeoutNowTargets(heartbeatAt(uneven, 50))).toEqual([]);
     // A lost TimeoutNow costs a heartbeat, not the transfer.
-    const stage = obeying().transfer(1, 3);
+    const stage = ledWithTransfers().transfer(1, 3);
     const [lost] = stage.between(1, 3, 'TimeoutNowRequest');
     if (lost === undefined) throw new Error('S3 was not told');
     stage.act({ do: 'drop', message: lost }).until(520);
@@ -185,13 +189,13 @@ describe('the end of a transfer that does not succeed', () => {
 describe('while a leader hands over', () => {
   test('transferTargetRule: a command is refused with a reason of its own, and certainly not appended', () => {
     const handingOver = order(uneven, 3).server;
-    const refusal = command(handingOver, set('x', 3), handing);
+    const refusal = command(handingOver, set('x', 3), transferSettings);
     expect(refusal.server).toBe(handingOver);
     expect(refusal.effects).toEqual([
       { type: 'Refuse', tag: { client: 101, request: 1 }, leaderHint: null, reason: 'transferInProgress' },
     ]);
-    expect(command(uneven, set('x', 3), handing).server.log.lastIndex).toBe(3);
-    const stage = ledByHand().transfer(1, 2).command(1).deliver(1, 101);
+    expect(command(uneven, set('x', 3), transferSettings).server.log.lastIndex).toBe(3);
+    const stage = manualWithLeader().transfer(1, 2).command(1).deliver(1, 101);
     expect(stage.finished).toMatchObject([{ outcome: 'failed', reason: 'transferInProgress' }]);
     expect(stage.terms(1)).toEqual([1]);
   });
@@ -200,11 +204,11 @@ describe('while a leader hands over', () => {
     const first = order(uneven, 3, 10).server;
     const second = order(first, 2, 90);
     expect(second.server).toMatchObject({ transfer: { to: 2, startedUs: 90 * MS } });
-    expect(invited(second)).toEqual([2]);
+    expect(timeoutNowTargets(second)).toEqual([2]);
     expect(notes(first, 2).map(({ type }) => type)).toEqual(['TransferAborted', 'TransferStarted', 'TargetCaughtUp']);
     expect(notes(first, 2)[0]).toMatchObject({ to: 3, reason: 'replaced' });
     // What the first target stores now is no reason to tell it to stand.
-    expect(invited(receive(second.server, 3, stored(2, 2), handing))).toEqual([]);
+    expect(timeoutNowTargets(receive(second.server, 3, appendSuccess(2, 2), transferSettings))).toEqual([]);
   });
 
   test('transferTargetRule: told to hand over to itself a leader keeps its leadership, and takes commands again', () => {
@@ -232,7 +236,7 @@ describe('while a leader hands over', () => {
   test('transferTargetRule: a target that loses its vote is none any more', () => {
     const began = order(uneven, 3, 0).server as Leader;
     const without = deepFreeze({ ...began, configuration: configurationOfVoters([1, 2]) });
-    const looked = heartbeatAt(without, 50, { ...handing, explain: true });
+    const looked = heartbeatAt(without, 50, { ...transferSettings, explain: true });
     expect(looked.server).toMatchObject({ role: 'leader', transfer: null });
     expect(looked.effects).toContainEqual({
       type: 'Note',
@@ -242,20 +246,20 @@ describe('while a leader hands over', () => {
 
   test('transferPauseRule: commands wait for the outcome also after TimeoutNow, so that the target cannot miss an entry', () => {
     const told = order(uneven, 2);
-    expect(invited(told)).toEqual([2]);
-    expect(command(told.server, set('x', 3), handing).server).toBe(told.server);
+    expect(timeoutNowTargets(told)).toEqual([2]);
+    expect(command(told.server, set('x', 3), transferSettings).server).toBe(told.server);
     const later = heartbeatAt(told.server, 100).server;
-    expect(command(later, set('x', 3), handing).server).toBe(later);
+    expect(command(later, set('x', 3), transferSettings).server).toBe(later);
     // With a command just before the TimeoutNow arrives the target would ignore it.
-    const stage = ledByHand().transfer(1, 3).command(1);
+    const stage = manualWithLeader().transfer(1, 3).command(1);
     expect(stage.terms(1)).toEqual([1]);
     stage.deliver(1, 3, 'TimeoutNowRequest').exchange(3, 2);
     expect(stage.leaders).toContain(3);
   });
 
   test('transferPauseRule: a leader that takes commands meanwhile never gets rid of its office', () => {
-    const play = (acceptsWhileTransferring: boolean): Stage => {
-      const stage = obeying({ brokenRules: { acceptsWhileTransferring } });
+    const play = (acceptsWhileTransferring: boolean): TestCluster => {
+      const stage = ledWithTransfers({ brokenRules: { acceptsWhileTransferring } });
       for (let ms = 401; ms < 700; ms += 4) {
         stage.until(ms).ask(1);
         if (ms === 413) stage.transfer(1, 3);
@@ -272,15 +276,15 @@ describe('while a leader hands over', () => {
 
 describe('the target of a transfer', () => {
   test('transferVoteRequest: says that it was told to stand, so that loyal voters hear it', () => {
-    const sticky = { ...handing, stickiness: true };
+    const sticky = { ...transferSettings, stickiness: true };
     const hears = receive(follower({ log: [1] }), 2, append({ prev: [1, 1] }), sticky, 100).server;
-    const asks = (byTransfer: boolean): Turnout => {
+    const asks = (byTransfer: boolean): StepResult => {
       const message = requestVote({ term: 2, candidateId: 3, lastLogIndex: 1, lastLogTerm: 1, byTransfer });
       return receive(hears, 3, message, sticky, 110);
     };
     expect(asks(true).server).toMatchObject({ currentTerm: 2, votedFor: 3 });
     expect(asks(false).server).toBe(hears);
-    const stage = obeying({ raft: { stickiness: true, checkQuorum: true } })
+    const stage = ledWithTransfers({ raft: { stickiness: true, checkQuorum: true } })
       .transfer(1, 3)
       .until(440);
     expect(stage.leaders).toEqual([3]);
@@ -288,9 +292,9 @@ describe('the target of a transfer', () => {
   });
 
   test('transferVoteRequest: an ordinary candidate says nothing of the kind, and nothing of it is encoded', () => {
-    const plain = tell(follower({ id: 3 }), { type: 'ElectionTimerFired', localUs: 0 }, handing);
+    const plain = stepWith(follower({ id: 3 }), { type: 'ElectionTimerFired', localUs: 0 }, transferSettings);
     expect(plain.server).toMatchObject({ role: 'candidate', byTransfer: false });
-    const again = tell(candidate({ id: 3 }), { type: 'ElectionTimerFired', localUs: 0 }, handing);
+    const again = stepWith(candidate({ id: 3 }), { type: 'ElectionTimerFired', localUs: 0 }, transferSettings);
     expect(again.server).toMatchObject({ byTransfer: false });
     for (const { message } of plain.sent) expect(canonicalJson(encodeMessage(message))).not.toContain('byTransfer');
     expect(canonicalJson(encodeVolatileState(plain.server))).not.toContain('byTransfer');
@@ -298,13 +302,13 @@ describe('the target of a transfer', () => {
     for (const { message } of told.sent) expect(canonicalJson(encodeMessage(message))).toContain('byTransfer');
     expect(canonicalJson(encodeVolatileState(told.server))).toContain('byTransfer');
     // Who was told to stand and was not elected in time stands like everybody else.
-    const late = tell(told.server, { type: 'ElectionTimerFired', localUs: 0 }, handing);
+    const late = stepWith(told.server, { type: 'ElectionTimerFired', localUs: 0 }, transferSettings);
     expect(late.server).toMatchObject({ role: 'candidate', currentTerm: 3, byTransfer: false });
   });
 
   test('transferVoteRequest: a target that forgets to say so is not heard where voters are loyal', () => {
-    const cast = { raft: { stickiness: true }, brokenRules: { transferForgetsFlag: true } };
-    const stage = obeying(cast).transfer(1, 3).until(440);
+    const options = { raft: { stickiness: true }, brokenRules: { transferForgetsFlag: true } };
+    const stage = ledWithTransfers(options).transfer(1, 3).until(440);
     expect(stage.of('TransferDone')).toEqual([]);
     expect(stage.leaders).not.toContain(3);
     expect(stage.of('CandidateIgnored').map(({ server }) => server)).toContain(2);
@@ -316,7 +320,7 @@ describe('the target of a transfer', () => {
     const lead = leader({ id: 1 });
     expect(receive(lead, 2, timeoutNow()).server).toBe(lead);
     expect(receive(lead, 2, timeoutNow()).sent).toEqual([]);
-    const noted = receive(outsider, 2, timeoutNow(), { ...handing, explain: true });
+    const noted = receive(outsider, 2, timeoutNow(), { ...transferSettings, explain: true });
     expect(noted.effects).toMatchObject([
       { note: { type: 'TimeoutNowIgnored', from: 2, decision: { rule: 'timeoutNowRule', outcome: false } } },
     ]);
@@ -326,7 +330,7 @@ describe('the target of a transfer', () => {
     const target = follower({ id: 3, term: 3, log: [1, 3], knows: 2 });
     for (const fields of [{ term: 2 }, { lastLogIndex: 1 }, { lastLogIndex: 3 }]) {
       const told = receive(target, 2, timeoutNow({ term: 3, lastLogIndex: 2, ...fields }), {
-        ...handing,
+        ...transferSettings,
         explain: true,
       });
       expect(told.server).toBe(target);
@@ -343,8 +347,8 @@ describe('the target of a transfer', () => {
   });
 
   /** The TimeoutNow to S3 is on its road when S1 gives the transfer up and goes on working. */
-  function delayedPastTheAbort(brokenRules: { staleTimeoutNow?: boolean } = {}): Stage {
-    return ledByHand({ brokenRules })
+  function delayedPastTheAbort(brokenRules: { staleTimeoutNow?: boolean } = {}): TestCluster {
+    return manualWithLeader({ brokenRules })
       .transfer(1, 3)
       .transfer(1, 1)
       .command(1)
@@ -363,11 +367,11 @@ describe('the target of a transfer', () => {
   });
 
   test('staleTimeoutNowRule: until the target has stored something newer the leader can rely on no lease', () => {
-    const lease = (stage: Stage): boolean => {
+    const lease = (stage: TestCluster): boolean => {
       const lead = stage.raft(1);
       return lead.role === 'leader' && !mayBeReplacedByOrder(lead);
     };
-    const stage = ledByHand();
+    const stage = manualWithLeader();
     expect(lease(stage)).toBe(true);
     expect(lease(stage.transfer(1, 3))).toBe(false);
     expect(lease(stage.transfer(1, 1))).toBe(false);

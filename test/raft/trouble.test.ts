@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import type { Server } from '../../src/raft/server.ts';
-import { CLIENT, ledByS1 } from './stage.ts';
 import {
   append,
-  basics,
+  appendFailure,
+  appendSuccess,
+  baseSettings,
   candidate,
   deepFreeze,
   follower,
   heartbeat,
   leader,
   receive,
-  refused,
   requestVote,
-  stored,
 } from './support.ts';
+import { CLIENT, ledByS1 } from './test-cluster.ts';
 
 const MS = 1000;
-const checking = { ...basics, checkQuorum: true };
-const sticky = { ...basics, stickiness: true };
+const checking = { ...baseSettings, checkQuorum: true };
+const sticky = { ...baseSettings, stickiness: true };
 
 function at(server: Server, message: Parameters<typeof receive>[2], ms: number, config = sticky, from = 3) {
   return receive(server, from, message, config, ms);
@@ -66,9 +66,9 @@ describe('a leader without a majority', () => {
     expect(heartbeatAt(old, 149).server.role).toBe('leader');
     // A rejection is an answer, too; one of an older term is not.
     for (const [message, role] of [
-      [stored(3, 0), 'leader'],
-      [refused(3, 0), 'leader'],
-      [stored(2, 0), 'follower'],
+      [appendSuccess(3, 0), 'leader'],
+      [appendFailure(3, 0), 'leader'],
+      [appendSuccess(2, 0), 'follower'],
     ] as const) {
       expect(heartbeatAt(at(old, message, 60, checking).server, 200).server.role).toBe(role);
     }
@@ -131,7 +131,7 @@ describe('a server in contact with a leader', () => {
       expect(effects).toEqual([]);
     }
     expect(at(heard, asks, 250)).toMatchObject({ server: { currentTerm: 3, votedFor: 3 }, resetsTimer: true });
-    expect(at(heard, asks, 249, basics).server).toMatchObject({ currentTerm: 3, votedFor: 3 });
+    expect(at(heard, asks, 249, baseSettings).server).toMatchObject({ currentTerm: 3, votedFor: 3 });
     const again = at(heard, append({ term: 2, prev: [1, 1] }), 200, sticky, 2).server;
     expect(at(again, asks, 349).server).toBe(again);
     expect(at(heard, { ...asks, term: 1 }, 120).sent).toMatchObject([
@@ -145,10 +145,10 @@ describe('a server in contact with a leader', () => {
   });
 
   test('stickinessRule: so does a leader, while a majority answers it', () => {
-    const leading = at(leader({ term: 2, log: [1] }), stored(2, 1), 100, sticky, 2).server;
+    const leading = at(leader({ term: 2, log: [1] }), appendSuccess(2, 1), 100, sticky, 2).server;
     expect(at(leading, asks, 249).server).toBe(leading);
     expect(at(leading, asks, 250).server).toMatchObject({ role: 'follower', currentTerm: 3 });
-    const plain = at(deepFreeze(leading), asks, 249, basics);
+    const plain = at(deepFreeze(leading), asks, 249, baseSettings);
     expect(plain.server).toMatchObject({ role: 'follower', currentTerm: 3 });
   });
 
@@ -164,7 +164,7 @@ describe('a server in contact with a leader', () => {
     for (const ms of [0, 1, 1000]) expect(at(follower(), requestVote({ candidateId: 3 }), ms).server.votedFor).toBe(3);
     // Also who knows of a leader from before it started, and who has left the term of the one it knew.
     expect(at(follower({ knows: 2 }), requestVote({ term: 2, candidateId: 3 }), 0).server.votedFor).toBe(3);
-    const moved = at(heard, stored(3, 0), 110).server;
+    const moved = at(heard, appendSuccess(3, 0), 110).server;
     expect(at(moved, asks, 111).server).toMatchObject({ currentTerm: 3, votedFor: 3 });
     expect(ledByS1({ raft: { stickiness: true } }).leaders).toEqual([1]);
   });

@@ -1,6 +1,6 @@
 import { LIBRARY, MYTHS } from 'virtual:library';
 import { describe, expect, it } from 'vitest';
-import { sceneOf } from './support.ts';
+import { loadScene } from './support.ts';
 
 describe('what is said about the library', () => {
   it('says in a sentence what each scene is for, and how long it takes', () => {
@@ -14,6 +14,6 @@ describe('what is said about the library', () => {
 
   it.each(MYTHS)('“$statement” has a scene that shows whether it is so', async ({ statement, scene, variant }) => {
     expect(statement).toMatch(/\.$/);
-    expect((await sceneOf(scene, variant)).beats?.length).toBeGreaterThan(0);
+    expect((await loadScene(scene, variant)).beats?.length).toBeGreaterThan(0);
   });
 });

@@ -1,7 +1,7 @@
 import type { ServerMember, World } from '../../src/engine/cluster/types.ts';
 import type { Address } from '../../src/engine/simulation/types.ts';
 
-interface Shown {
+interface DisplayedServer {
   readonly member: ServerMember;
   readonly isUp: boolean;
   readonly isFrozen: boolean;
@@ -10,10 +10,10 @@ interface Shown {
 /** A kind of statement about a server that its picture shows at once. `who` is a name, or several: `S1 and S4 both`. */
 interface Claim {
   readonly says: string;
-  readonly holds: (server: Shown, numbers: readonly number[]) => boolean;
+  readonly holds: (server: DisplayedServer, numbers: readonly number[]) => boolean;
 }
 
-const isIn = ({ member }: Shown, [term]: readonly number[]): boolean =>
+const isIn = ({ member }: DisplayedServer, [term]: readonly number[]): boolean =>
   term === undefined || member.raft.currentTerm === term;
 const leads: Claim['holds'] = (server, numbers) =>
   server.isUp && server.member.raft.role === 'leader' && isIn(server, numbers);
@@ -37,13 +37,13 @@ const CLAIMS: readonly Claim[] = [
 ];
 
 /** What has not begun yet. */
-const SOON: Claim = {
+const UPCOMING_ELECTION: Claim = {
   says: 'WHO (?:is|are) about to start an election',
   holds: ({ member }) => member.raft.role !== 'candidate',
 };
 
 /** Words of what is still to come, of what was, and of what might be: a picture shows none of it. */
-const ELSEWHERE =
+const NOT_PRESENT_TENSE =
   /\b(?:will|would|could|can|may|might|must|if|whether|when|once|until|before|next|then|about to|is told|are told|needs?|was|were|had|after|never|not|no)\b/i;
 
 /** Statements about the network, and whether some of the servers must be cut off from others. */
@@ -54,10 +54,10 @@ const NETWORK: readonly (readonly [says: RegExp, isCut: boolean])[] = [
   [/network (?:splits|is split)/, true],
 ];
 
-function aboutNetwork({ links, hosts }: World, text: string): string[] {
+function wrongNetworkClaims({ links, hosts }: World, text: string): string[] {
   const isServer = hosts.map(({ state }) => state.kind !== 'client');
   const hasCut = links.some(
-    ({ cut }, place) => cut && isServer[Math.floor(place / hosts.length)] && isServer[place % hosts.length],
+    ({ cut }, index) => cut && isServer[Math.floor(index / hosts.length)] && isServer[index % hosts.length],
   );
   return NETWORK.flatMap(([says, isCut]) =>
     says.test(text) && isCut !== hasCut ? [String(says.exec(text)?.[0])] : [],
@@ -65,24 +65,24 @@ function aboutNetwork({ links, hosts }: World, text: string): string[] {
 }
 
 /** Of the processes of a small protocol, a picture shows at least whether they run. */
-function aboutProcesses({ hosts }: World, name: (address: Address) => string, text: string): string[] {
+function wrongProcessClaims({ hosts }: World, name: (address: Address) => string, text: string): string[] {
   return hosts.flatMap(({ address, state, up }) => {
-    const deed = up ? '(?:has (?:just )?crashed|crashes)' : '(?:has restarted|restarts)';
-    const said = state.kind === 'process' ? new RegExp(`\\b${name(address)} ${deed}[.,]`).exec(text) : null;
-    return said === null ? [] : [said[0]];
+    const verb = up ? '(?:has (?:just )?crashed|crashes)' : '(?:has restarted|restarts)';
+    const mention = state.kind === 'process' ? new RegExp(`\\b${name(address)} ${verb}[.,]`).exec(text) : null;
+    return mention === null ? [] : [mention[0]];
   });
 }
 
 /** The statements of a sentence that its picture contradicts. */
-export function contradictedBy(world: World, name: (address: Address) => string, text: string): string[] {
-  const servers = new Map<string, Shown>();
+export function findContradictedClaims(world: World, name: (address: Address) => string, text: string): string[] {
+  const servers = new Map<string, DisplayedServer>();
   for (const { address, state, up, paused } of world.hosts)
     if (state.kind === 'server') servers.set(name(address), { member: state, isUp: up, isFrozen: paused });
   const one = [...servers.keys()].join('|');
   const who = `\\b((?:${one})(?:(?:, | and |, and )(?:${one}))*)(?: (?:already|still|now|again|also|both|each|itself))*`;
   const clauses = text.split(/[.;:]\s|, (?:and|but|so|because|although) |, which | and (?=now )/);
   const wrong = clauses.flatMap((clause) =>
-    (ELSEWHERE.test(clause) ? [SOON] : CLAIMS).flatMap(({ says, holds }) => {
+    (NOT_PRESENT_TENSE.test(clause) ? [UPCOMING_ELECTION] : CLAIMS).flatMap(({ says, holds }) => {
       const match = new RegExp(says.replace('WHO', who)).exec(clause);
       if (match === null) return [];
       const numbers = match
@@ -97,5 +97,5 @@ export function contradictedBy(world: World, name: (address: Address) => string,
         : [match[0]];
     }),
   );
-  return [...wrong, ...aboutProcesses(world, name, text), ...aboutNetwork(world, text)];
+  return [...wrong, ...wrongProcessClaims(world, name, text), ...wrongNetworkClaims(world, text)];
 }

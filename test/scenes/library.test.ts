@@ -8,10 +8,10 @@ import { parseScenario } from '../../src/run/scenario/parse.ts';
 import { parseSceneLink } from '../../src/run/scenario/scene-link.ts';
 import { getHostLabel, type Scenario, type TriggerJson } from '../../src/run/scenario/types.ts';
 import { type SceneStop, StopFinder } from '../../src/run/timeline/stop-finder.ts';
-import { contradictedBy } from './claims.ts';
-import { ALL_SCENES, answerText, keysOf } from './keys.ts';
-import { readStories, tell } from './story.ts';
-import { type Played, play, sceneOf } from './support.ts';
+import { ALL_SCENES, formatAnswerKey, getAnswerKeys } from './answer-keys.ts';
+import { findContradictedClaims } from './claims.ts';
+import { evaluateStoryLine, readStories } from './story.ts';
+import { loadScene, type SimulatedScene, simulateScene } from './support.ts';
 
 /**
  * What was read of each scene and found right, in words that test/scenes/story.ts explains. RAFTLIGHT_UPDATE=1 writes
@@ -22,7 +22,7 @@ const STORIES = readStories(readFileSync(FILE, 'utf8'));
 const told = new Map<string, readonly (readonly string[])[]>();
 
 /** A session or a scan of the log promises more than it can keep in these scenes, or values are set by hand. */
-const BREAK_WITHOUT_BROKEN_RULE: readonly string[] = [
+const VIOLATE_WITHOUT_BROKEN_RULE: readonly string[] = [
   ...['lost-disk/off', 'run-once/compacted', 'one-at-a-time/off', 'old-term-trap/three'],
   ...['which-follower/a', 'which-follower/b', 'which-follower/d'],
 ];
@@ -43,9 +43,9 @@ const COST_ONLY_TIME: readonly string[] = [
 /** How long a scene is watched after the last thing that is placed by time. */
 const AFTERWARDS_MS = 2_000;
 
-function playWhole(scenario: Scenario, id: string, variant: string | null): Promise<Played> {
+function simulateWholeScene(scenario: Scenario, id: string, variant: string | null): Promise<SimulatedScene> {
   const places: readonly TriggerJson[] = [...(scenario.actions ?? []), ...(scenario.beats ?? [])];
-  return play(id, variant, Math.max(0, ...places.map((place) => place.at ?? 0)) + AFTERWARDS_MS);
+  return simulateScene(id, variant, Math.max(0, ...places.map((place) => place.at ?? 0)) + AFTERWARDS_MS);
 }
 
 function isBefore(a: SceneStop, b: SceneStop): boolean {
@@ -54,7 +54,7 @@ function isBefore(a: SceneStop, b: SceneStop): boolean {
 
 describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
   it('has a title, a word about it and stops, and is written out and read again without a change', async () => {
-    const scenario = await sceneOf(id, variant);
+    const scenario = await loadScene(id, variant);
     expect(scenario.title).toBeTruthy();
     expect(scenario.about).toBeTruthy();
     expect(scenario.beats?.length).toBeGreaterThan(0);
@@ -65,8 +65,8 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
   });
 
   it('does all that its actions say, and reaches its stops in their order', async () => {
-    const scenario = await sceneOf(id, variant);
-    const played = await playWhole(scenario, id, variant);
+    const scenario = await loadScene(id, variant);
+    const played = await simulateWholeScene(scenario, id, variant);
     expect(played.facts('ActionIgnored').map(({ atUs, fact }) => `${atUs} ${fact.action}: ${fact.reason}`)).toEqual([]);
     const stops = new StopFinder(played.timeline, (scenario.beats ?? []).map(triggerFromJson)).all();
     // In the order in which they are told, each at a place of its own.
@@ -76,15 +76,15 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
   });
 
   it('shows at each stop what its sentences say of servers', async () => {
-    const scenario = await sceneOf(id, variant);
-    const { timeline } = await playWhole(scenario, id, variant);
+    const scenario = await loadScene(id, variant);
+    const { timeline } = await simulateWholeScene(scenario, id, variant);
     const beats = scenario.beats ?? [];
     const stops = new StopFinder(timeline, beats.map(triggerFromJson), () => true).all();
     const wrong = stops.flatMap(({ beat, step }) => {
       const { text, question } = beats[beat] ?? {};
       const said = [text, question].flatMap((words) => (words === undefined ? [] : [words.en]));
       const found = said.flatMap((words) =>
-        contradictedBy(timeline.worldAt(step), (address) => getHostLabel(scenario, address), words),
+        findContradictedClaims(timeline.worldAt(step), (address) => getHostLabel(scenario, address), words),
       );
       return found.map((claim) => `stop ${beat + 1}: ${claim}`);
     });
@@ -92,26 +92,26 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
   });
 
   it('breaks a safety rule only with a broken rule, and has a leader or peace in the end', async () => {
-    const scenario = await sceneOf(id, variant);
-    const played = await playWhole(scenario, id, variant);
+    const scenario = await loadScene(id, variant);
+    const played = await simulateWholeScene(scenario, id, variant);
     // One at a time, so that it is clear what makes the difference.
     expect(scenario.broken ?? ['one']).toHaveLength(1);
     const isBroken = scenario.broken !== undefined && !COST_ONLY_TIME.includes(name);
-    expect(played.violations().length > 0).toBe(isBroken || BREAK_WITHOUT_BROKEN_RULE.includes(name));
+    expect(played.violations().length > 0).toBe(isBroken || VIOLATE_WITHOUT_BROKEN_RULE.includes(name));
     const elections = played.facts('RoleChanged').filter(({ atUs }) => atUs > played.timeline.endUs - 500_000);
     expect(elections).toEqual([]);
   });
 
   it('has questions that its run answers, each before the next is asked', async () => {
-    const scenario = await sceneOf(id, variant);
+    const scenario = await loadScene(id, variant);
     const { beats = [] } = scenario;
-    expect(listQuestionParseErrors(scenario, (await playWhole(scenario, id, variant)).timeline.spec.servers)).toEqual(
-      [],
-    );
-    const keys = keysOf(scenario);
+    expect(
+      listQuestionParseErrors(scenario, (await simulateWholeScene(scenario, id, variant)).timeline.spec.servers),
+    ).toEqual([]);
+    const keys = getAnswerKeys(scenario);
     const asked = beats.flatMap(({ question }, beat) => (question === undefined ? [] : [beat]));
     expect(keys.map(({ beat }) => beat)).toEqual(asked);
-    expect(keys.map((key) => answerText(scenario, key))).not.toContain('undecided');
+    expect(keys.map((key) => formatAnswerKey(scenario, key))).not.toContain('undecided');
     // The run decides: no answer is typed in.
     expect(beats.filter(({ answer }) => answer !== undefined)).toEqual([]);
     for (const [place, { asked, decided }] of keys.entries()) {
@@ -124,8 +124,8 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
   const story = STORIES.find((story) => story.name === name);
   if (story === undefined) return;
   it(`goes as its story says: ${story.says}`, async () => {
-    const played = await playWhole(await sceneOf(id, variant), id, variant);
-    const lines = story.lines.map(([line]) => [line, tell(played, line)] as const);
+    const played = await simulateWholeScene(await loadScene(id, variant), id, variant);
+    const lines = story.lines.map(([line]) => [line, evaluateStoryLine(played, line)] as const);
     told.set(name, lines);
     if (process.env['RAFTLIGHT_UPDATE'] === undefined) expect(lines).toEqual(story.lines);
   });
@@ -141,7 +141,7 @@ describe('the library', () => {
 
   it('opens a scene by its other names, too', async () => {
     for (const { id, aliases = [] } of SCENES) {
-      for (const alias of aliases) expect(await sceneOf(alias)).toEqual(await sceneOf(id));
+      for (const alias of aliases) expect(await loadScene(alias)).toEqual(await loadScene(id));
     }
   });
 
@@ -152,7 +152,7 @@ describe('the library', () => {
     ['backing-up/fast', 'three-fast'],
   ])('finds %s, which has become a variant, in programs, links and playlists', async (name, variant) => {
     const [id = '', part = null] = name.split('/');
-    expect(await sceneOf(id, part)).toEqual(await sceneOf('repairing-logs', variant));
+    expect(await loadScene(id, part)).toEqual(await loadScene('repairing-logs', variant));
     const link = {
       scene: 'repairing-logs',
       variant,

@@ -5,9 +5,9 @@ import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 import { StopFinder } from '../../src/run/timeline/stop-finder.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
-import { ALL_SCENES, answerIn, type Keyed, keysOf } from './keys.ts';
-import { editedAfter, givenOtherwise, setOtherwise, submittedOtherwise } from './log-changes.ts';
-import { sceneOf } from './support.ts';
+import { ALL_SCENES, type AnswerKey, computeAnswer, getAnswerKeys } from './answer-keys.ts';
+import { varyEditedEntries, varyInitialLogs, varyLogsAfterStep, varySubmittedCommands } from './log-changes.ts';
+import { loadScene } from './support.ts';
 
 /** A changed run is given so much longer to get to where the question is decided. */
 const AFTERWARDS_US = 2_000_000;
@@ -43,17 +43,17 @@ const INDEPENDENT: { readonly [reason: string]: readonly string[] } = {
 interface Asked {
   readonly name: string;
   readonly scenario: Scenario;
-  readonly key: Keyed;
+  readonly key: AnswerKey;
 }
 
 const scenes = await Promise.all(
-  ALL_SCENES.map(async ({ name, id, variant }) => ({ scene: name, scenario: await sceneOf(id, variant) })),
+  ALL_SCENES.map(async ({ name, id, variant }) => ({ scene: name, scenario: await loadScene(id, variant) })),
 );
 /** Every question that somebody can be right about. Processes of a lesson have no logs. */
 const QUESTIONS: readonly Asked[] = scenes
   .filter(({ scenario }) => scenario.lesson === undefined)
   .flatMap(({ scene, scenario }) =>
-    keysOf(scenario)
+    getAnswerKeys(scenario)
       .filter(({ answer }) => answer !== null)
       .map((key) => ({ name: `${scene} ${key.beat}`, scenario, key })),
   );
@@ -61,7 +61,7 @@ const NAMES = QUESTIONS.map(({ name }) => name);
 const EXCUSED = Object.values(INDEPENDENT).flat();
 
 /** Right before the event that a question comes after, right after it, and at the stops before. */
-function placesOf({ scenario, key }: Asked): number[] {
+function candidateSteps({ scenario, key }: Asked): number[] {
   const { beats = [] } = scenario;
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: key.asked.step });
@@ -72,10 +72,10 @@ function placesOf({ scenario, key }: Asked): number[] {
 }
 
 function* changed(asked: Asked): Generator<Scenario> {
-  for (const step of placesOf(asked)) yield* editedAfter(asked.scenario, step);
-  yield* submittedOtherwise(asked.scenario);
-  yield* setOtherwise(asked.scenario);
-  yield* givenOtherwise(asked.scenario);
+  for (const step of candidateSteps(asked)) yield* varyLogsAfterStep(asked.scenario, step);
+  yield* varySubmittedCommands(asked.scenario);
+  yield* varyEditedEntries(asked.scenario);
+  yield* varyInitialLogs(asked.scenario);
 }
 
 /**
@@ -90,7 +90,7 @@ function decidingChange(asked: Asked): number | null {
   const { beat, answer, decided } = asked.key;
   const here = JSON.stringify(answer);
   const isOther = (other: Scenario): boolean => {
-    const found = answerIn(other, beat, decided.atUs + AFTERWARDS_US);
+    const found = computeAnswer(other, beat, decided.atUs + AFTERWARDS_US);
     return found !== null && JSON.stringify(found) !== here;
   };
   const known = FOUND[asked.name];

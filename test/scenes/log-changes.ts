@@ -12,19 +12,19 @@ type Cells = NonNullable<State['log']>;
 const OTHER_COMMAND = 'delete z';
 
 /** A log with one cell otherwise: the last one not there, or one with another term or command. */
-function otherLogs(log: Cells, newestTerm: number): Cells[] {
+function logVariants(log: Cells, newestTerm: number): Cells[] {
   const others: Cells[] = [log.slice(0, -1)];
-  for (const [place, cell] of log.entries()) {
+  for (const [position, cell] of log.entries()) {
     for (let term = 1; term <= newestTerm; term++) {
-      others.push(log.with(place, typeof cell === 'number' ? term : { ...cell, term }));
+      others.push(log.with(position, typeof cell === 'number' ? term : { ...cell, term }));
     }
-    if (typeof cell !== 'number') others.push(log.with(place, { ...cell, command: OTHER_COMMAND }));
+    if (typeof cell !== 'number') others.push(log.with(position, { ...cell, command: OTHER_COMMAND }));
   }
   return others;
 }
 
 /** A server when the log of `id` is `log`: nobody has committed or counted what is not there. */
-function knowing({ state = {}, ...server }: ServerJson, id: string, log: Cells): ServerJson {
+function withConsistentLog({ state = {}, ...server }: ServerJson, id: string, log: Cells): ServerJson {
   const { length } = log;
   const match = state.matchIndex?.[id];
   const matchIndex = match === undefined ? state.matchIndex : { ...state.matchIndex, [id]: Math.min(match, length) };
@@ -33,12 +33,12 @@ function knowing({ state = {}, ...server }: ServerJson, id: string, log: Cells):
 }
 
 /** The scenario with one cell of the logs that it gives otherwise, in every way that is still a scenario. */
-export function* givenOtherwise(scenario: Scenario): Generator<Scenario> {
+export function* varyInitialLogs(scenario: Scenario): Generator<Scenario> {
   const { servers } = scenario;
   if (typeof servers === 'number') return;
   for (const { id, state } of servers) {
-    for (const log of otherLogs(state?.log ?? [], state?.currentTerm ?? 0)) {
-      yield* valid({ ...scenario, servers: servers.map((server) => knowing(server, id, log)) });
+    for (const log of logVariants(state?.log ?? [], state?.currentTerm ?? 0)) {
+      yield* valid({ ...scenario, servers: servers.map((server) => withConsistentLog(server, id, log)) });
     }
   }
 }
@@ -47,25 +47,25 @@ export function* givenOtherwise(scenario: Scenario): Generator<Scenario> {
 const NEWEST_TERM = 8;
 
 /** The same of the cells that the scenario sets by hand. */
-export function* setOtherwise(scenario: Scenario): Generator<Scenario> {
+export function* varyEditedEntries(scenario: Scenario): Generator<Scenario> {
   const { actions = [] } = scenario;
-  for (const [place, action] of actions.entries()) {
+  for (const [position, action] of actions.entries()) {
     const cell = action.do === 'edit' ? action.log : undefined;
     if (action.do !== 'edit' || typeof cell?.entry !== 'object' || cell.entry === null) continue;
     for (let term = 1; term <= NEWEST_TERM; term++) {
       const other = { ...action, log: { ...cell, entry: { ...cell.entry, term } } };
-      yield* valid({ ...scenario, actions: actions.with(place, other) });
+      yield* valid({ ...scenario, actions: actions.with(position, other) });
     }
   }
 }
 
 /** The same of the cells that clients write: one command is another, or is not sent. */
-export function* submittedOtherwise(scenario: Scenario): Generator<Scenario> {
+export function* varySubmittedCommands(scenario: Scenario): Generator<Scenario> {
   const { actions = [] } = scenario;
-  for (const [place, action] of actions.entries()) {
+  for (const [position, action] of actions.entries()) {
     if (action.do !== 'submit' || action.command.startsWith('get')) continue;
-    yield* valid({ ...scenario, actions: actions.with(place, { ...action, command: OTHER_COMMAND }) });
-    yield* valid({ ...scenario, actions: actions.with(place, { ...action, off: true }) });
+    yield* valid({ ...scenario, actions: actions.with(position, { ...action, command: OTHER_COMMAND }) });
+    yield* valid({ ...scenario, actions: actions.with(position, { ...action, off: true }) });
   }
 }
 
@@ -73,7 +73,7 @@ export function* submittedOtherwise(scenario: Scenario): Generator<Scenario> {
  * The scenario in which one cell of the logs that are there right after a step is otherwise from then on: set by hand, as
  * anybody can on the page. What cannot be edited (a server that is down) changes nothing.
  */
-export function* editedAfter(scenario: Scenario, step: number): Generator<Scenario> {
+export function* varyLogsAfterStep(scenario: Scenario, step: number): Generator<Scenario> {
   for (const { server, index, entries } of cellsAfter(scenario, step)) {
     for (const entry of entries) {
       const edit: ScheduledActionJson = { afterStep: step, do: 'edit', server, log: { index, entry } };
@@ -83,7 +83,7 @@ export function* editedAfter(scenario: Scenario, step: number): Generator<Scenar
 }
 
 /** The same entry of another term, the newer ones first, or with another command. */
-function otherEntries(entry: EntryJson): EntryJson[] {
+function entryVariants(entry: EntryJson): EntryJson[] {
   const term = typeof entry === 'number' ? entry : entry.term;
   const terms = [term + 1, term + 2, term - 1].filter((other) => other > 0);
   const others = terms.map((other) => (typeof entry === 'number' ? other : { ...entry, term: other }));
@@ -101,7 +101,11 @@ interface Cell {
 function cellsAfter(scenario: Scenario, step: number): Cell[] {
   const logs = logsAfter(scenario, step);
   const cells = logs.flatMap(({ server, term, first, log }) => {
-    const own = log.map((entry, place) => ({ server, index: first + place, entries: [null, ...otherEntries(entry)] }));
+    const own = log.map((entry, position) => ({
+      server,
+      index: first + position,
+      entries: [null, ...entryVariants(entry)],
+    }));
     const behind = first + log.length;
     const theirs = logs.flatMap((other) => other.log[behind - other.first] ?? []);
     const next = theirs.length === 0 ? [{ term, command: OTHER_COMMAND }] : theirs;
@@ -110,7 +114,7 @@ function cellsAfter(scenario: Scenario, step: number): Cell[] {
   return cells.sort((a, b) => b.index - a.index);
 }
 
-interface DrawnLog {
+interface DisplayedLog {
   readonly server: string;
   /** The server's current one. */
   readonly term: number;
@@ -120,7 +124,7 @@ interface DrawnLog {
 }
 
 /** The logs of the servers that run right after a step. */
-function logsAfter(scenario: Scenario, step: number): DrawnLog[] {
+function logsAfter(scenario: Scenario, step: number): DisplayedLog[] {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: step });
   return timeline.worldAt(step).hosts.flatMap(({ address, state, up }) => {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { BrokenRuleName } from '../../src/engine/broken-rules/broken-rules.ts';
 import { type ClaimChoiceJson, isClaimChoice, type Scenario } from '../../src/run/scenario/types.ts';
-import { ALL_SCENES, keysOf } from './keys.ts';
-import { sceneOf } from './support.ts';
+import { ALL_SCENES, getAnswerKeys } from './answer-keys.ts';
+import { loadScene } from './support.ts';
 
 /** With a rule broken the question may be decided so much later. */
 const AFTERWARDS_US = 2_000_000;
 
-interface Mistaken {
+interface WrongChoice {
   readonly name: string;
   readonly rule: BrokenRuleName;
   readonly scenario: Scenario;
@@ -18,9 +18,9 @@ interface Mistaken {
 }
 
 /** The wrong choices of a scene that name the broken rule under which they would be right. */
-async function mistakesOf({ name: scene, id, variant }: (typeof ALL_SCENES)[number]): Promise<Mistaken[]> {
-  const scenario = await sceneOf(id, variant);
-  return keysOf(scenario).flatMap(({ beat, answer, decided }) => {
+async function listWrongChoices({ name: scene, id, variant }: (typeof ALL_SCENES)[number]): Promise<WrongChoice[]> {
+  const scenario = await loadScene(id, variant);
+  return getAnswerKeys(scenario).flatMap(({ beat, answer, decided }) => {
     const claims = (scenario.beats?.[beat]?.choices ?? []).filter(isClaimChoice);
     const right = answer?.kind === 'choice' && answer.right !== null ? claims[answer.right] : undefined;
     if (right === undefined) return [];
@@ -32,10 +32,10 @@ async function mistakesOf({ name: scene, id, variant }: (typeof ALL_SCENES)[numb
   });
 }
 
-const MISTAKES = (await Promise.all(ALL_SCENES.map(mistakesOf))).flat();
+const MISTAKES = (await Promise.all(ALL_SCENES.map(listWrongChoices))).flat();
 
 /** The same run with the rule broken, and a question that leaves nothing but the wrong choice and the right one. */
-function under({ scenario, rule, beat, wrong, right }: Mistaken): Scenario {
+function withRuleBroken({ scenario, rule, beat, wrong, right }: WrongChoice): Scenario {
   const beats = (scenario.beats ?? []).map((json, place) =>
     place === beat ? { ...json, choices: [wrong, right] } : json,
   );
@@ -45,7 +45,7 @@ function under({ scenario, rule, beat, wrong, right }: Mistaken): Scenario {
 /** The page says of a wrong choice that it would be so with a rule broken: it would. */
 describe('a wrong choice that names a broken rule', () => {
   it.each(MISTAKES)('$name holds with $rule, and the right one does not', (mistaken) => {
-    const keys = keysOf(under(mistaken), mistaken.decidedUs + AFTERWARDS_US);
+    const keys = getAnswerKeys(withRuleBroken(mistaken), mistaken.decidedUs + AFTERWARDS_US);
     expect(keys.find(({ beat }) => beat === mistaken.beat)?.answer).toMatchObject({ right: 0, holding: 1 });
   });
 

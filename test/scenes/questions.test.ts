@@ -7,22 +7,22 @@ import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 import { StopFinder } from '../../src/run/timeline/stop-finder.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
-import { ALL_SCENES, answerIn, answerText, keysOf } from './keys.ts';
-import { sceneOf } from './support.ts';
+import { ALL_SCENES, computeAnswer, formatAnswerKey, getAnswerKeys } from './answer-keys.ts';
+import { loadScene } from './support.ts';
 
 /**
  * A room sees the picture, the text of the stop, the question and its choices. It sees neither the title nor the settings
  * nor the stops before, so a question must say everything else that decides it.
  */
 const scenes = await Promise.all(
-  ALL_SCENES.map(async ({ name, id, variant }) => ({ name, scenario: await sceneOf(id, variant) })),
+  ALL_SCENES.map(async ({ name, id, variant }) => ({ name, scenario: await loadScene(id, variant) })),
 );
 const QUESTIONS = scenes.flatMap(({ name, scenario }) =>
-  keysOf(scenario).flatMap((key) => {
+  getAnswerKeys(scenario).flatMap((key) => {
     const json = scenario.beats?.[key.beat];
     if (json === undefined) return [];
     const said = `${json.text.en} ${json.question?.en}`;
-    return [{ name: `${name} ${key.beat}`, scenario, key, json, said, right: answerText(scenario, key) }];
+    return [{ name: `${name} ${key.beat}`, scenario, key, json, said, right: formatAnswerKey(scenario, key) }];
   }),
 );
 type Question = (typeof QUESTIONS)[number];
@@ -32,7 +32,7 @@ function namesOf(isFaulty: (question: Question) => boolean): string[] {
 }
 
 /** How a question can say that a switch is set. */
-const TOLD_BY: { readonly [S in SwitchName]?: RegExp } = {
+const SWITCH_MENTIONS: { readonly [S in SwitchName]?: RegExp } = {
   catchUpBeforeVote: /against lost disks/,
   clockDriftPercent: /twice as fast/,
   conflictHint: /hint/,
@@ -48,7 +48,7 @@ const TOLD_BY: { readonly [S in SwitchName]?: RegExp } = {
 };
 
 /** The picture shows what these do: an entry, a configuration, a snapshot, a client that tries again. */
-const DRAWN: readonly SwitchName[] = ['noOpOnElection', 'membership', 'snapshotEntries', 'clientRetries'];
+const VISIBLE_SWITCHES: readonly SwitchName[] = ['noOpOnElection', 'membership', 'snapshotEntries', 'clientRetries'];
 
 /** With a switch back at its default, the question may be decided so much later. */
 const AFTERWARDS_US = 1_000_000;
@@ -57,8 +57,8 @@ const AFTERWARDS_US = 1_000_000;
 function decidingSwitches({ scenario, key }: Question): SwitchName[] {
   return SWITCH_NAMES.filter((name) => {
     const { [name]: value, ...raft } = scenario.raft ?? {};
-    if (value === undefined || DRAWN.includes(name)) return false;
-    const other = answerIn({ ...scenario, raft }, key.beat, key.decided.atUs + AFTERWARDS_US);
+    if (value === undefined || VISIBLE_SWITCHES.includes(name)) return false;
+    const other = computeAnswer({ ...scenario, raft }, key.beat, key.decided.atUs + AFTERWARDS_US);
     return other?.kind === 'choice' && other.right !== null && JSON.stringify(other) !== JSON.stringify(key.answer);
   });
 }
@@ -71,7 +71,7 @@ describe('a question in a room', () => {
   it('names every switch that decides it', () => {
     const untold = QUESTIONS.flatMap((question) =>
       decidingSwitches(question)
-        .filter((name) => TOLD_BY[name]?.test(question.said) !== true)
+        .filter((name) => SWITCH_MENTIONS[name]?.test(question.said) !== true)
         .map((name) => `${question.name}: ${name}`),
     );
     expect(untold).toEqual([]);

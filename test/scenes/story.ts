@@ -2,14 +2,14 @@ import { formatCommandLabel, formatConfigurationLabel } from '../../src/engine/c
 import { ELECTION_TIMER, type FactType } from '../../src/engine/cluster/types.ts';
 import { getFactFields } from '../../src/run/scenario/facts.ts';
 import { traceEventToJson } from '../../src/run/scenario/trace-json.ts';
-import { answerText, keysOf } from './keys.ts';
-import { type Played, verdict } from './support.ts';
+import { formatAnswerKey, getAnswerKeys } from './answer-keys.ts';
+import { linearizabilityVerdict, type SimulatedScene } from './support.ts';
 
 /**
  * What stories.txt says of a scene, in the words below. Besides them, the name of any type of event is a word: it lists
  * these events with their times and values.
  */
-const WORDS: { readonly [word: string]: (scene: Played, about: string) => readonly string[] } = {
+const QUERIES: { readonly [word: string]: (scene: SimulatedScene, about: string) => readonly string[] } = {
   /** By server: role, term, terms of the log, commitIndex, after everything that happens at a time. */
   at: (scene, ms) => scene.at(Number(ms)),
   /** By server, whom it takes for the voters at a time. */
@@ -39,13 +39,13 @@ const WORDS: { readonly [word: string]: (scene: Played, about: string) => readon
   /** How often each follower refused entries. */
   refusals: (scene) => {
     const { servers } = scene.timeline.spec;
-    return Array.from({ length: servers }, (_, place) => `S${place + 1} ${scene.rejectionsOf(place + 1)}`);
+    return Array.from({ length: servers }, (_, position) => `S${position + 1} ${scene.rejectionsOf(position + 1)}`);
   },
   outcomes: (scene) => scene.outcomes(),
   /** What is right about the question of a stop, as the run has it. */
   answer: ({ scenario }, beat) => {
-    const key = keysOf(scenario).find((key) => key.beat === Number(beat));
-    return key === undefined ? [] : [answerText(scenario, key)];
+    const key = getAnswerKeys(scenario).find((key) => key.beat === Number(beat));
+    return key === undefined ? [] : [formatAnswerKey(scenario, key)];
   },
   /** What clients read, and how. */
   reads: (scene) =>
@@ -55,13 +55,13 @@ const WORDS: { readonly [word: string]: (scene: Played, about: string) => readon
       return [`C${(server ?? 0) - 100} ${operation.key}=${result?.ok === true ? result.value : 'none'} by ${read}`];
     }),
   /** Whether some order of the commands explains all that the clients saw. */
-  clients: (scene) => [verdict(scene)],
+  clients: (scene) => [linearizabilityVerdict(scene)],
   /** The indexes that each server applied, in their order. */
   applied: (scene) => {
     const { servers } = scene.timeline.spec;
-    return Array.from({ length: servers }, (_, place) => {
-      const indexes = scene.facts('Applied').filter(({ server }) => server === place + 1);
-      return `S${place + 1} ${indexes.map(({ fact }) => fact.index).join(' ')}`;
+    return Array.from({ length: servers }, (_, position) => {
+      const indexes = scene.facts('Applied').filter(({ server }) => server === position + 1);
+      return `S${position + 1} ${indexes.map(({ fact }) => fact.index).join(' ')}`;
     });
   },
   /** When requests with entries left for a server, each with the index of its first entry. */
@@ -74,8 +74,8 @@ const WORDS: { readonly [word: string]: (scene: Played, about: string) => readon
   /** The safety rules that were broken, each with the time when it was first. */
   broken: (scene) => {
     const { violations } = scene.timeline;
-    const first = violations.filter(({ invariant }, place) => {
-      return violations.findIndex((other) => other.invariant === invariant) === place;
+    const first = violations.filter(({ invariant }, position) => {
+      return violations.findIndex((other) => other.invariant === invariant) === position;
     });
     return first.map(({ invariant, atUs, index, term }) => {
       const where = [index === undefined ? '' : ` at index ${index}`, term === undefined ? '' : ` in term ${term}`];
@@ -101,19 +101,19 @@ const WORDS: { readonly [word: string]: (scene: Played, about: string) => readon
       .map(({ server, fact }) => `S${server} ${fact.dueAtUs / 1000}`),
 };
 
-function serversAt(scene: Played, ms: string) {
+function serversAt(scene: SimulatedScene, ms: string) {
   const { hosts } = scene.timeline.worldAt(scene.timeline.index.stepAt(Number(ms) * 1000));
   return hosts.flatMap(({ state }) => (state.kind === 'server' ? [state] : []));
 }
 
 /** What happened, as a line of the story says it: `votes 2`, `at 300`, `LogTruncated`. */
-export function tell(scene: Played, line: string): string {
+export function evaluateStoryLine(scene: SimulatedScene, line: string): string {
   const [word = '', about = ''] = line.split(' ');
-  const said = WORDS[word]?.(scene, about) ?? eventsOf(scene, word);
-  return said.length === 0 ? 'none' : inShort(said).join(', ');
+  const items = QUERIES[word]?.(scene, about) ?? listEvents(scene, word);
+  return items.length === 0 ? 'none' : collapseRepeats(items).join(', ');
 }
 
-function eventsOf(scene: Played, type: string): string[] {
+function listEvents(scene: SimulatedScene, type: string): string[] {
   const kinds = getFactFields(type);
   if (kinds === null) throw new Error(`a story has no word "${type}"`);
   return scene.facts(type as FactType).map((event) => {
@@ -124,11 +124,11 @@ function eventsOf(scene: Played, type: string): string[] {
 }
 
 /** The same several times in a row is said once. */
-function inShort(said: readonly string[]): string[] {
+function collapseRepeats(items: readonly string[]): string[] {
   const short: string[] = [];
-  for (let first = 0, next = 0; first < said.length; first = next) {
-    while (next < said.length && said[next] === said[first]) next++;
-    short.push(next - first > 1 ? `${next - first} × ${said[first]}` : (said[first] ?? ''));
+  for (let first = 0, next = 0; first < items.length; first = next) {
+    while (next < items.length && items[next] === items[first]) next++;
+    short.push(next - first > 1 ? `${next - first} × ${items[first]}` : (items[first] ?? ''));
   }
   return short;
 }

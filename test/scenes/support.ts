@@ -12,7 +12,7 @@ import { Timeline } from '../../src/run/timeline/timeline.ts';
 type EventOf<T extends FactType> = TraceEvent & { readonly fact: Extract<Fact, { readonly type: T }> };
 
 /** A scene that has been played to a time, and how it is read in the words of the tests. */
-export class Played {
+export class SimulatedScene {
   readonly scenario: Scenario;
   readonly timeline: Timeline;
   private events: readonly TraceEvent[] | null = null;
@@ -96,24 +96,24 @@ export class Played {
 }
 
 /** What the linearizability checker makes of all that the clients saw, whatever was promised. */
-export function verdict(scene: Played): string {
+export function linearizabilityVerdict(scene: SimulatedScene): string {
   const { hosts } = scene.timeline.worldAt(scene.timeline.steps);
   return checkLinearizable(buildClientHistory(hosts.flatMap(({ state }) => (state.kind === 'client' ? [state] : []))))
     .verdict;
 }
 
-export async function sceneOf(id: string, variant: string | null = null): Promise<Scenario> {
+export async function loadScene(id: string, variant: string | null = null): Promise<Scenario> {
   const scene = await loadSceneScenario(id, variant);
   if (!scene.ok) throw new Error(scene.error.map(formatScenarioProblem).join('\n'));
   return scene.value;
 }
 
-const played = new Map<string, Promise<Played>>();
+const cache = new Map<string, Promise<SimulatedScene>>();
 
 /** A scene played to a time, kept: nothing in it changes. */
-export function play(id: string, variant: string | null, untilMs: number): Promise<Played> {
+export function simulateScene(id: string, variant: string | null, untilMs: number): Promise<SimulatedScene> {
   const key = `${id}/${variant ?? ''} ${untilMs}`;
-  const known = played.get(key) ?? sceneOf(id, variant).then((scenario) => new Played(scenario, untilMs));
-  played.set(key, known);
-  return known;
+  const cached = cache.get(key) ?? loadScene(id, variant).then((scenario) => new SimulatedScene(scenario, untilMs));
+  cache.set(key, cached);
+  return cached;
 }

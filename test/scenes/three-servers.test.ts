@@ -4,13 +4,13 @@ import { validateScene } from '../../src/run/questions/check.ts';
 import { parseScenario } from '../../src/run/scenario/parse.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
-import { scenarioOf } from '../played.ts';
+import { parseOrThrow } from '../run-timeline.ts';
 
 describe('the trap with three servers', () => {
   const told = JSON.parse(readFileSync('docs/debugging/three-servers.json', 'utf8')) as object;
 
   it('is refused as it is told: the step that is not possible is the first stop that is not reached', () => {
-    const value = scenarioOf(told);
+    const value = parseOrThrow(told);
     expect(validateScene(Timeline.of(scenarioToSpec(value)), value)).toEqual(
       [2, 3, 4].map((beat) => ({ kind: 'unreached', beat })),
     );

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { formatAddress } from '../../src/engine/cluster/names.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { EVERY_STEP } from '../every-step.ts';
+import { COVERAGE_STEP_EVENTS } from '../every-step.ts';
 
 it('says what comes of every step of a run that comes by itself', () => {
   const ofItself = ['MessageReceived', 'MessageLost', 'MessageWaits', 'TimerFired', 'WriteCompleted'];
-  const steps = EVERY_STEP.filter(([first]) => first !== undefined && ofItself.includes(first.fact.type));
+  const steps = COVERAGE_STEP_EVENTS.filter(([first]) => first !== undefined && ofItself.includes(first.fact.type));
   const said = new Set(steps.map((events) => en.outcomeText(events, formatAddress)));
   expect(said.size).toBeGreaterThan(60);
   expect([...said].filter((text) => /undefined|null|[{}]/.test(text))).toEqual([]);

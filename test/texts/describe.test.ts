@@ -7,9 +7,9 @@ import { en } from '../../src/texts/en/index.ts';
 import { loadLessonTexts } from '../../src/texts/lessons.ts';
 import { HOST_FIELD_NAMES } from '../../src/texts/say/template-values.ts';
 import type { EventText } from '../../src/texts/types.ts';
-import { EVERY_STEP } from '../every-step.ts';
-import { ALL_SCENES } from '../scenes/keys.ts';
-import { Played, sceneOf } from '../scenes/support.ts';
+import { COVERAGE_STEP_EVENTS } from '../every-step.ts';
+import { ALL_SCENES } from '../scenes/answer-keys.ts';
+import { loadScene, SimulatedScene } from '../scenes/support.ts';
 
 await loadLessonTexts('en');
 
@@ -36,9 +36,9 @@ const vote = (values: Record<string, number | null>, granted: boolean): TraceEve
   });
 };
 
-const scenes = await Promise.all(ALL_SCENES.map(({ id, variant }) => sceneOf(id, variant)));
+const scenes = await Promise.all(ALL_SCENES.map(({ id, variant }) => loadScene(id, variant)));
 const lessons = scenes.filter(({ lesson }) => lesson !== undefined);
-const events = [...EVERY_STEP.flat(), ...lessons.flatMap((scene) => new Played(scene, 2500).all())];
+const events = [...COVERAGE_STEP_EVENTS.flat(), ...lessons.flatMap((scene) => new SimulatedScene(scene, 2500).all())];
 
 describe('every event of a run', () => {
   it('is told in whole sentences without gaps', () => {

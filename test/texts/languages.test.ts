@@ -14,7 +14,7 @@ import { loadLessonTexts } from '../../src/texts/lessons.ts';
 import { LANGUAGE_NAMES } from '../../src/texts/names.ts';
 import { zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { titles } from '../../src/texts/zh-Hans/titles.ts';
-import { EVERY_STEP } from '../every-step.ts';
+import { COVERAGE_STEP_EVENTS } from '../every-step.ts';
 
 type Table = Readonly<Record<string, unknown>>;
 
@@ -28,32 +28,32 @@ const SAME_EVERYWHERE = new Set([
   ...['commands.noop', 'eventWords.commands.noop', 'commands.other', 'things.readIndex', 'words.things.readIndex'],
 ]);
 /** Examples of what a person writes, names of keys, fields and rules, and code. */
-const WRITTEN =
+const UNTRANSLATED_PATTERN =
   /^stage\.keyRows\.\d+\.0\.|[eE]xample$|^edits\.fields\.|^voteCode\.(?:slide|raft)Code\.|^twoClocks\.larger|mutations.*rule$/;
 /** Names of values, of messages and of fields of Raft; units, and servers that a test puts in. */
 const NOT_ENGLISH = /\{[^}]*\}|\b\w*[a-z][A-Z]\w*\b|\bms\b|undefined|S[12]/g;
 /** These choose among the sentences of `texts`; they are tested with runs. */
-const SPEECH = new Set([...Object.keys(createTextFormatters(texts)), 'sayings']);
+const FORMATTER_KEYS = new Set([...Object.keys(createTextFormatters(texts)), 'sayings']);
 
 /** Every text of a table by its path; of a function, what it says of some values. */
-function textsOf(table: Table, path = ''): ReadonlyMap<string, string> {
+function flattenTexts(table: Table, path = ''): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
   for (const [key, value] of Object.entries(table)) {
     const here = path === '' ? key : `${path}.${key}`;
-    if (SPEECH.has(here)) continue;
+    if (FORMATTER_KEYS.has(here)) continue;
     if (typeof value === 'string') texts.set(here, value);
-    else if (typeof value === 'function') texts.set(here, said(value as Said));
+    else if (typeof value === 'function') texts.set(here, sampleText(value as TextFunction));
     else if (typeof value === 'object' && value !== null) {
-      for (const [inner, text] of textsOf(value as Table, here)) texts.set(inner, text);
+      for (const [inner, text] of flattenTexts(value as Table, here)) texts.set(inner, text);
     }
   }
   return texts;
 }
 
-type Said = (...values: unknown[]) => unknown;
+type TextFunction = (...values: unknown[]) => unknown;
 
 /** A function is called with numbers, or else with a list first, with names that come as a list, or with a rule. */
-function said(tell: Said): string {
+function sampleText(format: TextFunction): string {
   const attempts: unknown[][] = [
     [2, 3, 4, 5, 6, 7],
     [['S1', 'S2'], 3],
@@ -63,29 +63,30 @@ function said(tell: Said): string {
   ];
   for (const values of attempts) {
     try {
-      return String(tell(...values));
+      return String(format(...values));
     } catch {
       // These are not its values.
     }
   }
-  throw new Error(`no sample values for ${tell.toString()}`);
+  throw new Error(`no sample values for ${format.toString()}`);
 }
 
 const HAN = /\p{Script=Han}/u;
 /** Between Chinese and Latin letters or digits stands a space. */
-const CLOSE = /\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u;
+const MISSING_SPACE = /\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u;
 /** Servers, numbers, rules, fields: the same in every language. */
 const NAMES = /[A-Z]\d+|\d+(?:\.\d+)?|[A-Za-z]+[a-z][A-Z]\w*/g;
 /** Chinese has its own comma, colon and full stop. */
 const HALF_WIDTH = /\p{Script=Han}[,.:;?!]/u;
 /** Between Chinese characters stands none. */
-const GAP = /\p{Script=Han} \p{Script=Han}/u;
-const isSetWrong = (text: string): boolean => CLOSE.test(text) || HALF_WIDTH.test(text) || GAP.test(text);
+const EXTRA_SPACE = /\p{Script=Han} \p{Script=Han}/u;
+const hasBadTypography = (text: string): boolean =>
+  MISSING_SPACE.test(text) || HALF_WIDTH.test(text) || EXTRA_SPACE.test(text);
 
-const english = textsOf(en);
+const english = flattenTexts(en);
 
 describe.each([['zh-Hans', zhHans]] as const)('the table %s', (_, table) => {
-  const texts = textsOf(table);
+  const texts = flattenTexts(table);
 
   it('has no empty text', () => {
     const isEmpty = (path: string, text: string): boolean => text.trim() === '' && english.get(path)?.trim() !== '';
@@ -97,17 +98,19 @@ describe.each([['zh-Hans', zhHans]] as const)('the table %s', (_, table) => {
       const words = english.get(path) ?? '';
       return /[A-Za-z]{2}/.test(words.replace(NOT_ENGLISH, '')) && (text === words || !HAN.test(text));
     });
-    expect(left.map(([path]) => path).filter((path) => !SAME_EVERYWHERE.has(path) && !WRITTEN.test(path))).toEqual([]);
+    expect(
+      left.map(([path]) => path).filter((path) => !SAME_EVERYWHERE.has(path) && !UNTRANSLATED_PATTERN.test(path)),
+    ).toEqual([]);
   });
 
   it('is set as Chinese is set', () => {
-    const wrong = [...texts].filter(([, text]) => isSetWrong(text));
+    const wrong = [...texts].filter(([, text]) => hasBadTypography(text));
     expect(wrong.map(([path, text]) => `${path}: ${text}`)).toEqual([]);
   });
 });
 
 describe('every event of a run, in Chinese', () => {
-  const told = EVERY_STEP.flat().map((event) => zhHans.describe(event, formatAddress));
+  const told = COVERAGE_STEP_EVENTS.flat().map((event) => zhHans.describe(event, formatAddress));
   const all = new Set(
     told.flatMap(({ title, sentence, ruling }) => [title, sentence, ...(ruling ? [ruling.why] : [])]),
   );
@@ -121,7 +124,7 @@ describe('every event of a run, in Chinese', () => {
   });
 
   it('is set as Chinese is set', () => {
-    expect([...all].filter(isSetWrong)).toEqual([]);
+    expect([...all].filter(hasBadTypography)).toEqual([]);
     expect([...all].filter((text) => / {2}/.test(text))).toEqual([]);
   });
 
@@ -150,26 +153,26 @@ describe('what is done by hand, in Chinese', () => {
   ];
 
   it('is set as Chinese is set, without words of the engine', () => {
-    const said = actions.map((action) => zhHans.actionText(action, formatAddress));
+    const sampleText = actions.map((action) => zhHans.actionText(action, formatAddress));
     const vain = { kind: 'vain', step: 3, action: 'freezeTimer', reason: 'nothing would change' } as const;
-    const all = [...said, zhHans.sceneProblem(vain), zhHans.author.revealAt(zhHans.author.after(3))];
-    expect(all.filter((text) => isSetWrong(text) || /[a-z]{4}/.test(text.replace(/votedFor/, '')))).toEqual([]);
+    const all = [...sampleText, zhHans.sceneProblem(vain), zhHans.author.revealAt(zhHans.author.after(3))];
+    expect(all.filter((text) => hasBadTypography(text) || /[a-z]{4}/.test(text.replace(/votedFor/, '')))).toEqual([]);
   });
 });
 
 /** The members of a scene's file whose texts are shown. */
 const SHOWN = new Set(['title', 'about', 'en', 'chapter', 'goal', 'slide', 'myths', 'listedAs']);
 
-function textsIn(json: unknown): readonly string[] {
+function collectTexts(json: unknown): readonly string[] {
   if (typeof json !== 'object' || json === null) return [];
   return Object.entries(json).flatMap(([member, value]) => {
-    return SHOWN.has(member) ? [value as string | readonly string[]].flat() : textsIn(value);
+    return SHOWN.has(member) ? [value as string | readonly string[]].flat() : collectTexts(value);
   });
 }
 
 describe('the scenes in Chinese', async () => {
   const files = await Promise.all(SCENES.map(({ load }) => load()));
-  const texts = new Set(files.flatMap((file) => textsIn(file.default)));
+  const texts = new Set(files.flatMap((file) => collectTexts(file.default)));
 
   it('say everything, and nothing that no scene says any more', () => {
     expect([...texts].filter((text) => scenes[text] === undefined)).toEqual([]);
@@ -179,7 +182,7 @@ describe('the scenes in Chinese', async () => {
   it('say it in Chinese, set as Chinese is set', () => {
     const isNumber = (text: string): boolean => /^[-\d(,). _]+$|^\d+ ms$|^S\d$|^x( = |$)|^Raft：[A-Za-z]+$/.test(text);
     expect(Object.values(scenes).filter((text) => !HAN.test(text) && !isNumber(text))).toEqual([]);
-    expect(Object.values(scenes).filter(isSetWrong)).toEqual([]);
+    expect(Object.values(scenes).filter(hasBadTypography)).toEqual([]);
   });
 
   it('name the servers, numbers, rules and fields that the English names, and no others', () => {

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { configurationOfVoters } from '../../../src/raft/configuration.ts';
-import { byHandLed, ledByS1, only } from '../../raft/membership-stage.ts';
-import { byHand, type Cast, CLIENT, Stage } from '../../raft/stage.ts';
+import { ledByS1WithVoters, manualWithVoters, withVoters } from '../../raft/membership-support.ts';
 import {
-  basics,
+  baseSettings,
   candidate,
   follower,
   leader,
   receive,
   requestVote,
-  type Settings,
+  type ServerSettings,
   set,
   timeoutNow,
 } from '../../raft/support.ts';
-import { both } from './both.ts';
+import { CLIENT, type ClusterOptions, manualCluster, TestCluster } from '../../raft/test-cluster.ts';
+import { runWithAndWithoutRule } from './with-and-without-rule.ts';
 
 /**
  * Broken rules that cost elections or answers but no safety rule, and those whose harm a random run shows too seldom: each
@@ -21,16 +21,16 @@ import { both } from './both.ts';
  */
 
 /** The highest term in which anybody has been. */
-const termOf = (stage: Stage): number => Math.max(...stage.servers.map(({ currentTerm }) => currentTerm));
+const maxTerm = (stage: TestCluster): number => Math.max(...stage.servers.map(({ currentTerm }) => currentTerm));
 
 describe('votes and timers', () => {
   test('resetTimerOnAnyVoteRequest: a server that cannot win keeps those who could from standing', () => {
     const log = (lastTerm: number) => ({ currentTerm: 2, log: [1, 1, ...(lastTerm === 2 ? [2] : [])] });
     // S4 is the first to stand and lacks what S2 and S3 have, so its requests are refused.
-    const { broken, kept } = both(
+    const { broken, kept } = runWithAndWithoutRule(
       'resetTimerOnAnyVoteRequest',
       (cast) =>
-        new Stage({
+        new TestCluster({
           servers: 5,
           initial: [{ up: false }, log(2), log(2), log(1), log(1)],
           timeouts: [[], [230, 230], [260, 260], new Array<number>(20).fill(150), [240, 240]],
@@ -48,13 +48,13 @@ describe('votes and timers', () => {
       [150, 200],
       [150, 290],
     ];
-    const { broken, kept } = both('sameTimeoutAgain', (cast) =>
-      new Stage({ servers: 2, timeouts, ...cast }).until(3000),
+    const { broken, kept } = runWithAndWithoutRule('sameTimeoutAgain', (cast) =>
+      new TestCluster({ servers: 2, timeouts, ...cast }).until(3000),
     );
     expect(broken.leaders).toEqual([]);
     expect(broken.servers.map(({ currentTerm }) => currentTerm)).toEqual([20, 20]);
     expect(kept.leaders).toEqual([1]);
-    const drawn = new Stage({
+    const drawn = new TestCluster({
       servers: 5,
       latency: [70, 70],
       election: [150, 151],
@@ -77,7 +77,9 @@ describe('votes and timers', () => {
       [150, 200],
       [150, 290],
     ];
-    const { broken, kept } = both('candidateWaits', (cast) => new Stage({ servers: 2, timeouts, ...cast }).until(5000));
+    const { broken, kept } = runWithAndWithoutRule('candidateWaits', (cast) =>
+      new TestCluster({ servers: 2, timeouts, ...cast }).until(5000),
+    );
     expect(broken.servers.map(({ role, currentTerm }) => [role, currentTerm])).toEqual([
       ['candidate', 1],
       ['candidate', 1],
@@ -86,8 +88,8 @@ describe('votes and timers', () => {
   });
 
   test('keepVoteInNewTerm: the vote of the last term costs another election', () => {
-    const play = (cast: Cast) => byHand(cast).elect(1, 2, 3).settle(1, 2, 3).crash(1).elect(2, 3);
-    const { broken, kept } = both('keepVoteInNewTerm', play);
+    const play = (cast: ClusterOptions) => manualCluster(cast).elect(1, 2, 3).settle(1, 2, 3).crash(1).elect(2, 3);
+    const { broken, kept } = runWithAndWithoutRule('keepVoteInNewTerm', play);
     expect(broken.leaders).toEqual([]);
     expect(broken.of('VoteDecided').at(-1)?.fact.decision).toMatchObject({
       outcome: false,
@@ -99,14 +101,15 @@ describe('votes and timers', () => {
 
   test('voteInNewerTermOnly: who asks again is refused, and so is who asks a server of its own term', () => {
     // S2 has voted for S1; its answer is lost, and S1 asks again.
-    const play = (cast: Cast) => byHand(cast).timeOut(1).deliver(1, 2).dropAll().heartbeat(1).exchange(1, 2);
-    const { broken, kept } = both('voteInNewerTermOnly', play);
+    const play = (cast: ClusterOptions) =>
+      manualCluster(cast).timeOut(1).deliver(1, 2).dropAll().heartbeat(1).exchange(1, 2);
+    const { broken, kept } = runWithAndWithoutRule('voteInNewerTermOnly', play);
     expect(broken.raft(2).votedFor).toBe(1);
     expect(broken.leaders).toEqual([]);
     expect(kept.leaders).toEqual([1]);
     // S3 has learnt term 5 from an answer and has not voted in it.
     const asked = requestVote({ term: 5, candidateId: 1, lastLogIndex: 1, lastLogTerm: 4 });
-    const settings: Settings = { ...basics, broken: ['voteInNewerTermOnly'] };
+    const settings: ServerSettings = { ...baseSettings, broken: ['voteInNewerTermOnly'] };
     const s3 = follower({ id: 3, term: 5, voters: 5, log: [4] });
     expect(receive(s3, 1, asked, settings).server.votedFor).toBeNull();
     expect(receive(s3, 1, asked).server.votedFor).toBe(1);
@@ -114,8 +117,8 @@ describe('votes and timers', () => {
 
   test('refuseOutsiders: who alone could win is not elected', () => {
     // S4 was added. S1, S2 and S4 have the configuration, S3 does not; only S1 and S4 have the command after it.
-    const play = (cast: Cast): Stage =>
-      byHandLed(3, 4, cast)
+    const play = (cast: ClusterOptions): TestCluster =>
+      manualWithVoters(3, 4, cast)
         .change(1, { kind: 'addServer', server: 4 })
         .exchange(1, 2)
         .settle(1, 4)
@@ -124,12 +127,12 @@ describe('votes and timers', () => {
         .exchange(1, 4)
         .crash(1)
         .dropAll();
-    const everybodyTries = (stage: Stage): Stage => {
+    const everybodyTries = (stage: TestCluster): TestCluster => {
       for (const id of [2, 3, 4, 2, 4]) stage.timeOut(id).settle(2, 3, 4);
       return stage;
     };
-    const { broken, kept } = both('refuseOutsiders', play);
-    expect(kept.raft(3).configuration).toEqual(only(1, 2, 3));
+    const { broken, kept } = runWithAndWithoutRule('refuseOutsiders', play);
+    expect(kept.raft(3).configuration).toEqual(withVoters(1, 2, 3));
     expect(
       everybodyTries(broken)
         .of('RoleChanged')
@@ -140,23 +143,23 @@ describe('votes and timers', () => {
 
   test('refuseOutsiders: the term of a server that was removed does not depose the leader', () => {
     // S3 does not hear of its removal, and starts an election.
-    const play = (cast: Cast): Stage =>
-      byHandLed(3, 3, cast)
+    const play = (cast: ClusterOptions): TestCluster =>
+      manualWithVoters(3, 3, cast)
         .change(1, { kind: 'removeServer', server: 3 })
         .settle(1, 2)
         .dropAll()
         .timeOut(3)
         .exchange(3, 1)
         .exchange(3, 2);
-    const { broken, kept } = both('refuseOutsiders', play);
+    const { broken, kept } = runWithAndWithoutRule('refuseOutsiders', play);
     expect(broken.raft(1)).toMatchObject({ role: 'leader', currentTerm: 1 });
     expect(broken.raft(2).currentTerm).toBe(1);
     expect(kept.raft(1)).toMatchObject({ role: 'follower', currentTerm: 2 });
   });
 
   test('useCommittedConfiguration: a new voter cannot replace a crashed one until it is known to be committed', () => {
-    const play = (cast: Cast): Stage =>
-      byHandLed(2, 3, cast)
+    const play = (cast: ClusterOptions): TestCluster =>
+      manualWithVoters(2, 3, cast)
         .change(1, { kind: 'addServer', server: 3 })
         .settle(1, 3)
         .exchange(1, 2)
@@ -166,7 +169,7 @@ describe('votes and timers', () => {
         .settle(2, 3)
         .timeOut(3)
         .settle(2, 3);
-    const { broken, kept } = both('useCommittedConfiguration', play);
+    const { broken, kept } = runWithAndWithoutRule('useCommittedConfiguration', play);
     expect(broken.leaders).toEqual([]);
     expect(kept.leaders).toHaveLength(1);
   });
@@ -174,17 +177,17 @@ describe('votes and timers', () => {
 
 describe('a server in a newer term', () => {
   /** S3 was alone for long and is in a newer term; where voters are loyal only an answer to the leader brings it back. */
-  function comeBack(cast: Cast): Stage {
+  function rejoinAfterIsolation(cast: ClusterOptions): TestCluster {
     const timeouts = [[100], [900], [900]];
-    const stage = new Stage({ timeouts, raft: { stickiness: true }, ...cast }).until(400);
+    const stage = new TestCluster({ timeouts, raft: { stickiness: true }, ...cast }).until(400);
     return stage.partition([1, 2], [3]).until(3000).heal().until(9000);
   }
 
   test.each(['dropStaleAppends', 'ignoreTermInAnswers'] as const)('%s: it never comes back', (name) => {
-    const { broken, kept } = both(name, comeBack);
+    const { broken, kept } = runWithAndWithoutRule(name, rejoinAfterIsolation);
     expect(broken.leaders).toEqual([1]);
     expect(broken.raft(1).currentTerm).toBe(1);
-    expect(broken.raft(3)).toMatchObject({ role: 'candidate', currentTerm: termOf(broken), leaderId: null });
+    expect(broken.raft(3)).toMatchObject({ role: 'candidate', currentTerm: maxTerm(broken), leaderId: null });
     expect(new Set(kept.servers.map(({ leaderId }) => leaderId))).toEqual(new Set(kept.leaders));
     expect(kept.leaders).toHaveLength(1);
   });
@@ -193,8 +196,8 @@ describe('a server in a newer term', () => {
 describe('what a leader believes of its followers', () => {
   test('countStaleAcks: an acknowledgement of entries that have been replaced since', () => {
     // S2 stores an entry of term 1, and its answer is late. S3 leads term 2 and replaces it. S1 leads term 3.
-    const play = (cast: Cast): Stage => {
-      const stage = byHand({ servers: 5, ...cast })
+    const play = (cast: ClusterOptions): TestCluster => {
+      const stage = manualCluster({ servers: 5, ...cast })
         .elect(1, 4, 5)
         .deliver(1, 2, 'AppendEntriesRequest');
       const [late] = stage.between(2, 1, 'AppendEntriesResponse');
@@ -212,7 +215,7 @@ describe('what a leader believes of its followers', () => {
       expect(stage.raft(1)).toMatchObject({ role: 'leader', currentTerm: 3, matchIndex: [0, 0, 0, 0, 0, 0] });
       return stage.act({ do: 'deliver', message: late });
     };
-    const { broken, kept } = both('countStaleAcks', play);
+    const { broken, kept } = runWithAndWithoutRule('countStaleAcks', play);
     expect(broken.broken).toEqual(['matchIndexIsTrue']);
     expect(kept.broken).toEqual([]);
   });
@@ -221,15 +224,15 @@ describe('what a leader believes of its followers', () => {
 describe('changes of the configuration', () => {
   test('leaveWithoutAWord: nobody who stays learns that the change is committed', () => {
     const raft = { membership: 'single', commitBeforeChange: true, noOpOnElection: false } as const;
-    const play = (cast: Cast): Stage =>
-      ledByS1(3, 3, { raft, ...cast })
+    const play = (cast: ClusterOptions): TestCluster =>
+      ledByS1WithVoters(3, 3, { raft, ...cast })
         .ask(1)
         .until(700)
         .change(1, { kind: 'removeServer', server: 1 })
         .until(740)
         .crash(1)
         .until(5000);
-    const { broken, kept } = both('leaveWithoutAWord', play);
+    const { broken, kept } = runWithAndWithoutRule('leaveWithoutAWord', play);
     for (const stage of [broken, kept]) {
       expect(stage.raft(2).configurationIndex).toBe(2);
       expect(stage.leaders).not.toContain(1);
@@ -241,7 +244,7 @@ describe('changes of the configuration', () => {
 
   test('outsiderStands: a server without a vote takes the leadership away', () => {
     const outsider = follower({ id: 3, term: 2, voters: [1, 2], log: [1] });
-    const settings: Settings = { ...basics, broken: ['outsiderStands'] };
+    const settings: ServerSettings = { ...baseSettings, broken: ['outsiderStands'] };
     const order = timeoutNow({ term: 2, leaderId: 1, lastLogIndex: 1 });
     expect(receive(outsider, 1, order).server).toBe(outsider);
     const stood = receive(outsider, 1, order, settings);
@@ -255,12 +258,12 @@ describe('changes of the configuration', () => {
 
 describe('clients', () => {
   test('failWhenDeposed: what has failed is there all the same', () => {
-    const play = (cast: Cast): Stage => {
-      const stage = byHand(cast).elect(1, 2).settle(1, 2).command(1, set('x', 3));
+    const play = (cast: ClusterOptions): TestCluster => {
+      const stage = manualCluster(cast).elect(1, 2).settle(1, 2).command(1, set('x', 3));
       stage.deliver(1, 2, 'AppendEntriesRequest').dropAll().elect(2, 3).settle(1, 2, 3);
       return stage.settle(1, CLIENT).read(2).settle(1, 2, 3, CLIENT);
     };
-    const { broken, kept } = both('failWhenDeposed', play);
+    const { broken, kept } = runWithAndWithoutRule('failWhenDeposed', play);
     for (const stage of [broken, kept]) expect(stage.finished.at(-1)).toMatchObject({ result: { value: 3 } });
     expect(broken.finished[0]).toMatchObject({ outcome: 'failed' });
     expect(kept.finished[0]).toMatchObject({ outcome: 'unknown' });

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import { byHandLed, joint } from '../../raft/membership-stage.ts';
-import { fallenBehind } from '../../raft/snapshot-words.ts';
-import { byHand, type Cast, CLIENT, Stage } from '../../raft/stage.ts';
-import { both } from './both.ts';
+import { jointChanges, manualWithVoters } from '../../raft/membership-support.ts';
+import { withLaggingS3 } from '../../raft/snapshots-support.ts';
+import { CLIENT, type ClusterOptions, manualCluster, TestCluster } from '../../raft/test-cluster.ts';
+import { runWithAndWithoutRule } from './with-and-without-rule.ts';
 
 /** Mistakes of real implementations, each in a scenario in which it shows, next to the same scenario with the rule kept. */
 
 describe('votes', () => {
   test('countRepeatedVotes: two of five servers elect a leader', () => {
-    const play = (cast: Cast): Stage => {
-      const stage = byHand({ servers: 5, ...cast })
+    const play = (cast: ClusterOptions): TestCluster => {
+      const stage = manualCluster({ servers: 5, ...cast })
         .timeOut(1)
         .deliver(1, 2);
       const [vote] = stage.between(2, 1);
       if (vote === undefined) throw new Error('S2 answers');
       return stage.act({ do: 'duplicate', message: vote }).deliver(2, 1).deliver(2, 1);
     };
-    const { broken, kept } = both('countRepeatedVotes', play);
+    const { broken, kept } = runWithAndWithoutRule('countRepeatedVotes', play);
     expect(broken.leaders).toEqual([1]);
     expect(broken.broken).toEqual(['majorityElects']);
     expect(kept.leaders).toEqual([]);
@@ -26,8 +26,8 @@ describe('votes', () => {
 
   test('forgetVoteOnStepDown: a leader that steps down votes for another one in its own term', () => {
     // S3 stands in term 1 as well, but nobody hears it until S1 has given up.
-    const play = (cast: Cast): Stage =>
-      byHand({ raft: { checkQuorum: true, noOpOnElection: false }, ...cast })
+    const play = (cast: ClusterOptions): TestCluster =>
+      manualCluster({ raft: { checkQuorum: true, noOpOnElection: false }, ...cast })
         .timeOut(3)
         .dropAll()
         .elect(1, 2)
@@ -36,7 +36,7 @@ describe('votes', () => {
         .heartbeat(1)
         .heartbeat(3)
         .exchange(3, 1);
-    const { broken, kept } = both('forgetVoteOnStepDown', play);
+    const { broken, kept } = runWithAndWithoutRule('forgetVoteOnStepDown', play);
     expect(broken.raft(3)).toMatchObject({ role: 'leader', currentTerm: 1 });
     expect(broken.broken).toEqual(['termsAndVotes', 'electionSafety']);
     expect(kept.raft(3).role).toBe('candidate');
@@ -44,8 +44,8 @@ describe('votes', () => {
   });
 
   test('forgetOwnOldVote: two of the three old voters are there, and nobody wins', () => {
-    const play = (cast: Cast): Stage =>
-      byHandLed(3, 5, { ...cast, raft: joint })
+    const play = (cast: ClusterOptions): TestCluster =>
+      manualWithVoters(3, 5, { ...cast, raft: jointChanges })
         .change(1, { kind: 'setVoters', voters: [2, 3, 4] })
         .settle(1, 4)
         .exchange(1, 2)
@@ -53,7 +53,7 @@ describe('votes', () => {
         .dropAll()
         .timeOut(2)
         .settle(2, 3, 4);
-    const { broken, kept } = both('forgetOwnOldVote', play);
+    const { broken, kept } = runWithAndWithoutRule('forgetOwnOldVote', play);
     expect(kept.leaders).toEqual([2]);
     expect(broken.raft(2)).toMatchObject({ role: 'candidate', votesGranted: [2, 3, 4] });
     expect(broken.of('VoteCounted').at(-1)?.fact.decision.brokenBy).toBe('forgetOwnOldVote');
@@ -62,16 +62,17 @@ describe('votes', () => {
 
 describe('whom a server takes for the leader', () => {
   test('newerTermMeansLeader: a client is sent to a candidate', () => {
-    const play = (cast: Cast): Stage => byHand(cast).timeOut(1).deliver(1, 2).command(2).deliver(2, CLIENT);
-    const { broken, kept } = both('newerTermMeansLeader', play);
+    const play = (cast: ClusterOptions): TestCluster =>
+      manualCluster(cast).timeOut(1).deliver(1, 2).command(2).deliver(2, CLIENT);
+    const { broken, kept } = runWithAndWithoutRule('newerTermMeansLeader', play);
     expect([broken.raft(1).role, broken.raft(2).leaderId]).toEqual(['candidate', 1]);
     expect(broken.of('CommandRefused').map(({ fact }) => fact.leaderHint)).toEqual([1]);
     expect(kept.of('CommandRefused').map(({ fact }) => fact.leaderHint)).toEqual([null]);
   });
 
   test('preCandidateTrustsLeader: two servers that ask at the same time refuse each other', () => {
-    const play = (cast: Cast): Stage =>
-      byHand({ raft: { preVote: true }, ...cast })
+    const play = (cast: ClusterOptions): TestCluster =>
+      manualCluster({ raft: { preVote: true }, ...cast })
         .elect(1, 2, 3)
         .settle(1, 2, 3)
         .crash(1)
@@ -80,8 +81,8 @@ describe('whom a server takes for the leader', () => {
         .timeOut(3)
         .deliver(2, 3)
         .deliver(3, 2);
-    const { broken, kept } = both('preCandidateTrustsLeader', play);
-    const granted = (stage: Stage): boolean[] =>
+    const { broken, kept } = runWithAndWithoutRule('preCandidateTrustsLeader', play);
+    const granted = (stage: TestCluster): boolean[] =>
       stage.of('PreVoteDecided').flatMap(({ atUs, fact }) => (atUs < 500_000 ? [] : [fact.granted]));
     expect(granted(kept)).toEqual([true, true]);
     expect(granted(broken)).toEqual([false, false]);
@@ -95,21 +96,21 @@ describe('a follower that is behind', () => {
   test('refusalKeepsTimer: it starts an election while the leader repairs its log', () => {
     const log = [1, 1, 1, 1, 1, 1, 4];
     const leading = { currentTerm: 4, role: 'leader', votesGranted: [1, 3], log } as const;
-    const play = (cast: Cast): Stage =>
-      new Stage({
+    const play = (cast: ClusterOptions): TestCluster =>
+      new TestCluster({
         latency: [20, 20],
         timeouts: [[], [150, 150], [900]],
         initial: [leading, { currentTerm: 4, log: [1, 2, 2, 2, 2, 2, 2] }, { currentTerm: 4, votedFor: 1, log }],
         ...cast,
       }).until(400);
-    const { broken, kept } = both('refusalKeepsTimer', play);
+    const { broken, kept } = runWithAndWithoutRule('refusalKeepsTimer', play);
     expect(kept.raft(1)).toMatchObject({ role: 'leader', currentTerm: 4 });
     expect(kept.terms(2)).toEqual(log);
     expect(broken.raft(1)).toMatchObject({ role: 'follower', currentTerm: 6 });
   });
 
   test('sendNoSnapshots: it hears heartbeats, and gets nothing', () => {
-    const { broken, kept } = both('sendNoSnapshots', (cast) => fallenBehind(cast).until(3000));
+    const { broken, kept } = runWithAndWithoutRule('sendNoSnapshots', (cast) => withLaggingS3(cast).until(3000));
     expect(kept.raft(3).lastApplied).toBe(kept.raft(1).lastApplied);
     expect(broken.raft(3)).toMatchObject({ role: 'follower', leaderId: 1, lastApplied: 1 });
     expect(broken.of('SnapshotSendingStarted')).toEqual([]);

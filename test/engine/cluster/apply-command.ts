@@ -15,10 +15,10 @@ export function applyCommand(
 }
 
 /** What a machine answers to commands at the indexes 1, 2, 3 ..., and what it is after them. */
-export function applyAll(commands: readonly Command[], rules?: SessionRules) {
+export function applyCommands(commands: readonly Command[], rules?: SessionRules) {
   let machine = EMPTY_STATE_MACHINE;
-  const results = commands.map((command, place) => {
-    const applied = applyCommand(deepFreeze(machine), place + 1, command, rules);
+  const results = commands.map((command, offset) => {
+    const applied = applyCommand(deepFreeze(machine), offset + 1, command, rules);
     ({ machine } = applied);
     return applied.result.ok ? applied.result.value : applied.result.error;
   });

@@ -15,7 +15,7 @@ const PLAN: readonly ScheduledActionJson[] = [
   { at: 40, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' },
 ];
 
-function played(...actions: readonly ScheduledActionJson[]): Timeline {
+function simulate(...actions: readonly ScheduledActionJson[]): Timeline {
   const timeline = Timeline.of(scenarioToSpec({ ...BASE, actions: [...PLAN, ...actions] }));
   timeline.extendTo({ atUs: 200_000 });
   return timeline;
@@ -31,13 +31,13 @@ function serverAt(timeline: Timeline, step: number, id: number) {
 
 describe('the action decide', () => {
   it('changes nothing if it says what Raft says', () => {
-    const [raft, told] = [played(), played(decide(20, 'S1>S2#1', true))];
+    const [raft, told] = [simulate(), simulate(decide(20, 'S1>S2#1', true))];
     expect(stateHash(told.worldAt(told.steps))).toBe(stateHash(raft.worldAt(raft.steps)));
     expect([told.steps, listOverruledSteps(told, told.steps)]).toEqual([raft.steps, []]);
   });
 
   it('makes one server refuse one vote, and says that this is not Raft', () => {
-    const timeline = played(decide(20, 'S1>S2#1', false));
+    const timeline = simulate(decide(20, 'S1>S2#1', false));
     const [step = 0] = listOverruledSteps(timeline, timeline.steps);
     expect([2, 3].map((id) => serverAt(timeline, timeline.steps, id).votedFor)).toEqual([null, 1]);
     const vote = timeline.eventsOf(step).find(({ fact }) => fact.type === 'VoteDecided');
@@ -45,7 +45,7 @@ describe('the action decide', () => {
   });
 
   it('makes a server refuse entries once, and accept them when they come again', () => {
-    const timeline = played(decide(60, 'S1>S2#3', false), {
+    const timeline = simulate(decide(60, 'S1>S2#3', false), {
       at: 100,
       do: 'fireTimer',
       server: 'S1',
@@ -56,7 +56,7 @@ describe('the action decide', () => {
   });
 
   it('makes a leader commit what only two of five servers store', () => {
-    const timeline = played(decide(70, 'S2>S1#3', true));
+    const timeline = simulate(decide(70, 'S2>S1#3', true));
     const [step = 0] = listOverruledSteps(timeline, timeline.steps);
     expect(serverAt(timeline, step, 1)).toMatchObject({
       commitIndex: 1,
@@ -66,14 +66,14 @@ describe('the action decide', () => {
   });
 
   it('makes a leader wait although it has a majority, until the next answer', () => {
-    const timeline = played(decide(70, 'S2>S1#3', false), decide(70, 'S3>S1#3', false));
+    const timeline = simulate(decide(70, 'S2>S1#3', false), decide(70, 'S3>S1#3', false));
     const [step = 0, ...more] = listOverruledSteps(timeline, timeline.steps);
     expect([step, step + 1].map((after) => serverAt(timeline, after, 1).commitIndex)).toEqual([0, 1]);
     expect(more).toEqual([]);
   });
 
   it('is an event that says why, if the message is not on its way', () => {
-    const timeline = played(decide(5, 'S1>S2#1', true));
+    const timeline = simulate(decide(5, 'S1>S2#1', true));
     expect(timeline.eventsOf(1).map(({ fact }) => fact.type)).toEqual(['ActionIgnored']);
   });
 

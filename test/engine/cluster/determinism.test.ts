@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { advanceWorld, createEngine, openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
-import { type Cast, CLIENT, specOf } from '../../raft/stage.ts';
-import { deepFreeze, set, termsOf } from '../../raft/support.ts';
-import { many } from '../../whole.ts';
-import { internalHash } from './internal-hash.ts';
+import { caseCount } from '../../full-suite.ts';
+import { deepFreeze, logTerms, set } from '../../raft/support.ts';
+import { buildSpec, CLIENT, type ClusterOptions } from '../../raft/test-cluster.ts';
+import { hashInternalState } from './internal-hash.ts';
 
 const LIMIT_US = 3_000_000;
 
 /** Faults of all kinds, placed by time, by step and by event. */
-function story(): ClusterPlacedAction[] {
+function mixedFaults(): ClusterPlacedAction[] {
   const at = (ms: number, action: ClusterAction): ClusterPlacedAction => ({ place: { atUs: ms * 1000 }, action });
   const ask = (ms: number, server: number | null): ClusterPlacedAction =>
     at(ms, { do: 'tell', address: CLIENT, order: { operation: set('x', ms), server } });
@@ -37,7 +37,7 @@ const byEvent: ClusterPlacedAction = {
   action: { do: 'crash', server: 1 },
 };
 
-const casts: readonly Cast[] = [
+const setups: readonly ClusterOptions[] = [
   { seed: 1, latency: [10, 15] },
   { seed: 2, latency: [5, 90], lossPpm: 50_000, duplicatePpm: 100_000 },
   {
@@ -48,11 +48,11 @@ const casts: readonly Cast[] = [
   },
 ];
 const specs: readonly ClusterSpec[] = [
-  ...casts.map((cast) => specOf({ servers: 5, ...cast, actions: story() })),
-  { ...specOf({ servers: 5, seed: 5, actions: story() }), work: { commandUs: 9000, entryUs: 2000 } },
+  ...setups.map((cast) => buildSpec({ servers: 5, ...cast, actions: mixedFaults() })),
+  { ...buildSpec({ servers: 5, seed: 5, actions: mixedFaults() }), work: { commandUs: 9000, entryUs: 2000 } },
 ];
 
-function straight(spec: ClusterSpec, explain: boolean): World[] {
+function runUninterrupted(spec: ClusterSpec, explain: boolean): World[] {
   const run = openClusterRun(spec, null, explain);
   const worlds = [run.world()];
   while (run.advance(LIMIT_US)) worlds.push(run.world());
@@ -61,12 +61,12 @@ function straight(spec: ClusterSpec, explain: boolean): World[] {
 
 /** Every tenth hash, and the last. */
 function hashes(worlds: readonly World[]): string[] {
-  return worlds.filter((world, place) => world.step % 10 === 0 || place === worlds.length - 1).map(internalHash);
+  return worlds.filter((world, place) => world.step % 10 === 0 || place === worlds.length - 1).map(hashInternalState);
 }
 
 /** Each of them played with explanations, once for all tests. */
 const explained = specs.map((spec) => {
-  const worlds = straight(spec, true);
+  const worlds = runUninterrupted(spec, true);
   return { spec, worlds, hashes: hashes(worlds) };
 });
 
@@ -74,19 +74,19 @@ describe('a run is a function of its spec', () => {
   test('played twice and without explanations, it goes through the same worlds', () => {
     for (const { spec, worlds, hashes: expected } of explained) {
       expect(worlds.length).toBeGreaterThan(800);
-      expect(hashes(straight(spec, false))).toEqual(expected);
+      expect(hashes(runUninterrupted(spec, false))).toEqual(expected);
     }
   });
 
   test('with other seeds it is another run', () => {
-    const ends = [1, 2, 3].map((seed) => hashes(straight(specOf({ servers: 5, seed }), false)).at(-1));
+    const ends = [1, 2, 3].map((seed) => hashes(runUninterrupted(buildSpec({ servers: 5, seed }), false)).at(-1));
     expect(new Set(ends).size).toBe(3);
   });
 
   test('resumed from its world at every step, it is the straight run', () => {
-    for (const plain of explained.slice(-many(1, 3))) {
+    for (const plain of explained.slice(-caseCount(1, 3))) {
       const spec = { ...plain.spec, actions: [...plain.spec.actions, byEvent] };
-      for (const { spec: resumable, worlds } of [plain, { spec, worlds: straight(spec, true) }]) {
+      for (const { spec: resumable, worlds } of [plain, { spec, worlds: runUninterrupted(spec, true) }]) {
         const resumed = worlds.slice(0, 1);
         const engine = createEngine(resumable);
         while (resumed.length < worlds.length) {
@@ -107,20 +107,20 @@ describe('a run is a function of its spec', () => {
         if (run.step % 40 !== 0) continue;
         const world = run.world();
         for (const host of world.hosts) deepFreeze(host);
-        kept.push({ world, hash: internalHash(world) });
+        kept.push({ world, hash: hashInternalState(world) });
       }
       expect(kept.length).toBeGreaterThan(10);
-      for (const { world, hash } of kept) expect(internalHash(world)).toBe(hash);
+      for (const { world, hash } of kept) expect(hashInternalState(world)).toBe(hash);
     }
   });
 
   test('scripted timeouts and latencies decide who leads, whatever the seed', () => {
     for (const seed of [1, 2, 3, 4]) {
-      const run = openClusterRun(specOf({ seed, timeouts: [[300], [150], [300]] }));
+      const run = openClusterRun(buildSpec({ seed, timeouts: [[300], [150], [300]] }));
       while (run.advance(180_000));
       const servers = run.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
       expect(servers.map(({ role }) => role)).toEqual(['follower', 'leader', 'follower']);
-      expect(servers.map(({ log }) => termsOf(log))).toEqual([[1], [1], [1]]);
+      expect(servers.map(({ log }) => logTerms(log))).toEqual([[1], [1], [1]]);
     }
   });
 });

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { diffWorlds, type WorldDifference } from '../../../src/engine/cluster/differences.ts';
 import { findDivergenceStep } from '../../../src/run/timeline/edit.ts';
-import { played } from '../../played.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 const scenario = { raftlight: 1, seed: 1, servers: 3, clients: 1, raft: { noOpOnElection: true } };
-const cluster = () => played(scenario, { steps: 200 });
+const cluster = () => runTimeline(scenario, { steps: 200 });
 
-const told = (differences: readonly WorldDifference[]): string[] =>
+const formatDifferences = (differences: readonly WorldDifference[]): string[] =>
   differences.map(({ where, path, one, other }) => `${where} ${path}: ${one} ${other}`);
 
 describe('what two worlds do not have in common', () => {
@@ -24,10 +24,10 @@ describe('what two worlds do not have in common', () => {
       { place: { afterStep: 101 }, action: { do: 'crash', server: 3 } },
     ]);
     branch.extendTo({ steps: 102 });
-    const differences = told(diffWorlds(timeline.worldAt(100), branch.worldAt(102)));
+    const differences = formatDifferences(diffWorlds(timeline.worldAt(100), branch.worldAt(102)));
     expect(differences).toContain('S3 up: true false');
     expect(differences).toContain('network cut.S1>S2: null cut');
-    const early = told(diffWorlds(timeline.worldAt(0), timeline.worldAt(100)));
+    const early = formatDifferences(diffWorlds(timeline.worldAt(0), timeline.worldAt(100)));
     expect(early.some((line) => /^S[123] role: follower leader$/.test(line))).toBe(true);
     expect(early).toContain('S1 disk.log[1]: null 1');
     expect(early.filter((line) => line.startsWith('S1 memory.log'))).toEqual([]);
@@ -35,8 +35,8 @@ describe('what two worlds do not have in common', () => {
 
   test('of a long stretch of entries or requests, the ends one by one and the rest as one difference', () => {
     const actions = [{ at: 1000, every: 10, until: 3990, do: 'submit', client: 'C1', command: 'set k 1' }];
-    const timeline = played({ ...scenario, actions }, { atUs: 5_000_000 });
-    const differences = told(diffWorlds(timeline.worldAt(0), timeline.worldAt(timeline.steps)));
+    const timeline = runTimeline({ ...scenario, actions }, { atUs: 5_000_000 });
+    const differences = formatDifferences(diffWorlds(timeline.worldAt(0), timeline.worldAt(timeline.steps)));
     const ofLog = differences.filter((line) => line.startsWith('S1 disk.log'));
     expect(ofLog).toHaveLength(41);
     expect(ofLog.slice(19, 22)).toEqual([
@@ -69,6 +69,6 @@ describe('where two runs part', () => {
   });
 
   test('is after the end of the shorter one, if that is all', () => {
-    expect(findDivergenceStep(cluster(), played(scenario, { steps: 50 }))).toBe(51);
+    expect(findDivergenceStep(cluster(), runTimeline(scenario, { steps: 50 }))).toBe(51);
   });
 });

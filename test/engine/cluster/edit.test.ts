@@ -15,7 +15,7 @@ import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { many } from '../../whole.ts';
+import { caseCount } from '../../full-suite.ts';
 
 const base: Scenario = { raftlight: 1, servers: 3, raft: { noOpOnElection: true } };
 
@@ -38,7 +38,7 @@ const edit = (server: number, what: ServerEdit): ClusterAction => ({
 });
 
 /** A run in which somebody leads and has three entries on every server. */
-function leading(scenario: Scenario = base): { run: ClusterRun; leader: number; other: number } {
+function runWithLeader(scenario: Scenario = base): { run: ClusterRun; leader: number; other: number } {
   const run = openClusterRun(scenarioToSpec(scenario), null, true);
   while (run.nowUs < 600_000) run.advance();
   for (const value of [1, 2]) {
@@ -56,7 +56,7 @@ function leading(scenario: Scenario = base): { run: ClusterRun; leader: number; 
 
 describe('a value set by hand', () => {
   test('a wrong nextIndex does no harm: the next heartbeat repairs it', () => {
-    const { run, leader, other } = leading();
+    const { run, leader, other } = runWithLeader();
     const { lastIndex } = raftOf(run, leader).log;
     const monitor = createInvariantMonitor(scenarioToSpec(base), run.world());
     runActionNow(run, edit(leader, { field: 'nextIndex', of: other, value: 1 }));
@@ -72,7 +72,7 @@ describe('a value set by hand', () => {
   });
 
   test('a second vote in a term breaks a promise, and the monitor says so', () => {
-    const { run, other, leader } = leading();
+    const { run, other, leader } = runWithLeader();
     const monitor = createInvariantMonitor(scenarioToSpec(base), run.world());
     runActionNow(run, edit(other, { field: 'votedFor', value: other }));
     expect(raftOf(run, leader).currentTerm).toBe(raftOf(run, other).currentTerm);
@@ -81,7 +81,7 @@ describe('a value set by hand', () => {
   });
 
   test('a new role has its timers, and the others hear of it', () => {
-    const { run, leader, other } = leading();
+    const { run, leader, other } = runWithLeader();
     runActionNow(run, edit(other, { field: 'currentTerm', value: raftOf(run, other).currentTerm + 1 }));
     runActionNow(run, edit(other, { field: 'role', value: 'leader' }));
     const endUs = run.nowUs + 100_000;
@@ -90,7 +90,7 @@ describe('a value set by hand', () => {
   });
 
   test('what depends on the end of a log ends with it', () => {
-    const { run, leader, other } = leading();
+    const { run, leader, other } = runWithLeader();
     runActionNow(run, edit(leader, { field: 'commitIndex', value: 1 }));
     runActionNow(run, edit(leader, { field: 'lastApplied', value: 1 }));
     runActionNow(run, edit(leader, { field: 'log', index: 2, value: null }));
@@ -141,7 +141,7 @@ describe('a value set by hand', () => {
       { reason: 'outside', low: 1, high: 1_000_000_000 },
     ],
   ])('is refused, and nothing changes: %s', (_, of, problem) => {
-    const { run, leader, other } = leading();
+    const { run, leader, other } = runWithLeader();
     const [server, what] = of(leader, other);
     const before = stateHash(run.world());
     runActionNow(run, edit(server, what));
@@ -184,7 +184,7 @@ test('whatever is edited, whenever: the run goes on, the monitor watches, and it
       fc.constantFrom(...grounds),
       fc.array(fc.tuple(server, anyEdit, fc.nat(40)), { minLength: 20, maxLength: 40 }),
       (ground, edits) => {
-        const { run } = leading(ground);
+        const { run } = runWithLeader(ground);
         const monitor = createInvariantMonitor(scenarioToSpec(ground), run.world());
         const first = stateHash(run.world());
         expect(first).toMatch(/^[0-9a-f]{16}$/);
@@ -207,9 +207,9 @@ test('whatever is edited, whenever: the run goes on, the monitor watches, and it
         }
       },
     ),
-    { seed: 39, numRuns: many(15, 60) },
+    { seed: 39, numRuns: caseCount(15, 60) },
   );
-  expect(made).toBeGreaterThan(many(125, 500));
+  expect(made).toBeGreaterThan(caseCount(125, 500));
 });
 
 describe('an edit in a scenario', () => {

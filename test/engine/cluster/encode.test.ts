@@ -4,12 +4,12 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { encodeWorld, stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { scenarioOf } from '../../played.ts';
-import { internalHash } from './internal-hash.ts';
+import { parseOrThrow } from '../../run-timeline.ts';
+import { hashInternalState } from './internal-hash.ts';
 
 /** A run with a bit of everything: loss, slow disks, a paused server, a held message, a frozen timer, a cut. */
 function busySpec(): ClusterSpec {
-  const scenario = scenarioOf({
+  const scenario = parseOrThrow({
     raftlight: 1,
     servers: 3,
     seed: 3,
@@ -60,7 +60,7 @@ describe('stateHash', () => {
       const resumed = openClusterRun(spec, straight.world());
       straight.advance();
       resumed.advance();
-      expect(internalHash(resumed.world())).toBe(internalHash(straight.world()));
+      expect(hashInternalState(resumed.world())).toBe(hashInternalState(straight.world()));
     }
   });
 
@@ -70,14 +70,14 @@ describe('stateHash', () => {
     const explaining = openClusterRun(spec, null, true);
     for (let step = 0; step < 200; step++) {
       expect(quiet.advance()).toBe(explaining.advance());
-      expect(internalHash(quiet.world())).toBe(internalHash(explaining.world()));
+      expect(hashInternalState(quiet.world())).toBe(hashInternalState(explaining.world()));
     }
   });
 
   it('does not depend on the arrangement of the heap', () => {
     const world = worldAfter(busySpec(), 100);
     const turned: World = { ...world, queue: world.queue.slice().reverse() };
-    expect(internalHash(turned)).toBe(internalHash(world));
+    expect(hashInternalState(turned)).toBe(hashInternalState(world));
   });
 
   it('changes with everything that can be observed', () => {
@@ -113,9 +113,9 @@ describe('stateHash', () => {
     const world = worldAfter(busySpec(), 60);
     const counted: World = { ...world, step: world.step + 1 };
     expect(stateHash(counted)).toBe(stateHash(world));
-    expect(internalHash(counted)).not.toBe(internalHash(world));
+    expect(hashInternalState(counted)).not.toBe(hashInternalState(world));
     const drawn: World = { ...world, timerDraws: world.timerDraws.map((count) => count + 1) };
     expect(stateHash(drawn)).toBe(stateHash(world));
-    expect(internalHash(drawn)).not.toBe(internalHash(world));
+    expect(hashInternalState(drawn)).not.toBe(hashInternalState(world));
   });
 });

@@ -9,7 +9,7 @@ import type { Server } from '../../../src/raft/server.ts';
  * Also covers what `stateHash` does not, but the rest of the run or its trace depends on. Values that exist only while
  * events are explained (such as `sentI`) are left out: to explain must not change anything.
  */
-export function internalHash(world: World): string {
+export function hashInternalState(world: World): string {
   return hash64(canonicalJson(encodeInternal(world)));
 }
 

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { Stage } from '../../raft/stage.ts';
+import { TestCluster } from '../../raft/test-cluster.ts';
 
 const raft = { membership: 'single', commitBeforeChange: true } as const;
 const timeouts = [[100], [900], [900]];
 
 describe('a server that joins', () => {
   test('is empty, grows the world, and can be added to the cluster', () => {
-    const stage = new Stage({ timeouts, raft }).until(400).act({ do: 'join', server: 4 });
+    const stage = new TestCluster({ timeouts, raft }).until(400).act({ do: 'join', server: 4 });
     expect(stage.run.hosts.map(({ address }) => address)).toEqual([1, 2, 3, 4, 101]);
     expect(stage.raft(4)).toMatchObject({ currentTerm: 0, configuration: { voters: [] } });
     stage.change(1, { kind: 'addServer', server: 4 }).until(900).ask(1).until(1200);
@@ -19,8 +19,8 @@ describe('a server that joins', () => {
   });
 
   test('changes nothing before it joins, and no draw of the others afterwards', () => {
-    const alone = new Stage({ seed: 7, raft }).until(700);
-    const joined = new Stage({ seed: 7, raft }).until(700);
+    const alone = new TestCluster({ seed: 7, raft }).until(700);
+    const joined = new TestCluster({ seed: 7, raft }).until(700);
     expect(stateHash(joined.run.world())).toBe(stateHash(alone.run.world()));
     joined.act({ do: 'join', server: 4 }).until(5000);
     alone.until(5000);
@@ -29,7 +29,7 @@ describe('a server that joins', () => {
   });
 
   test('comes in order, and nothing happens to one that is not there', () => {
-    const stage = new Stage({ timeouts, raft }).until(400);
+    const stage = new TestCluster({ timeouts, raft }).until(400);
     stage.act({ do: 'join', server: 5 }, { do: 'crash', server: 4 }).change(1, { kind: 'addServer', server: 4 });
     expect(stage.of('ActionIgnored').map(({ fact }) => fact.action)).toEqual(['join', 'crash']);
     stage.until(800);

@@ -4,10 +4,10 @@ import { formatCommand, formatCommandLabel, formatOperation } from '../../../src
 import { EMPTY_STATE_MACHINE } from '../../../src/engine/cluster/machine.ts';
 import { parseOperation } from '../../../src/engine/cluster/parse-command.ts';
 import { NO_OP, type Operation } from '../../../src/raft/command.ts';
-import { applyAll, applyCommand } from './apply-command.ts';
+import { applyCommand, applyCommands } from './apply-command.ts';
 
 function run(...texts: readonly string[]) {
-  return applyAll(
+  return applyCommands(
     texts.map((text) => {
       const operation = parseOperation(text);
       if (!operation.ok) throw new Error(operation.error);

@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest';
 import type { ChordNode } from '../../../src/engine/protocols/chord-ring.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { playRing } from './random-rings.ts';
-import { lesson, PlayedLesson } from './support.ts';
+import { simulateRandomChordRing } from './random-rings.ts';
+import { SimulatedLesson, simulateLesson } from './support.ts';
 
 /** Nodes 0, 1, 4 and 6 on a ring of 8, with changes. */
-async function ring(changes: Partial<Scenario>, untilMs = 1500): Promise<PlayedLesson> {
-  const { scenario } = await lesson('chord', null, 0);
+async function ring(changes: Partial<Scenario>, untilMs = 1500): Promise<SimulatedLesson> {
+  const { scenario } = await simulateLesson('chord', null, 0);
   const { beats: _, ...plain } = scenario;
   const start = { S1: 1, S2: 1, S5: 1, S7: 1 };
   const numbers = { fingers: 0, everyMs: 200, 'key 2': 5 };
-  return new PlayedLesson({ ...plain, lesson: { protocol: 'chord', numbers, start }, ...changes }, untilMs);
+  return new SimulatedLesson({ ...plain, lesson: { protocol: 'chord', numbers, start }, ...changes }, untilMs);
 }
 
-const nodeOf = (run: PlayedLesson, place: number, ms: number): Partial<ChordNode> => ({
-  successors: run.values('successors', ms)[place] as ChordNode['successors'],
-  predecessor: run.values('predecessor', ms)[place] as ChordNode['predecessor'],
-  keys: run.values('keys', ms)[place] as ChordNode['keys'],
+const nodeOf = (run: SimulatedLesson, position: number, ms: number): Partial<ChordNode> => ({
+  successors: run.values('successors', ms)[position] as ChordNode['successors'],
+  predecessor: run.values('predecessor', ms)[position] as ChordNode['predecessor'],
+  keys: run.values('keys', ms)[position] as ChordNode['keys'],
 });
 
 describe('chord', () => {
   it('takes node 6 in as on the slides, and moves the keys that are its own', async () => {
-    const run = await lesson('chord', null, 300);
+    const run = await simulateLesson('chord', null, 300);
     expect(run.sent('JOIN 6')).toEqual(['20 S7>S2', '35 S2>S5']);
     expect(nodeOf(run, 0, 300)).toEqual({ successors: [2, 5], predecessor: 7, keys: [[7, '70']] });
     expect(nodeOf(run, 6, 300)).toEqual({ successors: [1, 2], predecessor: 5, keys: [[5, '50']] });
@@ -30,18 +30,18 @@ describe('chord', () => {
   });
 
   it('stores FOO at node 4 on the way of the slides, and node 1 finds it there in one step', async () => {
-    const run = await lesson('chord', null, 480);
+    const run = await simulateLesson('chord', null, 480);
     expect(run.sent('PUT 2')).toEqual(['320 S7>S1', '335 S1>S2', '350 S2>S5']);
     expect(run.sent('GET 2')).toEqual(['420 S2>S5']);
     expect(run.sent('2 = 5')).toEqual(['435 S5>S2']);
   });
 
   it('writes into row i of a finger table the first node that is at least 2^(i-1) places away', async () => {
-    const run = await lesson('finger-tables', 'new-node', 500);
+    const run = await simulateLesson('finger-tables', 'new-node', 500);
     const nodes = [0, 1, 4, 6];
-    const firstFrom = (place: number): number => nodes.find((node) => node >= place) ?? 0;
+    const firstFrom = (position: number): number => nodes.find((node) => node >= position) ?? 0;
     const rowsOf = (node: number) =>
-      [1, 2, 4].map((away) => (node + away) % 8).map((place) => [place, firstFrom(place) + 1]);
+      [1, 2, 4].map((away) => (node + away) % 8).map((position) => [position, firstFrom(position) + 1]);
     expect(nodes.map((node) => run.values('fingers', 500)[node])).toEqual(nodes.map(rowsOf));
     expect(run.values('successors', 500)[6]).toEqual([1, 2]);
   });
@@ -69,7 +69,7 @@ describe('chord', () => {
       ],
     });
     expect(run.sent('GET 2')).toEqual(['20 S2>S5', '80 S2>S7']);
-    expect(run.deeds('learnsOfNoValue')).toEqual(['110 S2 learnsOfNoValue']);
+    expect(run.processEvents('learnsOfNoValue')).toEqual(['110 S2 learnsOfNoValue']);
     expect(nodeOf(run, 1, 1500).successors).toEqual([7, 1]);
     expect(nodeOf(run, 6, 1500).predecessor).toBe(2);
   });
@@ -94,7 +94,7 @@ describe('chord', () => {
 
   it('finds the right node for every key in random rings, in at most as many steps as an identifier has bits', () => {
     // In the last one, two nodes join at the same time, and a key has to move twice.
-    const rings = [...Array.from({ length: 40 }, (_, seed) => seed + 1), 8594].map(playRing);
+    const rings = [...Array.from({ length: 40 }, (_, seed) => seed + 1), 8594].map(simulateRandomChordRing);
     expect(rings.flatMap(({ wrong }) => wrong)).toEqual([]);
     expect(rings.some(({ joins, crashes }) => joins > 0 && crashes > 0)).toBe(true);
   });

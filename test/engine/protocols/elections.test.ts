@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { lesson } from './support.ts';
+import { simulateLesson } from './support.ts';
 
 describe('bully', () => {
   it('asks, answers and wins as in the lecture', async () => {
-    const run = await lesson('bully', null, 290);
+    const run = await simulateLesson('bully', null, 290);
     expect(run.sent('ELECTION')).toEqual(['20 S5>S6', '20 S5>S7', '20 S5>S8', '35 S6>S7', '35 S6>S8', '35 S7>S8']);
     expect(run.sent('OK')).toEqual(['35 S6>S5', '35 S7>S5', '50 S7>S6']);
     expect(run.leaders(60)).toEqual([]);
-    expect(run.deeds('leads')).toEqual(['95 S7 leads']);
+    expect(run.processEvents('leads')).toEqual(['95 S7 leads']);
     expect(run.values('coordinator', 290).slice(0, 7)).toEqual([7, 7, 7, 7, 7, 7, 7]);
   });
 
   it('lets the strongest take over when it comes back, although another works', async () => {
-    const run = await lesson('bully', null, 500);
-    expect(run.deeds('leads')).toEqual(['95 S7 leads', '300 S8 leads']);
+    const run = await simulateLesson('bully', null, 500);
+    expect(run.processEvents('leads')).toEqual(['95 S7 leads', '300 S8 leads']);
     expect(run.values('coordinator', 500)).toEqual([8, 8, 8, 8, 8, 8, 8, 8]);
     expect(run.leaders(500)).toEqual([8]);
   });
 
   it('has two coordinators where the network is cut, and keeps them when it is whole again', async () => {
-    const run = await lesson('split-brain', null, 800);
+    const run = await simulateLesson('split-brain', null, 800);
     expect(run.leaders(15)).toEqual([5]);
     expect(run.leaders(250)).toEqual([2, 5]);
     expect(run.values('coordinator', 250)).toEqual([2, 2, 5, 5, 5]);
@@ -27,7 +27,7 @@ describe('bully', () => {
   });
 
   it('is broken by another crash, and holds another election', async () => {
-    const run = await lesson('bully', null, 200);
+    const run = await simulateLesson('bully', null, 200);
     const { timeline } = run;
     const { steps } = timeline;
     const place = { afterStep: steps };
@@ -45,7 +45,7 @@ describe('bully', () => {
 
 describe('ring', () => {
   it('carries both lists round and names one coordinator', async () => {
-    const run = await lesson('ring', null, 1000);
+    const run = await simulateLesson('ring', null, 1000);
     const lists = run.events().flatMap(({ fact, server }) => {
       if (fact.type !== 'Did' || (fact.deed !== 'startsList' && fact.deed !== 'passesOn')) return [];
       return [`S${server} ${String(fact.values['list'])}`];
@@ -53,7 +53,7 @@ describe('ring', () => {
     const from = (head: number) => lists.filter((text) => text.split(' ')[1]?.startsWith(String(head)));
     expect(from(3).slice(0, 3)).toEqual(['S3 3', 'S4 3,4', 'S5 3,4,5']);
     expect(from(6).slice(0, 3)).toEqual(['S6 6', 'S7 6,7', 'S1 6,7,1']);
-    expect(run.deeds('namesWinner')).toEqual(['185 S3 namesWinner', '185 S6 namesWinner']);
+    expect(run.processEvents('namesWinner')).toEqual(['185 S3 namesWinner', '185 S6 namesWinner']);
     expect(run.values('coordinator', 1000)).toEqual([7, 7, 7, 7, 7, 7, 7, 8]);
     expect(run.leaders(1000)).toEqual([7]);
   });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { evaluateLessonQuery } from '../../../src/run/questions/answer.ts';
 import { getLogicalClocks } from '../../../src/run/timeline/causality.ts';
-import { lesson } from './support.ts';
+import { simulateLesson } from './support.ts';
 
 const EVENTS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 describe('six events on three processes', () => {
   it('have the stamps of the lecture', async () => {
-    const run = await lesson('happens-before', null, 200);
+    const run = await simulateLesson('happens-before', null, 200);
     expect(EVENTS.map((event) => `${event}${run.lamport(event)}`)).toEqual(['a1', 'b2', 'c3', 'd4', 'e1', 'f5']);
     expect(EVENTS.map((event) => event + run.vector(event))).toEqual([
       'a(1,0,0)',
@@ -20,7 +20,7 @@ describe('six events on three processes', () => {
   });
 
   it('stand to each other as messages and processes say', async () => {
-    const run = await lesson('happens-before', null, 200);
+    const run = await simulateLesson('happens-before', null, 200);
     const clocks = getLogicalClocks(run.timeline);
     const before = EVENTS.map((one) =>
       EVENTS.filter((other) => clocks.compare(run.stepOf(one), run.stepOf(other)) === 'before').join(''),
@@ -30,7 +30,7 @@ describe('six events on three processes', () => {
   });
 
   it('are compared by what a question asks of them', async () => {
-    const { timeline } = await lesson('happens-before', null, 200);
+    const { timeline } = await simulateLesson('happens-before', null, 200);
     const asked = (what: 'order' | 'lamport' | 'vector', about: string) =>
       evaluateLessonQuery(timeline, timeline.steps, what, about);
     expect([asked('order', 'e c'), asked('order', 'a f'), asked('order', 'f a')]).toEqual([

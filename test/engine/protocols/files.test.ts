@@ -9,8 +9,8 @@ import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts'
 import { runActionNow } from '../../../src/engine/simulation/actions.ts';
 import type { Address } from '../../../src/engine/simulation/types.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { sceneOf } from '../../scenes/support.ts';
-import { specOf } from '../safety/spec.ts';
+import { loadScene } from '../../scenes/support.ts';
+import { createTestSpec } from '../safety/spec.ts';
 
 const MS = 1000;
 
@@ -23,10 +23,10 @@ function open(
   const link = { lowUs: 15 * MS, highUs: 15 * MS, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
   const lesson = protocol({ processes, numbers: {}, start: () => 0, events: [], draw: () => 1, ...setting });
   const links = new Array(processes * processes).fill(link);
-  return openClusterRun(specOf({ seed, servers: processes, clients: 0, links, lesson }));
+  return openClusterRun(createTestSpec({ seed, servers: processes, clients: 0, links, lesson }));
 }
 
-function playTo(run: ClusterRun, us: number): void {
+function runUntil(run: ClusterRun, us: number): void {
   while (run.nextAtUs() <= us && run.advance());
 }
 
@@ -34,7 +34,7 @@ function search(run: ClusterRun, address: Address): void {
   runActionNow(run, { do: 'tell', address, order: { type: 'Act', what: 'search', to: null } });
 }
 
-const remembers = (run: ClusterRun, address: Address, field: string): unknown => {
+const processValue = (run: ClusterRun, address: Address, field: string): unknown => {
   const { state } = run.host(address);
   return state.kind === 'process' ? state.values[field] : undefined;
 };
@@ -95,10 +95,10 @@ describe('who has the file', () => {
       const { size: processes, numbers, owner, asker } = network;
       const run = open(fileSearchProtocol, { processes, numbers, start: (address) => (address === owner ? 15 : 0) });
       for (const server of network.crashed) runActionNow(run, { do: 'crash', server });
-      playTo(run, 10_000 * MS);
+      runUntil(run, 10_000 * MS);
       search(run, asker);
-      playTo(run, 14_000 * MS);
-      return [remembers(run, asker, 'hasFile'), network.isReachable()];
+      runUntil(run, 14_000 * MS);
+      return [processValue(run, asker, 'hasFile'), network.isReachable()];
     });
     expect(found.filter(([has, can]) => has !== can)).toEqual([]);
     expect(new Set(found.map(([has]) => has)).size).toBe(2);
@@ -113,15 +113,15 @@ describe('who has the file', () => {
       const numbers = Object.fromEntries([1, 2, 3, 4, 5, 6, 7, 8].map((one) => [`S${one} S${one + 1}`, 1]));
       const run = open(fileSearchProtocol, { numbers, start: (address) => (address === owner ? 15 : 0) });
       search(run, 1);
-      playTo(run, 900 * MS);
-      expect(remembers(run, 1, 'hasFile')).toBe(isFound);
+      runUntil(run, 900 * MS);
+      expect(processValue(run, 1, 'hasFile')).toBe(isFound);
     },
   );
 
   it('counts what the systems cost in their own runs', async () => {
     const costs = await Promise.all(
       [null, 'flooding', 'super-peers', 'tracker'].map(async (variant) =>
-        measureFileSharingCosts(scenarioToSpec(await sceneOf('who-has-the-file', variant))),
+        measureFileSharingCosts(scenarioToSpec(await loadScene('who-has-the-file', variant))),
       ),
     );
     expect(costs.map(({ messages }) => messages)).toEqual([2, 17, 7, 2]);
@@ -138,12 +138,12 @@ describe('a file in parts', () => {
       const dice = new RandomStream(seed);
       const run = open(bitTorrentProtocol, { start: (address) => (address > 6 && address < 9 ? 15 : 0) }, seed);
       for (let address = 1; address <= 6; address++) {
-        playTo(run, run.nowUs + dice.between(0, 200) * MS);
+        runUntil(run, run.nowUs + dice.between(0, 200) * MS);
         search(run, address);
       }
       runActionNow(run, { do: 'crash', server: 8 });
-      playTo(run, 6000 * MS);
-      const parts = [1, 2, 3, 4, 5, 6].map((address) => String(remembers(run, address, 'parts')));
+      runUntil(run, 6000 * MS);
+      const parts = [1, 2, 3, 4, 5, 6].map((address) => String(processValue(run, address, 'parts')));
       expect(parts, `seed ${seed}`).toEqual(parts.map(() => '1,2,3,4'));
     }
   });

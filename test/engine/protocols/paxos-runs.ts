@@ -7,24 +7,28 @@ import { sampleFault } from '../../../src/engine/safety/swarm/faults.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runActionNow } from '../../../src/engine/simulation/actions.ts';
 import type { NetworkLink } from '../../../src/engine/simulation/types.ts';
-import { specOf } from '../safety/spec.ts';
+import { createTestSpec } from '../safety/spec.ts';
 
-export type Numbers = { readonly [name: string]: number };
+export type LessonParameters = { readonly [name: string]: number };
 
 /** Servers that run Paxos, with these connections. */
-export function paxosSpec(servers: number, numbers: Numbers = {}, link: Partial<NetworkLink> = {}): ClusterSpec {
-  const spec = specOf({ servers, clients: 0 });
-  const names = Array.from({ length: servers }, (_, place) => `S${place + 1}`);
+export function paxosSpec(
+  servers: number,
+  numbers: LessonParameters = {},
+  link: Partial<NetworkLink> = {},
+): ClusterSpec {
+  const spec = createTestSpec({ servers, clients: 0 });
+  const names = Array.from({ length: servers }, (_, index) => `S${index + 1}`);
   const lesson = paxosProtocol(resolveLessonSetting({ numbers }, names, () => 1));
   return { ...spec, lesson, links: spec.links.map((one) => ({ ...one, ...link })) };
 }
 
-export function told(server: number, what: string): ClusterAction {
+export function processOrder(server: number, what: string): ClusterAction {
   return { do: 'tell', address: server, order: { type: 'Act', what, to: null } };
 }
 
 /** Every value that a majority has accepted with one number, at whatever time each server did so. */
-class Chosen {
+class ChosenValueTracker {
   readonly values = new Set<unknown>();
   private readonly acceptors = new Map<unknown, Set<number>>();
   private readonly majority: number;
@@ -48,49 +52,49 @@ class Chosen {
  * Plays three to five servers that propose different values. The seed draws who proposes when, how long messages take, and
  * all faults. `forgetful`: this server loses what it has promised and accepted when it restarts.
  */
-export function playPaxos(
+export function simulateRandomPaxos(
   seed: number,
   forgetful = 0,
 ): { readonly chosen: ReadonlySet<unknown>; readonly steps: number } {
-  const dice = new RandomStream(seed);
-  const lossPpm = dice.pick([0, 0, 50_000, 300_000]);
-  const link = { lowUs: 1000, highUs: dice.pick([1000, 20_000, 100_000]), lossPpm, duplicatePpm: lossPpm / 2 };
-  const numbers = { forgetful, pauseMs: dice.pick([5, 90]) };
-  const spec = { ...paxosSpec(dice.between(3, 5), numbers, link), seed };
+  const random = new RandomStream(seed);
+  const lossPpm = random.pick([0, 0, 50_000, 300_000]);
+  const link = { lowUs: 1000, highUs: random.pick([1000, 20_000, 100_000]), lossPpm, duplicatePpm: lossPpm / 2 };
+  const numbers = { forgetful, pauseMs: random.pick([5, 90]) };
+  const spec = { ...paxosSpec(random.between(3, 5), numbers, link), seed };
   const run = openClusterRun(spec);
-  const chosen = new Chosen(spec.servers);
-  const playFor = (us: number): void => {
+  const chosen = new ChosenValueTracker(spec.servers);
+  const runFor = (us: number): void => {
     const untilUs = run.nowUs + us;
     while (run.advance(untilUs)) chosen.observe(run);
   };
-  for (let left = dice.between(4, 12); left > 0; left--) {
-    playFor(dice.between(0, 40_000));
-    for (const action of drawActions(run, spec, dice)) {
+  for (let remaining = random.between(4, 12); remaining > 0; remaining--) {
+    runFor(random.between(0, 40_000));
+    for (const action of sampleActions(run, spec, random)) {
       runActionNow(run, action);
       chosen.observe(run);
     }
   }
-  playFor(300_000);
+  runFor(300_000);
   return { chosen: chosen.values, steps: run.step };
 }
 
-function drawActions(run: ClusterRun, spec: ClusterSpec, dice: RandomStream): readonly ClusterAction[] {
-  const server = dice.between(1, spec.servers);
-  switch (dice.weightedKey({ propose: 8, lead: 1, reboot: 5, fault: 6 })) {
+function sampleActions(run: ClusterRun, spec: ClusterSpec, random: RandomStream): readonly ClusterAction[] {
+  const server = random.between(1, spec.servers);
+  switch (random.weightedKey({ propose: 8, lead: 1, reboot: 5, fault: 6 })) {
     case 'propose':
-      return [told(server, `propose x=${dice.between(1, 3)}`)];
+      return [processOrder(server, `propose x=${random.between(1, 3)}`)];
     case 'lead':
-      return [told(server, 'lead')];
+      return [processOrder(server, 'lead')];
     case 'reboot':
       return [
         { do: 'crash', server },
         { do: 'restart', server },
       ];
     case 'fault':
-      return sampleFault(run, spec, dice).actions;
+      return sampleFault(run, spec, random).actions;
   }
 }
 
-export function chosenIn(hosts: ClusterRun['hosts']): readonly string[] {
+export function listChosenValues(hosts: ClusterRun['hosts']): readonly string[] {
   return listPaxosChosenValues(hosts.flatMap(({ state }) => (state.kind === 'process' ? [state.values] : [])));
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterAction } from '../../../src/engine/cluster/types.ts';
-import { atMs } from '../safety/spec.ts';
-import { chosenIn, paxosSpec, told } from './paxos-runs.ts';
-import { lesson } from './support.ts';
+import { actionAtMs } from '../safety/spec.ts';
+import { listChosenValues, paxosSpec, processOrder } from './paxos-runs.ts';
+import { simulateLesson } from './support.ts';
 
 describe('paxos', () => {
   it('asks for promises first, and only then for a value', async () => {
-    const run = await lesson('paxos', null, 100);
+    const run = await simulateLesson('paxos', null, 100);
     expect(run.sent('PREPARE 1')).toEqual(['20 S1>S2', '20 S1>S3']);
     expect(run.sent('PROMISE 1')).toEqual(['35 S2>S1']);
     expect(run.sent('ACCEPT 1')).toEqual(['50 S1>S2', '50 S1>S3']);
@@ -16,19 +16,19 @@ describe('paxos', () => {
   });
 
   it('makes a later proposer take over what may have been chosen, also after a restart', async () => {
-    const run = await lesson('paxos', null, 300);
-    expect(run.deeds('promisesAndReports', 'adopts')).toEqual(['165 S2 promisesAndReports', '180 S3 adopts']);
+    const run = await simulateLesson('paxos', null, 300);
+    expect(run.processEvents('promisesAndReports', 'adopts')).toEqual(['165 S2 promisesAndReports', '180 S3 adopts']);
     expect(run.values('accepted', 300)).toEqual([
       [1, 'x=1'],
       [3, 'x=1'],
       [3, 'x=1'],
     ]);
-    const forgetful = await lesson('paxos', 'off', 300);
+    const forgetful = await simulateLesson('paxos', 'off', 300);
     expect(forgetful.values('chosen', 300)).toEqual(['x=1', 'x=2', 'x=2']);
   });
 
   it('chooses nothing while two proposers outbid each other, until one coordinates', async () => {
-    const run = await lesson('two-proposers', null, 400);
+    const run = await simulateLesson('two-proposers', null, 400);
     expect(run.values('chosen', 240)).toEqual([null, null, null]);
     const attempts = run
       .events()
@@ -42,25 +42,25 @@ describe('paxos', () => {
 /** What three servers have chosen by then. Each message takes 15 ms. */
 function chosenAt(ms: number, ...actions: readonly (readonly [ms: number, ClusterAction])[]): readonly string[] {
   const spec = paxosSpec(3, {}, { lowUs: 15_000, highUs: 15_000 });
-  const run = openClusterRun({ ...spec, actions: actions.map(([at, action]) => atMs(at, action)) });
+  const run = openClusterRun({ ...spec, actions: actions.map(([at, action]) => actionAtMs(at, action)) });
   while (run.advance(ms * 1000));
-  return chosenIn(run.hosts);
+  return listChosenValues(run.hosts);
 }
 
 it('chooses a second value after the only witness of the first was made to forget it', () => {
   const actions = [
-    [0, told(1, 'propose x=1')],
+    [0, processOrder(1, 'propose x=1')],
     [5, { do: 'partition', groups: [[3], [1, 2]] }],
     [100, { do: 'partition', groups: [[1], [2, 3]] }],
-    [120, told(3, 'propose x=2')],
+    [120, processOrder(3, 'propose x=2')],
   ] as const;
   expect(chosenAt(300, ...actions)).toEqual(['x=1']);
-  expect(chosenAt(300, ...actions, [110, told(2, 'forget')])).toEqual(['x=1', 'x=2']);
+  expect(chosenAt(300, ...actions, [110, processOrder(2, 'forget')])).toEqual(['x=1', 'x=2']);
 });
 
 describe('a proposer', () => {
   it('tries again when answers are lost', () => {
-    const proposes = [0, told(1, 'propose x=1')] as const;
+    const proposes = [0, processOrder(1, 'propose x=1')] as const;
     const isAlone = [5, { do: 'partition', groups: [[1], [2, 3]] }] as const;
     expect(chosenAt(500, proposes, isAlone)).toEqual([]);
     expect(chosenAt(500, proposes, isAlone, [300, { do: 'healAll' }])).toEqual(['x=1']);
@@ -68,8 +68,8 @@ describe('a proposer', () => {
 
   it('waits for the coordinator, but not for ever', () => {
     const followsAndCrashes = [
-      [0, told(3, 'propose x=2')],
-      [1, told(1, 'lead')],
+      [0, processOrder(3, 'propose x=2')],
+      [1, processOrder(1, 'lead')],
       [20, { do: 'crash', server: 1 }],
     ] as const;
     expect(chosenAt(400, ...followsAndCrashes)).toEqual([]);

@@ -6,10 +6,10 @@ import type { LessonSetting } from '../../../src/engine/protocols/process.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runActionNow } from '../../../src/engine/simulation/actions.ts';
 import type { Address } from '../../../src/engine/simulation/types.ts';
-import { specOf } from '../safety/spec.ts';
+import { createTestSpec } from '../safety/spec.ts';
 
 /** What became of a random ring. */
-export interface PlayedRing {
+export interface ChordRingResult {
   readonly identifiers: number;
   readonly joins: number;
   readonly crashes: number;
@@ -29,15 +29,15 @@ const MS = 1000;
 const EVERY_MS = 200;
 
 /** Nodes join and crash at random times; when the ring has had time to repair itself, every node looks up keys. */
-export function playRing(seed: number): PlayedRing {
-  const dice = new RandomStream(seed);
-  const bits = dice.between(3, 6);
+export function simulateRandomChordRing(seed: number): ChordRingResult {
+  const random = new RandomStream(seed);
+  const bits = random.between(3, 6);
   const size = 1 << bits;
-  const successors = dice.between(2, 3);
-  const addresses = Array.from({ length: size }, (_, place) => place + 1);
+  const successors = random.between(2, 3);
+  const addresses = Array.from({ length: size }, (_, index) => index + 1);
   const first = new Set<Address>();
-  const wanted = dice.between(successors + 1, Math.min(size, 12));
-  while (first.size < wanted) first.add(dice.pick(addresses));
+  const wanted = random.between(successors + 1, Math.min(size, 12));
+  while (first.size < wanted) first.add(random.pick(addresses));
   const setting: LessonSetting = {
     processes: size,
     numbers: { everyMs: EVERY_MS, successors, ...Object.fromEntries(addresses.map((_, key) => [`key ${key}`, key])) },
@@ -48,18 +48,18 @@ export function playRing(seed: number): PlayedRing {
   const link = { lowUs: MS, highUs: 25 * MS, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
   const links = new Array(size * size).fill(link);
   const run = openClusterRun(
-    specOf({ seed, servers: size, clients: 0, links, lesson: chordProtocol(setting) }),
+    createTestSpec({ seed, servers: size, clients: 0, links, lesson: chordProtocol(setting) }),
     null,
     true,
   );
-  const ring = new PlayingRing(run, size, successors);
+  const ring = new RingSimulation(run, size, successors);
   let [joins, crashes] = [0, 0];
-  for (let nth = dice.between(1, 12); nth > 0; nth--) {
-    ring.playFor(dice.between(0, 300) * MS);
+  for (let nth = random.between(1, 12); nth > 0; nth--) {
+    ring.runFor(random.between(0, 300) * MS);
     const live = ring.members();
     const outside = addresses.filter((address) => !live.has(address));
-    if (dice.chance(50) && outside.length > 0) {
-      const [address, to] = [dice.pick(outside), dice.pick([...live.keys()])];
+    if (random.chance(50) && outside.length > 0) {
+      const [address, to] = [random.pick(outside), random.pick([...live.keys()])];
       const isUp = run.world().hosts[address - 1]?.up === true;
       runActionNow(
         run,
@@ -67,18 +67,18 @@ export function playRing(seed: number): PlayedRing {
       );
       joins++;
     } else {
-      const mortal = [...live.keys()].filter((address) => ring.mayCrash(address));
-      if (mortal.length === 0) continue;
-      runActionNow(run, { do: 'crash', server: dice.pick(mortal) });
+      const crashable = [...live.keys()].filter((address) => ring.mayCrash(address));
+      if (crashable.length === 0) continue;
+      runActionNow(run, { do: 'crash', server: random.pick(crashable) });
       crashes++;
     }
   }
-  ring.playFor((2 * ring.members().size + 10) * EVERY_MS * MS);
-  const keys = Array.from({ length: Math.min(size, 8) }, () => dice.between(0, size - 1));
+  ring.runFor((2 * ring.members().size + 10) * EVERY_MS * MS);
+  const keys = Array.from({ length: Math.min(size, 8) }, () => random.between(0, size - 1));
   return { identifiers: size, joins, crashes, ...ring.lookUp(keys, bits, crashes === 0) };
 }
 
-class PlayingRing {
+class RingSimulation {
   private readonly run: ClusterRun;
   private readonly size: number;
   private readonly listLength: number;
@@ -89,7 +89,7 @@ class PlayingRing {
     this.listLength = listLength;
   }
 
-  playFor(us: number): void {
+  runFor(us: number): void {
     const untilUs = this.run.nowUs + us;
     while (this.run.nextAtUs() <= untilUs && this.run.advance());
   }
@@ -122,8 +122,8 @@ class PlayingRing {
     const keepsSuccessor = lists.every(([owner, ...list]) => owner === victim || list.some((one) => live.has(one)));
     const isPassedOver = (node: Address): boolean =>
       lists.some((list) =>
-        list.some((from, place) => {
-          const to = list[place + 1];
+        list.some((from, index) => {
+          const to = list[index + 1];
           return to !== undefined && this.distance(from, node) < this.distance(from, to);
         }),
       );
@@ -135,7 +135,11 @@ class PlayingRing {
    * Every node asks for every key; the right answer comes from the first node at the key or after it. Only a crash may have
    * taken values along.
    */
-  lookUp(keys: readonly number[], bits: number, isWhole: boolean): Pick<PlayedRing, 'lookups' | 'steps' | 'wrong'> {
+  lookUp(
+    keys: readonly number[],
+    bits: number,
+    expectsValues: boolean,
+  ): Pick<ChordRingResult, 'lookups' | 'steps' | 'wrong'> {
     const live = [...this.members().keys()];
     const wrong: string[] = [];
     let [lookups, steps] = [0, 0];
@@ -147,7 +151,7 @@ class PlayingRing {
         lookups++;
         steps = Math.max(steps, answer?.steps ?? 0);
         const isRight = answer?.holder === right && answer?.steps !== undefined && answer.steps <= bits;
-        if (isRight && (!isWhole || answer.value === String(key))) continue;
+        if (isRight && (!expectsValues || answer.value === String(key))) continue;
         wrong.push(`node ${asker - 1}, key ${key}: ${JSON.stringify(answer)}, but it is at ${(right ?? 0) - 1}`);
       }
     }

@@ -1,4 +1,4 @@
-import { type PlayedRing, playRing } from './random-rings.ts';
+import { type ChordRingResult, simulateRandomChordRing } from './random-rings.ts';
 
 // npm run more -- chord            plays 10,000 random rings of Chord, and names every lookup that went wrong
 // npm run more -- chord 1..500     only these seeds
@@ -10,17 +10,17 @@ if (range === null) {
 }
 const [first, last] = [Number(range[1]), Number(range[2])];
 const start = performance.now();
-const played: PlayedRing[] = [];
+const results: ChordRingResult[] = [];
 for (let seed = first; seed <= last; seed++) {
-  const ring = playRing(seed);
-  played.push(ring);
+  const ring = simulateRandomChordRing(seed);
+  results.push(ring);
   for (const wrong of ring.wrong) console.log(`seed ${seed}: ${wrong}`);
 }
-const sum = (what: 'joins' | 'crashes' | 'lookups'): number => played.reduce((total, ring) => total + ring[what], 0);
-console.log(`${played.length} rings | ${sum('joins')} joins | ${sum('crashes')} crashes | ${sum('lookups')} lookups`);
+const sum = (what: 'joins' | 'crashes' | 'lookups'): number => results.reduce((total, ring) => total + ring[what], 0);
+console.log(`${results.length} rings | ${sum('joins')} joins | ${sum('crashes')} crashes | ${sum('lookups')} lookups`);
 for (const size of [8, 16, 32, 64]) {
-  const steps = Math.max(...played.filter(({ identifiers }) => identifiers === size).map((ring) => ring.steps));
+  const steps = Math.max(...results.filter(({ identifiers }) => identifiers === size).map((ring) => ring.steps));
   console.log(`${size} identifiers | at most ${steps} steps`);
 }
 console.log(`${((performance.now() - start) / 1000).toFixed(0)} s`);
-if (played.some(({ wrong }) => wrong.length > 0)) process.exitCode = 1;
+if (results.some(({ wrong }) => wrong.length > 0)) process.exitCode = 1;

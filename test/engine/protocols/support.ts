@@ -5,10 +5,10 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { formatVectorClock, getLogicalClocks } from '../../../src/run/timeline/causality.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { sceneOf } from '../../scenes/support.ts';
+import { loadScene } from '../../scenes/support.ts';
 
 /** A lesson that was played to a time, in the words of the tests. */
-export class PlayedLesson {
+export class SimulatedLesson {
   readonly scenario: Scenario;
   readonly timeline: Timeline;
 
@@ -25,9 +25,9 @@ export class PlayedLesson {
   }
 
   /** `85 S7 leads`: what was done, when and by whom. */
-  deeds(...deeds: readonly ProcessNote['deed'][]): string[] {
+  processEvents(...kinds: readonly ProcessNote['deed'][]): string[] {
     return this.events().flatMap(({ atUs, server, fact }) =>
-      fact.type === 'Did' && deeds.includes(fact.deed)
+      fact.type === 'Did' && kinds.includes(fact.deed)
         ? [`${atUs / 1000} ${formatAddress(server ?? 0)} ${fact.deed}`]
         : [],
     );
@@ -75,6 +75,6 @@ export class PlayedLesson {
   }
 }
 
-export async function lesson(id: string, variant: string | null, untilMs: number): Promise<PlayedLesson> {
-  return new PlayedLesson(await sceneOf(id, variant), untilMs);
+export async function simulateLesson(id: string, variant: string | null, untilMs: number): Promise<SimulatedLesson> {
+  return new SimulatedLesson(await loadScene(id, variant), untilMs);
 }

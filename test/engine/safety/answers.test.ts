@@ -20,11 +20,11 @@ import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import { many } from '../../whole.ts';
-import { atMs, specOf, tell } from './spec.ts';
+import { caseCount } from '../../full-suite.ts';
+import { actionAtMs, createTestSpec, submitAtMs } from './spec.ts';
 
 /** `HISTORIES=10000 npx vitest run test/engine/safety/answers.test.ts` looks at more. */
-const HISTORIES = Number(process.env['HISTORIES'] ?? many(300, 600));
+const HISTORIES = Number(process.env['HISTORIES'] ?? caseCount(300, 600));
 const CLIENTS = 3;
 
 /** Rules without which clients are soon told something wrong. One in two clusters breaks one of them, the others any. */
@@ -34,55 +34,57 @@ const NOTICEABLE = [
 ];
 
 /** Three clients that ask about one key or two, while servers crash and are cut off. Commands are promised to run once. */
-function drawSpec(seed: number): ClusterSpec {
-  const dice = new RandomStream(seed);
-  const plain = specOf({ seed, servers: dice.pick([3, 5]), clients: CLIENTS, clientTimeoutUs: 300_000 });
-  const sessions = dice.pick(['off', 'sessions'] as const);
+function sampleSpec(seed: number): ClusterSpec {
+  const random = new RandomStream(seed);
+  const plain = createTestSpec({ seed, servers: random.pick([3, 5]), clients: CLIENTS, clientTimeoutUs: 300_000 });
+  const sessions = random.pick(['off', 'sessions'] as const);
   const drawn = {
     ...{
       sessions,
       clientRetries: sessions === 'off' ? 0 : 2,
-      reads: dice.pick(['log', 'readIndex', 'lease'] as const),
+      reads: random.pick(['log', 'readIndex', 'lease'] as const),
     },
-    ...{ noOpOnElection: true, stickiness: true, snapshotEntries: dice.pick([0, 0, 4]) },
+    ...{ noOpOnElection: true, stickiness: true, snapshotEntries: random.pick([0, 0, 4]) },
   };
-  const commands = Array.from({ length: 40 }, () => drawCommand(dice, plain.servers));
-  const faults = Array.from({ length: 5 }, () => drawFault(dice, plain.servers)).flat();
-  const broken = [dice.chance(50) ? dice.pick(NOTICEABLE) : dice.pick(BROKEN_RULE_NAMES)];
+  const commands = Array.from({ length: 40 }, () => sampleCommand(random, plain.servers));
+  const faults = Array.from({ length: 5 }, () => sampleOutage(random, plain.servers)).flat();
+  const broken = [random.chance(50) ? random.pick(NOTICEABLE) : random.pick(BROKEN_RULE_NAMES)];
   return { ...plain, raft: { ...plain.raft, ...drawn }, broken, actions: [...commands, ...faults] };
 }
 
-function drawCommand(dice: RandomStream, servers: number): ClusterPlacedAction {
-  const key = dice.pick(['x', 'x', 'y']);
-  const value = dice.between(1, 5);
-  const text = dice.pick([
+function sampleCommand(random: RandomStream, servers: number): ClusterPlacedAction {
+  const key = random.pick(['x', 'x', 'y']);
+  const value = random.between(1, 5);
+  const text = random.pick([
     `set ${key} ${value}`,
     `add ${key} 1`,
     `cas ${key} ${value} 9`,
     `delete ${key}`,
     `get ${key}`,
   ]);
-  const command = dice.chance(40) ? `get ${key}` : text;
-  const server = dice.chance(70) ? dice.between(1, servers) : null;
-  return tell(dice.between(250, 3000), CLIENT_ADDRESS_BASE + dice.between(1, CLIENTS), command, server);
+  const command = random.chance(40) ? `get ${key}` : text;
+  const server = random.chance(70) ? random.between(1, servers) : null;
+  return submitAtMs(random.between(250, 3000), CLIENT_ADDRESS_BASE + random.between(1, CLIENTS), command, server);
 }
 
 /** A server is alone with a client for a while, or restarts. */
-function drawFault(dice: RandomStream, servers: number): ClusterPlacedAction[] {
-  const ms = dice.between(300, 2700);
-  const server = dice.between(1, servers);
-  const client = CLIENT_ADDRESS_BASE + dice.between(1, CLIENTS);
+function sampleOutage(random: RandomStream, servers: number): ClusterPlacedAction[] {
+  const ms = random.between(300, 2700);
+  const server = random.between(1, servers);
+  const client = CLIENT_ADDRESS_BASE + random.between(1, CLIENTS);
   const all = [...Array(servers).keys()].map((place) => place + 1);
   const clients = [...Array(CLIENTS).keys()].map((place) => CLIENT_ADDRESS_BASE + place + 1);
   const alone = [server, client];
   const others = [...all, ...clients].filter((address) => !alone.includes(address));
-  const begin: ClusterAction = dice.chance(70) ? { do: 'partition', groups: [alone, others] } : { do: 'crash', server };
+  const begin: ClusterAction = random.chance(70)
+    ? { do: 'partition', groups: [alone, others] }
+    : { do: 'crash', server };
   const end: ClusterAction = begin.do === 'crash' ? { do: 'restart', server } : { do: 'healAll' };
-  return [atMs(ms, begin), atMs(ms + dice.between(20, 800), end)];
+  return [actionAtMs(ms, begin), actionAtMs(ms + random.between(20, 800), end)];
 }
 
 /** The answer that a client got in the last step. */
-function answerIn({ record: { before, after } }: ClusterRun): { client: number; finished: FinishedOperation } | null {
+function lastAnswer({ record: { before, after } }: ClusterRun): { client: number; finished: FinishedOperation } | null {
   if (before?.state.kind !== 'client' || after?.state.kind !== 'client') return null;
   const finished = after.state.finished.get(before.state.finished.length);
   return finished?.outcome === 'ok' ? { client: after.address, finished } : null;
@@ -90,14 +92,14 @@ function answerIn({ record: { before, after } }: ClusterRun): { client: number; 
 
 /** How many answers of a run were reported. At each answer the monitor must say what a check of the whole history says. */
 function compare(seed: number): number {
-  const spec = drawSpec(seed);
+  const spec = sampleSpec(seed);
   const run = openClusterRun(spec);
   const given = initialStateHistory(run.world());
   const monitor = createInvariantMonitor(spec, run.world());
   const reported = new Set<string>();
   while (run.advance(4_000_000)) {
     const found = monitor.observe(run).filter(({ invariant }) => invariant === 'linearizability');
-    const answer = answerIn(run);
+    const answer = lastAnswer(run);
     const seen = answer === null ? [] : buildClientHistory(listClients(run.hosts));
     const counting = seen.map((call) => (reported.has(formatCallId(call)) ? withUnknownOutcome(call) : call));
     const { verdict } = checkLinearizable([...given, ...counting]);

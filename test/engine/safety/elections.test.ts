@@ -8,21 +8,21 @@ import {
   electionTimeLimitUs,
 } from '../../../src/engine/safety/elections.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { sceneOf } from '../../scenes/support.ts';
+import { loadScene } from '../../scenes/support.ts';
 
 let spec: ClusterSpec;
 
 beforeAll(async () => {
-  spec = scenarioToSpec(await sceneOf('election-timeout'));
+  spec = scenarioToSpec(await loadScene('election-timeout'));
 });
 
 /** Series that more than one test looks at. */
-const known = new Map<string, readonly ElectionTrialResult[]>();
+const cache = new Map<string, readonly ElectionTrialResult[]>();
 
 function elections(timeoutMs: number, latencyMs: number): readonly ElectionTrialResult[] {
   const name = `${timeoutMs} ${latencyMs}`;
-  const found = known.get(name) ?? play(timeoutMs, latencyMs, 1000);
-  known.set(name, found);
+  const found = cache.get(name) ?? play(timeoutMs, latencyMs, 1000);
+  cache.set(name, found);
   return found;
 }
 

@@ -25,7 +25,7 @@ function withLostDisks(seed: number): ClusterSpec {
   return { ...spec, actions: [...spec.actions, ...lost] };
 }
 
-function fatalIn(spec: ClusterSpec, catchUpBeforeVote: boolean): InvariantName[] {
+function findFatalViolations(spec: ClusterSpec, catchUpBeforeVote: boolean): InvariantName[] {
   const raft = { ...spec.raft, catchUpBeforeVote };
   const run = openClusterRun({ ...spec, raft });
   const monitor = createInvariantMonitor({ ...spec, raft }, run.world());
@@ -37,6 +37,6 @@ function fatalIn(spec: ClusterSpec, catchUpBeforeVote: boolean): InvariantName[]
 /** Of the first hundred seeds about every fourth would do. */
 test.each([8, 13, 25, 29])('a server that catches up before it votes does no harm: seed %i', (seed) => {
   const spec = withLostDisks(seed);
-  expect(fatalIn(spec, false)).not.toEqual([]);
-  expect(fatalIn(spec, true)).toEqual([]);
+  expect(findFatalViolations(spec, false)).not.toEqual([]);
+  expect(findFatalViolations(spec, true)).toEqual([]);
 });

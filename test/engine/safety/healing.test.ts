@@ -3,7 +3,7 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { healAndCheckRecovery } from '../../../src/engine/safety/healing.ts';
 import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import { atMs, breaking, specOf, tell } from './spec.ts';
+import { actionAtMs, createTestSpec, submitAtMs, withBrokenRules } from './spec.ts';
 
 function healedAfter(spec: ClusterSpec, ms: number) {
   const run = openClusterRun(spec);
@@ -13,17 +13,17 @@ function healedAfter(spec: ClusterSpec, ms: number) {
 }
 
 test('everything that is broken is mended: servers, links, timers, held messages', () => {
-  const base = specOf();
-  const spec = specOf({
+  const base = createTestSpec();
+  const spec = createTestSpec({
     links: base.links.map((link) => ({ ...link, lossPpm: 900_000 })),
     actions: [
-      atMs(10, { do: 'freezeTimer', server: 1, timer: 0 }),
-      atMs(10, { do: 'pause', server: 2 }),
-      atMs(10, { do: 'crash', server: 3 }),
-      atMs(10, { do: 'partition', groups: [[1], [2, 3], [4, 5]] }),
-      tell(20, 101, 'set x 1'),
+      actionAtMs(10, { do: 'freezeTimer', server: 1, timer: 0 }),
+      actionAtMs(10, { do: 'pause', server: 2 }),
+      actionAtMs(10, { do: 'crash', server: 3 }),
+      actionAtMs(10, { do: 'partition', groups: [[1], [2, 3], [4, 5]] }),
+      submitAtMs(20, 101, 'set x 1'),
       // Never taken: the run is healed before.
-      atMs(500, { do: 'crash', server: 4 }),
+      actionAtMs(500, { do: 'crash', server: 4 }),
     ],
   });
   const healing = healedAfter(spec, 400);
@@ -36,15 +36,15 @@ test('everything that is broken is mended: servers, links, timers, held messages
 });
 
 test('a cluster whose messages are all held is let go', () => {
-  expect(healedAfter(specOf({ holdMessages: true, freezeTimers: true }), 400)).toMatchObject({ ok: true });
+  expect(healedAfter(createTestSpec({ holdMessages: true, freezeTimers: true }), 400)).toMatchObject({ ok: true });
 });
 
 test('entries of an older term need the command to be committed (P50)', () => {
   // Without a no-op, the entry of the first leader stays uncommitted until a command of the next one arrives.
-  const spec = specOf({
+  const spec = createTestSpec({
     servers: 3,
     scriptedTimeouts: [[100_000], [400_000], [900_000]],
-    actions: [tell(200, 101, 'set x 1', 1), atMs(211, { do: 'crash', server: 1 })],
+    actions: [submitAtMs(200, 101, 'set x 1', 1), actionAtMs(211, { do: 'crash', server: 1 })],
   });
   const healing = healedAfter(spec, 215);
   expect(healing).toMatchObject({ ok: true, committed: true });
@@ -52,14 +52,14 @@ test('entries of an older term need the command to be committed (P50)', () => {
 
 test('a cluster that cannot make progress is not called healthy', () => {
   // Every election timeout is shorter than a round trip: nobody ever collects votes in time.
-  const spec = specOf({ electionTimeout: { lowUs: 5000, highUs: 6000 } });
+  const spec = createTestSpec({ electionTimeout: { lowUs: 5000, highUs: 6000 } });
   expect(healedAfter(spec, 100)).toMatchObject({ ok: false, leader: null, committed: false });
   // And a leader of term 2 that writes entries of term 1 never commits any of them.
-  const again = atMs(400, { do: 'fireTimer', server: 2, timer: 0 });
-  const broken = breaking(specOf({ scriptedTimeouts: [[100_000]], actions: [again] }), 'entryOfOldTerm');
+  const again = actionAtMs(400, { do: 'fireTimer', server: 2, timer: 0 });
+  const broken = withBrokenRules(createTestSpec({ scriptedTimeouts: [[100_000]], actions: [again] }), 'entryOfOldTerm');
   expect(healedAfter(broken, 600)).toMatchObject({ ok: false, committed: false });
 });
 
 test('without a client a leader and equal logs are all that is demanded', () => {
-  expect(healedAfter(specOf({ clients: 0 }), 50)).toMatchObject({ ok: true, committed: true });
+  expect(healedAfter(createTestSpec({ clients: 0 }), 50)).toMatchObject({ ok: true, committed: true });
 });

@@ -6,10 +6,10 @@ import type { CommandResult } from '../../../src/engine/cluster/sessions.ts';
 import { buildClientHistory, type HistoryCall } from '../../../src/engine/safety/history.ts';
 import { applyToKeyValue, checkLinearizable, isAcceptableResult } from '../../../src/engine/safety/linearizability.ts';
 import type { Operation, Value } from '../../../src/raft/command.ts';
-import { CLIENT, Stage } from '../../raft/stage.ts';
+import { CLIENT, TestCluster } from '../../raft/test-cluster.ts';
 import { applyCommand } from '../cluster/apply-command.ts';
 
-function operationOf(text: string): Operation {
+function toOperation(text: string): Operation {
   const operation = parseOperation(text);
   if (!operation.ok) throw new Error(operation.error);
   return operation.value;
@@ -22,7 +22,7 @@ function history(text: string): HistoryCall[] {
   return text.split(', ').flatMap((line, request) => {
     const [, called = '', returned, command = '', value] = /^(\d+)-(\d+) (.*?)(?: = (\w+))?$/.exec(line) ?? [];
     if (command === '') return [];
-    const operation = operationOf(command);
+    const operation = toOperation(command);
     const failed: CommandResult = { ok: false, error: operation.kind === 'cas' ? 'compareFailed' : 'notANumber' };
     const answer = value === 'null' ? null : Number.isNaN(Number(value)) ? (value ?? '') : Number(value);
     return {
@@ -85,7 +85,7 @@ test('a long history without trouble is judged at once', () => {
   expect(checkLinearizable(history(calls.join(', ')), 3001).verdict).toBe('linearizable');
 });
 
-const operations = fc.constantFrom('set x 1', 'set x 2', 'get x', 'add x 1', 'delete x', 'cas x 1 2').map(operationOf);
+const operations = fc.constantFrom('set x 1', 'set x 2', 'get x', 'add x 1', 'delete x', 'cas x 1 2').map(toOperation);
 const results: fc.Arbitrary<CommandResult | null> = fc.oneof(
   fc.constantFrom<CommandResult | null>(null, { ok: false, error: 'compareFailed' }),
   fc.constantFrom(null, 1, 2, 3).map((value): CommandResult => ({ ok: true, value })),
@@ -160,7 +160,7 @@ test('its model is that of the machine', () => {
 });
 
 test('a history is what the clients of a world saw: answered, open, and nothing that was never asked', () => {
-  const stage = new Stage({ timeouts: [[100], [900], [900]] })
+  const stage = new TestCluster({ timeouts: [[100], [900], [900]] })
     .until(200)
     .ask(1)
     .until(300)
@@ -174,7 +174,9 @@ test('a history is what the clients of a world saw: answered, open, and nothing 
     { client: CLIENT, request: 1, calledAtUs: 200_000, returnedAtUs: 240_000, result: { ok: true, value: 3 } },
     { client: CLIENT, request: 2, returnedAtUs: Infinity, result: null },
   ]);
-  const unheard = new Stage({ raft: { sessions: 'sessions' }, timeouts: [[9000], [9000], [9000]] }).ask(1).until(3000);
+  const unheard = new TestCluster({ raft: { sessions: 'sessions' }, timeouts: [[9000], [9000], [9000]] })
+    .ask(1)
+    .until(3000);
   const lonely = unheard.run.host(CLIENT).state;
   expect(unheard.finished).toMatchObject([{ reason: 'noSession' }]);
   expect(lonely.kind === 'client' ? buildClientHistory([lonely]) : null).toEqual([]);

@@ -3,15 +3,15 @@ import { EMPTY_STATE_MACHINE, type StateMachine } from '../../../src/engine/clus
 import { createSessionRules } from '../../../src/engine/cluster/sessions.ts';
 import { ReferenceMachines } from '../../../src/engine/safety/facts/replay.ts';
 import type { Command } from '../../../src/raft/command.ts';
-import { applyAll } from '../cluster/apply-command.ts';
-import { specOf } from './spec.ts';
+import { applyCommands } from '../cluster/apply-command.ts';
+import { createTestSpec } from './spec.ts';
 
-const { raft } = specOf();
+const { raft } = createTestSpec();
 const rules = createSessionRules(raft);
 const set = (value: number): Command => ({ kind: 'client', operation: { kind: 'set', key: 'x', value } });
 
 function after(...values: readonly number[]): StateMachine {
-  return applyAll(values.map(set), rules).machine;
+  return applyCommands(values.map(set), rules).machine;
 }
 
 test('what was compacted as it was applied is not known until a machine is seen there', () => {

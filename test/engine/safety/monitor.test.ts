@@ -7,8 +7,8 @@ import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from 
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { Log } from '../../../src/raft/log.ts';
-import { many } from '../../whole.ts';
-import { atMs, breaking, specOf, tell, violationsUntil } from './spec.ts';
+import { caseCount } from '../../full-suite.ts';
+import { actionAtMs, createTestSpec, submitAtMs, violationsUntil, withBrokenRules } from './spec.ts';
 
 /** Broken rules, and seeds of the swarm in which they are noticed. */
 const NOTICED: readonly (readonly [name: BrokenRuleName, seeds: readonly number[]])[] = [
@@ -28,8 +28,8 @@ function play(spec: ClusterSpec, world: World, monitor: InvariantMonitor, untilS
 }
 
 /** A run under a broken rule, with a checkpoint every 211 steps, and all that was found. */
-function played(seed: number, name: BrokenRuleName) {
-  const { spec, faultySteps } = runSwarm(seed, (settings) => breaking(settings, name));
+function runWithCheckpoints(seed: number, name: BrokenRuleName) {
+  const { spec, faultySteps } = runSwarm(seed, (settings) => withBrokenRules(settings, name));
   const run = openClusterRun(spec);
   const monitor = createInvariantMonitor(spec, run.world());
   const checkpoints: { world: World; mark: MonitorMark }[] = [{ world: run.world(), mark: monitor.mark() }];
@@ -42,8 +42,8 @@ function played(seed: number, name: BrokenRuleName) {
 }
 
 test.each(NOTICED)('a fork and a rewound monitor find what straight play found: %s', (name, seeds) => {
-  for (const seed of seeds.slice(0, many(1, 3))) {
-    const original = played(seed, name);
+  for (const seed of seeds.slice(0, caseCount(1, 3))) {
+    const original = runWithCheckpoints(seed, name);
     const end = original.monitor.mark();
     expect(original.found, `seed ${seed} has to be one in which it is noticed`).not.toEqual([]);
     for (const { world, mark } of [...original.checkpoints].reverse()) {
@@ -59,11 +59,11 @@ test.each(NOTICED)('a fork and a rewound monitor find what straight play found: 
 });
 
 test('a fork knows which commands ran already, and takes no copy of them for another command', () => {
-  const plain = specOf({ servers: 3, clients: 2, clientTimeoutUs: 50_000 });
+  const plain = createTestSpec({ servers: 3, clients: 2, clientTimeoutUs: 50_000 });
   const links = plain.links.map((link) => ({ ...link, lossPpm: 100_000, duplicatePpm: 200_000 }));
   const raft = { ...plain.raft, sessions: 'sessions', clientRetries: 10 } as const;
   const actions = Array.from({ length: 200 }, (_, nth) =>
-    tell(300 + 10 * nth, CLIENT_ADDRESS_BASE + 1 + (nth % 2), 'add x 1'),
+    submitAtMs(300 + 10 * nth, CLIENT_ADDRESS_BASE + 1 + (nth % 2), 'add x 1'),
   );
   const spec = { ...plain, links, raft, actions };
   const run = openClusterRun(spec);
@@ -80,7 +80,7 @@ test('a fork knows which commands ran already, and takes no copy of them for ano
 });
 
 test('a step that breaks nothing returns the same empty list', () => {
-  const spec = specOf();
+  const spec = createTestSpec();
   const run = openClusterRun(spec);
   const monitor = createInvariantMonitor(spec, run.world());
   run.advance();
@@ -114,9 +114,9 @@ const entry = (term: number, name: string) => ({
 
 test('an explicit leader is taken for granted, and a second one of its term is not', () => {
   const leader = follower({ currentTerm: 2, role: 'leader' });
-  const one = specOf({ servers: 3, initial: [leader, follower({}), follower({})] });
+  const one = createTestSpec({ servers: 3, initial: [leader, follower({}), follower({})] });
   expect(violationsUntil(one, 1000)).toEqual([]);
-  const two = specOf({ servers: 3, initial: [leader, leader, follower({})] });
+  const two = createTestSpec({ servers: 3, initial: [leader, leader, follower({})] });
   expect(violationsUntil(two, 0).map(({ invariant, step, term }) => ({ invariant, step, term }))).toEqual([
     { invariant: 'electionSafety', step: 0, term: 2 },
   ]);
@@ -128,7 +128,7 @@ test('an explicit state that no run of Raft reaches is reported at step 0', () =
     follower({ currentTerm: 3, log: [entry(2, 'c')], commitIndex: 2 }),
     follower({}),
   ];
-  const found = violationsUntil(specOf({ servers: 3, initial: broken }), 0);
+  const found = violationsUntil(createTestSpec({ servers: 3, initial: broken }), 0);
   expect(found.map(({ invariant, index }) => `${invariant} ${index}`)).toEqual([
     'logTermsOrder 2',
     'logMatching 1',
@@ -140,7 +140,7 @@ test('a committed entry that is replaced is reported where it happens, whoever r
   const log = ['a', 'b', 'c'].map((name) => entry(1, name));
   const holder = follower({ log, commitIndex: 2 });
   const lostBy = (change: Partial<ClusterSpec>): string[] =>
-    violationsUntil(specOf({ servers: 2, initial: [holder, holder], freezeTimers: true, ...change }), 60)
+    violationsUntil(createTestSpec({ servers: 2, initial: [holder, holder], freezeTimers: true, ...change }), 60)
       .filter(({ invariant }) => invariant === 'committedStays')
       .map(({ step, servers, index }) => `step ${step} S${servers.join()} ${index}`);
   const append = (prevLogIndex: number, ...terms: number[]): Partial<ClusterSpec> => {
@@ -153,7 +153,7 @@ test('a committed entry that is replaced is reported where it happens, whoever r
   expect(lostBy(append(2, 2))).toEqual([]);
   const edit = (index: number, name: string): Partial<ClusterSpec> => {
     const order = { type: 'Edit', edit: { field: 'log', index, value: entry(1, name) } } as const;
-    return { actions: [atMs(10, { do: 'tell', address: 1, order })] };
+    return { actions: [actionAtMs(10, { do: 'tell', address: 1, order })] };
   };
   expect(lostBy(edit(1, 'd'))).toEqual(['step 1 S1 1']);
   expect(lostBy(edit(1, 'a'))).toEqual([]);
@@ -180,7 +180,7 @@ test('a deposed leader that commits late is compared with the leaders that there
     prevLogIndex: 0,
     conflict: null,
   } as const;
-  const spec = specOf({
+  const spec = createTestSpec({
     initial: [old, holder, holder, follower({ currentTerm: 4 }), newer],
     messages: [{ from: 3, to: 1, message: acknowledged }],
     freezeTimers: true,

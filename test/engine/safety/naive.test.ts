@@ -5,9 +5,9 @@ import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { isWhole } from '../../whole.ts';
+import { isFullSuite } from '../../full-suite.ts';
 import { NaiveMonitor } from './naive.ts';
-import { breaking } from './spec.ts';
+import { withBrokenRules } from './spec.ts';
 
 /** Broken rules, and a seed of the swarm in which both monitors notice each. */
 const NOTICED: readonly (readonly [name: BrokenRuleName, seed: number])[] = [
@@ -21,13 +21,13 @@ const NOTICED: readonly (readonly [name: BrokenRuleName, seed: number])[] = [
 ];
 
 /** Without snapshots: the simple monitor reads every log from index 1. */
-function whole(spec: ClusterSpec): ClusterSpec {
+function withoutSnapshots(spec: ClusterSpec): ClusterSpec {
   return { ...spec, raft: { ...spec.raft, snapshotEntries: 0, snapshotFactor: 0 } };
 }
 
 /** The first step at which each invariant was found broken, by the monitor and by the simple one. */
 function firstSteps(seed: number, name: BrokenRuleName): Record<'monitor' | 'naive', Map<InvariantName, number>> {
-  const { spec, faultySteps } = runSwarm(seed, (settings) => whole(breaking(settings, name)));
+  const { spec, faultySteps } = runSwarm(seed, (settings) => withoutSnapshots(withBrokenRules(settings, name)));
   const run = openClusterRun(spec);
   const monitor = createInvariantMonitor(spec, run.world());
   const naive = new NaiveMonitor();
@@ -45,7 +45,7 @@ function firstSteps(seed: number, name: BrokenRuleName): Record<'monitor' | 'nai
 
 test.each(NOTICED)('the monitor reports what a simple one sees, and no later: %s', (name, noticed) => {
   let broken = 0;
-  for (const seed of isWhole ? [noticed, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10] : [noticed]) {
+  for (const seed of isFullSuite ? [noticed, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10] : [noticed]) {
     const { monitor, naive } = firstSteps(seed, name);
     const earliest = Math.min(...monitor.values());
     for (const [invariant, step] of naive) {

@@ -41,14 +41,14 @@ export class NaiveMonitor {
   private incomplete(server: Server): boolean {
     const entries = server.log.toArray();
     for (let index = 1; index <= Math.min(server.commitIndex, entries.length); index++) {
-      const entry = textOf(entries[index - 1]);
+      const entry = formatEntry(entries[index - 1]);
       const key = `${index} ${entry}`;
       const since = Math.min(server.currentTerm, this.committed.get(key)?.since ?? Infinity);
       this.committed.set(key, { index, entry, since });
     }
     if (server.role !== 'leader') return false;
     return [...this.committed.values()].some(
-      ({ index, entry, since }) => since < server.currentTerm && textOf(entries[index - 1]) !== entry,
+      ({ index, entry, since }) => since < server.currentTerm && formatEntry(entries[index - 1]) !== entry,
     );
   }
 
@@ -58,7 +58,7 @@ export class NaiveMonitor {
     this.appliedBy.set(server.id, server.lastApplied);
     let other = false;
     for (let index = before + 1; index <= Math.min(server.lastApplied, entries.length); index++) {
-      const entry = textOf(entries[index - 1]);
+      const entry = formatEntry(entries[index - 1]);
       const known = this.applied.get(index) ?? entry;
       this.applied.set(index, known);
       if (known !== entry) other = true;
@@ -69,7 +69,7 @@ export class NaiveMonitor {
 
 const texts = new WeakMap<Entry, string>();
 
-function textOf(entry: Entry | undefined): string {
+function formatEntry(entry: Entry | undefined): string {
   if (entry === undefined) return '';
   const text = texts.get(entry) ?? `${entry.term} ${formatCommand(entry.command)}`;
   texts.set(entry, text);
@@ -80,15 +80,15 @@ function textOf(entry: Entry | undefined): string {
 function logsMatch(a: Server, b: Server): boolean {
   const left = a.log.toArray();
   const right = b.log.toArray();
-  let place = Math.min(left.length, right.length) - 1;
-  while (place >= 0 && left[place]?.term !== right[place]?.term) place--;
-  for (; place >= 0; place--) if (textOf(left[place]) !== textOf(right[place])) return false;
+  let index = Math.min(left.length, right.length) - 1;
+  while (index >= 0 && left[index]?.term !== right[index]?.term) index--;
+  for (; index >= 0; index--) if (formatEntry(left[index]) !== formatEntry(right[index])) return false;
   return true;
 }
 
 function termsInOrder({ log, currentTerm }: Server): boolean {
   const terms = [0, ...log.toArray().map((entry) => entry.term), currentTerm];
-  return terms.every((term, place) => place === 0 || term >= (terms[place - 1] ?? 0));
+  return terms.every((term, index) => index === 0 || term >= (terms[index - 1] ?? 0));
 }
 
 function matchHolds(leader: Server, follower: Server): boolean {
@@ -98,7 +98,7 @@ function matchHolds(leader: Server, follower: Server): boolean {
   const nextIndex = leader.nextIndex[follower.id] ?? 0;
   if (matchIndex >= nextIndex || nextIndex > leader.log.lastIndex + 1) return false;
   for (let index = 1; index <= matchIndex; index++) {
-    if (textOf(leader.log.entryAt(index)) !== textOf(follower.log.entryAt(index))) return false;
+    if (formatEntry(leader.log.entryAt(index)) !== formatEntry(follower.log.entryAt(index))) return false;
   }
   return true;
 }

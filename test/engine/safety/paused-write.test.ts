@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import { atMs, specOf } from './spec.ts';
+import { actionAtMs, createTestSpec } from './spec.ts';
 
 // Found by swarm seed 299: a write that completed while its server was paused was not taken off the list of writes
 // under way, so later replies were tied to it, and it overwrote newer writes.
 test('a write that completes during a pause is done once, when the server resumes', () => {
-  const spec = specOf({
+  const spec = createTestSpec({
     servers: 1,
     clients: 0,
     writeLatency: [{ lowUs: 20_000, highUs: 20_000 }],
     scriptedTimeouts: [[100_000]],
-    actions: [atMs(110, { do: 'pause', server: 1 }), atMs(150, { do: 'resume', server: 1 })],
+    actions: [actionAtMs(110, { do: 'pause', server: 1 }), actionAtMs(150, { do: 'resume', server: 1 })],
   });
   const run = openClusterRun(spec);
   const monitor = createInvariantMonitor(spec, run.world());

@@ -8,7 +8,7 @@ import type { NetworkLink } from '../../../src/engine/simulation/types.ts';
 import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
 
 /** RaftScope's constants, in microseconds: latency 10-15 ms, election timeout 100-200 ms, heartbeat 50 ms. */
-export function specOf(change: Partial<ClusterSpec> = {}): ClusterSpec {
+export function createTestSpec(change: Partial<ClusterSpec> = {}): ClusterSpec {
   const servers = change.servers ?? 5;
   const clients = change.clients ?? 1;
   const link: NetworkLink = { lowUs: 10_000, highUs: 15_000, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
@@ -35,19 +35,24 @@ export function specOf(change: Partial<ClusterSpec> = {}): ClusterSpec {
   };
 }
 
-export function breaking(spec: ClusterSpec, ...broken: BrokenRuleName[]): ClusterSpec {
+export function withBrokenRules(spec: ClusterSpec, ...broken: BrokenRuleName[]): ClusterSpec {
   return { ...spec, broken };
 }
 
-export function atMs(ms: number, action: ClusterAction): ClusterPlacedAction {
+export function actionAtMs(ms: number, action: ClusterAction): ClusterPlacedAction {
   return { place: { atUs: Math.round(ms * 1000) }, action };
 }
 
 /** A client's command: `tell(300, 101, 'set x 3')`. `server` null: the client asks any. */
-export function tell(ms: number, address: number, text: string, server: number | null = null): ClusterPlacedAction {
+export function submitAtMs(
+  ms: number,
+  address: number,
+  text: string,
+  server: number | null = null,
+): ClusterPlacedAction {
   const operation = parseOperation(text);
   if (!operation.ok) throw new Error(operation.error);
-  return atMs(ms, { do: 'tell', address, order: { operation: operation.value, server } });
+  return actionAtMs(ms, { do: 'tell', address, order: { operation: operation.value, server } });
 }
 
 /** All violations of a run from its start to `ms`. */

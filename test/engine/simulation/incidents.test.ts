@@ -4,13 +4,13 @@ import { toScenarioWithActions } from '../../../src/page/state/session.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { played } from '../../played.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 /** Incidents that go on for a while: disks, clocks, settings, whoever leads, and a steady load. */
 
-function playedTo(ms: number, actions: readonly object[], members: object = {}): Timeline {
+function simulateUntil(ms: number, actions: readonly object[], members: object = {}): Timeline {
   const s1First = { scriptMs: { S1: [150] } };
-  return played({ raftlight: 1, servers: 3, timers: s1First, ...members, actions }, { atUs: ms * 1000 });
+  return runTimeline({ raftlight: 1, servers: 3, timers: s1First, ...members, actions }, { atUs: ms * 1000 });
 }
 
 const lastWorld = (timeline: Timeline): World => timeline.worldAt(timeline.steps);
@@ -36,29 +36,29 @@ describe('a disk that hangs', () => {
   const alone = [hangs, { ...hangs, server: 'S3' }, { at: 400, ...submit }];
 
   test('keeps entries from being stored, and works off what waits when it works again', () => {
-    const stuck = playedTo(1000, alone);
+    const stuck = simulateUntil(1000, alone);
     expect([server(stuck, 1).commitIndex, lastWorld(stuck).hosts[1]?.writes.length]).toEqual([0, 1]);
-    const mended = playedTo(1200, [...alone, { at: 1000, do: 'setDisk', server: 'S2' }]);
+    const mended = simulateUntil(1200, [...alone, { at: 1000, do: 'setDisk', server: 'S2' }]);
     expect([server(mended, 1).commitIndex, lastWorld(mended).hosts[1]?.writes.length]).toEqual([1, 0]);
   });
 
   test('is in the state of the run, and only while it hangs', () => {
-    const [before, during] = [playedTo(299, alone), playedTo(301, alone)];
+    const [before, during] = [simulateUntil(299, alone), simulateUntil(301, alone)];
     expect([before, during].map((run) => lastWorld(run).hosts[1]?.diskSpeed)).toEqual([null, 'hangs']);
   });
 
   test('a slow one takes so long from then on, and what it writes when it is mended ends sooner', () => {
     const slow = { at: 300, do: 'setDisk', server: 'S2', writeMs: 5000 };
     const other = { at: 300, do: 'crash', server: 'S3' };
-    expect(server(playedTo(3000, [slow, other, { at: 400, ...submit }]), 1).commitIndex).toBe(0);
+    expect(server(simulateUntil(3000, [slow, other, { at: 400, ...submit }]), 1).commitIndex).toBe(0);
     const mended = [slow, other, { at: 400, ...submit }, { at: 500, do: 'setDisk', server: 'S2', writeMs: 10 }];
-    expect(server(playedTo(560, mended), 1).commitIndex).toBe(1);
+    expect(server(simulateUntil(560, mended), 1).commitIndex).toBe(1);
   });
 });
 
 test('a clock that jumps takes its timers along, and says something else from then on', () => {
   const jump = { at: 300, do: 'setClock', server: 'S1', jumpMs: -5000 };
-  const [plain, jumped] = [playedTo(1000, []), playedTo(1000, [jump])];
+  const [plain, jumped] = [simulateUntil(1000, []), simulateUntil(1000, [jump])];
   const beats = (timeline: Timeline): number => factsOf(timeline, 'TimerFired').length;
   expect(beats(jumped)).toBe(beats(plain));
   expect(lastWorld(jumped).hosts[0]?.clock).toEqual({ ratePpm: 1_000_000, sinceUs: 300_000, localUs: -4_700_000 });
@@ -66,7 +66,7 @@ test('a clock that jumps takes its timers along, and says something else from th
 
 describe('the leader as the target of an action', () => {
   test('is whichever leads at that moment', () => {
-    const timeline = playedTo(1500, [
+    const timeline = simulateUntil(1500, [
       { at: 500, do: 'crash', server: 'leader' },
       { at: 1500, do: 'crash', server: 'leader' },
     ]);
@@ -76,7 +76,7 @@ describe('the leader as the target of an action', () => {
 
   test('can be cut off from all others, whoever it is', () => {
     const groups = [['leader'], ['S1', 'S2', 'S3']];
-    const { links, hosts } = lastWorld(playedTo(500, [{ at: 400, do: 'partition', groups }]));
+    const { links, hosts } = lastWorld(simulateUntil(500, [{ at: 400, do: 'partition', groups }]));
     const cut = links.flatMap((link, place) => (link.cut ? [place] : []));
     expect(cut.map((place) => [Math.floor(place / hosts.length) + 1, (place % hosts.length) + 1])).toEqual([
       [1, 2],
@@ -87,34 +87,36 @@ describe('the leader as the target of an action', () => {
   });
 
   test('does nothing while no server leads', () => {
-    expect(factsOf(playedTo(120, [{ at: 100, do: 'crash', server: 'leader' }]), 'ActionIgnored')).toEqual([100_000]);
+    expect(factsOf(simulateUntil(120, [{ at: 100, do: 'crash', server: 'leader' }]), 'ActionIgnored')).toEqual([
+      100_000,
+    ]);
   });
 });
 
 test('a switch that is set while the run goes on: the cut-off leader steps down', () => {
   const cut = { at: 400, do: 'partition', groups: [['S1'], ['S2', 'S3']] };
   const set = { at: 1000, do: 'setSwitches', server: 'S1', checkQuorum: true };
-  expect(server(playedTo(3000, [cut]), 1).role).toBe('leader');
-  expect(server(playedTo(3000, [cut, set]), 1).role).not.toBe('leader');
+  expect(server(simulateUntil(3000, [cut]), 1).role).toBe('leader');
+  expect(server(simulateUntil(3000, [cut, set]), 1).role).not.toBe('leader');
   // It stands in the server's configuration, which survives a crash.
   const crash = [
     { at: 1100, do: 'crash', server: 'S1' },
     { at: 1200, do: 'restart', server: 'S1' },
   ];
-  expect(lastWorld(playedTo(1300, [cut, set, ...crash])).hosts[0]?.switches).toEqual({ checkQuorum: true });
+  expect(lastWorld(simulateUntil(1300, [cut, set, ...crash])).hosts[0]?.switches).toEqual({ checkQuorum: true });
 });
 
 describe('an action that is repeated', () => {
   const load = { at: 1000, every: 20, until: 2000, ...submit };
 
   test('comes at each of its times, the last one included', () => {
-    const timeline = playedTo(2500, [load]);
+    const timeline = simulateUntil(2500, [load]);
     expect(factsOf(timeline, 'OrderGiven')).toEqual(Array.from({ length: 51 }, (_, n) => 1_000_000 + n * 20_000));
     expect(server(timeline, 1).commitIndex).toBe(51);
   });
 
   test('goes on when somebody acts in the middle of it, and is one action in the file', () => {
-    const timeline = playedTo(1500, [load]);
+    const timeline = simulateUntil(1500, [load]);
     const step = timeline.index.stepAt(1_500_000);
     const branch = timeline.branch(step, [{ place: { afterStep: step }, action: { do: 'crash', server: 3 } }]);
     branch.extendTo({ atUs: 2_500_000 });

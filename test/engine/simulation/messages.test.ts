@@ -1,74 +1,105 @@
 import { describe, expect, test } from 'vitest';
 import type { NetworkLink } from '../../../src/engine/simulation/types.ts';
 import { messageProgressAt } from '../../../src/engine/simulation/world.ts';
-import { at, heard, inFlight, persist, played, ref, type Script, send, setTimer, tell, toy } from './toy.ts';
+import {
+  atTime,
+  createToySimulation,
+  getRecordedInputs,
+  messageRef,
+  orderAction,
+  persistEffect,
+  runToyScript,
+  sendEffect,
+  setTimerEffect,
+  type ToyScript,
+  toyMessagesInFlight,
+} from './toy.ts';
 
-const hello: Script = [[at(100), tell(1, send(2, 'hello'))]];
+const hello: ToyScript = [[atTime(100), orderAction(1, sendEffect(2, 'hello'))]];
 
 describe('a message', () => {
   test('takes its time', () => {
-    expect(heard(played(hello), 2)).toEqual(['110 S1 hello']);
-    const [sent] = inFlight(played(hello, {}, 105));
+    expect(getRecordedInputs(runToyScript(hello), 2)).toEqual(['110 S1 hello']);
+    const [sent] = toyMessagesInFlight(runToyScript(hello, {}, 105));
     expect(sent).toMatchObject({ from: 1, to: 2, ordinal: 1, copy: 0, sentAtUs: 100, arriveAtUs: 110, roadUs: 10 });
     expect(sent && [100, 105, 110, 999].map((us) => messageProgressAt(sent, us))).toEqual([0, 0.5, 1, 1]);
   });
 
   test('follows scripted latencies first, so that later ones can overtake', () => {
-    const both: Script = [[at(0), tell(1, send(2, 'a'), send(2, 'b'), send(2, 'c'))]];
-    expect(heard(played(both, { link: { scriptedUs: [30, 20] } }), 2)).toEqual(['10 S1 c', '20 S1 b', '30 S1 a']);
+    const both: ToyScript = [[atTime(0), orderAction(1, sendEffect(2, 'a'), sendEffect(2, 'b'), sendEffect(2, 'c'))]];
+    expect(getRecordedInputs(runToyScript(both, { link: { scriptedUs: [30, 20] } }), 2)).toEqual([
+      '10 S1 c',
+      '20 S1 b',
+      '30 S1 a',
+    ]);
   });
 
   test('can be dropped, and dies on a cut', () => {
-    const dropped = played([...hello, [at(104), { do: 'drop', message: ref(1, 2) }]]);
-    expect([heard(dropped, 2), inFlight(dropped)]).toEqual([[], []]);
-    expect(heard(played([...hello, [at(104), { do: 'cut', from: 1, to: 2 }]]), 2)).toEqual([]);
-    expect(heard(played([...hello, [at(104), { do: 'cut', from: 2, to: 1 }]]), 2)).toEqual(['110 S1 hello']);
-    const late: Script = [[at(50), { do: 'cut', from: 1, to: 2 }], ...hello, [at(109), { do: 'heal', from: 1, to: 2 }]];
-    expect(heard(played(late), 2)).toEqual([]);
+    const dropped = runToyScript([...hello, [atTime(104), { do: 'drop', message: messageRef(1, 2) }]]);
+    expect([getRecordedInputs(dropped, 2), toyMessagesInFlight(dropped)]).toEqual([[], []]);
+    expect(getRecordedInputs(runToyScript([...hello, [atTime(104), { do: 'cut', from: 1, to: 2 }]]), 2)).toEqual([]);
+    expect(getRecordedInputs(runToyScript([...hello, [atTime(104), { do: 'cut', from: 2, to: 1 }]]), 2)).toEqual([
+      '110 S1 hello',
+    ]);
+    const late: ToyScript = [
+      [atTime(50), { do: 'cut', from: 1, to: 2 }],
+      ...hello,
+      [atTime(109), { do: 'heal', from: 1, to: 2 }],
+    ];
+    expect(getRecordedInputs(runToyScript(late), 2)).toEqual([]);
   });
 
   test('can be held and released: what was left of its road is left', () => {
-    const held: Script = [...hello, [at(104), { do: 'hold', message: ref(1, 2) }]];
-    const waiting = played(held);
-    expect(inFlight(waiting)).toMatchObject([{ held: true, dueAtUs: 6, arriveAtUs: 6 }]);
-    expect(inFlight(waiting).map((envelope) => messageProgressAt(envelope, 9999))).toEqual([0.4]);
-    const released = played([...held, [at(500), { do: 'release', message: ref(1, 2) }]]);
-    expect(heard(released, 2)).toEqual(['506 S1 hello']);
+    const held: ToyScript = [...hello, [atTime(104), { do: 'hold', message: messageRef(1, 2) }]];
+    const waiting = runToyScript(held);
+    expect(toyMessagesInFlight(waiting)).toMatchObject([{ held: true, dueAtUs: 6, arriveAtUs: 6 }]);
+    expect(toyMessagesInFlight(waiting).map((envelope) => messageProgressAt(envelope, 9999))).toEqual([0.4]);
+    const released = runToyScript([...held, [atTime(500), { do: 'release', message: messageRef(1, 2) }]]);
+    expect(getRecordedInputs(released, 2)).toEqual(['506 S1 hello']);
   });
 
   test('can be delayed, on the road and while held', () => {
-    const later = { do: 'delay', message: ref(1, 2), byUs: 100 } as const;
-    expect(heard(played([...hello, [at(105), later]]), 2)).toEqual(['210 S1 hello']);
-    const held: Script = [
-      [at(104), { do: 'hold', message: ref(1, 2) }],
-      [at(200), later],
-      [at(500), { do: 'release', message: ref(1, 2) }],
+    const later = { do: 'delay', message: messageRef(1, 2), byUs: 100 } as const;
+    expect(getRecordedInputs(runToyScript([...hello, [atTime(105), later]]), 2)).toEqual(['210 S1 hello']);
+    const held: ToyScript = [
+      [atTime(104), { do: 'hold', message: messageRef(1, 2) }],
+      [atTime(200), later],
+      [atTime(500), { do: 'release', message: messageRef(1, 2) }],
     ];
-    expect(heard(played([...hello, ...held]), 2)).toEqual(['606 S1 hello']);
+    expect(getRecordedInputs(runToyScript([...hello, ...held]), 2)).toEqual(['606 S1 hello']);
   });
 
   test('can be duplicated again and again', () => {
-    const twin = { do: 'duplicate', message: ref(1, 2) } as const;
-    const sim = played(
-      [...hello, [at(104), twin], [at(105), twin], [at(106), { do: 'drop', message: ref(1, 2, 1, 1) }]],
+    const twin = { do: 'duplicate', message: messageRef(1, 2) } as const;
+    const sim = runToyScript(
+      [
+        ...hello,
+        [atTime(104), twin],
+        [atTime(105), twin],
+        [atTime(106), { do: 'drop', message: messageRef(1, 2, 1, 1) }],
+      ],
       {},
       107,
     );
-    expect(inFlight(sim).map(({ copy }) => copy)).toEqual([0, 2]);
+    expect(toyMessagesInFlight(sim).map(({ copy }) => copy)).toEqual([0, 2]);
     while (sim.advance());
-    expect(heard(sim, 2)).toEqual(['110 S1 hello', '110 S1 hello']);
+    expect(getRecordedInputs(sim, 2)).toEqual(['110 S1 hello', '110 S1 hello']);
   });
 
   test('can be delivered at once, even held or doomed', () => {
-    const now = { do: 'deliver', message: ref(1, 2) } as const;
-    expect(heard(played([...hello, [at(103), now]]), 2)).toEqual(['103 S1 hello']);
-    expect(heard(played([...hello, [at(103), now]], { hold: true }), 2)).toEqual(['103 S1 hello']);
-    expect(heard(played([...hello, [at(103), now]], { link: { lossPpm: 1_000_000 } }), 2)).toEqual(['103 S1 hello']);
+    const now = { do: 'deliver', message: messageRef(1, 2) } as const;
+    expect(getRecordedInputs(runToyScript([...hello, [atTime(103), now]]), 2)).toEqual(['103 S1 hello']);
+    expect(getRecordedInputs(runToyScript([...hello, [atTime(103), now]], { hold: true }), 2)).toEqual([
+      '103 S1 hello',
+    ]);
+    expect(
+      getRecordedInputs(runToyScript([...hello, [atTime(103), now]], { link: { lossPpm: 1_000_000 } }), 2),
+    ).toEqual(['103 S1 hello']);
   });
 
   test('that is not there is an event, not an error', () => {
     for (const what of ['drop', 'hold', 'release', 'deliver', 'duplicate'] as const) {
-      const sim = toy([...hello, [at(500), { do: what, message: ref(1, 2) }]]);
+      const sim = createToySimulation([...hello, [atTime(500), { do: what, message: messageRef(1, 2) }]]);
       while (sim.nextAtUs() < 500) sim.advance();
       sim.advance();
       expect(sim.events.map(({ fact }) => fact)).toEqual([
@@ -78,7 +109,7 @@ describe('a message', () => {
   });
 
   test('that is lost dies half-way, in a step of its own', () => {
-    const sim = toy(hello, { link: { lossPpm: 1_000_000 } });
+    const sim = createToySimulation(hello, { link: { lossPpm: 1_000_000 } });
     sim.advance();
     sim.advance();
     expect(sim.nowUs).toBe(105);
@@ -87,12 +118,12 @@ describe('a message', () => {
   });
 
   test('is lost or doubled as often as the link says', () => {
-    const many = Array.from({ length: 500 }, (_, n) => send(2, String(n)));
+    const many = Array.from({ length: 500 }, (_, n) => sendEffect(2, String(n)));
     /** How many of 5000 arrive, in ten runs: the host writes down what it hears, and a short list is cheap to copy. */
     const arriving = (link: Partial<NetworkLink>): number => {
       let count = 0;
       for (let seed = 1; seed <= 10; seed++)
-        count += heard(played([[at(0), tell(1, ...many)]], { seed, link }), 2).length;
+        count += getRecordedInputs(runToyScript([[atTime(0), orderAction(1, ...many)]], { seed, link }), 2).length;
       return count;
     };
     const lossy = arriving({ lossPpm: 200_000 });
@@ -106,82 +137,95 @@ describe('a message', () => {
 
 describe('draws are keyed', () => {
   const range = { lowUs: 10, highUs: 1000 };
-  const chatter = (from: number, to: number): Script => [
-    [at(0), tell(from, ...Array.from({ length: 200 }, (_, n) => send(to, String(n))))],
+  const chatter = (from: number, to: number): ToyScript => [
+    [atTime(0), orderAction(from, ...Array.from({ length: 200 }, (_, n) => sendEffect(to, String(n))))],
   ];
 
   test('switching loss on does not shift the latencies of what arrives', () => {
-    const sound = heard(played(chatter(1, 2), { link: range }), 2);
-    const lossy = heard(played(chatter(1, 2), { link: { ...range, lossPpm: 300_000 } }), 2);
+    const sound = getRecordedInputs(runToyScript(chatter(1, 2), { link: range }), 2);
+    const lossy = getRecordedInputs(runToyScript(chatter(1, 2), { link: { ...range, lossPpm: 300_000 } }), 2);
     expect(lossy.length).toBeLessThan(170);
     expect(lossy.filter((fact) => !sound.includes(fact))).toEqual([]);
   });
 
   test('what one server does leaves the draws of the others as they were', () => {
-    const alone = played([...chatter(1, 2), [at(0), tell(3, setTimer(0, 100, 900))]], { link: range });
-    const busy = played(
+    const alone = runToyScript([...chatter(1, 2), [atTime(0), orderAction(3, setTimerEffect(0, 100, 900))]], {
+      link: range,
+    });
+    const busy = runToyScript(
       [
         ...chatter(3, 2),
         ...chatter(2, 1),
         ...chatter(1, 2),
-        [at(0), tell(3, setTimer(0, 100, 900))],
-        [at(0), tell(2, setTimer(0, 100, 900))],
+        [atTime(0), orderAction(3, setTimerEffect(0, 100, 900))],
+        [atTime(0), orderAction(2, setTimerEffect(0, 100, 900))],
       ],
       { link: range },
     );
-    expect(heard(busy, 2).filter((fact) => fact.includes('S1'))).toEqual(heard(alone, 2));
-    expect(heard(busy, 3)).toEqual(heard(alone, 3));
+    expect(getRecordedInputs(busy, 2).filter((fact) => fact.includes('S1'))).toEqual(getRecordedInputs(alone, 2));
+    expect(getRecordedInputs(busy, 3)).toEqual(getRecordedInputs(alone, 3));
   });
 
   test('one more message on a link leaves those before it as they were', () => {
-    const shorter = heard(played(chatter(1, 2), { link: range }), 2);
-    const longer = heard(played([...chatter(1, 2), [at(0), tell(1, send(2, 'more'))]], { link: range }), 2);
+    const shorter = getRecordedInputs(runToyScript(chatter(1, 2), { link: range }), 2);
+    const longer = getRecordedInputs(
+      runToyScript([...chatter(1, 2), [atTime(0), orderAction(1, sendEffect(2, 'more'))]], { link: range }),
+      2,
+    );
     expect(longer.filter((fact) => !fact.endsWith('more'))).toEqual(shorter);
   });
 });
 
 describe('slow disks', () => {
   test('what is sent after a write leaves when it is durable, first in, first out', () => {
-    const script: Script = [
-      [at(0), tell(1, send(2, 'before'), persist, send(2, 'after'))],
-      [at(10), tell(1, send(2, 'waits, too'))],
-      [at(20), tell(1, persist, send(2, 'last'))],
+    const script: ToyScript = [
+      [atTime(0), orderAction(1, sendEffect(2, 'before'), persistEffect, sendEffect(2, 'after'))],
+      [atTime(10), orderAction(1, sendEffect(2, 'waits, too'))],
+      [atTime(20), orderAction(1, persistEffect, sendEffect(2, 'last'))],
     ];
-    expect(heard(played(script, { writeUs: [50, 50] }), 2)).toEqual([
+    expect(getRecordedInputs(runToyScript(script, { writeUs: [50, 50] }), 2)).toEqual([
       '10 S1 before',
       '60 S1 after',
       '60 S1 waits, too',
       '110 S1 last',
     ]);
-    expect(heard(played(script, { writeUs: [50, 50], patient: false }), 2)).toEqual([
+    expect(getRecordedInputs(runToyScript(script, { writeUs: [50, 50], patient: false }), 2)).toEqual([
       '10 S1 before',
       '10 S1 after',
       '20 S1 waits, too',
       '30 S1 last',
     ]);
-    expect(heard(played(script), 2)).toEqual(['10 S1 before', '10 S1 after', '20 S1 waits, too', '30 S1 last']);
+    expect(getRecordedInputs(runToyScript(script), 2)).toEqual([
+      '10 S1 before',
+      '10 S1 after',
+      '20 S1 waits, too',
+      '30 S1 last',
+    ]);
   });
 
   test('P6 with one-way latency l and a write of W, an answer takes at least 2l + W', () => {
-    const script: Script = [
-      [at(0), tell(1, send(2, 'ask'))],
-      [{ when: { type: 'MessageReceived', server: 2, fields: {}, nth: 1 } }, tell(2, persist, send(1, 'yes'))],
+    const script: ToyScript = [
+      [atTime(0), orderAction(1, sendEffect(2, 'ask'))],
+      [
+        { when: { type: 'MessageReceived', server: 2, fields: {}, nth: 1 } },
+        orderAction(2, persistEffect, sendEffect(1, 'yes')),
+      ],
     ];
-    expect(heard(played(script, { writeUs: [50, 50] }), 1)).toEqual(['70 S2 yes']);
+    expect(getRecordedInputs(runToyScript(script, { writeUs: [50, 50] }), 1)).toEqual(['70 S2 yes']);
   });
 
   test('a crash loses the writes under way and what waits for them; the disk holds what was finished', () => {
-    const script: Script = [
-      [at(0), tell(2, send(1, 'x'))],
-      [at(20), tell(1, persist)],
-      [at(100), tell(2, send(1, 'y'))],
-      [at(120), tell(1, persist, send(2, 'never'))],
-      [at(130), { do: 'crash', server: 1 }],
-      [at(300), { do: 'restart', server: 1 }],
+    const script: ToyScript = [
+      [atTime(0), orderAction(2, sendEffect(1, 'x'))],
+      [atTime(20), orderAction(1, persistEffect)],
+      [atTime(100), orderAction(2, sendEffect(1, 'y'))],
+      [atTime(120), orderAction(1, persistEffect, sendEffect(2, 'never'))],
+      [atTime(130), { do: 'crash', server: 1 }],
+      [atTime(300), { do: 'restart', server: 1 }],
     ];
-    const sim = played(script, { writeUs: [50, 50] });
-    expect(heard(sim, 1)).toEqual(['10 S2 x', '300 Started']);
-    expect(heard(sim, 2)).toEqual([]);
+    const sim = runToyScript(script, { writeUs: [50, 50] });
+    expect(getRecordedInputs(sim, 1)).toEqual(['10 S2 x', '300 Started']);
+    expect(getRecordedInputs(sim, 2)).toEqual([]);
     expect(sim.host(1).writes).toEqual([]);
   });
 });

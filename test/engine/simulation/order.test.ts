@@ -1,12 +1,23 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EventQueue, type QueueItem } from '../../../src/engine/simulation/queue.ts';
-import { at, heard, persist, played, type Script, send, setTimer, type ToyAction, tell, toy } from './toy.ts';
+import {
+  atTime,
+  createToySimulation,
+  getRecordedInputs,
+  orderAction,
+  persistEffect,
+  runToyScript,
+  sendEffect,
+  setTimerEffect,
+  type ToyAction,
+  type ToyScript,
+} from './toy.ts';
 
-type Thing = QueueItem<null, null>;
+type Item = QueueItem<null, null>;
 
 /** Messages and writes with few different keys, so that many are simultaneous; no two the same. */
-const things: fc.Arbitrary<Thing[]> = fc
+const queueItems: fc.Arbitrary<Item[]> = fc
   .uniqueArray(
     fc.record({
       write: fc.boolean(),
@@ -23,7 +34,7 @@ const things: fc.Arbitrary<Thing[]> = fc
   )
   .map((keys) =>
     keys.map(
-      ({ write, due: dueAtUs, to, from, ordinal, copy }): Thing =>
+      ({ write, due: dueAtUs, to, from, ordinal, copy }): Item =>
         write
           ? {
               kind: 'write',
@@ -56,12 +67,12 @@ const things: fc.Arbitrary<Thing[]> = fc
   );
 
 /** The same things twice, in different orders. */
-const inTwoOrders = things.chain((items) =>
+const inTwoOrders = queueItems.chain((items) =>
   fc.tuple(fc.constant(items), fc.shuffledSubarray(items, { minLength: items.length })),
 );
 
-function drained(queue: EventQueue<null, null>): Thing[] {
-  const items: Thing[] = [];
+function drained(queue: EventQueue<null, null>): Item[] {
+  const items: Item[] = [];
   for (let item = queue.pop(); item !== undefined; item = queue.pop()) items.push(item);
   return items;
 }
@@ -87,7 +98,7 @@ describe('the queue', () => {
 
   test('takes out what matches and keeps the rest in order', () => {
     fc.assert(
-      fc.property(things, (items) => {
+      fc.property(queueItems, (items) => {
         const queue = new EventQueue<null, null>([]);
         for (const item of items) queue.push(item);
         const all = queue.sorted();
@@ -101,20 +112,23 @@ describe('the queue', () => {
 
 test('random timers can come in steps', () => {
   const timed = (seed: number): string | undefined =>
-    heard(played([[at(0), tell(1, setTimer(0, 150, 175))]], { seed, stepUs: 10 }), 1)[0];
+    getRecordedInputs(
+      runToyScript([[atTime(0), orderAction(1, setTimerEffect(0, 150, 175))]], { seed, stepUs: 10 }),
+      1,
+    )[0];
   const times = Array.from({ length: 60 }, (_, seed) => timed(seed));
   expect([...new Set(times)].sort()).toEqual(['150 timer 0', '160 timer 0', '170 timer 0']);
 });
 
 describe('what is simultaneous', () => {
   test('comes as actions, writes, deliveries, timers; by receiver, sender and ordinal', () => {
-    const script: Script = [
-      [at(0), tell(3, send(1, 'a'), send(1, 'b'), send(2, 'c'))],
-      [at(0), tell(2, send(1, 'd'), setTimer(0, 10))],
-      [at(0), tell(1, persist, setTimer(1, 10), setTimer(0, 10))],
-      [at(10), { do: 'healAll' }],
+    const script: ToyScript = [
+      [atTime(0), orderAction(3, sendEffect(1, 'a'), sendEffect(1, 'b'), sendEffect(2, 'c'))],
+      [atTime(0), orderAction(2, sendEffect(1, 'd'), setTimerEffect(0, 10))],
+      [atTime(0), orderAction(1, persistEffect, setTimerEffect(1, 10), setTimerEffect(0, 10))],
+      [atTime(10), { do: 'healAll' }],
     ];
-    const sim = toy(script, { writeUs: [10, 10] });
+    const sim = createToySimulation(script, { writeUs: [10, 10] });
     const order: string[] = [];
     while (sim.advance()) {
       const first = sim.events[0]?.fact;
@@ -132,26 +146,26 @@ describe('what is simultaneous', () => {
       'TimerFired',
       'TimerFired',
     ]);
-    expect(heard(sim, 1).slice(-2)).toEqual(['10 timer 0', '10 timer 1']);
+    expect(getRecordedInputs(sim, 1).slice(-2)).toEqual(['10 timer 0', '10 timer 1']);
   });
 
   test('is not reordered by one event more elsewhere', () => {
-    const script: Script = [
-      [at(0), tell(3, send(1, 'b'))],
-      [at(0), tell(2, send(1, 'a'))],
+    const script: ToyScript = [
+      [atTime(0), orderAction(3, sendEffect(1, 'b'))],
+      [atTime(0), orderAction(2, sendEffect(1, 'a'))],
     ];
-    const more: Script = [[at(0), tell(1, send(3, 'x'), send(2, 'y'))], ...script];
-    expect(heard(played(script), 1)).toEqual(['10 S2 a', '10 S3 b']);
-    expect(heard(played(more), 1)).toEqual(['10 S2 a', '10 S3 b']);
+    const more: ToyScript = [[atTime(0), orderAction(1, sendEffect(3, 'x'), sendEffect(2, 'y'))], ...script];
+    expect(getRecordedInputs(runToyScript(script), 1)).toEqual(['10 S2 a', '10 S3 b']);
+    expect(getRecordedInputs(runToyScript(more), 1)).toEqual(['10 S2 a', '10 S3 b']);
   });
 });
 
 describe('an action', () => {
-  const say = (text: string): ToyAction => tell(1, { type: 'Note', note: { type: 'Noted', text }, causes: [] });
+  const say = (text: string): ToyAction => orderAction(1, { type: 'Note', note: { type: 'Noted', text }, causes: [] });
 
   /** Every step as its time and what happened first in it, or what was noted. */
-  function steps(script: Script): string[] {
-    const sim = toy(script);
+  function steps(script: ToyScript): string[] {
+    const sim = createToySimulation(script);
     const lines: string[] = [];
     while (sim.advance()) {
       const noted = sim.events.find(({ fact }) => fact.type === 'Noted')?.fact;
@@ -163,10 +177,10 @@ describe('an action', () => {
   test('placed at a time comes before the steps at that time, in the order of the list', () => {
     expect(
       steps([
-        [at(0), tell(1, send(2, 'x'))],
-        [at(10), say('one')],
-        [at(10), say('two')],
-        [at(5), say('early')],
+        [atTime(0), orderAction(1, sendEffect(2, 'x'))],
+        [atTime(10), say('one')],
+        [atTime(10), say('two')],
+        [atTime(5), say('early')],
       ]),
     ).toEqual(['0 OrderGiven', '5 early', '10 one', '10 two', '10 MessageReceived']);
   });
@@ -174,7 +188,7 @@ describe('an action', () => {
   test('placed after step n comes right after it, before everything that is due', () => {
     expect(
       steps([
-        [at(0), tell(1, send(2, 'x'), send(3, 'y'))],
+        [atTime(0), orderAction(1, sendEffect(2, 'x'), sendEffect(3, 'y'))],
         [{ afterStep: 2 }, say('after 2')],
       ]),
     ).toEqual(['0 OrderGiven', '10 MessageReceived', '10 after 2', '10 MessageReceived']);
@@ -182,10 +196,10 @@ describe('an action', () => {
 
   test('placed by an event comes right after the nth that matches', () => {
     const when = (nth: number) => ({ when: { type: 'MessageReceived', server: 2, fields: { byHand: false }, nth } });
-    const three = tell(1, send(2, 'a'), send(2, 'b'), send(3, 'c'), send(2, 'd'));
+    const three = orderAction(1, sendEffect(2, 'a'), sendEffect(2, 'b'), sendEffect(3, 'c'), sendEffect(2, 'd'));
     expect(
       steps([
-        [at(0), three],
+        [atTime(0), three],
         [when(2), say('second')],
         [when(3), say('third')],
         [when(4), say('never')],
@@ -202,19 +216,19 @@ describe('an action', () => {
   });
 
   test('is taken once, also when the run is resumed at any step', () => {
-    const script: Script = [
-      [at(0), tell(1, send(2, 'x'), send(3, 'y'))],
+    const script: ToyScript = [
+      [atTime(0), orderAction(1, sendEffect(2, 'x'), sendEffect(3, 'y'))],
       [{ afterStep: 2 }, say('step')],
       [{ when: { type: 'MessageReceived', server: 3, fields: {}, nth: 1 } }, say('event')],
-      [at(10), say('time')],
+      [atTime(10), say('time')],
     ];
     const straight = steps(script);
-    let sim = toy(script);
+    let sim = createToySimulation(script);
     const lines: string[] = [];
     while (sim.advance()) {
       const noted = sim.events.find(({ fact }) => fact.type === 'Noted')?.fact;
       lines.push(`${sim.nowUs} ${noted?.type === 'Noted' ? noted.text : sim.events[0]?.fact.type}`);
-      sim = toy(script, {}, sim.world());
+      sim = createToySimulation(script, {}, sim.world());
     }
     expect(lines).toEqual(straight);
   });

@@ -18,28 +18,28 @@ interface Note {
   readonly type: 'Noted';
   readonly text: string;
 }
-export type Order = readonly SimEffect<string, Note>[];
-interface Diary {
+export type ToyOrder = readonly SimEffect<string, Note>[];
+interface ToyState {
   /** Facts so far, with the time: `10 S2 hello`, `20 timer 0`, `30 written 2`. */
   readonly heard: readonly string[];
 }
 type Disk = readonly string[];
-export type ToyWorld = SimWorld<Diary, Disk, string>;
-export type Toy = Simulation<Diary, Disk, string, Note, Order>;
-export type ToyAction = SimAction<Order>;
+export type ToyWorld = SimWorld<ToyState, Disk, string>;
+export type ToySimulation = Simulation<ToyState, Disk, string, Note, ToyOrder>;
+export type ToyAction = SimAction<ToyOrder>;
 
-const protocol: SimProtocol<Diary, Disk, string, Note, Order> = {
+const protocol: SimProtocol<ToyState, Disk, string, Note, ToyOrder> = {
   timers: ['first', 'second'],
   step: (state, input) => {
     if (input.type === 'Told') return { state, effects: input.order };
-    return { state: { heard: [...state.heard, `${input.localUs} ${factOf(input)}`] }, effects: [] };
+    return { state: { heard: [...state.heard, `${input.localUs} ${describeInput(input)}`] }, effects: [] };
   },
   getDurableState: ({ heard }) => heard,
   restart: (_, disk) => ({ heard: disk }),
   blankDisk: () => [],
 };
 
-function factOf(input: Parameters<typeof protocol.step>[1]): string {
+function describeInput(input: Parameters<typeof protocol.step>[1]): string {
   switch (input.type) {
     case 'Received':
       return `S${input.from} ${input.message}`;
@@ -52,7 +52,7 @@ function factOf(input: Parameters<typeof protocol.step>[1]): string {
   }
 }
 
-export interface Ground {
+export interface ToyOptions {
   readonly hosts?: number;
   readonly link?: Partial<NetworkLink>;
   readonly seed?: number;
@@ -65,31 +65,38 @@ export interface Ground {
   readonly letterUs?: number;
 }
 
-export const PLAIN: NetworkLink = { lowUs: 10, highUs: 10, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
+export const DEFAULT_TOY_LINK: NetworkLink = {
+  lowUs: 10,
+  highUs: 10,
+  lossPpm: 0,
+  duplicatePpm: 0,
+  cut: false,
+  scriptedUs: [],
+};
 
-function settingsOf(ground: Ground): SimSettings {
-  const [lowUs, highUs] = ground.writeUs ?? [0, 0];
+function toSettings(options: ToyOptions): SimSettings {
+  const [lowUs, highUs] = options.writeUs ?? [0, 0];
   return {
-    seed: ground.seed ?? 1,
+    seed: options.seed ?? 1,
     newcomer: {
       link: { lowUs: 0, highUs: 0, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] },
       writeLatency: { lowUs, highUs },
     },
-    writeLatency: new Array(ground.hosts ?? 3).fill({ lowUs, highUs }),
-    scriptedTimers: ground.scripted ?? [],
-    holdMessages: ground.hold ?? false,
-    sendsWaitForDisk: ground.patient ?? true,
+    writeLatency: new Array(options.hosts ?? 3).fill({ lowUs, highUs }),
+    scriptedTimers: options.scripted ?? [],
+    holdMessages: options.hold ?? false,
+    sendsWaitForDisk: options.patient ?? true,
     drawsOnce: false,
-    timerStepUs: ground.stepUs ?? 0,
+    timerStepUs: options.stepUs ?? 0,
   };
 }
 
-function firstWorld({ hosts: count = 3, link = {} }: Ground): ToyWorld {
+function createToyWorld({ hosts: count = 3, link = {} }: ToyOptions): ToyWorld {
   const zeros = (size: number): number[] => new Array<number>(size).fill(0);
   const hosts = Array.from(
     { length: count },
-    (_, place): Host<Diary, Disk, string> => ({
-      address: place + 1,
+    (_, index): Host<ToyState, Disk, string> => ({
+      address: index + 1,
       state: { heard: [] },
       disk: [],
       writes: [],
@@ -107,7 +114,7 @@ function firstWorld({ hosts: count = 3, link = {} }: Ground): ToyWorld {
     nowUs: 0,
     step: 0,
     hosts,
-    links: new Array<NetworkLink>(count * count).fill({ ...PLAIN, ...link }),
+    links: new Array<NetworkLink>(count * count).fill({ ...DEFAULT_TOY_LINK, ...link }),
     queue: [],
     held: [],
     timerDueUs: new Array<number>(2 * count).fill(Infinity),
@@ -121,51 +128,56 @@ function firstWorld({ hosts: count = 3, link = {} }: Ground): ToyWorld {
   };
 }
 
-export type Script = readonly (readonly [ActionTrigger, ToyAction])[];
+export type ToyScript = readonly (readonly [ActionTrigger, ToyAction])[];
 
 /** A run of the script, explaining, not begun. */
-export function toy(script: Script, ground: Ground = {}, world?: ToyWorld): Toy {
-  const placed = script.map(([place, action]): ScheduledAction<Order> => ({ place, action }));
-  const { letterUs } = ground;
+export function createToySimulation(script: ToyScript, options: ToyOptions = {}, world?: ToyWorld): ToySimulation {
+  const placed = script.map(([place, action]): ScheduledAction<ToyOrder> => ({ place, action }));
+  const { letterUs } = options;
   const working =
     letterUs === undefined ? protocol : { ...protocol, workUs: ({ length }: string) => letterUs * length };
-  const sim: Toy = new Simulation(working, settingsOf(ground), getActionPlan(placed), world ?? firstWorld(ground));
+  const sim: ToySimulation = new Simulation(
+    working,
+    toSettings(options),
+    getActionPlan(placed),
+    world ?? createToyWorld(options),
+  );
   sim.explaining = true;
   return sim;
 }
 
 /** Played to its end, or to a time. */
-export function played(script: Script, ground: Ground = {}, limitUs = 1_000_000): Toy {
-  const sim = toy(script, ground);
+export function runToyScript(script: ToyScript, options: ToyOptions = {}, limitUs = 1_000_000): ToySimulation {
+  const sim = createToySimulation(script, options);
   while (sim.advance(limitUs));
   return sim;
 }
 
-export function heard(sim: Toy, address: number): readonly string[] {
+export function getRecordedInputs(sim: ToySimulation, address: number): readonly string[] {
   return sim.host(address).state.heard;
 }
 
-export const at = (atUs: number): ActionTrigger => ({ atUs });
+export const atTime = (atUs: number): ActionTrigger => ({ atUs });
 
-export function tell(address: number, ...order: Order): ToyAction {
+export function orderAction(address: number, ...order: ToyOrder): ToyAction {
   return { do: 'tell', address, order };
 }
 
-export function send(to: number, message: string): Order[number] {
+export function sendEffect(to: number, message: string): ToyOrder[number] {
   return { type: 'Send', to, message };
 }
 
-export const persist: Order[number] = { type: 'Persist' };
+export const persistEffect: ToyOrder[number] = { type: 'Persist' };
 
-export function setTimer(timer: number, lowUs: number, highUs = lowUs): Order[number] {
+export function setTimerEffect(timer: number, lowUs: number, highUs = lowUs): ToyOrder[number] {
   return { type: 'SetTimer', timer, lowUs, highUs };
 }
 
 /** The first message from one to another: `ref(1, 2, 3)` is the third, `ref(1, 2, 3, 1)` its first duplicate. */
-export function ref(from: number, to: number, ordinal = 1, copy = 0) {
+export function messageRef(from: number, to: number, ordinal = 1, copy = 0) {
   return { from, to, ordinal, copy };
 }
 
-export function inFlight(sim: Toy): Envelope<string>[] {
+export function toyMessagesInFlight(sim: ToySimulation): Envelope<string>[] {
   return messagesInFlight(sim.world());
 }

@@ -4,7 +4,7 @@ import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../src/engine/safety/healing.t
 import { describeViolation } from '../../../src/engine/safety/invariants.ts';
 import { SWARM_FAULTS } from '../../../src/engine/safety/swarm/faults.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { SITUATIONS, Tally } from './tally.ts';
+import { COVERAGE_SITUATIONS, CoverageTally } from './tally.ts';
 
 // npm run more -- random-clusters --seeds 1..10000: random clusters and faults, all invariants after every step, then
 // healing.
@@ -20,12 +20,12 @@ const first = Number(range[1]);
 const last = Number(range[2]);
 
 const counts = new Map<string, number>();
-let played = 0;
+let seedsRun = 0;
 let steps = 0;
 let violated = 0;
 let stuck = 0;
 let slowestUs = 0;
-let mostTimeouts = 0;
+let maxTimeouts = 0;
 const stop = new AbortController();
 process.on('SIGINT', () => stop.abort());
 
@@ -34,9 +34,9 @@ function add(name: string, count: number): void {
 }
 
 function play(seed: number): void {
-  const tally = new Tally();
+  const tally = new CoverageTally();
   const { violations, healing, faults, steps: taken, spec } = runSwarm(seed, undefined, tally.observe);
-  played++;
+  seedsRun++;
   steps += taken;
   for (const [fault, count] of faults) add(fault, count);
   for (const [situation, count] of tally.counts) add(situation, count);
@@ -49,7 +49,7 @@ function play(seed: number): void {
     console.log(`seed ${seed}: no progress after healing (${state})`);
   }
   slowestUs = Math.max(slowestUs, healing.tookUs);
-  mostTimeouts = Math.max(mostTimeouts, healing.tookUs / spec.electionTimeout.highUs);
+  maxTimeouts = Math.max(maxTimeouts, healing.tookUs / spec.electionTimeout.highUs);
 }
 
 const start = performance.now();
@@ -58,19 +58,19 @@ for (let seed = first; seed <= last && !stop.signal.aborted; seed++) {
   play(seed);
   if (performance.now() < nextReport) continue;
   nextReport += 10_000;
-  console.log(`... ${played} seeds, ${steps} steps, ${violated} violated, ${stuck} stuck`);
+  console.log(`... ${seedsRun} seeds, ${steps} steps, ${violated} violated, ${stuck} stuck`);
   await new Promise((resolve) => setImmediate(resolve)); // lets Ctrl-C through
 }
 
 const seconds = (performance.now() - start) / 1000;
-for (const name of [...SWARM_FAULTS, ...SITUATIONS]) {
+for (const name of [...SWARM_FAULTS, ...COVERAGE_SITUATIONS]) {
   console.log(`${name.padEnd(36)}${String(counts.get(name) ?? 0).padStart(10)}`);
 }
-const missing = [...SWARM_FAULTS, ...SITUATIONS].filter((name) => (counts.get(name) ?? 0) === 0);
+const missing = [...SWARM_FAULTS, ...COVERAGE_SITUATIONS].filter((name) => (counts.get(name) ?? 0) === 0);
 if (missing.length > 0) console.log(`never seen: ${missing.join(', ')}`);
-console.log(`seeds ${first}..${first + played - 1}, ${steps} steps, ${seconds.toFixed(1)} s`);
+console.log(`seeds ${first}..${first + seedsRun - 1}, ${steps} steps, ${seconds.toFixed(1)} s`);
 console.log(
-  `slowest healing ${formatMs(slowestUs)} ms; most election timeouts ${mostTimeouts.toFixed(1)} of ${RECOVERY_LIMIT_IN_TIMEOUTS}`,
+  `slowest healing ${formatMs(slowestUs)} ms; most election timeouts ${maxTimeouts.toFixed(1)} of ${RECOVERY_LIMIT_IN_TIMEOUTS}`,
 );
 console.log(`${violated} seeds with a violation, ${stuck} without progress after healing`);
 process.exitCode = violated > 0 ? 3 : stuck > 0 ? 4 : missing.length > 0 ? 1 : 0;

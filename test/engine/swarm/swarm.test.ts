@@ -2,20 +2,20 @@ import { expect, test } from 'vitest';
 import { describeViolation } from '../../../src/engine/safety/invariants.ts';
 import { SWARM_FAULTS } from '../../../src/engine/safety/swarm/faults.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { many } from '../../whole.ts';
-import { SITUATIONS, Tally } from './tally.ts';
+import { caseCount } from '../../full-suite.ts';
+import { COVERAGE_SITUATIONS, CoverageTally } from './tally.ts';
 
 /** These clusters alone get into every situation that the swarm counts. */
-const RICH = [191, 224, 307, 308, 320, 331, 354, 364, 367];
+const COVERING_SEEDS = [191, 224, 307, 308, 320, 331, 354, 364, 367];
 
 /** `npm run more -- random-clusters --seeds A..B` plays more (docs/figures.md). */
-const SEEDS = new Set([...RICH, ...Array.from({ length: many(30, 400) }, (_, nth) => nth + 1)]);
+const SEEDS = new Set([...COVERING_SEEDS, ...Array.from({ length: caseCount(30, 400) }, (_, nth) => nth + 1)]);
 
 test('random clusters with faults keep every safety rule and recover', () => {
   const counts = new Map<string, number>();
   const add = (name: string, count: number): unknown => counts.set(name, (counts.get(name) ?? 0) + count);
   for (const seed of SEEDS) {
-    const tally = new Tally();
+    const tally = new CoverageTally();
     const { violations, healing, faults } = runSwarm(seed, undefined, tally.observe);
     expect(violations.map(describeViolation), `seed ${seed}`).toEqual([]);
     const { ok, leader, committed, equalLogs } = healing;
@@ -28,5 +28,5 @@ test('random clusters with faults keep every safety rule and recover', () => {
     for (const [situation, count] of tally.counts) add(situation, count);
   }
   // A swarm that never got into a situation says nothing about it.
-  expect([...SWARM_FAULTS, ...SITUATIONS].filter((name) => (counts.get(name) ?? 0) === 0)).toEqual([]);
+  expect([...SWARM_FAULTS, ...COVERAGE_SITUATIONS].filter((name) => (counts.get(name) ?? 0) === 0)).toEqual([]);
 });

@@ -15,7 +15,7 @@ import { flowOf } from '../../../src/raft/extensions/state.ts';
 import type { Leader, Server } from '../../../src/raft/server.ts';
 
 /** What happened in a run, counted: whether a swarm has seen the situations in which protocols go wrong. */
-export const SITUATIONS = [
+export const COVERAGE_SITUATIONS = [
   'elections won',
   'elections without a winner',
   'two leaders at once',
@@ -82,11 +82,11 @@ export const SITUATIONS = [
   'outcomes unknown',
   'outcomes failed',
 ] as const;
-export type Situation = (typeof SITUATIONS)[number];
-type Add = (situation: Situation, count?: number) => void;
+export type CoverageSituation = (typeof COVERAGE_SITUATIONS)[number];
+type Add = (situation: CoverageSituation, count?: number) => void;
 
-export class Tally {
-  readonly counts = new Map<Situation, number>(SITUATIONS.map((situation) => [situation, 0]));
+export class CoverageTally {
+  readonly counts = new Map<CoverageSituation, number>(COVERAGE_SITUATIONS.map((situation) => [situation, 0]));
   /** By link: the ordinal delivered last. */
   private readonly delivered = new Map<number, number>();
 
@@ -99,7 +99,7 @@ export class Tally {
     if (before === null || after === null) return;
     if (record.kind === StepKind.timer && before.clock !== null) this.add('timers fired by a clock that is off');
     if (envelope !== null && isCopyFound(envelope, before, after)) this.add('copies found in a log');
-    if (envelope !== null && record.kind === StepKind.delivery) this.unheard(envelope, before, after);
+    if (envelope !== null && record.kind === StepKind.delivery) this.ignoredMessage(envelope, before, after);
     if (before === after) return;
     this.host(before, after, run);
   };
@@ -130,7 +130,7 @@ export class Tally {
   }
 
   /** A server that ignores a message neither adopts its newer term nor starts the election that it was told to start. */
-  private unheard({ message }: ClusterEnvelope, before: ClusterHost, { state }: ClusterHost): void {
+  private ignoredMessage({ message }: ClusterEnvelope, before: ClusterHost, { state }: ClusterHost): void {
     if (state.kind !== 'server' || !before.up || before.paused) return;
     if (message.type === 'TimeoutNowRequest' && state.raft.role === 'follower') this.add('orders to stand ignored');
     if (message.type === 'RequestVoteRequest' && state.raft.currentTerm < message.term) this.add('candidates ignored');
@@ -148,8 +148,8 @@ export class Tally {
   private host(before: ClusterHost, after: ClusterHost, run: ClusterRun): void {
     if (before.state.kind === 'client' && after.state.kind === 'client') {
       const { finished } = after.state;
-      for (let place = before.state.finished.length; place < finished.length; place++) {
-        const operation = finished.get(place);
+      for (let index = before.state.finished.length; index < finished.length; index++) {
+        const operation = finished.get(index);
         if (operation === undefined) continue;
         this.add(`outcomes ${operation.outcome}`);
         this.add('commands asked again', operation.retries);
@@ -265,9 +265,9 @@ function leaders(run: ClusterRun): number {
 /** What a step did to the pipelines of a leader. */
 function tallyPipelines(was: Server, is: Server, add: Add): void {
   if (was.role !== 'leader' || is.role !== 'leader' || (was.inFlight === is.inFlight && was.log === is.log)) return;
-  is.inFlight.forEach((underWay, follower) => {
+  is.inFlight.forEach((requests, follower) => {
     const wasStreaming = (was.inFlight[follower] ?? null) !== null;
-    if (underWay === null && wasStreaming && flowOf(is, follower) === 'probe') add('pipelines rolled back');
+    if (requests === null && wasStreaming && flowOf(is, follower) === 'probe') add('pipelines rolled back');
     if (isHeldBack(is, follower) && !isHeldBack(was, follower)) add('full windows');
   });
 }

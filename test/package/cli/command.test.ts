@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { sim } from './desk.ts';
+import { runCliInMemory } from './memory-io.ts';
 
 describe('bad input', () => {
   it.each([
@@ -29,7 +29,7 @@ describe('bad input', () => {
       'wrong.json': { actions: [{ at: 1, do: 'crash', server: 'S9' }] },
       'good.json': {},
     };
-    const { exit, errors, output } = await sim(line, files);
+    const { exit, errors, output } = await runCliInMemory(line, files);
     expect(errors).toContain(expected);
     expect(errors).not.toMatch(/\n\s+at /);
     expect(output).toBe('');
@@ -44,34 +44,36 @@ describe('run', () => {
   };
 
   it('prints the seed and the fingerprint, the same every time', async () => {
-    const first = await sim('run a.json --until 500ms', { 'a.json': scenario });
+    const first = await runCliInMemory('run a.json --until 500ms', { 'a.json': scenario });
     expect(first.output).toMatch(/^seed 5, step \d+, \d+\.\d{3} ms, stateHash [0-9a-f]{16}\n$/);
     expect(first.exit).toBe(0);
-    expect((await sim('run a.json --until 500ms', { 'a.json': scenario })).output).toBe(first.output);
+    expect((await runCliInMemory('run a.json --until 500ms', { 'a.json': scenario })).output).toBe(first.output);
   });
 
   it('stops at a step, at a time, or after five seconds', async () => {
-    expect((await sim('run a.json --steps 7', { 'a.json': scenario })).output).toContain('step 7,');
-    expect((await sim('run a.json --steps 0', { 'a.json': scenario })).output).toContain('step 0, 0.000 ms');
-    expect((await sim('run a.json --steps 100 --until 1ms', { 'a.json': scenario })).output).toContain('step 0,');
-    expect((await sim('run a.json', { 'a.json': scenario })).output).toMatch(/ (49\d\d|5000)\.\d{3} ms/);
+    expect((await runCliInMemory('run a.json --steps 7', { 'a.json': scenario })).output).toContain('step 7,');
+    expect((await runCliInMemory('run a.json --steps 0', { 'a.json': scenario })).output).toContain('step 0, 0.000 ms');
+    expect((await runCliInMemory('run a.json --steps 100 --until 1ms', { 'a.json': scenario })).output).toContain(
+      'step 0,',
+    );
+    expect((await runCliInMemory('run a.json', { 'a.json': scenario })).output).toMatch(/ (49\d\d|5000)\.\d{3} ms/);
   });
 
   it('shows every server with the names of the paper', async () => {
-    const { output } = await sim('run a.json --until 1s --state', { 'a.json': scenario });
+    const { output } = await runCliInMemory('run a.json --until 1s --state', { 'a.json': scenario });
     expect(output).toMatch(/S\d leader\n {2}currentTerm 1, votedFor S\d, commitIndex 1, lastApplied 1, leaderId S\d/);
     expect(output).toMatch(/nextIndex S\d=2 S\d=2\n {2}matchIndex S\d=1 S\d=1\n {2}log 1:1 set x 3\n {2}kv x=3/);
   });
 
   it('shows every message on its way with its fields', async () => {
-    const { output } = await sim('run a.json --steps 20 --state', { 'a.json': scenario });
+    const { output } = await runCliInMemory('run a.json --steps 20 --state', { 'a.json': scenario });
     expect(output).toContain(
       'S2>C1#1 ClientResponse (request 1, status ok, result {"value":3}, index 1, term 1) arrives',
     );
   });
 
   it('prints the same as JSON', async () => {
-    const { output } = await sim('run a.json --until 1s --json', { 'a.json': scenario });
+    const { output } = await runCliInMemory('run a.json --until 1s --json', { 'a.json': scenario });
     const report = JSON.parse(output) as { servers: { role: string }[] };
     expect(report).toMatchObject({ seed: 5, violations: [], broken: [], encoding: { version: 1 } });
     expect(report.servers.find(({ role }) => role === 'leader')).toMatchObject({
@@ -83,7 +85,7 @@ describe('run', () => {
   });
 
   it('writes a trace whose causes exist', async () => {
-    const { desk, exit } = await sim('run a.json --until 1s --trace t.jsonl', { 'a.json': scenario });
+    const { desk, exit } = await runCliInMemory('run a.json --until 1s --trace t.jsonl', { 'a.json': scenario });
     const lines = (desk.files.get('t.jsonl') ?? '').trimEnd().split('\n');
     const events = lines.map((line) => JSON.parse(line) as { step: number; i: number; causes: [number, number][] });
     const seen = new Set<string>();
@@ -96,7 +98,7 @@ describe('run', () => {
   });
 
   it('writes a log for ShiViz, in which every host counts its events', async () => {
-    const { desk, exit } = await sim('run a.json --until 1s --shiviz s.log', { 'a.json': scenario });
+    const { desk, exit } = await runCliInMemory('run a.json --until 1s --shiviz s.log', { 'a.json': scenario });
     const [header = '', separator, ...lines] = (desk.files.get('s.log') ?? '').trimEnd().split('\n');
     expect({ exit, separator }).toEqual({ exit: 0, separator: '' });
     const counts: Record<string, number> = {};
@@ -112,20 +114,20 @@ describe('run', () => {
   });
 
   it('keeps the output for the trace when that goes there', async () => {
-    const { output, errors } = await sim('run a.json --steps 20 --trace -', { 'a.json': scenario });
+    const { output, errors } = await runCliInMemory('run a.json --steps 20 --trace -', { 'a.json': scenario });
     for (const line of output.trimEnd().split('\n')) expect(JSON.parse(line)).toHaveProperty('step');
     expect(errors).toContain('stateHash');
   });
 
   it('gives the same run with and without a trace', async () => {
-    const { errors } = await sim('run a.json --steps 99 --trace -', { 'a.json': { seed: 5 } });
-    const { output } = await sim('run a.json --steps 99', { 'a.json': { seed: 5 } });
+    const { errors } = await runCliInMemory('run a.json --steps 99 --trace -', { 'a.json': { seed: 5 } });
+    const { output } = await runCliInMemory('run a.json --steps 99', { 'a.json': { seed: 5 } });
     expect(errors).toBe(output);
   });
 
   it('ends with 3 when a promise is broken, and says that this is not Raft', async () => {
     const broken = { servers: 5, seed: 2, broken: ['voteTwice'], raft: { electionTimeoutMs: [150, 160] } };
-    const { exit, output } = await sim('run a.json --until 2s', { 'a.json': broken });
+    const { exit, output } = await runCliInMemory('run a.json --until 2s', { 'a.json': broken });
     expect(output).toContain('NOT RAFT: broken on purpose: voteTwice');
     expect(output).toContain('VIOLATION I1 Election Safety');
     expect(exit).toBe(3);
@@ -151,17 +153,21 @@ describe('run', () => {
 
   it('ends with 3 when a client gets an old value, and names both operations and their times', async () => {
     const broken = { ...oldLeader, broken: ['answerBeforeRound'], raft: { reads: 'readIndex', noOpOnElection: true } };
-    const { exit, output } = await sim('run a.json', { 'a.json': broken });
+    const { exit, output } = await runCliInMemory('run a.json', { 'a.json': broken });
     expect(output).toMatch(
       /VIOLATION I20 .* client C2, operation get x, answer 1, askedAtUs 1800000, answeredAtUs 18\d+/,
     );
     expect(output).toMatch(/otherClient C1, otherOperation set x 2, otherAnswer 2, otherAnsweredAtUs \d+/);
     expect(exit).toBe(3);
-    expect((await sim('check a.json --seeds 1 --no-faults', { 'a.json': broken })).output).toContain('VIOLATION I20');
+    expect((await runCliInMemory('check a.json --seeds 1 --no-faults', { 'a.json': broken })).output).toContain(
+      'VIOLATION I20',
+    );
   });
 
   it('ends with 0 when the settings allow an old value, and says so', async () => {
-    const { exit, output } = await sim('run a.json', { 'a.json': { ...oldLeader, raft: { reads: 'local' } } });
+    const { exit, output } = await runCliInMemory('run a.json', {
+      'a.json': { ...oldLeader, raft: { reads: 'local' } },
+    });
     expect(output).toMatch(
       /One answer was stale\. S1 answers C2’s “get x” with 1 at .* ms, but C1’s “set x 2” had been/,
     );
@@ -172,7 +178,7 @@ describe('run', () => {
 
 describe('check', () => {
   it('plays many seeds with faults and heals them', async () => {
-    const { exit, output } = await sim('check a.json --seeds 1..20', { 'a.json': {} });
+    const { exit, output } = await runCliInMemory('check a.json --seeds 1..20', { 'a.json': {} });
     expect(output).toBe('seeds 1..20: 20 passed, 0 unsafe, 0 without progress\n');
     expect(exit).toBe(0);
   });
@@ -188,17 +194,17 @@ describe('check', () => {
     };
     const reads = ['x', 'y'].map((key) => ({ at: 1000, do: 'submit', client: 'C1', command: `get ${key}` }));
     const given = { servers: [{ id: 'S1', state }], raft: { noOpOnElection: true }, actions: reads };
-    expect((await sim('check a.json --seeds 1..3 --no-faults', { 'a.json': given })).exit).toBe(0);
+    expect((await runCliInMemory('check a.json --seeds 1..3 --no-faults', { 'a.json': given })).exit).toBe(0);
   });
 
   it('plays a cluster that has no clients', async () => {
-    const { exit, output } = await sim('check a.json --seeds 1..3', { 'a.json': { clients: 0 } });
+    const { exit, output } = await runCliInMemory('check a.json --seeds 1..3', { 'a.json': { clients: 0 } });
     expect([exit, output]).toEqual([0, 'seeds 1..3: 3 passed, 0 unsafe, 0 without progress\n']);
   });
 
   it('ends with 4 when there is never a leader', async () => {
     const hasty = { raft: { electionTimeoutMs: [10, 12] }, network: { latencyMs: 30 } };
-    const { exit, output } = await sim('check a.json --seeds 3 --no-faults', { 'a.json': hasty });
+    const { exit, output } = await runCliInMemory('check a.json --seeds 3 --no-faults', { 'a.json': hasty });
     expect(output).toContain(
       'NO PROGRESS within 20 election timeouts of healing: no leader and a command that did not commit',
     );
@@ -208,16 +214,16 @@ describe('check', () => {
 
   it('ends with 3 and saves a scenario that shows it', async () => {
     const files = { 'a.json': { servers: 5, broken: ['voteTwice'] } };
-    const { exit, desk, output } = await sim('check a.json --seeds 2..3 --out found', files);
+    const { exit, desk, output } = await runCliInMemory('check a.json --seeds 2..3 --out found', files);
     expect(exit).toBe(3);
     const saved = desk.files.get('found/seed-2.json') ?? '';
     expect(parseScenario(saved)).toMatchObject({ ok: true, value: { seed: 2 } });
     const line = /seed 2\n {2}(VIOLATION .*)\n/.exec(output)?.[1] ?? 'nothing';
-    expect((await sim('run c.json --until 100s', { 'c.json': saved })).output).toContain(line);
+    expect((await runCliInMemory('run c.json --until 100s', { 'c.json': saved })).output).toContain(line);
   });
 
   it('prints JSON', async () => {
-    const { output } = await sim('check a.json --seeds 1..2 --json', { 'a.json': {} });
+    const { output } = await runCliInMemory('check a.json --seeds 1..2 --json', { 'a.json': {} });
     expect(JSON.parse(output)).toEqual({ seeds: [1, 2], faults: true, passed: 2, failures: [] });
   });
 });
@@ -227,7 +233,7 @@ describe('why', () => {
 
   it('names what lasts, and what would help', async () => {
     const scenario = { servers: 5, actions: crashes(1000, 'S1', 'S2', 'S3') };
-    const { output, exit } = await sim('why a.json --at 2s', { 'a.json': scenario });
+    const { output, exit } = await runCliInMemory('why a.json --at 2s', { 'a.json': scenario });
     expect(output).toBe(
       [
         'S5 still has the role of leader, but it can commit nothing. There is no majority: 3 of 5 servers are needed. S1, S2 and S3 have crashed.',
@@ -244,13 +250,17 @@ describe('why', () => {
   it('answers about a server, an entry and a client, as JSON too', async () => {
     const submit = { at: 1500, do: 'submit', client: 'C1', command: 'set x 1', server: 'leader' };
     const files = { 'a.json': { servers: 3, actions: [...crashes(1000, 'S1', 'S3'), submit] } };
-    expect((await sim('why a.json --at 900ms --about S1', files)).output).toMatch(/^S1 does not lead\. S2 leads, /);
-    expect((await sim('why a.json --at 1600ms --about 1', files)).output).toMatch(
+    expect((await runCliInMemory('why a.json --at 900ms --about S1', files)).output).toMatch(
+      /^S1 does not lead\. S2 leads, /,
+    );
+    expect((await runCliInMemory('why a.json --at 1600ms --about 1', files)).output).toMatch(
       /^The entry at index 1, term 1, is not committed\. There is no majority: 2 of 3 servers are needed\./,
     );
-    const { output } = await sim('why a.json --at 1600ms --about C1 --json', files);
+    const { output } = await runCliInMemory('why a.json --at 1600ms --about C1 --json', files);
     expect(JSON.parse(output)).toMatchObject({ waiting: { outcome: 'unknown' }, repairs: [] });
-    expect((await sim('why a.json --about S7', files)).errors).toContain('there is no server, client or entry "S7"');
+    expect((await runCliInMemory('why a.json --about S7', files)).errors).toContain(
+      'there is no server, client or entry "S7"',
+    );
   });
 });
 
@@ -259,19 +269,21 @@ describe('a story', () => {
   const files = { 'a.json': { servers: 3, actions: [{ at: 10, do: 'crash', server: 'leader' }], beats } };
 
   it('tells what could not be done, and which stops were not reached', async () => {
-    const { output, exit } = await sim('run a.json --until 1s', files);
+    const { output, exit } = await runCliInMemory('run a.json --until 1s', files);
     expect(output).toContain('NOT DONE event 1, 10.000 ms: “crash” does nothing: no server leads.');
     expect(output).toContain('NOT REACHED the run does not come to stop 1');
     expect(exit).toBe(0);
   });
 
   it('begins with its title', async () => {
-    const { output } = await sim('run a.json --until 1s', { 'a.json': { ...files['a.json'], title: 'Mine' } });
+    const { output } = await runCliInMemory('run a.json --until 1s', {
+      'a.json': { ...files['a.json'], title: 'Mine' },
+    });
     expect(output).toMatch(/^Mine\nNOT DONE .*\nNOT REACHED .*\nseed /);
   });
 
   it('fails for that with --strict only', async () => {
-    expect((await sim('run a.json --until 1s --strict', files)).exit).toBe(5);
-    expect((await sim('run a.json --until 5s --strict', { 'a.json': { servers: 3, beats } })).exit).toBe(0);
+    expect((await runCliInMemory('run a.json --until 1s --strict', files)).exit).toBe(5);
+    expect((await runCliInMemory('run a.json --until 5s --strict', { 'a.json': { servers: 3, beats } })).exit).toBe(0);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sim } from './desk.ts';
+import { runCliInMemory } from './memory-io.ts';
 
 describe('a client whose redirect the network doubles', () => {
   const scenario = {
@@ -10,7 +10,7 @@ describe('a client whose redirect the network doubles', () => {
   };
 
   it('sends its command to the leader once', async () => {
-    const { output } = await sim('run a.json --until 1s --state', { 'a.json': scenario });
+    const { output } = await runCliInMemory('run a.json --until 1s --state', { 'a.json': scenario });
     expect(output.match(/kv .*/g)).toEqual(['kv visits=5', 'kv visits=5', 'kv visits=5']);
   });
 });
@@ -28,7 +28,7 @@ describe('a run that is stepped by hand, so that no time passes', () => {
   // S2 gets the index that it has to apply, and answers without applying it.
   const answer = deliver('C2>S2#1', 'S2>S1#4', 'S1>S3#1', 'S1>S3#2', 'S3>S1#2', 'S1>S2#5', 'S2>C2#1');
   const play = (...actions: object[]) =>
-    sim('run a.json --until 1ms --strict', {
+    runCliInMemory('run a.json --until 1ms --strict', {
       'a.json': {
         clients: 2,
         raft: { noOpOnElection: true, reads: 'readIndex' },
@@ -53,12 +53,12 @@ describe('a run that is stepped by hand, so that no time passes', () => {
 
 describe('the state of a small protocol', () => {
   it('stands in --state in the words of the page', async () => {
-    const { output } = await sim('run scene:bully --until 5s --state');
+    const { output } = await runCliInMemory('run scene:bully --until 5s --state');
     expect(output).toMatch(/^S\d.* coordinator\n {2}coordinator: S\d$/m);
   });
 
   it('stands in --json with all that each process remembers', async () => {
-    const { output } = await sim('run scene:paxos --until 5s --json');
+    const { output } = await runCliInMemory('run scene:paxos --until 5s --json');
     const processes = [1, 2, 3].map((id) => ({ id: `S${id}`, remembers: { chosen: 'x=1' } }));
     expect(JSON.parse(output)).toMatchObject({ servers: [], processes });
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createTerminal } from '../../../src/package/cli/terminal.ts';
-import { sim } from './desk.ts';
+import { runCliInMemory } from './memory-io.ts';
 
 function fakeTerminal(isTTY: boolean) {
   const written: string[] = [];
@@ -41,6 +41,10 @@ it.each([
   ['check cluster.json --seeds 1..2', /^Seed 2 of 1\.\.2, 0 failed$/m],
   ['logs empty.log', /^Reading empty\.log: 8,192 lines$/m],
 ])('%s reports its progress', async (line, expected) => {
-  const { desk } = await sim(line, { 'cluster.json': {}, 'empty.log': '\n'.repeat(10_000) }, { isTerminal: true });
+  const { desk } = await runCliInMemory(
+    line,
+    { 'cluster.json': {}, 'empty.log': '\n'.repeat(10_000) },
+    { isTerminal: true },
+  );
   expect(desk.progressLines.join('\n')).toMatch(expected);
 });

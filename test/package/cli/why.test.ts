@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { sim } from './desk.ts';
+import { runCliInMemory } from './memory-io.ts';
 
 async function why(options: string, scenario: object): Promise<string> {
-  return (await sim(`why a.json ${options}`, { 'a.json': scenario })).output;
+  return (await runCliInMemory(`why a.json ${options}`, { 'a.json': scenario })).output;
 }
 
 const busyClient = {

@@ -3,23 +3,32 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { currentBranch } from '../../../src/page/state/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, deeds, openRun, openWindow, running, seek, timeline, write } from '../page.tsx';
+import {
+  app,
+  applyActions,
+  openDefaultRun,
+  renderDialog,
+  replaceFieldText,
+  seekToMs,
+  serverUpStates,
+  timeline,
+} from '../page.tsx';
 
 /** Half a second in which S1 and S2 crashed. */
 beforeEach(() => {
-  openRun({}, 300);
-  deeds({ do: 'crash', server: 1 });
-  seek(350);
-  deeds({ do: 'crash', server: 2 });
-  seek(700);
+  openDefaultRun({}, 300);
+  applyActions({ do: 'crash', server: 1 });
+  seekToMs(350);
+  applyActions({ do: 'crash', server: 2 });
+  seekToMs(700);
 });
 
 /** Whether S1 and S2 run. */
-const servers = () => running().slice(0, 2);
+const servers = () => serverUpStates().slice(0, 2);
 
 describe('what was done', () => {
   it('is turned off and on again, each time as a branch that says what it is', async () => {
-    const dialog = await openWindow({ kind: 'branches' }, en.branches.title);
+    const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
     await userEvent.click(within(dialog).getByRole('checkbox', { name: 'Do “crash S1”' }));
     expect(currentBranch(app()).name).toBe('without: crash S1');
     expect(servers()).toEqual([true, false]);
@@ -33,18 +42,18 @@ describe('what was done', () => {
   });
 
   it('is left out', async () => {
-    const dialog = await openWindow({ kind: 'branches' }, en.branches.title);
+    const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
     await userEvent.click(within(dialog).getByRole('button', { name: 'Leave out “crash S2”' }));
     expect(servers()).toEqual([false, true]);
     expect(within(dialog).queryByText('crash S2')).toBeNull();
   });
 
   it('is changed as it would stand in a file, and what cannot be read there is told at its place', async () => {
-    const dialog = await openWindow({ kind: 'branches' }, en.branches.title);
+    const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
     await userEvent.click(within(dialog).getByRole('button', { name: 'Edit “crash S1”' }));
     const field = within(dialog).getByRole('textbox', { name: en.branches.written });
     const runAs = async (text: string): Promise<void> => {
-      await write(field, text.replace(/[{[]/g, '$&$&'));
+      await replaceFieldText(field, text.replace(/[{[]/g, '$&$&'));
       await userEvent.click(within(dialog).getByRole('button', { name: en.branches.apply }));
     };
     await runAs('crash S3');
@@ -59,7 +68,7 @@ describe('what was done', () => {
 });
 
 it('puts two branches side by side: where they part, and every difference in words', async () => {
-  const windowOfBranches = await openWindow({ kind: 'branches' }, en.branches.title);
+  const windowOfBranches = await renderDialog({ kind: 'branches' }, en.branches.title);
   await userEvent.click(within(windowOfBranches).getByRole('checkbox', { name: 'Do “crash S1”' }));
   await userEvent.click(within(windowOfBranches).getByRole('button', { name: 'Side by side with main' }));
   const dialog = await screen.findByRole('dialog', { name: en.branches.side.title });
@@ -76,7 +85,7 @@ it('puts two branches side by side: where they part, and every difference in wor
 });
 
 it('renames a branch, shows another one and deletes it', async () => {
-  const dialog = await openWindow({ kind: 'branches' }, en.branches.title);
+  const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
   await userEvent.click(within(dialog).getByRole('button', { name: 'Leave out “crash S2”' }));
   await userEvent.click(within(dialog).getByRole('button', { name: 'Show main' }));
   expect(currentBranch(app()).name).toBe('main');

@@ -5,20 +5,20 @@ import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
 import { startManualScheduling, stopManualScheduling } from '../../../src/page/choices/scheduling.ts';
 import Inspector from '../../../src/page/details/inspector.tsx';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, openRun, select, timeline } from '../page.tsx';
+import { app, openDefaultRun, select, timeline } from '../page.tsx';
 
 // The panel comes when it is first asked for: how long that takes on a busy machine is not the matter here.
 beforeAll(() => import('../../../src/page/choices/choices-panel.tsx'));
 
 beforeEach(() => {
   act(stopManualScheduling);
-  openRun({ servers: 3 });
+  openDefaultRun({ servers: 3 });
   render(<Inspector />);
 });
 
 const panel = () => screen.findByRole('region', { name: en.choices.region });
 
-const deeds = () => timeline().appliedActions.map(({ action }) => action);
+const appliedActions = () => timeline().appliedActions.map(({ action }) => action);
 
 async function scheduling(): Promise<HTMLElement> {
   act(startManualScheduling);
@@ -31,7 +31,7 @@ it('lists what is possible by server, with what it would do, and takes what is c
   const first = within(within(region).getByRole('region', { name: 'S1' })).getByRole('button');
   expect(first).toHaveTextContent(/Election timer \d+\.\d{3} ms S1 starts an election1$/);
   await userEvent.click(first);
-  expect(deeds()).toEqual([{ do: 'takeTimer', server: 1, timer: 0 }]);
+  expect(appliedActions()).toEqual([{ do: 'takeTimer', server: 1, timer: 0 }]);
   expect(within(region).getByRole('region', { name: 'S2' })).toHaveTextContent(/S1’s RequestVote .*S2 votes for S1/);
 });
 
@@ -41,12 +41,12 @@ it('goes by keys: a number chooses, Backspace takes back, and the focus is never
   expect(document.activeElement).toHaveTextContent(/S2 starts an election/);
   expect(app().hover).toEqual({ kind: 'server', id: 2 });
   await userEvent.keyboard('{Enter}');
-  expect(deeds()).toEqual([{ do: 'takeTimer', server: 2, timer: 0 }]);
+  expect(appliedActions()).toEqual([{ do: 'takeTimer', server: 2, timer: 0 }]);
   expect(region).toContainElement(document.activeElement as HTMLElement);
   await userEvent.keyboard('1');
-  expect(deeds()).toHaveLength(2);
+  expect(appliedActions()).toHaveLength(2);
   await userEvent.keyboard('{Backspace}{Backspace}');
-  expect(deeds()).toEqual([]);
+  expect(appliedActions()).toEqual([]);
   expect(app().branches).toHaveLength(1);
   expect(region).toContainElement(document.activeElement as HTMLElement);
 });

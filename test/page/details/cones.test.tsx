@@ -7,13 +7,13 @@ import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
 import { LogsView } from '../../../src/picture/logs/logs-view.tsx';
 import { computeCausalCones } from '../../../src/run/timeline/cones.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { everythingMeasures } from '../measured.ts';
-import { app, openRun, seekStep, select, timeline } from '../page.tsx';
+import { app, openDefaultRun, seekStep, select, timeline } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
 
-everythingMeasures(900, 600);
+stubElementSize(900, 600);
 
 beforeEach(() => {
-  openRun();
+  openDefaultRun();
   timeline().extendTo({ steps: 40 });
   seekStep(2);
 });

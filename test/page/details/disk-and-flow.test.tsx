@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import Inspector from '../../../src/page/details/inspector.tsx';
 import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { openSceneAt, seek, select, world } from '../page.tsx';
+import { openSceneAt, seekToMs, select, world } from '../page.tsx';
 
 async function open(id: string, variant: string | null, atMs: number, server: number): Promise<void> {
   await openSceneAt(id, variant, atMs);
@@ -30,7 +30,7 @@ it('lists what is on its way to the disk, until when, and what waits for it', as
   expect(bar?.value).toBe(0.5);
   act(() => notifyFrameListeners({ world: world(), displayUs: 345_000 }));
   expect(bar?.value).toBe(1);
-  seek(400);
+  seekToMs(400);
   expect(screen.queryByRole('region', { name: en.inspector.diskQueue })).toBeNull();
 });
 
@@ -43,7 +43,7 @@ it('says how a leader sends to its followers, and how full the window is', async
   await open('pipelining', 'lost', 232, 1);
   const flows = () => values(screen.getByRole('region', { name: en.inspector.flows }));
   expect(flows()).toEqual(['S2: replicate 3/3', 'S3: replicate 3/3']);
-  seek(262);
+  seekToMs(262);
   expect(flows()[0]).toBe('S2: probe, waiting');
 });
 

@@ -6,15 +6,15 @@ import NotRaft from '../../../src/page/shell/not-raft.tsx';
 import { openDialog } from '../../../src/page/state/open-dialog.ts';
 import { DialogHost } from '../../../src/page/windows/dialogs.tsx';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, deeds, leader, openRun, raftOf, select } from '../page.tsx';
+import { app, applyActions, currentLeaderId, getRaftState, openDefaultRun, select } from '../page.tsx';
 
 beforeAll(() => import('../../../src/page/details/edit-form.tsx'));
 
-const other = (): number => (leader() % 5) + 1;
+const other = (): number => (currentLeaderId() % 5) + 1;
 
 beforeEach(() => {
-  openRun({}, 400);
-  select({ kind: 'server', id: leader() });
+  openDefaultRun({}, 400);
+  select({ kind: 'server', id: currentLeaderId() });
   render(
     <>
       <NotRaft />
@@ -41,7 +41,7 @@ it('sets a value with keys alone, says that it is not Raft any more, and gives t
   await userEvent.click(screen.getByRole('button', { name: /^Edit currentTerm: 1$/ }));
   await userEvent.clear(screen.getByRole('textbox', { name: 'currentTerm' }));
   await userEvent.keyboard('7{Enter}');
-  expect(raftOf(leader()).currentTerm).toBe(7);
+  expect(getRaftState(currentLeaderId()).currentTerm).toBe(7);
   expect(document.activeElement).toHaveAccessibleName('Edit currentTerm: 7');
   expect(screen.getByText(/^Not Raft/).closest('p')).toHaveTextContent(en.edits.byHand);
   act(() => app().stepBack());
@@ -54,29 +54,29 @@ it('sets who got a vote, a role, an entry and a key', async () => {
   await userEvent.click(screen.getByRole('button', { name: /^Edit votedFor/ }));
   await userEvent.selectOptions(screen.getByRole('combobox', { name: 'votedFor' }), 'nobody');
   await userEvent.click(screen.getByRole('button', { name: en.edits.apply }));
-  expect(raftOf(id).votedFor).toBeNull();
+  expect(getRaftState(id).votedFor).toBeNull();
   await userEvent.click(screen.getByRole('button', { name: /^Edit log/ }));
   await userEvent.clear(screen.getByRole('textbox', { name: en.edits.command }));
   await userEvent.keyboard('set x 3{Enter}');
-  expect(raftOf(id).log.lastIndex).toBe(1);
+  expect(getRaftState(id).log.lastIndex).toBe(1);
   await userEvent.click(screen.getByRole('button', { name: /^Edit role: / }));
   await userEvent.selectOptions(screen.getByRole('combobox', { name: 'role' }), 'candidate');
   await userEvent.click(screen.getByRole('button', { name: en.edits.apply }));
-  expect(raftOf(id)).toMatchObject({ role: 'candidate', votesGranted: [id] });
+  expect(getRaftState(id)).toMatchObject({ role: 'candidate', votesGranted: [id] });
   await userEvent.click(screen.getByRole('button', { name: `Edit votes, S${id}: granted` }));
-  await userEvent.click(screen.getByRole('checkbox', { name: `S${leader()}` }));
+  await userEvent.click(screen.getByRole('checkbox', { name: `S${currentLeaderId()}` }));
   await userEvent.click(screen.getByRole('button', { name: en.edits.apply }));
-  expect((raftOf(id) as { votesGranted?: readonly number[] }).votesGranted).toHaveLength(2);
+  expect((getRaftState(id) as { votesGranted?: readonly number[] }).votesGranted).toHaveLength(2);
 });
 
 it('offers every value in a window, too, and nothing on a server that is down', async () => {
-  act(() => openDialog({ kind: 'edit', server: leader() }));
-  const window = await screen.findByRole('dialog', { name: `Set a value of S${leader()} by hand` });
+  act(() => openDialog({ kind: 'edit', server: currentLeaderId() }));
+  const window = await screen.findByRole('dialog', { name: `Set a value of S${currentLeaderId()} by hand` });
   await userEvent.selectOptions(within(window).getByRole('combobox', { name: en.edits.field }), 'key');
   await userEvent.type(within(window).getByRole('textbox', { name: en.edits.key }), 'x');
   await userEvent.type(within(window).getByRole('textbox', { name: en.edits.keyValue }), '5{Enter}');
   expect(screen.queryByRole('dialog')).toBeNull();
   expect(screen.getByRole('button', { name: 'Edit key x: 5' })).toBeInTheDocument();
-  deeds({ do: 'crash', server: leader() });
+  applyActions({ do: 'crash', server: currentLeaderId() });
   expect(screen.queryByRole('button', { name: /^Edit / })).toBeNull();
 });

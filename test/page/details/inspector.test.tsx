@@ -4,9 +4,9 @@ import { beforeEach, expect, it } from 'vitest';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import Inspector from '../../../src/page/details/inspector.tsx';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, deeds, goTo, openRun, seek, select } from '../page.tsx';
+import { app, applyActions, openDefaultRun, seekToFirstEvent, seekToMs, select } from '../page.tsx';
 
-beforeEach(() => openRun());
+beforeEach(() => openDefaultRun());
 
 const value = (region: HTMLElement, name: string): string => {
   const term = within(region).getAllByText(name)[0];
@@ -15,7 +15,7 @@ const value = (region: HTMLElement, name: string): string => {
 
 it('explains the current event: why, what was compared, what changed, what led to it', () => {
   render(<Inspector />);
-  goTo('VoteDecided');
+  seekToFirstEvent('VoteDecided');
   expect(screen.getByRole('heading', { name: /^S\d votes for S1$/ })).toBeInTheDocument();
   expect(screen.getByText(/^S\d’s log is empty, so S1 lacks nothing/)).toBeInTheDocument();
   expect(screen.getByText('Vote rule, §3.6.1')).toBeInTheDocument();
@@ -29,7 +29,7 @@ it('explains the current event: why, what was compared, what changed, what led t
 
 it('jumps to a cause and lights it', async () => {
   render(<Inspector />);
-  goTo('VoteDecided');
+  seekToFirstEvent('VoteDecided');
   const before = app().cursor.step;
   await userEvent.click(screen.getByRole('button', { name: /S1 starts an election/ }));
   const { cursor, selection } = app();
@@ -40,7 +40,7 @@ it('jumps to a cause and lights it', async () => {
 
 it('shows a server with its disk apart from its memory, and a leader with what it knows', () => {
   render(<Inspector />);
-  seek(300);
+  seekToMs(300);
   select({ kind: 'server', id: 1 });
   const disk = screen.getByRole('region', { name: en.inspector.disk });
   expect(value(disk, 'currentTerm')).toBe('1');
@@ -53,9 +53,9 @@ it('shows a server with its disk apart from its memory, and a leader with what i
 
 it('shows every field of a message', () => {
   render(<Inspector />);
-  goTo('VoteDecided');
+  seekToFirstEvent('VoteDecided');
   select({ kind: 'message', ref: { from: 2, to: 1, ordinal: 1, copy: 0 } });
-  goTo('RoleChanged');
+  seekToFirstEvent('RoleChanged');
   select({ kind: 'message', ref: { from: 1, to: 2, ordinal: 1, copy: 0 } });
   const fields = screen.getByRole('region', { name: 'RequestVoteRequest' });
   expect(value(fields, 'candidateId')).toBe('S1');
@@ -64,11 +64,11 @@ it('shows every field of a message', () => {
 });
 
 it('says that a message waits until its sender has done its work', () => {
-  openRun({ raft: { commandWorkMs: 50 } });
+  openDefaultRun({ raft: { commandWorkMs: 50 } });
   render(<Inspector />);
-  seek(300);
-  deeds({ do: 'tell', address: 101, order: { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } });
-  seek(360);
+  seekToMs(300);
+  applyActions({ do: 'tell', address: 101, order: { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } });
+  seekToMs(360);
   select({ kind: 'message', ref: { from: 1, to: 101, ordinal: 1, copy: 0 } });
   expect(value(screen.getByRole('region', { name: en.inspector.progress }), en.inspector.fate)).toBe(
     'waits until its sender has done its work',
@@ -77,10 +77,10 @@ it('says that a message waits until its sender has done its work', () => {
 
 it('shows who has an entry, and how a client’s request ended', () => {
   render(<Inspector />);
-  seek(300);
+  seekToMs(300);
   const order = { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } as const;
-  deeds({ do: 'tell', address: 101, order });
-  seek(500);
+  applyActions({ do: 'tell', address: 101, order });
+  seekToMs(500);
   select({ kind: 'entry', index: 1, term: 1 });
   expect(screen.getByText(/Committed: no election can remove it/)).toBeInTheDocument();
   expect(screen.getByText('5 of 5 servers hold it')).toBeInTheDocument();
@@ -91,19 +91,19 @@ it('shows who has an entry, and how a client’s request ended', () => {
 
 it('shows both directions of a link', () => {
   render(<Inspector />);
-  deeds({ do: 'cut', from: 1, to: 2 });
+  applyActions({ do: 'cut', from: 1, to: 2 });
   select({ kind: 'link', from: 1, to: 2 });
   expect(screen.getByRole('region', { name: 'S1 → S2' })).toHaveTextContent(en.inspector.cut);
   expect(screen.getByRole('region', { name: 'S2 → S1' })).toHaveTextContent(en.inspector.open);
 });
 
 it('shows a transfer of leadership while it lasts, and nothing of it otherwise', () => {
-  openRun({ raft: { leadershipTransfer: true } });
+  openDefaultRun({ raft: { leadershipTransfer: true } });
   render(<Inspector />);
-  seek(300);
+  seekToMs(300);
   select({ kind: 'server', id: 1 });
   expect(screen.queryByRole('region', { name: en.inspector.transfer })).toBeNull();
-  deeds({ do: 'tell', address: 1, order: { type: 'TransferLeadership', to: 3 } });
+  applyActions({ do: 'tell', address: 1, order: { type: 'TransferLeadership', to: 3 } });
   select({ kind: 'server', id: 1 });
   const region = screen.getByRole('region', { name: en.inspector.transfer });
   expect(value(region, 'to')).toBe('S3');
@@ -115,17 +115,17 @@ it('shows a transfer of leadership while it lasts, and nothing of it otherwise',
 it('shows the lease of a leader, its rounds, and the reads that wait', () => {
   const raft = { reads: 'lease', stickiness: true } as const;
   render(<Inspector />);
-  openRun({ raft });
-  seek(300);
+  openDefaultRun({ raft });
+  seekToMs(300);
   select({ kind: 'server', id: 1 });
   const region = () => screen.getByRole('region', { name: en.inspector.reads });
   expect(value(region(), 'lease')).toMatch(/^runs for [\d.]+ ms$/);
   expect(value(region(), 'round')).toMatch(/confirmed$/);
-  deeds({ do: 'partition', groups: [[1], [2, 3, 4, 5]] });
-  seek(600);
+  applyActions({ do: 'partition', groups: [[1], [2, 3, 4, 5]] });
+  seekToMs(600);
   const order = { operation: { kind: 'get', key: 'x' }, server: 1 } as const;
-  deeds({ do: 'tell', address: CLIENT_ADDRESS_BASE + 1, order });
-  seek(700);
+  applyActions({ do: 'tell', address: CLIENT_ADDRESS_BASE + 1, order });
+  seekToMs(700);
   expect(value(region(), 'lease')).toBe(en.inspector.leaseOver);
   expect(region()).toHaveTextContent(/C1 #\d+\).*waits for (round \d+|the first commit of this term)/);
   select({ kind: 'server', id: 2 });
@@ -136,7 +136,7 @@ it('shows a clock that is off, and nothing of one that runs true', () => {
   render(<Inspector />);
   select({ kind: 'server', id: 2 });
   expect(screen.queryByText(en.inspector.clock)).toBeNull();
-  deeds({ do: 'setClock', server: 2, ratePpm: 900_000 });
+  applyActions({ do: 'setClock', server: 2, ratePpm: 900_000 });
   select({ kind: 'server', id: 2 });
   expect(screen.getByText(en.inspector.clock).nextElementSibling).toHaveTextContent(
     /^runs 10 % slow, reads [\d.]+ ms$/,

@@ -4,12 +4,12 @@ import { beforeEach, expect, it } from 'vitest';
 import Inspector from '../../../src/page/details/inspector.tsx';
 import { getLogicalClocks } from '../../../src/run/timeline/causality.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, deeds, openRun, seekStep, select, timeline } from '../page.tsx';
+import { app, applyActions, openDefaultRun, seekStep, select, timeline } from '../page.tsx';
 
 const region = (): HTMLElement => screen.getByRole('region', { name: en.order.title });
 
 beforeEach(() => {
-  openRun();
+  openDefaultRun();
   seekStep(40);
   act(() => app().setCompared(null));
   render(<Inspector />);
@@ -59,7 +59,7 @@ it('says what differs between two moments, also of two branches, and where their
   show(40);
   await userEvent.click(screen.getByRole('button', { name: en.order.keep }));
   seekStep(30);
-  deeds({ do: 'crash', server: 1 });
+  applyActions({ do: 'crash', server: 1 });
   act(() => app().stepForward());
   const { step } = app().cursor;
   show(step);

@@ -5,11 +5,11 @@ import Inspector from '../../../src/page/details/inspector.tsx';
 import { setWatches } from '../../../src/page/state/debug-queries.ts';
 import { WatchExpressionsDialog } from '../../../src/page/windows/query-dialogs.tsx';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, openRun, seekStep } from '../page.tsx';
+import { app, openDefaultRun, seekStep } from '../page.tsx';
 
 beforeEach(() => {
   act(() => setWatches([]));
-  openRun();
+  openDefaultRun();
   seekStep(60);
   render(
     <>

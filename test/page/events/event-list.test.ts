@@ -9,16 +9,16 @@ import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { StepMark } from '../../../src/run/timeline/step-index.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { pickPrincipalEvent } from '../../../src/texts/principal.ts';
-import { cpuMs } from '../../cpu-ms.ts';
-import { played } from '../../played.ts';
+import { measureCpuMs } from '../../cpu-ms.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 const actions = [400, 900, 1300].map((at) => ({ at, do: 'submit', client: 'C1', command: `set x ${at}` }));
 const SCENARIO = { raftlight: 1, seed: 10, servers: 5, clients: 1, actions };
 
-const timeline = played(SCENARIO, { steps: 600 });
-const beats = (step: number): boolean => (timeline.index.marks(step) & StepMark.heartbeat) !== 0;
+const timeline = runTimeline(SCENARIO, { steps: 600 });
+const isHeartbeat = (step: number): boolean => (timeline.index.marks(step) & StepMark.heartbeat) !== 0;
 
-function linesOf(list: EventList): EventListRow[] {
+function listRows(list: EventList): EventListRow[] {
   return Array.from({ length: list.count }, (_, place) => list.at(place));
 }
 
@@ -26,13 +26,13 @@ it('folds heartbeats that follow each other, and nothing else; every step is in 
   const list = new EventList(timeline, { kind: 'all', host: null, folds: true });
   list.growTo(250);
   list.growTo(600);
-  const lines = linesOf(list);
+  const lines = listRows(list);
   let next = 0;
   for (const line of lines) {
     expect(line.from).toBe(next);
     next = line.to + 1;
-    if (line.to > line.from) for (let step = line.from; step <= line.to; step++) expect(beats(step)).toBe(true);
-    if (beats(line.to) && line.to < 600) expect(beats(next)).toBe(false);
+    if (line.to > line.from) for (let step = line.from; step <= line.to; step++) expect(isHeartbeat(step)).toBe(true);
+    if (isHeartbeat(line.to) && line.to < 600) expect(isHeartbeat(next)).toBe(false);
     expect(list.findRowIndex(line.to)).toBe(lines.indexOf(line));
   }
   expect(next).toBe(601);
@@ -43,10 +43,10 @@ it('lists the steps of a host or a kind, with heartbeats of that host in one lin
   const list = new EventList(timeline, { kind: 'all', host: 2, folds: true });
   list.growTo(600);
   const own = Array.from({ length: 601 }, (_, step) => step).filter((step) => timeline.index.server(step) === 2);
-  expect(linesOf(list).flatMap((line) => list.listSteps(line))).toEqual(own);
+  expect(listRows(list).flatMap((line) => list.listSteps(line))).toEqual(own);
   const roles = new EventList(timeline, { kind: 'roleChanged', host: null, folds: true });
   roles.growTo(600);
-  for (const { from, to } of linesOf(roles)) {
+  for (const { from, to } of listRows(roles)) {
     expect(from).toBe(to);
     expect(timeline.index.marks(from) & StepMark.roleChanged).not.toBe(0);
   }
@@ -55,7 +55,7 @@ it('lists the steps of a host or a kind, with heartbeats of that host in one lin
 it('what a line holds follows it when it is open', () => {
   const list = new EventList(timeline, { kind: 'all', host: null, folds: true });
   list.growTo(600);
-  const fold = linesOf(list).find(({ from, to }) => to > from + 3);
+  const fold = listRows(list).find(({ from, to }) => to > from + 3);
   if (fold === undefined) throw new Error('expected heartbeats');
   const place = list.findRowIndex(fold.from);
   const inner = list.listSteps(fold).map((from) => ({ from, to: from, i: -1, isInner: true }));
@@ -77,21 +77,21 @@ it('of what was found, every event has a line', () => {
   ];
   list.appendHits(found.slice(0, 1));
   list.appendHits(found);
-  expect(linesOf(list).map(({ from, i }) => ({ step: from, i }))).toEqual(found);
+  expect(listRows(list).map(({ from, i }) => ({ step: from, i }))).toEqual(found);
   expect([list.findRowIndex(2), list.findRowIndex(3), list.findRowIndex(89), list.findRowIndex(500)]).toEqual([
     -1, 0, 0, 2,
   ]);
 });
 
 it('takes a hundred thousand steps in a fraction of a second', () => {
-  const long = played(SCENARIO, { steps: 100_000 });
+  const long = runTimeline(SCENARIO, { steps: 100_000 });
   const list = new EventList(long, { kind: 'all', host: null, folds: true });
-  const tookMs = cpuMs(() => list.growTo(long.steps));
+  const tookMs = measureCpuMs(() => list.growTo(long.steps));
   expect(list.at(list.count - 1).to).toBe(long.steps);
   expect(tookMs).toBeLessThan(500);
 });
 
-const run = () => played(defaultScenario, { steps: 400 });
+const run = () => runTimeline(defaultScenario, { steps: 400 });
 
 const facts = (timeline: Timeline, steps: readonly number[]) =>
   getPrincipalEvents(timeline, steps).map((event) => event?.fact.type);

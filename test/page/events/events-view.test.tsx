@@ -3,13 +3,13 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import EventsView from '../../../src/page/events/events-view.tsx';
 import { en } from '../../../src/texts/en/index.ts';
-import { everythingMeasures } from '../measured.ts';
-import { app, openRun, seekStep, timeline } from '../page.tsx';
+import { app, openDefaultRun, seekStep, timeline } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
 
-everythingMeasures(600, 280);
+stubElementSize(600, 280);
 
 beforeEach(() => {
-  openRun();
+  openDefaultRun();
   timeline().extendTo({ atUs: 2_000_000 });
   seekStep(0);
 });

@@ -4,9 +4,9 @@ import { beforeEach, expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { AppShell } from '../../../src/page/shell/shell.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { app, openRun, seek, seekStep } from '../page.tsx';
+import { app, openDefaultRun, seekStep, seekToMs } from '../page.tsx';
 
-beforeEach(() => openRun());
+beforeEach(() => openDefaultRun());
 
 it('says the current event in one sentence', () => {
   render(<LivePicture />);
@@ -17,19 +17,19 @@ it('says the current event in one sentence', () => {
 
 it('says who leads while the run plays, as events pass too fast to be read', () => {
   render(<LivePicture />);
-  seek(300);
+  seekToMs(300);
   act(() => app().play());
   expect(screen.getByRole('heading', { name: 'S1 leads term 1 and reaches a majority.' })).toBeInTheDocument();
 });
 
 it('does not call every server a follower where a run starts with a leader', () => {
-  openRun(twoLeaders);
+  openDefaultRun(twoLeaders);
   render(<LivePicture />);
   expect(screen.getByRole('heading', { name: /^The run starts here. S1 leads term 2/ })).toBeInTheDocument();
 });
 
 it('says that recorded actions follow, until they have happened', () => {
-  openRun({
+  openDefaultRun({
     actions: [
       { at: 200, do: 'crash', server: 'S1' },
       { at: 300, do: 'restart', server: 'S1' },
@@ -37,9 +37,9 @@ it('says that recorded actions follow, until they have happened', () => {
   });
   render(<LivePicture />);
   expect(screen.getByText('2 recorded actions follow.')).toBeInTheDocument();
-  seek(250);
+  seekToMs(250);
   expect(screen.getByText('1 recorded action follows.')).toBeInTheDocument();
-  seek(350);
+  seekToMs(350);
   expect(screen.queryByText(/recorded action/)).toBeNull();
 });
 

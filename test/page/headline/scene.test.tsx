@@ -12,15 +12,15 @@ import { restoreSession, serializeSession } from '../../../src/page/state/sessio
 import { selectAndOpenMenu } from '../../../src/picture/gestures/pointing.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getMessages } from '../../../src/texts/index.ts';
-import { many } from '../../whole.ts';
-import { app, deeds, openSceneAt, timeline, toNextStop, watch } from '../page.tsx';
+import { caseCount } from '../../full-suite.ts';
+import { app, applyActions, goToNextStop, openSceneAt, playUntilPaused, timeline } from '../page.tsx';
 
 const headline = () => screen.getByRole('region', { name: en.narration.region });
 const right = () => document.querySelector('.answer.right');
 
 async function openAt(id: string, stops: number): Promise<void> {
   await openSceneAt(id);
-  toNextStop(stops);
+  goToNextStop(stops);
   render(<LivePicture />);
 }
 
@@ -32,21 +32,21 @@ it('says at the start of a scene what it shows, and goes to the first stop', asy
   await openAt('figure-3-4', 0);
   expect(headline()).toHaveTextContent(/^In this scene Time is divided into terms/);
   await userEvent.click(screen.getByRole('button', { name: 'Start' }));
-  watch();
+  playUntilPaused();
   expect(app().cursor.atUs).toBeGreaterThan(0);
   expect(await screen.findByRole('button', { name: en.beat.goOn })).toBeInTheDocument();
 });
 
 it('calls a dropped message by its kind', async () => {
   await openAt('first-election', 1);
-  deeds({ do: 'drop', message: { from: 1, to: 3, ordinal: 1, copy: 0 } });
+  applyActions({ do: 'drop', message: { from: 1, to: 3, ordinal: 1, copy: 0 } });
   expect(headline()).toHaveTextContent('What if you drop the RequestVote from S1 to S3?');
 });
 
 it('tells the truth about a what-if, offers what helps, and returns to the open question', async () => {
   await openAt('two-leaders', 5);
   const asked = headline().textContent;
-  deeds({ do: 'crash', server: 4 });
+  applyActions({ do: 'crash', server: 4 });
   expect(headline()).toHaveTextContent(
     /^What if you crash S4.S3 leads term 2 but cannot commit: only S5 can answer it/,
   );
@@ -68,7 +68,7 @@ it('leads from a scene to the variant that continues it, and then to the next sc
   await openAt('paxos-and-raft', 6);
   await userEvent.click(screen.getByRole('button', { name: /second half, in Raft$/ }));
   await expect.poll(() => app().source).toMatchObject({ id: 'paxos-and-raft', variant: 'raft' });
-  toNextStop(7);
+  goToNextStop(7);
   expect(await screen.findByRole('button', { name: /^Next scene: (?!The same decision)/ })).toBeInTheDocument();
 });
 
@@ -88,9 +88,9 @@ it('takes an answer, plays to where the run decides, and says what is so and why
   expect(document.documentElement).not.toHaveAttribute('data-asking');
   expect(screen.getByRole('button', { name: /^9, because/, pressed: true })).toBeInTheDocument();
   expect(right()).toBeNull();
-  watch();
+  playUntilPaused();
   await userEvent.click(screen.getByRole('button', { name: en.beat.goOn }));
-  watch();
+  playUntilPaused();
   expect(headline()).toHaveTextContent('Not right.');
   expect(right()).toHaveTextContent('7, because it is the last value that S1 has applied');
   expect(headline()).toHaveTextContent(/So S1 answers with 7/);
@@ -139,7 +139,7 @@ it('keeps what was said over a reload', async () => {
   expect(restored?.guesses).toEqual({ 0: 5 });
 });
 
-it.each(SCENES.filter((_, nth) => nth % many(8, 1) === 0))(
+it.each(SCENES.filter((_, nth) => nth % caseCount(8, 1) === 0))(
   'says every text of $id to somebody who only goes on',
   async ({ id }) => {
     const { beats = [] } = await openSceneAt(id);

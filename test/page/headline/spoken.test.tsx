@@ -8,10 +8,10 @@ import { getActiveQuestion, revealAnswerWithoutGuess, submitGuess } from '../../
 import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
 import type { StopJson } from '../../../src/run/scenario/types.ts';
 import { getChoiceText } from '../../../src/run/scenario/types.ts';
-import { everythingMeasures } from '../measured.ts';
-import { app, openSceneAt, toNextStop, watch } from '../page.tsx';
+import { app, goToNextStop, openSceneAt, playUntilPaused } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
 
-everythingMeasures(1280, 720);
+stubElementSize(1280, 720);
 
 /** What a screen reader says: a live region as it reads after something in it has changed. That it came is not said. */
 function listen(): { readonly heard: string[]; readonly stop: () => void } {
@@ -63,7 +63,7 @@ describe.each(MODES)('on %s', (_, mode, View) => {
         expect(last).toContain(beat.question?.en ?? '');
         for (const choice of beat.choices ?? []) expect(last).toContain(getChoiceText(choice).en);
       }
-      toNextStop();
+      goToNextStop();
       await settle();
     }
     stop();
@@ -79,16 +79,16 @@ describe.each(MODES)('on %s', (_, mode, View) => {
     const { heard, stop } = listen();
     render(<View />);
     const asks = () => getActiveQuestion(app())?.stage === 'asked';
-    for (let nth = 0; nth < beats.length && !asks(); nth++) toNextStop();
+    for (let nth = 0; nth < beats.length && !asks(); nth++) goToNextStop();
     const on = getActiveQuestion(app());
     if (on === null) throw new Error('nothing is asked');
     act(() => submitGuess(appStore, on.beat, guessed));
-    watch();
+    playUntilPaused();
     await settle();
     // Where a stop lies on the way, it goes on from there.
     for (let nth = 0; nth < 3 && getActiveQuestion(app())?.stage === 'running'; nth++) {
       act(() => revealAnswerWithoutGuess(appStore, on.beat));
-      watch();
+      playUntilPaused();
       await settle();
     }
     stop();
@@ -102,7 +102,7 @@ it('in a room, the answer is told although nobody has given one here', async () 
   await load('old-term-trap', 'stage');
   const { heard, stop } = listen();
   render(<Room />);
-  toNextStop(7);
+  goToNextStop(7);
   await settle();
   expect(heard.at(-1)).toContain('B: No, because x is from an older term');
   await act(() => advanceScene(appStore));

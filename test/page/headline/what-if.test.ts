@@ -11,11 +11,11 @@ import { returnToOriginalScene } from '../../../src/page/state/presenting.ts';
 import { findAllSceneStops } from '../../../src/page/state/quiz.ts';
 import { seekToCursor } from '../../../src/page/state/store.ts';
 import { getMessages } from '../../../src/texts/index.ts';
-import { many } from '../../whole.ts';
-import { app, openSceneAt, raftOf, timeline, world } from '../page.tsx';
+import { caseCount } from '../../full-suite.ts';
+import { app, getRaftState, openSceneAt, timeline, world } from '../page.tsx';
 
 /** What a person may do in front of a room. */
-function drawAct(dice: RandomStream, now: World): ClusterAction {
+function sampleAction(dice: RandomStream, now: World): ClusterAction {
   const servers = listServerAddresses(now);
   const server = dice.pick(servers);
   const others = servers.filter((other) => other !== server);
@@ -37,18 +37,18 @@ const hostOf = (id: number) => world().hosts[id - 1];
 const isUp = (id: number) => hostOf(id)?.up === true;
 const works = (id: number) => isUp(id) && hostOf(id)?.paused === false && hostOf(id)?.diskSpeed !== 'hangs';
 const all = () => listServerAddresses(world());
-const leaders = () => all().filter((id) => isUp(id) && raftOf(id).role === 'leader');
-const leads = (id: number, term: number) => leaders().includes(id) && raftOf(id).currentTerm === term;
+const leaders = () => all().filter((id) => isUp(id) && getRaftState(id).role === 'leader');
+const leads = (id: number, term: number) => leaders().includes(id) && getRaftState(id).currentTerm === term;
 const near = (id: number) =>
   all().filter((one) => one !== id && works(one) && !isLinkCut(world(), id, one) && !isLinkCut(world(), one, id));
 
 function isMajorityFor(id: number, group = [id, ...near(id)]): boolean {
-  const { voters, old } = raftOf(id).configuration;
+  const { voters, old } = getRaftState(id).configuration;
   return [voters, old ?? voters].every((set) => 2 * set.filter((one) => group.includes(one)).length > set.length);
 }
 
 function hasNewerLog(id: number, than: number): boolean {
-  const [one, other] = [raftOf(id).log, raftOf(than).log];
+  const [one, other] = [getRaftState(id).log, getRaftState(than).log];
   return (one.lastTerm - other.lastTerm || one.lastIndex - other.lastIndex) > 0;
 }
 
@@ -68,16 +68,19 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
       works(id) &&
       isMajorityFor(
         id,
-        [id, ...near(id)].filter((one) => raftOf(one).currentTerm <= term),
+        [id, ...near(id)].filter((one) => getRaftState(one).currentTerm <= term),
       ),
   ],
   [
     /but cannot commit/,
     (id, others, term) => leads(id, term) && !isMajorityFor(id) && others.join() === near(id).join(),
   ],
-  [/has not yet heard/, (id, _, term) => leads(id, term) && near(id).some((one) => raftOf(one).currentTerm > term)],
+  [
+    /has not yet heard/,
+    (id, _, term) => leads(id, term) && near(id).some((one) => getRaftState(one).currentTerm > term),
+  ],
   [/^No server leads/, () => leaders().length === 0],
-  [/asks? for votes/, each((id) => isUp(id) && raftOf(id).role === 'candidate')],
+  [/asks? for votes/, each((id) => isUp(id) && getRaftState(id).role === 'candidate')],
   [/(has|have) crashed|never started/, each((id) => !isUp(id))],
   [/(is|are) frozen/, each((id) => hostOf(id)?.paused === true)],
   [/disks? .*hangs?/, each((id) => hostOf(id)?.diskSpeed === 'hangs')],
@@ -95,7 +98,7 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [/^No election begins/, each((id) => hostOf(id)?.frozen[ELECTION_TIMER] === true)],
 ];
 
-function falseSentences(text: string): string[] {
+function findFalseSentences(text: string): string[] {
   const untold = leaders()
     .filter((id) => !text.includes(formatAddress(id)))
     .map((id) => `${formatAddress(id)} leads, and is not named`);
@@ -108,7 +111,7 @@ function falseSentences(text: string): string[] {
 }
 
 /** What is false in the headline of the moment on show. It has no way to say a text of the scene. */
-function falseHere(): string[] {
+function findFalseSentencesAtCursor(): string[] {
   const words: TextContext = {
     text: getMessages('en'),
     name: formatAddress,
@@ -117,7 +120,7 @@ function falseHere(): string[] {
   const here = { timeline: timeline(), step: app().cursor.step };
   const { kind, main, above = '' } = buildHeadline(app(), words, here);
   if (app().scenario.lesson !== undefined) return main === describeStep(here, words.text, formatAddress) ? [] : [main];
-  return falseSentences(kind === 'broken' ? above : main);
+  return findFalseSentences(kind === 'broken' ? above : main);
 }
 
 /** The moments of the next ten seconds at which something may change that the headline speaks of, and each full second. */
@@ -130,7 +133,7 @@ function momentsAfter(step: number, atUs: number): number[] {
 
 const SEED = Number(process.env['SEED'] ?? 29);
 
-it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % many(11, 1) === 0))(
+it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % caseCount(11, 1) === 0))(
   'after a what-if at each stop of $id the plan rests, the headline is true for ten seconds, and R leads back',
   async ({ id, nth }) => {
     const dice = new RandomStream(SEED * 1000 + nth);
@@ -139,11 +142,11 @@ it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % man
     for (const stop of findAllSceneStops(app())) {
       seekToCursor(appStore, stop);
       const { cursor } = app();
-      for (let acts = dice.between(1, 2); acts > 0; acts--) app().act(drawAct(dice, world()));
+      for (let acts = dice.between(1, 2); acts > 0; acts--) app().act(sampleAction(dice, world()));
       const { step, atUs } = app().cursor;
       for (const later of momentsAfter(step, atUs)) {
         app().seekStep(later);
-        for (const sentence of falseHere()) wrong.add(`stop ${stop.beat + 1}: ${sentence}`);
+        for (const sentence of findFalseSentencesAtCursor()) wrong.add(`stop ${stop.beat + 1}: ${sentence}`);
       }
       const planned = timeline().appliedActions.filter((deed) => deed.step > step && deed.action.do !== 'tell');
       expect(planned, 'planned crashes and cuts').toEqual([]);

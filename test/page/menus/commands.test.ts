@@ -12,7 +12,7 @@ import { createCommandContext } from '../../../src/page/state/command.ts';
 import { closeDialog, openDialogStore } from '../../../src/page/state/open-dialog.ts';
 import type { MenuTarget } from '../../../src/page/state/open-menu.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, deeds, factsNow, openRun, seek, seekStep, world } from '../page.tsx';
+import { app, applyActions, factTypesAtCursor, openDefaultRun, seekStep, seekToMs, world } from '../page.tsx';
 
 /** Leader S1 has just sent heartbeats, and they are on their way. */
 const HEARTBEATS_MS = 286;
@@ -33,7 +33,7 @@ function messageTarget(): MenuTarget {
   return { kind: 'message', ref: { from, to, ordinal, copy } };
 }
 
-beforeEach(() => openRun({}, HEARTBEATS_MS));
+beforeEach(() => openDefaultRun({}, HEARTBEATS_MS));
 
 describe('what can be done to a server', () => {
   const server: MenuTarget = { kind: 'server', id: 2 };
@@ -51,22 +51,22 @@ describe('what can be done to a server', () => {
   ];
   it.each(outcomes)('%s happens', (id, fact) => {
     find(server, id).run();
-    expect(factsNow()).toContain(fact);
+    expect(factTypesAtCursor()).toContain(fact);
   });
 
   it('is undone by its opposite, which takes its place in the menu', () => {
     find(server, 'crash').run();
     find(server, 'restart').run();
-    expect(factsNow()).toContain('Restarted');
+    expect(factTypesAtCursor()).toContain('Restarted');
     find(server, 'pause').run();
     find(server, 'resume').run();
-    expect(factsNow()).toContain('Resumed');
+    expect(factTypesAtCursor()).toContain('Resumed');
     find(server, 'freeze').run();
     find(server, 'unfreeze').run();
-    expect(factsNow()).toContain('TimerUnfrozen');
+    expect(factTypesAtCursor()).toContain('TimerUnfrozen');
     find(server, 'clockFast').run();
     find(server, 'clockTrue').run();
-    expect(factsNow()).toContain('ClockSet');
+    expect(factTypesAtCursor()).toContain('ClockSet');
     find(server, 'cutIncoming').run();
     find(server, 'healServer').run();
     expect(world().links.some((link) => link.cut)).toBe(false);
@@ -88,19 +88,19 @@ describe('what can be done to a server', () => {
   it('lets the leader speak up instead of timing out', () => {
     expect(find({ kind: 'server', id: 1 }, 'timeOut').label).toBe(en.menus.heartbeatNow);
     find({ kind: 'server', id: 1 }, 'timeOut').run();
-    expect(factsNow()).toContain('MessageSent');
+    expect(factTypesAtCursor()).toContain('MessageSent');
   });
 });
 
 describe('leadership transfer', () => {
   const target: MenuTarget = { kind: 'server', id: 3 };
 
-  beforeEach(() => openRun({ raft: { leadershipTransfer: true } }, HEARTBEATS_MS));
+  beforeEach(() => openDefaultRun({ raft: { leadershipTransfer: true } }, HEARTBEATS_MS));
 
   it('is on the server that is to lead, and says whom it asks', () => {
     expect(find(target, 'takeOver')).toMatchObject({ label: 'Ask S1 to hand over to it', enabled: true });
     find(target, 'takeOver').run();
-    expect(factsNow()).toContain('TransferStarted');
+    expect(factTypesAtCursor()).toContain('TransferStarted');
     expect(find(target, 'takeOver').reasonIfNot).toBe(en.menus.why.takesOverAlready);
     expect(find({ kind: 'server', id: 2 }, 'takeOver').enabled).toBe(true);
   });
@@ -111,7 +111,7 @@ describe('leadership transfer', () => {
     find(target, 'takeOver').run();
     expect(find(leader, 'keepLeading').label).toBe('Keep leading, do not hand over to S3');
     find(leader, 'keepLeading').run();
-    expect(factsNow()).toContain('TransferAborted');
+    expect(factTypesAtCursor()).toContain('TransferAborted');
   });
 
   it('needs a leader that listens', () => {
@@ -122,7 +122,7 @@ describe('leadership transfer', () => {
   });
 
   it('is not there unless it is switched on', () => {
-    openRun({}, HEARTBEATS_MS);
+    openDefaultRun({}, HEARTBEATS_MS);
     expect(idsOf(target)).not.toContain('takeOver');
   });
 });
@@ -153,14 +153,14 @@ describe('what can be done to a message', () => {
     const message = messageTarget();
     expect(describeMenuTarget(message, createCommandContext(world(), app()))).toMatch(/^the heartbeat from S1 to S\d$/);
     find(message, id).run();
-    expect(factsNow()).toContain(fact);
+    expect(factTypesAtCursor()).toContain(fact);
   });
 
   it('releases what is held', () => {
     const message = messageTarget();
     find(message, 'hold').run();
     find(message, 'release').run();
-    expect(factsNow()).toContain('MessageReleased');
+    expect(factTypesAtCursor()).toContain('MessageReleased');
   });
 
   it('is over when it has arrived', () => {
@@ -174,10 +174,10 @@ describe('what can be done to a message', () => {
 describe('what can be done to an entry and to the cluster', () => {
   it('finds the first event of an entry', () => {
     const order = { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } as const;
-    deeds({ do: 'tell', address: 101, order });
-    seek(500);
+    applyActions({ do: 'tell', address: 101, order });
+    seekToMs(500);
     find({ kind: 'entry', index: 1, term: 1 }, 'firstEvent').run();
-    expect(factsNow()).toContain('EntriesAppended');
+    expect(factTypesAtCursor()).toContain('EntriesAppended');
     const { hosts } = world();
     const holders = hosts.filter(({ state }) => state.kind === 'server' && state.raft.log.lastIndex === 1);
     expect(holders.map((host) => host.address)).toEqual([1]);
@@ -207,11 +207,11 @@ describe('reading at a server', () => {
 
   it('is offered where reads do not all go by the log', () => {
     expect(idsOf(target)).not.toContain('readHere');
-    openRun({ raft: { reads: 'readIndex' } });
+    openDefaultRun({ raft: { reads: 'readIndex' } });
     find(target, 'readHere').run();
     expect(openDialogStore.getState()).toEqual({ kind: 'command', client: null, server: 3, written: 'get x' });
     closeDialog();
-    openRun({ clients: 0, actions: [], raft: { reads: 'local' } });
+    openDefaultRun({ clients: 0, actions: [], raft: { reads: 'local' } });
     expect(find(target, 'readHere')).toMatchObject({ enabled: false, reasonIfNot: en.menus.why.noClient });
   });
 });
@@ -220,7 +220,7 @@ describe('copying the state', () => {
   const copy = (): Promise<void> => copyStateToClipboard(createCommandContext(world(), app()));
 
   beforeEach(() => {
-    openRun();
+    openDefaultRun();
     seekStep(40);
   });
 

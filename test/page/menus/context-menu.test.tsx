@@ -5,9 +5,9 @@ import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
 import { openMenu } from '../../../src/page/state/open-menu.ts';
 import { selectAndOpenMenu } from '../../../src/picture/gestures/pointing.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, factsNow, openRun, running } from '../page.tsx';
+import { app, factTypesAtCursor, openDefaultRun, serverUpStates } from '../page.tsx';
 
-beforeEach(() => openRun({}, 300));
+beforeEach(() => openDefaultRun({}, 300));
 
 it('is a menu that the keyboard moves in, and gives the focus back', async () => {
   render(
@@ -37,7 +37,7 @@ it('pauses at a click, and plays on when the cluster was changed', async () => {
   await userEvent.click(screen.getByRole('menuitem', { name: en.menus.more }));
   await userEvent.click(screen.getByRole('menuitem', { name: en.menus.groups.clock }));
   await userEvent.click(screen.getByRole('menuitem', { name: en.menus.clockFast }));
-  expect(factsNow()).toContain('ClockSet');
+  expect(factTypesAtCursor()).toContain('ClockSet');
   expect(app().playing).toBe(true);
 });
 
@@ -52,5 +52,5 @@ it('does what was chosen, and not what is not possible now', async () => {
   await userEvent.keyboard('{ArrowLeft}');
   await userEvent.click(screen.getByRole('menuitem', { name: en.menus.crash }));
   expect(screen.queryByRole('menu')).not.toBeInTheDocument();
-  expect(running()[2]).toBe(false);
+  expect(serverUpStates()[2]).toBe(false);
 });

@@ -8,7 +8,7 @@ import { listServerAddresses } from '../../../src/page/menus/topology.ts';
 import { createCommandContext } from '../../../src/page/state/command.ts';
 import { isSelection, type MenuTarget } from '../../../src/page/state/open-menu.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, deeds, openRun, openSceneAt, seek, toNextStop, world } from '../page.tsx';
+import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekToMs, world } from '../page.tsx';
 
 const { menus } = en;
 const context = () => createCommandContext(world(), app());
@@ -16,12 +16,12 @@ const small = (target: MenuTarget) => buildMenuEntries(target, context(), { isSm
 const labels = (target: MenuTarget) => small(target).map(({ label }) => label);
 
 /** The ids of all commands, in whatever group. An open group has one more entry, for the way back. */
-function idsIn(entries: readonly MenuEntry[], most = 12): string[] {
-  expect(entries.length).toBeLessThanOrEqual(most);
-  return entries.flatMap((entry) => ('entries' in entry ? idsIn(entry.entries, 11) : entry.id));
+function collectIds(entries: readonly MenuEntry[], max = 12): string[] {
+  expect(entries.length).toBeLessThanOrEqual(max);
+  return entries.flatMap((entry) => ('entries' in entry ? collectIds(entry.entries, 11) : entry.id));
 }
 
-function expectShortAndWhole(): void {
+function expectShortAndComplete(): void {
   const refs = messagesInFlight(world());
   const targets: MenuTarget[] = [
     ...(['page', 'cluster', 'speed'] as const).map((kind) => ({ kind })),
@@ -33,7 +33,7 @@ function expectShortAndWhole(): void {
     { kind: 'event', step: app().cursor.step, i: 0 },
   ];
   for (const target of targets) {
-    const ids = idsIn(buildMenuEntries(target, context(), { hasPlaces: true }));
+    const ids = collectIds(buildMenuEntries(target, context(), { hasPlaces: true }));
     if (isSelection(target) || target.kind === 'cluster') expect(small(target).length).toBeLessThanOrEqual(5);
     if (isSelection(target)) for (const { id } of listMenuCommands(target, context())) expect(ids).toContain(id);
   }
@@ -48,37 +48,37 @@ it('has at most twelve entries in a menu and five in a small one, and loses no c
     preVote: true,
     pipelining: true,
   } as const;
-  openRun({ servers: 9, raft }, 400);
+  openDefaultRun({ servers: 9, raft }, 400);
   const order = { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } as const;
-  deeds({ do: 'cut', from: 1, to: 2 }, { do: 'crash', server: 4 }, { do: 'fireTimer', server: 3, timer: 0 });
-  for (let nth = 0; nth < 30; nth++) deeds({ do: 'tell', address: 101, order });
+  applyActions({ do: 'cut', from: 1, to: 2 }, { do: 'crash', server: 4 }, { do: 'fireTimer', server: 3, timer: 0 });
+  for (let nth = 0; nth < 30; nth++) applyActions({ do: 'tell', address: 101, order });
   for (const atMs of [401, 420, 700]) {
-    seek(atMs);
-    expectShortAndWhole();
+    seekToMs(atMs);
+    expectShortAndComplete();
   }
 });
 
 it('keeps to that for the processes of every small protocol', async () => {
   for (const { id } of LIBRARY) {
     if ((await openSceneAt(id)).lesson === undefined) continue;
-    toNextStop(2);
-    expectShortAndWhole();
+    goToNextStop(2);
+    expectShortAndComplete();
   }
 });
 
 it('offers what undoes a change in the place of that change', () => {
-  openRun({}, 300);
+  openDefaultRun({}, 300);
   const server = { kind: 'server', id: 3 } as const;
   const link = { kind: 'link', from: 1, to: 3 } as const;
   expect(labels(server)).toEqual([menus.crash, menus.pause, menus.cutOff, menus.timeOut, menus.more]);
   expect(labels(link)).toEqual([menus.cutBoth, menus.groups.oneWay, menus.editLink, menus.more]);
-  deeds({ do: 'crash', server: 3 }, { do: 'partition', groups: [[3], [1, 2, 4, 5]] });
+  applyActions({ do: 'crash', server: 3 }, { do: 'partition', groups: [[3], [1, 2, 4, 5]] });
   expect(labels(server)).toEqual([menus.restart, menus.pause, menus.healServer, menus.timeOut, menus.more]);
   expect(labels(link).slice(0, 2)).toEqual([menus.healBoth, menus.healAll]);
 });
 
 it.each(['off', 'single'] as const)('adds a server from the empty ground, with membership changes %s', (membership) => {
-  openRun({ raft: { membership } }, 300);
+  openDefaultRun({ raft: { membership } }, 300);
   const add = small({ kind: 'cluster' })[2];
   if (add !== undefined && 'run' in add) add.run();
   expect(listServerAddresses(world())).toHaveLength(6);

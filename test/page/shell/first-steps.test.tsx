@@ -5,7 +5,7 @@ import FirstSteps from '../../../src/page/shell/first-steps.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { persistedOpenPanels } from '../../../src/page/state/panels.ts';
 import { handleTutorialClick, leaderBetStore } from '../../../src/picture/cluster/tutorial-actions.ts';
-import { app, factsNow, leader, openRun } from '../page.tsx';
+import { app, currentLeaderId, factTypesAtCursor, openDefaultRun } from '../page.tsx';
 
 beforeEach(() => {
   localStorage.clear();
@@ -13,37 +13,37 @@ beforeEach(() => {
 });
 
 function openFirst(): void {
-  openRun({}, 200);
+  openDefaultRun({}, 200);
   appStore.setState({ firstVisit: true });
   render(<FirstSteps />);
 }
 
-const said = () => screen.getByRole('status', { name: '' }).textContent;
+const statusText = () => screen.getByRole('status', { name: '' }).textContent;
 
 /** Lets the run go on until the words match, for at most a virtual second. */
-function until(words: RegExp): void {
-  for (let waited = 0; waited < 1000 && !words.test(said()); waited += 5) {
+function playUntilText(pattern: RegExp): void {
+  for (let waited = 0; waited < 1000 && !pattern.test(statusText()); waited += 5) {
     act(() => app().seekTime(app().cursor.atUs + 5000));
   }
-  expect(said()).toMatch(words);
+  expect(statusText()).toMatch(pattern);
 }
 
 const press = (name: RegExp) => userEvent.click(screen.getByRole('button', { name }));
 
 it('leads through a crash, a restart, a command and a cut, and says what each one showed', async () => {
   openFirst();
-  expect(said()).toBe('S1 leads. If it crashes, which server takes over?');
+  expect(statusText()).toBe('S1 leads. If it crashes, which server takes over?');
   act(() => app().act({ do: 'crash', server: 1 }));
-  expect(said()).toContain('Nobody hears from a leader.');
-  until(/^S\d takes over\. It was the first to miss S1, and S\d and S\d voted for it\.$/);
+  expect(statusText()).toContain('Nobody hears from a leader.');
+  playUntilText(/^S\d takes over\. It was the first to miss S1, and S\d and S\d voted for it\.$/);
   await press(/^Restart S1$/);
-  until(/^S1 follows S\d, the leader of term 2\./);
+  playUntilText(/^S1 follows S\d, the leader of term 2\./);
   await press(/^Send a command from C1$/);
-  until(/servers have the command in their logs\. That is a majority, so it is committed/);
+  playUntilText(/servers have the command in their logs\. That is a majority, so it is committed/);
   await press(/^Cut S\d off from the others$/);
-  until(/won with 3 of 5 votes\. S\d is cut off: without a majority it can commit nothing\.$/);
+  playUntilText(/won with 3 of 5 votes\. S\d is cut off: without a majority it can commit nothing\.$/);
   await press(/^Connect S\d again$/);
-  until(/^All servers follow S\d, because its term 3 is the newest\.$/);
+  playUntilText(/^All servers follow S\d, because its term 3 is the newest\.$/);
   expect(app().firstVisit).toBe(true);
   await press(/in ten scenes$/);
   await expect.poll(() => app().view.list).toBe('path');
@@ -54,16 +54,16 @@ it('takes a click on a follower as a bet, crashes the leader, and says whether t
   openFirst();
   const outcomes = new Set<boolean>();
   for (let round = 0; round < 8; round++) {
-    const before = leader();
+    const before = currentLeaderId();
     const favourite = (before % 5) + 1;
-    expect(said()).toBe(`S${before} leads. If it crashes, which server takes over?`);
+    expect(statusText()).toBe(`S${before} leads. If it crashes, which server takes over?`);
     for (const _ of ['a click', 'the second half of a double click']) act(() => handleTutorialClick(favourite));
-    expect(factsNow()).toContain('Crashed');
-    expect(said()).toMatch(new RegExp(`You bet on S${favourite}\\.$`));
-    until(/takes over/);
-    expect(said()).toMatch(new RegExp(`^S${leader()} takes over.*miss S${before}`));
-    expect(said().includes('You won')).toBe(leader() === favourite);
-    outcomes.add(leader() === favourite);
+    expect(factTypesAtCursor()).toContain('Crashed');
+    expect(statusText()).toMatch(new RegExp(`You bet on S${favourite}\\.$`));
+    playUntilText(/takes over/);
+    expect(statusText()).toMatch(new RegExp(`^S${currentLeaderId()} takes over.*miss S${before}`));
+    expect(statusText().includes('You won')).toBe(currentLeaderId() === favourite);
+    outcomes.add(currentLeaderId() === favourite);
     await press(/^Bet again$/);
   }
   expect(outcomes.size).toBe(2);
@@ -72,18 +72,18 @@ it('takes a click on a follower as a bet, crashes the leader, and says whether t
 it('says that no server can win when a majority is down, and offers to restart one', async () => {
   openFirst();
   act(() => app().act({ do: 'crash', server: 2 }));
-  expect(said()).toBe('S1 still reaches 4 of 5 servers. That is a majority, so it goes on leading.');
+  expect(statusText()).toBe('S1 still reaches 4 of 5 servers. That is a majority, so it goes on leading.');
   act(() => app().act({ do: 'crash', server: 3 }, { do: 'crash', server: 1 }));
-  expect(said()).toBe('Only 2 of 5 servers reach each other. No server can win without the votes of a majority.');
+  expect(statusText()).toBe('Only 2 of 5 servers reach each other. No server can win without the votes of a majority.');
   await press(/^Restart S1$/);
-  until(/^S1 follows S\d, the leader of term 3/);
+  playUntilText(/^S1 follows S\d, the leader of term 3/);
 });
 
 it('leads from an election back to its first event, with the details beside it', async () => {
   openFirst();
   act(() => app().act({ do: 'crash', server: 1 }));
-  until(/takes over\./);
+  playUntilText(/takes over\./);
   await press(/^See the vote step by step$/);
-  expect(factsNow()).toContain('RoleChanged');
-  expect([leader(), app().firstVisit, persistedOpenPanels.get()]).toEqual([0, false, ['details']]);
+  expect(factTypesAtCursor()).toContain('RoleChanged');
+  expect([currentLeaderId(), app().firstVisit, persistedOpenPanels.get()]).toEqual([0, false, ['details']]);
 });

@@ -5,7 +5,7 @@ import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { openPanel } from '../../../src/page/state/panels.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { openRun, openSceneAt } from '../page.tsx';
+import { openDefaultRun, openSceneAt } from '../page.tsx';
 
 const { cluster, logs, spaceTime, events, details, all } = en.shell;
 
@@ -23,7 +23,7 @@ it('shows the cluster alone, and beside it the logs where logs are the subject',
 });
 
 it('opens four panels with one press, keeps them for the next scene, and hides them from a room', async () => {
-  openRun();
+  openDefaultRun();
   render(<LivePicture />);
   await press(all);
   await openSceneAt('two-leaders');
@@ -36,7 +36,7 @@ it('opens four panels with one press, keeps them for the next scene, and hides t
 });
 
 it('brings a panel to the front that shares its place with another one', async () => {
-  openRun();
+  openDefaultRun();
   render(<LivePicture layout="laptop" />);
   await press(all);
   expect(shown()).toEqual([cluster, logs, details, spaceTime]);
@@ -50,7 +50,7 @@ it.each([
   [{ open: 7 }, []],
 ])('reads what a browser has kept as %j', (kept, panels) => {
   localStorage.setItem('raftlight.panels', JSON.stringify(kept));
-  openRun();
+  openDefaultRun();
   render(<LivePicture />);
   expect(shown()).toEqual([cluster, ...panels]);
 });

@@ -5,9 +5,9 @@ import { TopBar } from '../../../src/page/shell/top-bar.tsx';
 import { openDialogStore } from '../../../src/page/state/open-dialog.ts';
 import { openMenuStore } from '../../../src/page/state/open-menu.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, openRun } from '../page.tsx';
+import { app, openDefaultRun } from '../page.tsx';
 
-beforeEach(() => openRun({}, 300));
+beforeEach(() => openDefaultRun({}, 300));
 
 it('says that a rule is broken on purpose, for as long as one is', async () => {
   render(<TopBar />);

@@ -1,8 +1,8 @@
 import { act, render } from '@testing-library/react';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { everythingMeasures } from '../measured.ts';
+import { stubElementSize } from '../stub-element-size.ts';
 
-everythingMeasures(620, 460);
+stubElementSize(620, 460);
 
 /** The page as a first visit gets it: the engine is not loaded yet. */
 async function firstVisit() {

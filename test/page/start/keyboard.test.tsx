@@ -5,14 +5,14 @@ import { installKeyboardShortcuts } from '../../../src/page/shell/keyboard-short
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { closeDialog, openDialogStore } from '../../../src/page/state/open-dialog.ts';
 import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
-import { everythingMeasures } from '../measured.ts';
-import { app, openRun } from '../page.tsx';
+import { app, openDefaultRun } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
 
-everythingMeasures(620, 460);
+stubElementSize(620, 460);
 
 let stop: () => void;
 beforeEach(() => {
-  openRun({}, 300);
+  openDefaultRun({}, 300);
   stop = installKeyboardShortcuts(appStore);
 });
 afterEach(() => {

@@ -2,16 +2,16 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { buildLinkHash, type OpenLinkResult, openScenarioFile, openUrlHash } from '../../../src/page/state/share.ts';
 import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { many } from '../../whole.ts';
-import { type Arrival, mutated } from './mutations.ts';
+import { caseCount } from '../../full-suite.ts';
+import { createMutatedInput, type FuzzInput } from './mutations.ts';
 
 /** `MUTATIONS=100000 npx vitest run test/page/state/mutated.test.ts` takes ten minutes. */
-const CASES = Number(process.env['MUTATIONS'] ?? many(1_000, 5_000));
+const CASES = Number(process.env['MUTATIONS'] ?? caseCount(1_000, 5_000));
 const PARTS = 10;
 /** A frame is over when this machine has looked at the clock twice: so many steps are played by then. */
-const MOST_STEPS_A_FRAME = 3_000;
+const MAX_STEPS_PER_FRAME = 3_000;
 /** Whoever waits longer stops it. */
-const PATIENCE = 3;
+const MAX_FRAMES = 3;
 
 beforeAll(() => {
   let nowMs = 0;
@@ -20,7 +20,7 @@ beforeAll(() => {
 afterAll(() => vi.restoreAllMocks());
 
 /** Opens it frame by frame, and stops what is still on its way after some frames. */
-async function open(app: App, arrival: Arrival): Promise<OpenLinkResult> {
+async function open(app: App, arrival: FuzzInput): Promise<OpenLinkResult> {
   let isOver = false;
   const opening = (
     'link' in arrival
@@ -37,17 +37,17 @@ async function open(app: App, arrival: Arrival): Promise<OpenLinkResult> {
   for (let frames = 0; isOpening(); ) {
     await new Promise((resolve) => setImmediate(resolve));
     if (app.getState().progress === null) continue;
-    expect(frames).toBeLessThanOrEqual(PATIENCE);
+    expect(frames).toBeLessThanOrEqual(MAX_FRAMES);
     const { steps } = currentTimeline(app.getState());
     app.playhead.frame(16);
-    expect(currentTimeline(app.getState()).steps - steps).toBeLessThanOrEqual(MOST_STEPS_A_FRAME);
-    if (++frames === PATIENCE) app.getState().stopProgress();
+    expect(currentTimeline(app.getState()).steps - steps).toBeLessThanOrEqual(MAX_STEPS_PER_FRAME);
+    if (++frames === MAX_FRAMES) app.getState().stopProgress();
   }
   return opening;
 }
 
 /** Whatever was opened can be looked at, goes on, and makes a link that opens. */
-async function expectAlive(app: App): Promise<void> {
+async function expectUsable(app: App): Promise<void> {
   const timeline = currentTimeline(app.getState());
   const { cursor, seekStep } = app.getState();
   expect(timeline.worldAt(cursor.step).queue.length).toBeLessThan(20_000);
@@ -57,11 +57,11 @@ async function expectAlive(app: App): Promise<void> {
 }
 
 async function check(nth: number): Promise<OpenLinkResult['kind']> {
-  const arrival = mutated(nth);
+  const arrival = createMutatedInput(nth);
   const app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
   try {
     const outcome = await open(app, arrival);
-    if (outcome.kind === 'fine' || outcome.kind === 'differs') await expectAlive(app);
+    if (outcome.kind === 'fine' || outcome.kind === 'differs') await expectUsable(app);
     if (outcome.kind === 'problem') expect(outcome.message).toMatch(/\S/);
     return outcome.kind;
   } catch (error) {

@@ -4,10 +4,10 @@ import { SCENES } from 'virtual:scenes';
 import { hash64 } from '../../../src/base/hash.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { toBase64url } from '../../../src/run/scenario/link.ts';
-import { GOLDEN } from '../../golden/links.ts';
+import { GOLDEN_LINK_SOURCES } from '../../golden/links.ts';
 
 /** What somebody opens: the part of an address behind the page, or the bytes of a file. */
-export type Arrival = { readonly how: string } & ({ readonly link: string } | { readonly file: Uint8Array });
+export type FuzzInput = { readonly how: string } & ({ readonly link: string } | { readonly file: Uint8Array });
 
 const read = (path: string): string => readFileSync(path, 'utf8');
 
@@ -19,10 +19,10 @@ const LINKS = [
   ...SCENES.map(({ id, variants = [] }, nth) => `#/scene/${[id, ...variants.slice(0, 1)].join('/')}?s=${nth}&l=en`),
 ];
 /** Smaller ones, which are played soon. */
-const SCENARIOS: readonly string[] = [...GOLDEN.map(({ scenario }) => JSON.stringify(scenario)), ...FILES];
+const SCENARIOS: readonly string[] = [...GOLDEN_LINK_SOURCES.map(({ scenario }) => JSON.stringify(scenario)), ...FILES];
 
 /** Link or file number `nth`, changed in one or several ways. The same number is always the same. */
-export function mutated(nth: number): Arrival {
+export function createMutatedInput(nth: number): FuzzInput {
   const dice = new RandomStream(nth);
   const { kind, make } = dice.pick(KINDS);
   const made = make(dice);
@@ -30,13 +30,16 @@ export function mutated(nth: number): Arrival {
 }
 
 const KINDS: readonly { readonly kind: string; readonly make: (dice: RandomStream) => string | Uint8Array }[] = [
-  { kind: 'the text of a link', make: (dice) => changedText(dice, dice.pick(LINKS), LINKS) },
-  { kind: 'what a link holds', make: (dice) => linkOf(dice, payloadOf(dice)) },
-  { kind: 'the text of a file', make: (dice) => encoded(dice, changedText(dice, dice.pick(SCENARIOS), SCENARIOS)) },
-  { kind: 'what a file holds', make: (dice) => encoded(dice, JSON.stringify(changedValue(dice, scenarioFrom(dice)))) },
+  { kind: 'the text of a link', make: (dice) => mutateText(dice, dice.pick(LINKS), LINKS) },
+  { kind: 'what a link holds', make: (dice) => packLink(dice, createPayload(dice)) },
+  { kind: 'the text of a file', make: (dice) => encodeFile(dice, mutateText(dice, dice.pick(SCENARIOS), SCENARIOS)) },
+  {
+    kind: 'what a file holds',
+    make: (dice) => encodeFile(dice, JSON.stringify(mutateValue(dice, scenarioFrom(dice)))),
+  },
 ];
 
-function changedText(dice: RandomStream, text: string, others: readonly string[]): string {
+function mutateText(dice: RandomStream, text: string, others: readonly string[]): string {
   let changed = text;
   for (let times = dice.between(1, 3); times > 0; times--) {
     const from = dice.between(0, changed.length);
@@ -57,7 +60,7 @@ function changedText(dice: RandomStream, text: string, others: readonly string[]
   return changed;
 }
 
-const SIGNS = [
+const SPECIAL_CHARACTERS = [
   '"',
   '{',
   '}',
@@ -76,10 +79,25 @@ const SIGNS = [
   '\u200b',
   '\ud800',
 ];
-const WORDS = ['null', '1e999', '-0', '__proto__', 'constructor', '“', '。', '😀', '<wbr>', '//', '/*', '&amp;'];
+const SPECIAL_TOKENS = [
+  'null',
+  '1e999',
+  '-0',
+  '__proto__',
+  'constructor',
+  '“',
+  '。',
+  '😀',
+  '<wbr>',
+  '//',
+  '/*',
+  '&amp;',
+];
 
 function noise(dice: RandomStream): string {
-  return Array.from({ length: dice.between(1, 4) }, () => dice.pick([...SIGNS, ...WORDS])).join('');
+  return Array.from({ length: dice.between(1, 4) }, () => dice.pick([...SPECIAL_CHARACTERS, ...SPECIAL_TOKENS])).join(
+    '',
+  );
 }
 
 type Node = { [name: string]: unknown };
@@ -95,15 +113,15 @@ const EXTREMES: readonly unknown[] = [
 ];
 
 /** A value with some of its parts replaced, left out, doubled or taken from another one. */
-function changedValue(dice: RandomStream, value: Node): Node {
+function mutateValue(dice: RandomStream, value: Node): Node {
   for (let times = dice.pick([1, 1, 1, 2, 4]); times > 0; times--) {
-    const places = placesIn(value);
-    const { parent, name } = dice.pick(places);
+    const members = listMembers(value);
+    const { parent, name } = dice.pick(members);
     const old = parent[name];
-    const donor = dice.pick(placesIn(scenarioFrom(dice)));
+    const donor = dice.pick(listMembers(scenarioFrom(dice)));
     const alike = EXTREMES.filter((other) => typeof other === (old === undefined ? 'number' : typeof old));
-    const set = (place: string, part: unknown): void => {
-      parent[place] = structuredClone(part);
+    const set = (key: string, part: unknown): void => {
+      parent[key] = structuredClone(part);
     };
     dice.pick([
       () => set(name, dice.pick(EXTREMES)),
@@ -121,15 +139,15 @@ function changedValue(dice: RandomStream, value: Node): Node {
 }
 
 /** Every member of every object and list in it. */
-function placesIn(value: Node): { readonly parent: Node; readonly name: string }[] {
-  const places = Object.keys(value).map((name) => ({ parent: value, name }));
+function listMembers(value: Node): { readonly parent: Node; readonly name: string }[] {
+  const members = Object.keys(value).map((name) => ({ parent: value, name }));
   for (const member of Object.values(value)) {
-    if (typeof member === 'object' && member !== null) places.push(...placesIn(member as Node));
+    if (typeof member === 'object' && member !== null) members.push(...listMembers(member as Node));
   }
-  return places.length > 0 ? places : [{ parent: value, name: 'raftlight' }];
+  return members.length > 0 ? members : [{ parent: value, name: 'raftlight' }];
 }
 
-function payloadOf(dice: RandomStream): Node {
+function createPayload(dice: RandomStream): Node {
   const { library: _, variants: __, ...scenario } = scenarioFrom(dice);
   const far = dice.chance(90) ? 900 : 1_000_000_000;
   const payload: Node = { scenario, engine: 1, step: dice.between(0, far), fingerprint: '0123456789abcdef' };
@@ -139,18 +157,18 @@ function payloadOf(dice: RandomStream): Node {
     );
     payload['choices'] = { runs: [[0, dice.between(0, 200), ranks]], after: '00000000' };
   }
-  return dice.chance(90) ? changedValue(dice, payload) : payload;
+  return dice.chance(90) ? mutateValue(dice, payload) : payload;
 }
 
 /** With a right checksum, whatever is in it. */
-function linkOf(dice: RandomStream, payload: Node): string {
+function packLink(dice: RandomStream, payload: Node): string {
   const packed = toBase64url(deflateRawSync(JSON.stringify(payload)));
   const version = (payload['choices'] === undefined) === dice.chance(98) ? 1 : 2;
   return `#/run/v${version}.${packed}.${hash64(packed).slice(0, 8)}`;
 }
 
 /** As editors save files. */
-function encoded(dice: RandomStream, text: string): Uint8Array {
+function encodeFile(dice: RandomStream, text: string): Uint8Array {
   return dice.pick<() => Uint8Array>([
     () => Buffer.from(text),
     () => Buffer.from(text),

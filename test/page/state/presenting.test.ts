@@ -13,7 +13,7 @@ import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import { type App, createApp } from '../../../src/page/state/store.ts';
 import { LECTURE_PLAYLIST } from '../../../src/run/scenario/playlist.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { sceneOf } from '../../scenes/support.ts';
+import { loadScene } from '../../scenes/support.ts';
 
 let app: App;
 
@@ -23,21 +23,21 @@ beforeEach(() => {
 });
 
 /** The scene and the stop on show, as `same-log 2`; a stop is -1 between two. */
-function where(): string {
+function describePosition(): string {
   const { source } = app.getState();
   const beat = getStopFinder(app.getState()).at(app.playhead.position());
   return `${source.kind === 'scene' ? source.id : source.kind} ${beat ?? -1}`;
 }
 
 /** One press of the clicker, and what it leads to. */
-async function press(deed: (app: App) => Promise<void>): Promise<string> {
-  await deed(app);
-  return where();
+async function press(action: (app: App) => Promise<void>): Promise<string> {
+  await action(app);
+  return describePosition();
 }
 
 /** All stops of a scene in the order in which its run comes to them. */
-async function stopsOf(id: string): Promise<string[]> {
-  const scene = await sceneOf(id);
+async function listStops(id: string): Promise<string[]> {
+  const scene = await loadScene(id);
   const alone = createApp(scene, () => en.shell);
   const beats = scene.beats ?? [];
   const stops: number[] = [];
@@ -51,33 +51,33 @@ async function stopsOf(id: string): Promise<string[]> {
 
 async function lecture(): Promise<string[]> {
   const stops: string[] = [];
-  for (const { id } of LECTURE_PLAYLIST) stops.push(...(await stopsOf(id)));
+  for (const { id } of LECTURE_PLAYLIST) stops.push(...(await listStops(id)));
   return stops;
 }
 
 /** What was seen, without what was seen twice in a row and without what lies between two stops. */
-function stopsIn(seen: readonly string[]): string[] {
+function distinctStops(seen: readonly string[]): string[] {
   return seen.filter((stop, nth) => !stop.endsWith(' -1') && stop !== seen[nth - 1]);
 }
 
-const MOST_PRESSES = 2_000;
+const MAX_PRESSES = 2_000;
 
 describe('the lecture of ninety minutes', () => {
   it('is given from its first stop to its last by one key, and no stop is left out', { timeout: 120_000 }, async () => {
     const wanted = await lecture();
     expect(wanted.length).toBeGreaterThan(80);
     await openPlaylist(app, LECTURE_PLAYLIST);
-    const seen = [where()];
+    const seen = [describePosition()];
     const last = wanted[wanted.length - 1];
-    for (let nth = 0; nth < MOST_PRESSES && seen[seen.length - 1] !== last; nth++) seen.push(await press(advanceScene));
-    expect(stopsIn(seen)).toEqual(wanted);
+    for (let nth = 0; nth < MAX_PRESSES && seen[seen.length - 1] !== last; nth++) seen.push(await press(advanceScene));
+    expect(distinctStops(seen)).toEqual(wanted);
   });
 
   it('tells an answer first, and then what the stop at which it was decided has to say', async () => {
     await openSceneByRef(app, { id: 'how-many-may-die', variant: null });
     const now = (): string => {
       const { told } = app.getState();
-      return `${where()} ${getActiveQuestion(app.getState())?.stage ?? ''} ${told === null ? '' : 'told'}`.trim();
+      return `${describePosition()} ${getActiveQuestion(app.getState())?.stage ?? ''} ${told === null ? '' : 'told'}`.trim();
     };
     for (let nth = 0; nth < 9 && now() !== 'how-many-may-die 1 resolved'; nth++) await press(advanceScene);
     await press(advanceScene);
@@ -93,9 +93,9 @@ describe('the lecture of ninety minutes', () => {
 
   it('keeps the sentence of a stop while the run plays on from there', async () => {
     await openSceneByRef(app, { id: 'chord', variant: null });
-    for (let nth = 0; nth < 9 && where() !== 'chord 1'; nth++) await press(advanceScene);
+    for (let nth = 0; nth < 9 && describePosition() !== 'chord 1'; nth++) await press(advanceScene);
     await press(advanceScene);
-    expect([where(), app.getState().playing]).toEqual(['chord 1', true]);
+    expect([describePosition(), app.getState().playing]).toEqual(['chord 1', true]);
     expect(getLastReachedStop(app.getState())).toBe(app.getState().scenario.beats?.[1]);
   });
 
@@ -105,15 +105,17 @@ describe('the lecture of ninety minutes', () => {
     for (let nth = 0; nth < 120; nth++) {
       await press(advanceScene);
       await press(advanceScene);
-      const before = [where(), getActiveQuestion(app.getState()), app.getState().told, app.getState().view];
+      const before = [describePosition(), getActiveQuestion(app.getState()), app.getState().told, app.getState().view];
       const kept: unknown = structuredClone(serializeSession(app.getState(), app.playhead.position()));
       await loadSessionDependencies(kept);
       const restored = restoreSession(kept);
       if (restored === null) throw new Error('a session was not read');
       app = createApp({ raftlight: 1, seed: 1, servers: 3 }, () => en.shell);
       app.getState().openSession(restored);
-      expect([where(), getActiveQuestion(app.getState()), app.getState().told, app.getState().view]).toEqual(before);
-      seen.add(where());
+      expect([describePosition(), getActiveQuestion(app.getState()), app.getState().told, app.getState().view]).toEqual(
+        before,
+      );
+      seen.add(describePosition());
     }
     expect([...seen].filter((stop) => stop.startsWith('safe-to-apply'))).not.toEqual([]);
     expect(seen.size).toBeGreaterThan(15);
@@ -141,20 +143,24 @@ describe('a playlist', () => {
 
   it('leads on to the next scene and back to the last stop of the one before', async () => {
     await openPlaylist(app, LIST);
-    for (let nth = 0; nth < 60 && app.getState().source.kind === 'scene' && !where().startsWith('old'); nth++) {
+    for (
+      let nth = 0;
+      nth < 60 && app.getState().source.kind === 'scene' && !describePosition().startsWith('old');
+      nth++
+    ) {
       await press(advanceScene);
     }
     expect(app.getState().source).toEqual({ kind: 'scene', id: 'old-term-trap', variant: 'off' });
-    const wanted = (await stopsOf('best-leader')).pop();
+    const wanted = (await listStops('best-leader')).pop();
     app.getState().seekStep(0);
-    for (let nth = 0; nth < 10 && where() !== wanted; nth++) await press(rewindToPreviousStop);
-    expect(where()).toBe(wanted);
+    for (let nth = 0; nth < 10 && describePosition() !== wanted; nth++) await press(rewindToPreviousStop);
+    expect(describePosition()).toBe(wanted);
   });
 
   it('opens the next scene once, however often the key is pressed until it is there', async () => {
     await openPlaylist(app, LIST);
-    const last = (await stopsOf('best-leader')).pop();
-    for (let nth = 0; nth < 60 && where() !== last; nth++) await press(advanceScene);
+    const last = (await listStops('best-leader')).pop();
+    for (let nth = 0; nth < 60 && describePosition() !== last; nth++) await press(advanceScene);
     let opened = 0;
     app.subscribe(({ source }, before) => {
       if (source !== before.source) opened++;

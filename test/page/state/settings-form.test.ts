@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { getScenarioSettings, withAnotherServer, withSettings } from '../../../src/page/state/settings-form.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { played } from '../../played.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 const PLAIN: Scenario = { raftlight: 1, servers: 3 };
 
 it('sends a steady load, which is the only thing it changes when it is taken away again', () => {
   const loaded = withSettings(PLAIN, { ...getScenarioSettings(PLAIN), load: 50 }, []);
   expect(getScenarioSettings(loaded).load).toBe(50);
-  const run = played(loaded, { atUs: 2_000_000 });
+  const run = runTimeline(loaded, { atUs: 2_000_000 });
   const [first] = run.worldAt(run.steps).hosts;
   expect(first?.state.kind === 'server' && first.state.raft.commitIndex).toBeGreaterThan(60);
   expect(withSettings(loaded, { ...getScenarioSettings(loaded), load: 0 }, []).actions).toEqual([]);

@@ -13,7 +13,7 @@ import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { replaceActionInRun } from '../../../src/run/timeline/edit.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
-import { internalHash } from '../../engine/cluster/internal-hash.ts';
+import { hashInternalState } from '../../engine/cluster/internal-hash.ts';
 
 const SCENARIO: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };
 const TEXTS = {
@@ -24,7 +24,7 @@ const TEXTS = {
   branchName: (count: number) => `branch ${count}`,
 };
 
-const words = en.dialogs.breakpoints;
+const labels = en.dialogs.breakpoints;
 
 let app: App;
 const state = (): AppState & ReturnType<App['getState']> => app.getState();
@@ -113,7 +113,7 @@ describe('playing', () => {
     expect(step).toBeGreaterThan(100);
     const stepped = createApp(SCENARIO, () => TEXTS);
     stepped.getState().seekStep(step);
-    const hashOf = (other: App): string => internalHash(currentTimeline(other.getState()).worldAt(step));
+    const hashOf = (other: App): string => hashInternalState(currentTimeline(other.getState()).worldAt(step));
     expect(hashOf(app)).toBe(hashOf(stepped));
   });
 
@@ -213,7 +213,7 @@ describe('breakpoints', () => {
     for (let nth = 0; nth < 200 && state().playing; nth++) app.playhead.frame(16);
     expect(state().cursor.step).toBe(step);
     runToBreakpointHit(app, -1);
-    expect([state().cursor.step, state().notice?.text]).toEqual([step, words.noneBefore]);
+    expect([state().cursor.step, state().notice?.text]).toEqual([step, labels.noneBefore]);
   });
 
   it('a long search goes on frame by frame, says how far it is, and can be stopped', () => {
@@ -230,20 +230,20 @@ describe('breakpoints', () => {
     expect(currentTimeline(state()).steps).toBe(steps);
     runToBreakpointHit(app, 1);
     for (let nth = 0; nth < 2000 && state().progress !== null; nth++) app.playhead.frame(16);
-    expect(state().notice?.text).toBe(words.noneAhead);
+    expect(state().notice?.text).toBe(labels.noneAhead);
   });
 
   it('say so when none is on or none is hit, and the cursor stays', () => {
     runToBreakpointHit(app, 1);
-    expect(state().notice?.text).toBe(words.noneOn);
+    expect(state().notice?.text).toBe(labels.noneOn);
     state().setBreakpoints([at('S1.currentTerm > 900')]);
     runToBreakpointHit(app, 1);
-    expect([state().notice?.text, state().cursor.step]).toEqual([words.noneAhead, 0]);
+    expect([state().notice?.text, state().cursor.step]).toEqual([labels.noneAhead, 0]);
     runToBreakpointHit(app, -1);
-    expect(state().notice?.text).toBe(words.noneBefore);
+    expect(state().notice?.text).toBe(labels.noneBefore);
     state().setBreakpoints([{ ...at('any(up)'), isOn: false }]);
     runToBreakpointHit(app, 1);
-    expect(state().notice?.text).toBe(words.noneOn);
+    expect(state().notice?.text).toBe(labels.noneOn);
   });
 
   it('a jump that finds nothing says so too', () => {

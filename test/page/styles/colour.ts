@@ -7,28 +7,29 @@ type Matrix = readonly [Colour, Colour, Colour];
  * What is seen of a colour, on linear light, by somebody who lacks one kind of cones altogether: Machado, Oliveira and
  * Fernandes, "A Physiologically-based Model for Simulation of Color Vision Deficiency" (2009), severity 1.0.
  */
-export const SIGHTS: Readonly<Record<'normal' | 'protanopia' | 'deuteranopia' | 'tritanopia', Matrix>> = {
-  normal: [
-    [1, 0, 0],
-    [0, 1, 0],
-    [0, 0, 1],
-  ],
-  protanopia: [
-    [0.152286, 1.052583, -0.204868],
-    [0.114503, 0.786281, 0.099216],
-    [-0.003882, -0.048116, 1.051998],
-  ],
-  deuteranopia: [
-    [0.367322, 0.860646, -0.227968],
-    [0.280085, 0.672501, 0.047413],
-    [-0.01182, 0.04294, 0.968881],
-  ],
-  tritanopia: [
-    [1.255528, -0.076749, -0.178779],
-    [-0.078411, 0.930809, 0.147602],
-    [0.004733, 0.691367, 0.3039],
-  ],
-};
+export const COLOUR_VISION_MATRICES: Readonly<Record<'normal' | 'protanopia' | 'deuteranopia' | 'tritanopia', Matrix>> =
+  {
+    normal: [
+      [1, 0, 0],
+      [0, 1, 0],
+      [0, 0, 1],
+    ],
+    protanopia: [
+      [0.152286, 1.052583, -0.204868],
+      [0.114503, 0.786281, 0.099216],
+      [-0.003882, -0.048116, 1.051998],
+    ],
+    deuteranopia: [
+      [0.367322, 0.860646, -0.227968],
+      [0.280085, 0.672501, 0.047413],
+      [-0.01182, 0.04294, 0.968881],
+    ],
+    tritanopia: [
+      [1.255528, -0.076749, -0.178779],
+      [-0.078411, 0.930809, 0.147602],
+      [0.004733, 0.691367, 0.3039],
+    ],
+  };
 
 /** Linear sRGB to CIE XYZ, white D65 (IEC 61966-2-1). */
 const TO_XYZ: Matrix = [
@@ -38,40 +39,41 @@ const TO_XYZ: Matrix = [
 ];
 const WHITE: Colour = [0.95047, 1, 1.08883];
 
-function linear(part: number): number {
-  return part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4;
+function linear(channel: number): number {
+  return channel <= 0.04045 ? channel / 12.92 : ((channel + 0.055) / 1.055) ** 2.4;
 }
 
-function times(matrix: Matrix, [a, b, c]: Colour): Colour {
+function multiply(matrix: Matrix, [a, b, c]: Colour): Colour {
   const row = ([x, y, z]: Colour): number => x * a + y * b + z * c;
   return [row(matrix[0]), row(matrix[1]), row(matrix[2])];
 }
 
 /** Contrast as WCAG 2 defines it, from 1 to 21. */
-export function contrast(one: Colour, other: Colour): number {
+export function contrastRatio(one: Colour, other: Colour): number {
   const luminance = ([red, green, blue]: Colour): number =>
     0.2126 * linear(red) + 0.7152 * linear(green) + 0.0722 * linear(blue);
   const [dark, light] = [luminance(one), luminance(other)].sort((a, b) => a - b) as [number, number];
   return (light + 0.05) / (dark + 0.05);
 }
 
-function lab(colour: Colour, sight: Matrix): Colour {
-  const [red, green, blue] = times(sight, [linear(colour[0]), linear(colour[1]), linear(colour[2])]);
-  const within = (part: number): number => Math.min(1, Math.max(0, part));
-  const [x, y, z] = times(TO_XYZ, [within(red), within(green), within(blue)]);
-  const f = (part: number): number => (part > 216 / 24389 ? Math.cbrt(part) : ((24389 / 27) * part + 16) / 116);
+function lab(colour: Colour, vision: Matrix): Colour {
+  const [red, green, blue] = multiply(vision, [linear(colour[0]), linear(colour[1]), linear(colour[2])]);
+  const clamp = (channel: number): number => Math.min(1, Math.max(0, channel));
+  const [x, y, z] = multiply(TO_XYZ, [clamp(red), clamp(green), clamp(blue)]);
+  const f = (channel: number): number =>
+    channel > 216 / 24389 ? Math.cbrt(channel) : ((24389 / 27) * channel + 16) / 116;
   const [fx, fy, fz] = [f(x / WHITE[0]), f(y / WHITE[1]), f(z / WHITE[2])];
   return [116 * fy - 16, 500 * (fx - fy), 200 * (fy - fz)];
 }
 
 /** How far apart two colours are for somebody: CIE76, where about 2 can just be told. */
-export function difference(one: Colour, other: Colour, sight: Matrix): number {
-  const [a, b] = [lab(one, sight), lab(other, sight)];
+export function colourDifference(one: Colour, other: Colour, vision: Matrix): number {
+  const [a, b] = [lab(one, vision), lab(other, vision)];
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 
 /** `share` of one colour over another, part by part, as `color-mix(in srgb)` and opacity do it. */
-export function mixed(one: Colour, share: number, other: Colour): Colour {
-  const mix = (place: 0 | 1 | 2): number => one[place] * share + other[place] * (1 - share);
+export function blendColours(one: Colour, weight: number, other: Colour): Colour {
+  const mix = (channel: 0 | 1 | 2): number => one[channel] * weight + other[channel] * (1 - weight);
   return [mix(0), mix(1), mix(2)];
 }

@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { type Colour, contrast, mixed } from './colour.ts';
-import { colourOf, pageTokens, roomTokens, rulesOfViews, shareOf, type Theme } from './tokens.ts';
+import { blendColours, type Colour, contrastRatio } from './colour.ts';
+import {
+  listComponentCssRules,
+  readPageTokens,
+  readPercentToken,
+  readPresentationTokens,
+  resolveCssColour,
+  type Theme,
+} from './tokens.ts';
 
-type Tokens = ReturnType<typeof pageTokens>;
+type Tokens = ReturnType<typeof readPageTokens>;
 
 /** Text of these stands on any of those. */
 const TEXTS = ['--text', '--text-2', '--text-3', '--accent-text', '--violation'];
@@ -45,30 +52,35 @@ const TERMS = Array.from({ length: 8 }, (_, term) => term);
 
 /** What is written on the colour of a term: on all of it, and on the tint of what can still vanish or of a candidate. */
 function onTerms(tokens: Tokens): [string, Colour, Colour][] {
-  const page = colourOf(tokens, '--surface-page');
-  const text = colourOf(tokens, '--text');
-  const tints = [shareOf(tokens, '--uncommitted-tint'), SOFT_TINT];
+  const page = resolveCssColour(tokens, '--surface-page');
+  const text = resolveCssColour(tokens, '--text');
+  const tints = [readPercentToken(tokens, '--uncommitted-tint'), SOFT_TINT];
   return TERMS.flatMap((term) => {
-    const hue = colourOf(tokens, `--term-${term}`);
-    const whole: [string, Colour, Colour] = [`on term ${term}`, colourOf(tokens, `--on-term-${term}`), hue];
+    const hue = resolveCssColour(tokens, `--term-${term}`);
+    const whole: [string, Colour, Colour] = [`on term ${term}`, resolveCssColour(tokens, `--on-term-${term}`), hue];
     return [
       whole,
-      ...tints.map((share) => [`tint ${term}`, text, mixed(hue, share, page)] as [string, Colour, Colour]),
+      ...tints.map((share) => [`tint ${term}`, text, blendColours(hue, share, page)] as [string, Colour, Colour]),
     ];
   });
 }
 
-function belowOf(least: number, pairs: readonly (readonly [string, Colour, Colour])[]): string[] {
+function findPairsBelow(minRatio: number, pairs: readonly (readonly [string, Colour, Colour])[]): string[] {
   return pairs
-    .map(([what, one, other]) => [what, contrast(one, other)] as const)
-    .filter(([, found]) => found < least)
+    .map(([what, one, other]) => [what, contrastRatio(one, other)] as const)
+    .filter(([, found]) => found < minRatio)
     .map(([what, found]) => `${what}: ${found.toFixed(2)}`);
 }
 
 function product(tokens: Tokens, ones: readonly string[], others: readonly string[]): [string, Colour, Colour][] {
   return ones.flatMap((one) =>
     others.map(
-      (other) => [`${one} on ${other}`, colourOf(tokens, one), colourOf(tokens, other)] as [string, Colour, Colour],
+      (other) =>
+        [`${one} on ${other}`, resolveCssColour(tokens, one), resolveCssColour(tokens, other)] as [
+          string,
+          Colour,
+          Colour,
+        ],
     ),
   );
 }
@@ -78,28 +90,30 @@ function chosen(tokens: Tokens, pairs: typeof PAIRS): [string, Colour, Colour][]
 }
 
 it('computes contrast as WCAG does', () => {
-  expect(contrast([1, 1, 1], [0, 0, 0])).toBeCloseTo(21, 6);
-  const grey = colourOf(new Map(), '#767676');
-  expect(contrast(grey, [1, 1, 1])).toBeCloseTo(4.54, 2);
+  expect(contrastRatio([1, 1, 1], [0, 0, 0])).toBeCloseTo(21, 6);
+  const grey = resolveCssColour(new Map(), '#767676');
+  expect(contrastRatio(grey, [1, 1, 1])).toBeCloseTo(4.54, 2);
 });
 
 describe.each<Theme>(['light', 'dark'])('%s', (theme) => {
-  const page = pageTokens(theme);
-  const room = roomTokens(theme);
+  const page = readPageTokens(theme);
+  const room = readPresentationTokens(theme);
 
   it('text has a contrast of 4.5', () => {
-    expect(belowOf(4.5, [...product(page, TEXTS, SURFACES), ...chosen(page, PAIRS), ...onTerms(page)])).toEqual([]);
+    expect(findPairsBelow(4.5, [...product(page, TEXTS, SURFACES), ...chosen(page, PAIRS), ...onTerms(page)])).toEqual(
+      [],
+    );
   });
 
   it('lines that say something have a contrast of 3', () => {
     const octagon = product(page, ['--violation-surface'], ['--surface-page']);
-    expect(belowOf(3, [...product(page, MARKS, MARK_GROUNDS), ...octagon])).toEqual([]);
+    expect(findPairsBelow(3, [...product(page, MARKS, MARK_GROUNDS), ...octagon])).toEqual([]);
   });
 
   it('the colour of a term, or the casing around it, has a contrast of 3', () => {
-    const ground = colourOf(page, '--surface-page');
-    const casing = contrast(colourOf(page, '--casing'), ground);
-    const faint = TERMS.filter((term) => contrast(colourOf(page, `--term-${term}`), ground) < 3);
+    const ground = resolveCssColour(page, '--surface-page');
+    const casing = contrastRatio(resolveCssColour(page, '--casing'), ground);
+    const faint = TERMS.filter((term) => contrastRatio(resolveCssColour(page, `--term-${term}`), ground) < 3);
     if (casing < 3) expect(faint).toEqual([]);
     expect(faint.length).toBeLessThan(8);
   });
@@ -107,7 +121,7 @@ describe.each<Theme>(['light', 'dark'])('%s', (theme) => {
   it('what a room reads has a contrast of 7', () => {
     const read = product(room, ['--text', '--text-2', '--text-3', '--accent-text'], SURFACES);
     expect(
-      belowOf(7, [
+      findPairsBelow(7, [
         ...read,
         ...chosen(room, [
           ['--surface-page', '--text'],
@@ -122,7 +136,7 @@ describe.each<Theme>(['light', 'dark'])('%s', (theme) => {
 it('there is no colour in the views that these lists do not know', () => {
   const known = new Set(['--t', '--on', '--uncommitted-tint', ...TEXTS, ...MARKS, ...FAINT, ...PAIRS.flat()]);
   // A code for phones is dark on light in either theme.
-  const unknown = rulesOfViews().flatMap(({ file, selector, declarations }) =>
+  const unknown = listComponentCssRules().flatMap(({ file, selector, declarations }) =>
     declarations
       .filter(([property]) => /^(color|fill|stroke|background|background-color)$/.test(property))
       .flatMap(([, value]) => [...value.matchAll(/var\((--[\w-]+)\)/g)].map(([, name = '']) => name))

@@ -6,9 +6,9 @@ import { appStore } from '../../../src/page/state/hooks.ts';
 import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
 import { PlaybackBar } from '../../../src/page/timeline-bar/timeline-bar.tsx';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, deeds, openRun, openSceneAt, seek, timeline } from '../page.tsx';
+import { app, applyActions, openDefaultRun, openSceneAt, seekToMs, timeline } from '../page.tsx';
 
-beforeEach(() => openRun());
+beforeEach(() => openDefaultRun());
 
 it('steps forward and back, and says where it is', async () => {
   render(<PlaybackBar />);
@@ -29,7 +29,7 @@ it('plays and pauses with one button that changes its name', async () => {
 });
 
 it('is a slider that arrows, pages, Home and End move', async () => {
-  seek(800);
+  seekToMs(800);
   const last = app().cursor.step;
   render(<PlaybackBar />);
   const slider = screen.getByRole('slider', { name: en.transport.scrubber });
@@ -46,16 +46,16 @@ it('is a slider that arrows, pages, Home and End move', async () => {
 });
 
 const all = (selector: string) => [...document.querySelectorAll(selector)];
-const clickStop = (place: number) => fireEvent.pointerDown(at(all('.scrub-stop'), place));
+const clickStop = (index: number) => fireEvent.pointerDown(at(all('.scrub-stop'), index));
 
 it('shows all stops of a scene without playing its run, and goes to each by a click', async () => {
   const { beats = [] } = await openSceneAt('old-term-trap');
   render(<PlaybackBar />);
   expect(timeline().steps).toBe(0);
-  for (const place of [...beats.keys()].reverse()) {
-    clickStop(place);
-    expect(getStopAtCursor(app())).toBe(beats[place]);
-    expect(screen.getByText(en.transport.stop(place + 1, beats.length, true), { selector: 'b' })).toBeVisible();
+  for (const index of [...beats.keys()].reverse()) {
+    clickStop(index);
+    expect(getStopAtCursor(app())).toBe(beats[index]);
+    expect(screen.getByText(en.transport.stop(index + 1, beats.length, true), { selector: 'b' })).toBeVisible();
   }
 });
 
@@ -73,7 +73,7 @@ it('keeps the plan in a what-if, and its stops lead back to the scene', async ()
   const { beats = [] } = await openSceneAt('old-term-trap');
   render(<PlaybackBar />);
   clickStop(1);
-  deeds({ do: 'crash', server: 2 });
+  applyActions({ do: 'crash', server: 2 });
   expect(all('.scrub-plan')).toHaveLength(1);
   clickStop(3);
   expect(getStopAtCursor(app())).toBe(beats[3]);

@@ -12,7 +12,17 @@ import { appStore } from '../../../src/page/state/hooks.ts';
 import type { Selection } from '../../../src/page/state/types.ts';
 import { closeWhyNotPanel } from '../../../src/page/why-not/questions.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, deeds, leader, openRun, openSceneAt, seek, seekStep, select, world } from '../page.tsx';
+import {
+  app,
+  applyActions,
+  currentLeaderId,
+  openDefaultRun,
+  openSceneAt,
+  seekStep,
+  seekToMs,
+  select,
+  world,
+} from '../page.tsx';
 
 const CLIENT = CLIENT_ADDRESS_BASE + 1;
 
@@ -21,16 +31,14 @@ beforeAll(() => import('../../../src/page/why-not/why-not-panel.tsx'));
 
 beforeEach(() => {
   act(closeWhyNotPanel);
-  openRun({}, 300);
+  openDefaultRun({}, 300);
   render(<Inspector />);
 });
 
 const answer = () => screen.findByRole('region', { name: en.whyNot.region, busy: false });
 
-function askAbout(thing: Selection, question: string): void {
-  const asking = listMenuCommands(thing, createCommandContext(world(), app())).filter(
-    ({ label }) => label === question,
-  );
+function askAbout(item: Selection, question: string): void {
+  const asking = listMenuCommands(item, createCommandContext(world(), app())).filter(({ label }) => label === question);
   act(at(asking, 0).run);
 }
 
@@ -41,11 +49,11 @@ async function conditions(): Promise<readonly string[]> {
 }
 
 it('says in one sentence why a server does not lead, and then what it takes, in order', async () => {
-  const other = leader() === 1 ? 2 : 1;
+  const other = currentLeaderId() === 1 ? 2 : 1;
   askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
   const region = await answer();
   expect(within(region).getByRole('heading', { name: en.whyNot.title })).toHaveFocus();
-  expect(region).toHaveTextContent(`S${other} does not lead. S${leader()} leads, and a majority follows.`);
+  expect(region).toHaveTextContent(`S${other} does not lead. S${currentLeaderId()} leads, and a majority follows.`);
   const said = await conditions();
   expect(said[0]).toMatch(new RegExp(`^holds: S${other} is running\\.`));
   expect(said[2]).toMatch(/^missing: The election timer/);
@@ -53,8 +61,8 @@ it('says in one sentence why a server does not lead, and then what it takes, in 
 });
 
 it('does what would make a condition true, and answers anew', async () => {
-  const other = leader() === 1 ? 2 : 1;
-  deeds({ do: 'crash', server: other });
+  const other = currentLeaderId() === 1 ? 2 : 1;
+  applyActions({ do: 'crash', server: other });
   askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
   expect((await conditions())[0]).toMatch(new RegExp(`^missing: S${other} has crashed\\.`));
   await userEvent.click(within(await answer()).getByRole('button', { name: `Restart S${other}` }));
@@ -64,10 +72,10 @@ it('does what would make a condition true, and answers anew', async () => {
 });
 
 it('says since when, and goes there', async () => {
-  const other = leader() === 1 ? 2 : 1;
-  deeds({ do: 'crash', server: other });
+  const other = currentLeaderId() === 1 ? 2 : 1;
+  applyActions({ do: 'crash', server: other });
   const { step } = app().cursor;
-  seek(330);
+  seekToMs(330);
   askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
   const [link] = await within(await answer()).findAllByRole('button', { name: new RegExp(`^event ${step}, `) });
   await userEvent.click(link as HTMLElement);
@@ -76,12 +84,12 @@ it('says since when, and goes there', async () => {
 });
 
 it('names the voters without which an entry is not committed, and tells when it is after all', async () => {
-  const id = leader();
+  const id = currentLeaderId();
   const others = [1, 2, 3, 4, 5].filter((other) => other !== id);
-  deeds(...others.slice(0, 2).map((server) => ({ do: 'crash', server }) as const));
-  deeds({ do: 'pause', server: others[2] ?? 0 });
-  deeds({ do: 'tell', address: CLIENT, order: { operation: { kind: 'set', key: 'x', value: 1 }, server: id } });
-  seek(350);
+  applyActions(...others.slice(0, 2).map((server) => ({ do: 'crash', server }) as const));
+  applyActions({ do: 'pause', server: others[2] ?? 0 });
+  applyActions({ do: 'tell', address: CLIENT, order: { operation: { kind: 'set', key: 'x', value: 1 }, server: id } });
+  seekToMs(350);
   askAbout({ kind: 'entry', index: 1, term: 1 }, en.whyNot.questions.commit);
   expect(await answer()).toHaveTextContent(
     `The entry at index 1, term 1, is not committed. There is no majority: 3 of 5 servers are needed.`,
@@ -91,15 +99,15 @@ it('names the voters without which an entry is not committed, and tells when it 
   const repairs = (await within(await answer()).findByText(en.whyNot.outlook.repairs))
     .nextElementSibling as HTMLElement;
   await userEvent.click(await within(repairs).findByRole('button', { name: `Let S${paused} run again` }));
-  seek(390);
+  seekToMs(390);
   expect(await answer()).toHaveTextContent('The entry at index 1, term 1, is committed.');
 });
 
 it('tells a client what its answer waits for', async () => {
-  const id = leader();
-  deeds({ do: 'cut', from: id, to: CLIENT });
-  deeds({ do: 'tell', address: CLIENT, order: { operation: { kind: 'set', key: 'x', value: 1 }, server: id } });
-  seek(340);
+  const id = currentLeaderId();
+  applyActions({ do: 'cut', from: id, to: CLIENT });
+  applyActions({ do: 'tell', address: CLIENT, order: { operation: { kind: 'set', key: 'x', value: 1 }, server: id } });
+  seekToMs(340);
   askAbout({ kind: 'client', id: CLIENT }, 'Why is there no answer to set x 1?');
   expect(await answer()).toHaveTextContent(/C1 has no answer to its request 1\./);
   expect(
@@ -120,15 +128,15 @@ it('explains a refused vote where it was refused', async () => {
 
 it('is asked by a key about what is selected, and closed by Esc or another selection', async () => {
   onTestFinished(installKeyboardShortcuts(appStore));
-  select({ kind: 'server', id: leader() === 1 ? 2 : 1 });
+  select({ kind: 'server', id: currentLeaderId() === 1 ? 2 : 1 });
   await userEvent.keyboard('w');
   await answer();
   await userEvent.keyboard('{Escape}');
   expect(screen.queryByRole('region', { name: en.whyNot.region })).toBeNull();
-  select({ kind: 'server', id: leader() === 1 ? 2 : 1 });
+  select({ kind: 'server', id: currentLeaderId() === 1 ? 2 : 1 });
   await userEvent.keyboard('w');
   await answer();
-  select({ kind: 'server', id: leader() });
+  select({ kind: 'server', id: currentLeaderId() });
   expect(screen.queryByRole('region', { name: en.whyNot.region })).toBeNull();
 });
 

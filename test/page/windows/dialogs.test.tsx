@@ -4,18 +4,27 @@ import { beforeEach, expect, it } from 'vitest';
 import { openDialog } from '../../../src/page/state/open-dialog.ts';
 import { searchPaletteItems } from '../../../src/page/windows/palette-dialog.tsx';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, firstFound, openRun, openWindow, seek, timeline, world, write } from '../page.tsx';
+import {
+  app,
+  getFirstPaletteResult,
+  openDefaultRun,
+  renderDialog,
+  replaceFieldText,
+  seekToMs,
+  timeline,
+  world,
+} from '../page.tsx';
 
-beforeEach(() => openRun({}, 300));
+beforeEach(() => openDefaultRun({}, 300));
 
 it('sends a command, and says what is wrong with one', async () => {
-  await openWindow({ kind: 'command', client: null, server: 1 }, 'Send a command');
+  await renderDialog({ kind: 'command', client: null, server: 1 }, 'Send a command');
   const field = screen.getByRole('textbox', { name: en.dialogs.command.text });
-  await write(field, 'put x{Enter}');
+  await replaceFieldText(field, 'put x{Enter}');
   expect(screen.getByRole('alert')).toHaveTextContent('"put x" is not a command: write one of: set x 3');
-  await write(field, 'set x 7{Enter}');
+  await replaceFieldText(field, 'set x 7{Enter}');
   expect(screen.queryByRole('dialog')).not.toBeInTheDocument();
-  seek(500);
+  seekToMs(500);
   const member = world().hosts[0]?.state;
   expect(member?.kind === 'server' && member.machine.contents.get('x')).toBe(7);
 });
@@ -23,7 +32,7 @@ it('sends a command, and says what is wrong with one', async () => {
 it('holds the moment while a command is written in place of the example, and plays on afterwards', async () => {
   act(() => app().play());
   const { cursor } = app();
-  await openWindow({ kind: 'command', client: null, server: 1 }, 'Send a command');
+  await renderDialog({ kind: 'command', client: null, server: 1 }, 'Send a command');
   expect(app().playing).toBe(false);
   await userEvent.keyboard('set y 2{Enter}');
   expect(timeline().spec.actions.at(-1)).toMatchObject({ place: { atUs: cursor.atUs }, action: { do: 'tell' } });
@@ -32,14 +41,14 @@ it('holds the moment while a command is written in place of the example, and pla
 
 it('holds the moment that is being shared', async () => {
   act(() => app().play());
-  await openWindow({ kind: 'share' }, en.dialogs.share.title);
+  await renderDialog({ kind: 'share' }, en.dialogs.share.title);
   expect(app().playing).toBe(false);
   await userEvent.click(screen.getByRole('button', { name: en.dialogs.close }));
   expect(app().playing).toBe(true);
 });
 
 it('splits the network, and says before who can still elect a leader', async () => {
-  const dialog = await openWindow({ kind: 'partition' }, 'Split the network');
+  const dialog = await renderDialog({ kind: 'partition' }, 'Split the network');
   expect(dialog).toHaveTextContent('S1, S2: 2 of 5, not enough to elect a leader');
   await userEvent.click(screen.getByRole('radio', { name: 'S3, Group A' }));
   expect(dialog).toHaveTextContent('S1, S2, S3: 3 of 5, enough to elect a leader');
@@ -49,12 +58,12 @@ it('splits the network, and says before who can still elect a leader', async () 
 });
 
 it('starts again with other settings; undo brings the run back', async () => {
-  const dialog = await openWindow({ kind: 'settings' }, 'Cluster settings');
+  const dialog = await renderDialog({ kind: 'settings' }, 'Cluster settings');
   const servers = within(dialog).getByRole('textbox', { name: en.dialogs.settings.servers });
-  await write(servers, '12');
+  await replaceFieldText(servers, '12');
   await userEvent.click(screen.getByRole('button', { name: en.dialogs.settings.apply }));
   expect(screen.getByRole('alert')).toHaveTextContent('Servers: write a whole number from 1 to 9.');
-  await write(servers, '3');
+  await replaceFieldText(servers, '3');
   await userEvent.click(
     screen.getByRole('checkbox', { name: /^A server votes for every candidate that asks \(one vote per term\)/ }),
   );
@@ -67,10 +76,10 @@ it('starts again with other settings; undo brings the run back', async () => {
 });
 
 it('changes one direction of a link', async () => {
-  await openWindow({ kind: 'link', from: 1, to: 2 }, 'The connection S1–S2');
+  await renderDialog({ kind: 'link', from: 1, to: 2 }, 'The connection S1–S2');
   const there = screen.getByRole('group', { name: 'S1 → S2' });
   const loss = within(there).getByRole('textbox', { name: en.dialogs.link.loss });
-  await write(loss, '50');
+  await replaceFieldText(loss, '50');
   await userEvent.click(screen.getByRole('button', { name: en.dialogs.link.apply }));
   const { links, hosts } = world();
   expect(links[1]?.lossPpm).toBe(500_000);
@@ -78,7 +87,7 @@ it('changes one direction of a link', async () => {
 });
 
 it('finds an action by its words and does it', async () => {
-  await openWindow({ kind: 'palette' }, 'Find a scene, event or action');
+  await renderDialog({ kind: 'palette' }, 'Find a scene, event or action');
   await userEvent.type(screen.getByRole('combobox'), 's4 crash');
   expect(screen.getAllByRole('option')[0]).toHaveTextContent('S4: Crash');
   await userEvent.keyboard('{Enter}');
@@ -86,7 +95,7 @@ it('finds an action by its words and does it', async () => {
 });
 
 it('is there again when it is asked for right after Esc', async () => {
-  const dialog = await openWindow({ kind: 'palette' }, 'Find a scene, event or action');
+  const dialog = await renderDialog({ kind: 'palette' }, 'Find a scene, event or action');
   fireEvent(dialog, new Event('cancel', { cancelable: true }));
   expect(screen.queryByRole('combobox')).toBeNull();
   act(() => openDialog({ kind: 'palette' }));
@@ -95,7 +104,7 @@ it('is there again when it is asked for right after Esc', async () => {
 });
 
 it('gives way to the window that was chosen in it', async () => {
-  await openWindow({ kind: 'palette' }, 'Find a scene, event or action');
+  await renderDialog({ kind: 'palette' }, 'Find a scene, event or action');
   await userEvent.type(screen.getByRole('combobox'), 'cluster settings{Enter}');
   expect(await screen.findByRole('dialog', { name: en.dialogs.settings.title })).toBeInTheDocument();
   await userEvent.click(screen.getByRole('button', { name: en.dialogs.close }));
@@ -103,11 +112,11 @@ it('gives way to the window that was chosen in it', async () => {
 });
 
 it('finds a scene by its title, and an event by its number', async () => {
-  await openWindow({ kind: 'palette' }, 'Find a scene, event or action');
+  await renderDialog({ kind: 'palette' }, 'Find a scene, event or action');
   const field = screen.getByRole('combobox');
   await userEvent.type(field, 'first election');
   expect(screen.getAllByRole('option')[0]).toHaveTextContent('The first election');
-  await write(field, '#7{Enter}');
+  await replaceFieldText(field, '#7{Enter}');
   expect(app().cursor.step).toBe(7);
 });
 
@@ -121,7 +130,7 @@ it.each([
   ['figure 8', /old-term trap/],
   ['shortcuts', /^Keys/],
 ])('finds by the words that people type: %s', async (words, found) => {
-  expect(await firstFound(words)).toMatch(found);
+  expect(await getFirstPaletteResult(words)).toMatch(found);
 });
 
 it.each([
@@ -131,7 +140,7 @@ it.each([
   ['12.5', 'Go to 12.5 ms'],
   ['#7', 'Go to event 7'],
 ])('goes to times and events as people write them: %s', async (written, found) => {
-  expect(await firstFound(written)).toMatch(new RegExp(`^${found}`));
+  expect(await getFirstPaletteResult(written)).toMatch(new RegExp(`^${found}`));
 });
 
 it('finds first what is called as it was written, before what has the same letters in other words', () => {
@@ -145,7 +154,7 @@ it('lists branches, renames them and goes back to the old future', async () => {
   const { seekTime, act: doNow } = app();
   seekTime(200_000);
   doNow({ do: 'crash', server: 1 });
-  const dialog = await openWindow({ kind: 'branches' }, en.branches.title);
+  const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
   expect(dialog).toHaveTextContent(/leaves main after event \d+/);
   const name = screen.getByRole('textbox', { name: en.branches.name('main') });
   await userEvent.type(name, '!');
@@ -155,13 +164,13 @@ it('lists branches, renames them and goes back to the old future', async () => {
 });
 
 it('makes a link to this moment', async () => {
-  await openWindow({ kind: 'share' }, 'Share this moment');
+  await renderDialog({ kind: 'share' }, 'Share this moment');
   const link = screen.getByRole('textbox', { name: en.dialogs.share.link });
   await expect.poll(() => (link as HTMLInputElement).value).toMatch(/#\/run\//);
 });
 
 it('reads a file again that is chosen again, as after a correction', async () => {
-  await openWindow({ kind: 'share' }, 'Share this moment');
+  await renderDialog({ kind: 'share' }, 'Share this moment');
   let written = '{ "raftlight": 1, "servers": 99 }';
   const file = new File([], 'mine.json', { type: 'application/json' });
   Object.assign(file, { arrayBuffer: () => Promise.resolve(new TextEncoder().encode(written).buffer) });
@@ -174,10 +183,10 @@ it('reads a file again that is chosen again, as after a correction', async () =>
 });
 
 it('asks how to read, but only when something is read', async () => {
-  await openWindow({ kind: 'command', client: null, server: 1 }, 'Send a command');
+  await renderDialog({ kind: 'command', client: null, server: 1 }, 'Send a command');
   expect(screen.queryByRole('combobox', { name: en.dialogs.command.read })).not.toBeInTheDocument();
   const field = screen.getByRole('textbox', { name: en.dialogs.command.text });
-  await write(field, 'get x');
+  await replaceFieldText(field, 'get x');
   const modes = screen.getByRole('combobox', { name: en.dialogs.command.read });
   // No leader keeps a lease here, so that nobody can ask for one.
   expect(
@@ -188,7 +197,7 @@ it('asks how to read, but only when something is read', async () => {
   await userEvent.selectOptions(modes, 'local');
   expect(modes).toHaveAccessibleDescription(/may be old/);
   await userEvent.click(screen.getByRole('button', { name: en.dialogs.command.send }));
-  seek(500);
+  seekToMs(500);
   const client = world().hosts.find(({ state }) => state.kind === 'client')?.state;
   expect(client?.kind === 'client' && client.finished.toArray()).toMatchObject([{ outcome: 'ok', read: 'local' }]);
 });

@@ -7,27 +7,27 @@ import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
 import Roles from '../../../src/picture/protocols/roles.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { everythingMeasures } from '../../page/measured.ts';
-import { app, deeds, factsNow, openRun, seek, world } from '../../page/page.tsx';
+import { app, applyActions, factTypesAtCursor, openDefaultRun, seekToMs, world } from '../../page/page.tsx';
+import { stubElementSize } from '../../page/stub-element-size.ts';
 
-everythingMeasures(620, 460);
+stubElementSize(620, 460);
 
 const server = (name: string) => screen.getByRole('button', { name: new RegExp(`^${name}, `) });
 
 beforeEach(() => {
-  openRun();
+  openDefaultRun();
 });
 
 it('names every server with its role and term', () => {
   render(<ClusterView />);
-  seek(200);
+  seekToMs(200);
   expect(server('S1')).toHaveAccessibleName('S1, leader, term 1');
   for (const name of ['S2', 'S3', 'S4', 'S5']) expect(server(name)).toHaveAccessibleName(`${name}, follower, term 1`);
 });
 
 it('shows a candidate with its votes', async () => {
   render(<ClusterView />);
-  seek(175);
+  seekToMs(175);
   const tally = await screen.findByRole('img', { name: /^S1: 1 of 3 votes; S1: granted/ });
   expect(tally.querySelectorAll('.pip')).toHaveLength(5);
   expect(tally.querySelector('.majority-line')).not.toBeNull();
@@ -35,7 +35,7 @@ it('shows a candidate with its votes', async () => {
 
 it('moves a message with virtual time, on the same node', () => {
   render(<ClusterView />);
-  seek(188);
+  seekToMs(188);
   const heartbeat = screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1' });
   const place = () => heartbeat.getAttribute('transform');
   const before = place();
@@ -48,13 +48,13 @@ it('moves a message with virtual time, on the same node', () => {
 
 it('crashes and restarts a server that is clicked on the first visit, and selects it later', async () => {
   render(<ClusterView />);
-  seek(200);
+  seekToMs(200);
   act(() => appStore.setState({ firstVisit: true }));
   await userEvent.click(server('S1'));
-  expect(factsNow()).toContain('Crashed');
+  expect(factTypesAtCursor()).toContain('Crashed');
   expect(server('S1')).toHaveAccessibleName('S1, crashed, term 1');
   await userEvent.click(server('S1'));
-  expect(factsNow()).toContain('Restarted');
+  expect(factTypesAtCursor()).toContain('Restarted');
   act(() => appStore.setState({ firstVisit: false }));
   await userEvent.click(server('S3'));
   expect(app().selection).toEqual({ kind: 'server', id: 3 });
@@ -63,7 +63,7 @@ it('crashes and restarts a server that is clicked on the first visit, and select
 
 it('goes around the ring by arrows, into messages by Tab, and holds and drops them', async () => {
   render(<ClusterView />);
-  seek(188);
+  seekToMs(188);
   act(() => server('S5').focus());
   await userEvent.keyboard('{ArrowRight}{ArrowRight}');
   expect(screen.getByRole('button', { name: /^Client C1/ })).not.toHaveFocus();
@@ -73,17 +73,17 @@ it('goes around the ring by arrows, into messages by Tab, and holds and drops th
   await userEvent.keyboard('{Tab}');
   expect(screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1' })).toHaveFocus();
   await userEvent.keyboard('h');
-  expect(factsNow()).toContain('MessageHeld');
+  expect(factTypesAtCursor()).toContain('MessageHeld');
   expect(screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1, held' })).toHaveFocus();
   await userEvent.keyboard('{Delete}');
-  expect(factsNow()).toContain('MessageLost');
+  expect(factTypesAtCursor()).toContain('MessageLost');
   expect(screen.queryByRole('button', { name: /^S1 to S2/ })).toBeNull();
   expect(server('S2')).toHaveFocus();
 });
 
 it('selects a link, and says when it is cut in one direction', async () => {
   render(<ClusterView />);
-  deeds({ do: 'cut', from: 3, to: 1 });
+  applyActions({ do: 'cut', from: 3, to: 1 });
   const link = screen.getByRole('button', { name: 'Connection S1 to S3, cut from S3 to S1' });
   await userEvent.click(link);
   expect(app().selection).toEqual({ kind: 'link', from: 1, to: 3 });
@@ -91,14 +91,14 @@ it('selects a link, and says when it is cut in one direction', async () => {
 
 it('cuts a server off that is dragged out of its group, and joins it again', () => {
   render(<ClusterView />);
-  seek(200);
+  seekToMs(200);
   const drag = (name: string, x: number, y: number): void => {
     fireEvent.pointerDown(server(name), { clientX: 300, clientY: 60, button: 0, isPrimary: true });
     fireEvent.pointerMove(server(name), { clientX: x, clientY: y, isPrimary: true });
     fireEvent.pointerUp(server(name), { clientX: x, clientY: y, isPrimary: true });
   };
   drag('S1', 590, 60);
-  expect(factsNow()).toContain('Partitioned');
+  expect(factTypesAtCursor()).toContain('Partitioned');
   expect(screen.getByRole('button', { name: 'Connection S1 to S2, cut' })).toBeInTheDocument();
   expect(screen.getByRole('button', { name: 'Connection S2 to S3' })).toBeInTheDocument();
   drag('S1', 310, 300);
@@ -114,28 +114,28 @@ it('lights the arrow of the role change of this event', () => {
 });
 
 it('moves only the disc of a server whose role has changed', () => {
-  seek(100);
+  seekToMs(100);
   render(<ClusterView />);
   expect(document.querySelector('.role-changed')).toBeNull();
-  seek(200);
+  seekToMs(200);
   expect([...document.querySelectorAll('.role-changed')]).toEqual([server('S1')]);
 });
 
 it('says beside a client what it waits for, and then what it was told', async () => {
-  openRun({ actions: [{ at: 200, do: 'submit', client: 'C1', command: 'get x' }] });
+  openDefaultRun({ actions: [{ at: 200, do: 'submit', client: 'C1', command: 'get x' }] });
   render(<ClusterView />);
-  seek(205);
+  seekToMs(205);
   expect(await screen.findByText(en.cluster.waitsFor('x?'))).toBeInTheDocument();
-  seek(400);
+  seekToMs(400);
   expect(document.querySelector('.client-words')).toHaveTextContent(`get x: ${en.notes.told.empty}`);
 });
 
 it('shows to whom a leader hands over', async () => {
-  openRun({ raft: { leadershipTransfer: true } });
+  openDefaultRun({ raft: { leadershipTransfer: true } });
   render(<ClusterView />);
-  seek(200);
+  seekToMs(200);
   expect(document.querySelector('.transfer-badge')).toBeNull();
-  deeds({ do: 'tell', address: 1, order: { type: 'TransferLeadership', to: 3 } });
+  applyActions({ do: 'tell', address: 1, order: { type: 'TransferLeadership', to: 3 } });
   expect(server('S1')).toHaveAccessibleName('S1, leader, term 1, hands over to S3');
   await waitFor(() => expect(document.querySelector('.transfer-badge')).toHaveTextContent('S3'));
 });
@@ -143,10 +143,10 @@ it('shows to whom a leader hands over', async () => {
 it('draws a lease around the leader’s timer, and takes it along with time', async () => {
   const raft = { reads: 'lease', stickiness: true } as const;
   render(<ClusterView />);
-  seek(300);
+  seekToMs(300);
   expect(document.querySelector('.lease-arc')).toBeNull();
-  openRun({ raft });
-  seek(300);
+  openDefaultRun({ raft });
+  seekToMs(300);
   await waitFor(() => expect(document.querySelector('.lease-arc')).not.toBeNull());
   const arc = document.querySelector('.lease-arc');
   const shown = () => Number.parseInt(arc?.parentElement?.getAttribute('stroke-dasharray') ?? '', 10);

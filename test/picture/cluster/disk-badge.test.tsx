@@ -3,10 +3,10 @@ import { beforeEach, expect, it } from 'vitest';
 import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
 import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { everythingMeasures } from '../../page/measured.ts';
-import { openRun, seek, timeline, world } from '../../page/page.tsx';
+import { openDefaultRun, seekToMs, timeline, world } from '../../page/page.tsx';
+import { stubElementSize } from '../../page/stub-element-size.ts';
 
-everythingMeasures(620, 460);
+stubElementSize(620, 460);
 
 /** S1 has the command at 315 ms, and writes until 345. */
 const scenario: Scenario = {
@@ -31,25 +31,25 @@ const filled = () =>
 
 /** The disk comes later than the first picture. */
 beforeEach(async () => {
-  openRun(scenario);
+  openDefaultRun(scenario);
   render(<ClusterView />);
-  seek(320);
+  seekToMs(320);
   await waitFor(() => expect(badge('S1')).not.toBeNull());
 });
 
 it('shows a disk while something is on its way to it, and none else', () => {
-  seek(310);
+  seekToMs(310);
   expect(badge('S1')).toBeNull();
-  seek(320);
+  seekToMs(320);
   expect(badge('S1')).not.toBeNull();
   expect(badge('S2')).toBeNull();
-  seek(380);
+  seekToMs(380);
   expect(badge('S1')).toBeNull();
   expect(badge('S2')).not.toBeNull();
 });
 
 it('fills with virtual time, frame by frame, on the same node', () => {
-  seek(320);
+  seekToMs(320);
   const node = document.querySelector('.disk-fill');
   const shown = [315, 330, 345].map((ms) => {
     act(() => notifyFrameListeners({ world: world(), displayUs: ms * 1000 }));
@@ -60,23 +60,23 @@ it('fills with virtual time, frame by frame, on the same node', () => {
 });
 
 it('is as full as it should be when it comes after the frame that it belongs to, and no other follows', () => {
-  seek(310);
+  seekToMs(310);
   timeline().extendTo({ atUs: 330_000 });
   act(() => notifyFrameListeners({ world: timeline().worldAt(timeline().steps), displayUs: 330_000 }));
   expect(badge('S1')).toBeNull();
-  seek(330);
+  seekToMs(330);
   expect(filled()).toBe(6);
 });
 
 it('has a bar for each write that waits its turn, and the messages that wait for the disk', () => {
-  seek(316);
+  seekToMs(316);
   expect(server('S1')).toHaveAccessibleName('S1, leader, term 1, 1 write under way, 2 messages wait for the disk');
   expect(badge('S1')?.querySelectorAll('.disk-queued')).toHaveLength(0);
   expect(badge('S1')).toHaveTextContent('2×');
-  seek(320);
+  seekToMs(320);
   expect(server('S1')).toHaveAccessibleName('S1, leader, term 1, 2 writes under way, 2 messages wait for the disk');
   expect(badge('S1')?.querySelectorAll('.disk-queued')).toHaveLength(1);
-  seek(361);
+  seekToMs(361);
   expect(server('S2')).toHaveAccessibleName('S2, follower, term 1, 1 write under way, 1 message waits for the disk');
   expect(badge('S2')).not.toHaveTextContent('×');
 });

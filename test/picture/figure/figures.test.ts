@@ -3,12 +3,12 @@ import { buildClusterFigure } from '../../../src/picture/figure/cluster.ts';
 import type { FigureMark, TextMark } from '../../../src/picture/figure/mark.ts';
 import { FIGURE_BUILDERS, FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
 import { estimateMaxTextWidth } from '../../../src/picture/figure/subject.ts';
-import { MOMENTS, sceneOf, subjectAt } from './moments.ts';
+import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from './moments.ts';
 
 /** The texts of a figure at their places. */
-function textsIn(marks: readonly FigureMark[], x = 0, y = 0): TextMark[] {
+function collectTexts(marks: readonly FigureMark[], x = 0, y = 0): TextMark[] {
   return marks.flatMap((mark) => {
-    if (mark.kind === 'group') return mark.turn === undefined ? textsIn(mark.marks, x + mark.x, y + mark.y) : [];
+    if (mark.kind === 'group') return mark.turn === undefined ? collectTexts(mark.marks, x + mark.x, y + mark.y) : [];
     return mark.kind === 'text' ? [{ ...mark, x: x + mark.x, y: y + mark.y }] : [];
   });
 }
@@ -20,8 +20,8 @@ function boxOf({ x, y, text, size, anchor = 'start' }: TextMark) {
 }
 
 /** The texts that cover each other, as `one/other`. */
-function coveredIn(marks: readonly FigureMark[]): string[] {
-  const texts = textsIn(marks).map((mark) => ({ text: mark.text, box: boxOf(mark) }));
+function findOverlappingTexts(marks: readonly FigureMark[]): string[] {
+  const texts = collectTexts(marks).map((mark) => ({ text: mark.text, box: boxOf(mark) }));
   return texts.flatMap(({ text, box }, nth) =>
     texts
       .slice(nth + 1)
@@ -32,10 +32,10 @@ function coveredIn(marks: readonly FigureMark[]): string[] {
   );
 }
 
-describe.each(MOMENTS)('%s at %i ms', (id, atMs) => {
+describe.each(SAMPLE_SCENE_MOMENTS)('%s at %i ms', (id, atMs) => {
   it('gives the same bytes whether the run was played further or not', async () => {
-    const scenario = await sceneOf(id);
-    const [alone, played] = [subjectAt(scenario, atMs), subjectAt(scenario, atMs, 700_000)];
+    const scenario = await loadTestScene(id);
+    const [alone, played] = [createFigureInputAt(scenario, atMs), createFigureInputAt(scenario, atMs, 700_000)];
     for (const view of ['cluster', 'diagram', 'logs'] as const) {
       const look = { view, theme: 'light' } as const;
       expect(FIGURE_EXPORTERS.svg(played, look)).toBe(FIGURE_EXPORTERS.svg(alone, look));
@@ -47,42 +47,45 @@ describe.each(MOMENTS)('%s at %i ms', (id, atMs) => {
     ['as it is saved', {}],
     ['as a filmstrip has it', { room: 400 }],
   ])('has room for every text, %s: none leaves the picture or covers another', async (_, size) => {
-    const subject = { ...subjectAt(await sceneOf(id), atMs), ...size };
+    const subject = { ...createFigureInputAt(await loadTestScene(id), atMs), ...size };
     for (const [view, draw] of Object.entries(FIGURE_BUILDERS)) {
       const { width, height, marks } = draw(subject);
-      for (const mark of textsIn(marks)) {
+      for (const mark of collectTexts(marks)) {
         const box = boxOf(mark);
         const isInside = box.left >= 0 && box.top >= 0 && box.right <= width && box.bottom <= height;
         expect(isInside, `${view}: ${mark.text} is inside`).toBe(true);
       }
-      expect(coveredIn(marks), view).toEqual([]);
+      expect(findOverlappingTexts(marks), view).toEqual([]);
     }
   });
 });
 
 it('draws the places of a ring of identifiers where no node is with dots', async () => {
-  const svg = FIGURE_EXPORTERS.svg(subjectAt(await sceneOf('chord'), 10), { view: 'cluster', theme: 'light' });
+  const svg = FIGURE_EXPORTERS.svg(createFigureInputAt(await loadTestScene('chord'), 10), {
+    view: 'cluster',
+    theme: 'light',
+  });
   expect(svg.match(/<circle[^>]*stroke-dasharray/g)).toHaveLength(5);
 });
 
 it('has the events of a small protocol on its lanes, with the stamps that the scene is about', async () => {
-  const { marks } = FIGURE_BUILDERS.diagram(subjectAt(await sceneOf('vector-clocks'), 80));
-  const words = textsIn(marks).map(({ text }) => text);
+  const { marks } = FIGURE_BUILDERS.diagram(createFigureInputAt(await loadTestScene('vector-clocks'), 80));
+  const words = collectTexts(marks).map(({ text }) => text);
   const events = ['a (1,0,0)', 'b (2,0,0)', 'c (2,1,0)', 'd (2,2,0)', 'e (0,0,1)', 'f (2,2,2)'];
   expect(words).toEqual(expect.arrayContaining([...events, 'm1', 'm2']));
 });
 
 it('keeps the words of messages apart that meet or follow each other', async () => {
-  const whole = subjectAt(await sceneOf('two-proposers'), 250);
+  const whole = createFigureInputAt(await loadTestScene('two-proposers'), 250);
   for (let atUs = 20_000; atUs < 250_000; atUs += 2500) {
     const { marks } = FIGURE_BUILDERS.cluster({ ...whole, atUs, step: whole.timeline.index.stepAt(atUs) });
-    expect(coveredIn(marks), `at ${atUs / 1000} ms`).toEqual([]);
+    expect(findOverlappingTexts(marks), `at ${atUs / 1000} ms`).toEqual([]);
   }
 });
 
 it('draws whom the processes of a small protocol know', async () => {
   const pathsOf = async (id: string): Promise<number> => {
-    const subject = subjectAt(await sceneOf(id), 10);
+    const subject = createFigureInputAt(await loadTestScene(id), 10);
     return buildClusterFigure(subject).marks.filter((mark) => mark.className === 'pointer').length;
   };
   expect(await pathsOf('chord'), 'an arrow from each of three nodes to the next one').toBe(3);
@@ -90,14 +93,14 @@ it('draws whom the processes of a small protocol know', async () => {
 });
 
 it('leads the road of a message to its word, which can stand beside it', async () => {
-  const { marks } = buildClusterFigure(subjectAt(await sceneOf('two-proposers'), 150));
+  const { marks } = buildClusterFigure(createFigureInputAt(await loadTestScene('two-proposers'), 150));
   const ends = marks.flatMap((mark) => (mark.kind === 'path' ? [/L([^L]*)$/.exec(mark.d)?.[1]] : []));
-  const words = marks.flatMap((mark) => (mark.kind === 'group' && isWord(mark.marks) ? [mark] : []));
+  const words = marks.flatMap((mark) => (mark.kind === 'group' && isLabelledMessage(mark.marks) ? [mark] : []));
   expect(words.length).toBeGreaterThan(1);
   for (const { x, y } of words) expect(ends).toContain(`${x.toFixed(1)} ${y.toFixed(1)}`);
 });
 
 /** Whether this is a message such as `PROMISE 6`. */
-function isWord(marks: readonly FigureMark[]): boolean {
-  return textsIn(marks).some(({ text }) => /^[A-Z]+ \d/.test(text));
+function isLabelledMessage(marks: readonly FigureMark[]): boolean {
+  return collectTexts(marks).some(({ text }) => /^[A-Z]+ \d/.test(text));
 }

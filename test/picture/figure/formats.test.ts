@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
 import { resolveColour, TERM_COLOURS } from '../../../src/picture/figure/svg.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { sceneOf, subjectAt } from './moments.ts';
+import { createFigureInputAt, loadTestScene } from './moments.ts';
 
 /** What people call servers, and what each format takes for its own signs. */
 const NAMES = ['a_b{1}$5', '<b>&"x";', 'end; #1 %%', '东京一号机房', '\u202eabc|\\`'];
@@ -14,7 +14,7 @@ function named() {
   const actions = [{ at: 200, do: 'submit', client: 'C1', command: 'set x 3' }];
   const read = parseScenario({ raftlight: 1, seed: 4, servers, actions });
   if (!read.ok) throw new Error(JSON.stringify(read.error));
-  return subjectAt(read.value, 400);
+  return createFigureInputAt(read.value, 400);
 }
 
 const LIGHT = { view: 'logs', theme: 'light' } as const;
@@ -54,7 +54,7 @@ describe('a name stays a name', () => {
 it('tells LaTeX what the letters of a name need', () => {
   const texOf = (label: string): string => {
     const read = parseScenario({ raftlight: 1, servers: [{ id: 'S1', label }] });
-    return read.ok ? FIGURE_EXPORTERS.tex(subjectAt(read.value, 1), LIGHT) : '';
+    return read.ok ? FIGURE_EXPORTERS.tex(createFigureInputAt(read.value, 1), LIGHT) : '';
   };
   expect(texOf('Dąbrowa')).toMatch(/preamble: \\usepackage\[T1]\{fontenc}(?!.*XeLaTeX)/s);
   expect(texOf('Dương')).toContain('XeLaTeX');
@@ -65,7 +65,7 @@ it('lists no heartbeats, also where they are lost, but other lost messages', () 
   const actions = [{ at: 400, do: 'partition', groups: [['S1', 'S2'], ['S3']] }];
   const read = parseScenario({ raftlight: 1, servers: 3, timers: { scriptMs: { S1: [50] } }, actions });
   if (!read.ok) throw new Error(JSON.stringify(read.error));
-  const list = FIGURE_EXPORTERS.md(subjectAt(read.value, 900));
+  const list = FIGURE_EXPORTERS.md(createFigureInputAt(read.value, 900));
   expect(list).toMatch(/S3 → S1 \| .*\(lost\)/);
   expect(list).not.toContain('S1 → S3');
 });
@@ -73,7 +73,7 @@ it('lists no heartbeats, also where they are lost, but other lost messages', () 
 it('says in every format that a run with a broken rule is not Raft', () => {
   const read = parseScenario({ raftlight: 1, servers: 3, broken: ['voteTwice'] });
   if (!read.ok) throw new Error(JSON.stringify(read.error));
-  const subject = subjectAt(read.value, 400);
+  const subject = createFigureInputAt(read.value, 400);
   for (const format of Object.values(FIGURE_EXPORTERS)) expect(format(subject, LIGHT)).toMatch(/Not Raft(:|#58;) /);
 });
 
@@ -96,6 +96,6 @@ it('has the colours of the page', () => {
 });
 
 it('draws the picture of the manual; after a change of its looks, run this test with -u', async () => {
-  const subject = subjectAt(await sceneOf('repairing-logs'), 20);
+  const subject = createFigureInputAt(await loadTestScene('repairing-logs'), 20);
   await expect(FIGURE_EXPORTERS.svg(subject, LIGHT)).toMatchFileSnapshot('../../../docs/repairing-logs.svg');
 });

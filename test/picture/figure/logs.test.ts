@@ -5,20 +5,20 @@ import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { createFigureInput, estimateMaxTextWidth } from '../../../src/picture/figure/subject.ts';
 import { type Box, boxesOverlap, isBoxInside, type Size } from '../../../src/picture/layout/point.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { playToStops } from '../../browser/stops.ts';
-import { subjectAt } from './moments.ts';
+import { simulateSceneToLastStop } from '../../browser/stops.ts';
+import { createFigureInputAt } from './moments.ts';
 
 const SMALLEST = { width: 290, height: 150 };
 const BOXES = [SMALLEST, { width: 320, height: 246 }, { width: 480, height: 476 }, { width: 670, height: 290 }];
 const EVERYTHING = { hasState: true, hasProgress: true };
 
-function wordsIn(
+function collectTexts(
   marks: readonly FigureMark[],
   x = 0,
   y = 0,
 ): (Box & { readonly text: string; readonly size: number })[] {
   return marks.flatMap((mark) => {
-    if (mark.kind === 'group') return wordsIn(mark.marks, x + mark.x, y + mark.y);
+    if (mark.kind === 'group') return collectTexts(mark.marks, x + mark.x, y + mark.y);
     if (mark.kind !== 'text' || mark.text === '') return [];
     const { text, size, anchor = 'start' } = mark;
     const width = estimateMaxTextWidth(text, size) * (mark.isCode || /^\d+$/.test(text) ? 1.04 : 0.85);
@@ -27,8 +27,8 @@ function wordsIn(
   });
 }
 
-function troublesOf(wish: LogViewOptions, box: Size): string[] {
-  const words = wordsIn(flattenLogsDrawing(drawLogs(wish, box)));
+function findLayoutProblems(options: LogViewOptions, box: Size): string[] {
+  const words = collectTexts(flattenLogsDrawing(drawLogs(options, box)));
   return words.flatMap((one, nth) => [
     ...(isBoxInside(one, { x: 0, y: 0, ...box }) ? [] : [`${one.text} is cut off at ${box.width} px`]),
     ...(one.size >= 12 ? [] : [`${one.text} is too small`]),
@@ -41,11 +41,14 @@ function troublesOf(wish: LogViewOptions, box: Size): string[] {
 it('has room for every word at every stop of every scene, from the smallest box on', async () => {
   const troubles = new Set<string>();
   for (const file of readdirSync('src/scenes').filter((name) => name.endsWith('.json'))) {
-    const { scenario, timeline, stops } = await playToStops(file.replace('.json', ''));
+    const { scenario, timeline, stops } = await simulateSceneToLastStop(file.replace('.json', ''));
     for (const stop of scenario.lesson === undefined ? stops : []) {
       const moment = { world: timeline.worldAt(stop.step), events: timeline.eventsOf(stop.step), isWhole: true };
-      const wish = { ...createFigureInput(scenario, timeline, stop, 0, en), ...moment };
-      const found = BOXES.flatMap((box) => [...troublesOf(wish, box), ...troublesOf({ ...wish, ...EVERYTHING }, box)]);
+      const options = { ...createFigureInput(scenario, timeline, stop, 0, en), ...moment };
+      const found = BOXES.flatMap((box) => [
+        ...findLayoutProblems(options, box),
+        ...findLayoutProblems({ ...options, ...EVERYTHING }, box),
+      ]);
       for (const trouble of found) troubles.add(`${file}: ${trouble}`);
     }
   }
@@ -58,7 +61,7 @@ function longLogs(count: number, equal: number): LogViewOptions {
     const log = Array.from({ length: equal + (nth === 0 ? 40 : 0) }, (_entry, place) => (place < equal ? 1 : 12));
     return { id: `S${nth + 1}`, state: { currentTerm: 12, log } };
   });
-  const subject = subjectAt({ raftlight: 1, seed: 1, servers }, 0);
+  const subject = createFigureInputAt({ raftlight: 1, seed: 1, servers }, 0);
   return { ...subject, ...EVERYTHING, world: subject.timeline.worldAt(0) };
 }
 
@@ -67,12 +70,12 @@ it.each([
   [9, 999],
   [7, 9950],
 ])('folds the equal beginning of %i logs of %i entries, and keeps their numbers apart', (count, equal) => {
-  const wish = longLogs(count, equal);
+  const options = longLogs(count, equal);
   for (const box of BOXES) {
-    const { first, last } = drawLogs(wish, box).grid;
+    const { first, last } = drawLogs(options, box).grid;
     expect(first).toBeLessThanOrEqual(equal);
     expect(last).toBeGreaterThan(equal);
     expect(last - first).toBeLessThan(16);
-    expect(troublesOf(wish, box)).toEqual([]);
+    expect(findLayoutProblems(options, box)).toEqual([]);
   }
 });

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type BrowserType, chromium, firefox, type LaunchOptions } from '@playwright/test';
 import { FIGURE_BUILDERS, FIGURE_EXPORTERS, type FigureName } from '../../../src/picture/figure/picture.ts';
-import { MOMENTS, sceneOf, subjectAt } from './moments.ts';
+import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from './moments.ts';
 
 // npm run more -- exported-pictures: opens pictures of thirty moments in the programs that people open them with.
 //
@@ -13,9 +13,9 @@ import { MOMENTS, sceneOf, subjectAt } from './moments.ts';
 
 const FOLDER = resolve('.cache/pictures');
 /** Programs round differently; from this distance on a word would touch what stands beside it. */
-const MOST_PX = 3;
+const MAX_OFFSET_PX = 3;
 
-const SIGNS = { lt: '<', gt: '>', quot: '"', amp: '&' };
+const XML_ENTITIES = { lt: '<', gt: '>', quot: '"', amp: '&' };
 
 /** A word, and where its middle is. */
 interface Word {
@@ -30,8 +30,8 @@ interface Browsers {
 
 const names: string[] = [];
 mkdirSync(FOLDER, { recursive: true });
-for (const [id, atMs] of MOMENTS) {
-  const subject = subjectAt(await sceneOf(id), atMs);
+for (const [id, atMs] of SAMPLE_SCENE_MOMENTS) {
+  const subject = createFigureInputAt(await loadTestScene(id), atMs);
   for (const view of Object.keys(FIGURE_BUILDERS) as FigureName[]) {
     const name = `${id}-${atMs}-${view}`;
     names.push(name);
@@ -42,26 +42,26 @@ for (const [id, atMs] of MOMENTS) {
 }
 
 const browsers = JSON.parse(readFileSync('.cache/browsers.json', 'utf8')) as Browsers;
-const expected = await wordsIn(chromium, browsers.chromium);
-tell('Chromium', `${names.length} pictures with ${expected.flat().length} words`);
-if (browsers.firefox === null) tellMissing('Firefox');
-else compare('Firefox', await wordsIn(firefox, browsers.firefox));
+const expected = await measureWordsInBrowser(chromium, browsers.chromium);
+report('Chromium', `${names.length} pictures with ${expected.flat().length} words`);
+if (browsers.firefox === null) reportMissing('Firefox');
+else compare('Firefox', await measureWordsInBrowser(firefox, browsers.firefox));
 const unknown = ['rsvg-convert', 'pdftotext'].filter((program) => !isInstalled(program));
-if (unknown.length > 0) tellMissing('librsvg', unknown);
-else compare('librsvg', names.map(wordsInLibrsvg));
+if (unknown.length > 0) reportMissing('librsvg', unknown);
+else compare('librsvg', names.map(measureWordsInLibrsvg));
 if (isInstalled('pdflatex')) compile();
-else tellMissing('pdfLaTeX');
+else reportMissing('pdfLaTeX');
 
-function tell(program: string, result: string): void {
+function report(program: string, result: string): void {
   console.log(`${program.padEnd(10)}${result}`);
 }
 
-function tellMissing(program: string, parts: readonly string[] = [program]): void {
-  tell(program, `not checked, which is no failure. Not installed: ${parts.join(', ')}`);
+function reportMissing(program: string, parts: readonly string[] = [program]): void {
+  report(program, `not checked, which is no failure. Not installed: ${parts.join(', ')}`);
 }
 
 function fail(program: string, problems: readonly string[]): void {
-  tell(program, `FAILED\n  ${problems.join('\n  ')}`);
+  report(program, `FAILED\n  ${problems.join('\n  ')}`);
   process.exitCode = 3;
 }
 
@@ -69,7 +69,7 @@ function isInstalled(program: string): boolean {
   return spawnSync(program, ['--version']).error === undefined;
 }
 
-async function wordsIn(type: BrowserType, options: LaunchOptions): Promise<Word[][]> {
+async function measureWordsInBrowser(type: BrowserType, options: LaunchOptions): Promise<Word[][]> {
   const browser = await type.launch({ ...options, chromiumSandbox: process.getuid?.() !== 0 });
   const page = await browser.newPage();
   const words: Word[][] = [];
@@ -94,12 +94,12 @@ async function wordsIn(type: BrowserType, options: LaunchOptions): Promise<Word[
 }
 
 /** As a PDF, whose text can be asked for its places: in points, of which an inch has 72, and 96 px. */
-function wordsInLibrsvg(name: string): Word[] {
+function measureWordsInLibrsvg(name: string): Word[] {
   const pdf = spawnSync('rsvg-convert', ['--format=pdf', join(FOLDER, `${name}.svg`)]).stdout;
   const boxes = spawnSync('pdftotext', ['-bbox', '-', '-'], { input: pdf, encoding: 'utf8' }).stdout;
   const word = /xMin="(.+?)" yMin="(.+?)" xMax="(.+?)" yMax="(.+?)">(.*)<\/word>/g;
   return [...boxes.matchAll(word)].map(([, left, top, right, bottom, text = '']) => ({
-    text: text.replace(/&(lt|gt|quot|amp);/g, (_, sign: keyof typeof SIGNS) => SIGNS[sign]),
+    text: text.replace(/&(lt|gt|quot|amp);/g, (_, sign: keyof typeof XML_ENTITIES) => XML_ENTITIES[sign]),
     x: ((Number(left) + Number(right)) / 2) * (96 / 72),
     y: ((Number(top) + Number(bottom)) / 2) * (96 / 72),
   }));
@@ -113,7 +113,7 @@ function compare(program: string, found: readonly Word[][]): void {
     const missing = (expected[nth] ?? []).filter(({ text, x, y }) => {
       const distances = left.map((other) => (other.text === text ? Math.hypot(other.x - x, other.y - y) : Infinity));
       const nearest = Math.min(...distances);
-      if (nearest > MOST_PX) return true;
+      if (nearest > MAX_OFFSET_PX) return true;
       farthest = Math.max(farthest, nearest);
       left.splice(distances.indexOf(nearest), 1);
       return false;
@@ -124,7 +124,7 @@ function compare(program: string, found: readonly Word[][]): void {
     ];
   });
   if (problems.length > 0) fail(program, problems);
-  else tell(program, `the same words, at most ${farthest.toFixed(1)} px from their places`);
+  else report(program, `the same words, at most ${farthest.toFixed(1)} px from their places`);
 }
 
 /** All pictures in one paper, each on a page, with what their second line asks for. */
@@ -140,5 +140,5 @@ function compile(): void {
   const log = readFileSync(join(FOLDER, 'all.log'), 'utf8');
   const problems = log.match(/^(!|Missing character).*/gm) ?? [];
   if (problems.length > 0 || !stdout.includes(`(${names.length} pages`)) fail('pdfLaTeX', problems);
-  else tell('pdfLaTeX', `compiles all ${names.length} pictures`);
+  else report('pdfLaTeX', `compiles all ${names.length} pictures`);
 }

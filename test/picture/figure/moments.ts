@@ -8,7 +8,7 @@ import { en } from '../../../src/texts/en/index.ts';
 import { loadLessonTexts } from '../../../src/texts/lessons.ts';
 
 /** Thirty moments of the library that differ in what there is to draw: a scene, and milliseconds of its run. */
-export const MOMENTS = [
+export const SAMPLE_SCENE_MOMENTS = [
   ['first-election', 160],
   ['first-election', 172],
   ['first-election', 420],
@@ -42,7 +42,7 @@ export const MOMENTS = [
 ] as const;
 
 /** The run of a scenario at a time; `furtherUs` more have been played, as on a page. */
-export function subjectAt(scenario: Scenario, atMs: number, furtherUs = 0): FigureInput {
+export function createFigureInputAt(scenario: Scenario, atMs: number, furtherUs = 0): FigureInput {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const atUs = atMs * 1000;
   timeline.extendTo({ atUs });
@@ -51,7 +51,7 @@ export function subjectAt(scenario: Scenario, atMs: number, furtherUs = 0): Figu
   return createFigureInput(scenario, timeline, { step, atUs }, getSpanStartUs(atUs), en);
 }
 
-export async function sceneOf(id: string, variant: string | null = null): Promise<Scenario> {
+export async function loadTestScene(id: string, variant: string | null = null): Promise<Scenario> {
   const opened = await loadSceneScenario(id, variant);
   if (!opened.ok) throw new Error(opened.error.map(({ message }) => message).join());
   if (opened.value.lesson !== undefined) await loadLessonTexts('en');

@@ -59,7 +59,7 @@ it('moves servers only where their groups lie crosswise', () => {
 });
 
 /** The scene of a partition such as `12|345`. */
-function parted(partition: string) {
+function layOutPartition(partition: string) {
   const groups = partition.split('|').map((group) => Array.from(group, Number));
   const servers = groups.flat().sort((a, b) => a - b);
   const link = at(scenarioToSpec(defaultScenario).links, 0);
@@ -76,7 +76,7 @@ it.each([
   ['12|3|45', ['line', 'circle']],
   ['12|3456789', ['line']],
 ])('parts %s by cuts that cross no server: %j', (partition, shapes) => {
-  const scene = parted(partition);
+  const scene = layOutPartition(partition);
   const cuts = buildPartitionLines(scene);
   expect(cuts.map(({ isCircle }) => (isCircle ? 'circle' : 'line'))).toEqual(shapes);
   const gaps = cuts
@@ -86,7 +86,7 @@ it.each([
 });
 
 it('has each group on its own side of the line', () => {
-  const scene = parted('15|234');
+  const scene = layOutPartition('15|234');
   const { points } = at(buildPartitionLines(scene), 0);
   const [from, to] = [at(points, 0), at(points, points.length - 1)];
   const sides = scene.ring.places.map(({ x, y }) => (to.x - from.x) * (y - from.y) > (to.y - from.y) * (x - from.x));

@@ -7,10 +7,10 @@ import { openPanel } from '../../../src/page/state/panels.ts';
 import { LogsView } from '../../../src/picture/logs/logs-view.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { everythingMeasures } from '../../page/measured.ts';
-import { app, goTo, openSceneAt, seekStep, toNextStop } from '../../page/page.tsx';
+import { app, goToNextStop, openSceneAt, seekStep, seekToFirstEvent } from '../../page/page.tsx';
+import { stubElementSize } from '../../page/stub-element-size.ts';
 
-everythingMeasures(888, 460);
+stubElementSize(888, 460);
 
 const x3 = { term: 1, command: 'set x 3' };
 const y7 = { term: 3, command: 'set y 7' };
@@ -57,7 +57,7 @@ it('shows what the leader knows and tries', () => {
 
 it('shows removed entries as ghosts for one event, and the comparison that removed them', () => {
   render(<LogsView />);
-  goTo('LogTruncated');
+  seekToFirstEvent('LogTruncated');
   expect(within(row('S3')).getByRole('gridcell', { name: /^index 3, term 2, z=9, removed/ })).toBeInTheDocument();
   expect(screen.getByRole('img', { name: /^S3 checks: it had term 2 here, and now has 3/ })).toBeInTheDocument();
   act(() => app().stepForward());
@@ -109,7 +109,7 @@ it.each([
 ])('lets overwritten entries fall, unless motion is reduced (%s)', (isReduced, fallen) => {
   const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(isReduced);
   const { container } = render(<LogsView />);
-  goTo('LogTruncated');
+  seekToFirstEvent('LogTruncated');
   expect(container.querySelector('.overwritten')?.textContent).toBe(fallen);
   motion.mockRestore();
 });
@@ -117,9 +117,9 @@ it.each([
 it('tells nobody what is committed while a question is open', async () => {
   await openSceneAt('two-leaders');
   const { container } = render(<LogsView />);
-  toNextStop(3);
+  goToNextStop(3);
   expect(container.innerHTML).toContain(en.logs.mayBeOverwritten);
-  toNextStop(2);
+  goToNextStop(2);
   expect(screen.getAllByRole('gridcell', { name: en.logs.entry(2, 1, 'x=8', en.logs.states.plain) })).toHaveLength(2);
   expect(container.innerHTML).not.toMatch(/commit|dasharray|overwritten/);
 });

@@ -3,10 +3,10 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { setSceneDiagram } from '../../../src/page/state/diagram-options.ts';
 import PicturePanel from '../../../src/picture/protocols/picture-panel.tsx';
-import { everythingMeasures } from '../../page/measured.ts';
-import { app, openSceneAt, toNextStop } from '../../page/page.tsx';
+import { app, goToNextStop, openSceneAt } from '../../page/page.tsx';
+import { stubElementSize } from '../../page/stub-element-size.ts';
 
-everythingMeasures(620, 180);
+stubElementSize(620, 180);
 
 /** The numbers of the table, by the head of their column. */
 function counts(): Record<string, string> {
@@ -16,15 +16,15 @@ function counts(): Record<string, string> {
   return Object.fromEntries(names.map((name, place) => [name.textContent, cells[place]?.textContent ?? '']));
 }
 
-const said = () => screen.findByText(/^(?:Half|In none)/);
+const findSummary = () => screen.findByText(/^(?:Half|In none)/);
 
 it('withholds what would answer the question of its scene, and then counts with the times of the scene', async () => {
   await openSceneAt('election-timeout', 't30');
   render(<PicturePanel />);
   expect(await screen.findByText('The runs come when the question is answered.')).toBeInTheDocument();
   expect(screen.queryByRole('slider')).toBeNull();
-  toNextStop();
-  expect(await said()).toHaveTextContent(
+  goToNextStop();
+  expect(await findSummary()).toHaveTextContent(
     'Half of 200 runs had a leader after 67 ms. In 90 a term passed without a leader.',
   );
   expect(screen.getByRole('slider')).toHaveAttribute('aria-valuetext', '30 to 60 ms');
@@ -42,7 +42,7 @@ it('counts anew for another timeout and another latency, stops and goes on', asy
   const partly = screen.getByText(/of 200 runs/).textContent;
   expect(partly).not.toContain('200 of 200');
   await userEvent.click(screen.getByRole('button', { name: 'Go on' }));
-  expect(await said()).toHaveTextContent('In none of 200 runs did anybody lead within 450 ms.');
+  expect(await findSummary()).toHaveTextContent('In none of 200 runs did anybody lead within 450 ms.');
   await userEvent.click(screen.getByRole('button', { name: '150 ms' }));
   fireEvent.change(slider, { target: { value: '11' } });
   expect(slider).toHaveAttribute('aria-valuetext', '600 to 1200 ms');

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { listMenuCommands } from '../../../src/page/menus/commands.ts';
 import { createCommandContext } from '../../../src/page/state/command.ts';
 import ProcessesView from '../../../src/picture/protocols/processes-view.tsx';
-import { app, openSceneAt, timeline, toNextStop, world } from '../../page/page.tsx';
+import { app, goToNextStop, openSceneAt, timeline, world } from '../../page/page.tsx';
 
 const commandsOf = (id: number) => listMenuCommands({ kind: 'server', id }, createCommandContext(world(), app()));
 
@@ -23,9 +23,9 @@ it('offers a node outside the ring of Chord to join, and a node inside to look u
 it('compares four systems when the scene has asked its questions, and not before', async () => {
   await openSceneAt('who-has-the-file');
   render(<ProcessesView />);
-  toNextStop(2);
+  goToNextStop(2);
   expect(screen.queryByText('The same question in four systems')).toBeNull();
-  toNextStop(2);
+  goToNextStop(2);
   const table = await screen.findByRole('table', { name: 'The same question in four systems' });
   const flooding = within(table).getByRole('row', { name: /^flooding/ });
   expect(

@@ -2,7 +2,7 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import PicturePanel from '../../../src/picture/protocols/picture-panel.tsx';
-import { app, openSceneAt, seek } from '../../page/page.tsx';
+import { app, openSceneAt, seekToMs } from '../../page/page.tsx';
 
 beforeEach(() => openSceneAt('term-is-a-clock'));
 
@@ -20,7 +20,7 @@ const rows = () =>
 it('grows with the cursor, marks the event on show, and leads to the others', async () => {
   render(<PicturePanel />);
   expect(await screen.findByText('Nothing has happened yet.')).toBeInTheDocument();
-  seek(80);
+  seekToMs(80);
   expect(rows()).toEqual([
     '0 + 1 1 stays 3',
     'max(0, 1) + 1 2 max(3, 3) 3',
@@ -41,6 +41,6 @@ it('grows with the cursor, marks the event on show, and leads to the others', as
 it('keeps the rule of terms back until the scene has asked for it', async () => {
   render(<PicturePanel />);
   expect(await screen.findByRole('columnheader', { name: 'Raft’s term' })).toBeInTheDocument();
-  seek(80);
+  seekToMs(80);
   expect(screen.getByRole('columnheader', { name: /1 only when an election starts/ })).toBeInTheDocument();
 });

@@ -5,13 +5,13 @@ import { appStore } from '../../../src/page/state/hooks.ts';
 import { openMenuStore } from '../../../src/page/state/open-menu.ts';
 import SpaceTimeView from '../../../src/picture/space-time/space-time-view.tsx';
 import { en } from '../../../src/texts/en/index.ts';
-import { everythingMeasures } from '../../page/measured.ts';
-import { app, openRun, seekStep, timeline } from '../../page/page.tsx';
+import { app, openDefaultRun, seekStep, timeline } from '../../page/page.tsx';
+import { stubElementSize } from '../../page/stub-element-size.ts';
 
-everythingMeasures(1050, 400);
+stubElementSize(1050, 400);
 
 beforeEach(() => {
-  openRun();
+  openDefaultRun();
   seekStep(400);
   seekStep(60);
 });

@@ -4,15 +4,15 @@ import type { ClusterSpec, Fact, FactType } from '../../../src/engine/cluster/ty
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { TriggerJson } from '../../../src/run/scenario/types.ts';
-import { GOLDEN } from '../../golden/links.ts';
-import { sceneOf } from '../../scenes/support.ts';
-import { many } from '../../whole.ts';
-import { complaintsOf, type Taken, walk } from './walk.ts';
+import { caseCount } from '../../full-suite.ts';
+import { GOLDEN_LINK_SOURCES } from '../../golden/links.ts';
+import { loadScene } from '../../scenes/support.ts';
+import { findUnexplainedChanges, type RecordedStep, visitRecordedSteps } from './walk.ts';
 
 /** Every change of state in every scenario has an explanation that names a rule, and the rule gives the decision. */
 
 const AFTERWARDS_MS = 2_000;
-const SEEDS = Array.from({ length: many(5, 30) }, (_, place) => place + 1);
+const SEEDS = Array.from({ length: caseCount(5, 30) }, (_, place) => place + 1);
 
 interface Found {
   readonly spec: ClusterSpec;
@@ -20,7 +20,7 @@ interface Found {
 }
 
 async function sceneRun(id: string, variant: string | null): Promise<Found> {
-  const scenario = await sceneOf(id, variant);
+  const scenario = await loadScene(id, variant);
   const places: readonly TriggerJson[] = [...(scenario.actions ?? []), ...(scenario.beats ?? [])];
   const untilUs = (Math.max(0, ...places.map((place) => place.at ?? 0)) + AFTERWARDS_MS) * 1000;
   return { spec: scenarioToSpec(scenario), limit: { untilUs } };
@@ -28,14 +28,14 @@ async function sceneRun(id: string, variant: string | null): Promise<Found> {
 
 /** All complaints, and how many decisions were evaluated again. */
 function check({ spec, limit }: Found): { complaints: string[]; decisions: number; steps: number } {
-  const complaints: string[] = [];
+  const problems: string[] = [];
   let [decisions, steps] = [0, 0];
-  walk(spec, limit, (taken) => {
-    complaints.push(...complaintsOf(taken));
+  visitRecordedSteps(spec, limit, (taken) => {
+    problems.push(...findUnexplainedChanges(taken));
     decisions += taken.events.filter(({ fact }) => 'decision' in fact).length;
     steps++;
   });
-  return { complaints, decisions, steps };
+  return { complaints: problems, decisions, steps };
 }
 
 const NAMES = SCENES.flatMap(({ id, variants = [] }) => [
@@ -46,46 +46,46 @@ const NAMES = SCENES.flatMap(({ id, variants = [] }) => [
 describe('every change is explained, and every decision follows from its values', () => {
   it.each(NAMES)('in the scene %s %s', async (id, variant) => {
     const found = await sceneRun(id, variant);
-    const { complaints, decisions } = check(found);
-    expect(complaints).toEqual([]);
+    const { complaints: problems, decisions } = check(found);
+    expect(problems).toEqual([]);
     // Figure 3.6 shows states that are given, and nothing happens in it; a lesson's own protocol knows no rule of Raft.
     expect(decisions > 0).toBe(id !== 'figure-3-6' && found.spec.lesson === undefined);
   });
 
-  it.each(GOLDEN)('in the golden run: $name', ({ scenario, step }) => {
-    const { complaints, steps } = check({ spec: scenarioToSpec(scenario), limit: { steps: step } });
-    expect(complaints).toEqual([]);
+  it.each(GOLDEN_LINK_SOURCES)('in the golden run: $name', ({ scenario, step }) => {
+    const { complaints: problems, steps } = check({ spec: scenarioToSpec(scenario), limit: { steps: step } });
+    expect(problems).toEqual([]);
     expect(steps).toBe(step);
   });
 
   it.each(SEEDS)('in swarm seed %i', (seed) => {
     const { spec, faultySteps } = runSwarm(seed);
-    const { complaints, steps } = check({ spec, limit: { steps: faultySteps } });
-    expect(complaints).toEqual([]);
+    const { complaints: problems, steps } = check({ spec, limit: { steps: faultySteps } });
+    expect(problems).toEqual([]);
     expect(steps).toBe(faultySteps);
   });
 });
 
 describe('the check itself', () => {
   /** A scene in which much happens, step by step. */
-  async function stepsOf(id: string, variant: string | null = null): Promise<readonly Taken[]> {
+  async function stepsOf(id: string, variant: string | null = null): Promise<readonly RecordedStep[]> {
     const known = walked.get(`${id} ${variant}`);
     if (known !== undefined) return known;
     const { spec, limit } = await sceneRun(id, variant);
-    const taken: Taken[] = [];
-    walk(spec, limit, (step) => taken.push(step));
+    const taken: RecordedStep[] = [];
+    visitRecordedSteps(spec, limit, (step) => taken.push(step));
     walked.set(`${id} ${variant}`, taken);
     return taken;
   }
-  const walked = new Map<string, readonly Taken[]>();
+  const walked = new Map<string, readonly RecordedStep[]>();
 
-  const without = (taken: Taken, types: readonly FactType[]): Taken => ({
+  const without = (taken: RecordedStep, types: readonly FactType[]): RecordedStep => ({
     ...taken,
     events: taken.events.filter(({ fact }) => !types.includes(fact.type)),
   });
 
   /** The events that no other one can stand in for, each in a scene that has it. */
-  const NEEDED: readonly (readonly [type: FactType, scene: string, variant: string | null])[] = [
+  const ESSENTIAL_EVENTS: readonly (readonly [type: FactType, scene: string, variant: string | null])[] = [
     ['TermChanged', 'first-election', null],
     ['RoleChanged', 'first-election', null],
     ['VoteDecided', 'first-election', null],
@@ -122,9 +122,9 @@ describe('the check itself', () => {
     ['TargetCaughtUp', 'transfer', null],
   ];
 
-  it.each(NEEDED)('misses a %s that is left out of %s %s', async (type, id, variant) => {
+  it.each(ESSENTIAL_EVENTS)('misses a %s that is left out of %s %s', async (type, id, variant) => {
     const steps = (await stepsOf(id, variant)).filter(({ events }) => events.some(({ fact }) => fact.type === type));
-    expect(steps.flatMap((taken) => complaintsOf(without(taken, [type]))).length).toBeGreaterThan(0);
+    expect(steps.flatMap((taken) => findUnexplainedChanges(without(taken, [type]))).length).toBeGreaterThan(0);
   });
 
   it('sees a decision that its values do not give, and a rule that is not broken', async () => {
@@ -134,12 +134,12 @@ describe('the check itself', () => {
       for (const event of taken.events) {
         const decision = 'decision' in event.fact ? event.fact.decision : undefined;
         if (decision === undefined) continue;
-        const wrong = (change: object): Taken => {
+        const wrong = (change: object): RecordedStep => {
           const fact = { ...event.fact, decision: { ...decision, ...change } } as Fact;
           return { ...taken, events: taken.events.map((other) => (other === event ? { ...event, fact } : other)) };
         };
-        expect(complaintsOf(wrong({ outcome: !decision.outcome }))).toHaveLength(1);
-        expect(complaintsOf(wrong({ brokenBy: 'voteTwice' }))).toHaveLength(1);
+        expect(findUnexplainedChanges(wrong({ outcome: !decision.outcome }))).toHaveLength(1);
+        expect(findUnexplainedChanges(wrong({ brokenBy: 'voteTwice' }))).toHaveLength(1);
         seen.add(decision.rule);
       }
     }
@@ -163,8 +163,8 @@ describe('the check itself', () => {
         },
       };
     });
-    expect(complaintsOf({ ...commit, events: flipped })).toHaveLength(1);
-    expect(complaintsOf(commit)).toEqual([]);
+    expect(findUnexplainedChanges({ ...commit, events: flipped })).toHaveLength(1);
+    expect(findUnexplainedChanges(commit)).toEqual([]);
   });
 
   it('sees a log that is not what its events say, and a message that nobody sent', async () => {
@@ -174,9 +174,9 @@ describe('the check itself', () => {
     const longer = grows.events.map((event) =>
       event.fact.type === 'EntriesAppended' ? { ...event, fact: { ...event.fact, count: 9 } } : event,
     );
-    expect(complaintsOf({ ...grows, events: longer }).join()).toContain('has a log from');
+    expect(findUnexplainedChanges({ ...grows, events: longer }).join()).toContain('has a log from');
     const messages = new Set([...grows.around.after.messages, 'S1>S2#99']);
     const around = { ...grows.around, after: { ...grows.around.after, messages } };
-    expect(complaintsOf({ ...grows, around })).toEqual([`step ${grows.step}: S1>S2#99 comes from nowhere`]);
+    expect(findUnexplainedChanges({ ...grows, around })).toEqual([`step ${grows.step}: S1>S2#99 comes from nowhere`]);
   });
 });

@@ -6,7 +6,7 @@ import type { Server } from '../../../src/raft/server.ts';
 type FactOf<T extends FactType> = Extract<Fact, { readonly type: T }>;
 
 /** A change of one field, in a place of it where it has several. */
-export interface Change {
+export interface FieldChange {
   readonly field: string;
   /** The follower whose place in an array changed; null for a field without places. */
   readonly place: number | null;
@@ -14,19 +14,19 @@ export interface Change {
   readonly after: ClusterHost;
 }
 
-export interface Explanation {
+export interface ChangeExplanation {
   readonly type: FactType;
   /** For facts that name no rule by themselves. */
   readonly rule?: string;
-  readonly fits: (fact: Fact, change: Change) => boolean;
+  readonly fits: (fact: Fact, change: FieldChange) => boolean;
 }
 
 function by<T extends FactType>(
   type: T,
-  fits: (fact: FactOf<T>, after: Server, change: Change) => boolean = () => true,
+  fits: (fact: FactOf<T>, after: Server, change: FieldChange) => boolean = () => true,
   rule?: string,
-): Explanation {
-  const check = (fact: Fact, change: Change): boolean => fits(fact as FactOf<T>, raftOf(change.after), change);
+): ChangeExplanation {
+  const check = (fact: Fact, change: FieldChange): boolean => fits(fact as FactOf<T>, raftOf(change.after), change);
   return { type, fits: check, ...(rule !== undefined && { rule }) };
 }
 
@@ -35,16 +35,16 @@ function raftOf(host: ClusterHost): Server {
   return (host.state.kind === 'server' ? host.state.raft : null) as Server;
 }
 
-const any = (...types: FactType[]): Explanation[] => types.map((type) => by(type));
+const any = (...types: FactType[]): ChangeExplanation[] => types.map((type) => by(type));
 const ofFollower = (...types: ('MatchAdvanced' | 'MatchKept' | 'NextIndexLowered' | 'BatchSent' | 'FlowChanged')[]) =>
   types.map((type) => by(type, (fact, _, { place }) => place === null || fact.follower === place));
 
 const newRole = by('RoleChanged', ({ to }, after) => to === after.role);
-const standsAnew = by('RoleChanged', ({ to }, after) => to === after.role && after.role !== 'follower');
+const startsElection = by('RoleChanged', ({ to }, after) => to === after.role && after.role !== 'follower');
 const newcomer = any('ConfigurationAdopted', 'CatchUpStarted', 'FollowerLostLog');
-const heard = (rule: string, ...types: string[]): Explanation =>
+const heard = (rule: string, ...types: string[]): ChangeExplanation =>
   by('MessageReceived', ({ envelope }) => types.includes(envelope.message.type), rule);
-const answered = (rule: string): Explanation =>
+const answered = (rule: string): ChangeExplanation =>
   by(
     'MessageReceived',
     ({ envelope }, _, { place }) => envelope.message.type.endsWith('Response') && envelope.from === place,
@@ -52,7 +52,7 @@ const answered = (rule: string): Explanation =>
   );
 
 /** What Raft keeps (src/raft/server.ts). */
-const RAFT: { readonly [field: string]: readonly Explanation[] } = {
+const RAFT: { readonly [field: string]: readonly ChangeExplanation[] } = {
   currentTerm: [by('TermChanged', ({ to }, { currentTerm }) => to === currentTerm)],
   votedFor: [
     by('VoteDecided', ({ granted, candidate }, { votedFor }) => granted && candidate === votedFor),
@@ -107,7 +107,7 @@ const RAFT: { readonly [field: string]: readonly Explanation[] } = {
     ...any('ReadServed', 'ReadRefused', 'ReadIndexGiven'),
     by('RoundAnswered', ({ confirmed }) => confirmed),
   ],
-  partial: [...any('SnapshotChunkReceived', 'PartialSnapshotDropped', 'SnapshotInstalled'), standsAnew],
+  partial: [...any('SnapshotChunkReceived', 'PartialSnapshotDropped', 'SnapshotInstalled'), startsElection],
   votesGranted: [
     by(
       'VoteCounted',
@@ -188,7 +188,7 @@ function inPipeline(host: ClusterHost, follower: number | null): boolean {
 }
 
 /** Whether messages were put behind a write: the write itself does not explain that. */
-function holdsBackMore({ before, after }: Change): boolean {
+function holdsBackMore({ before, after }: FieldChange): boolean {
   const was = (ordinal: number): number => before.writes.find((write) => write.ordinal === ordinal)?.sends.length ?? 0;
   return after.writes.some(({ ordinal, sends }) => sends.length > was(ordinal));
 }
@@ -198,7 +198,7 @@ function at(after: Server, field: 'nextIndex' | 'matchIndex', place: number | nu
 }
 
 /** What stands beside Raft in a server: its machine, and the requests that wait for an answer. */
-const SERVER: { readonly [field: string]: readonly Explanation[] } = {
+const SERVER: { readonly [field: string]: readonly ChangeExplanation[] } = {
   requests: [...any('EntriesAppended', 'CopyFound', 'Applied'), by('RoleChanged', ({ from }) => from === 'leader')],
   contents: any('Applied', 'SnapshotInstalled'),
   sessions: any('Applied', 'SnapshotInstalled'),
@@ -218,7 +218,7 @@ const WRITES_DISK = any(
 );
 
 /** What a host is made of, whatever runs on it. */
-const HOST: { readonly [field: string]: readonly Explanation[] } = {
+const HOST: { readonly [field: string]: readonly ChangeExplanation[] } = {
   disk: WRITES_DISK,
   writes: [
     by('MessagesHeldBack'),
@@ -236,25 +236,38 @@ const HOST: { readonly [field: string]: readonly Explanation[] } = {
   switches: any('SwitchesSet'),
 };
 
-const asks = any('OperationStarted', 'OperationRedirected', 'OperationRetried', 'OperationRests', 'OperationFinished');
-const errands = any('SessionAsked', 'SessionGranted', 'SessionKept', 'SessionLost', 'SessionMissed', 'OperationRests');
-const told = by('OrderGiven', () => true, 'leaderOnlyRule');
+const operationEvents = any(
+  'OperationStarted',
+  'OperationRedirected',
+  'OperationRetried',
+  'OperationRests',
+  'OperationFinished',
+);
+const sessionEvents = any(
+  'SessionAsked',
+  'SessionGranted',
+  'SessionKept',
+  'SessionLost',
+  'SessionMissed',
+  'OperationRests',
+);
+const orderGiven = by('OrderGiven', () => true, 'leaderOnlyRule');
 
-const CLIENT: { readonly [field: string]: readonly Explanation[] } = {
-  pending: asks,
+const CLIENT: { readonly [field: string]: readonly ChangeExplanation[] } = {
+  pending: operationEvents,
   finished: any('OperationFinished'),
-  requestCount: [told],
+  requestCount: [orderGiven],
   seenIndex: any('OperationFinished'),
   session: any('SessionGranted'),
   sessionExpired: any('SessionGranted', 'SessionLost', 'OperationFinished'),
-  errand: errands,
+  errand: sessionEvents,
   errandCount: any('SessionAsked'),
-  queued: [told, ...any('OperationStarted', 'OperationFinished')],
+  queued: [orderGiven, ...any('OperationStarted', 'OperationFinished')],
 };
 
 /** A small protocol has no rules of Raft: what a process did has a name of its own (src/engine/protocols). */
 const OWN_PROTOCOL = 'the protocol of the lesson';
-const PROCESS: { readonly [field: string]: readonly Explanation[] } = {
+const PROCESS: { readonly [field: string]: readonly ChangeExplanation[] } = {
   values: [
     by('Did', () => true, OWN_PROTOCOL),
     heard(OWN_PROTOCOL, 'Telling'),
@@ -264,7 +277,7 @@ const PROCESS: { readonly [field: string]: readonly Explanation[] } = {
 };
 
 /** By name as `fieldsOf` gives them; a field without an entry is one that nobody has thought about. */
-export const EXPLAINED: ReadonlyMap<string, readonly Explanation[]> = new Map(
+export const EXPLANATIONS_BY_FIELD: ReadonlyMap<string, readonly ChangeExplanation[]> = new Map(
   [
     ['raft', RAFT],
     ['server', SERVER],
@@ -277,13 +290,17 @@ export const EXPLAINED: ReadonlyMap<string, readonly Explanation[]> = new Map(
 );
 
 /** What somebody did to a host explains all that is otherwise on it afterwards: memory is gone, or the disk (crashAndRestart, wipedDisk). */
-export const FAULTS: ReadonlySet<FactType> = new Set(['Crashed', 'Restarted', 'DiskWiped', 'Joined']);
+export const HOST_RESET_EVENTS: ReadonlySet<FactType> = new Set(['Crashed', 'Restarted', 'DiskWiped', 'Joined']);
 
 /** Kept for the engine's own sake, and no part of what anybody decides by. */
-export const EVIDENCE: ReadonlySet<string> = new Set(['server.ackSteps', 'server.voteSteps', 'client.urgent']);
+export const BOOKKEEPING_FIELDS: ReadonlySet<string> = new Set([
+  'server.ackSteps',
+  'server.voteSteps',
+  'client.urgent',
+]);
 
 /** By timer: what sets or stops it, besides its own ringing. */
-export const STOPS_TIMER: ReadonlySet<FactType> = new Set([
+export const TIMER_AFFECTING_EVENTS: ReadonlySet<FactType> = new Set([
   'TimerSet',
   'Did',
   'TimerFired',

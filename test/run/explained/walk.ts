@@ -11,11 +11,18 @@ import {
 } from '../../../src/engine/cluster/types.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import type { Entry, Log } from '../../../src/raft/log.ts';
-import { type Change, EVIDENCE, EXPLAINED, type Explanation, FAULTS, STOPS_TIMER } from './fields.ts';
-import { judge } from './judges.ts';
+import {
+  BOOKKEEPING_FIELDS,
+  type ChangeExplanation,
+  EXPLANATIONS_BY_FIELD,
+  type FieldChange,
+  HOST_RESET_EVENTS,
+  TIMER_AFFECTING_EVENTS,
+} from './fields.ts';
+import { evaluateReferenceRule } from './reference-rules.ts';
 
 /** What is on its way and when timers ring: what a step may change besides hosts. */
-interface Around {
+interface NetworkAndTimers {
   readonly messages: ReadonlySet<string>;
   readonly cut: string;
   readonly timerDueUs: readonly number[];
@@ -23,27 +30,27 @@ interface Around {
 }
 
 /** One step, as it is to be explained. */
-export interface Taken {
+export interface RecordedStep {
   readonly step: number;
   readonly before: ClusterHost | null;
   readonly after: ClusterHost | null;
-  readonly around: { readonly before: Around; readonly after: Around };
+  readonly around: { readonly before: NetworkAndTimers; readonly after: NetworkAndTimers };
   readonly addresses: readonly number[];
   readonly events: readonly TraceEvent[];
   readonly broken: readonly string[];
 }
 
 /** Plays a spec to a time or a number of steps, and hands over every step with its events. */
-export function walk(
+export function visitRecordedSteps(
   spec: ClusterSpec,
   limit: { untilUs?: number; steps?: number },
-  visit: (taken: Taken) => void,
+  visit: (recorded: RecordedStep) => void,
 ): void {
   const { untilUs = Infinity, steps = Infinity } = limit;
   const run = openClusterRun(spec, null, true);
-  let before = aroundOf(run);
+  let before = captureNetworkAndTimers(run);
   while (run.step < steps && run.nextAtUs() <= untilUs && run.advance()) {
-    const after = aroundOf(run);
+    const after = captureNetworkAndTimers(run);
     const { record } = run;
     visit({
       step: run.step,
@@ -58,7 +65,7 @@ export function walk(
   }
 }
 
-function aroundOf(run: ClusterRun): Around {
+function captureNetworkAndTimers(run: ClusterRun): NetworkAndTimers {
   const world = run.world();
   const { timerDueUs, links } = world;
   return {
@@ -70,61 +77,70 @@ function aroundOf(run: ClusterRun): Around {
 }
 
 /** Everything about a step that nothing explains, and every decision in it that its own values do not give. */
-export function complaintsOf(taken: Taken): string[] {
-  const complaints = [...unexplainedFields(taken), ...wrongLog(taken), ...wrongAround(taken)];
-  for (const { fact } of taken.events) complaints.push(...wrongDecision(fact, taken.broken));
-  return complaints.map((text) => `step ${taken.step}: ${text}`);
+export function findUnexplainedChanges(recorded: RecordedStep): string[] {
+  const problems = [...unexplainedFields(recorded), ...checkLog(recorded), ...checkNetworkAndTimers(recorded)];
+  for (const { fact } of recorded.events) problems.push(...checkDecision(fact, recorded.broken));
+  return problems.map((text) => `step ${recorded.step}: ${text}`);
 }
 
-function unexplainedFields({ before, after, events }: Taken): string[] {
+function unexplainedFields({ before, after, events }: RecordedStep): string[] {
   if (before === null || after === null || before === after) return [];
   const own = events.filter(({ server }) => server === after.address);
   // A value that was set by hand needs no rule: that it was is what is told.
   if (own.some(({ fact }) => fact.type === 'EditedByHand')) return [];
-  if (own.some(({ fact }) => FAULTS.has(fact.type) && getCitedRule(fact) !== null)) return [];
-  return changesOf(before, after)
+  if (own.some(({ fact }) => HOST_RESET_EVENTS.has(fact.type) && getCitedRule(fact) !== null)) return [];
+  return diffHost(before, after)
     .filter((change) => !isExplained(change, own))
     .map(
       ({ field, place }) =>
-        `${formatAddress(after.address)} ${field}${place === null ? '' : `[${place}]`} changed by ${told(own)}`,
+        `${formatAddress(after.address)} ${field}${place === null ? '' : `[${place}]`} changed by ${listEventTypes(own)}`,
     );
 }
 
-function isExplained(change: Change, events: readonly TraceEvent[]): boolean {
-  const explanations = EXPLAINED.get(change.field);
+function isExplained(change: FieldChange, events: readonly TraceEvent[]): boolean {
+  const explanations = EXPLANATIONS_BY_FIELD.get(change.field);
   if (explanations === undefined) throw new Error(`nobody says what may change ${change.field}`);
-  const isBy = ({ fact }: TraceEvent, { type, rule, fits }: Explanation): boolean =>
-    fact.type === type && fits(fact, change) && (rule ?? getCitedRule(fact) ?? nameOfDeed(fact)) !== null;
+  const isBy = ({ fact }: TraceEvent, { type, rule, fits }: ChangeExplanation): boolean =>
+    fact.type === type && fits(fact, change) && (rule ?? getCitedRule(fact) ?? userActionName(fact)) !== null;
   return events.some((event) => explanations.some((explanation) => isBy(event, explanation)));
 }
 
-const DEEDS: readonly string[] = ['TimerFrozen', 'TimerUnfrozen', 'OrderGiven', 'DiskChanged', 'SwitchesSet'];
+const USER_ACTION_EVENTS: readonly string[] = [
+  'TimerFrozen',
+  'TimerUnfrozen',
+  'OrderGiven',
+  'DiskChanged',
+  'SwitchesSet',
+];
 
 /** What a person does to the cluster has a name of its own, and needs no rule. */
-function nameOfDeed({ type }: Fact): string | null {
-  return DEEDS.includes(type) ? type : null;
+function userActionName({ type }: Fact): string | null {
+  return USER_ACTION_EVENTS.includes(type) ? type : null;
 }
 
-function told(events: readonly TraceEvent[]): string {
+function listEventTypes(events: readonly TraceEvent[]): string {
   return events.map(({ fact }) => fact.type).join(' ') || 'nothing';
 }
 
 /** In the protocol of a lesson also whatever word arrives: an acknowledgement is all that is waited for. */
 function stopsTimer(fact: Fact): boolean {
-  return STOPS_TIMER.has(fact.type) || (fact.type === 'MessageReceived' && fact.envelope.message.type === 'Telling');
+  return (
+    TIMER_AFFECTING_EVENTS.has(fact.type) ||
+    (fact.type === 'MessageReceived' && fact.envelope.message.type === 'Telling')
+  );
 }
 
 type Fields = { readonly [name: string]: unknown };
 
-function changesOf(before: ClusterHost, after: ClusterHost): Change[] {
-  const was = fieldsOf(before);
-  const is = fieldsOf(after);
-  const changes: Change[] = [];
+function diffHost(before: ClusterHost, after: ClusterHost): FieldChange[] {
+  const was = flattenFields(before);
+  const is = flattenFields(after);
+  const changes: FieldChange[] = [];
   for (const field of new Set([...was.keys(), ...is.keys()])) {
     const [one, two] = [was.get(field), is.get(field)];
-    if (EVIDENCE.has(field) || same(one, two)) continue;
+    if (BOOKKEEPING_FIELDS.has(field) || same(one, two)) continue;
     const places =
-      Array.isArray(one) && Array.isArray(two) && BY_SERVER.has(field) ? differingPlaces(one, two) : [null];
+      Array.isArray(one) && Array.isArray(two) && BY_SERVER.has(field) ? differingIndexes(one, two) : [null];
     for (const place of places) changes.push({ field, place, before, after });
   }
   return changes;
@@ -137,13 +153,13 @@ const BY_SERVER: ReadonlySet<string> = new Set(
   ),
 );
 
-function differingPlaces(one: readonly unknown[], two: readonly unknown[]): number[] {
+function differingIndexes(one: readonly unknown[], two: readonly unknown[]): number[] {
   const length = Math.max(one.length, two.length);
   return Array.from({ length }, (_, place) => place).filter((place) => !same(one[place] ?? null, two[place] ?? null));
 }
 
 /** Every field of a host, by name: its own, and those of what runs on it. */
-function fieldsOf(host: ClusterHost): Map<string, unknown> {
+function flattenFields(host: ClusterHost): Map<string, unknown> {
   const { state, ...rest } = host;
   const { kind, ...own } = state;
   const parts: [string, Fields][] = [['host', rest]];
@@ -171,14 +187,15 @@ function plain(value: unknown): string {
 }
 
 /** The log is what its events make of the log before: nothing appended, removed or discarded without a word. */
-function wrongLog({ before, after, events }: Taken): string[] {
+function checkLog({ before, after, events }: RecordedStep): string[] {
   if (before?.state.kind !== 'server' || after?.state.kind !== 'server') return [];
   const own = events.filter(({ server }) => server === after.address);
-  if (own.some(({ fact }) => FAULTS.has(fact.type))) return [];
+  if (own.some(({ fact }) => HOST_RESET_EVENTS.has(fact.type))) return [];
   const [was, is] = [before.state.raft.log, after.state.raft.log];
   const made = { base: was.baseIndex, last: was.lastIndex };
-  for (const { fact } of own) alter(made, fact);
-  const fits = made.base === is.baseIndex && made.last === is.lastIndex && (was === is || keptIsSame(was, is, own));
+  for (const { fact } of own) applyLogEvent(made, fact);
+  const fits =
+    made.base === is.baseIndex && made.last === is.lastIndex && (was === is || retainedEntriesUnchanged(was, is, own));
   return fits
     ? []
     : [
@@ -186,7 +203,7 @@ function wrongLog({ before, after, events }: Taken): string[] {
       ];
 }
 
-function alter(made: { base: number; last: number }, fact: Fact): void {
+function applyLogEvent(made: { base: number; last: number }, fact: Fact): void {
   if (fact.type === 'EntriesAppended' && fact.firstIndex === made.last + 1) made.last += fact.count;
   else if (fact.type === 'LogTruncated') made.last = fact.fromIndex - 1;
   else if (fact.type === 'LogDiscarded') made.base = fact.toIndex;
@@ -200,7 +217,7 @@ function alter(made: { base: number; last: number }, fact: Fact): void {
 }
 
 /** Entries that no event removed are the same as before. */
-function keptIsSame(was: Log, is: Log, events: readonly TraceEvent[]): boolean {
+function retainedEntriesUnchanged(was: Log, is: Log, events: readonly TraceEvent[]): boolean {
   let kept = Math.min(was.lastIndex, is.lastIndex);
   const byHand = new Map<number, Entry>();
   for (const { fact } of events) {
@@ -217,29 +234,29 @@ function keptIsSame(was: Log, is: Log, events: readonly TraceEvent[]): boolean {
 }
 
 /** Messages come and go, links are cut and healed, and timers are set and stopped by something that the trace names. */
-function wrongAround({ around: { before, after }, events, addresses }: Taken): string[] {
-  const complaints: string[] = [];
+function checkNetworkAndTimers({ around: { before, after }, events, addresses }: RecordedStep): string[] {
+  const problems: string[] = [];
   const about = new Map<string, Set<string>>();
   for (const { fact } of events) {
     if (!('envelope' in fact)) continue;
     const name = formatMessageRef(fact.envelope);
     about.set(name, (about.get(name) ?? new Set()).add(fact.type));
   }
-  const isTold = (name: string, ...types: string[]): boolean =>
+  const hasEvent = (name: string, ...types: string[]): boolean =>
     types.some((type) => about.get(name)?.has(type) === true);
   for (const name of after.messages) {
-    if (!before.messages.has(name) && !isTold(name, 'MessageSent', 'MessageDuplicated'))
-      complaints.push(`${name} comes from nowhere`);
+    if (!before.messages.has(name) && !hasEvent(name, 'MessageSent', 'MessageDuplicated'))
+      problems.push(`${name} comes from nowhere`);
   }
   for (const name of before.messages) {
-    if (!after.messages.has(name) && !isTold(name, 'MessageReceived', 'MessageLost', 'MessageWaits'))
-      complaints.push(`${name} is gone`);
+    if (!after.messages.has(name) && !hasEvent(name, 'MessageReceived', 'MessageLost', 'MessageWaits'))
+      problems.push(`${name} is gone`);
   }
-  if (before.hosts !== after.hosts) return complaints;
-  const cutTold = events.some(({ fact }) =>
+  if (before.hosts !== after.hosts) return problems;
+  const hasLinkEvent = events.some(({ fact }) =>
     ['LinkCut', 'LinkHealed', 'Partitioned', 'NetworkHealed'].includes(fact.type),
   );
-  if (before.cut !== after.cut && !cutTold) complaints.push('links change');
+  if (before.cut !== after.cut && !hasLinkEvent) problems.push('links change');
   after.timerDueUs.forEach((due, index) => {
     if (due === before.timerDueUs[index]) return;
     const address = addresses[Math.floor(index / TIMER_NAMES.length)];
@@ -247,9 +264,11 @@ function wrongAround({ around: { before, after }, events, addresses }: Taken): s
     const isSet = due !== Infinity;
     const fits = own.some(({ fact }) => setsOrStops(fact, index % TIMER_NAMES.length, isSet));
     if (!fits)
-      complaints.push(`a timer of ${formatAddress(address ?? 0)} is ${isSet ? 'set' : 'stopped'} by ${told(own)}`);
+      problems.push(
+        `a timer of ${formatAddress(address ?? 0)} is ${isSet ? 'set' : 'stopped'} by ${listEventTypes(own)}`,
+      );
   });
-  return complaints;
+  return problems;
 }
 
 function setsOrStops(fact: Fact, timer: number, isSet: boolean): boolean {
@@ -258,24 +277,24 @@ function setsOrStops(fact: Fact, timer: number, isSet: boolean): boolean {
   // A leader made by hand waits for nobody.
   if (fact.type === 'EditedByHand') return fact.edit.field === 'role' && !isSet;
   return (
-    FAULTS.has(fact.type) ||
+    HOST_RESET_EVENTS.has(fact.type) ||
     (stopsTimer(fact) && (!isSet || ['TimerUnfrozen', 'ClockSet', 'Resumed'].includes(fact.type)))
   );
 }
 
 /** The rule on the recorded values gives the recorded decision, unless it is a rule that the scenario breaks. */
-function wrongDecision(fact: Fact, broken: readonly string[]): string[] {
+function checkDecision(fact: Fact, broken: readonly string[]): string[] {
   const decision = 'decision' in fact ? fact.decision : undefined;
-  if (decision === undefined) return fact.type === 'RoundAnswered' ? wrongRound(fact) : [];
+  if (decision === undefined) return fact.type === 'RoundAnswered' ? checkRound(fact) : [];
   const { rule, values, outcome, brokenBy } = decision;
   if (brokenBy !== undefined) {
     return broken.includes(brokenBy) ? [] : [`${fact.type} blames ${brokenBy}, which is not broken`];
   }
-  return judge(rule, values) === outcome
+  return evaluateReferenceRule(rule, values) === outcome
     ? []
     : [`${fact.type}: ${rule} on ${JSON.stringify(values)} is not ${outcome}`];
 }
 
-function wrongRound({ answers, needed, confirmed }: Extract<Fact, { type: 'RoundAnswered' }>): string[] {
+function checkRound({ answers, needed, confirmed }: Extract<Fact, { type: 'RoundAnswered' }>): string[] {
   return confirmed && answers < needed ? ['RoundAnswered: confirmed without a majority'] : [];
 }

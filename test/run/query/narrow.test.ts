@@ -3,7 +3,7 @@ import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { parseCondition } from '../../../src/run/query/compile.ts';
 import { stepMayMatch } from '../../../src/run/query/narrow.ts';
 import { findHitsBetween } from '../../../src/run/query/scan.ts';
-import { played } from '../../played.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 function read(source: string) {
   const parsed = parseCondition(source);
@@ -20,7 +20,7 @@ const CONDITIONS = [
   'event.type == "RoleChanged" && event.server == S2',
 ];
 
-const TIMELINES = [2, 9, 17].map((seed) => played(runSwarm(seed).spec, { steps: 800 }));
+const TIMELINES = [2, 9, 17].map((seed) => runTimeline(runSwarm(seed).spec, { steps: 800 }));
 
 describe('steps that are passed over', () => {
   it.each(CONDITIONS)('hold no event that meets %s', (source) => {

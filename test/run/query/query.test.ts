@@ -3,10 +3,10 @@ import { parseCondition, parseQuery } from '../../../src/run/query/compile.ts';
 import { findHitsBetween } from '../../../src/run/query/scan.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { played } from '../../played.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 /** S1 leads term 3 of three; S3 is down and holds an entry of term 2 at index 2. */
-const start = played(
+const start = runTimeline(
   {
     raftlight: 1,
     clients: 1,
@@ -117,7 +117,7 @@ describe('what is wrong with a question', () => {
 
 describe('looking through a run', () => {
   const actions = [{ at: 900, do: 'crash', server: 'S1' }];
-  const run = () => played({ raftlight: 1, seed: 3, servers: 3, actions }, { atUs: 3_000_000 });
+  const run = () => runTimeline({ raftlight: 1, seed: 3, servers: 3, actions }, { atUs: 3_000_000 });
 
   function hits(timeline: Timeline, source: string, from = 0, to = timeline.steps, most = Infinity) {
     const parsed = parseCondition(source, 3);
@@ -139,7 +139,7 @@ describe('looking through a run', () => {
 
   it('finds where a promise was found broken, by its name and any', () => {
     const hasty = { raftlight: 1, seed: 1, servers: 3, disks: { writeMs: 5 }, broken: ['replyBeforeDurable'] };
-    const timeline = played(hasty, { atUs: 1_000_000 });
+    const timeline = runTimeline(hasty, { atUs: 1_000_000 });
     const broken = [...new Set(timeline.violations.map(({ step }) => step))];
     expect(broken.length).toBeGreaterThan(0);
     const found = hits(timeline, 'broken(I16)');

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { parseClaim, parseQuery, type Query } from '../../../src/run/query/compile.ts';
 import { type ClaimVerdict, getClaimScan, getWatchScan, type WatchReading } from '../../../src/run/query/scan.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { played } from '../../played.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 const actions = [
   { at: 900, do: 'crash', server: 'S1' },
   { at: 1500, do: 'restart', server: 'S1' },
 ];
-const run = () => played({ raftlight: 1, seed: 3, servers: 3, actions }, { atUs: 3_000_000 });
+const run = () => runTimeline({ raftlight: 1, seed: 3, servers: 3, actions }, { atUs: 3_000_000 });
 
 function claim(source: string): Query {
   const parsed = parseClaim(source, 3);
@@ -79,7 +79,7 @@ function query(source: string): Query {
 }
 
 it('a watch has a reading for every step at which the answer changed, also of steps that came later', () => {
-  const timeline = played(defaultScenario, { steps: 60 });
+  const timeline = runTimeline(defaultScenario, { steps: 60 });
   const terms = getWatchScan(timeline, query('max(currentTerm)'));
   expect(getWatchScan(timeline, query('max(currentTerm)'))).toBe(terms);
   terms.scanTo(40);

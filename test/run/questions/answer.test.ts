@@ -4,7 +4,7 @@ import { listQuestionParseErrors, parseQuestionOfStop } from '../../../src/run/q
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
 import type { Scenario, StopJson } from '../../../src/run/scenario/types.ts';
-import { played, scenarioOf } from '../../played.ts';
+import { parseOrThrow, runTimeline } from '../../run-timeline.ts';
 
 const at0 = { at: 0, text: { en: 'Look.' }, question: { en: 'Who?' } } as const;
 const logs = (...terms: readonly (readonly number[])[]) =>
@@ -23,14 +23,14 @@ const BEST_LEADER = {
 } as const;
 
 function answered(scenario: Scenario, beat: Omit<StopJson, 'text'>, resolvedMs = 0) {
-  const timeline = played(scenario, { atUs: resolvedMs * 1000 });
+  const timeline = runTimeline(scenario, { atUs: resolvedMs * 1000 });
   const question = parseQuestionOfStop({ text: { en: '' }, ...beat }, 5);
   if (question === null) throw new Error('it asks something');
   return evaluateQuestion(timeline, question, 0, timeline.steps);
 }
 
 describe('who could win', () => {
-  const scenario = scenarioOf(BEST_LEADER);
+  const scenario = parseOrThrow(BEST_LEADER);
 
   it('is found by an election on trial: those whose log is at least as up to date as a majority’s', () => {
     const answer = answered(scenario, { ...at0, tap: { servers: 'couldWin' } });
@@ -43,7 +43,7 @@ describe('who could win', () => {
     const servers = BEST_LEADER.servers.map((server, place) =>
       place === 2 || place === 3 ? { ...server, state: { ...server.state, down: true } } : server,
     );
-    expect(answered(scenarioOf({ ...BEST_LEADER, servers }), { ...at0, tap: { servers: 'couldWin' } })).toEqual({
+    expect(answered(parseOrThrow({ ...BEST_LEADER, servers }), { ...at0, tap: { servers: 'couldWin' } })).toEqual({
       kind: 'servers',
       servers: [1, 3, 4],
     });
@@ -58,7 +58,7 @@ describe('who could win', () => {
       { id: 'S2', ...led([1, 3], 3, ['S2', 'S3']) },
       { id: 'S3', state: { currentTerm: 3, votedFor: 'S2', log: [1, 3] } },
     ];
-    const scenario = scenarioOf({ raftlight: 1, servers });
+    const scenario = parseOrThrow({ raftlight: 1, servers });
     expect(answered(scenario, { ...at0, tap: { servers: 'couldWin' } })).toEqual({ kind: 'servers', servers: [2, 3] });
     expect(answered(scenario, { ...at0, tap: { index: 'safeIndex(S2)' } })).toEqual({ kind: 'index', index: 2 });
   });
@@ -67,7 +67,7 @@ describe('who could win', () => {
     const servers = BEST_LEADER.servers.map((server, place) =>
       place === 4 ? { ...server, state: { ...server.state, currentTerm: 9 } } : server,
     );
-    expect(answered(scenarioOf({ ...BEST_LEADER, servers }), { ...at0, tap: { servers: 'couldWin' } })).toEqual({
+    expect(answered(parseOrThrow({ ...BEST_LEADER, servers }), { ...at0, tap: { servers: 'couldWin' } })).toEqual({
       kind: 'servers',
       servers: [1, 3, 4],
     });
@@ -75,7 +75,7 @@ describe('who could win', () => {
 });
 
 /** Question 2 of the user study: only entries 1 and 2 may be applied. */
-const QUIZ_2 = scenarioOf({
+const QUIZ_2 = parseOrThrow({
   raftlight: 1,
   servers: [
     {
@@ -99,7 +99,11 @@ describe('which index', () => {
 });
 
 describe('which choice', () => {
-  const scenario = scenarioOf({ raftlight: 1, servers: 3, timers: { scriptMs: { S1: [100], S2: [200], S3: [200] } } });
+  const scenario = parseOrThrow({
+    raftlight: 1,
+    servers: 3,
+    timers: { scriptMs: { S1: [100], S2: [200], S3: [200] } },
+  });
   const says = { en: 'So it is.' };
 
   it('holds when the question is resolved, with what has happened since it was asked', () => {
@@ -121,7 +125,7 @@ describe('which choice', () => {
   });
 
   it('asks what a client was told', () => {
-    const told = scenarioOf({
+    const told = parseOrThrow({
       raftlight: 1,
       servers: 3,
       timers: { scriptMs: { S1: [100] } },
@@ -148,7 +152,7 @@ describe('a question that cannot be read', () => {
       },
       { ...at0, tap: { servers: 'S1.currentTerm' } },
     ];
-    const scenario = scenarioOf({ raftlight: 1, servers: 3, beats });
+    const scenario = parseOrThrow({ raftlight: 1, servers: 3, beats });
     expect(listQuestionParseErrors(scenario, 3)).toMatchObject([
       { beat: 0, member: 'choices[0].holds', problem: { type: 'notComparable' } },
       { beat: 1, member: 'tap.servers', problem: { type: 'wrongKind', wanted: 'flag' } },
@@ -170,12 +174,16 @@ describe('a question that cannot be read', () => {
 });
 
 describe('what a claim may ask beyond a moment', () => {
-  const scenario = scenarioOf({ raftlight: 1, servers: 3, timers: { scriptMs: { S1: [100], S2: [400], S3: [400] } } });
+  const scenario = parseOrThrow({
+    raftlight: 1,
+    servers: 3,
+    timers: { scriptMs: { S1: [100], S2: [400], S3: [400] } },
+  });
   const says = { en: 'So it is.' };
   const claims = (...holds: readonly string[]) => ({ ...at0, choices: holds.map((claim) => ({ says, holds: claim })) });
 
   it('counts since the question, or since the start', () => {
-    const timeline = played(scenario, { atUs: 200_000 });
+    const timeline = runTimeline(scenario, { atUs: 200_000 });
     const led = '(event.type == "RoleChanged" && event.to == "leader") == 1';
     const question = parseQuestionOfStop({ ...claims(`times${led}`, `timesInAll${led}`) }, 3);
     if (question === null) throw new Error('it asks something');
@@ -193,7 +201,7 @@ describe('what a claim may ask beyond a moment', () => {
       'times(event.prevLogIndex > 0) > 0',
     );
     expect(answered(scenario, beats, 200)).toMatchObject({ kind: 'choice', right: 0 });
-    const leases = scenarioOf({ ...scenario, raft: { reads: 'lease', stickiness: true, noOpOnElection: true } });
+    const leases = parseOrThrow({ ...scenario, raft: { reads: 'lease', stickiness: true, noOpOnElection: true } });
     const lease = claims('S1.leaseUntil > time && S2.leaseUntil == none', 'S1.leaseUntil == none');
     expect(answered(leases, lease, 200)).toMatchObject({ kind: 'choice', right: 0 });
     expect(answered(scenario, lease, 200)).toMatchObject({ kind: 'choice', right: 1 });

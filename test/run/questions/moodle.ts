@@ -1,5 +1,5 @@
 /** A question as Moodle has it after the import of a GIFT file. Its texts are HTML. */
-export interface Imported {
+export interface MoodleQuestion {
   readonly name: string;
   readonly kind: 'choice' | 'several' | 'number' | 'essay';
   readonly stem: string;
@@ -18,13 +18,13 @@ const SHARES = [1, 9 / 10, 5 / 6, 4 / 5, 3 / 4, 7 / 10, 2 / 3, 3 / 5, 1 / 2, 2 /
  * questions, one that begins with two slashes is left out, and a first answer that is only a 0 is not seen. Throws where
  * Moodle refuses the file.
  */
-export function importGift(file: string): { readonly category: string; readonly questions: readonly Imported[] } {
+export function importGift(file: string): { readonly category: string; readonly questions: readonly MoodleQuestion[] } {
   const blocks: string[][] = [[]];
   for (const line of file.split('\n').map((written) => written.trim())) {
     if (line === '' || line === '0') blocks.push([]);
     else blocks.at(-1)?.push(line.startsWith('//') ? ' ' : line);
   }
-  const texts = blocks.map((lines) => hidden(lines.join('\n').trim())).filter((text) => text !== '');
+  const texts = blocks.map((lines) => maskEscapes(lines.join('\n').trim())).filter((text) => text !== '');
   const category = /^\$CATEGORY:(.*)$/s.exec(texts[0] ?? '')?.[1]?.trim() ?? '';
   return { category, questions: texts.slice(1).map(readQuestion) };
 }
@@ -32,30 +32,30 @@ export function importGift(file: string): { readonly category: string; readonly 
 const MARKS = ':#={}~';
 
 /** Escaped characters, out of the way of what looks for them. */
-function hidden(text: string): string {
+function maskEscapes(text: string): string {
   return text.replace(/\\([\\:#={}~n])/g, (_, sign: string) =>
     sign === '\\' ? '\\' : sign === 'n' ? '\uE00A' : String.fromCharCode(0xe010 + MARKS.indexOf(sign)),
   );
 }
 
-function shown(text: string): string {
+function unmaskEscapes(text: string): string {
   return text
     .replace(/[\uE010-\uE015]/g, (sign) => MARKS.charAt(sign.charCodeAt(0) - 0xe010))
     .replaceAll('\uE00A', '\n')
     .trim();
 }
 
-function readQuestion(text: string): Imported {
+function readQuestion(text: string): MoodleQuestion {
   const parts = /^::(.*?)::\s*\[html\]([^{}]*)\{([^{}]*)\}$/s.exec(text);
   if (parts === null) throw new Error(`Moodle finds no name, text and answers in ${text}`);
   const [, name = '', stem = '', inBraces = ''] = parts;
   const feedbackAt = inBraces.lastIndexOf('####');
   const written = (feedbackAt < 0 ? inBraces : inBraces.slice(0, feedbackAt)).trim();
-  const feedback = feedbackAt < 0 ? '' : shown(inBraces.slice(feedbackAt + 4));
-  return { name: shown(name), stem: shown(stem), feedback, ...readAnswers(written) };
+  const feedback = feedbackAt < 0 ? '' : unmaskEscapes(inBraces.slice(feedbackAt + 4));
+  return { name: unmaskEscapes(name), stem: unmaskEscapes(stem), feedback, ...readAnswers(written) };
 }
 
-function readAnswers(written: string): Pick<Imported, 'kind' | 'answers'> {
+function readAnswers(written: string): Pick<MoodleQuestion, 'kind' | 'answers'> {
   if (written === '') return { kind: 'essay', answers: [] };
   if (written.startsWith('#')) {
     const [first = '', ...others] = written.slice(1).split('=');
@@ -72,9 +72,9 @@ function readAnswers(written: string): Pick<Imported, 'kind' | 'answers'> {
   return { kind, answers };
 }
 
-function readChoice(text: string): Imported['answers'][number] {
+function readChoice(text: string): MoodleQuestion['answers'][number] {
   const [, right, weight, said = ''] = /^(=)?(?:%(-*\d{1,2}\.?\d*)%)?(.*)$/s.exec(text) ?? [];
-  const html = shown(said.split('#', 1)[0] ?? '');
+  const html = unmaskEscapes(said.split('#', 1)[0] ?? '');
   if (html === '' || html.startsWith('[')) throw new Error(`Moodle does not take ${text} as it is written`);
   const share = right === undefined ? Number(weight ?? 0) / 100 : 1;
   if (!SHARES.some((known) => Math.abs(known - share) < 0.00001)) throw new Error(`Moodle knows no share of ${share}`);
@@ -82,7 +82,7 @@ function readChoice(text: string): Imported['answers'][number] {
 }
 
 /** The mark for what was ticked, by places. */
-export function markFor({ answers }: Imported, ticked: readonly number[]): number {
-  const sum = ticked.reduce((mark, place) => mark + (answers[place]?.share ?? 0), 0);
+export function computeMoodleGrade({ answers }: MoodleQuestion, ticked: readonly number[]): number {
+  const sum = ticked.reduce((mark, index) => mark + (answers[index]?.share ?? 0), 0);
   return Math.min(1, Math.max(0, Number(sum.toFixed(4))));
 }

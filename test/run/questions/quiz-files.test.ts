@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { QuizItem } from '../../../src/run/questions/answer.ts';
 import { quizToCsv, quizToGift } from '../../../src/run/questions/quiz-files.ts';
-import { importGift, markFor } from './moodle.ts';
+import { computeMoodleGrade, importGift } from './moodle.ts';
 
 const WORDS = { moment: 'This moment', typeIndex: 'Type a number.' };
 const LINK = 'https://example.org/#/scene/x?s=1';
@@ -36,7 +36,7 @@ describe('questions for Moodle', () => {
       because: 'So it is.',
     });
     expect(question.kind).toBe('choice');
-    expect([0, 1, 2].map((place) => markFor(question, [place]))).toEqual([0, 0, 1]);
+    expect([0, 1, 2].map((place) => computeMoodleGrade(question, [place]))).toEqual([0, 0, 1]);
     expect(question.feedback).toMatch(/^So it is\. <a href="https:\/\/example\.org\/#\/scene\/x\?s=1">/);
     expect(question.stem).not.toContain('href');
   });
@@ -55,9 +55,9 @@ describe('questions for Moodle', () => {
       const question = imported({ key: { kind: 'servers', options } });
       const right = options.flatMap(({ isRight }, place) => (isRight ? [place] : []));
       expect(question.kind).toBe('several');
-      expect(markFor(question, right)).toBe(1);
-      expect(markFor(question, right.slice(1))).toBeLessThan(1);
-      expect(markFor(question, [...right, 9])).toBe(0);
+      expect(computeMoodleGrade(question, right)).toBe(1);
+      expect(computeMoodleGrade(question, right.slice(1))).toBeLessThan(1);
+      expect(computeMoodleGrade(question, [...right, 9])).toBe(0);
     }
   });
 
@@ -69,7 +69,7 @@ describe('questions for Moodle', () => {
 });
 
 /** What a browser shows of HTML in which users wrote nothing but text. */
-function textOf(html: string): string {
+function htmlToText(html: string): string {
   const page = html.replaceAll('<br>', '\n').replaceAll('&nbsp;', '');
   expect(page).not.toMatch(/[<>]/);
   const signs: { readonly [name: string]: string } = { lt: '<', gt: '>', quot: '"', amp: '&', '#91': '[', '#37': '%' };
@@ -91,10 +91,10 @@ it('any text arrives in Moodle as it was written, and none breaks the import or 
   fc.assert(
     fc.property(fc.array(texts, { minLength: 2, maxLength: 4 }), texts, texts, (choices, question, because) => {
       const read = imported({ text: '', link: '', question, choices, because, key: { kind: 'choice', right: 0 } });
-      expect(read.answers.map(({ html }) => textOf(html))).toEqual(choices.map(asShown));
+      expect(read.answers.map(({ html }) => htmlToText(html))).toEqual(choices.map(asShown));
       expect(read.answers.map(({ share }) => share)).toEqual(choices.map((_, place) => (place === 0 ? 1 : 0)));
-      expect(textOf(read.stem.replace(/^<p><b>|<\/b><\/p>$/g, ''))).toBe(asShown(question));
-      expect(textOf(read.feedback)).toBe(asShown(because));
+      expect(htmlToText(read.stem.replace(/^<p><b>|<\/b><\/p>$/g, ''))).toBe(asShown(question));
+      expect(htmlToText(read.feedback)).toBe(asShown(because));
     }),
     { seed: 1, numRuns: 500 },
   );
@@ -112,7 +112,7 @@ const ASKS_INDEX: QuizItem = {
 };
 
 /** The cells of a table by RFC 4180. */
-function cellsOf(csv: string): readonly (readonly string[])[] {
+function parseCsv(csv: string): readonly (readonly string[])[] {
   const rows: string[][] = [[]];
   for (const [, quoted, plain, end] of csv.matchAll(/(?:"((?:[^"]|"")*)"|([^",\r\n]*))(,|\r\n)/g)) {
     rows.at(-1)?.push(quoted?.replaceAll('""', '"') ?? plain ?? '');
@@ -128,7 +128,7 @@ function table(...items: readonly Partial<QuizItem>[]): readonly (readonly strin
   );
   // Excel takes it for UTF-8 by this mark alone.
   expect(new TextEncoder().encode(csv).slice(0, 3)).toEqual(new Uint8Array([0xef, 0xbb, 0xbf]));
-  return cellsOf(csv.slice(1));
+  return parseCsv(csv.slice(1));
 }
 
 describe('questions for a spreadsheet', () => {

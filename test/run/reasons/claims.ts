@@ -7,7 +7,7 @@ import type { Server } from '../../../src/raft/server.ts';
  * `{name}` stands for a compared value, which the sentence has to give.
  */
 
-export interface Decided {
+export interface DecisionContext {
   readonly fact: Fact;
   /** The compared values. None and false are 0, true is 1. */
   readonly v: (name: string) => number;
@@ -23,29 +23,31 @@ export interface Decided {
   readonly types: readonly Fact['type'][];
 }
 
-type Claim = readonly [words: string, holds: (decided: Decided) => boolean];
+type Claim = readonly [words: string, holds: (decided: DecisionContext) => boolean];
 
 const always = () => true;
-const against = (outcome: boolean) => (d: Decided) => d.yes === outcome && d.raft !== outcome;
-const agreed = (outcome: boolean) => (d: Decided) => d.yes === outcome && d.raft === outcome;
-const isRecent = ({ v, isNone }: Decided) => !isNone('sinceContactUs') && v('sinceContactUs') < v('electionTimeoutUs');
-const newer = ({ v }: Decided) =>
+const against = (outcome: boolean) => (d: DecisionContext) => d.yes === outcome && d.raft !== outcome;
+const agreed = (outcome: boolean) => (d: DecisionContext) => d.yes === outcome && d.raft === outcome;
+const isRecent = ({ v, isNone }: DecisionContext) =>
+  !isNone('sinceContactUs') && v('sinceContactUs') < v('electionTimeoutUs');
+const newer = ({ v }: DecisionContext) =>
   v('candidateLastLogTerm') - v('lastLogTerm') || v('candidateLastLogIndex') - v('lastLogIndex');
-const counted = ({ v }: Decided) => 2 * Math.max(v('votes'), v('preVotes'), v('stored')) > v('voters');
-const countedOld = ({ v }: Decided) => 2 * Math.max(v('oldVotes'), v('oldPreVotes'), v('oldStored')) > v('oldVoters');
-const isRejection = ({ message }: Decided) => message?.type === 'AppendEntriesResponse' && !message.success;
-const termOf = ({ message }: Decided) => (message !== null && 'term' in message ? message.term : -1);
-const termAt = ({ was }: Decided, index: number) => was.log.termAt(index);
+const counted = ({ v }: DecisionContext) => 2 * Math.max(v('votes'), v('preVotes'), v('stored')) > v('voters');
+const countedOld = ({ v }: DecisionContext) =>
+  2 * Math.max(v('oldVotes'), v('oldPreVotes'), v('oldStored')) > v('oldVoters');
+const isRejection = ({ message }: DecisionContext) => message?.type === 'AppendEntriesResponse' && !message.success;
+const termOf = ({ message }: DecisionContext) => (message !== null && 'term' in message ? message.term : -1);
+const termAt = ({ was }: DecisionContext, index: number) => was.log.termAt(index);
 
 /** The term of the entry that the request has for the first index that is removed. */
-function sentTerm({ message, fact }: Decided): number | undefined {
+function sentTerm({ message, fact }: DecisionContext): number | undefined {
   if (message?.type !== 'AppendEntriesRequest' || fact.type !== 'LogTruncated') return -1;
   const offset = fact.fromIndex - message.prevLogIndex - 1;
   return offset < message.entries.count ? message.entries.log.termAt(message.entries.first + offset) : undefined;
 }
-const ownTerm = (d: Decided) => (d.fact.type === 'LogTruncated' ? termAt(d, d.fact.fromIndex) : -1);
-const commitsTo = ({ fact }: Decided) => (fact.type === 'CommitDecided' ? fact.to : -1);
-const smaller = ({ v }: Decided) => Math.min(v('leaderCommit'), v('lastNewIndex'));
+const ownTerm = (d: DecisionContext) => (d.fact.type === 'LogTruncated' ? termAt(d, d.fact.fromIndex) : -1);
+const commitsTo = ({ fact }: DecisionContext) => (fact.type === 'CommitDecided' ? fact.to : -1);
+const smaller = ({ v }: DecisionContext) => Math.min(v('leaderCommit'), v('lastNewIndex'));
 
 const ELECTIONS: readonly Claim[] = [
   [
@@ -309,4 +311,4 @@ const CLIENTS: readonly Claim[] = [
   ['Raft would ask a majority first', against(true)],
 ];
 
-export const CLAIMS: readonly Claim[] = [...ELECTIONS, ...LOGS, ...SNAPSHOTS, ...CHANGES, ...CLIENTS];
+export const EXPLANATION_CLAIMS: readonly Claim[] = [...ELECTIONS, ...LOGS, ...SNAPSHOTS, ...CHANGES, ...CLIENTS];

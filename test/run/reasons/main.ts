@@ -1,4 +1,4 @@
-import { brokenRunOf, judgeReasons } from './judge.ts';
+import { checkDecisionReasons, sampleBrokenRuleRun } from './check-reasons.ts';
 
 // npm run more -- reasons 300 1: judges what Details says in so many runs with a broken rule, from this seed on.
 
@@ -6,8 +6,8 @@ const [wanted = 300, first = 1] = process.argv.slice(2, 4).map(Number);
 const sum = { right: 0, departing: 0, decisions: 0, overruled: 0 };
 const rules = new Set<string>();
 for (let seed = first; seed < first + wanted; seed++) {
-  const timeline = brokenRunOf(seed);
-  const { decisions, overruled, departs, mistakes } = judgeReasons(timeline);
+  const timeline = sampleBrokenRuleRun(seed);
+  const { decisions, overruled, departs, mistakes } = checkDecisionReasons(timeline);
   const rule = timeline.spec.broken.join();
   for (const [mistake, step] of mistakes) console.log(`seed ${seed}, ${rule}, event ${step}: ${mistake}`);
   if (mistakes.size === 0) sum.right++;

@@ -3,15 +3,18 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { Fact } from '../../../src/engine/cluster/types.ts';
 import { type EventExplanation, explainEvent } from '../../../src/page/details/reason.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { played } from '../../played.ts';
-import { many } from '../../whole.ts';
-import { brokenRunOf, judgeReasons } from './judge.ts';
+import { caseCount } from '../../full-suite.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { checkDecisionReasons, sampleBrokenRuleRun } from './check-reasons.ts';
 
 /** What Details says of each such event in the first second. */
-function reasons(members: object, isMeant: (fact: Fact) => boolean): EventExplanation[] {
-  const timeline = played({ raftlight: 1, servers: 3, network: { latencyMs: 10 }, ...members }, { atUs: 1_000_000 });
+function reasons(members: object, matches: (fact: Fact) => boolean): EventExplanation[] {
+  const timeline = runTimeline(
+    { raftlight: 1, servers: 3, network: { latencyMs: 10 }, ...members },
+    { atUs: 1_000_000 },
+  );
   const events = Array.from({ length: timeline.steps }, (_, before) => timeline.eventsOf(before + 1)).flat();
-  return events.filter(({ fact }) => isMeant(fact)).map((event) => explainEvent(event, timeline, en, formatAddress));
+  return events.filter(({ fact }) => matches(fact)).map((event) => explainEvent(event, timeline, en, formatAddress));
 }
 
 const wins = (fact: Fact): boolean => fact.type === 'RoleChanged' && fact.to === 'leader';
@@ -62,10 +65,10 @@ describe('the reason names the broken rule', () => {
 });
 
 // `npm run more -- reasons 300` judges many more.
-it.each(Array.from({ length: many(2, 40) }, (_, place) => place + 1))(
+it.each(Array.from({ length: caseCount(2, 40) }, (_, index) => index + 1))(
   'every sentence about a decision is true in the random run %i with a broken rule',
   (seed) => {
-    const { mistakes, decisions } = judgeReasons(brokenRunOf(seed));
+    const { mistakes, decisions } = checkDecisionReasons(sampleBrokenRuleRun(seed));
     expect([...mistakes]).toEqual([]);
     expect(decisions).toBeGreaterThan(0);
   },

@@ -56,7 +56,7 @@ const when = fc.constantFrom(...kinds).chain(([type, fields]) =>
     )
     .map((members) => ({ type, ...members })),
 );
-const place = fc.oneof(
+const trigger = fc.oneof(
   fc.record({ at: ms }),
   ms.map((at) => ({ at, every: 2.5, until: at + 10 })),
   fc.record({ afterStep: fc.nat(100) }),
@@ -67,7 +67,7 @@ const ends = fc
   .constantFrom(['S1', 'S2'], ['S2', 'S3'], ['S3', 'C1'], ['C2', 'S1'])
   .map(([from = '', to = '']) => ({ from, to }));
 const write = fc.oneof(rangeOf(ms), fc.record({ range: rangeOf(ms), slowPercent: percent, slowMs: rangeOf(ms) }));
-const road = { latencyMs: rangeOf(ms), lossPercent: percent, duplicatePercent: percent };
+const linkSettings = { latencyMs: rangeOf(ms), lossPercent: percent, duplicatePercent: percent };
 const message = fc.constantFrom('S1>S2#1', 'S2>S1#12.3', 'C1>S3#4');
 const ratePpm = fc.oneof(fc.constant(1_000_000), fc.integer({ min: 100_000, max: 10_000_000 }));
 const timer = fc.constantFrom('election', 'heartbeat');
@@ -82,7 +82,7 @@ const action = fc.oneof(
     .map((groups) => ({ do: 'partition', groups })),
   fc.constant({ do: 'healAll' }),
   fc
-    .tuple(ends, fc.record({ ...road, both: fc.boolean(), scriptMs: fc.array(ms, { maxLength: 3 }) }, optional))
+    .tuple(ends, fc.record({ ...linkSettings, both: fc.boolean(), scriptMs: fc.array(ms, { maxLength: 3 }) }, optional))
     .map(([a, b]) => ({ do: 'setLink', ...a, ...b })),
   fc.record({ do: fc.constantFrom('drop', 'hold', 'release', 'deliver', 'duplicate'), message }),
   fc.record({ do: fc.constant('decide'), message, answer: fc.boolean() }),
@@ -135,8 +135,8 @@ const action = fc.oneof(
   ),
 );
 
-export const anyPlacedAction = fc
-  .tuple(place, action)
+export const anyScheduledAction = fc
+  .tuple(trigger, action)
   .map(([where, what]) => ({ ...where, ...what }) as ScheduledActionJson);
 
 const state = fc.record(
@@ -160,7 +160,7 @@ const state = fc.record(
 );
 
 /** Makes a random state one that a server with this id can have. */
-function fitting(
+function toValidState(
   id: string,
   raw: { role?: string; votedFor?: string; leaderId?: string; down?: boolean; currentTerm: number },
 ) {
@@ -185,7 +185,7 @@ const servers = fc.oneof(
         id: `S${index + 1}`,
         ...(index === 1 && { label: 'L' }),
         ...(index === 2 && { raft: { preVote: true, checkQuorum: false } }),
-        ...(raw !== undefined && { state: fitting(`S${index + 1}`, raw) }),
+        ...(raw !== undefined && { state: toValidState(`S${index + 1}`, raw) }),
       })),
     ),
 );
@@ -250,12 +250,12 @@ export const anyScenario: fc.Arbitrary<Scenario> = fc
       broken: fc.uniqueArray(fc.constantFrom('voteTwice', 'commitOldTerm', 'alwaysTruncate')),
       network: fc.record(
         {
-          ...road,
+          ...linkSettings,
           links: fc.uniqueArray(
             fc
               .tuple(
                 ends,
-                fc.record({ ...road, cut: fc.boolean(), scriptMs: fc.array(ms, { maxLength: 3 }) }, optional),
+                fc.record({ ...linkSettings, cut: fc.boolean(), scriptMs: fc.array(ms, { maxLength: 3 }) }, optional),
               )
               .map(([a, b]) => ({ ...a, ...b })),
             { maxLength: 3, selector: (link) => link.from },
@@ -270,7 +270,7 @@ export const anyScenario: fc.Arbitrary<Scenario> = fc
       ),
       clocks: fc.dictionary(server, fc.record({ ratePpm })),
       holdMessages: fc.boolean(),
-      actions: fc.array(anyPlacedAction, { maxLength: 8 }),
+      actions: fc.array(anyScheduledAction, { maxLength: 8 }),
       beats: fc.array(fc.record({ afterStep: fc.nat(50), text }), { maxLength: 2 }),
       view: fc.record({ panels: fc.constant(['ring']), speed: fc.constant(0.1) }, optional),
     },

@@ -18,7 +18,7 @@ import { Timeline } from '../../../src/run/timeline/timeline.ts';
 
 const CHOICES = 200;
 
-const grounds: readonly Scenario[] = [
+const baseScenarios: readonly Scenario[] = [
   { raftlight: 1, servers: 3 },
   { raftlight: 1, servers: 5, clients: 2, network: { lossPercent: 10, duplicatePercent: 20 } },
   { raftlight: 1, servers: 4, disks: { writeMs: [2, 30] }, clocks: { S2: { ratePpm: 1_100_000 } } },
@@ -34,8 +34,8 @@ const grounds: readonly Scenario[] = [
 ];
 
 /** A run in which somebody takes over at some step and chooses every other one; some choices are commands of a client. */
-function scheduled(ground: Scenario, picks: readonly number[]): { scenario: Scenario; hash: string; steps: number } {
-  let timeline = Timeline.of(scenarioToSpec(ground));
+function scheduled(base: Scenario, picks: readonly number[]): { scenario: Scenario; hash: string; steps: number } {
+  let timeline = Timeline.of(scenarioToSpec(base));
   timeline.extendTo({ steps: (picks[0] ?? 0) % 90 });
   for (const [place, pick] of picks.entries()) {
     const { steps } = timeline;
@@ -47,7 +47,7 @@ function scheduled(ground: Scenario, picks: readonly number[]): { scenario: Scen
   }
   const { steps } = timeline;
   const actions = timeline.spec.actions.map(scheduledActionToJson);
-  return { scenario: { ...ground, actions }, hash: stateHash(timeline.worldAt(steps)), steps };
+  return { scenario: { ...base, actions }, hash: stateHash(timeline.worldAt(steps)), steps };
 }
 
 function commandOf(value: number): ClusterAction {
@@ -74,8 +74,8 @@ describe('a run whose steps are chosen by hand', () => {
   test('is the same through JSON and through a link, at two characters a choice at most', async () => {
     let most = 0;
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...grounds), anyPicks, async (ground, picks) => {
-        const run = scheduled(ground, picks);
+      fc.asyncProperty(fc.constantFrom(...baseScenarios), anyPicks, async (base, picks) => {
+        const run = scheduled(base, picks);
         const again = parseScenario(formatScenario(run.scenario));
         expect(again.ok && endOf(again.value, run.steps)).toBe(run.hash);
 

@@ -6,7 +6,7 @@ import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { findMatchingPreset, PRESETS } from '../../../src/run/scenario/presets.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { sceneOf } from '../../scenes/support.ts';
+import { loadScene } from '../../scenes/support.ts';
 
 /** Who leads in which term when, up to a time. */
 function elections(scenario: Scenario, untilUs: number): string[] {
@@ -63,7 +63,7 @@ describe('presets', () => {
 
 describe('the scene first-election', () => {
   it('goes as its beats say', async () => {
-    const [first, second] = elections(await sceneOf('first-election'), 2_000_000);
+    const [first, second] = elections(await loadScene('first-election'), 2_000_000);
     expect(first).toBe('S1 term 1 at 180000');
     expect(second).toMatch(/^S[2-5] term [2-9] at /);
   });

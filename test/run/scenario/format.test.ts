@@ -7,7 +7,7 @@ import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { PUBLISHED_BROKEN_RULE_ORDER } from '../../../src/run/scenario/published.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { anyPlacedAction, anyScenario } from './arbitrary.ts';
+import { anyScenario, anyScheduledAction } from './arbitrary.ts';
 
 function parsed(input: unknown): Scenario {
   const outcome = parseScenario(input);
@@ -79,7 +79,7 @@ describe('formatScenario', () => {
 describe('actions', () => {
   it('come back from the engine as they went in', () => {
     fc.assert(
-      fc.property(anyPlacedAction, (action) => {
+      fc.property(anyScheduledAction, (action) => {
         const engine = scheduledActionsFromJson(action);
         expect(engine.flatMap((placed) => scheduledActionsFromJson(scheduledActionToJson(placed)))).toEqual(engine);
       }),

@@ -25,7 +25,7 @@ const moment: Omit<RunLink, 'kind' | 'engine'> = {
 };
 
 /** A link around any payload, with a right checksum. */
-function linkOf(payload: string | Uint8Array): string {
+function linkWithPayload(payload: string | Uint8Array): string {
   const packed = toBase64url(deflateRawSync(payload));
   return `#/run/v1.${packed}.${hash64(packed).slice(0, 8)}`;
 }
@@ -96,7 +96,7 @@ describe('run links', () => {
           `#/run/${noise}`,
           `#/run/v1.${noise}`,
           `#/scene/${noise}`,
-          linkOf(noise),
+          linkWithPayload(noise),
         ]) {
           expect(typeof (await parseLink(hash, deflateCompression)).ok).toBe('boolean');
         }
@@ -121,28 +121,28 @@ describe('run links', () => {
     ['#/run/v1.AAAA.00000000', 'changed'],
     ['#/run/v1.AAAA', 'cutOff'],
     [`#/run/v1.${'A'.repeat(1_000_000)}.00000000`, 'tooLarge'],
-    [linkOf('A'.repeat(50_000_000)), 'tooLarge'],
-    [linkOf('{}'), 'foreign'],
-    [linkOf('[]'), 'foreign'],
-    [linkOf('{"scenario":'), 'foreign'],
-    [linkOf(new Uint8Array([200, 201])), 'foreign'],
-    [linkOf('{"engine":1,"fingerprint":"0123456789abcdef","scenario":{},"step":1e999}'), 'foreign'],
-    [linkOf('{"engine":1,"fingerprint":"0123456789abcdef","scenario":{},"step":1}'), 'scenario'],
-    [linkOf('{"engine":1,"fingerprint":"0123456789abcdef","scenario":{"raftlight":2},"step":1}'), 'scenario'],
+    [linkWithPayload('A'.repeat(50_000_000)), 'tooLarge'],
+    [linkWithPayload('{}'), 'foreign'],
+    [linkWithPayload('[]'), 'foreign'],
+    [linkWithPayload('{"scenario":'), 'foreign'],
+    [linkWithPayload(new Uint8Array([200, 201])), 'foreign'],
+    [linkWithPayload('{"engine":1,"fingerprint":"0123456789abcdef","scenario":{},"step":1e999}'), 'foreign'],
+    [linkWithPayload('{"engine":1,"fingerprint":"0123456789abcdef","scenario":{},"step":1}'), 'scenario'],
+    [linkWithPayload('{"engine":1,"fingerprint":"0123456789abcdef","scenario":{"raftlight":2},"step":1}'), 'scenario'],
     [
-      linkOf(
+      linkWithPayload(
         '{"engine":1,"fingerprint":"0123456789abcdef","scenario":{"raftlight":1,"servers":3,"__proto__":{"seed":1}},"step":1}',
       ),
       'scenario',
     ],
     [
-      linkOf(
+      linkWithPayload(
         '{"engine":1,"fingerprint":"0123456789abcdef","scenario":{"raftlight":1,"servers":3},"step":1,"__proto__":{}}',
       ),
       'foreign',
     ],
     [
-      linkOf(
+      linkWithPayload(
         `{"engine":1,"fingerprint":"0123456789abcdef","scenario":{"raftlight":1,"servers":3,"view":${'['.repeat(400_000)}},"step":1}`,
       ),
       'foreign',

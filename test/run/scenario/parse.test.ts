@@ -3,7 +3,7 @@ import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { scenarioOf } from '../../played.ts';
+import { parseOrThrow } from '../../run-timeline.ts';
 
 /** The problems of a scenario, as they are printed. */
 function problemsOf(members: Record<string, unknown>): string[] {
@@ -175,7 +175,7 @@ describe('parseScenario', () => {
 
 describe('toSpec', () => {
   it('turns an absent switch off and fills in the documented numbers', () => {
-    const spec = scenarioToSpec(scenarioOf({ raftlight: 1, servers: 2 }));
+    const spec = scenarioToSpec(parseOrThrow({ raftlight: 1, servers: 2 }));
     expect(spec).toMatchObject({
       seed: 1,
       clients: 1,
@@ -201,7 +201,7 @@ describe('toSpec', () => {
 
   it('describes one direction of a link at a time, clients too', () => {
     const network = { lossPercent: 1, links: [{ from: 'S1', to: 'C1', latencyMs: 20, cut: true }] };
-    const { links } = scenarioToSpec(scenarioOf({ raftlight: 1, servers: 2, network }));
+    const { links } = scenarioToSpec(parseOrThrow({ raftlight: 1, servers: 2, network }));
     expect(links[2]).toMatchObject({ lowUs: 20_000, highUs: 20_000, lossPpm: 10_000, cut: true });
     expect(links[6]).toMatchObject({ lowUs: 10_000, highUs: 15_000, lossPpm: 10_000, cut: false });
   });
@@ -215,7 +215,7 @@ describe('toSpec', () => {
       votes: ['S1', 'S2'],
       nextIndex: { S2: 2 },
     };
-    const scenario = scenarioOf({ raftlight: 1, servers: [{ id: 'S1', state }, { id: 'S2' }, { id: 'S3' }] });
+    const scenario = parseOrThrow({ raftlight: 1, servers: [{ id: 'S1', state }, { id: 'S2' }, { id: 'S3' }] });
     expect(scenarioToSpec(scenario).initial[0]).toEqual({
       currentTerm: 3,
       votedFor: 1,

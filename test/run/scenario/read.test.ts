@@ -15,10 +15,10 @@ const CLEAN = `{
 const scenario = JSON.parse(CLEAN) as object;
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
-const utf16 = (text: string, isTurned: boolean): Uint8Array => {
+const utf16 = (text: string, isBigEndian: boolean): Uint8Array => {
   const words = Uint16Array.from(text, (character) => character.charCodeAt(0));
   const all = new Uint8Array(words.buffer);
-  return isTurned ? all.map((_, place) => all[place ^ 1] ?? 0) : all;
+  return isBigEndian ? all.map((_, place) => all[place ^ 1] ?? 0) : all;
 };
 
 function warningsIn(text: string): string[] {

@@ -3,15 +3,15 @@ import { randomBits } from '../../../src/base/random.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { findShortestCausalChain, LogicalClocks } from '../../../src/run/timeline/causality.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { played } from '../../played.ts';
-import { many } from '../../whole.ts';
+import { caseCount } from '../../full-suite.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 const STEPS = 1200;
 
-const swarmTimeline = (seed: number) => played(runSwarm(seed).spec, { steps: STEPS });
+const swarmTimeline = (seed: number) => runTimeline(runSwarm(seed).spec, { steps: STEPS });
 
 /** Of every step, which steps led to it: by the causes that the trace names and the order of each host, nothing else. */
-function pastOfSteps(timeline: Timeline): (ReadonlySet<number> | null)[] {
+function computeCausalPasts(timeline: Timeline): (ReadonlySet<number> | null)[] {
   const past: (Set<number> | null)[] = [];
   const latest = new Map<number, number>();
   timeline.visitEvents(1, timeline.steps, (step, events) => {
@@ -37,9 +37,9 @@ describe('happens-before', () => {
   test('the verdicts of vector clocks are what the graph of events says', () => {
     let pairs = 0;
     const seen = { before: 0, after: 0, concurrent: 0, same: 0 };
-    for (let seed = 1; pairs < many(2_000, 10_000); seed++) {
+    for (let seed = 1; pairs < caseCount(2_000, 10_000); seed++) {
       const timeline = swarmTimeline(seed);
-      const past = pastOfSteps(timeline);
+      const past = computeCausalPasts(timeline);
       const clocks = new LogicalClocks(timeline.index, 9);
       for (let nth = 0; nth < 2500; nth++) {
         const a = 1 + (randomBits(seed, 8, 1, 0, nth) % timeline.steps);
@@ -62,7 +62,7 @@ describe('happens-before', () => {
   });
 
   test('the shortest chain leads from one to the other, link by link, and there is none without an order', () => {
-    for (const seed of [1, 2, 3].slice(0, many(1, 3))) {
+    for (const seed of [1, 2, 3].slice(0, caseCount(1, 3))) {
       const timeline = swarmTimeline(seed);
       const { index } = timeline;
       const clocks = new LogicalClocks(index, 9);
@@ -85,7 +85,10 @@ describe('happens-before', () => {
   });
 
   test('a message makes an order; what nobody was told stays concurrent', () => {
-    const timeline = played({ raftlight: 1, seed: 1, servers: 3, network: { latencyMs: [10, 10] } }, { steps: 40 });
+    const timeline = runTimeline(
+      { raftlight: 1, seed: 1, servers: 3, network: { latencyMs: [10, 10] } },
+      { steps: 40 },
+    );
     const { index } = timeline;
     const clocks = new LogicalClocks(index, 9);
     // A request of a candidate reaches both others, which have not heard of each other yet.

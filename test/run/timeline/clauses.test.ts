@@ -11,8 +11,8 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { ClauseTally } from '../../../src/run/timeline/clause-tally.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { summary } from '../../../src/texts/en/summary.ts';
-import { EVERY_STEP } from '../../every-step.ts';
-import { play, sceneOf } from '../../scenes/support.ts';
+import { COVERAGE_STEP_EVENTS } from '../../every-step.ts';
+import { loadScene, simulateScene } from '../../scenes/support.ts';
 
 /** Counts to the end of what was played, so many steps at a time. */
 function finish(tally: ClauseTally, steps: number): void {
@@ -35,7 +35,9 @@ describe('the clauses on one page', () => {
   });
 
   it('each of them is at work in some run', () => {
-    const seen = new Set(EVERY_STEP.flatMap((step) => step.flatMap((event) => listActiveClauses(event, step))));
+    const seen = new Set(
+      COVERAGE_STEP_EVENTS.flatMap((step) => step.flatMap((event) => listActiveClauses(event, step))),
+    );
     expect(CLAUSE_IDS.filter((id) => !seen.has(id))).toEqual([]);
   });
 
@@ -68,7 +70,7 @@ describe('the clauses on one page', () => {
 
 describe('the count of a run', () => {
   it('finds the two commits of the old-term trap with its rule broken', async () => {
-    const { timeline } = await play('old-term-trap', 'off', 600);
+    const { timeline } = await simulateScene('old-term-trap', 'off', 600);
     const tally = new ClauseTally(timeline);
     finish(tally, 7);
     const places = tally.slice('leaderCommit', 0, 10);
@@ -83,7 +85,7 @@ describe('the count of a run', () => {
   });
 
   it('is the same in slices as at once, and grows with the run', async () => {
-    const timeline = Timeline.of(scenarioToSpec(await sceneOf('old-term-trap')));
+    const timeline = Timeline.of(scenarioToSpec(await loadScene('old-term-trap')));
     timeline.extendTo({ steps: 100 });
     const slices = new ClauseTally(timeline);
     const counts = (tally: ClauseTally): number[] => CLAUSE_IDS.map((id) => tally.count(id));

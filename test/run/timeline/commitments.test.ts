@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { sim } from '../../package/cli/desk.ts';
-import { played } from '../../played.ts';
-import { sceneOf } from '../../scenes/support.ts';
-import { many } from '../../whole.ts';
+import { caseCount } from '../../full-suite.ts';
+import { runCliInMemory } from '../../package/cli/memory-io.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { loadScene } from '../../scenes/support.ts';
 
 const inFact = (timeline: Timeline, step = timeline.steps) =>
   timeline.commitments.getActualCommitPoint(timeline.spec, timeline.worldAt(step));
@@ -20,7 +20,7 @@ const leaderCrashes = {
     { at: 225, do: 'crash', server: 'S1' },
   ],
 };
-const until = (ms: number, more = {}) => played({ raftlight: 1, ...leaderCrashes, ...more }, { atUs: ms * 1000 });
+const until = (ms: number, more = {}) => runTimeline({ raftlight: 1, ...leaderCrashes, ...more }, { atUs: ms * 1000 });
 
 it('an entry that a majority stores in its term is committed, although its leader crashes before it knows', () => {
   expect([215, 222, 228, 2000].map((ms) => inFact(until(ms))?.index ?? 0)).toEqual([0, 1, 1, 1]);
@@ -29,7 +29,7 @@ it('an entry that a majority stores in its term is committed, although its leade
 });
 
 it('and `why` says so', async () => {
-  const { output } = await sim('why a.json --at 2s --about 1', { 'a.json': leaderCrashes });
+  const { output } = await runCliInMemory('why a.json --at 2s --about 1', { 'a.json': leaderCrashes });
   expect(output).toMatch(/^The entry at index 1, term 1, is committed and cannot be lost.* no server knows that yet\./);
 });
 
@@ -38,7 +38,7 @@ it('but not where a broken rule could still lose it', () => {
 });
 
 it('copies that a later leader makes do not count: the entry of the old-term trap is never committed', async () => {
-  const timeline = played(scenarioToSpec(await sceneOf('old-term-trap', null)), { steps: 200 });
+  const timeline = runTimeline(scenarioToSpec(await loadScene('old-term-trap', null)), { steps: 200 });
   const terms = Array.from({ length: timeline.steps }, (_, step) => inFact(timeline, step)).map((found) =>
     found !== null && found.index >= 2 ? found.log.termAt(2) : null,
   );
@@ -47,9 +47,9 @@ it('copies that a later leader makes do not count: the entry of the old-term tra
 
 it('in random runs, every later leader has what was called committed before a server knew it', () => {
   let early = 0;
-  for (let seed = 1; seed <= many(6, 300); seed++) {
+  for (let seed = 1; seed <= caseCount(6, 300); seed++) {
     const { spec, faultySteps } = runSwarm(seed);
-    const timeline = played(spec, { steps: faultySteps });
+    const timeline = runTimeline(spec, { steps: faultySteps });
     const promised = new Map<number, number>();
     timeline.visitRuns(1, faultySteps, (run): undefined => {
       const { before, after } = run.record;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { getLogicalClocks } from '../../../src/run/timeline/causality.ts';
 import { computeCausalCones, getCausalSide } from '../../../src/run/timeline/cones.ts';
-import { played } from '../../played.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 /** With losses, a crash and a partition, so that not everybody hears of everything. */
 const groups = [
@@ -22,7 +22,7 @@ const TROUBLED = {
 };
 
 it('says of every step what the clocks say, whichever event it is asked of', () => {
-  const timeline = played(TROUBLED, { atUs: 1_500_000 });
+  const timeline = runTimeline(TROUBLED, { atUs: 1_500_000 });
   const { index, steps } = timeline;
   const clocks = getLogicalClocks(timeline);
   let [before, after, apart] = [0, 0, 0];

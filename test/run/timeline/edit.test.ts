@@ -5,16 +5,16 @@ import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { scheduledActionsFromJson, scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
 import { listActionsInRunOrder, replaceActionInRun } from '../../../src/run/timeline/edit.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { specOf as cluster } from '../../engine/safety/spec.ts';
-import { played } from '../../played.ts';
-import { many } from '../../whole.ts';
+import { createTestSpec } from '../../engine/safety/spec.ts';
+import { caseCount } from '../../full-suite.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 const SPECS: readonly ClusterSpec[] = [3, 8, 12, 21].map((seed) => runSwarm(seed).spec);
-const STEPS = many(500, 900);
+const STEPS = caseCount(500, 900);
 
 /** Every step of the edited run, against the run that is played from the start with the same list. */
-function expectStraight(timeline: Timeline): void {
-  const straight = played(timeline.spec, { steps: timeline.steps });
+function expectMatchesFreshRun(timeline: Timeline): void {
+  const straight = runTimeline(timeline.spec, { steps: timeline.steps });
   expect(straight.steps).toBe(timeline.steps);
   for (let step = 0; step <= timeline.steps; step += 1 + Math.floor(timeline.steps / 40)) {
     expect(stateHash(timeline.worldAt(step))).toBe(stateHash(straight.worldAt(step)));
@@ -24,27 +24,27 @@ function expectStraight(timeline: Timeline): void {
   expect(timeline.appliedActions).toEqual(straight.appliedActions);
 }
 
-function otherwise(placed: ClusterPlacedAction, nth: number): readonly ClusterPlacedAction[] {
+function variantsOfAction(placed: ClusterPlacedAction, nth: number): readonly ClusterPlacedAction[] {
   const atUs = 1000 * (37 * nth + 11);
   return [[], [{ ...placed, off: true as const }], [{ ...placed, place: { atUs } }]][nth % 3] ?? [];
 }
 
 describe('a run with one of its actions done otherwise', () => {
-  it.each(SPECS.slice(0, many(2, 4)))('is the run of the edited list, however little is played again', (spec) => {
-    const timeline = played(spec, { steps: STEPS });
+  it.each(SPECS.slice(0, caseCount(2, 4)))('is the run of the edited list, however little is played again', (spec) => {
+    const timeline = runTimeline(spec, { steps: STEPS });
     const taken = listActionsInRunOrder(timeline).filter(({ step }) => step !== null);
     expect(taken.length).toBeGreaterThan(5);
-    const tried = taken.filter((_, nth) => nth % Math.ceil(taken.length / many(6, 15)) === 0);
+    const tried = taken.filter((_, nth) => nth % Math.ceil(taken.length / caseCount(6, 15)) === 0);
     tried.forEach(({ placed, step }, nth) => {
-      const { timeline: next, sharedStep } = replaceActionInRun(timeline, placed, otherwise(placed, nth));
+      const { timeline: next, sharedStep } = replaceActionInRun(timeline, placed, variantsOfAction(placed, nth));
       expect(sharedStep).toBeLessThan(step ?? 0);
       next.extendTo({ steps: STEPS });
-      expectStraight(next);
+      expectMatchesFreshRun(next);
     });
   });
 
   it('edits an edited run, and an action turned off can be turned on again', () => {
-    const timeline = played(SPECS[1] as ClusterSpec, { steps: 700 });
+    const timeline = runTimeline(SPECS[1] as ClusterSpec, { steps: 700 });
     const [, second] = listActionsInRunOrder(timeline);
     const target = second?.placed as ClusterPlacedAction;
     const without = replaceActionInRun(timeline, target, [{ ...target, off: true }]).timeline;
@@ -54,7 +54,7 @@ describe('a run with one of its actions done otherwise', () => {
     const { off: _, ...on } = off;
     const again = replaceActionInRun(without, off, [on]).timeline;
     again.extendTo({ steps: 700 });
-    expectStraight(again);
+    expectMatchesFreshRun(again);
     expect(again.appliedActions.map(({ action }) => action.do)).toContain(target.action.do);
   });
 
@@ -63,9 +63,10 @@ describe('a run with one of its actions done otherwise', () => {
       { do: 'crash', server: 'S1', at: 20 },
       { do: 'restart', server: 'S1', afterStep: 12 },
     ] as const;
-    const timeline = played(cluster({ actions: actions.flatMap((json) => scheduledActionsFromJson(json)) }), {
-      steps: 40,
-    });
+    const timeline = runTimeline(
+      createTestSpec({ actions: actions.flatMap((json) => scheduledActionsFromJson(json)) }),
+      { steps: 40 },
+    );
     const [crash, restart] = timeline.spec.actions as readonly [ClusterPlacedAction, ClusterPlacedAction];
     const next = replaceActionInRun(timeline, crash, [{ ...crash, place: { atUs: 15_000 } }]).timeline;
     expect(scheduledActionToJson(next.spec.actions[1] as ClusterPlacedAction).at).toBe(
@@ -81,7 +82,7 @@ describe('an action that is off', () => {
   it('stands in the scenario, is not done, and survives a branch', () => {
     const off = scheduledActionsFromJson({ do: 'crash', server: 'S1', at: 20, off: true })[0] as ClusterPlacedAction;
     expect(scheduledActionToJson(off)).toEqual({ do: 'crash', server: 'S1', at: 20, off: true });
-    const timeline = played(cluster({ actions: [off] }), { steps: 60 });
+    const timeline = runTimeline(createTestSpec({ actions: [off] }), { steps: 60 });
     expect(timeline.appliedActions).toEqual([]);
     const branch = timeline.branch(50, [{ place: { afterStep: 50 }, action: { do: 'crash', server: 2 } }]);
     expect(branch.spec.actions).toContain(off);

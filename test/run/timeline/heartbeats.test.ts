@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import type { ServerMember } from '../../../src/engine/cluster/types.ts';
 import { StepMark } from '../../../src/run/timeline/step-index.ts';
-import { played } from '../../played.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 const actions = [0, 1, 2, 3, 4, 5, 6, 7].map((nth) => {
   return { at: 400 + nth * 250, do: 'submit', client: 'C1', command: `set x ${nth}` };
 });
-const timeline = played({ raftlight: 1, seed: 10, servers: 5, clients: 1, actions }, { atUs: 3_000_000 });
+const timeline = runTimeline({ raftlight: 1, seed: 10, servers: 5, clients: 1, actions }, { atUs: 3_000_000 });
 const beats = Array.from({ length: timeline.steps + 1 }, (_, step) => step).filter(
   (step) => (timeline.index.marks(step) & StepMark.heartbeat) !== 0,
 );

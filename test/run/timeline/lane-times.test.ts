@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { getHostEventTimes } from '../../../src/run/timeline/lane-times.ts';
-import { played } from '../../played.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 it('counts what happened to a host in each part of a stretch, also of steps that came later', () => {
-  const timeline = played(defaultScenario, { steps: 100 });
+  const timeline = runTimeline(defaultScenario, { steps: 100 });
   getHostEventTimes(timeline);
   timeline.extendTo({ steps: 700 });
   const { index } = timeline;

@@ -6,15 +6,15 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { StepMark } from '../../../src/run/timeline/step-index.ts';
 import { CHECKPOINT_INTERVAL_STEPS, Timeline } from '../../../src/run/timeline/timeline.ts';
-import { internalHash } from '../../engine/cluster/internal-hash.ts';
-import { played } from '../../played.ts';
-import { many } from '../../whole.ts';
+import { hashInternalState } from '../../engine/cluster/internal-hash.ts';
+import { caseCount } from '../../full-suite.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 const SPECS: readonly ClusterSpec[] = [5, 4, 11, 27].map((seed) => runSwarm(seed).spec);
-const STEPS = many(500, 1500);
+const STEPS = caseCount(500, 1500);
 
 /** The world after every step, by straight play. */
-function straight(spec: ClusterSpec, steps: number): World[] {
+function simulateDirectly(spec: ClusterSpec, steps: number): World[] {
   const run = openClusterRun(spec);
   const worlds = [run.world()];
   while (worlds.length <= steps && run.advance()) worlds.push(run.world());
@@ -22,10 +22,10 @@ function straight(spec: ClusterSpec, steps: number): World[] {
 }
 
 function expectSame(world: World, other: World | undefined): void {
-  expect(internalHash(world)).toBe(other && internalHash(other));
+  expect(hashInternalState(world)).toBe(other && hashInternalState(other));
 }
 
-const run = (spec: ClusterSpec, steps = STEPS) => played(spec, { steps });
+const run = (spec: ClusterSpec, steps = STEPS) => runTimeline(spec, { steps });
 
 describe('a run with more under way than anybody could look at', () => {
   const scenario: Scenario = { raftlight: 1, servers: 9, raft: { heartbeatMs: 0.001 }, network: { latencyMs: 5000 } };
@@ -37,7 +37,7 @@ describe('a run with more under way than anybody could look at', () => {
     const { queue } = crowded.worldAt(crowded.steps);
     expect(queue.length).toBeGreaterThan(10_000);
     expect(queue.length).toBeLessThan(12_000);
-    const expected = straight(scenarioToSpec(scenario), crowded.steps);
+    const expected = simulateDirectly(scenarioToSpec(scenario), crowded.steps);
     for (const step of [0, 175, 176, 177, 600, crowded.steps]) expectSame(crowded.worldAt(step), expected[step]);
   });
 
@@ -56,11 +56,11 @@ describe('a run with more under way than anybody could look at', () => {
 
 describe('seeking', () => {
   it.each(SPECS)('shows at every step what straight play shows', (spec) => {
-    const expected = straight(spec, STEPS);
+    const expected = simulateDirectly(spec, STEPS);
     const timeline = run(spec);
     expect(timeline.steps).toBe(expected.length - 1);
     let step = 0;
-    for (let nth = 0; nth < many(40, 300); nth++) {
+    for (let nth = 0; nth < caseCount(40, 300); nth++) {
       step = (step * 31 + nth * 17 + 7) % expected.length;
       expectSame(timeline.worldAt(step), expected[step]);
     }
@@ -86,7 +86,7 @@ describe('seeking', () => {
     const single = Timeline.of(spec);
     while (single.steps < 600) single.extendTo({ maxSteps: 1 });
     for (const other of [slices, single]) {
-      expect(internalHash(other.worldAt(600))).toBe(internalHash(whole.worldAt(600)));
+      expect(hashInternalState(other.worldAt(600))).toBe(hashInternalState(whole.worldAt(600)));
     }
   });
 });
@@ -189,12 +189,12 @@ describe('branches', () => {
 
   it('share the past and leave the parent as it was', () => {
     const parent = run(base, 600);
-    const worlds = straight(base, 600);
+    const worlds = simulateDirectly(base, 600);
     const branch = parent.branch(300, [{ place: { afterStep: 300 }, action: { do: 'crash', server: 1 } }]);
     branch.extendTo({ steps: 600 });
     expect(branch.eventsOf(301)[0]?.fact.type).toBe('Crashed');
     for (const step of [0, 1, 150, 191, 192, 193, 299, 300]) {
-      expect(internalHash(branch.worldAt(step))).toBe(internalHash(parent.worldAt(step)));
+      expect(hashInternalState(branch.worldAt(step))).toBe(hashInternalState(parent.worldAt(step)));
     }
     for (const step of [301, 450, 600]) expectSame(parent.worldAt(step), worlds[step]);
   });
@@ -211,7 +211,7 @@ describe('branches', () => {
     }
     const fresh = run(timeline.spec, 400);
     for (const step of [119, 120, 121, 122, 192, 260, 261, 262, 400]) {
-      expect(internalHash(timeline.worldAt(step))).toBe(internalHash(fresh.worldAt(step)));
+      expect(hashInternalState(timeline.worldAt(step))).toBe(hashInternalState(fresh.worldAt(step)));
     }
   });
 

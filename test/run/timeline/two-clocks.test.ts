@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { getLogicalClocks } from '../../../src/run/timeline/causality.ts';
 import { type LamportAndTermRow, listLamportAndTermRows } from '../../../src/run/timeline/two-clocks.ts';
-import { played } from '../../played.ts';
-import { sceneOf } from '../../scenes/support.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { loadScene } from '../../scenes/support.ts';
 
-const run = async (id: string, steps: number) => played(await sceneOf(id), { steps });
+const run = async (id: string, steps: number) => runTimeline(await loadScene(id), { steps });
 
 const written = ({ step, address, lamport, term }: LamportAndTermRow): string =>
   `#${step} ${address}: ${lamport.own}|${lamport.heard ?? '-'}>${lamport.now} ${term?.own}|${term?.heard ?? '-'}>${term?.now} ${term?.by}`;

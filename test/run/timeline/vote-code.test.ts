@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { traceRaftVoteCode, traceSlideVoteCode } from '../../../src/engine/cluster/vote-code.ts';
 import type { VoteValues } from '../../../src/raft/rules/basic.ts';
 import { findLastVoteDecision, type VoteDecisionStep } from '../../../src/run/timeline/vote-step.ts';
-import { played } from '../../played.ts';
-import { sceneOf } from '../../scenes/support.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { loadScene } from '../../scenes/support.ts';
 
 const ASKED: VoteValues = {
   requestTerm: 5,
@@ -18,7 +18,7 @@ const ASKED: VoteValues = {
 
 /** Every request of a run that a server decided about. */
 async function decided(id: string, variant: string | null, ms: number): Promise<readonly VoteDecisionStep[]> {
-  const timeline = played(await sceneOf(id, variant), { atUs: ms * 1000 });
+  const timeline = runTimeline(await loadScene(id, variant), { atUs: ms * 1000 });
   const all: VoteDecisionStep[] = [];
   let last = findLastVoteDecision(timeline, timeline.steps);
   while (last !== null) {

@@ -4,12 +4,17 @@ import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts'
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { getConditionId, type WhyNotCondition } from '../../../src/run/why-not/condition.ts';
 import { answerWhyNotQuestion, type WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
-import { CarryOut, canBeLeftOut, isInReach, leavesOf } from './carry-out.ts';
-import { Lab } from './lab.ts';
-import { hasHappened, questionsAbout } from './questions.ts';
+import {
+  areConditionsFulfillable,
+  ConditionFulfiller,
+  canOmitCondition,
+  listMissingLeafConditions,
+} from './condition-fulfiller.ts';
+import { ManuallyDrivenCluster } from './manual-cluster.ts';
+import { hasQuestionOutcomeHappened, listAllOpenWhyNotQuestions } from './questions.ts';
 
 /** One question in one random reachable state, answered, and the answer tried out. */
-export interface Trial {
+export interface WhyNotTrial {
   readonly seed: number;
   readonly step: number;
   readonly question: WhyNotQuestion;
@@ -23,7 +28,7 @@ export interface Trial {
 }
 
 /** A state that a cluster of the swarm was in, some time on its way. */
-export function stateOf(seed: number): { readonly spec: ClusterSpec; readonly world: World } {
+export function sampleReachableState(seed: number): { readonly spec: ClusterSpec; readonly world: World } {
   const { spec, faultySteps } = runSwarm(seed);
   const run = openClusterRun(spec);
   const step = new RandomStream(seed, 77).between(Math.floor(faultySteps / 10), faultySteps);
@@ -32,39 +37,39 @@ export function stateOf(seed: number): { readonly spec: ClusterSpec; readonly wo
 }
 
 /** Asks a random question of a random state, of a kind that is as likely as any other. Null where there is none. */
-export function tryOne(seed: number): Trial | null {
-  const { spec, world } = stateOf(seed);
+export function runWhyNotTrial(seed: number): WhyNotTrial | null {
+  const { spec, world } = sampleReachableState(seed);
   const dice = new RandomStream(seed, 78);
-  const all = questionsAbout(world);
+  const all = listAllOpenWhyNotQuestions(world);
   if (all.length === 0) return null;
   const kind = dice.pick([...new Set(all.map((question) => question.kind))]);
   const question = dice.pick(all.filter((one) => one.kind === kind));
   const { conditions } = answerWhyNotQuestion(spec, world, question);
-  const leaves = leavesOf(conditions);
-  const left = leaves.filter(canBeLeftOut);
+  const leaves = listMissingLeafConditions(conditions);
+  const left = leaves.filter(canOmitCondition);
   const without = left.length === 0 ? null : dice.pick(left);
   return {
     seed,
     step: world.step,
     question,
-    inReach: leaves.length > 0 && isInReach(conditions),
-    happened: happens(spec, world, question, conditions, null),
+    inReach: leaves.length > 0 && areConditionsFulfillable(conditions),
+    happened: happensWhenFulfilled(spec, world, question, conditions, null),
     without:
       without === null
         ? null
-        : { id: getConditionId(without), happened: happens(spec, world, question, conditions, without) },
+        : { id: getConditionId(without), happened: happensWhenFulfilled(spec, world, question, conditions, without) },
     missing: leaves.map(getConditionId),
   };
 }
 
-function happens(
+function happensWhenFulfilled(
   spec: ClusterSpec,
   world: World,
   question: WhyNotQuestion,
   conditions: readonly WhyNotCondition[],
   without: WhyNotCondition | null,
 ): boolean {
-  const lab = new Lab(spec, world);
-  new CarryOut(lab, without).all(conditions);
-  return hasHappened(lab, question);
+  const lab = new ManuallyDrivenCluster(spec, world);
+  new ConditionFulfiller(lab, without).fulfillAll(conditions);
+  return hasQuestionOutcomeHappened(lab, question);
 }

@@ -9,15 +9,23 @@ import { WhyNotForecast } from '../../../src/run/why-not/forecast.ts';
 import { answerWhyNotQuestion, type WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 import { texts } from '../../../src/texts/en/texts.ts';
 import { createTextFormatters } from '../../../src/texts/formatters.ts';
-import { afterActing, commitsAfter, endOf, type Moment, observe, serversIn, timeouts } from './observed.ts';
-import { questionsAbout } from './questions.ts';
-import { Evidence, falseSentencesOf } from './sentences.ts';
+import {
+  electionTimeoutsToUs,
+  getMomentAfterActions,
+  getMomentAtStep,
+  listRaftServerStates,
+  observeRunContinuation,
+  probeForNewCommits,
+  type RunMoment,
+} from './observed.ts';
+import { listAllOpenWhyNotQuestions } from './questions.ts';
+import { AnswerGroundTruth, findFalseSentences } from './sentences.ts';
 
 /** Judges an answer as a person reads it: each sentence and each repair is compared with what the run then does. */
 
-const speech = createTextFormatters(texts);
+const formatter = createTextFormatters(texts);
 
-export interface Verdict {
+export interface AnswerVerdict {
   readonly answer: string;
   readonly repairs: number;
   /** What is wrong with the answer. Empty if it is right. */
@@ -25,8 +33,8 @@ export interface Verdict {
 }
 
 /** Why nobody leads, and, where something is open, one question about an entry and one about a client. */
-export function questionsFor(timeline: Timeline, seed: number): WhyNotQuestion[] {
-  const open = questionsAbout(endOf(timeline).world);
+export function pickQuestionsToJudge(timeline: Timeline, seed: number): WhyNotQuestion[] {
+  const open = listAllOpenWhyNotQuestions(getMomentAtStep(timeline).world);
   const oneOf = (kind: WhyNotQuestion['kind']): WhyNotQuestion[] => {
     const some = open.filter((question) => question.kind === kind);
     return some.length === 0 ? [] : [new RandomStream(seed, 80).pick(some)];
@@ -34,33 +42,34 @@ export function questionsFor(timeline: Timeline, seed: number): WhyNotQuestion[]
   return [{ kind: 'anyLeader' }, ...oneOf('commit'), ...oneOf('answer')];
 }
 
-export function judge(timeline: Timeline, question: WhyNotQuestion): Verdict {
-  const { spec, world } = endOf(timeline);
+export function judgeWhyNotAnswer(timeline: Timeline, question: WhyNotQuestion): AnswerVerdict {
+  const { spec, world } = getMomentAtStep(timeline);
   const outlook = new WhyNotForecast(spec, world, question);
   while (!outlook.isComplete) outlook.advance();
   const leader = findCurrentLeader(world)?.raft.id ?? null;
   const committed = timeline.commitments.getActualCommitPoint(spec, world);
-  const answer = speech.answerText(
+  const answer = formatter.answerText(
     { ...answerWhyNotQuestion(spec, world, question), outlook, leader, committed },
     formatAddress,
   );
-  const evidence = new Evidence(timeline, answer, (forUs) => whenItHappens({ spec, world }, question, forUs));
-  const helps = (actions: readonly ClusterAction[]) => repairHelps(afterActing(timeline, actions), question, outlook);
+  const evidence = new AnswerGroundTruth(timeline, answer, (forUs) => whenItHappens({ spec, world }, question, forUs));
+  const helps = (actions: readonly ClusterAction[]) =>
+    repairHelps(getMomentAfterActions(timeline, actions), question, outlook);
   const bad = outlook.repairs.filter(({ actions }) => !helps(actions));
   const misses = [
-    ...falseSentencesOf(answer, evidence, question.kind === 'anyLeader'),
-    ...bad.map(({ actions }) => `does not help: ${speech.repairText(actions, formatAddress)}`),
-    ...omissions(timeline, question, outlook, evidence),
+    ...findFalseSentences(answer, evidence, question.kind === 'anyLeader'),
+    ...bad.map(({ actions }) => `does not help: ${formatter.repairText(actions, formatAddress)}`),
+    ...findOmissions(timeline, question, outlook, evidence),
   ];
   return { answer, repairs: outlook.repairs.length, misses };
 }
 
 /** What the lines below the answer claim, and what the answer should have said. */
-function omissions(
+function findOmissions(
   timeline: Timeline,
   question: WhyNotQuestion,
   outlook: WhyNotForecast,
-  evidence: Evidence,
+  evidence: AnswerGroundTruth,
 ): string[] {
   const help = getRepairsHeadingKey(outlook);
   const isHopeless = help === 'repairs' || help === 'noRepair';
@@ -74,26 +83,27 @@ function omissions(
   if (!isHopeless || outlook.repairs[0]?.size === 1 || evidence.isLossy) return [];
   const { world } = evidence.now;
   const isEnough = (actions: readonly ClusterAction[]): boolean => {
-    const late = commitsAfter(afterActing(timeline, actions), evidence.forUs);
+    const late = probeForNewCommits(getMomentAfterActions(timeline, actions), evidence.forUs);
     return late.filter(({ atUs }) => atUs > world.nowUs + evidence.forUs / 2).length >= 10;
   };
-  return singleRepairs(world).some(isEnough) ? ['a single repair is enough'] : [];
+  return listSingleRepairs(world).some(isEnough) ? ['a single repair is enough'] : [];
 }
 
-function repairHelps(moment: Moment, question: WhyNotQuestion, { aim }: WhyNotForecast): boolean {
-  const forUs = timeouts(moment, 20);
+function repairHelps(moment: RunMoment, question: WhyNotQuestion, { aim }: WhyNotForecast): boolean {
+  const forUs = electionTimeoutsToUs(moment, 20);
   if (question.kind !== 'anyLeader') return whenItHappens(moment, question, forUs) !== null;
   const stays = () =>
-    observe(moment, forUs).reigns.some(
+    observeRunContinuation(moment, forUs).reigns.some(
       ({ fromUs, untilUs }) => fromUs <= moment.world.nowUs + forUs / 2 && untilUs === Infinity,
     );
   // Commands that are sent at once can change who may be elected, so they are also sent only after half of the time.
-  const commitsLater = () => commitsAfter({ ...moment, world: observe(moment, forUs / 2).world }, forUs / 2);
-  return (commitsAfter(moment, forUs).length > 0 || commitsLater().length > 0) && (aim !== 'stays' || stays());
+  const commitsLater = () =>
+    probeForNewCommits({ ...moment, world: observeRunContinuation(moment, forUs / 2).world }, forUs / 2);
+  return (probeForNewCommits(moment, forUs).length > 0 || commitsLater().length > 0) && (aim !== 'stays' || stays());
 }
 
 /** When the entry is committed, or the client stops waiting, and how. */
-function whenItHappens({ spec, world }: Moment, question: WhyNotQuestion, forUs: number) {
+function whenItHappens({ spec, world }: RunMoment, question: WhyNotQuestion, forUs: number) {
   const run = openClusterRun(spec, world);
   while (run.advance(world.nowUs + forUs)) {
     const outcome = outcomeIn(run, question);
@@ -105,7 +115,7 @@ function whenItHappens({ spec, world }: Moment, question: WhyNotQuestion, forUs:
 function outcomeIn(run: ClusterRun, question: WhyNotQuestion): string | null {
   if (question.kind === 'commit') {
     const { index, term } = question;
-    const knows = serversIn(run).some(
+    const knows = listRaftServerStates(run).some(
       ({ commitIndex, log }) => commitIndex >= index && (log.termAt(index) ?? term) === term,
     );
     return knows ? 'committed' : null;
@@ -117,7 +127,7 @@ function outcomeIn(run: ClusterRun, question: WhyNotQuestion): string | null {
 }
 
 /** Everything that one person can mend at once: a server, a disk, or both directions of a connection. */
-function singleRepairs({ hosts, links }: World): ClusterAction[][] {
+function listSingleRepairs({ hosts, links }: World): ClusterAction[][] {
   const repairs: ClusterAction[][] = hosts.flatMap(({ address: server, up, paused, diskSpeed }) => [
     ...(up ? [] : [[{ do: 'restart', server } as const]]),
     ...(paused ? [[{ do: 'resume', server } as const]] : []),

@@ -6,12 +6,12 @@ import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { getConditionId, type WhyNotCondition } from '../../../src/run/why-not/condition.ts';
 import { ConditionLastChangeFinder } from '../../../src/run/why-not/condition-history.ts';
 import { answerWhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
-import { ALL_SCENES } from '../../scenes/keys.ts';
-import { sceneOf } from '../../scenes/support.ts';
-import { isWhole, many } from '../../whole.ts';
-import { stateOf } from './brute-force.ts';
-import { LASTING, plainTruth } from './plain-truth.ts';
-import { questionsAbout } from './questions.ts';
+import { caseCount, isFullSuite } from '../../full-suite.ts';
+import { ALL_SCENES } from '../../scenes/answer-keys.ts';
+import { loadScene } from '../../scenes/support.ts';
+import { sampleReachableState } from './brute-force.ts';
+import { evaluateClaimFromState, STATE_ONLY_CLAIM_KEYS } from './claim-oracle.ts';
+import { listAllOpenWhyNotQuestions } from './questions.ts';
 
 function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
   return conditions.flatMap((one) => [one, ...all(one.parts)]);
@@ -24,21 +24,21 @@ function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wro
   const wrong: string[] = [];
   let compared = 0;
   // Every kind of question, but not about every entry.
-  const questions = questionsAbout(world).filter((_, place, { length }) => length < 40 || place % 7 === 0);
+  const questions = listAllOpenWhyNotQuestions(world).filter((_, place, { length }) => length < 40 || place % 7 === 0);
   for (const question of questions) {
     const answer = answerWhyNotQuestion(timeline.spec, world, question);
     const since = new ConditionLastChangeFinder(timeline, step, answer);
     while (withSince && !since.isComplete) since.advance();
     for (const condition of all(answer.conditions)) {
       const { claim, holds } = condition;
-      const truth = plainTruth(claim, world);
+      const truth = evaluateClaimFromState(claim, world);
       if (truth === null) continue;
       compared++;
       const line = `${JSON.stringify(question)}: ${getConditionId(condition)}`;
       if (truth !== holds) wrong.push(line);
-      if (!withSince || !LASTING.includes(claim.key)) continue;
+      if (!withSince || !STATE_ONLY_CLAIM_KEYS.includes(claim.key)) continue;
       let first = step;
-      while (first > 0 && plainTruth(claim, worlds[first - 1] ?? world) === truth) first--;
+      while (first > 0 && evaluateClaimFromState(claim, worlds[first - 1] ?? world) === truth) first--;
       if (since.found.get(getConditionId(condition)) !== first) wrong.push(`${line} since ${first}`);
     }
   }
@@ -48,8 +48,8 @@ function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wro
 it('every line of every answer is as the state says, at the stops of scenes', async () => {
   let compared = 0;
   for (const [place, { id, variant, name }] of ALL_SCENES.entries()) {
-    if (!isWhole && place % 12 !== 0) continue;
-    const scenario = await sceneOf(id, variant);
+    if (!isFullSuite && place % 12 !== 0) continue;
+    const scenario = await loadScene(id, variant);
     // With a broken rule, what counts as up to date is another matter.
     if (scenario.lesson !== undefined || scenario.broken !== undefined) continue;
     const timeline = Timeline.of(scenarioToSpec(scenario));
@@ -64,8 +64,8 @@ it('every line of every answer is as the state says, at the stops of scenes', as
 });
 
 it('in random outages, too, and has been so since the event that is named', () => {
-  for (let seed = 1; seed <= many(2, 40); seed++) {
-    const { spec, world } = stateOf(seed);
+  for (let seed = 1; seed <= caseCount(2, 40); seed++) {
+    const { spec, world } = sampleReachableState(seed);
     const timeline = Timeline.of(spec);
     timeline.extendTo({ steps: Math.min(world.step, 150) });
     expect(wrongLines(timeline, timeline.steps, true).wrong, `seed ${seed}`).toEqual([]);

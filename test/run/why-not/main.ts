@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { type Trial, tryOne } from './brute-force.ts';
+import { runWhyNotTrial, type WhyNotTrial } from './brute-force.ts';
 
 // npm run more -- why-not --states 1000: asks "why not" in random reachable states, and tries the answers out.
 
@@ -22,9 +22,16 @@ interface Count {
 }
 
 const counts = new Map<string, Count>();
-const blank = (): Count => ({ reached: 0, happened: 0, outOfReach: 0, outHappened: 0, leftOut: 0, leftOutHappened: 0 });
+const createCount = (): Count => ({
+  reached: 0,
+  happened: 0,
+  outOfReach: 0,
+  outHappened: 0,
+  leftOut: 0,
+  leftOutHappened: 0,
+});
 
-function add(count: Count, { inReach, happened, without }: Trial): void {
+function add(count: Count, { inReach, happened, without }: WhyNotTrial): void {
   if (inReach) count.reached++;
   else count.outOfReach++;
   if (happened) {
@@ -36,13 +43,13 @@ function add(count: Count, { inReach, happened, without }: Trial): void {
   if (without.happened) count.leftOutHappened++;
 }
 
-const total = blank();
+const total = createCount();
 let seed = Number(values.first);
 for (; total.reached < wanted; seed++) {
-  const trial = tryOne(seed);
+  const trial = runWhyNotTrial(seed);
   if (trial === null) continue;
   const { kind } = trial.question;
-  const count = counts.get(kind) ?? blank();
+  const count = counts.get(kind) ?? createCount();
   counts.set(kind, count);
   add(count, trial);
   add(total, trial);
@@ -54,7 +61,7 @@ function percent(part: number, whole: number): string {
   return whole === 0 ? '-' : `${((100 * part) / whole).toFixed(1)} %`;
 }
 
-function line(name: string, count: Count): string {
+function formatRow(name: string, count: Count): string {
   const { reached, happened, outOfReach, outHappened, leftOut, leftOutHappened } = count;
   return [
     name.padEnd(10),
@@ -64,7 +71,7 @@ function line(name: string, count: Count): string {
   ].join('');
 }
 
-for (const [kind, count] of [...counts].sort()) console.log(line(kind, count));
-console.log(line('all', total));
+for (const [kind, count] of [...counts].sort()) console.log(formatRow(kind, count));
+console.log(formatRow('all', total));
 console.log(`seeds ${values.first}..${seed - 1}`);
 if (total.happened < 0.95 * total.reached) process.exitCode = 1;

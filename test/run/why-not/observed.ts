@@ -7,39 +7,39 @@ import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 
 /** What happens when a run goes on, read from the servers after every step. Nothing here comes from src/run/why-not. */
 
-export interface Moment {
+export interface RunMoment {
   readonly spec: ClusterSpec;
   readonly world: World;
 }
 
-export function endOf(timeline: Timeline, step = timeline.steps): Moment {
+export function getMomentAtStep(timeline: Timeline, step = timeline.steps): RunMoment {
   return { spec: timeline.spec, world: timeline.worldAt(step) };
 }
 
 /** As on the page when somebody presses a button with these actions. */
-export function afterActing(timeline: Timeline, actions: readonly ClusterAction[]): Moment {
+export function getMomentAfterActions(timeline: Timeline, actions: readonly ClusterAction[]): RunMoment {
   const { steps } = timeline;
   const placed = actions.map((action) => ({ place: { afterStep: steps }, action }));
-  return endOf(timeline.branch(steps, placed), steps);
+  return getMomentAtStep(timeline.branch(steps, placed), steps);
 }
 
-export function timeouts({ spec }: Moment, count: number): number {
+export function electionTimeoutsToUs({ spec }: RunMoment, count: number): number {
   return count * spec.electionTimeout.highUs;
 }
 
-export function serversIn({ hosts }: Pick<World, 'hosts'>): Server[] {
+export function listRaftServerStates({ hosts }: Pick<World, 'hosts'>): Server[] {
   return hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
 }
 
-export function leadersIn(world: Pick<World, 'hosts'>): Server[] {
-  return serversIn(world).filter(({ id, role }) => role === 'leader' && world.hosts[id - 1]?.up === true);
+export function listRunningLeaders(world: Pick<World, 'hosts'>): Server[] {
+  return listRaftServerStates(world).filter(({ id, role }) => role === 'leader' && world.hosts[id - 1]?.up === true);
 }
 
-export function isMajority({ configuration: { voters, old } }: Server, group: readonly number[]): boolean {
+export function isMajorityOfVoters({ configuration: { voters, old } }: Server, group: readonly number[]): boolean {
   return [voters, old ?? voters].every((half) => 2 * half.filter((id) => group.includes(id)).length > half.length);
 }
 
-export interface Reign {
+export interface ObservedLeaderPeriod {
   server: Server;
   readonly fromUs: number;
   untilUs: number;
@@ -50,32 +50,32 @@ export interface Reign {
   isEndedByAction: boolean;
 }
 
-export interface Observed {
-  readonly reigns: readonly Reign[];
+export interface ObservedRunContinuation {
+  readonly reigns: readonly ObservedLeaderPeriod[];
   readonly actions: readonly { readonly atUs: number; readonly action: ClusterAction }[];
   /** By connection, as `1–2`: when one of its directions was cut or restored. */
   readonly changes: ReadonlyMap<string, ReadonlySet<number>>;
   readonly world: World;
 }
 
-export function observe({ spec, world }: Moment, forUs: number): Observed {
+export function observeRunContinuation({ spec, world }: RunMoment, forUs: number): ObservedRunContinuation {
   const run = openClusterRun(spec, world);
-  const reigns = new Map<string, Reign>();
+  const reigns = new Map<string, ObservedLeaderPeriod>();
   const candidates = new Map<number, number[]>();
-  const actions: Observed['actions'][number][] = [];
+  const actions: ObservedRunContinuation['actions'][number][] = [];
   const changes = new Map<string, Set<number>>();
   let { links } = world;
-  const look = (action: ClusterAction | null): void => {
-    const [servers, leaders] = [serversIn(run), leadersIn(run)];
+  const recordLeaders = (action: ClusterAction | null): void => {
+    const [servers, leaders] = [listRaftServerStates(run), listRunningLeaders(run)];
     for (const { id, role, currentTerm } of servers) {
       const known = candidates.get(currentTerm) ?? [];
       if (role === 'candidate' && !known.includes(id)) candidates.set(currentTerm, [...known, id]);
     }
     const names = leaders.map(({ id, currentTerm }) => `${id} ${currentTerm}`);
-    for (const [name, reign] of reigns) {
-      if (reign.untilUs < Infinity || names.includes(name)) continue;
-      const deposedBy = candidates.get(servers[reign.server.id - 1]?.currentTerm ?? 0) ?? [];
-      Object.assign(reign, { untilUs: run.nowUs, deposedBy, isEndedByAction: action !== null });
+    for (const [name, period] of reigns) {
+      if (period.untilUs < Infinity || names.includes(name)) continue;
+      const deposedBy = candidates.get(servers[period.server.id - 1]?.currentTerm ?? 0) ?? [];
+      Object.assign(period, { untilUs: run.nowUs, deposedBy, isEndedByAction: action !== null });
     }
     for (const [place, server] of leaders.entries()) {
       const fresh = {
@@ -88,22 +88,23 @@ export function observe({ spec, world }: Moment, forUs: number): Observed {
       reigns.set(names[place] ?? '', { ...(reigns.get(names[place] ?? '') ?? fresh), server });
     }
   };
-  look(null);
+  recordLeaders(null);
   while (run.advance(world.nowUs + forUs)) {
     const { action, envelope, atUs, address } = run.record;
-    look(action);
+    recordLeaders(action);
     if (envelope?.message.type === 'AppendEntriesResponse' && envelope.message.success && address === envelope.to) {
       reigns.get(`${envelope.to} ${envelope.message.term}`)?.followers.push(envelope.from);
     }
     if (action === null) continue;
     actions.push({ atUs, action });
-    for (const name of changedIn(run, links)) changes.set(name, (changes.get(name) ?? new Set<number>()).add(atUs));
+    for (const name of listChangedLinks(run, links))
+      changes.set(name, (changes.get(name) ?? new Set<number>()).add(atUs));
     links = run.links;
   }
   return { reigns: [...reigns.values()], actions, changes, world: run.world() };
 }
 
-function changedIn({ links, hosts }: ClusterRun, before: World['links']): string[] {
+function listChangedLinks({ links, hosts }: ClusterRun, before: World['links']): string[] {
   return links.flatMap(({ cut }, place) => {
     const ends = [Math.floor(place / hosts.length) + 1, (place % hosts.length) + 1].sort((a, b) => a - b);
     return cut === before[place]?.cut ? [] : [ends.join('–')];
@@ -114,11 +115,15 @@ function changedIn({ links, hosts }: ClusterRun, before: World['links']): string
  * When commands are committed that did not exist at this moment, and by whom. A client with sound connections sends one to
  * every leader, ten times in each election timeout.
  */
-export function commitsAfter(moment: Moment, forUs: number): { readonly atUs: number; readonly server: number }[] {
+export function probeForNewCommits(
+  moment: RunMoment,
+  forUs: number,
+): { readonly atUs: number; readonly server: number }[] {
   const { spec, world } = moment;
   const run = openClusterRun(spec, world);
   const client = CLIENT_ADDRESS_BASE + 1;
-  const isOld = (index: number, term?: number) => serversIn(world).some(({ log }) => log.termAt(index) === term);
+  const isOld = (index: number, term?: number) =>
+    listRaftServerStates(world).some(({ log }) => log.termAt(index) === term);
   const commits: { atUs: number; server: number }[] = [];
   let askAtUs = world.nowUs;
   while (run.advance(world.nowUs + forUs)) {
@@ -129,8 +134,8 @@ export function commitsAfter(moment: Moment, forUs: number): { readonly atUs: nu
       if (grows && !isOld(commitIndex, log.termAt(commitIndex))) commits.push({ atUs, server: id });
     }
     if (atUs < askAtUs || run.nextAction() !== null) continue;
-    askAtUs = atUs + timeouts(moment, 0.1);
-    for (const { id: server } of leadersIn(run)) {
+    askAtUs = atUs + electionTimeoutsToUs(moment, 0.1);
+    for (const { id: server } of listRunningLeaders(run)) {
       for (const [from, to] of [
         [client, server],
         [server, client],

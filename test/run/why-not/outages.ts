@@ -1,57 +1,64 @@
 import type { ClusterAction, ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { played } from '../../played.ts';
-import { stateOf } from './brute-force.ts';
-import { endOf, isMajority, type Moment, observe, timeouts } from './observed.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { sampleReachableState } from './brute-force.ts';
+import {
+  electionTimeoutsToUs,
+  getMomentAtStep,
+  isMajorityOfVoters,
+  observeRunContinuation,
+  type RunMoment,
+} from './observed.ts';
 
 /** A run whose last step is the moment that is asked about. */
-export interface Outage {
+export interface RandomOutage {
   readonly kind: 'swarm' | 'plain' | 'removed' | 'lossy' | 'flapping';
   readonly timeline: Timeline;
 }
 
-const KINDS: readonly Outage['kind'][] = [
+const KINDS: readonly RandomOutage['kind'][] = [
   ...(['swarm', 'plain', 'removed'] as const),
   ...(['swarm', 'plain', 'lossy'] as const),
   ...(['swarm', 'plain', 'flapping'] as const),
 ];
 
 /** A random cluster on which so much has befallen that it has no leader that keeps its majority. Every third has an odd fault. */
-export function outageOf(seed: number): Outage {
+export function generateRandomOutage(seed: number): RandomOutage {
   const kind = KINDS[seed % KINDS.length] ?? 'plain';
   for (let attempt = 0; ; attempt++) {
-    const own = 100 * seed + attempt;
-    const dice = new RandomStream(own, 79);
+    const attemptSeed = 100 * seed + attempt;
+    const dice = new RandomStream(attemptSeed, 79);
     const until = { atUs: dice.between(1500, 4000) * 1000 };
-    const timeline = kind === 'swarm' ? swarmOutage(own, dice) : played(scenarioOf(own, kind, dice), until);
-    if (isInTrouble(endOf(timeline))) return { kind, timeline };
+    const timeline =
+      kind === 'swarm' ? swarmOutage(attemptSeed, dice) : runTimeline(generateScenario(attemptSeed, kind, dice), until);
+    if (isOutage(getMomentAtStep(timeline))) return { kind, timeline };
   }
 }
 
 /** A cluster whose leader has a majority and keeps it is no outage. */
-function isInTrouble(moment: Moment): boolean {
-  const { reigns, changes } = observe(moment, timeouts(moment, 5));
+function isOutage(moment: RunMoment): boolean {
+  const { reigns, changes } = observeRunContinuation(moment, electionTimeoutsToUs(moment, 5));
   const [first] = reigns;
   if (first?.fromUs !== moment.world.nowUs || reigns.length > 1 || changes.size > 0) return true;
   // Some answers may have been on their way.
-  return !isMajority(first.server, [first.server.id, ...first.followers.slice(first.followers.length / 2)]);
+  return !isMajorityOfVoters(first.server, [first.server.id, ...first.followers.slice(first.followers.length / 2)]);
 }
 
 /** A cluster with any settings, some time on its way through random faults, and some more of them just now. */
 function swarmOutage(seed: number, dice: RandomStream): Timeline {
-  const { spec, world } = stateOf(seed);
+  const { spec, world } = sampleReachableState(seed);
   const servers = world.hosts.filter(({ state }) => state.kind === 'server').map(({ address }) => address);
   const past = spec.actions.filter(({ place }) => 'afterStep' in place && place.afterStep < world.step);
   const now = Array.from({ length: dice.between(0, servers.length) }, () => ({
     place: { afterStep: world.step },
-    action: faultOn(dice, servers),
+    action: sampleFault(dice, servers),
   }));
   const outage: ClusterSpec = { ...spec, actions: [...past, ...now] };
-  return played(outage, { steps: world.step + now.length });
+  return runTimeline(outage, { steps: world.step + now.length });
 }
 
-function faultOn(dice: RandomStream, servers: readonly number[]): ClusterAction {
+function sampleFault(dice: RandomStream, servers: readonly number[]): ClusterAction {
   const server = dice.pick(servers);
   const to = dice.pick(servers.filter((other) => other !== server).concat(servers.length === 1 ? servers : []));
   return dice.pick<ClusterAction>([
@@ -66,12 +73,16 @@ function faultOn(dice: RandomStream, servers: readonly number[]): ClusterAction 
 }
 
 /** A file as a person writes it: faults at about one second, often a busy client, and sometimes more to come. */
-function scenarioOf(seed: number, kind: Outage['kind'], dice: RandomStream): object {
+function generateScenario(seed: number, kind: RandomOutage['kind'], dice: RandomStream): object {
   const servers = Array.from({ length: dice.pick([3, 3, 4, 5, 5, 7]) }, (_, place) => `S${place + 1}`);
   const flags = ['preVote', 'stickiness', 'checkQuorum'].map((flag) => [flag, dice.chance(25)] as const);
   const faults = kind === 'plain' ? dice.between(1, servers.length + 1) : dice.between(0, servers.length - 2);
   const load = { at: 400, every: 100, until: 30_000, do: 'submit', client: 'C1', command: 'add x 1' };
-  const later = dice.pick([{ do: 'healAll' }, { do: 'restart', server: dice.pick(servers) }, fileFault(dice, servers)]);
+  const later = dice.pick([
+    { do: 'healAll' },
+    { do: 'restart', server: dice.pick(servers) },
+    sampleScenarioFault(dice, servers),
+  ]);
   const isEverywhere = kind === 'lossy' && dice.chance(60);
   return {
     raftlight: 1,
@@ -81,20 +92,23 @@ function scenarioOf(seed: number, kind: Outage['kind'], dice: RandomStream): obj
     network: { lossPercent: isEverywhere ? dice.between(30, 95) : dice.pick([0, 0, 0, 2]) },
     actions: [
       ...(dice.chance(60) ? [{ ...load, ...(dice.chance(70) && { server: 'leader' }) }] : []),
-      ...(isEverywhere ? [] : oddFaults(kind, dice, servers)),
-      ...Array.from({ length: faults }, () => ({ at: dice.between(1100, 1450), ...fileFault(dice, servers) })),
+      ...(isEverywhere ? [] : sampleUnusualFaults(kind, dice, servers)),
+      ...Array.from({ length: faults }, () => ({
+        at: dice.between(1100, 1450),
+        ...sampleScenarioFault(dice, servers),
+      })),
       ...(dice.chance(20) ? [{ at: dice.between(4100, 6000), ...later }] : []),
     ],
   };
 }
 
-function twoOf(dice: RandomStream, servers: readonly string[]) {
+function pickServerPair(dice: RandomStream, servers: readonly string[]) {
   const from = dice.pick(servers);
   return { from, to: dice.pick(servers.filter((other) => other !== from)) };
 }
 
-function fileFault(dice: RandomStream, servers: readonly string[]): object {
-  const { from: server, to } = twoOf(dice, servers);
+function sampleScenarioFault(dice: RandomStream, servers: readonly string[]): object {
+  const { from: server, to } = pickServerPair(dice, servers);
   return dice.pick<object>([
     { do: 'crash', server },
     { do: 'crash', server: 'leader' },
@@ -105,8 +119,8 @@ function fileFault(dice: RandomStream, servers: readonly string[]): object {
   ]);
 }
 
-function oddFaults(kind: Outage['kind'], dice: RandomStream, servers: readonly string[]): object[] {
-  const some = Array.from({ length: dice.between(1, 2 * servers.length) }, () => twoOf(dice, servers));
+function sampleUnusualFaults(kind: RandomOutage['kind'], dice: RandomStream, servers: readonly string[]): object[] {
+  const some = Array.from({ length: dice.between(1, 2 * servers.length) }, () => pickServerPair(dice, servers));
   if (kind === 'lossy') {
     return some.map((link) => ({ at: 900, do: 'setLink', ...link, both: true, lossPercent: dice.pick([60, 90, 100]) }));
   }

@@ -1,17 +1,17 @@
-import { judge, questionsFor } from './judge.ts';
-import { outageOf } from './outages.ts';
+import { judgeWhyNotAnswer, pickQuestionsToJudge } from './judge.ts';
+import { generateRandomOutage } from './outages.ts';
 
 // npm run more -- outages 300 1: judges what is said of random outages, by playing on. A third argument prints every answer.
 
 const [wanted = 300, first = 1] = process.argv.slice(2, 4).map(Number);
 const counts = new Map<string, { outages: number; answers: number; wrong: number; repairs: number }>();
 for (let seed = first; seed < first + wanted; seed++) {
-  const { kind, timeline } = outageOf(seed);
+  const { kind, timeline } = generateRandomOutage(seed);
   const count = counts.get(kind) ?? { outages: 0, answers: 0, wrong: 0, repairs: 0 };
   counts.set(kind, count);
   count.outages++;
-  for (const question of questionsFor(timeline, seed)) {
-    const { answer, repairs, misses } = judge(timeline, question);
+  for (const question of pickQuestionsToJudge(timeline, seed)) {
+    const { answer, repairs, misses } = judgeWhyNotAnswer(timeline, question);
     count.answers++;
     count.repairs += repairs;
     if (misses.length > 0) count.wrong++;

@@ -1,10 +1,10 @@
 import type { World } from '../../../src/engine/cluster/types.ts';
 import { peersOf, type Server } from '../../../src/raft/server.ts';
 import type { WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
-import type { Lab } from './lab.ts';
+import type { ManuallyDrivenCluster } from './manual-cluster.ts';
 
 /** Everything in a world that somebody can point at and ask why it has not happened. */
-export function questionsAbout(world: World): WhyNotQuestion[] {
+export function listAllOpenWhyNotQuestions(world: World): WhyNotQuestion[] {
   const servers = world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
   const clients = world.hosts.flatMap(({ state }) => (state.kind === 'client' ? [state] : []));
   const leads = world.hosts.some(({ up, state }) => up && state.kind === 'server' && state.raft.role === 'leader');
@@ -57,7 +57,7 @@ function entryQuestions(servers: readonly Server[]): WhyNotQuestion[] {
 }
 
 /** Whether it has happened by now, told from the state alone. */
-export function hasHappened(lab: Lab, question: WhyNotQuestion): boolean {
+export function hasQuestionOutcomeHappened(lab: ManuallyDrivenCluster, question: WhyNotQuestion): boolean {
   const has = ({ log }: Server, index: number, term: number): boolean =>
     index < log.baseIndex || log.termAt(index) === term;
   switch (question.kind) {

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { many } from '../../whole.ts';
-import { type Trial, tryOne } from './brute-force.ts';
+import { caseCount } from '../../full-suite.ts';
+import { runWhyNotTrial, type WhyNotTrial } from './brute-force.ts';
 
 // `npm run more -- why-not --states N` tries more (docs/figures.md).
-const STATES = many(40, 150);
-const SHARE = many(0.9, 0.95);
+const STATES = caseCount(40, 150);
+const SHARE = caseCount(0.9, 0.95);
 
 test(`of ${STATES} random states: what an answer says is missing is what is missing`, () => {
-  const trials: Trial[] = [];
+  const trials: WhyNotTrial[] = [];
   for (let seed = 1; trials.filter(({ inReach }) => inReach).length < STATES; seed++) {
-    const trial = tryOne(seed);
+    const trial = runWhyNotTrial(seed);
     if (trial !== null) trials.push(trial);
   }
   const inReach = trials.filter((trial) => trial.inReach);

@@ -8,20 +8,32 @@ import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import { NO_OPTION, type ServerDecision, YES_OPTION } from '../../../src/tools/class/model/decisions.ts';
-import { complaints } from '../../browser/axe.ts';
+import { findAxeViolations } from '../../browser/axe.ts';
 import { test as base, expect } from '../../browser/fixture.ts';
-import { hashOf, openScene, positionOf, scenarioOf, toQuestion } from '../../browser/raftlight.ts';
-import { ClassServer, phonesFor, type SimulatedPhone } from './hall.ts';
-import { classScene, END_US, MISTAKES, playedBy, told } from './support.ts';
+import {
+  advanceToQuestion,
+  getCursorPosition,
+  getPageScenario,
+  getStateHash,
+  openScenePage,
+} from '../../browser/raftlight.ts';
+import { ClassServerProcess, createSimulatedPhones, type SimulatedPhone } from './class-harness.ts';
+import {
+  CLASS_SCENE_END_US,
+  CLASS_SCENE_MISTAKES,
+  formatServerDecision,
+  loadClassScene,
+  simulateClassRounds,
+} from './support.ts';
 
 /** `npm run more -- class-lecture` sets this. Its screenshots are in .cache/class. */
-const IS_WHOLE = process.env['WHOLE_CLASS'] !== undefined;
+const IS_FULL_LECTURE = process.env['WHOLE_CLASS'] !== undefined;
 const words = en.theClass;
 const PHONE = { width: 390, height: 844 };
 
-const test = base.extend<{ server: ClassServer }>({
+const test = base.extend<{ server: ClassServerProcess }>({
   server: async ({ browser }, provide) => {
-    const server = await new ClassServer().start();
+    const server = await new ClassServerProcess().start();
     const others = browser.contexts();
     await provide(server);
     for (const context of browser.contexts()) if (!others.includes(context)) await context.close();
@@ -34,23 +46,23 @@ const bars = (page: Page) => page.locator('.stage-box .class-bars strong');
 const status = (phone: Page) => phone.getByRole('status');
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-async function look(name: string, ...pages: readonly Page[]): Promise<void> {
-  if (!IS_WHOLE) return;
+async function takeScreenshots(name: string, ...pages: readonly Page[]): Promise<void> {
+  if (!IS_FULL_LECTURE) return;
   for (const [nth, page] of pages.entries()) await page.screenshot({ path: `.cache/class/${name}-${nth}.png` });
 }
 
 /** Opens a class for a scene, and returns its code. */
-async function openClass(page: Page, server: ClassServer, scene: string, mode: string): Promise<string> {
+async function openClass(page: Page, server: ClassServerProcess, scene: string, mode: string): Promise<string> {
   await page.goto(`${server.page}#/scene/${scene}?p=class`);
   const code = (await page.locator('.class-invitation strong').innerText()).replace(/\D/g, '');
   await expect(page.getByRole('dialog')).toContainText(words.nobody);
-  await look('window', page);
+  await takeScreenshots('window', page);
   await button(page, mode).click();
   await expect(page.locator('.class-large')).toBeVisible();
   return code;
 }
 
-async function phoneAt(browser: Browser, url: string, viewport = PHONE): Promise<Page> {
+async function openPhone(browser: Browser, url: string, viewport = PHONE): Promise<Page> {
   const phone = await (await browser.newContext({ viewport })).newPage();
   await phone.goto(url);
   return phone;
@@ -63,7 +75,7 @@ async function answer(phone: Page, ...places: readonly number[]): Promise<void> 
 }
 
 /** Presses the clicker as a lecturer does, who reads each stop on the way. */
-async function goOnUntil(clicked: Page, isThere: () => Promise<boolean>): Promise<void> {
+async function advanceUntil(clicked: Page, isThere: () => Promise<boolean>): Promise<void> {
   for (let press = 0; press < 40 && !(await isThere()); press++) {
     const before = await headline(clicked).innerText();
     await clicked.keyboard.press('PageDown');
@@ -74,13 +86,13 @@ async function goOnUntil(clicked: Page, isThere: () => Promise<boolean>): Promis
   expect(await isThere(), 'whether the clicker has led there').toBe(true);
 }
 
-const says = (page: Page, text: string) => async () => (await headline(page).innerText()).includes(text);
+const headlineIncludes = (page: Page, text: string) => async () => (await headline(page).innerText()).includes(text);
 const isRevealed = (page: Page) => async () => (await headline(page).getAttribute('data-kind')) === 'answer';
 
 async function expectSameRun(page: Page, link: string, hash: string): Promise<void> {
   await page.goto(link);
   await page.waitForFunction(() => 'raftlight' in window);
-  await expect.poll(() => hashOf(page), 'the state that the link opens').toBe(hash);
+  await expect.poll(() => getStateHash(page), 'the state that the link opens').toBe(hash);
 }
 
 /** A browser under test never hides a page, so the page is told what a phone would tell it, and loses its network. */
@@ -92,7 +104,7 @@ async function setAsleep(phone: Page, isAsleep: boolean): Promise<void> {
   }, isAsleep);
 }
 
-async function homeOf(phone: Page): Promise<string> {
+async function getHomeLink(phone: Page): Promise<string> {
   return new URL((await phone.getByRole('link', { name: words.phone.home }).getAttribute('href')) ?? '', phone.url())
     .href;
 }
@@ -106,11 +118,11 @@ function launchFirefox(): Promise<Browser> {
 async function expectSameRunEverywhere(browser: Browser, phone: Page, hash: string): Promise<void> {
   const fox = await launchFirefox();
   for (const other of [browser, fox]) {
-    const page = await phoneAt(other, 'about:blank');
+    const page = await openPhone(other, 'about:blank');
     await expect(async () => {
       await page.goto('about:blank');
-      await page.goto(await homeOf(phone));
-      await expect.poll(() => hashOf(page).catch(() => ''), { timeout: 15_000 }).toBe(hash);
+      await page.goto(await getHomeLink(phone));
+      await expect.poll(() => getStateHash(page).catch(() => ''), { timeout: 15_000 }).toBe(hash);
     }).toPass({ timeout: 60_000 });
   }
   await fox.close();
@@ -125,7 +137,7 @@ async function answerInGroups(
   wrong: readonly string[],
 ): Promise<void> {
   const answers = new Map(
-    round.map((one) => [words.youAre(`S${one.message.to}`), one.raft !== wrong.includes(told(one))]),
+    round.map((one) => [words.youAre(`S${one.message.to}`), one.raft !== wrong.includes(formatServerDecision(one))]),
   );
   let answered = 0;
   for (const phone of phones) {
@@ -136,7 +148,7 @@ async function answerInGroups(
       answered++;
     };
   }
-  await goOnUntil(room, says(room, words.groupsDecide));
+  await advanceUntil(room, headlineIncludes(room, words.groupsDecide));
   await expect.poll(() => answered).toBeGreaterThanOrEqual(79 * round.length);
 }
 
@@ -144,21 +156,21 @@ test('typed counts give bars for two rounds, and nothing is sent', async ({ page
   const sent: string[] = [];
   page.on('request', (request) => request.method() !== 'GET' && sent.push(request.url()));
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
-  await openScene(page, '#/scene/first-election');
+  await openScenePage(page, '#/scene/first-election');
   await button(page, en.topbar.more).click();
   await page.getByRole('menuitem', { name: words.command }).click();
   await button(page, words.count).click();
-  expect(await complaints(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await button(page, words.print).click();
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.class-sheet b:visible')).toHaveText(['A', 'B', 'C', 'D', 'E']);
-  if (IS_WHOLE) await page.pdf({ path: '.cache/class/cards.pdf' });
+  if (IS_FULL_LECTURE) await page.pdf({ path: '.cache/class/cards.pdf' });
   await page.emulateMedia({ media: 'screen' });
   await button(page, en.menus.present).click();
-  await toQuestion(page);
+  await advanceToQuestion(page);
   await page.getByLabel(words.countOf('A')).click();
   await page.keyboard.type('17\n13+');
-  await look('typed', page);
+  await takeScreenshots('typed', page);
   await page.keyboard.press('PageDown');
   await expect(headline(page)).toContainText(words.talk);
   await expect(bars(page)).toHaveCount(0);
@@ -169,41 +181,41 @@ test('typed counts give bars for two rounds, and nothing is sent', async ({ page
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByLabel(words.countOf('A'))).toHaveValue('30');
   await page.keyboard.press('ArrowRight');
-  await goOnUntil(page, isRevealed(page));
+  await advanceUntil(page, isRevealed(page));
   await expect(page.locator('.class-bars .right')).toContainText('No: voting for S1');
-  expect(await complaints(page)).toEqual([]);
-  await look('typed-bars', page);
+  expect(await findAxeViolations(page)).toEqual([]);
+  await takeScreenshots('typed-bars', page);
   expect(sent).toEqual([]);
 });
 
 test('groups with cards play the servers, and the page names the decisions that broke a rule', async ({ page }) => {
-  await openScene(page, '#/scene/class-is-the-cluster');
+  await openScenePage(page, '#/scene/class-is-the-cluster');
   await button(page, en.topbar.more).click();
   await page.getByRole('menuitem', { name: words.command }).click();
   await button(page, words.count).click();
   await button(page, en.menus.present).click();
-  await goOnUntil(page, says(page, words.deciding.vote('S5')));
+  await advanceUntil(page, headlineIncludes(page, words.deciding.vote('S5')));
   for (const server of ['S2', 'S3'])
     await page.locator('.class-groups .answer', { hasText: server }).getByText(words.yes).click();
-  await look('groups-cards', page);
-  await goOnUntil(page, says(page, words.unlikeRaft));
+  await takeScreenshots('groups-cards', page);
+  await advanceUntil(page, headlineIncludes(page, words.unlikeRaft));
   await expect(headline(page)).toContainText(words.raftWould.vote.no('S1, S2, S3, S4'));
-  await goOnUntil(page, says(page, 'Election Safety'));
+  await advanceUntil(page, headlineIncludes(page, 'Election Safety'));
   await expect(headline(page)).toContainText(
     ['S2', 'S3'].map((server) => words.culprit.vote.yes(server, 'S5', 1)).join(' '),
   );
-  await look('broken-cards', page);
+  await takeScreenshots('broken-cards', page);
 });
 
 test('a phone learns nothing before the reveal, and then takes the same run home', async ({ browser, server }) => {
   const room = await (await browser.newContext({ reducedMotion: 'reduce', serviceWorkers: 'block' })).newPage();
   let url = server.phones + (await openClass(room, server, 'first-election', en.menus.present));
-  if (IS_WHOLE) {
+  if (IS_FULL_LECTURE) {
     await room.locator('.class-large .qr').screenshot({ path: '.cache/class/qr.png' });
     url = execFileSync('zbarimg', ['--quiet', '--raw', '--nodbus', '.cache/class/qr.png']).toString().trim();
   }
-  await toQuestion(room);
-  const phone = await phoneAt(browser, 'about:blank', { width: 320, height: 568 });
+  await advanceToQuestion(room);
+  const phone = await openPhone(browser, 'about:blank', { width: 320, height: 568 });
   const received: Promise<string>[] = [];
   phone.on('response', (response) => received.push(response.text().catch(() => '')));
   const network = await phone.context().newCDPSession(phone);
@@ -216,7 +228,7 @@ test('a phone learns nothing before the reveal, and then takes the same run home
   const startMs = performance.now();
   await phone.goto(url);
   await phone.locator('#option0').waitFor();
-  if (IS_WHOLE)
+  if (IS_FULL_LECTURE)
     console.log(`At 400 kbit/s the answers were there after ${Math.round(performance.now() - startMs)} ms.`);
   // The room hears of a changed answer a moment later, and shows no sign of that to wait for.
   await answer(phone, 0);
@@ -227,13 +239,13 @@ test('a phone learns nothing before the reveal, and then takes the same run home
   await room.keyboard.press('PageDown');
   await expect(bars(room)).toHaveText([/1$/, /0$/]);
   await expect(status(phone)).toHaveText(words.phone.troubles.closed);
-  await look('narrow', phone);
+  await takeScreenshots('narrow', phone);
   const before = (await Promise.all(received.slice(1))).join();
   expect(before).toContain('Will S3 start an election');
   expect(before).not.toMatch(/"right":\d|"home":"|counts|holds|time to win|first-election|first election/i);
-  await goOnUntil(room, isRevealed(room));
+  await advanceUntil(room, isRevealed(room));
   await expect(status(phone)).toHaveText(words.phone.right);
-  await expectSameRun(await phoneAt(browser, 'about:blank'), await homeOf(phone), await hashOf(room));
+  await expectSameRun(await openPhone(browser, 'about:blank'), await getHomeLink(phone), await getStateHash(room));
 });
 
 test('the take-home page of a lecture in Chinese is complete, and in Chinese', async ({ browser, server }) => {
@@ -242,22 +254,22 @@ test('the take-home page of a lecture in Chinese is complete, and in Chinese', a
   await room.goto(`${server.page}#/scene/first-election?p=class`);
   const code = (await room.locator('.class-invitation strong').innerText()).replace(/\D/g, '');
   await button(room, zhHans.menus.present).click();
-  await toQuestion(room);
+  await advanceToQuestion(room);
   const phone = await (await browser.newContext({ locale: 'zh-CN', viewport: PHONE })).newPage();
   const failed: string[] = [];
   phone.on('response', (response) => response.status() >= 400 && failed.push(response.url()));
   await phone.goto(`${server.phones}${code}/`);
   await phone.locator('#option0').click();
   await expect(room.locator('.class-head')).toContainText(zhHans.theClass.answers(1));
-  await goOnUntil(room, isRevealed(room));
+  await advanceUntil(room, isRevealed(room));
   await phone.goto(new URL((await phone.getByRole('link').getAttribute('href')) ?? '', phone.url()).href);
-  await expect.poll(async () => (await scenarioOf(phone).catch(() => null))?.title).toBe('第一次选举');
-  expect(JSON.stringify(await scenarioOf(phone))).toContain('这让候选人有时间胜出');
+  await expect.poll(async () => (await getPageScenario(phone).catch(() => null))?.title).toBe('第一次选举');
+  expect(JSON.stringify(await getPageScenario(phone))).toContain('这让候选人有时间胜出');
   await expect(phone.getByRole('button', { name: zhHans.topbar.share })).toBeVisible();
   expect(failed).toEqual([]);
 });
 
-if (IS_WHOLE) {
+if (IS_FULL_LECTURE) {
   test('a room, a speaker and four phones go through three questions', async ({ browser, server }) => {
     const laptop = await browser.newContext({
       viewport: { width: 1366, height: 768 },
@@ -273,15 +285,15 @@ if (IS_WHOLE) {
     await expect(room.locator('.class-large')).toContainText(words.nobody);
     const fox = await launchFirefox();
     const phones = await Promise.all(
-      [browser, browser, browser, fox].map((one, nth) => phoneAt(one, server.phones + (nth === 0 ? '' : code))),
+      [browser, browser, browser, fox].map((one, nth) => openPhone(one, server.phones + (nth === 0 ? '' : code))),
     );
     const [typing, reloading, sleeping] = phones as [Page, Page, Page];
     await reloading.emulateMedia({ colorScheme: 'dark' });
-    await look('start', room, typing);
+    await takeScreenshots('start', room, typing);
     for (const digit of code) await button(typing, digit).click();
     await expect(room.locator('.class-large')).toContainText(words.here(4));
     for (const question of [1, 2, 3]) {
-      await toQuestion(room);
+      await advanceToQuestion(room);
       const asked = (await room.locator('.headline-main').innerText()).slice(0, 20);
       for (const [nth, phone] of phones.entries()) {
         await expect(phone.getByRole('heading')).toContainText(asked);
@@ -294,7 +306,7 @@ if (IS_WHOLE) {
         await setAsleep(sleeping, true);
         await server.kill();
         await expect(speaker.getByRole('alert')).toHaveText(words.lost);
-        await look('lost', speaker, reloading);
+        await takeScreenshots('lost', speaker, reloading);
         await server.start();
         await expect(room.locator('.class-head')).toContainText(words.answers(3));
         await setAsleep(sleeping, false);
@@ -302,7 +314,7 @@ if (IS_WHOLE) {
       }
       for (const [nth, phone] of phones.entries())
         await expect(phone.locator(`#option${nth % 2}`)).toHaveAttribute('aria-pressed', 'true');
-      await look(`asked-${question}`, room, speaker, ...phones);
+      await takeScreenshots(`asked-${question}`, room, speaker, ...phones);
       await room.keyboard.press('PageDown');
       await expect(headline(speaker)).toContainText(words.talk);
       for (const phone of phones) {
@@ -312,22 +324,22 @@ if (IS_WHOLE) {
       await expect(room.locator('.class-head')).toContainText(words.answers(4));
       await speaker.keyboard.press('PageDown');
       await expect(bars(room).nth(3)).toHaveText(/4$/);
-      await goOnUntil(speaker, isRevealed(speaker));
+      await advanceUntil(speaker, isRevealed(speaker));
       for (const phone of phones) await expect(phone.getByRole('link', { name: words.phone.home })).toBeVisible();
-      expect(await hashOf(room)).toBe(await hashOf(speaker));
-      await look(`revealed-${question}`, room, speaker, ...phones);
+      expect(await getStateHash(room)).toBe(await getStateHash(speaker));
+      await takeScreenshots(`revealed-${question}`, room, speaker, ...phones);
     }
     await fox.close();
   });
 
-  const runs = [['one answer in ten at random', null] as const, ...Object.entries(MISTAKES).slice(0, 3)];
+  const runs = [['one answer in ten at random', null] as const, ...Object.entries(CLASS_SCENE_MISTAKES).slice(0, 3)];
   for (const [name, mistake] of runs) {
     test(`400 phones play the servers: ${name}`, async ({ browser, server }) => {
       test.setTimeout(400_000);
-      const scene = await classScene();
+      const scene = await loadClassScene();
       const { wrong, by, breaks } = mistake ?? { wrong: [] as readonly string[], by: [], breaks: null };
-      const planned = await playedBy(scene, (round) =>
-        round.map((choice) => choice.raft !== wrong.includes(told(choice))),
+      const planned = await simulateClassRounds(scene, (round) =>
+        round.map((choice) => choice.raft !== wrong.includes(formatServerDecision(choice))),
       );
       const broken = planned.timeline.violations.find(({ invariant }) => invariant === breaks);
       const room = await (
@@ -338,32 +350,34 @@ if (IS_WHOLE) {
         })
       ).newPage();
       const code = await openClass(room, server, 'class-is-the-cluster', en.menus.present);
-      const phones = phonesFor(server, code, 400);
-      const seen = await phoneAt(browser, server.phones + code);
+      const phones = createSimulatedPhones(server, code, 400);
+      const seen = await openPhone(browser, server.phones + code);
       const dice = new RandomStream(1);
       try {
         await expect(room.locator('.class-large')).toContainText(words.here(401));
         for (const [nth, round] of planned.rounds.entries()) {
           if ((round[0]?.step ?? 0) > (broken?.step ?? Infinity)) break;
           await answerInGroups(room, phones, dice, round, wrong);
-          await look(`${name} ${nth}-asked`, room, seen);
+          await takeScreenshots(`${name} ${nth}-asked`, room, seen);
           // Once, the lecturer waits until the time is up.
           if (mistake !== null || nth > 0) await room.keyboard.press('PageDown');
-          const isLikeRaft = round.every((choice) => !wrong.includes(told(choice)));
+          const isLikeRaft = round.every((choice) => !wrong.includes(formatServerDecision(choice)));
           await expect(headline(room)).toContainText(isLikeRaft ? words.likeRaft : words.unlikeRaft);
-          await look(`${name} ${nth}-decided`, room);
+          await takeScreenshots(`${name} ${nth}-decided`, room);
         }
-        await goOnUntil(room, async () => {
-          const { atUs, step } = await positionOf(room);
-          return broken === undefined ? atUs >= END_US : step >= broken.step;
+        await advanceUntil(room, async () => {
+          const { atUs, step } = await getCursorPosition(room);
+          return broken === undefined ? atUs >= CLASS_SCENE_END_US : step >= broken.step;
         });
-        const [hash, { step }] = [await hashOf(room), await positionOf(room)];
+        const [hash, { step }] = [await getStateHash(room), await getCursorPosition(room)];
         const expected = mistake === null ? Timeline.of(scenarioToSpec(scene)) : planned.timeline;
         expected.extendTo({ steps: step });
         expect(hash).toBe(stateHash(expected.worldAt(step)));
-        expect((await scenarioOf(room)).actions?.filter((action) => action.do === 'decide')).toHaveLength(wrong.length);
+        expect((await getPageScenario(room)).actions?.filter((action) => action.do === 'decide')).toHaveLength(
+          wrong.length,
+        );
         for (const culprit of by) await expect(headline(room)).toContainText(`The group of ${culprit.slice(0, 2)}`);
-        await look(`${name} end`, room, seen);
+        await takeScreenshots(`${name} end`, room, seen);
         await expectSameRunEverywhere(browser, seen, hash);
       } finally {
         for (const phone of phones) phone.state = 'gone';

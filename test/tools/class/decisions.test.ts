@@ -19,9 +19,15 @@ import {
   encodeGuessAsPhoneAnswer,
   getPeerInstructionAdvice,
 } from '../../../src/tools/class/model/poll.ts';
-import { classScene, MISTAKES, playedBy, told, viewOf } from './support.ts';
+import {
+  CLASS_SCENE_MISTAKES,
+  createQuestionView,
+  formatServerDecision,
+  loadClassScene,
+  simulateClassRounds,
+} from './support.ts';
 
-const scene = await classScene();
+const scene = await loadClassScene();
 
 async function hashByLink(scenario: Scenario, timeline: Timeline, step: number): Promise<string> {
   const whole = { ...scenario, actions: timeline.spec.actions.map(scheduledActionToJson) };
@@ -40,7 +46,9 @@ async function hashByLink(scenario: Scenario, timeline: Timeline, step: number):
 }
 
 const wrongIn = (wrong: readonly string[]) =>
-  playedBy(scene, (round) => round.map((choice) => choice.raft !== wrong.includes(told(choice))));
+  simulateClassRounds(scene, (round) =>
+    round.map((choice) => choice.raft !== wrong.includes(formatServerDecision(choice))),
+  );
 
 describe('the class as the cluster', () => {
   it('is asked about votes, entries and commits, and never about a heartbeat', async () => {
@@ -64,12 +72,12 @@ describe('the class as the cluster', () => {
     ]);
   });
 
-  it.each(Object.entries(MISTAKES))(
+  it.each(Object.entries(CLASS_SCENE_MISTAKES))(
     'names the decisions that broke each safety rule: %s',
     async (_, { wrong, breaks, by }) => {
       const { timeline, lastStep } = await wrongIn(wrong);
       const blamed = timeline.violations.map(
-        (one) => [one.invariant, findDecisionsCausingViolation(timeline, one).map(told)] as const,
+        (one) => [one.invariant, findDecisionsCausingViolation(timeline, one).map(formatServerDecision)] as const,
       );
       expect(blamed).toContainEqual([breaks, by]);
       expect(blamed.filter(([, culprits]) => culprits.length === 0)).toEqual([]);
@@ -78,14 +86,14 @@ describe('the class as the cluster', () => {
   );
 
   it('does not blame a mistake that did no harm', async () => {
-    const { wrong, breaks, by } = MISTAKES['a vote for an older log'];
+    const { wrong, breaks, by } = CLASS_SCENE_MISTAKES['a vote for an older log'];
     const { timeline } = await wrongIn(['S4 vote S1 at 25', 'S5 entries S1 at 130', ...wrong]);
     const [violation] = timeline.violations.filter(({ invariant }) => invariant === breaks);
-    expect(violation && findDecisionsCausingViolation(timeline, violation).map(told)).toEqual(by);
+    expect(violation && findDecisionsCausingViolation(timeline, violation).map(formatServerDecision)).toEqual(by);
   });
 
   it('forgets later decisions when the groups decide again', async () => {
-    const { timeline } = await wrongIn(MISTAKES['a vote for an older log'].wrong);
+    const { timeline } = await wrongIn(CLASS_SCENE_MISTAKES['a vote for an older log'].wrong);
     const round = findNextDecisionRound(timeline, 0);
     expect(
       applyGroupAnswers(
@@ -103,7 +111,7 @@ describe('the class as the cluster', () => {
       const dice = new RandomStream(seed);
       const scenario: Scenario =
         seed % 2 === 0 ? scene : { ...scene, seed, network: {}, disks: { writeMs: seed % 4 === 1 ? 0 : [1, 4] } };
-      const { timeline, lastStep } = await playedBy(scenario, (round) =>
+      const { timeline, lastStep } = await simulateClassRounds(scenario, (round) =>
         round.map(({ raft }) => raft !== dice.chance(20)),
       );
       expect(timeline.violations.filter((one) => findDecisionsCausingViolation(timeline, one).length === 0)).toEqual(
@@ -115,8 +123,8 @@ describe('the class as the cluster', () => {
 });
 
 describe('the answers to a question', () => {
-  const letters = viewOf('letters', ['A', 'B', 'C']);
-  const servers = viewOf('many', ['S1', 'S2', 'S3']);
+  const letters = createQuestionView('letters', ['A', 'B', 'C']);
+  const servers = createQuestionView('many', ['S1', 'S2', 'S3']);
 
   it('give the same bars whether they were typed or came from phones, and add up', () => {
     const counts = { 0: 14, 1: 11, 2: 6 };

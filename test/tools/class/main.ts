@@ -7,51 +7,57 @@ import { isDeepStrictEqual } from 'node:util';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { sumCounts } from '../../../src/tools/class/model/poll.ts';
 import type { ClassScreen, LecturerResponse, PhoneQuestionView } from '../../../src/tools/class/model/protocol.ts';
-import { ClassServer, nonsenseFor, phonesFor, post, SimulatedPhone } from './hall.ts';
-import { KEY, OTHER_KEY, screenOf, viewOf } from './support.ts';
+import {
+  ClassServerProcess,
+  createInvalidRequestBodies,
+  createSimulatedPhones,
+  postJson,
+  SimulatedPhone,
+} from './class-harness.ts';
+import { createPollScreen, createQuestionView, LECTURER_KEY, OTHER_LECTURER_KEY } from './support.ts';
 
 const PHONES = Math.min(1_000, Number(process.argv[2] ?? 400));
-const NONSENSE = 10_000;
+const INVALID_REQUEST_COUNT = 10_000;
 const TICKS_PER_SECOND = 100;
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
-const LETTERS = viewOf('letters', ['Yes', 'No', 'Perhaps']);
+const LETTERS = createQuestionView('letters', ['Yes', 'No', 'Perhaps']);
 const VIEWS = [
   LETTERS,
-  viewOf('many', SERVERS),
-  viewOf('one', ['none', '1', '2', '3']),
-  viewOf('many', SERVERS),
+  createQuestionView('many', SERVERS),
+  createQuestionView('one', ['none', '1', '2', '3']),
+  createQuestionView('many', SERVERS),
   LETTERS,
 ];
 
 const dice = new RandomStream(1);
 // The program of the package: the sources come with a source map, which takes 37 MB of memory.
-const server = await new ClassServer('lib/raftlight.js').start();
-const everybody: SimulatedPhone[] = [];
+const server = await new ClassServerProcess('lib/raftlight.js').start();
+const allPhones: SimulatedPhone[] = [];
 
 function report(what: string, holds: boolean, figures: string): void {
   console.log(`${holds ? 'holds' : 'FAILS'}  ${what}: ${figures}`);
   if (!holds) process.exitCode = 1;
 }
 
-async function lead(screen: ClassScreen | null, key = KEY): Promise<LecturerResponse> {
-  return (await post(`${server.page}class`, { key, isDoorOpen: true, screen })).body as LecturerResponse;
+async function sendAsLecturer(screen: ClassScreen | null, key = LECTURER_KEY): Promise<LecturerResponse> {
+  return (await postJson(`${server.page}class`, { key, isDoorOpen: true, screen })).body as LecturerResponse;
 }
 
 /** Asks once a second as the lecturer's window does. Returns how many seconds it took, or Infinity. */
-async function leadUntil(
+async function pollAsLecturerUntil(
   screen: ClassScreen,
   isDone: (heard: LecturerResponse) => boolean,
-  key = KEY,
+  key = LECTURER_KEY,
 ): Promise<number> {
   const startMs = performance.now();
   for (let second = 0; second < 40; second++) {
-    if (isDone(await lead(screen, key))) return (performance.now() - startMs) / 1000;
+    if (isDone(await sendAsLecturer(screen, key))) return (performance.now() - startMs) / 1000;
     await sleep(1_000);
   }
   return Infinity;
 }
 
-function usage(): { readonly seconds: number; readonly peakMb: number; readonly writtenBytes: number } {
+function readResourceUsage(): { readonly seconds: number; readonly peakMb: number; readonly writtenBytes: number } {
   const read = (file: string): string => readFileSync(`/proc/${server.pid}/${file}`, 'utf8');
   const [user = 0, system = 0] = read('stat').split(' ').slice(13, 15).map(Number);
   const peakMb = Number(/VmHWM:\s+(\d+)/.exec(read('status'))?.[1]) / 1024;
@@ -63,9 +69,9 @@ function usage(): { readonly seconds: number; readonly peakMb: number; readonly 
 }
 
 /** Each phone answers at random within three seconds of seeing the question. */
-async function ask(phones: readonly SimulatedPhone[], poll: string, view: PhoneQuestionView, key = KEY) {
+async function ask(phones: readonly SimulatedPhone[], poll: string, view: PhoneQuestionView, key = LECTURER_KEY) {
   const sent: Record<number, number> = {};
-  const screen = screenOf(poll, [view]);
+  const screen = createPollScreen(poll, [view]);
   const startMs = performance.now();
   let seenMs = 0;
   for (const phone of phones) {
@@ -79,22 +85,22 @@ async function ask(phones: readonly SimulatedPhone[], poll: string, view: PhoneQ
     };
   }
   const isCounted = ({ counts }: LecturerResponse): boolean => isDeepStrictEqual(counts, [sent]);
-  const isRight = (await leadUntil(screen, isCounted, key)) < Infinity;
+  const isRight = (await pollAsLecturerUntil(screen, isCounted, key)) < Infinity;
   return { screen, isCounted, isRight, seenMs, total: sumCounts(sent) };
 }
 
 async function join(count: number, key: string): Promise<SimulatedPhone[]> {
-  const phones = phonesFor(server, (await lead(screenOf(''), key)).code, count);
-  everybody.push(...phones);
-  await leadUntil(screenOf(''), (heard) => heard.phones === count, key);
+  const phones = createSimulatedPhones(server, (await sendAsLecturer(createPollScreen(''), key)).code, count);
+  allPhones.push(...phones);
+  await pollAsLecturerUntil(createPollScreen(''), (heard) => heard.phones === count, key);
   return phones;
 }
 
-async function fiveQuestions(phones: readonly SimulatedPhone[]) {
-  const [before, startMs] = [usage(), performance.now()];
+async function checkFiveQuestions(phones: readonly SimulatedPhone[]) {
+  const [before, startMs] = [readResourceUsage(), performance.now()];
   const asked = [];
   for (const [nth, view] of VIEWS.entries()) asked.push(await ask(phones, `question ${nth}`, view));
-  const { seconds, peakMb } = usage();
+  const { seconds, peakMb } = readResourceUsage();
   const percent = (100_000 * (seconds - before.seconds)) / (performance.now() - startMs);
   const times = phones.flatMap(({ answerTimesMs }) => answerTimesMs).sort((a, b) => a - b);
   const p95 = times[Math.floor(0.95 * times.length)] ?? Infinity;
@@ -107,16 +113,16 @@ async function fiveQuestions(phones: readonly SimulatedPhone[]) {
   );
 }
 
-async function killed(phones: readonly SimulatedPhone[]): Promise<void> {
+async function checkServerKill(phones: readonly SimulatedPhone[]): Promise<void> {
   const { screen, isCounted, total } = await ask(phones, 'kill', LETTERS);
   await server.kill();
   await sleep(1_500);
   await server.start();
-  const seconds = await leadUntil(screen, isCounted);
+  const seconds = await pollAsLecturerUntil(screen, isCounted);
   report('kill -9 during a question', seconds < 10, `${total} answers back ${seconds.toFixed(1)} s after the start`);
 }
 
-async function interrupted(phones: SimulatedPhone[]): Promise<void> {
+async function checkPhoneInterruptions(phones: SimulatedPhone[]): Promise<void> {
   const [reloading, sleeping, offline, late] = phones;
   if (!reloading || !sleeping || !offline || !late) throw new Error('this needs at least four phones');
   late.state = 'gone';
@@ -128,7 +134,7 @@ async function interrupted(phones: SimulatedPhone[]): Promise<void> {
   const {
     code,
     counts: [before = {}],
-  } = await lead(screen);
+  } = await sendAsLecturer(screen);
   const chosen = [reloading, sleeping].map(({ line }) => line.chosen);
   const changed = ((offline.line.chosen ?? 0) + 1) % 3;
   const expected = { ...before };
@@ -140,55 +146,55 @@ async function interrupted(phones: SimulatedPhone[]): Promise<void> {
   [reloading.state, sleeping.state, offline.state] = ['gone', 'asleep', 'offline'];
   await offline.line.choose(changed);
   const reloaded = new SimulatedPhone(server, reloading.line.remembered, 0);
-  everybody.push(reloaded);
+  allPhones.push(reloaded);
   const waking = [
     sleep(30_000).then(() => (offline.state = 'awake')),
     sleep(60_000).then(() => (sleeping.state = 'awake')),
   ];
-  await nonsense(code, sleeping.line.remembered.token ?? '', screen);
+  await checkInvalidRequests(code, sleeping.line.remembered.token ?? '', screen);
   await Promise.all(waking);
   // A full class has no place for one more.
   const arriving = new SimulatedPhone(server, PHONES < 1_000 ? { class: code } : late.line.remembered, 0);
   arriving.onPoll = (line) => line.choose(0);
-  everybody.push(arriving);
+  allPhones.push(arriving);
   add(0, 1);
   await sleep(3_000);
   const isSame = isDeepStrictEqual(
     [reloaded, sleeping].map(({ line }) => line.chosen),
     chosen,
   );
-  const [after = {}] = (await lead(screen)).counts;
+  const [after = {}] = (await sendAsLecturer(screen)).counts;
   const figures = `own answers ${isSame ? 'still marked' : 'lost'}, ${sumCounts(after)} answers from ${total + 1} phones`;
   report('reload, 60 s asleep, 30 s offline, late arrival', isSame && isDeepStrictEqual(after, expected), figures);
 }
 
-async function nonsense(code: string, token: string, screen: ClassScreen): Promise<void> {
-  const before = (await lead(screen)).counts;
-  const bodies = nonsenseFor(code, token, screen.poll);
+async function checkInvalidRequests(code: string, token: string, screen: ClassScreen): Promise<void> {
+  const before = (await sendAsLecturer(screen)).counts;
+  const bodies = createInvalidRequestBodies(code, token, screen.poll);
   const agent = new Agent({ keepAlive: true });
   let refused = 0;
-  for (let nth = 0; nth < NONSENSE; nth++) {
-    if ((await post(`${server.phones}phone`, bodies[nth % bodies.length], agent)).status >= 400) refused++;
+  for (let nth = 0; nth < INVALID_REQUEST_COUNT; nth++) {
+    if ((await postJson(`${server.phones}phone`, bodies[nth % bodies.length], agent)).status >= 400) refused++;
   }
   agent.destroy();
-  const isSame = isDeepStrictEqual((await lead(screen)).counts, before);
+  const isSame = isDeepStrictEqual((await sendAsLecturer(screen)).counts, before);
   report(
     'nonsense',
-    refused === NONSENSE && isSame,
-    `${refused} of ${NONSENSE} refused, counts ${isSame ? 'as before' : 'changed'}`,
+    refused === INVALID_REQUEST_COUNT && isSame,
+    `${refused} of ${INVALID_REQUEST_COUNT} refused, counts ${isSame ? 'as before' : 'changed'}`,
   );
 }
 
-async function twoClasses(): Promise<void> {
-  const keys = [`${KEY}2`, OTHER_KEY];
+async function checkTwoClasses(): Promise<void> {
+  const keys = [`${LECTURER_KEY}2`, OTHER_LECTURER_KEY];
   const asked = await Promise.all(keys.map(async (key) => ask(await join(200, key), 'same name', LETTERS, key)));
-  const wrong = await post(`${server.phones}phone`, { class: '000000' });
+  const wrong = await postJson(`${server.phones}phone`, { class: '000000' });
   const figures = `${asked.map(({ total }) => total).join(' and ')} answers, a wrong code gets ${JSON.stringify(wrong.body)}`;
   report('two classes of 200', asked.every(({ isRight }) => isRight) && wrong.status === 404, figures);
 }
 
 try {
-  const phones = await join(PHONES, KEY);
+  const phones = await join(PHONES, LECTURER_KEY);
   const refused = phones.filter(({ refusals }) => refusals.length > 0).length;
   const joined = phones.filter(({ line }) => line.screen !== null).length;
   report(
@@ -196,16 +202,16 @@ try {
     joined === PHONES && (refused === 0 || PHONES > 500),
     `${joined} joined, ${refused} had to wait`,
   );
-  await fiveQuestions(phones);
-  await killed(phones);
+  await checkFiveQuestions(phones);
+  await checkServerKill(phones);
   const greeting = server.printed;
-  await interrupted(phones);
-  const { code } = await lead(screenOf(''));
-  await lead(null);
-  const { status } = await post(`${server.phones}phone`, { class: code });
-  for (const phone of everybody) phone.state = 'gone';
-  await twoClasses();
-  const { writtenBytes } = usage();
+  await checkPhoneInterruptions(phones);
+  const { code } = await sendAsLecturer(createPollScreen(''));
+  await sendAsLecturer(null);
+  const { status } = await postJson(`${server.phones}phone`, { class: code });
+  for (const phone of allPhones) phone.state = 'gone';
+  await checkTwoClasses();
+  const { writtenBytes } = readResourceUsage();
   const printed = server.printed.length - greeting.length;
   report(
     'after the end',
@@ -213,7 +219,7 @@ try {
     `the class gives ${status}, ${printed} characters printed after the greeting, ${writtenBytes} bytes written to disk`,
   );
 } finally {
-  for (const phone of everybody) phone.state = 'gone';
+  for (const phone of allPhones) phone.state = 'gone';
   const files = await server.stop();
   report('in its folder', files.length === 0, `${files.length} files`);
 }

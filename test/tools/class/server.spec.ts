@@ -2,23 +2,24 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import type { LecturerResponse, PhoneResponse } from '../../../src/tools/class/model/protocol.ts';
 import { sendRandomRequests } from '../../package/cli/random-requests.ts';
-import { ClassServer, nonsenseFor, post } from './hall.ts';
-import { KEY, screenOf } from './support.ts';
+import { ClassServerProcess, createInvalidRequestBodies, postJson } from './class-harness.ts';
+import { createPollScreen, LECTURER_KEY } from './support.ts';
 
 /** The real `raftlight class` process with the real build, without a browser. */
 
-let server: ClassServer;
+let server: ClassServerProcess;
 test.beforeEach(async () => {
-  server = await new ClassServer().start();
+  server = await new ClassServerProcess().start();
 });
 test.afterEach(() => server.stop());
 
 async function lead(poll: string): Promise<LecturerResponse> {
-  const screen = { ...screenOf(poll), home: '#/run/abc' };
-  return (await post(`${server.page}class`, { key: KEY, isDoorOpen: true, screen })).body as LecturerResponse;
+  const screen = { ...createPollScreen(poll), home: '#/run/abc' };
+  return (await postJson(`${server.page}class`, { key: LECTURER_KEY, isDoorOpen: true, screen }))
+    .body as LecturerResponse;
 }
 
-const askAsPhone = async (body: object) => (await post(`${server.phones}phone`, body)).body as PhoneResponse;
+const askAsPhone = async (body: object) => (await postJson(`${server.phones}phone`, body)).body as PhoneResponse;
 const takeHomePath = ({ screen }: PhoneResponse) => screen?.home?.split('#')[0] ?? '';
 
 test('the server survives 100,000 random requests, and a class loses no answer meanwhile', async () => {
@@ -39,7 +40,7 @@ test('the server survives 100,000 random requests, and a class loses no answer m
       count: 2000,
       ports,
       paths,
-      bodies: nonsenseFor(code, first.token, poll),
+      bodies: createInvalidRequestBodies(code, first.token, poll),
     });
     for (const [index, { token }] of phones.entries())
       await askAsPhone({ class: code, token, answer: { poll, value: index % 3 } });

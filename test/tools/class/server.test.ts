@@ -10,10 +10,10 @@ import { ClassRegistry } from '../../../src/tools/class/command/class-registry.t
 import { createLocalhostListener, createPublicListener } from '../../../src/tools/class/command/server.ts';
 import { formatStartupMessage, listServerUrls } from '../../../src/tools/class/command.ts';
 import type { LecturerResponse, PhoneResponse } from '../../../src/tools/class/model/protocol.ts';
-import { sim } from '../../package/cli/desk.ts';
+import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { sendRandomRequests } from '../../package/cli/random-requests.ts';
-import { nonsenseFor, post } from './hall.ts';
-import { KEY, screenOf } from './support.ts';
+import { createInvalidRequestBodies, postJson } from './class-harness.ts';
+import { createPollScreen, LECTURER_KEY } from './support.ts';
 
 const PASSWORD = 'a long password';
 const folder = mkdtempSync(join(tmpdir(), 'class-page-'));
@@ -52,8 +52,8 @@ const failing = await served(
   createLocalhostListener({ ...serving, addresses: () => assert.fail('no network interfaces') }),
 );
 
-const lead = async (screen = screenOf('one')) =>
-  (await post(`${own}class`, { key: KEY, isDoorOpen: true, screen })).body as LecturerResponse;
+const lead = async (screen = createPollScreen('one')) =>
+  (await postJson(`${own}class`, { key: LECTURER_KEY, isDoorOpen: true, screen })).body as LecturerResponse;
 const statusOf = async (url: string, headers = {}) => (await fetch(url, { headers })).status;
 
 describe('a phone', () => {
@@ -80,12 +80,12 @@ describe('a phone', () => {
       'run/guess/assets/engine.js',
     ];
     expect(await Promise.all(paths.map((path) => statusOf(phones + path)))).toEqual(paths.map(() => 404));
-    expect((await post(`${phones}class`, { key: KEY, isDoorOpen: true, screen: null })).status).toBe(404);
+    expect((await postJson(`${phones}class`, { key: LECTURER_KEY, isDoorOpen: true, screen: null })).status).toBe(404);
   });
 
   it('opens the run that it takes home, but no scene, and nothing after the class has ended', async () => {
-    const { code } = await lead({ ...screenOf('one'), home: '#/run/abc' });
-    const { screen } = (await post(`${phones}phone`, { class: code })).body as PhoneResponse;
+    const { code } = await lead({ ...createPollScreen('one'), home: '#/run/abc' });
+    const { screen } = (await postJson(`${phones}phone`, { class: code })).body as PhoneResponse;
     const home = phones + (screen?.home?.split('#')[0] ?? '');
     const paths = [
       '',
@@ -97,16 +97,16 @@ describe('a phone', () => {
     ];
     expect(await Promise.all(paths.map((path) => statusOf(home + path)))).toEqual([200, 200, 200, 404, 404, 404]);
     expect(await (await fetch(`${home}assets/scene-translations/zh-Hans.js`)).text()).toBe('export const scenes = {};');
-    await post(`${own}class`, { key: KEY, isDoorOpen: true, screen: null });
+    await postJson(`${own}class`, { key: LECTURER_KEY, isDoorOpen: true, screen: null });
     expect(await statusOf(home)).toBe(404);
   });
 
   it('changes no count with nonsense', async () => {
     const { code } = await lead();
-    const { token } = (await post(`${phones}phone`, { class: code, answer: { poll: 'one', value: 1 } }))
+    const { token } = (await postJson(`${phones}phone`, { class: code, answer: { poll: 'one', value: 1 } }))
       .body as PhoneResponse;
-    for (const body of nonsenseFor(code, token, 'one')) {
-      expect((await post(`${phones}phone`, body)).status, body.slice(0, 80)).toBeGreaterThanOrEqual(400);
+    for (const body of createInvalidRequestBodies(code, token, 'one')) {
+      expect((await postJson(`${phones}phone`, body)).status, body.slice(0, 80)).toBeGreaterThanOrEqual(400);
     }
     expect((await lead()).counts).toEqual([{ 1: 1 }]);
   });
@@ -127,7 +127,7 @@ describe('a lecturer', () => {
       request(own, { headers: { host: 'example.org' } }, (response) => resolve(response.resume().statusCode)).end();
     });
     expect([await statusOf(own), status]).toEqual([200, 403]);
-    const body = JSON.stringify({ key: KEY, isDoorOpen: true, screen: screenOf('one') });
+    const body = JSON.stringify({ key: LECTURER_KEY, isDoorOpen: true, screen: createPollScreen('one') });
     expect((await fetch(`${own}class`, { method: 'POST', body })).status).toBe(400);
   });
 });
@@ -154,23 +154,26 @@ describe('the servers', () => {
   });
 
   it('answer 500 when a handler throws', async () => {
-    expect((await post(`${failing}class`, { key: KEY, isDoorOpen: true, screen: screenOf('one') })).status).toBe(500);
+    expect(
+      (await postJson(`${failing}class`, { key: LECTURER_KEY, isDoorOpen: true, screen: createPollScreen('one') }))
+        .status,
+    ).toBe(500);
   });
 
   it('survive random requests, which change no count', async () => {
-    const { code } = await lead(screenOf('random'));
-    const { token } = (await post(`${phones}phone`, { class: code, answer: { poll: 'random', value: 2 } }))
+    const { code } = await lead(createPollScreen('random'));
+    const { token } = (await postJson(`${phones}phone`, { class: code, answer: { poll: 'random', value: 2 } }))
       .body as PhoneResponse;
     const statuses = await sendRandomRequests({
       seed: 1,
       count: 1000,
       ports: [own, phones, hosted, plain].map((url) => Number(new URL(url).port)),
       paths: ['/', '/open', '/class', '/phone', '/assets/engine.js', '/lecture/', `/${code}`, '/%23'],
-      bodies: nonsenseFor(code, token, 'random'),
+      bodies: createInvalidRequestBodies(code, token, 'random'),
     });
     expect(statuses).toEqual(expect.arrayContaining([0, 200, 302, 400, 404]));
     expect(statuses).not.toContain(500);
-    expect((await lead(screenOf('random'))).counts).toEqual([{ 2: 1 }]);
+    expect((await lead(createPollScreen('random'))).counts).toEqual([{ 2: 1 }]);
   });
 });
 
@@ -206,7 +209,7 @@ describe('the command', () => {
     ['--host 127.0.0.1 --page nowhere', '--page: the built page is not in nowhere'],
     [`--host 127.0.0.1 --page ${folder} --port ${new URL(phones).port}`, '--port: 127.0.0.1 cannot listen on port'],
   ])('says what is wrong with an option (%#)', async (options, sentence) => {
-    expect(await sim(`class ${options}`)).toMatchObject({
+    expect(await runCliInMemory(`class ${options}`)).toMatchObject({
       exit: 2,
       errors: expect.stringContaining(sentence) as string,
     });

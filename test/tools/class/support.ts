@@ -10,67 +10,67 @@ import {
 } from '../../../src/tools/class/model/decisions.ts';
 import type { ClassScreen, PhoneQuestionView } from '../../../src/tools/class/model/protocol.ts';
 
-export const KEY = 'a'.repeat(32);
-export const OTHER_KEY = 'b'.repeat(32);
+export const LECTURER_KEY = 'a'.repeat(32);
+export const OTHER_LECTURER_KEY = 'b'.repeat(32);
 
-export function viewOf(kind: PhoneQuestionView['kind'], options: readonly string[]): PhoneQuestionView {
+export function createQuestionView(kind: PhoneQuestionView['kind'], options: readonly string[]): PhoneQuestionView {
   return { title: '', above: '', question: 'Which one?', kind, options, logs: null };
 }
 
-export function screenOf(
+export function createPollScreen(
   poll: string,
-  views = [viewOf('letters', ['Yes', 'No', 'Perhaps'])],
+  views = [createQuestionView('letters', ['Yes', 'No', 'Perhaps'])],
   isOpen = true,
 ): ClassScreen {
   return { poll, isOpen, language: 'en', right: null, home: null, views };
 }
 
-export async function classScene(): Promise<Scenario> {
+export async function loadClassScene(): Promise<Scenario> {
   const scene = await loadSceneScenario('class-is-the-cluster', null);
   if (!scene.ok) throw new Error('the scene for the class cannot be opened');
   return scene.value;
 }
 
 /** The scene of the class ends before this time. */
-export const END_US = 560_000;
+export const CLASS_SCENE_END_US = 560_000;
 
-type Answer = (round: readonly ServerDecision[]) => Promise<readonly boolean[]> | readonly boolean[];
+type AnswerRound = (round: readonly ServerDecision[]) => Promise<readonly boolean[]> | readonly boolean[];
 
 /** Plays a run round by round, as the page does. */
-export async function playedBy(scenario: Scenario, answer: Answer) {
+export async function simulateClassRounds(scenario: Scenario, answer: AnswerRound) {
   let timeline = Timeline.of(scenarioToSpec(scenario));
   const rounds: (readonly ServerDecision[])[] = [];
   for (let step = 0; ; ) {
     const round = findNextDecisionRound(timeline, step);
     const last = round.at(-1);
-    if (last === undefined || last.atUs > END_US) break;
+    if (last === undefined || last.atUs > CLASS_SCENE_END_US) break;
     rounds.push(round);
     timeline = applyGroupAnswers(timeline, round, await answer(round));
     step = last.step;
   }
-  timeline.extendTo({ atUs: END_US });
-  return { timeline, rounds, lastStep: timeline.index.stepAt(END_US) };
+  timeline.extendTo({ atUs: CLASS_SCENE_END_US });
+  return { timeline, rounds, lastStep: timeline.index.stepAt(CLASS_SCENE_END_US) };
 }
 
 /** `S3 vote S5 at 30`: who decides what, on whose message, and when. */
-export function told({ message, kind, atUs }: ServerDecision): string {
+export function formatServerDecision({ message, kind, atUs }: ServerDecision): string {
   return `S${message.to} ${kind} S${message.from} at ${atUs / 1000}`;
 }
 
 /** Mistakes in the scene of the class: the decisions against Raft, a safety rule that breaks, and the decisions that did it. */
-export const MISTAKES = {
-  'two votes in a term': mistake('electionSafety', 'S2 vote S5 at 30', 'S3 vote S5 at 30'),
-  'a vote for an older log': mistake(
+export const CLASS_SCENE_MISTAKES = {
+  'two votes in a term': createMistake('electionSafety', 'S2 vote S5 at 30', 'S3 vote S5 at 30'),
+  'a vote for an older log': createMistake(
     'leaderCompleteness',
     'S2 vote S4 at 365',
     'S3 vote S4 at 365',
     'S5 vote S4 at 365',
   ),
-  'a commit without a majority': mistake('committedIsDurable', 'S1 commit S2 at 245'),
-  'entries that do not fit': mistake('stateMachineSafety', 'S4 entries S2 at 462'),
+  'a commit without a majority': createMistake('committedIsDurable', 'S1 commit S2 at 245'),
+  'entries that do not fit': createMistake('stateMachineSafety', 'S4 entries S2 at 462'),
 };
 
 /** A candidate needs two votes beside its own, so a third one is not to blame. */
-function mistake(breaks: InvariantName, ...wrong: readonly string[]) {
+function createMistake(breaks: InvariantName, ...wrong: readonly string[]) {
   return { wrong, breaks, by: wrong.slice(0, 2) };
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { en } from '../../../src/texts/en/index.ts';
-import { complaints } from '../../browser/axe.ts';
+import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 
 const { form } = en.logFormat;
@@ -15,9 +15,9 @@ const LOG = [
   '024013 LEAD S2 now leads term 2 (2/3)',
 ].join('\n');
 
-type Dropped = readonly (readonly [name: string, text: string])[];
+type DroppedFiles = readonly (readonly [name: string, text: string])[];
 
-async function openWith(page: Page, files: Dropped, url = './'): Promise<void> {
+async function openWith(page: Page, files: DroppedFiles, url = './'): Promise<void> {
   await page.goto(`${url}#/scene/split-vote`);
   await page.waitForFunction(() => 'raftlight' in window);
   // The page listens to drops a little after its first picture.
@@ -67,7 +67,7 @@ test('a person describes the lines of an own program, reads the report and saves
   await expect(status).toHaveText('2 of 5 lines fit.');
   await page.getByLabel(form.means).selectOption('became leader');
   await page.getByLabel(form.unit).selectOption('0.1 ms');
-  expect(await complaints(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
 
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: form.save }).click();

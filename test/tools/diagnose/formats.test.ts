@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { LogFact } from '../../../src/tools/diagnose/model/recording.ts';
-import { cpuMs } from '../../cpu-ms.ts';
-import { recordingOf } from './samples.ts';
+import { measureCpuMs } from '../../cpu-ms.ts';
+import { parseSampleLogs } from './samples.ts';
 
 function read(...lines: string[]) {
-  const { observations, servers, files } = recordingOf([{ name: 'some.log', lines }]);
+  const { observations, servers, files } = parseSampleLogs([{ name: 'some.log', lines }]);
   return { facts: observations.map(({ fact }) => fact), observations, servers, files };
 }
 
@@ -168,5 +168,5 @@ it.each([
   ['many brackets', '['.repeat(200_000)],
   ['much data of syslog', `<14>1 - - - - - ${'[a="b"]'.repeat(40_000)}`],
 ])('is not held up by a line of %s', (_, line) => {
-  expect(cpuMs(() => expect(read(line).facts).toEqual([]))).toBeLessThan(1000);
+  expect(measureCpuMs(() => expect(read(line).facts).toEqual([]))).toBeLessThan(1000);
 });

@@ -3,35 +3,43 @@ import { texts as en } from '../../../src/texts/en/texts.ts';
 import type { TextTemplates } from '../../../src/texts/texts.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import { localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
-import { many } from '../../whole.ts';
-import { wrongIn } from './compare.ts';
-import { damaged, damages } from './damage.ts';
-import { CLUSTERS, type Log, logsOf, reportOf, sentencesOf, utf8, wordsOf } from './samples.ts';
-import { wholeOf } from './truth.ts';
+import { caseCount } from '../../full-suite.ts';
+import { findFalseReportClaims } from './compare-reports.ts';
+import { damageLogs, LOG_DAMAGE_KINDS } from './damage.ts';
+import { createFullLogReport } from './reference-report.ts';
+import {
+  analyzeSampleLogs,
+  encodeUtf8,
+  listFindingSentences,
+  loadSampleLogs,
+  SAMPLE_CLUSTERS,
+  type SampleLogFile,
+  toEnglishReportText,
+} from './samples.ts';
 
 /** Which damages are tried. `SEEDS=1000..1399` tries others. */
-const [FIRST = 0, LAST = many(4, 60) - 1] = (process.env['SEEDS']?.split('..') ?? []).map(Number);
+const [FIRST = 0, LAST = caseCount(4, 60) - 1] = (process.env['SEEDS']?.split('..') ?? []).map(Number);
 
 const ESCAPE = String.fromCharCode(27);
 
 /** The same logs as people save them. */
-const SAVED: Readonly<Record<string, (logs: Log[]) => Log[]>> = {
+const SAVED_VARIANTS: Readonly<Record<string, (logs: SampleLogFile[]) => SampleLogFile[]>> = {
   'in another order': (logs) => logs.toReversed(),
-  'with the colours of a terminal': (logs) => eachLine(logs, (line) => `${ESCAPE}[32m${line}${ESCAPE}[0m`),
-  'with the line ends of Windows': (logs) => eachLine(logs, (line) => `${line}\r`),
-  'with line numbers': (logs) => eachLine(logs, (line, nth) => `${String(nth + 1).padStart(6)}\t${line}`),
+  'with the colours of a terminal': (logs) => mapLines(logs, (line) => `${ESCAPE}[32m${line}${ESCAPE}[0m`),
+  'with the line ends of Windows': (logs) => mapLines(logs, (line) => `${line}\r`),
+  'with line numbers': (logs) => mapLines(logs, (line, nth) => `${String(nth + 1).padStart(6)}\t${line}`),
   'with each file twice': (logs) => [...logs, ...logs],
   'in one file, one after the other': (logs) => [{ name: 'all.log', lines: logs.flatMap(({ lines }) => lines) }],
   'as Docker keeps them': (logs) =>
-    eachLine(logs, (line) => JSON.stringify({ log: `${line}\n`, stream: 'stderr', attrs: { tag: 'x' } })),
+    mapLines(logs, (line) => JSON.stringify({ log: `${line}\n`, stream: 'stderr', attrs: { tag: 'x' } })),
 };
 
-function eachLine(logs: readonly Log[], change: (line: string, nth: number) => string): Log[] {
+function mapLines(logs: readonly SampleLogFile[], change: (line: string, nth: number) => string): SampleLogFile[] {
   return logs.map(({ name, lines }) => ({ name, lines: lines.map(change) }));
 }
 
 /** As log services export what a whole cluster has written. */
-function mixed(logs: readonly Log[]): Log {
+function mergeLogs(logs: readonly SampleLogFile[]): SampleLogFile {
   const lines = logs.flatMap((log) => {
     let at = '';
     return log.lines.map((line) => {
@@ -45,29 +53,33 @@ function mixed(logs: readonly Log[]): Log {
   };
 }
 
-describe.each(CLUSTERS)('the logs of %s', (cluster) => {
-  const logs = logsOf(cluster);
-  const report = reportOf(logs);
-  const sentences = sentencesOf(report);
+describe.each(SAMPLE_CLUSTERS)('the logs of %s', (cluster) => {
+  const logs = loadSampleLogs(cluster);
+  const report = analyzeSampleLogs(logs);
+  const sentences = listFindingSentences(report);
 
-  it.each(Object.keys(SAVED))('tell the same %s', (how) => {
-    expect(sentencesOf(reportOf(SAVED[how]?.(logs) ?? [])).sort()).toEqual([...sentences].sort());
+  it.each(Object.keys(SAVED_VARIANTS))('tell the same %s', (how) => {
+    expect(listFindingSentences(analyzeSampleLogs(SAVED_VARIANTS[how]?.(logs) ?? [])).sort()).toEqual(
+      [...sentences].sort(),
+    );
   });
 
   it('tell the same in UTF-16 and with a byte-order mark', () => {
     const utf16 = (text: string): Uint8Array =>
       new Uint8Array(Uint16Array.from(`\uFEFF${text}`, (c) => c.charCodeAt(0)).buffer);
-    expect(sentencesOf(reportOf(logs, utf16))).toEqual(sentences);
-    expect(sentencesOf(reportOf(logs, (text) => utf8(`\uFEFF${text}`)))).toEqual(sentences);
+    expect(listFindingSentences(analyzeSampleLogs(logs, utf16))).toEqual(sentences);
+    expect(listFindingSentences(analyzeSampleLogs(logs, (text) => encodeUtf8(`\uFEFF${text}`)))).toEqual(sentences);
   });
 });
 
-describe.each(CLUSTERS)('the report about %s', (cluster) => {
-  const logs = logsOf(cluster);
-  const whole = wholeOf(logs);
-  const wrongAbout = (some: readonly Log[]): string[] => {
-    const less = reportOf(some);
-    return wrongIn(less, whole).map(({ kind, nth }) => `${kind}: ${sentencesOf(less)[nth] ?? wordsOf(less).summary}`);
+describe.each(SAMPLE_CLUSTERS)('the report about %s', (cluster) => {
+  const logs = loadSampleLogs(cluster);
+  const whole = createFullLogReport(logs);
+  const wrongAbout = (some: readonly SampleLogFile[]): string[] => {
+    const less = analyzeSampleLogs(some);
+    return findFalseReportClaims(less, whole).map(
+      ({ kind, nth }) => `${kind}: ${listFindingSentences(less)[nth] ?? toEnglishReportText(less).summary}`,
+    );
   };
 
   it.each(logs)('says nothing wrong about $name alone', (log) => {
@@ -75,41 +87,41 @@ describe.each(CLUSTERS)('the report about %s', (cluster) => {
   });
 
   it('says nothing wrong if one file has the lines of all servers by time, without names', () => {
-    expect(wrongAbout([mixed(logs)])).toEqual([]);
+    expect(wrongAbout([mergeLogs(logs)])).toEqual([]);
   });
 
   it('says nothing wrong if one file has the lines of two servers by time, without names', () => {
     for (let nth = 1; nth < logs.length; nth++)
-      expect(wrongAbout(logs.toSpliced(nth - 1, 2, mixed(logs.slice(nth - 1, nth + 1))))).toEqual([]);
+      expect(wrongAbout(logs.toSpliced(nth - 1, 2, mergeLogs(logs.slice(nth - 1, nth + 1))))).toEqual([]);
   });
 
-  it.each(damages)('says nothing wrong if %s', (damage) => {
+  it.each(LOG_DAMAGE_KINDS)('says nothing wrong if %s', (damage) => {
     const wrong: string[] = [];
     for (let seed = FIRST; seed <= LAST; seed++)
-      wrong.push(...wrongAbout(damaged(logs, damage, seed)).map((text) => `seed ${seed}: ${text}`));
+      wrong.push(...wrongAbout(damageLogs(logs, damage, seed)).map((text) => `seed ${seed}: ${text}`));
     expect(wrong).toEqual([]);
   });
 });
 
 // Servers that never reached each other say nothing about their clocks.
-it.each(CLUSTERS.filter((cluster) => cluster !== 'etcd-certificates'))(
+it.each(SAMPLE_CLUSTERS.filter((cluster) => cluster !== 'etcd-certificates'))(
   'the report about %s has no doubts, as nothing is missing',
   (cluster) => {
-    const { summary, about, findings } = wordsOf(reportOf(logsOf(cluster)));
+    const { summary, about, findings } = toEnglishReportText(analyzeSampleLogs(loadSampleLogs(cluster)));
     const text = [summary, about, ...findings.map((finding) => finding.text)].join(' ');
     expect(text).not.toMatch(/at least|did not run any more|(?<!had )lost contact|do not show/);
   },
 );
 
 it('counts what the log tells, in both languages, and not what happened', () => {
-  const log = logsOf('etcd-disks')
+  const log = loadSampleLogs('etcd-disks')
     .slice(0, 1)
     .map(({ name, lines }) => ({
       name,
       lines: lines.filter((line, nth) => !line.includes('slow fdatasync') || nth % 2 === 0),
     }));
   const textIn = (texts: TextTemplates): string =>
-    localizeLogReport(reportOf(log), texts)
+    localizeLogReport(analyzeSampleLogs(log), texts)
       .findings.map(({ text }) => text)
       .join('\n');
   expect(textIn(en)).toMatch(/The disk of n1 was slow: the log reports [23] writes that took too long\./);
@@ -117,21 +129,24 @@ it('counts what the log tells, in both languages, and not what happened', () => 
 });
 
 it('says which file mixes the lines of several servers without their names', () => {
-  const { about } = wordsOf(reportOf([mixed(logsOf('etcd-cluster'))]));
+  const { about } = toEnglishReportText(analyzeSampleLogs([mergeLogs(loadSampleLogs('etcd-cluster'))]));
   expect(about).toContain('all.log has the lines of several servers.');
 });
 
 it('tells times also when no line says who the voters are', () => {
-  const lines = logsOf('etcd-cluster').flatMap((log) => log.lines.filter((line) => !/configuration|added/.test(line)));
-  for (const sentence of sentencesOf(reportOf([{ name: 'all.log', lines }]))) expect(sentence).toMatch(/^\d\d:\d\d:/);
+  const lines = loadSampleLogs('etcd-cluster').flatMap((log) =>
+    log.lines.filter((line) => !/configuration|added/.test(line)),
+  );
+  for (const sentence of listFindingSentences(analyzeSampleLogs([{ name: 'all.log', lines }])))
+    expect(sentence).toMatch(/^\d\d:\d\d:/);
 });
 
 it('corrects a clock that is 3 seconds ahead, and says so', () => {
-  const logs = logsOf('etcd-cluster');
+  const logs = loadSampleLogs('etcd-cluster');
   const late = (text: string): string =>
     text.replace(/"ts":"([^"]+)"/, (_, time: string) => `"ts":"${new Date(Date.parse(time) + 3000).toISOString()}"`);
   const skewed = logs.map((log) => (log.name === 'n3.log' ? { ...log, lines: log.lines.map(late) } : log));
-  const sentences = sentencesOf(reportOf(skewed));
+  const sentences = listFindingSentences(analyzeSampleLogs(skewed));
   expect(sentences).toContainEqual(
     expect.stringContaining('The clock of n3 is about 3 s ahead of the others. This report corrects its times.'),
   );

@@ -6,7 +6,7 @@ import { ClusterLogReader } from '../../../src/tools/diagnose/model/read/log-rea
 import { buildClusterDiagramData } from '../../../src/tools/diagnose/state/lanes.ts';
 import { localizeReportForTicket } from '../../../src/tools/diagnose/view/copy-report.tsx';
 import { computeLogDiagramFrame, LogDiagramSvg } from '../../../src/tools/diagnose/view/lanes.tsx';
-import { firstFound, openRun } from '../../page/page.tsx';
+import { getFirstPaletteResult, openDefaultRun } from '../../page/page.tsx';
 
 const SERVERS = ['s1', 's2', 's3'].map((id, nth) => `{Suffrage:Voter ID:${id} Address:10.0.0.${nth + 1}:83}`).join(' ');
 const LEADS = [
@@ -72,6 +72,6 @@ it('copies for a ticket the 500 events around the time in sight, and says that t
 });
 
 it('is found by the names of the systems whose logs it reads', async () => {
-  openRun();
-  expect(await firstFound('etcd')).toMatch(/^Diagnose/);
+  openDefaultRun();
+  expect(await getFirstPaletteResult('etcd')).toMatch(/^Diagnose/);
 });

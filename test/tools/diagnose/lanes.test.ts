@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import { buildClusterDiagramData, getCutLinksAt, getLaneStatesAt } from '../../../src/tools/diagnose/state/lanes.ts';
 import { createScenarioFromLogsAt } from '../../../src/tools/diagnose/state/scenario.ts';
-import { played } from '../../played.ts';
-import { CLUSTERS, type Cluster, logsOf, recordingOf } from './samples.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { loadSampleLogs, parseSampleLogs, SAMPLE_CLUSTERS, type SampleClusterName } from './samples.ts';
 
-function incidentOf(cluster: Cluster, without = '') {
-  const recording = recordingOf(logsOf(cluster).filter(({ name }) => name !== without));
+function incidentOf(cluster: SampleClusterName, without = '') {
+  const recording = parseSampleLogs(loadSampleLogs(cluster).filter(({ name }) => name !== without));
   const report = diagnoseClusterLogs(recording);
   return { report, lanes: buildClusterDiagramData(recording, report) };
 }
 
-describe.each(CLUSTERS)('the logs of %s', (cluster) => {
+describe.each(SAMPLE_CLUSTERS)('the logs of %s', (cluster) => {
   const incident = incidentOf(cluster);
   const { report, lanes } = incident;
   const startUs = report.fromUs ?? 0;
@@ -32,7 +32,7 @@ describe.each(CLUSTERS)('the logs of %s', (cluster) => {
       // Nothing happens where no server runs.
       const { servers } = scenario;
       const isRunning = typeof servers === 'number' || servers.some(({ state }) => state?.down !== true);
-      expect(played(scenario, { atUs: 1_000_000 }).steps > 0).toBe(isRunning);
+      expect(runTimeline(scenario, { atUs: 1_000_000 }).steps > 0).toBe(isRunning);
     }
   });
 });

@@ -5,7 +5,7 @@ import type { CliIo } from '../../../src/package/cli/io.ts';
 import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import { TOOL_CLI_COMMANDS } from '../../../src/tools/commands.ts';
 import { localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
-import { CLUSTERS, logsOf, reportOf, utf8 } from './samples.ts';
+import { analyzeSampleLogs, encodeUtf8, loadSampleLogs, SAMPLE_CLUSTERS } from './samples.ts';
 
 /** Carries out `logs` with files in memory. */
 async function logs(line: string, files: Readonly<Record<string, string>> = {}) {
@@ -13,7 +13,7 @@ async function logs(line: string, files: Readonly<Record<string, string>> = {}) 
   const read = (path: string): Uint8Array => {
     const text = files[path];
     if (text === undefined) throw Object.assign(new Error(path), { code: 'ENOENT' });
-    return utf8(text);
+    return encodeUtf8(text);
   };
   const io: CliIo = {
     out: (text) => {
@@ -35,7 +35,7 @@ async function logs(line: string, files: Readonly<Record<string, string>> = {}) 
 }
 
 const FILES = Object.fromEntries(
-  logsOf('hashicorp-cluster').map(({ name, lines }) => [`/var/log/${name}`, `${lines.join('\n')}\n`]),
+  loadSampleLogs('hashicorp-cluster').map(({ name, lines }) => [`/var/log/${name}`, `${lines.join('\n')}\n`]),
 );
 const ALL = Object.keys(FILES).join(' ');
 
@@ -67,7 +67,7 @@ it('marks in JSON what the logs may tell too seldom, because lines are missing',
     const { findings } = JSON.parse(output) as { findings: Record<string, unknown>[] };
     return findings.find(({ type, what }) => type === 'slow' && what === 'disk');
   };
-  const [{ lines } = { lines: [] }] = logsOf('etcd-disks');
+  const [{ lines } = { lines: [] }] = loadSampleLogs('etcd-disks');
   expect(await slowIn(lines)).not.toHaveProperty('isAtLeast');
   const some = lines.filter((line) => !line.includes('became candidate'));
   expect(await slowIn(some)).toHaveProperty('isAtLeast', true);
@@ -139,8 +139,8 @@ describe('bad input', () => {
   });
 });
 
-it.each(CLUSTERS)('tells everything about %s in Chinese, too', (cluster) => {
-  const { summary, findings } = localizeLogReport(reportOf(logsOf(cluster)), zhHans);
+it.each(SAMPLE_CLUSTERS)('tells everything about %s in Chinese, too', (cluster) => {
+  const { summary, findings } = localizeLogReport(analyzeSampleLogs(loadSampleLogs(cluster)), zhHans);
   for (const text of [summary, ...findings.map((finding) => finding.text)]) {
     expect(text).toMatch(/\p{Script=Han}.*。$/u);
     expect(text).not.toMatch(/undefined|null|NaN|[{}]/);

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { en } from '../../../src/texts/en/index.ts';
-import { complaints } from '../../browser/axe.ts';
-import { makePicture } from '../../browser/doc-picture.ts';
+import { findAxeViolations } from '../../browser/axe.ts';
+import { saveDocScreenshot } from '../../browser/doc-picture.ts';
 import { expect, test } from '../../browser/fixture.ts';
-import { scenarioOf } from '../../browser/raftlight.ts';
+import { getPageScenario } from '../../browser/raftlight.ts';
 
 const { logsWindow } = en;
 const FOLDER = 'test/tools/diagnose/logs/etcd-cluster';
@@ -22,7 +22,7 @@ for (const [where, urlOf] of [
     await page.locator('input[type=file]').setInputFiles(FILES);
     const headline = page.getByRole('heading', { level: 1 });
     await expect(headline).toContainText('No leader for 1 to 1.9 s. n1, the leader, did nothing');
-    if (where === 'served') await makePicture(page, 'docs/cluster-logs.webp');
+    if (where === 'served') await saveDocScreenshot(page, 'docs/cluster-logs.webp');
     await page.getByRole('button', { name: 'The process of n4, the leader' }).click();
     await expect(headline).toContainText('The process of n4');
     await expect(page.getByText(logsWindow.outage(2, 2))).toBeVisible();
@@ -30,10 +30,10 @@ for (const [where, urlOf] of [
     await expect(headline).toContainText('n1, the leader');
     await page.getByRole('button', { name: logsWindow.showLines }).click();
     await expect(page.locator('.diagnose-report pre').first()).toContainText('n1.log:');
-    expect(await complaints(page)).toEqual([]);
+    expect(await findAxeViolations(page)).toEqual([]);
     await page.getByRole('button', { name: logsWindow.play }).click();
     await expect(page.locator('.place')).toHaveCount(0);
-    expect((await scenarioOf(page)).title).toMatch(/^A real cluster at/);
+    expect((await getPageScenario(page)).title).toMatch(/^A real cluster at/);
     await context.close();
   });
 }

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import { listOutagesBySeverity } from '../../../src/tools/diagnose/model/conclusions/report.ts';
 import { MAX_UNSAMPLED_LOG_FACTS } from '../../../src/tools/diagnose/model/read/long-log-sampler.ts';
-import { recordingOf, wordsOf } from './samples.ts';
+import { parseSampleLogs, toEnglishReportText } from './samples.ts';
 
 const IDS = ['aa01', 'bb02', 'cc03'];
 const ELECTIONS = 45_000;
 /** Before this election, nobody wins for an hour. */
-const LATE = 20_000;
+const LATE_ELECTION = 20_000;
 const LOST = 2400;
 
 /** A leader leads for five seconds, again and again. */
@@ -22,24 +22,24 @@ function flappingLogs() {
     write(server, `received MsgVoteResp from ${IDS[server]} at term ${term}`);
   };
   for (let nth = 0; nth < ELECTIONS; nth++) {
-    for (let lost = 0; nth === LATE && lost < LOST; lost++) {
+    for (let lost = 0; nth === LATE_ELECTION && lost < LOST; lost++) {
       [ms, term] = [ms + 1500, term + 1];
       for (const server of IDS.keys()) ask(server);
     }
-    [ms, term] = [ms + (nth === LATE ? 1500 : 5000), term + 1];
+    [ms, term] = [ms + (nth === LATE_ELECTION ? 1500 : 5000), term + 1];
     const leader = nth % IDS.length;
     ask(leader);
     for (const server of IDS.keys()) {
       write(server, `became ${server === leader ? 'leader' : 'follower'} at term ${term}`);
       write(server, `elected leader ${IDS[leader]} at term ${term}`);
     }
-    if (nth === ELECTIONS - LATE) write(2, 'A tick missed to fire');
+    if (nth === ELECTIONS - LATE_ELECTION) write(2, 'A tick missed to fire');
   }
   return lines.map((own, server) => ({ name: `n${server + 1}.log`, lines: own }));
 }
 
 it('of logs that are too long, the report tells the longest failure and what is rare, and counts the rest', () => {
-  const recording = recordingOf(flappingLogs());
+  const recording = parseSampleLogs(flappingLogs());
   expect(recording.observations.length).toBeLessThan(MAX_UNSAMPLED_LOG_FACTS / 3);
   const report = diagnoseClusterLogs(recording);
   const [longest] = listOutagesBySeverity(report);
@@ -49,5 +49,5 @@ it('of logs that are too long, the report tells the longest failure and what is 
   expect((counted?.won ?? 0) + report.reigns.filter(({ isHearsay }) => !isHearsay).length).toBe(ELECTIONS);
   expect(report.reigns.at(-1)).toMatchObject({ leader: 'cc03', term: 1 + ELECTIONS + LOST });
   expect(report.safety.violations).toEqual([]);
-  expect(wordsOf(report).summary).toContain(`elections and won ${counted?.won}.`);
+  expect(toEnglishReportText(report).summary).toContain(`elections and won ${counted?.won}.`);
 });

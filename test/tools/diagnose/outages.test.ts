@@ -1,11 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { outagesToJson } from '../../../src/tools/diagnose/say/outages.ts';
-import { type Log, logsOf, recordingOf, reportOf, sentencesOf, wordsOf } from './samples.ts';
+import {
+  analyzeSampleLogs,
+  listFindingSentences,
+  loadSampleLogs,
+  parseSampleLogs,
+  type SampleLogFile,
+  toEnglishReportText,
+} from './samples.ts';
 
 type Line = readonly [second: number, text: string];
 
 /** As `journalctl -u etcd` has them on a machine that is an hour ahead of UTC. */
-function journal(host: string, ...lines: Line[]): Log {
+function journal(host: string, ...lines: Line[]): SampleLogFile {
   const written = ([second, text]: Line): string => {
     const ts = new Date(Date.UTC(2026, 2, 1, 8) + second * 1000).toISOString();
     const said = text.includes('.service')
@@ -16,17 +23,17 @@ function journal(host: string, ...lines: Line[]): Log {
   return { name: `${host}.log`, lines: lines.map(written) };
 }
 
-const stands = (id: string, second: number, term: number): Line[] => [
+const candidateLines = (id: string, second: number, term: number): Line[] => [
   [second, `${id} is starting a new election at term ${term - 1}`],
   [second, `${id} became candidate at term ${term}`],
   [second, `${id} received MsgVoteResp from ${id} at term ${term}`],
 ];
-const wins = (id: string, second: number, term: number): Line[] => [
-  ...stands(id, second, term),
+const leaderLines = (id: string, second: number, term: number): Line[] => [
+  ...candidateLines(id, second, term),
   [second, `${id} became leader at term ${term}`],
   [second, `raft.node: ${id} elected leader ${id} at term ${term}`],
 ];
-const summaryOf = (...logs: Log[]): string => wordsOf(reportOf(logs)).summary;
+const summaryOf = (...logs: SampleLogFile[]): string => toEnglishReportText(analyzeSampleLogs(logs)).summary;
 const KILLED = 'etcd.service: Main process exited, code=killed, status=9/KILL';
 
 it.each([
@@ -34,25 +41,26 @@ it.each([
   ['etcd.service: A process of this unit has been killed by the OOM killer.', 'it was killed for lack of memory'],
   ['etcd.service: Main process exited, code=exited, status=2/INVALIDARGUMENT', 'it failed with the exit code 2'],
 ])('takes from the process manager how a leader ended: %s', (line, reason) => {
-  expect(summaryOf(journal('n1', ...wins('a1', 1, 2), [10, line]), journal('n2', ...wins('b2', 11.5, 3)))).toContain(
-    `no leader for 1.5 s, from 08:00:10.0 on. The process of a1, the leader, ended: ${reason}.`,
-  );
+  expect(
+    summaryOf(journal('n1', ...leaderLines('a1', 1, 2), [10, line]), journal('n2', ...leaderLines('b2', 11.5, 3))),
+  ).toContain(`no leader for 1.5 s, from 08:00:10.0 on. The process of a1, the leader, ended: ${reason}.`);
 });
 
 it('does not take the end of another service for that of the server', () => {
-  expect(reportOf([journal('n1', ...wins('a1', 1, 2), [10, KILLED.replace('etcd', 'etcd-backup')])]).troubles).toEqual(
-    [],
-  );
+  expect(
+    analyzeSampleLogs([journal('n1', ...leaderLines('a1', 1, 2), [10, KILLED.replace('etcd', 'etcd-backup')])])
+      .troubles,
+  ).toEqual([]);
 });
 
 it('tells why no other server could win', () => {
-  const tries = [3, 4, 5, 6].flatMap((term) => stands('b2', 7 + 1.5 * term, term));
-  const report = reportOf([
-    journal('n1', ...wins('a1', 1, 2), [10, KILLED]),
-    journal('n2', ...tries, ...wins('b2', 17.5, 7)),
+  const tries = [3, 4, 5, 6].flatMap((term) => candidateLines('b2', 7 + 1.5 * term, term));
+  const report = analyzeSampleLogs([
+    journal('n1', ...leaderLines('a1', 1, 2), [10, KILLED]),
+    journal('n2', ...tries, ...leaderLines('b2', 17.5, 7)),
     journal('n3', [1, 'raft.node: c3 elected leader a1 at term 2'], [5, KILLED], [17, 'starting an etcd server']),
   ]);
-  expect(wordsOf(report).summary).toContain('No other server could win, because c3 did not run either.');
+  expect(toEnglishReportText(report).summary).toContain('No other server could win, because c3 did not run either.');
   expect(outagesToJson(report)).toEqual([
     {
       from: '2026-03-01T08:00:10.000Z',
@@ -70,24 +78,29 @@ it('tells both bounds where all machines lost their power, and nobody wrote when
     [0, '-- Boot 12ab --'],
     [20, 'starting an etcd server'],
   ];
-  const follower = journal('n2', [1, 'raft.node: b2 elected leader a1 at term 2'], ...boots, ...wins('b2', 22, 3));
-  expect(summaryOf(journal('n1', ...wins('a1', 1, 2), ...boots), follower)).toMatch(
+  const follower = journal(
+    'n2',
+    [1, 'raft.node: b2 elected leader a1 at term 2'],
+    ...boots,
+    ...leaderLines('b2', 22, 3),
+  );
+  expect(summaryOf(journal('n1', ...leaderLines('a1', 1, 2), ...boots), follower)).toMatch(
     /no leader for 2 to 21 s.*machine went down/,
   );
 });
 
 describe('where all servers end without a word', () => {
   const follows: Line = [1, 'raft.node: b2 elected leader a1 at term 2'];
-  const logsWith = (...more: Line[]): Log[] => [
-    journal('n1', ...wins('a1', 1, 2), ...more, [103, 'starting an etcd server']),
-    journal('n2', follows, [100, 'starting an etcd server'], ...wins('b2', 102, 3)),
+  const logsWith = (...more: Line[]): SampleLogFile[] => [
+    journal('n1', ...leaderLines('a1', 1, 2), ...more, [103, 'starting an etcd server']),
+    journal('n2', follows, [100, 'starting an etcd server'], ...leaderLines('b2', 102, 3)),
     journal('n3', [1, 'raft.node: c3 elected leader a1 at term 2'], [101, 'starting an etcd server']),
   ];
 
   it('all had ended when the first one started again, also a leader that came back after the election', () => {
-    const report = reportOf(logsWith());
+    const report = analyzeSampleLogs(logsWith());
     expect(report.troubles.map(({ fromUs }) => fromUs)).toEqual(Array(3).fill(report.troubles[0]?.fromUs));
-    expect(wordsOf(report).summary).toMatch(
+    expect(toEnglishReportText(report).summary).toMatch(
       /no leader for 2 s to 1 min 41 s.*a1, the leader, and of b2 and c3 ended together/,
     );
     expect(outagesToJson(report)).toMatchObject([{ cause: ['power loss', 'killed'], who: ['a1', 'b2', 'c3'] }]);
@@ -102,14 +115,14 @@ describe('where all servers end without a word', () => {
 it('trusts what others noticed more than the first lines of a slow start', () => {
   const slow = journal(
     'n1',
-    ...wins('a1', 1, 2),
+    ...leaderLines('a1', 1, 2),
     [3, 'serving'],
     [4, 'serving'],
     [10.1, 'loading'],
     [50, 'starting an etcd server'],
   );
   const missed: Line = [10, 'failed to read a1 on stream Message (unexpected EOF)'];
-  expect(summaryOf(slow, journal('n2', missed, ...wins('b2', 11.5, 3)))).toContain('1.5 s, from 08:00:10.0 on');
+  expect(summaryOf(slow, journal('n2', missed, ...leaderLines('b2', 11.5, 3)))).toContain('1.5 s, from 08:00:10.0 on');
 });
 
 it('tells the time without a majority after a leader was stopped although another server was down', () => {
@@ -119,24 +132,30 @@ it('tells the time without a majority after a leader was stopped although anothe
     [10, 'a1 became follower at term 3'],
   ];
   const logs = [
-    journal('n1', ...wins('a1', 1, 2), ...hands, [12, 'starting an etcd server']),
-    journal('n2', [10, 'b2 received MsgTimeoutNow from a1 and starts an election'], ...wins('b2', 10, 3).slice(1)),
+    journal('n1', ...leaderLines('a1', 1, 2), ...hands, [12, 'starting an etcd server']),
+    journal(
+      'n2',
+      [10, 'b2 received MsgTimeoutNow from a1 and starts an election'],
+      ...leaderLines('b2', 10, 3).slice(1),
+    ),
     journal('n3', [1, 'raft.node: c3 elected leader a1 at term 2'], [5, KILLED]),
   ];
   expect(summaryOf(...logs)).toMatch(/2 s, from 08:00:10.0 on. b2, the leader, had no majority any more/);
 });
 
 it('tells that a leader has ended, although no line tells for how long nobody led', () => {
-  expect(summaryOf(journal('n1', ...wins('a1', 1, 2), [30, 'starting an etcd server']))).toContain(
+  expect(summaryOf(journal('n1', ...leaderLines('a1', 1, 2), [30, 'starting an etcd server']))).toContain(
     'no leader for an unknown time, from 08:00:30.0 on. The process of a1, the leader, ended.',
   );
 });
 
 it('learns from others since when a server was gone whose log begins with its start', () => {
   const missed: Line = [10, 'failed to dial b2 on stream Message (connection refused)'];
-  const leader = journal('n1', ...wins('a1', 1, 2), [2, 'peer b2 became active'], missed);
+  const leader = journal('n1', ...leaderLines('a1', 1, 2), [2, 'peer b2 became active'], missed);
   const log = journal('n2', [20, 'starting an etcd server'], [20, 'b2 became follower at term 2']);
-  expect(sentencesOf(reportOf([leader, log]))).toContainEqual(expect.stringMatching(/^08:00:10.0 .*b2 did not run/));
+  expect(listFindingSentences(analyzeSampleLogs([leader, log]))).toContainEqual(
+    expect.stringMatching(/^08:00:10.0 .*b2 did not run/),
+  );
 });
 
 it('tells that nobody led where all logs begin with a start after which the servers hold an election', () => {
@@ -144,12 +163,12 @@ it('tells that nobody led where all logs begin with a start after which the serv
     [20, 'starting an etcd server'],
     [20.1, `newRaft ${id} [peers: [], term: ${term}, commit: 9, applied: 0, lastindex: 9, lastterm: ${term}]`],
   ];
-  const logsAt = (term: number): Log[] => [
-    journal('n1', ...again('a1', term), ...wins('a1', 21.5, term + 1)),
+  const logsAt = (term: number): SampleLogFile[] => [
+    journal('n1', ...again('a1', term), ...leaderLines('a1', 21.5, term + 1)),
     journal('n2', ...again('b2', term)),
   ];
   expect(summaryOf(...logsAt(7))).toContain('no leader for at least 1.5 s');
-  expect(outagesToJson(reportOf(logsAt(0)))).toEqual([]);
+  expect(outagesToJson(analyzeSampleLogs(logsAt(0)))).toEqual([]);
 });
 
 it('finds the end of the first leader where a follower only names it as the one before', () => {
@@ -163,12 +182,19 @@ it('finds the end of the first leader where a follower only names it as the one 
 });
 
 it('counts back from the loss of a majority with the timeout of the leader, not with that of the others', () => {
-  const slow = (name: string): Log => journal(name, [0, 'starting an etcd server'], [0, 'election = 10000ms']);
+  const slow = (name: string): SampleLogFile =>
+    journal(name, [0, 'starting an etcd server'], [0, 'election = 10000ms']);
   const down: Line[] = [
     [30, 'a1 stepped down to follower since quorum is not active'],
     [30, 'a1 became follower at term 2'],
   ];
-  const leader = journal('n1', [0, 'starting an etcd server'], [0, 'election = 1000ms'], ...wins('a1', 1, 2), ...down);
+  const leader = journal(
+    'n1',
+    [0, 'starting an etcd server'],
+    [0, 'election = 1000ms'],
+    ...leaderLines('a1', 1, 2),
+    ...down,
+  );
   expect(summaryOf(leader, slow('n2'), slow('n3'))).toContain('from 08:00:29.0 on');
 });
 
@@ -177,8 +203,8 @@ it('does not blame a missing majority while a leader still commits its own remov
   const removal: Line = [10, 'removed member a1 from cluster 1'];
   const removed: Line[] = [voters(10, '178 195'), removal, [10.01, KILLED]];
   const logs = [
-    journal('n1', voters(0, '161 178 195'), ...wins('a1', 1, 2), ...removed),
-    journal('n2', [1, 'raft.node: b2 elected leader a1 at term 2'], removal, ...wins('b2', 14, 3)),
+    journal('n1', voters(0, '161 178 195'), ...leaderLines('a1', 1, 2), ...removed),
+    journal('n2', [1, 'raft.node: b2 elected leader a1 at term 2'], removal, ...leaderLines('b2', 14, 3)),
     journal('n3', [1, 'raft.node: c3 elected leader a1 at term 2'], [3, KILLED], [13, 'starting an etcd server']),
   ];
   expect(summaryOf(...logs)).toContain('4 s, from 08:00:10.0 on');
@@ -186,7 +212,7 @@ it('does not blame a missing majority while a leader still commits its own remov
 
 it('knows a server that never starts by the address under which the others miss it', () => {
   const lines = (...texts: string[]) => texts.map((text) => `2026-03-01 08:00:01.000000 I | embed: ${text}`);
-  const { servers } = reportOf([
+  const { servers } = analyzeSampleLogs([
     {
       name: 'one.log',
       lines: lines('starting member a1 in cluster 1', 'added member c3 [http://10.0.0.3:2380] to cluster 1'),
@@ -200,7 +226,7 @@ it('knows a server that never starts by the address under which the others miss 
 });
 
 describe('hashicorp/raft', () => {
-  const consul = (name: string, ...lines: Line[]): Log => ({
+  const consul = (name: string, ...lines: Line[]): SampleLogFile => ({
     name,
     lines: lines.map(([second, text]) => `2026-03-01T08:00:${second.toFixed(3)}Z [INFO]  raft: ${text}`),
   });
@@ -213,7 +239,7 @@ describe('hashicorp/raft', () => {
 
   it('has handed over where a server wins without a timeout', () => {
     const logs = [consul('s1', ...leads(11, 2), follows(20)), consul('s2', follows(10), ...leads(20, 3))];
-    expect(sentencesOf(reportOf(logs)).at(-1)).toContain('s1 handed over');
+    expect(listFindingSentences(analyzeSampleLogs(logs)).at(-1)).toContain('s1 handed over');
   });
 
   it('has not heard a server for longer than a new leader says', () => {
@@ -249,7 +275,10 @@ describe('hashicorp/raft', () => {
 });
 
 it('finds the leader before, where it is named in the same second as the next one', () => {
-  const log = journal('n2', ...wins('b2', 10, 3).toSpliced(3, 0, [10, 'raft.node: b2 lost leader a1 at term 3']));
+  const log = journal(
+    'n2',
+    ...leaderLines('b2', 10, 3).toSpliced(3, 0, [10, 'raft.node: b2 lost leader a1 at term 3']),
+  );
   expect(summaryOf(log)).toContain('no leader for 1 to 2 s, from 08:00:09.0 on. b2 no longer heard from a1');
 });
 
@@ -260,12 +289,14 @@ it('tells what a single leader says outright, also in its last line', () => {
 });
 
 describe('the outages stay', () => {
-  const logs = logsOf('hashicorp-cluster');
+  const logs = loadSampleLogs('hashicorp-cluster');
   const outagesIn = (change: (lines: readonly string[]) => readonly string[]) =>
-    outagesToJson(reportOf(logs.map(({ name, lines }) => ({ name, lines: change(lines) })))).map(({ to, who }) => ({
-      to,
-      who,
-    }));
+    outagesToJson(analyzeSampleLogs(logs.map(({ name, lines }) => ({ name, lines: change(lines) })))).map(
+      ({ to, who }) => ({
+        to,
+        who,
+      }),
+    );
   const whole = outagesIn((lines) => lines);
 
   it.each<readonly [string, (lines: readonly string[]) => readonly string[]]>([
@@ -286,7 +317,7 @@ describe('the outages stay', () => {
 });
 
 const factsOf = (text: string) =>
-  recordingOf([{ name: 'some.log', lines: text.split('\n'), isCut: true }]).observations;
+  parseSampleLogs([{ name: 'some.log', lines: text.split('\n'), isCut: true }]).observations;
 const AT = '2026-03-01T08:00:00.100Z';
 const LEADS = 'aa01 became leader at term 14';
 
@@ -368,5 +399,5 @@ it('calls a server after its pod where no line names it', () => {
     name: 'kube-system_etcd-cp1_12ab/etcd/0.log',
     lines: [`${AT} stderr F 8e9e05c52164694d became leader at term 4`],
   };
-  expect(sentencesOf(reportOf([log]))).toEqual(['08:00:00.1 cp1 was elected leader in term 4.']);
+  expect(listFindingSentences(analyzeSampleLogs([log]))).toEqual(['08:00:00.1 cp1 was elected leader in term 4.']);
 });

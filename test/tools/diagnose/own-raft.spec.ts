@@ -1,13 +1,13 @@
 import { en } from '../../../src/texts/en/index.ts';
-import { complaints } from '../../browser/axe.ts';
+import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
-import { plainTrace } from './own-raft/samples.ts';
-import { textOf } from './own-raft/written.ts';
+import { createSampleTrace } from './own-raft/samples.ts';
+import { toJsonLines } from './own-raft/trace-writer.ts';
 
 const { ownRaft: words } = en;
 
 test('a trace opens at its first dangerous step, Raft plays on, and a reload asks for the file', async ({ page }) => {
-  const buffer = Buffer.from(textOf([...plainTrace(), ...plainTrace(['forgetTailOnRestart'])]));
+  const buffer = Buffer.from(toJsonLines([...createSampleTrace(), ...createSampleTrace(['forgetTailOnRestart'])]));
   const open = () =>
     page.locator('input[type=file]').setInputFiles({ name: 'my.jsonl', mimeType: 'text/plain', buffer });
   const headline = page.locator('.headline');
@@ -16,7 +16,7 @@ test('a trace opens at its first dangerous step, Raft plays on, and a reload ask
   await open();
   await expect(headline).toContainText(words.dangers.losesState.did);
   await expect(page.locator('.trace-outcomes')).toContainText(words.dangers.losesState.raft);
-  expect(await complaints(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: words.playOn }).click();
   await expect(headline).toContainText(words.takesOver);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { reportOf, wordsOf } from './samples.ts';
+import { analyzeSampleLogs, toEnglishReportText } from './samples.ts';
 
 const each = (count: number, lines: (nth: number) => string[]): string[] =>
   Array.from({ length: count }, (_, nth) => lines(nth)).flat();
@@ -216,5 +216,5 @@ const REPORTS: readonly (readonly [address: string, says: RegExp, lines: readonl
 ];
 
 it.each(REPORTS)('the answer agrees with %s', (_, says, lines) => {
-  expect(wordsOf(reportOf([{ name: 'pasted text', lines, isCut: true }])).summary).toMatch(says);
+  expect(toEnglishReportText(analyzeSampleLogs([{ name: 'pasted text', lines, isCut: true }])).summary).toMatch(says);
 });

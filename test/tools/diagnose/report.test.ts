@@ -1,8 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { type Cluster, type Log, logsOf, recordingOf, reportOf, sentencesOf, wordsOf } from './samples.ts';
+import {
+  analyzeSampleLogs,
+  listFindingSentences,
+  loadSampleLogs,
+  parseSampleLogs,
+  type SampleClusterName,
+  type SampleLogFile,
+  toEnglishReportText,
+} from './samples.ts';
 
 /** What a script did to the clusters, when by the clock of the machine, and what the report has to say about it. */
-const DONE: { readonly [C in Cluster]: readonly (readonly [time: string, says: string])[] } = {
+const INJECTED_FAULTS: { readonly [C in SampleClusterName]: readonly (readonly [time: string, says: string])[] } = {
   'etcd-cluster': [
     ['03:41:27.3', 'n1, n2, n3, n4 and n5 started.'],
     ['03:41:36.1', 'n1, the leader, did nothing'],
@@ -131,7 +139,7 @@ const DONE: { readonly [C in Cluster]: readonly (readonly [time: string, says: s
 };
 
 /** How often a server could not take part, besides processes that were told to stop. */
-const TROUBLES: { readonly [C in Cluster]: number } = {
+const FAULT_COUNTS: { readonly [C in SampleClusterName]: number } = {
   'etcd-cluster': 5,
   'etcd-journald': 3,
   'etcd-restarts': 4,
@@ -151,41 +159,44 @@ function secondsOf(time: string): number {
   return (hours * 60 + minutes) * 60 + seconds;
 }
 
-describe.each(Object.entries(DONE) as [Cluster, (typeof DONE)[Cluster]][])('the report about %s', (cluster, done) => {
-  const logs = logsOf(cluster);
-  const report = reportOf(logs);
-  const { findings } = wordsOf(report);
+describe.each(Object.entries(INJECTED_FAULTS) as [SampleClusterName, (typeof INJECTED_FAULTS)[SampleClusterName]][])(
+  'the report about %s',
+  (cluster, done) => {
+    const logs = loadSampleLogs(cluster);
+    const report = analyzeSampleLogs(logs);
+    const { findings } = toEnglishReportText(report);
 
-  it.each(done)('tells what was done at %s: %s', (time, says) => {
-    const near = findings.filter((finding) => Math.abs(secondsOf(finding.time) - secondsOf(time)) <= 1.5);
-    expect(near.map(({ text }) => text)).toContainEqual(expect.stringContaining(says));
-  });
+    it.each(done)('tells what was done at %s: %s', (time, says) => {
+      const near = findings.filter((finding) => Math.abs(secondsOf(finding.time) - secondsOf(time)) <= 1.5);
+      expect(near.map(({ text }) => text)).toContainEqual(expect.stringContaining(says));
+    });
 
-  it('names no trouble that nobody made', () => {
-    const made = done.map(([, says]) => says).join(' ');
-    const troubles = report.troubles.filter(({ kind }) => kind !== 'stopped');
-    const labels = new Map(report.servers.map(({ key, label }) => [key, label]));
-    for (const { server } of troubles) expect(made).toContain(labels.get(server));
-    expect(troubles).toHaveLength(TROUBLES[cluster]);
-  });
+    it('names no trouble that nobody made', () => {
+      const made = done.map(([, says]) => says).join(' ');
+      const troubles = report.troubles.filter(({ kind }) => kind !== 'stopped');
+      const labels = new Map(report.servers.map(({ key, label }) => [key, label]));
+      for (const { server } of troubles) expect(made).toContain(labels.get(server));
+      expect(troubles).toHaveLength(FAULT_COUNTS[cluster]);
+    });
 
-  it('agrees with every line in which a server says that it leads', () => {
-    const { observations } = recordingOf(logs);
-    const said = observations.flatMap(({ server, fact }) =>
-      fact.type === 'role' && fact.role === 'leader' && fact.term !== null ? [`${server} ${fact.term}`] : [],
-    );
-    const told = report.reigns.map(({ leader, term }) => `${leader} ${term}`);
-    expect(new Set(told).size).toBe(told.length);
-    expect(told).toEqual(expect.arrayContaining(said));
-  });
+    it('agrees with every line in which a server says that it leads', () => {
+      const { observations } = parseSampleLogs(logs);
+      const said = observations.flatMap(({ server, fact }) =>
+        fact.type === 'role' && fact.role === 'leader' && fact.term !== null ? [`${server} ${fact.term}`] : [],
+      );
+      const told = report.reigns.map(({ leader, term }) => `${leader} ${term}`);
+      expect(new Set(told).size).toBe(told.length);
+      expect(told).toEqual(expect.arrayContaining(said));
+    });
 
-  it('gives the lines on which each finding rests', () => {
-    for (const { evidence } of findings) {
-      expect(evidence.length).toBeGreaterThan(0);
-      for (const { file, line } of evidence) expect(logs[file]?.lines[line - 1]).toBeDefined();
-    }
-  });
-});
+    it('gives the lines on which each finding rests', () => {
+      for (const { evidence } of findings) {
+        expect(evidence.length).toBeGreaterThan(0);
+        for (const { file, line } of evidence) expect(logs[file]?.lines[line - 1]).toBeDefined();
+      }
+    });
+  },
+);
 
 it.each([
   [
@@ -215,17 +226,17 @@ it.each([
     'There was no leader 2 times, for 3 s in all. The longest failure lasted 1.6 s, from 14:48:16.7 on. The disk of server-1, the leader, was full, so it could not write new entries. This was the cause 2 times.',
   ],
 ] as const)('the report about %s begins with why there was no leader', (cluster, says) => {
-  expect(wordsOf(reportOf(logsOf(cluster))).summary.slice(0, says.length)).toBe(says);
+  expect(toEnglishReportText(analyzeSampleLogs(loadSampleLogs(cluster))).summary.slice(0, says.length)).toBe(says);
 });
 
 /** What the servers of `etcd-shutdown` wrote until a time, and only those lines that are wanted. */
 function shutdownUntil(time: string, isWanted: (line: string) => boolean = () => true) {
   const isBefore = (line: string): boolean => (/T([\d:.]+)Z/.exec(line)?.[1] ?? '') < time;
-  const logs = logsOf('etcd-shutdown').map(({ name, lines }) => ({
+  const logs = loadSampleLogs('etcd-shutdown').map(({ name, lines }) => ({
     name,
     lines: lines.filter((line) => isBefore(line) && isWanted(line)),
   }));
-  return wordsOf(reportOf(logs)).summary;
+  return toEnglishReportText(analyzeSampleLogs(logs)).summary;
 }
 
 it('the report about a cluster that was only shut down tells no outage', () => {
@@ -244,8 +255,8 @@ it('the report calls it a failure if a server crashed while a cluster was shut d
 it('the report begins with the failure that has not ended, if there is one', () => {
   // `Dec 18 04:47:23 ...`
   const isBefore = (line: string): boolean => line.slice(7, 15) < '04:47:49';
-  const logs = logsOf('etcd-journald').map(({ name, lines }) => ({ name, lines: lines.filter(isBefore) }));
-  expect(wordsOf(reportOf(logs)).summary).toContain(
+  const logs = loadSampleLogs('etcd-journald').map(({ name, lines }) => ({ name, lines: lines.filter(isBefore) }));
+  expect(toEnglishReportText(analyzeSampleLogs(logs)).summary).toContain(
     'The last failure began at 04:47:42.1, and had not ended when the logs end. n2, the leader, had no majority any more',
   );
 });
@@ -254,7 +265,7 @@ describe('the log of Kafka', () => {
   const state = (name: string, epoch = 0): string =>
     `Completed transition to ${name}(epoch=${epoch}, voters=[1, 2, 3]) from UnattachedState(epoch=0)`;
   const missing = 'Connection to node 2 (10.0.0.2:9093) could not be established. Node may not be available.';
-  const logOf = (texts: readonly string[]): Log => ({
+  const logOf = (texts: readonly string[]): SampleLogFile => ({
     name: 'server.log',
     lines: texts.map(
       (text, nth) =>
@@ -265,7 +276,7 @@ describe('the log of Kafka', () => {
   it('tells, too, that there is no leader', () => {
     const failed = 'Election timed out before receiving sufficient vote responses to become candidate.';
     const round = [state('UnattachedState'), missing, state('ProspectiveState'), failed];
-    expect(wordsOf(reportOf([logOf([...round, ...round, ...round])])).summary).toBe(
+    expect(toEnglishReportText(analyzeSampleLogs([logOf([...round, ...round, ...round])])).summary).toBe(
       'Elections were started, but these logs show no leader. node 2 is a voter of the cluster, but no line shows that it ran. node 1 could not reach it.',
     );
   });
@@ -277,7 +288,7 @@ describe('the log of Kafka', () => {
       state('CandidateState', epoch),
       state('UnattachedState', epoch),
     ]);
-    const told = sentencesOf(reportOf([logOf(rounds)])).filter((text) => text.includes('election'));
+    const told = listFindingSentences(analyzeSampleLogs([logOf(rounds)])).filter((text) => text.includes('election'));
     expect(told).toEqual([expect.stringContaining('node 1 started 4 elections, from term 1 to term 4, and lost all')]);
   });
 });

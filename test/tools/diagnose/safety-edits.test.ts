@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
 import { checkLogsForViolations } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
-import { many } from '../../whole.ts';
-import { recordingOf, traceOf } from './samples.ts';
+import { caseCount } from '../../full-suite.ts';
+import { loadEtcdRaftTrace, parseSampleLogs } from './samples.ts';
 
-const { name, lines } = traceOf('trace.ndjson');
+const { name, lines } = loadEtcdRaftTrace('trace.ndjson');
 
 interface TracedEvent {
   name: string;
@@ -15,22 +15,22 @@ interface TracedEvent {
   msg?: Record<string, string | number | boolean>;
 }
 
-type Draw = (count: number) => number;
-type Edit = (event: TracedEvent, draw: Draw) => void;
+type RandomInt = (count: number) => number;
+type Edit = (event: TracedEvent, draw: RandomInt) => void;
 
-const by1 = (draw: Draw): number => (draw(2) === 0 ? 1 : -1);
-const another = (id: string, draw: Draw): string => String(((Number(id) + draw(4)) % 5) + 1);
+const plusOrMinusOne = (draw: RandomInt): number => (draw(2) === 0 ? 1 : -1);
+const pickOtherServer = (id: string, draw: RandomInt): string => String(((Number(id) + draw(4)) % 5) + 1);
 
 const STATE_EDITS: Readonly<Record<string, Edit>> = {
-  term: ({ state }, draw) => (state.term += by1(draw)),
-  vote: ({ state }, draw) => (state.vote = another(state.vote, draw)),
-  commit: ({ state }, draw) => (state.commit += by1(draw)),
-  log: (event, draw) => (event.log += by1(draw)),
+  term: ({ state }, draw) => (state.term += plusOrMinusOne(draw)),
+  vote: ({ state }, draw) => (state.vote = pickOtherServer(state.vote, draw)),
+  commit: ({ state }, draw) => (state.commit += plusOrMinusOne(draw)),
+  log: (event, draw) => (event.log += plusOrMinusOne(draw)),
   role: (event) => (event.role = event.role === 'StateLeader' ? 'StateFollower' : 'StateLeader'),
 };
 
 /** The members that mean something in a message of each type. */
-const MEMBERS: Readonly<Record<string, readonly string[]>> = {
+const MESSAGE_FIELDS: Readonly<Record<string, readonly string[]>> = {
   MsgApp: ['term', 'from', 'to', 'index', 'logTerm', 'entries', 'commit'],
   MsgAppResp: ['term', 'from', 'to', 'index', 'reject'],
   MsgHeartbeat: ['term', 'from', 'to', 'commit'],
@@ -39,10 +39,10 @@ const MEMBERS: Readonly<Record<string, readonly string[]>> = {
   MsgVoteResp: ['term', 'from', 'to', 'reject'],
 };
 
-function editMessage(message: Record<string, string | number | boolean>, member: string, draw: Draw): void {
+function editMessage(message: Record<string, string | number | boolean>, member: string, draw: RandomInt): void {
   const value = message[member];
   if (typeof value === 'boolean') message[member] = !value;
-  else message[member] = typeof value === 'number' ? value + 1 : another(String(value), draw);
+  else message[member] = typeof value === 'number' ? value + 1 : pickOtherServer(String(value), draw);
 }
 
 function eventOf(line: string): TracedEvent {
@@ -50,21 +50,21 @@ function eventOf(line: string): TracedEvent {
 }
 
 /** Changes one value of one line. */
-function edited(seed: number) {
+function editRandomLine(seed: number) {
   let nth = 0;
-  const draw: Draw = (count) => bitsToRange(randomBits(seed, RandomPurpose.swarm, 0, 0, nth++), 0, count - 1);
+  const draw: RandomInt = (count) => bitsToRange(randomBits(seed, RandomPurpose.swarm, 0, 0, nth++), 0, count - 1);
   const at = draw(lines.length);
   const line = JSON.parse(lines[at] ?? '') as { event: TracedEvent };
   const { event } = line;
-  const members = event.msg === undefined ? [] : (MEMBERS[String(event.msg['type'])] ?? []);
+  const members = event.msg === undefined ? [] : (MESSAGE_FIELDS[String(event.msg['type'])] ?? []);
   const names = [...Object.keys(STATE_EDITS), ...members.map((member) => `msg.${member}`)];
   // Only then does the line show that it is not from this server.
   if (event.msg !== undefined || event.name === 'BecomeLeader') names.push('nid');
   const what = names[draw(names.length)] ?? '';
-  if (what === 'nid') event.nid = another(event.nid, draw);
+  if (what === 'nid') event.nid = pickOtherServer(event.nid, draw);
   else if (what.startsWith('msg.') && event.msg !== undefined) editMessage(event.msg, what.slice(4), draw);
   else STATE_EDITS[what]?.(event, draw);
-  const recording = recordingOf([{ name, lines: lines.with(at, JSON.stringify(line)) }]);
+  const recording = parseSampleLogs([{ name, lines: lines.with(at, JSON.stringify(line)) }]);
   return { recording, line: at + 1, what, event };
 }
 
@@ -82,11 +82,11 @@ function isPossible(what: string, line: number, event: TracedEvent): boolean {
 }
 
 it('finds a single changed value of a legal trace, or nobody can', () => {
-  const seeds = Array.from({ length: many(100, 2000) }, (_, seed) => seed);
+  const seeds = Array.from({ length: caseCount(100, 2000) }, (_, seed) => seed);
   const found = { asViolation: 0, asGap: 0, possible: 0 };
   const missed: string[] = [];
   for (const seed of seeds) {
-    const { recording, line, what, event } = edited(seed);
+    const { recording, line, what, event } = editRandomLine(seed);
     const { violations, mismatches: gaps } = checkLogsForViolations(recording);
     // What a changed message breaks shows where it arrives, or in the next line of the server.
     const isHere = ({ evidence }: { readonly evidence: readonly { readonly line: number }[] }): boolean =>

@@ -5,13 +5,13 @@ import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { traceEventToJson } from '../../../src/run/scenario/trace-json.ts';
 import { checkLogsForViolations } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
 import type { LoggedViolationDetail } from '../../../src/tools/diagnose/model/safety/violations.ts';
-import { breaking } from '../../engine/safety/spec.ts';
-import { many } from '../../whole.ts';
-import { recordingOf } from './samples.ts';
+import { withBrokenRules } from '../../engine/safety/spec.ts';
+import { caseCount } from '../../full-suite.ts';
+import { parseSampleLogs } from './samples.ts';
 
 /** The trace of a random run with faults, with these rules broken. */
 function traceOf(seed: number, ...broken: BrokenRuleName[]): string[] {
-  const { spec, faultySteps } = runSwarm(seed, (plain) => breaking(plain, ...broken));
+  const { spec, faultySteps } = runSwarm(seed, (plain) => withBrokenRules(plain, ...broken));
   const run = openClusterRun(spec, null, true);
   const lines: string[] = [];
   do lines.push(...run.events.map((event) => JSON.stringify(traceEventToJson(event))));
@@ -20,7 +20,7 @@ function traceOf(seed: number, ...broken: BrokenRuleName[]): string[] {
 }
 
 function violationsIn(lines: readonly string[]) {
-  return checkLogsForViolations(recordingOf([{ name: 'trace.jsonl', lines }])).violations;
+  return checkLogsForViolations(parseSampleLogs([{ name: 'trace.jsonl', lines }])).violations;
 }
 
 it.each<readonly [BrokenRuleName, seed: number, LoggedViolationDetail['type']]>([
@@ -38,7 +38,7 @@ it.each<readonly [BrokenRuleName, seed: number, LoggedViolationDetail['type']]>(
 });
 
 it('finds nothing in runs that keep all rules, also if lines are missing', () => {
-  for (let seed = 1; seed <= many(3, 100); seed++) {
+  for (let seed = 1; seed <= caseCount(3, 100); seed++) {
     const lines = traceOf(seed);
     const halves = [lines.filter((_, nth) => (nth * 7 + seed) % 5 > 0), lines.slice(lines.length / 3)];
     for (const some of [lines, ...halves]) expect(violationsIn(some), `seed ${seed}`).toEqual([]);

@@ -1,15 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
 import { checkLogsForViolations } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
-import { many } from '../../whole.ts';
-import { CLUSTERS, INTERACTIONS, type Log, logsOf, recordingOf, traceOf } from './samples.ts';
+import { caseCount } from '../../full-suite.ts';
+import {
+  ETCD_INTERACTION_FILES,
+  loadEtcdRaftTrace,
+  loadSampleLogs,
+  parseSampleLogs,
+  SAMPLE_CLUSTERS,
+  type SampleLogFile,
+} from './samples.ts';
 
-function violationsOf(logs: readonly Log[]) {
-  return checkLogsForViolations(recordingOf(logs)).violations;
+function violationsOf(logs: readonly SampleLogFile[]) {
+  return checkLogsForViolations(parseSampleLogs(logs)).violations;
 }
 
 /** Leaves out lines, writes some twice, and cuts off an end. */
-function damaged(logs: readonly Log[], seed: number): Log[] {
+function damaged(logs: readonly SampleLogFile[], seed: number): SampleLogFile[] {
   let nth = 0;
   const draw = (count: number): number => bitsToRange(randomBits(seed, RandomPurpose.swarm, 1, 0, nth++), 0, count - 1);
   const percent = [2, 10, 40][draw(3)] ?? 0;
@@ -24,21 +31,21 @@ function damaged(logs: readonly Log[], seed: number): Log[] {
 }
 
 describe.each([
-  ...CLUSTERS.map((cluster) => [cluster, logsOf(cluster)] as const),
-  ...[...INTERACTIONS, 'trace.ndjson'].map((name) => [name, [traceOf(name)]] as const),
+  ...SAMPLE_CLUSTERS.map((cluster) => [cluster, loadSampleLogs(cluster)] as const),
+  ...[...ETCD_INTERACTION_FILES, 'trace.ndjson'].map((name) => [name, [loadEtcdRaftTrace(name)]] as const),
 ])('%s is judged legal', (_, logs) => {
   it('as it is, and each file alone', () => {
     for (const some of [logs, ...logs.map((log) => [log])]) expect(violationsOf(some)).toEqual([]);
   });
 
   it('with lines missing, doubled and cut off', () => {
-    for (let seed = 0; seed < many(5, 300); seed++)
+    for (let seed = 0; seed < caseCount(5, 300); seed++)
       expect(violationsOf(damaged(logs, seed)), `seed ${seed}`).toEqual([]);
   });
 });
 
 /** Lines of etcd, in which the servers a, b and c know each other. */
-function etcd(...texts: string[]): Log {
+function etcd(...texts: string[]): SampleLogFile {
   const lines = ['a switched to configuration voters=(10 11 12)', ...texts].map((text, second) =>
     JSON.stringify({ level: 'info', ts: `2026-01-02T03:04:${String(second + 10)}.000Z`, msg: text }),
   );

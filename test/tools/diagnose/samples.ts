@@ -6,7 +6,7 @@ import { ClusterLogReader } from '../../../src/tools/diagnose/model/read/log-rea
 import type { ParsedClusterLogs } from '../../../src/tools/diagnose/model/recording.ts';
 import { type LocalizedLogReport, localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
 
-export const CLUSTERS = [
+export const SAMPLE_CLUSTERS = [
   'etcd-cluster',
   'etcd-journald',
   'etcd-restarts',
@@ -20,23 +20,26 @@ export const CLUSTERS = [
   'hashicorp-one-way',
   'hashicorp-disk',
 ] as const;
-export type Cluster = (typeof CLUSTERS)[number];
+export type SampleClusterName = (typeof SAMPLE_CLUSTERS)[number];
 
 /** A log with its lines. */
-export interface Log {
+export interface SampleLogFile {
   readonly name: string;
   readonly lines: readonly string[];
   /** Its last line has no end. */
   readonly isCut?: boolean;
 }
 
-export function logsOf(cluster: Cluster): Log[] {
+export function loadSampleLogs(cluster: SampleClusterName): SampleLogFile[] {
   const folder = new URL(`logs/${cluster}/`, import.meta.url);
   const names = readdirSync(folder).sort();
   return names.map((name) => ({ name, lines: readFileSync(new URL(name, folder), 'utf8').trimEnd().split('\n') }));
 }
 
-export function recordingOf(logs: readonly Log[], encode: (text: string) => Uint8Array = utf8): ParsedClusterLogs {
+export function parseSampleLogs(
+  logs: readonly SampleLogFile[],
+  encode: (text: string) => Uint8Array = encodeUtf8,
+): ParsedClusterLogs {
   const reader = new ClusterLogReader();
   for (const { name, lines, isCut } of logs) {
     const file = reader.open(name);
@@ -46,29 +49,32 @@ export function recordingOf(logs: readonly Log[], encode: (text: string) => Uint
   return reader.finish();
 }
 
-export function reportOf(logs: readonly Log[], encode?: (text: string) => Uint8Array): ClusterLogReport {
-  return diagnoseClusterLogs(recordingOf(logs, encode));
+export function analyzeSampleLogs(
+  logs: readonly SampleLogFile[],
+  encode?: (text: string) => Uint8Array,
+): ClusterLogReport {
+  return diagnoseClusterLogs(parseSampleLogs(logs, encode));
 }
 
-export function wordsOf(report: ClusterLogReport): LocalizedLogReport {
+export function toEnglishReportText(report: ClusterLogReport): LocalizedLogReport {
   return localizeLogReport(report, texts);
 }
 
 /** `03:41:36.1 n1 started again.` for each finding. */
-export function sentencesOf(report: ClusterLogReport): string[] {
-  return wordsOf(report).findings.map(({ time, text }) => `${time} ${text}`);
+export function listFindingSentences(report: ClusterLogReport): string[] {
+  return toEnglishReportText(report).findings.map(({ time, text }) => `${time} ${text}`);
 }
 
-export function utf8(text: string): Uint8Array {
+export function encodeUtf8(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }
 
 const FOLDER = new URL('etcd-raft/', import.meta.url);
 
 /** The interaction tests of etcd's Raft library. */
-export const INTERACTIONS = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
+export const ETCD_INTERACTION_FILES = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
 
 /** A file of `etcd-raft/`. */
-export function traceOf(name: string): Log {
+export function loadEtcdRaftTrace(name: string): SampleLogFile {
   return { name, lines: readFileSync(new URL(name, FOLDER), 'utf8').trimEnd().split('\n') };
 }

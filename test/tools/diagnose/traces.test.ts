@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LogObservation } from '../../../src/tools/diagnose/model/recording.ts';
 import { matchReceivesToSends } from '../../../src/tools/diagnose/model/traces/messages.ts';
-import { INTERACTIONS, recordingOf, traceOf } from './samples.ts';
+import { ETCD_INTERACTION_FILES, loadEtcdRaftTrace, parseSampleLogs } from './samples.ts';
 
 /** Where the log of each server ends, by what was appended and removed, beside what the server itself says. */
 function lengthsOf(observations: readonly LogObservation[]) {
@@ -14,7 +14,7 @@ function lengthsOf(observations: readonly LogObservation[]) {
 }
 
 describe("the trace of etcd's Raft library", () => {
-  const { files, servers, observations } = recordingOf([traceOf('trace.ndjson')]);
+  const { files, servers, observations } = parseSampleLogs([loadEtcdRaftTrace('trace.ndjson')]);
 
   it('is read line by line', () => {
     expect(files).toMatchObject([{ format: 'etcdRaftTrace', lines: 300, telling: 300 }]);
@@ -36,21 +36,21 @@ describe("the trace of etcd's Raft library", () => {
   });
 
   it('is read in the same way without the words around the event, and behind the time of Docker', () => {
-    const log = traceOf('trace.ndjson');
+    const log = loadEtcdRaftTrace('trace.ndjson');
     const facts = observations.map(({ fact }) => fact);
     for (const change of [
       (line: string) => line.replace('"msg":"trace",', ''),
       (line: string) => `2026-01-02T03:04:05.680123456Z ${line}`,
     ]) {
-      const changed = recordingOf([{ ...log, lines: log.lines.map(change) }]);
+      const changed = parseSampleLogs([{ ...log, lines: log.lines.map(change) }]);
       expect(changed.observations.map(({ fact }) => fact)).toEqual(facts);
     }
   });
 });
 
-describe.each(INTERACTIONS)('the interaction test %s', (name) => {
+describe.each(ETCD_INTERACTION_FILES)('the interaction test %s', (name) => {
   it('is read, and its messages are matched', () => {
-    const { files, observations } = recordingOf([traceOf(name)]);
+    const { files, observations } = parseSampleLogs([loadEtcdRaftTrace(name)]);
     expect(files[0]).toMatchObject({ format: 'interaction' });
     const received = observations.filter(({ fact }) => fact.type === 'received');
     // One of them does not show what was sent at first.
@@ -60,7 +60,7 @@ describe.each(INTERACTIONS)('the interaction test %s', (name) => {
 });
 
 it('keeps servers apart that have the same name in two traces', () => {
-  const { servers } = recordingOf([traceOf('campaign.txt'), traceOf('prevote.txt')]);
+  const { servers } = parseSampleLogs([loadEtcdRaftTrace('campaign.txt'), loadEtcdRaftTrace('prevote.txt')]);
   const labels = servers.map(({ label }) => label);
   expect(labels).toEqual(['1', '2', '3', '1 (prevote)', '2 (prevote)', '3 (prevote)']);
 });
@@ -69,7 +69,7 @@ describe('a log for ShiViz', () => {
   const CLOCKS = ['a {"a":1}', 'b {"b":1}', 'b {"b":2,"a":1}', 'c {"c":1,"b":2,"a":1}'];
   const lines = CLOCKS.flatMap((clock, nth) => [`event ${nth}`, clock]);
   const messagesIn = (log: readonly string[]): string[] => {
-    const { observations } = recordingOf([{ name: 'some.log', lines: log }]);
+    const { observations } = parseSampleLogs([{ name: 'some.log', lines: log }]);
     return observations.flatMap(({ line, fact }) =>
       fact.type === 'received' ? [`${fact.message.from} to ${fact.message.to} in line ${line}`] : [],
     );
@@ -84,7 +84,7 @@ describe('a log for ShiViz', () => {
     const header = '(?<clock>{.*}) (?<host>\\S+) (?<role>\\w+) (?<term>\\d+): (?<event>.*)';
     const run = ['{"a":1} a Leader 4: begins', '{"b":1,"a":1} b Follower 4: listens'];
     const log = { name: 'some.log', lines: [header, '^=== (?<trace>.*) ===$', ...run, '=== second ===', ...run] };
-    const { observations, servers, files } = recordingOf([log]);
+    const { observations, servers, files } = parseSampleLogs([log]);
     expect(files).toMatchObject([{ format: 'shiviz', telling: 4 }]);
     expect(servers.map(({ label }) => label)).toEqual(['a', 'b', 'a (some)', 'b (some)']);
     expect(observations).toContainEqual(
@@ -94,13 +94,13 @@ describe('a log for ShiViz', () => {
 
   it('says nothing if its expression cannot be read', () => {
     const log = { name: 'some.log', lines: ['(?<event>.*)(?<host>.*)(?<clock>.*', '', ...lines] };
-    expect(recordingOf([log]).files).toMatchObject([{ telling: 0 }]);
+    expect(parseSampleLogs([log]).files).toMatchObject([{ telling: 0 }]);
   });
 });
 
 it.each(['metrics {"metrics":12}', '{"step":1,"loss":0.3}', 'a {"a":1}'])('takes a log with "%s" for a log', (line) => {
   const text = '8e9e05c52164694d became leader at term 4';
-  const { files, observations } = recordingOf([{ name: 'some.log', lines: [text, text, text, text, line] }]);
+  const { files, observations } = parseSampleLogs([{ name: 'some.log', lines: [text, text, text, text, line] }]);
   expect(files).toMatchObject([{ format: 'etcd', telling: 4 }]);
   expect(observations.length).toBeGreaterThan(0);
 });

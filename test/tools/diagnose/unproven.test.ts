@@ -1,11 +1,17 @@
 import { expect, it } from 'vitest';
-import { damaged } from './damage.ts';
-import { type Log, logsOf, reportOf, sentencesOf, wordsOf } from './samples.ts';
+import { damageLogs } from './damage.ts';
+import {
+  analyzeSampleLogs,
+  listFindingSentences,
+  loadSampleLogs,
+  type SampleLogFile,
+  toEnglishReportText,
+} from './samples.ts';
 
 /** What a server of etcd writes, each line with its second. */
 type Lines = readonly (readonly [second: number, text: string])[];
 
-function logOf(name: string, lines: Lines): Log {
+function logOf(name: string, lines: Lines): SampleLogFile {
   return {
     name: `${name}.log`,
     lines: lines.map(([second, text]) => {
@@ -16,7 +22,7 @@ function logOf(name: string, lines: Lines): Log {
 }
 
 /** The same with whole seconds only, as journald writes them. */
-function coarse({ name, lines }: Log): Log {
+function withWholeSeconds({ name, lines }: SampleLogFile): SampleLogFile {
   return { name, lines: lines.map((line) => line.replace(/\.\d{3} I/, ' I')) };
 }
 
@@ -36,10 +42,10 @@ const ELECTION: Lines = [
   [3.01, 'raft.node: a1 elected leader a1 at term 2'],
 ];
 
-function textOf(...logs: Log[]): string {
-  const report = reportOf(logs);
-  const { summary, about } = wordsOf(report);
-  return [summary, about, ...sentencesOf(report)].join('\n');
+function textOf(...logs: SampleLogFile[]): string {
+  const report = analyzeSampleLogs(logs);
+  const { summary, about } = toEnglishReportText(report);
+  return [summary, about, ...listFindingSentences(report)].join('\n');
 }
 
 it('lets nobody lead who has lost its majority in the last line', () => {
@@ -99,7 +105,7 @@ it('takes the year from other lines where journald tells none', () => {
     ([second, text]) => `Jan  2 03:04:0${Math.floor(second)} m1 etcd[7]: 2026-01-02 03:04:01 I | ${text}`,
   );
   const first = 'Jan  2 03:04:00 m1 etcd[7]: [WARNING] Deprecated flag';
-  const { servers } = reportOf([{ name: 'n1.log', lines: [first, ...lines, first] }]);
+  const { servers } = analyzeSampleLogs([{ name: 'n1.log', lines: [first, ...lines, first] }]);
   const [fromUs = 0] = servers.find(({ hasLog }) => hasLog)?.logSpanUs ?? [];
   expect(new Date(fromUs / 1000).getUTCFullYear()).toBe(2026);
 });
@@ -114,7 +120,7 @@ it('takes no server for a new member while another one reads its log', () => {
     [1.2, `raft: a1 switched to configuration ${VOTERS}`],
     [9, 'raft: a1 switched to configuration voters=(161 178 195 212)'],
   ];
-  const text = textOf(coarse(logOf('n1', reads)));
+  const text = textOf(withWholeSeconds(logOf('n1', reads)));
   expect(text.match(/was added to the cluster/g)).toHaveLength(1);
   expect(text).toMatch(/03:04:09\.0 \S+ was added/);
 });
@@ -247,7 +253,7 @@ it('says nothing about the majority of a leader that no configuration names', ()
   const violationsWith = (voters: string): number => {
     const configuration = [1.2, `raft: a1 switched to configuration voters=(${voters})`] as const;
     const leader = logOf('n1', [...START.slice(0, 2), configuration, ...election]);
-    return reportOf([leader, logOf('n2', candidate)]).safety.violations.length;
+    return analyzeSampleLogs([leader, logOf('n2', candidate)]).safety.violations.length;
   };
   expect(violationsWith('161 178')).toBe(1);
   expect(violationsWith('178 195')).toBe(0);
@@ -255,6 +261,6 @@ it('says nothing about the majority of a leader that no configuration names', ()
 
 it('takes losses of contact for one cut only if the log of the server would show its end', () => {
   // The log of n2 ends in a first cut from one server. Another one misses it in a second cut, half a minute later.
-  const logs = damaged(logsOf('etcd-one-way'), 'each log begins and ends at any line', 20_223);
+  const logs = damageLogs(loadSampleLogs('etcd-one-way'), 'each log begins and ends at any line', 20_223);
   expect(textOf(...logs)).not.toMatch(/n2 lost contact with \S+ and/);
 });

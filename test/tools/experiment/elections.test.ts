@@ -15,7 +15,7 @@ function numbersOf(experiment: Omit<Experiment, 'runs'>): readonly (readonly num
 }
 
 /** How many standard errors lie between what was counted and what a formula says. */
-function errorsBetween(hits: number, chance: number): number {
+function countStandardErrors(hits: number, chance: number): number {
   return Math.abs(hits / RUNS - chance) / Math.sqrt((chance * (1 - chance)) / RUNS);
 }
 
@@ -30,7 +30,7 @@ it('has the first election as soon as the dissertation computes it', () => {
   for (const [crashed, times] of numbers.entries()) {
     for (const part of [0.1, 0.25, 0.5]) {
       const hits = times.filter((ms) => ms <= 1000 + 1000 * part).length;
-      expect(errorsBetween(hits, firstTimeoutProbability(part, 5 - crashed))).toBeLessThan(3);
+      expect(countStandardErrors(hits, firstTimeoutProbability(part, 5 - crashed))).toBeLessThan(3);
     }
   }
 });
@@ -50,6 +50,6 @@ it.each([
   const numbers = numbersOf({ scenario: { raftlight: 1, servers, raft }, measure: 'firstSplitVotes', vary });
   for (const [place, latency] of latencies.entries()) {
     const hits = numbers[place]?.filter((split) => split === 1).length ?? 0;
-    expect(errorsBetween(hits, splitVoteProbability(latency / 1000, servers, servers - crashed))).toBeLessThan(3);
+    expect(countStandardErrors(hits, splitVoteProbability(latency / 1000, servers, servers - crashed))).toBeLessThan(3);
   }
 });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { sim } from '../../package/cli/desk.ts';
+import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 const CLUSTER = { 'cluster.json': { servers: 5 } };
 
 test('recommends an election timeout, and draws the curve behind it', async () => {
-  const { exit, output, desk } = await sim('experiment cluster.json --runs 3 -o curve.svg', CLUSTER);
+  const { exit, output, desk } = await runCliInMemory('experiment cluster.json --runs 3 -o curve.svg', CLUSTER);
   expect(output).toMatch(/^Recommended: election timeouts from \d+ to \d+ ms, and a heartbeat every [\d.]+ ms\.\n/);
   expect(desk.files.get('curve.svg')).toMatch(/^<svg .*<title>Time without a leader in a year<\/title>/s);
   expect(desk.files.get('curve.svg'), 'what the upright line means').toContain('>recommended</text>');
@@ -14,16 +14,18 @@ test('recommends an election timeout, and draws the curve behind it', async () =
 
 test('measures something else with several values, as a table and as JSON', async () => {
   const line = 'experiment cluster.json --measure splitVotes --vary crashed=0,1 --vary timeoutMs=50,200 --runs 20';
-  const { output, desk } = await sim(`${line} --csv runs.csv`, CLUSTER);
+  const { output, desk } = await runCliInMemory(`${line} --csv runs.csv`, CLUSTER);
   expect(output).toMatch(/crashed {2}timeoutMs +mean +error +missing/);
   expect(desk.files.get('runs.csv')).toMatch(/^crashed,timeoutMs,run,splitVotes\r\n0,50,1,[01]\r\n/);
-  const { points } = JSON.parse((await sim(`${line} --json`, CLUSTER)).output) as { points: readonly unknown[] };
+  const { points } = JSON.parse((await runCliInMemory(`${line} --json`, CLUSTER)).output) as {
+    points: readonly unknown[];
+  };
   expect(points).toHaveLength(4);
   expect(points[3]).toMatchObject({ settings: { crashed: 1, timeoutMs: 200 }, runs: 20, missing: 0 });
 });
 
 test.each(['returningServer', 'cutConnection'])('says how often PreVote saves an election: %s', async (measure) => {
-  const { output } = await sim(`experiment cluster.json --measure ${measure} --runs 10`, CLUSTER);
+  const { output } = await runCliInMemory(`experiment cluster.json --measure ${measure} --runs 10`, CLUSTER);
   expect(output).toMatch(
     /^PreVote would have saved 100 % of these elections\.\n.* in \d+ of 60 runs, and with PreVote in 0\./,
   );
@@ -33,10 +35,10 @@ test.each(['returningServer', 'cutConnection'])('says how often PreVote saves an
 });
 
 test('plays a figure of the dissertation and a network by name', async () => {
-  const figure = await sim('experiment figure:9.9 --runs 50 -o figure.svg', {});
+  const figure = await runCliInMemory('experiment figure:9.9 --runs 50 -o figure.svg', {});
   expect(figure.output).toMatch(/^Figure 9\.9: elections across a continent\n/);
   expect(figure.desk.files.get('figure.svg')).toContain('<circle');
-  expect((await sim('run network:fiveRegions --until 3s --state', {})).output).toContain('São Paulo');
+  expect((await runCliInMemory('run network:fiveRegions --until 3s --state', {})).output).toContain('São Paulo');
 });
 
 test.each([
@@ -46,13 +48,13 @@ test.each([
   ['--runs 0', '--runs: expected a whole number from 1 to 5000000, found "0"'],
   ['--vary crashed=2', '2 of 5 servers would be running, and 3 are needed to elect a leader.'],
 ])('says what is wrong with %s', async (option, message) => {
-  const { exit, errors } = await sim(`experiment cluster.json ${option}`, CLUSTER);
+  const { exit, errors } = await runCliInMemory(`experiment cluster.json ${option}`, CLUSTER);
   expect(errors).toContain(message);
   expect(exit).toBe(2);
 });
 
 test('names the networks and figures that there are', async () => {
-  const { exit, errors } = await sim('experiment network:moon', {});
+  const { exit, errors } = await runCliInMemory('experiment network:moon', {});
   expect(errors).toContain('there is no network "moon": expected network:oneDataCentre, network:threeZones');
   expect(exit).toBe(2);
 });

@@ -24,7 +24,7 @@ import {
   type ElectionTimeoutAdvice,
   recommendElectionTimeout,
 } from '../../../src/tools/experiment/model/timeout-advice.ts';
-import { advised, watchCluster } from './watch.ts';
+import { createSpecWithTimeouts, simulateLeaderCrashes } from './long-run.ts';
 
 const base: Experiment = { scenario: defaultScenario, measure: 'newLeader', vary: [], runs: 20 };
 
@@ -121,7 +121,7 @@ it('recommends a timeout a step away from the cliff, for data centres that are 4
 it('recommends a timeout with which a cluster keeps its leader', () => {
   const scenario = NETWORK_PRESETS.threeRegions;
   const advice = adviceFor(scenario).recommended;
-  const { crashes, needless, outages } = watchCluster(advised(scenario, advice), 5, 1800, 120);
+  const { crashes, needless, outages } = simulateLeaderCrashes(createSpecWithTimeouts(scenario, advice), 5, 1800, 120);
   expect(needless).toBe(0);
   expect(outages).toHaveLength(crashes);
   const expectedMs = (advice.seconds / 12) * 1000;

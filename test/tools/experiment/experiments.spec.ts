@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { en } from '../../../src/texts/en/index.ts';
-import { complaintsInBothThemes } from '../../browser/axe.ts';
+import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
-import { cluster, momentAt } from '../../browser/moments.ts';
-import { take } from '../../browser/palette.ts';
+import { createMomentLink, defaultScenarioWith } from '../../browser/moments.ts';
+import { runPaletteCommand } from '../../browser/palette.ts';
 import { openMoment } from '../../browser/raftlight.ts';
 
 test('an experiment is played beside the page, and can be taken along', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await openMoment(page, await momentAt(cluster(), 400));
-  await take(page, en.topbar.places.experiment);
+  await openMoment(page, await createMomentLink(defaultScenarioWith(), 400));
+  await runPaletteCommand(page, en.topbar.places.experiment);
   const place = page.getByRole('main');
   await expect(place).toContainText(/Recommended: election timeouts from \d+ to \d+ ms/);
   await place.getByRole('button', { name: en.experiments.measures.newLeader, exact: true }).click();
@@ -20,7 +20,7 @@ test('an experiment is played beside the page, and can be taken along', async ({
   await expect(place.getByRole('button', { name: 'Stop' })).toHaveCount(0);
   await expect(place.locator('svg[role="img"]')).toContainText('Shortest election timeout (ms):');
 
-  expect(await complaintsInBothThemes(page, 'main')).toEqual([]);
+  expect(await findAxeViolationsInBothThemes(page, 'main')).toEqual([]);
 
   const saving = page.waitForEvent('download');
   await place.getByRole('button', { name: 'Save as CSV' }).click();

@@ -5,7 +5,7 @@ import {
   createElectionTimeoutExperiment,
   recommendElectionTimeout,
 } from '../../../src/tools/experiment/model/timeout-advice.ts';
-import { advised, watchCluster } from './watch.ts';
+import { createSpecWithTimeouts, simulateLeaderCrashes } from './long-run.ts';
 
 /**
  * `npm run more -- timeouts [NETWORK] [FIRST..LAST]`: recommends an election timeout for a network, and then plays the
@@ -28,7 +28,7 @@ for (const name of NETWORK_PRESET_NAMES.filter((other) => wanted === undefined |
   const outages: number[] = [];
   let needless = 0;
   for (let day = firstDay; day <= lastDay; day++) {
-    const watched = watchCluster(advised(scenario, advice), 1000 + day, DAY, 3600);
+    const watched = simulateLeaderCrashes(createSpecWithTimeouts(scenario, advice), 1000 + day, DAY, 3600);
     outages.push(...watched.outages);
     needless += watched.needless;
   }

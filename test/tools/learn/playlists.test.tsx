@@ -6,18 +6,18 @@ import { leavePlaylist, openPlaylist, persistedUserPlaylist } from '../../../src
 import { buildLinkHash } from '../../../src/page/state/share.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import PlaylistWay from '../../../src/tools/learn/playlists.tsx';
-import { app, openRun, showPlace } from '../../page/page.tsx';
+import { app, openDefaultRun, renderRoute } from '../../page/page.tsx';
 
 beforeEach(() => {
   localStorage.clear();
   leavePlaylist(appStore);
-  openRun();
+  openDefaultRun();
 });
 
-const openLibrary = () => showPlace('learn', 'other-protocols');
+const openLibrary = () => renderRoute('learn', 'other-protocols');
 
 /** The scenes of the person's own list as it stands there. */
-function listed(): (string | null)[] {
+function getListedScenes(): (string | null)[] {
   const removers = screen.queryAllByRole('button', { name: /^Remove / });
   return removers.map((button) => button.closest('li')?.querySelector('button')?.textContent ?? null);
 }
@@ -27,16 +27,16 @@ it('is put together in the library, put in order, and kept', async () => {
   for (const title of ['Vector clocks', 'Clocks drift', 'The bully algorithm']) {
     await userEvent.click(screen.getByRole('button', { name: `Add ${title} to your playlist` }));
   }
-  expect(listed()).toEqual(['Vector clocks', 'Clocks drift', 'The bully algorithm']);
+  expect(getListedScenes()).toEqual(['Vector clocks', 'Clocks drift', 'The bully algorithm']);
   expect(screen.getByRole('button', { name: 'In your playlist: Vector clocks' })).toBeDisabled();
   expect(screen.getByRole('button', { name: 'Vector clocks earlier' })).toBeDisabled();
   await userEvent.click(screen.getByRole('button', { name: 'The bully algorithm earlier' }));
   await userEvent.click(screen.getByRole('button', { name: 'Vector clocks later' }));
   await userEvent.click(screen.getByRole('button', { name: 'Remove Clocks drift' }));
-  expect(listed()).toEqual(['The bully algorithm', 'Vector clocks']);
+  expect(getListedScenes()).toEqual(['The bully algorithm', 'Vector clocks']);
   expect(persistedUserPlaylist.get().map(({ id }) => id)).toEqual(['bully', 'vector-clocks']);
   await userEvent.click(screen.getByRole('button', { name: 'Empty it' }));
-  expect([listed(), persistedUserPlaylist.get()]).toEqual([[], []]);
+  expect([getListedScenes(), persistedUserPlaylist.get()]).toEqual([[], []]);
 });
 
 it('is sent as a link', async () => {

@@ -3,12 +3,15 @@ import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { computeAnimationLayout, renderAnimationFrame } from '../../../src/tools/pictures/recorder.ts';
-import { sceneOf, subjectAt } from '../../picture/figure/moments.ts';
+import { createFigureInputAt, loadTestScene } from '../../picture/figure/moments.ts';
 
 const ungrouped = (mark: FigureMark): FigureMark[] => (mark.kind === 'group' ? mark.marks.flatMap(ungrouped) : [mark]);
 
 it('holds everything in its place while a recording plays, also where logs get shorter', async () => {
-  const stretch = computeAnimationLayout({ ...subjectAt(await sceneOf('repairing-logs'), 320), fromUs: 0 }, 'logs');
+  const stretch = computeAnimationLayout(
+    { ...createFigureInputAt(await loadTestScene('repairing-logs'), 320), fromUs: 0 },
+    'logs',
+  );
   const places = [0, 145, 320].map((ms) => {
     const marks = renderAnimationFrame(stretch, ms * 1000).marks.flatMap(ungrouped);
     return marks.flatMap((mark) => (mark.kind === 'text' && mark.text === en.logs.commit ? [mark.x] : []));
@@ -20,7 +23,7 @@ it('shows the last entries of long logs at each time of a recording', () => {
   const action = { at: 300, every: 5, until: 1300, do: 'submit', client: 'C1', command: 'add x 1' };
   const read = parseScenario({ raftlight: 1, servers: 3, network: { latencyMs: 1 }, actions: [action] });
   if (!read.ok) throw new Error(JSON.stringify(read.error));
-  const stretch = computeAnimationLayout({ ...subjectAt(read.value, 1300), fromUs: 0 }, 'logs');
+  const stretch = computeAnimationLayout({ ...createFigureInputAt(read.value, 1300), fromUs: 0 }, 'logs');
   const entries = [500, 900, 1300].map((ms) => {
     const marks = renderAnimationFrame(stretch, ms * 1000).marks.flatMap(ungrouped);
     return marks.filter((mark) => mark.kind === 'text' && mark.text === 'x+1').length;

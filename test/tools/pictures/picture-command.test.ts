@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sim } from '../../package/cli/desk.ts';
+import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 describe('picture', () => {
   it('writes what the ending of the name says', async () => {
@@ -10,21 +10,23 @@ describe('picture', () => {
       'a.md': '| ms | Who | What |',
     };
     for (const [out, begin] of Object.entries(begins)) {
-      const { exit, desk } = await sim(`picture scene:first-election --at 400ms -o ${out}`);
+      const { exit, desk } = await runCliInMemory(`picture scene:first-election --at 400ms -o ${out}`);
       expect(exit).toBe(0);
       expect(desk.files.get(out)?.slice(0, begin.length)).toBe(begin);
     }
   });
 
   it('draws the processes of a lesson as a ring, and what they remember where others have logs', async () => {
-    expect((await sim('picture scene:ring --at 400ms')).output).toContain('<title>Cluster, 400.000 ms</title>');
-    const { output } = await sim('picture scene:ring --at 400ms --view logs');
+    expect((await runCliInMemory('picture scene:ring --at 400ms')).output).toContain(
+      '<title>Cluster, 400.000 ms</title>',
+    );
+    const { output } = await runCliInMemory('picture scene:ring --at 400ms --view logs');
     expect(output).toContain('<title>Processes, 400.000 ms</title>');
     expect(output).toContain('>P7, crashed</text>');
   });
 
   it('speaks the languages of the page', async () => {
-    expect((await sim('picture scene:first-election --at 400ms --language zh')).output).toContain('任期 1');
+    expect((await runCliInMemory('picture scene:first-election --at 400ms --language zh')).output).toContain('任期 1');
   });
 
   it.each([
@@ -35,7 +37,7 @@ describe('picture', () => {
     ['--language xx', '--language: expected en or zh-Hans, found "xx"'],
     ['--at 1s -o nowhere/a.svg', '-o: the file nowhere/a.svg cannot be written'],
   ])('says what is wrong with %s', async (options, sentence) => {
-    const { exit, errors } = await sim(`picture scene:first-election ${options}`);
+    const { exit, errors } = await runCliInMemory(`picture scene:first-election ${options}`);
     expect(exit).toBe(2);
     expect(errors).toContain(sentence);
   });

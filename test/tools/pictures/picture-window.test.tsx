@@ -1,12 +1,12 @@
 import { act, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import { app, openRun, openWindow } from '../../page/page.tsx';
+import { app, openDefaultRun, renderDialog } from '../../page/page.tsx';
 
 it('shows the picture that it saves, and the run does not go on meanwhile', async () => {
-  openRun({}, 200);
+  openDefaultRun({}, 200);
   act(() => app().play());
-  const dialog = within(await openWindow({ kind: 'picture' }, 'Pictures and recordings'));
+  const dialog = within(await renderDialog({ kind: 'picture' }, 'Pictures and recordings'));
   expect(app().playing).toBe(false);
   const shown = (): string => decodeURIComponent(dialog.getByRole<HTMLImageElement>('img').src);
   expect(shown()).toContain('<title>Cluster, 200.000 ms</title>');

@@ -3,7 +3,7 @@ import { figureToSvg } from '../../../src/picture/figure/svg.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { computeAnimationLayout, renderAnimationFrame } from '../../../src/tools/pictures/recorder.ts';
 import { expect, test } from '../../browser/fixture.ts';
-import { sceneOf, subjectAt } from '../../picture/figure/moments.ts';
+import { createFigureInputAt, loadTestScene } from '../../picture/figure/moments.ts';
 
 /** The frames of the recording that are looked at, and the time that each has to show: 10 ms pass from one to the next. */
 const FRAMES = [0, 3, 6, 9];
@@ -32,7 +32,7 @@ test('each frame of a GIF shows the cluster at its time', async ({ page }) => {
     page.getByRole('button', { name: 'GIF', exact: true }).click(),
   ]);
   const gif = (await readFile(await download.path())).toString('base64');
-  const subject = { ...subjectAt(await sceneOf('figure-3-8', 'off'), 185), fromUs: timeOf(0) };
+  const subject = { ...createFigureInputAt(await loadTestScene('figure-3-8', 'off'), 185), fromUs: timeOf(0) };
   const stretch = computeAnimationLayout(subject, 'cluster');
   const pictures = FRAMES.map((frame) => figureToSvg(renderAnimationFrame(stretch, timeOf(frame)), 'light'));
   const [nearest, traces] = await page.evaluate(

@@ -2,12 +2,12 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { complaints } from '../../browser/axe.ts';
+import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
-import { take } from '../../browser/palette.ts';
-import { sceneOf, subjectAt } from '../../picture/figure/moments.ts';
+import { runPaletteCommand } from '../../browser/palette.ts';
+import { createFigureInputAt, loadTestScene } from '../../picture/figure/moments.ts';
 
-async function openWindow(page: Page): Promise<void> {
+async function openDialog(page: Page): Promise<void> {
   await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
   await page.getByRole('button', { name: en.figures.open }).click();
 }
@@ -22,12 +22,15 @@ async function save(page: Page, kind: string): Promise<{ readonly name: string; 
 
 test('the page saves a moment with the same bytes as a program without a page, and as points', async ({ page }) => {
   await page.goto('/#/scene/figure-3-8/off?s=60');
-  await openWindow(page);
+  await openDialog(page);
   await page.getByLabel('Picture of').selectOption('Space and time');
   const { name, bytes } = await save(page, 'SVG');
   expect(name).toBe('raftlight-space-and-time.svg');
   expect(String(bytes)).toBe(
-    FIGURE_EXPORTERS.svg(subjectAt(await sceneOf('figure-3-8', 'off'), 185), { view: 'diagram', theme: 'light' }),
+    FIGURE_EXPORTERS.svg(createFigureInputAt(await loadTestScene('figure-3-8', 'off'), 185), {
+      view: 'diagram',
+      theme: 'light',
+    }),
   );
   await page.getByLabel('Width of a PNG').selectOption('1280 pixels');
   const png = (await save(page, 'PNG')).bytes;
@@ -38,9 +41,9 @@ test('the page saves a moment with the same bytes as a program without a page, a
 test('a picture that only the page has is saved as it is on show', async ({ page }) => {
   await page.goto('/#/scene/figure-3-8');
   await expect(page.locator('.log-table')).toBeVisible();
-  await take(page, en.pictures.names.elections);
+  await runPaletteCommand(page, en.pictures.names.elections);
   await expect(page.locator('.elections svg')).toBeVisible();
-  await openWindow(page);
+  await openDialog(page);
   await page.getByLabel('Picture of').selectOption('How long until somebody leads');
   const svg = String((await save(page, 'SVG')).bytes);
   expect(svg).toMatch(/^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg"/);
@@ -53,7 +56,7 @@ test('what a room sees is saved with its headline, as SVG and on a slide, and th
 }) => {
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
   await page.goto('/#/scene/old-term-trap?stop=2');
-  await openWindow(page);
+  await openDialog(page);
   const headline = await page.locator('.headline-main').innerText();
   await page.getByLabel('Picture of').selectOption(en.figures.picture.room);
   const svg = String((await save(page, 'SVG')).bytes);
@@ -77,7 +80,7 @@ test('a lecture is taken into a course: its questions, a handout without answers
   const gift = String((await save(page, quiz.saveGift)).bytes);
   const questions = gift.match(/^::/gm)?.length ?? 0;
   expect(questions).toBeGreaterThanOrEqual(await page.locator('.course-plan tbody tr').count());
-  expect(await complaints(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: figures.handout.print.key }).click();
   await expect(page.locator('.printed-key')).toHaveCount(questions);
   const reasons = await page.locator('.printed-key > :last-child').allTextContents();

@@ -13,13 +13,13 @@ import {
   LAB_BROKEN_RULES,
 } from '../../../src/tools/practise/model/lab.ts';
 import LabCard, { labRulesFoundByUser, openNextLabExercise } from '../../../src/tools/practise/view/lab-card.tsx';
-import { app, openRun, timeline, watch } from '../../page/page.tsx';
+import { app, openDefaultRun, playUntilPaused, timeline } from '../../page/page.tsx';
 
 const { lab, brokenRules, ruleTitle } = en;
 
 /** Two servers start elections in one term, and the others vote for both. */
 beforeEach(() => {
-  openRun({
+  openDefaultRun({
     broken: ['voteTwice'],
     secret: true,
     timers: { frozen: true },
@@ -70,7 +70,7 @@ it('tells it to whoever gives up, and plays the run in which it fails', async ()
   await userEvent.click(screen.getByRole('button', { name: lab.giveUp }));
   expect(await screen.findByRole('heading', { name: lab.ends.gaveUp })).toBeInTheDocument();
   expect(getVisibleBrokenRules(app().scenario)).toEqual(['voteTwice']);
-  watch();
+  playUntilPaused();
   expect(timeline().violations[0]?.step).toBe(app().cursor.step);
   expect(allEvents()).toContain('voteTwice');
 });

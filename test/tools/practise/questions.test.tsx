@@ -4,12 +4,12 @@ import { beforeEach, expect, it } from 'vitest';
 import { setClaims } from '../../../src/page/state/debug-queries.ts';
 import BreakpointsDialog from '../../../src/page/windows/breakpoints-dialog.tsx';
 import { RunPropertiesDialog } from '../../../src/page/windows/query-dialogs.tsx';
-import { app, factsAt, openRun, seekStep, timeline, write } from '../../page/page.tsx';
+import { app, factTypesAt, openDefaultRun, replaceFieldText, seekStep, timeline } from '../../page/page.tsx';
 
 beforeEach(() => {
   act(() => setClaims([]));
   act(() => app().setBreakpoints([]));
-  openRun();
+  openDefaultRun();
   seekStep(120);
 });
 
@@ -22,13 +22,15 @@ async function add(label: string, source: string): Promise<void> {
 it('a breakpoint says how often it was hit, lists every hit, and stops from the one that is asked for', async () => {
   render(<BreakpointsDialog />);
   await add('Stop when', 'event.type == "VoteDecided"');
-  const votes = Array.from({ length: 121 }, (_, step) => step).filter((step) => factsAt(step).includes('VoteDecided'));
+  const votes = Array.from({ length: 121 }, (_, step) => step).filter((step) =>
+    factTypesAt(step).includes('VoteDecided'),
+  );
   expect(votes.length).toBeGreaterThan(2);
   expect(await screen.findByText(`All hits of the run so far: ${votes.length}`)).toBeInTheDocument();
   seekStep(votes[1] ?? 0);
   expect(screen.getByText(`${votes.length} hits, 2 up to here`)).toBeInTheDocument();
   const fromHit = screen.getByRole('spinbutton', { name: /^Stop from which hit/ });
-  await write(fromHit, '3');
+  await replaceFieldText(fromHit, '3');
   seekStep(0);
   await userEvent.click(screen.getByRole('button', { name: /^Run to the next/ }));
   expect(app().breakpoints[0]?.fromHit).toBe(3);

@@ -12,7 +12,7 @@ import type { QuizItem } from '../../../src/run/questions/answer.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { getMessages } from '../../../src/texts/index.ts';
 import { SceneQuestionList } from '../../../src/tools/practise/view/questions.tsx';
-import { app, deeds, openSceneAt, timeline, toNextStop } from '../../page/page.tsx';
+import { app, applyActions, goToNextStop, openSceneAt, timeline } from '../../page/page.tsx';
 
 function items() {
   const words = {
@@ -23,7 +23,7 @@ function items() {
 }
 
 /** Opens the link of a question, and tells which one is asked there. */
-async function askedAt({ link }: Pick<QuizItem, 'link'>): Promise<ReturnType<typeof getActiveQuestion>> {
+async function openQuestionLink({ link }: Pick<QuizItem, 'link'>): Promise<ReturnType<typeof getActiveQuestion>> {
   expect(await openUrlHash(appStore, new URL(link).hash)).toEqual({ kind: 'fine' });
   return getActiveQuestion(app());
 }
@@ -34,14 +34,14 @@ it('has every answer right after the scene was opened, and links to where each q
     const found = await items();
     expect(found.map(({ right }) => right)).not.toContain(null);
     expect(timeline().steps, 'the run on show is left as it is').toBe(0);
-    for (const item of found) expect(await askedAt(item)).toEqual({ beat: item.beat, stage: 'asked' });
+    for (const item of found) expect(await openQuestionLink(item)).toEqual({ beat: item.beat, stage: 'asked' });
   }
 });
 
 it('tells what the scene says, whatever was done to its cluster', async () => {
   await openSceneAt('first-election');
   const before = await items();
-  deeds({ do: 'crash', server: 1 }, { do: 'crash', server: 2 }, { do: 'crash', server: 3 });
+  applyActions({ do: 'crash', server: 1 }, { do: 'crash', server: 2 }, { do: 'crash', server: 3 });
   expect(await items()).toEqual(before);
 });
 
@@ -66,7 +66,7 @@ it('carries a scene of one’s own in the link, and lets a server be called anyt
       { name: 'nobody', isRight: true },
     ],
   });
-  expect(await askedAt(item ?? { link: '' })).toEqual({ beat: 0, stage: 'asked' });
+  expect(await openQuestionLink(item ?? { link: '' })).toEqual({ beat: 0, stage: 'asked' });
 });
 
 const saved: Blob[] = [];
@@ -109,7 +109,7 @@ it('prints the sheet or the key, also where the browser draws the paper later', 
 
 it('lists what was answered, and gives the questions with the key that the run computed', async () => {
   await openSceneAt('old-term-trap');
-  toNextStop(7);
+  goToNextStop(7);
   render(<LivePicture />);
   await userEvent.click(screen.getByRole('button', { name: /^No, because x is from an older term/ }));
   const { container } = render(<SceneQuestionList />);

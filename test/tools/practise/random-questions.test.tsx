@@ -10,7 +10,7 @@ import { formatScenario } from '../../../src/run/scenario/format.ts';
 import { isClaimChoice } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { QuizSetupForm } from '../../../src/tools/practise/view/quiz-setup.tsx';
-import { app, watch } from '../../page/page.tsx';
+import { app, playUntilPaused } from '../../page/page.tsx';
 
 const { randomQuestions: words, quiz } = en;
 
@@ -29,7 +29,7 @@ it('asks at once, says what is wrong about a wrong answer, and goes on with anot
   const [beat] = app().scenario.beats ?? [];
   const wrong = (beat?.choices ?? []).filter(isClaimChoice).find(({ reply }) => reply !== undefined);
   await userEvent.click(screen.getByRole('button', { name: wrong?.says.en ?? '' }));
-  watch();
+  playUntilPaused();
   const card = within(document.body);
   expect(card.getByText(quiz.wrong)).toBeInTheDocument();
   expect(card.getByText(wrong?.reply?.en ?? '', { exact: false })).toBeInTheDocument();

@@ -21,10 +21,10 @@ import {
   type RandomQuestionKind,
 } from '../../../src/tools/practise/model/random/question.ts';
 import { buildRandomQuestionTexts } from '../../../src/tools/practise/say.ts';
-import { answerIn } from '../../scenes/keys.ts';
-import { isWhole } from '../../whole.ts';
+import { isFullSuite } from '../../full-suite.ts';
+import { computeAnswer } from '../../scenes/answer-keys.ts';
 
-const SEEDS = Array.from({ length: isWhole ? 40 : 2 }, (_, place) => place + 1);
+const SEEDS = Array.from({ length: isFullSuite ? 40 : 2 }, (_, place) => place + 1);
 const EACH = RANDOM_QUESTION_KINDS.flatMap((kind) => DIFFICULTY_LEVELS.map((level) => [kind, level] as const));
 
 type Of<K extends RandomQuestionKind> = RandomQuestion & { readonly kind: K };
@@ -46,7 +46,7 @@ describe.each(EACH)('a random question of %s, level %i', (kind, level) => {
   it('has the answer that its run gives, and no safety rule falls', () => {
     for (const question of questionsOf(kind, level)) {
       const scene = sceneOf(question);
-      const answer = answerIn(scene, 0, 60_000_000);
+      const answer = computeAnswer(scene, 0, 60_000_000);
       if ('choices' in question) {
         const right = question.choices.findIndex(({ why }) => why === null);
         expect(answer).toEqual({ kind: 'choice', right, holding: 1 });
@@ -141,15 +141,15 @@ describe('the keys, found in another way', () => {
   });
 });
 
-interface Past {
+interface LogHistory {
   /** Each digit is the term of an entry. */
   readonly logs: readonly string[];
   readonly leader: number;
 }
 
 /** Every way in which three servers can go through so many terms, with up to three entries a term. */
-function allHistories(terms: number, longest: number): readonly Past[] {
-  let pasts = new Map<string, Past>([['', { logs: ['', '', ''], leader: 0 }]]);
+function allHistories(terms: number, longest: number): readonly LogHistory[] {
+  let pasts = new Map<string, LogHistory>([['', { logs: ['', '', ''], leader: 0 }]]);
   for (let term = 1; term <= terms; term++) {
     const next = new Map(term < terms ? pasts : []);
     for (const { logs } of pasts.values())

@@ -5,11 +5,11 @@ import {
   simulateAndJudgeMoves,
 } from '../../../src/tools/practise/model/judge.ts';
 import { createTaskStartScenario, PRACTISE_TASKS, type PractiseTask } from '../../../src/tools/practise/model/tasks.ts';
-import { randomRun } from './shorter.ts';
+import { simulateRandomMoves } from './random-moves.ts';
 
 const [seconds = '600', ...names] = process.argv.slice(2);
 
-function processorSeconds(): number {
+function getCpuSeconds(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
 }
@@ -18,11 +18,11 @@ function processorSeconds(): number {
 function search(task: PractiseTask): boolean {
   const isSolved = simulateAndJudgeMoves(task, task.solution).state === 'solved';
   const known = isSolved ? countMovesInBestSolution(task) : task.acts + 1;
-  const end = processorSeconds() + Number(seconds);
+  const end = getCpuSeconds() + Number(seconds);
   let best = known;
   let runs = 0;
-  for (; best > 1 && processorSeconds() < end; runs++) {
-    const { timeline, acts } = randomRun(createTaskStartScenario(task), best - 1, runs);
+  for (; best > 1 && getCpuSeconds() < end; runs++) {
+    const { timeline, acts } = simulateRandomMoves(createTaskStartScenario(task), best - 1, runs);
     const verdict = judgeTaskAttempt(task, timeline, timeline.steps);
     if (verdict.state !== 'solved') continue;
     best = verdict.acts.length;

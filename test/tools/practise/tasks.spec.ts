@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../../src/texts/en/index.ts';
-import { complaints } from '../../browser/axe.ts';
+import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
-import { handOf } from '../../browser/hands.ts';
-import { open, positionOf, scenarioOf } from '../../browser/raftlight.ts';
-import { server } from '../../browser/things.ts';
+import { createInputMethod } from '../../browser/input-methods.ts';
+import { getCursorPosition, getPageScenario, openPage } from '../../browser/raftlight.ts';
+import { serverTarget } from '../../browser/targets.ts';
 
 const { tasks, menus } = en;
 const { crash, pause: freeze, timeOut, cutOff } = menus;
@@ -43,7 +43,7 @@ const SOLUTIONS: { readonly [task: string]: readonly Solution[] } = {
 };
 
 async function solve(page: Page, solution: Solution): Promise<void> {
-  for (const [id, item] of solution) await handOf('pointer', page).choose(server(id), item);
+  for (const [id, item] of solution) await createInputMethod('pointer', page).choose(serverTarget(id), item);
   for (let faster = 0; faster < 4; faster++) await page.keyboard.press(']');
   const solved = page.locator('.headline').getByText(tasks.solved(solution.length));
   const wait = page.getByRole('button', { name: tasks.wait });
@@ -53,14 +53,14 @@ async function solve(page: Page, solution: Solution): Promise<void> {
 
 test('the page accepts three different solutions of three tasks, and keeps the results', async ({ page }) => {
   for (const [name, solutions] of Object.entries(SOLUTIONS)) {
-    await open(page, `#/task/${name}`);
+    await openPage(page, `#/task/${name}`);
     await page.getByRole('button', { name: tasks.hint }).waitFor();
     for (const [nth, solution] of solutions.entries()) {
       if (nth > 0) await page.getByRole('button', { name: tasks.again }).click();
       await solve(page, solution);
     }
   }
-  expect(await complaints(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await expect(page).toHaveURL(/#\/task\/two-leaders\?do=crash-S5@e0,cut-off-S1@e1,time-out-S2@e2&event=\d+$/);
   await page.reload();
   await expect(page.locator('.headline')).toContainText(tasks.solved(3));
@@ -69,8 +69,8 @@ test('the page accepts three different solutions of three tasks, and keeps the r
 });
 
 test('a link that was written by hand opens its run, and says what it did not understand', async ({ page }) => {
-  await open(page, '#/Run?AT=2s&break=commitoldterm&seed=7&sever=3');
+  await openPage(page, '#/Run?AT=2s&break=commitoldterm&seed=7&sever=3');
   await expect(page.getByRole('alert')).toContainText('Did you mean “servers”?');
-  expect(await scenarioOf(page)).toMatchObject({ seed: 7, broken: ['commitOldTerm'] });
-  expect(await positionOf(page)).toMatchObject({ atUs: 2_000_000, playing: false });
+  expect(await getPageScenario(page)).toMatchObject({ seed: 7, broken: ['commitOldTerm'] });
+  expect(await getCursorPosition(page)).toMatchObject({ atUs: 2_000_000, playing: false });
 });

@@ -21,7 +21,7 @@ import {
   openTask,
 } from '../../../src/tools/practise/state/task-attempt.ts';
 import { practiseTool } from '../../../src/tools/practise/tool.tsx';
-import { app, deeds, seek, watch } from '../../page/page.tsx';
+import { app, applyActions, playUntilPaused, seekToMs } from '../../page/page.tsx';
 
 const { tasks: words } = en;
 
@@ -90,11 +90,11 @@ describe('a task on the page', () => {
     act(() => openTask(appStore, task('two-leaders')));
     render(<LivePicture />);
     expect(await screen.findByText(words.left(3, 3))).toBeInTheDocument();
-    deeds({ do: 'fireTimer', server: 3, timer: 0 });
-    seek(100.5);
-    deeds({ do: 'pause', server: 3 });
+    applyActions({ do: 'fireTimer', server: 3, timer: 0 });
+    seekToMs(100.5);
+    applyActions({ do: 'pause', server: 3 });
     await userEvent.click(await screen.findByRole('button', { name: words.wait }));
-    watch();
+    playUntilPaused();
     const { step } = app().cursor;
     expect(getCurrentTaskAttempt(app())).toMatchObject({ state: 'solved', reachedAt: step });
     expect(screen.getByText(words.solved(2))).toBeInTheDocument();
@@ -105,7 +105,7 @@ describe('a task on the page', () => {
 
     bestMoveCountByTask.update(() => ({}));
     expect(await follow(hash)).toBe('');
-    watch();
+    playUntilPaused();
     expect(app().cursor.step).toBe(step);
     expect(screen.getByText(words.shown(2))).toBeInTheDocument();
     expect(bestMoveCountByTask.get()).toEqual({});
@@ -113,8 +113,8 @@ describe('a task on the page', () => {
 
   it('has a link also where an act has no words', async () => {
     act(() => openTask(appStore, task('two-leaders')));
-    seek(55);
-    deeds({ do: 'delay', message: { from: 1, to: 2, ordinal: 1, copy: 0 }, byUs: 5000 });
+    seekToMs(55);
+    applyActions({ do: 'delay', message: { from: 1, to: 2, ordinal: 1, copy: 0 }, byUs: 5000 });
     const { step } = app().cursor;
     const hash = await buildLinkHash(appStore);
     expect(hash).toMatch(/^#\/run\/v1\./);
@@ -125,7 +125,7 @@ describe('a task on the page', () => {
 
   it('does not count a value that was set by hand', () => {
     act(() => openTask(appStore, task('two-leaders')));
-    deeds({ do: 'tell', address: 2, order: { type: 'Edit', edit: { field: 'role', value: 'leader' } } });
+    applyActions({ do: 'tell', address: 2, order: { type: 'Edit', edit: { field: 'role', value: 'leader' } } });
     expect(getCurrentTaskAttempt(app())?.state).toBe('forbidden');
     expect(bestMoveCountByTask.get()).toEqual({});
   });

@@ -1,7 +1,7 @@
 import type { ExhaustiveSearchBounds } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
 
 /** One election and nothing else. */
-export const BOUNDS: ExhaustiveSearchBounds = {
+export const SINGLE_ELECTION_BOUNDS: ExhaustiveSearchBounds = {
   elections: 1,
   commands: 0,
   restarts: 0,

@@ -6,14 +6,14 @@ import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { SCRIPTED_CLIENT_ADDRESS } from '../../../src/tools/search/model/leader-succession.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
-import { searchForHarm } from './harm.ts';
+import { createRandomHarmSearch } from './harm.ts';
 
 /** The first run with harm that is short enough. `npm run more -- broken-rules` lets each search come to its end. */
-function harmIn(scenario: Scenario, mostEvents: number): FoundRun {
-  const search = searchForHarm(scenario, 2);
+function findHarmfulRun(scenario: Scenario, maxEvents: number): FoundRun {
+  const search = createRandomHarmSearch(scenario, 2);
   for (;;) {
     const { foundRun, isComplete } = search.progress;
-    if (foundRun?.harm !== undefined && foundRun.moves.length <= mostEvents) return foundRun;
+    if (foundRun?.harm !== undefined && foundRun.moves.length <= maxEvents) return foundRun;
     if (isComplete) throw new Error(`the search has ended with ${foundRun?.moves.length} events`);
     search.advance(1000);
   }
@@ -21,7 +21,7 @@ function harmIn(scenario: Scenario, mostEvents: number): FoundRun {
 
 test('figure 8: a client reads a committed value, the entry is overwritten, and the value is gone', () => {
   const cluster: Scenario = { ...emptyClusterScenario(3), broken: ['commitOldTerm'] };
-  const { spec, step, harm } = harmIn(cluster, 32);
+  const { spec, step, harm } = findHarmfulRun(cluster, 32);
   if (harm?.kind !== 'lostValue') throw new Error('expected a lost value');
   const saved = scenarioToSpec(mergeSpecIntoScenario(cluster, spec));
   const timeline = Timeline.of(saved);
@@ -47,7 +47,7 @@ test('the bug of 2015: changes of two leaders break a safety rule, although no r
     configuration: ['S1', 'S2', 'S3', 'S4'],
     raft: { membership: 'single' },
   } as const;
-  const search = searchForHarm(cluster, 1);
+  const search = createRandomHarmSearch(cluster, 1);
   while (search.progress.foundRun === null && search.progress.events < 200_000) search.advance(1000);
   expect(search.progress.foundRun?.broken.map(({ invariant }) => invariant)).toContain('leaderCompleteness');
 });

@@ -8,25 +8,25 @@ import {
   type ExhaustiveSearchBounds,
 } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
 import type { SearchGoalPredicate } from '../../../src/tools/search/model/moves.ts';
-import { specOf } from '../../engine/safety/spec.ts';
-import { isWhole } from '../../whole.ts';
-import { BOUNDS } from './bounds.ts';
-import { countStates } from './naive-states.ts';
+import { createTestSpec } from '../../engine/safety/spec.ts';
+import { isFullSuite } from '../../full-suite.ts';
+import { SINGLE_ELECTION_BOUNDS } from './bounds.ts';
+import { countReachableStatesNaively } from './naive-states.ts';
 
 function breaks(name: InvariantName): SearchGoalPredicate {
   return (_, broken) => broken.some(({ invariant }) => invariant === name);
 }
 
-test.each([[3, 1, 0], [2, 2, 2], ...(isWhole ? [[3, 1, 1]] : [])] as [number, number, number][])(
+test.each([[3, 1, 0], [2, 2, 2], ...(isFullSuite ? [[3, 1, 1]] : [])] as [number, number, number][])(
   '%i servers, %i elections, %i commands: as many states as the page can reach',
   (servers, elections, commands) => {
-    const spec = specOf({ servers });
-    const bounds = { ...BOUNDS, elections, commands };
+    const spec = createTestSpec({ servers });
+    const bounds = { ...SINGLE_ELECTION_BOUNDS, elections, commands };
     const search = new ExhaustiveSearch({ spec, step: 0 }, (_, broken) => broken.length > 0, bounds);
     search.advance(Infinity);
     const { states, isComplete, foundRun } = search.progress;
     expect({ states, isComplete, foundRun }).toEqual({
-      states: countStates(spec, elections, commands),
+      states: countReachableStatesNaively(spec, elections, commands),
       isComplete: true,
       foundRun: null,
     });
@@ -53,12 +53,12 @@ const SHORTEST: readonly (readonly [
   ['trustHeartbeats', 'matchIndexIsTrue', 11, 3, { elections: 2, commands: 2 }],
   ['forgetTailOnRestart', 'leaderCompleteness', 12, 3, { elections: 2, commands: 1, restarts: 1 }],
   // This one takes as long as all others together.
-  ...(isWhole ? [['longerLogWins', 'leaderCompleteness', 16, 3, { elections: 3, commands: 2 }] as const] : []),
+  ...(isFullSuite ? [['longerLogWins', 'leaderCompleteness', 16, 3, { elections: 3, commands: 2 }] as const] : []),
 ];
 
 test.each(SHORTEST)('%s: %s falls after %i events at the earliest', (name, falls, events, servers, bounds) => {
-  const spec = specOf({ servers, broken: [name] });
-  const search = new ExhaustiveSearch({ spec, step: 0 }, breaks(falls), { ...BOUNDS, ...bounds });
+  const spec = createTestSpec({ servers, broken: [name] });
+  const search = new ExhaustiveSearch({ spec, step: 0 }, breaks(falls), { ...SINGLE_ELECTION_BOUNDS, ...bounds });
   search.advance(Infinity);
   const { foundRun } = search.progress;
   expect(foundRun?.moves).toHaveLength(events);

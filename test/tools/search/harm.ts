@@ -9,20 +9,20 @@ import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
 import type { IncrementalSearch } from '../../../src/tools/search/model/search.ts';
 
 /** The random search of the page for what goes wrong in this cluster, or in a new one without this rule. */
-export function searchForHarm(where: BrokenRuleName | Scenario, seed: number): IncrementalSearch {
+export function createRandomHarmSearch(where: BrokenRuleName | Scenario, seed: number): IncrementalSearch {
   const [breaking, scenario] = typeof where === 'string' ? [where, emptyClusterScenario(3)] : [null, where];
   const wanted = (_: ClusterRun, { length }: readonly unknown[]): boolean => length > 0;
   return SEARCH_METHODS.random({ spec: scenarioToSpec(scenario), step: 0, breaking, seed, wanted, goesOn: true });
 }
 
 /** How many election timeouts a cluster is watched after a command. */
-const WATCHED = 40;
+const OBSERVED_TIMEOUTS = 40;
 
 /**
  * Checks a standstill, or that servers are left out, as somebody would who doubts it: in the saved scenario, with one command
  * at each of many times and with many commands, and with the same faults in Raft. Returns what speaks against it.
  */
-export function doubtsAbout({ spec, step, harm, later = 0 }: FoundRun, times: number): readonly string[] {
+export function crossCheckFoundStall({ spec, step, harm, later = 0 }: FoundRun, times: number): readonly string[] {
   const saved = mergeSpecIntoScenario(emptyClusterScenario(3), {
     ...spec,
     actions: spec.actions.slice(0, spec.actions.length - later),
@@ -31,36 +31,36 @@ export function doubtsAbout({ spec, step, harm, later = 0 }: FoundRun, times: nu
   while (end.step < step && end.advance());
   const timeoutMs = spec.electionTimeout.highUs / 1000;
   const msAfter = (timeouts: number): number => Math.ceil(end.nowUs / 1000 + timeouts * timeoutMs);
-  const play = (scenario: Scenario, moments: readonly number[]) => {
+  const simulate = (scenario: Scenario, moments: readonly number[]) => {
     const commands = moments.map(
       (at) => ({ at: msAfter(at), do: 'submit', client: 'C1', command: 'set probe 1', server: 'leader' }) as const,
     );
     const run = openClusterRun(scenarioToSpec({ ...scenario, actions: [...(scenario.actions ?? []), ...commands] }));
-    while (run.advance(1000 * msAfter(Math.max(...moments) + WATCHED)));
+    while (run.advance(1000 * msAfter(Math.max(...moments) + OBSERVED_TIMEOUTS)));
     return run;
   };
   const many = Array.from({ length: 60 }, (_, nth) => 0.7 * (nth + 1));
   const tries = [many, ...Array.from({ length: times }, (_, nth) => [0.37 * (nth + 1)])];
-  const doubts = tries.flatMap((moments) => {
-    const run = play(saved, moments);
-    const holders = holdersOfProbe(run);
+  const problems = tries.flatMap((moments) => {
+    const run = simulate(saved, moments);
+    const holders = listServersWithProbe(run);
     const isRight =
       harm?.kind === 'leftOut'
         ? !harm.servers.some((id) => holders.includes(id)) && (moments !== many || holders.length > 0)
-        : committedIn(run) <= committedIn(end);
+        : getMaxCommitIndex(run) <= getMaxCommitIndex(end);
     return isRight ? [] : [`it is otherwise with ${moments.length} commands from ${msAfter(moments[0] ?? 0)} ms on`];
   });
-  const inRaft = holdersOfProbe(play({ ...saved, broken: [] }, many));
+  const inRaft = listServersWithProbe(simulate({ ...saved, broken: [] }, many));
   const isBetter = inRaft.length > 0 && (harm?.kind !== 'leftOut' || harm.servers.every((id) => inRaft.includes(id)));
-  return isBetter ? doubts : [...doubts, 'Raft does no better with the same faults'];
+  return isBetter ? problems : [...problems, 'Raft does no better with the same faults'];
 }
 
-function committedIn({ hosts }: ClusterRun): number {
+function getMaxCommitIndex({ hosts }: ClusterRun): number {
   return Math.max(...hosts.map(({ state }) => (state.kind === 'server' ? state.raft.commitIndex : 0)));
 }
 
 /** The servers that have applied the command. */
-function holdersOfProbe({ hosts }: ClusterRun): readonly number[] {
+function listServersWithProbe({ hosts }: ClusterRun): readonly number[] {
   return hosts.flatMap(({ address, state }) =>
     state.kind === 'server' && state.machine.contents.has('probe') ? [address] : [],
   );

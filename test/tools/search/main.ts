@@ -2,11 +2,11 @@ import {
   ExhaustiveSearch,
   type ExhaustiveSearchBounds,
 } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
-import { specOf } from '../../engine/safety/spec.ts';
+import { createTestSpec } from '../../engine/safety/spec.ts';
 
 // npm run more -- all-runs: tries every run of small clusters that follow Raft. None may break a safety rule (docs/figures.md).
 
-const NONE: ExhaustiveSearchBounds = {
+const DEFAULT_BOUNDS: ExhaustiveSearchBounds = {
   elections: 2,
   commands: 2,
   restarts: 0,
@@ -29,14 +29,18 @@ const MODELS: readonly (Partial<ExhaustiveSearchBounds> & { readonly servers: nu
 
 console.log('servers elections commands restarts heartbeats late | states depth seconds states/s');
 for (const { servers, ...bounds } of MODELS) {
-  const { elections, commands, restarts, heartbeats, lateMessages } = { ...NONE, ...bounds };
-  const search = new ExhaustiveSearch({ spec: specOf({ servers }), step: 0 }, (_, broken) => broken.length > 0, {
-    ...NONE,
-    ...bounds,
-  });
-  const begun = performance.now();
+  const { elections, commands, restarts, heartbeats, lateMessages } = { ...DEFAULT_BOUNDS, ...bounds };
+  const search = new ExhaustiveSearch(
+    { spec: createTestSpec({ servers }), step: 0 },
+    (_, broken) => broken.length > 0,
+    {
+      ...DEFAULT_BOUNDS,
+      ...bounds,
+    },
+  );
+  const startMs = performance.now();
   while (!search.progress.isComplete && search.progress.foundRun === null) search.advance(1_000_000);
-  const seconds = (performance.now() - begun) / 1000;
+  const seconds = (performance.now() - startMs) / 1000;
   const { states, depth, foundRun } = search.progress;
   const cells = [servers, elections, commands, restarts, heartbeats, lateMessages ? 'yes' : 'no'];
   console.log(

@@ -29,18 +29,18 @@ import { resolveMoveToAction, type SearchMove } from '../../../src/tools/search/
  * Counts the states that a small cluster can reach as simply as that can be done: each event is a step of the page's own
  * simulation, and a state is a text. Nothing is remembered but these texts.
  */
-export function countStates(spec: ClusterSpec, elections: number, commands: number): number {
+export function countReachableStatesNaively(spec: ClusterSpec, elections: number, commands: number): number {
   const engine = createEngine(spec);
   const orders = permutations(Array.from({ length: spec.servers }, (_, place) => place + 1));
   const seen = new Set<string>();
   let level: State[] = [
     { world: engine.open(null, false).world(), history: EMPTY_LEADER_AND_COMMIT_HISTORY, commands: 0 },
   ];
-  seen.add(keyOf(level[0] as State, orders));
+  seen.add(getCanonicalKey(level[0] as State, orders));
   while (level.length > 0) {
     const next: State[] = [];
     for (const state of level) {
-      for (const moves of possible(state, elections, commands)) {
+      for (const moves of listPossibleEvents(state, elections, commands)) {
         const run = engine.open(state.world, false);
         const before = serversOf(run.hosts);
         for (const move of moves) runActionNow(run, resolveMoveToAction(run, move) as ClusterAction);
@@ -52,7 +52,7 @@ export function countStates(spec: ClusterSpec, elections: number, commands: numb
         }
         const asked = moves.length === 2 && moves[0]?.do === 'act' ? 1 : 0;
         const after = { world: run.world(), history, commands: state.commands + asked };
-        const key = keyOf(after, orders);
+        const key = getCanonicalKey(after, orders);
         if (seen.has(key)) continue;
         seen.add(key);
         next.push(after);
@@ -76,7 +76,7 @@ function serversOf(hosts: ClusterRun['hosts'] | World['hosts']): Server[] {
 type Delivery = Extract<SearchMove, { readonly do: 'deliver' | 'duplicate' }>;
 
 /** The messages that can still matter, each once. They never leave the network, so each can arrive late, twice or never. */
-function messagesIn({ world }: State): Delivery[] {
+function listRelevantMessages({ world }: State): Delivery[] {
   const servers = serversOf(world.hosts);
   const found = new Map<string, Delivery>();
   for (const item of world.queue) {
@@ -90,8 +90,11 @@ function messagesIn({ world }: State): Delivery[] {
   return [...found.values()];
 }
 
-function possible(state: State, elections: number, commands: number): SearchMove[][] {
-  const events: SearchMove[][] = messagesIn(state).map((delivery) => [{ ...delivery, do: 'duplicate' }, delivery]);
+function listPossibleEvents(state: State, elections: number, commands: number): SearchMove[][] {
+  const events: SearchMove[][] = listRelevantMessages(state).map((delivery) => [
+    { ...delivery, do: 'duplicate' },
+    delivery,
+  ]);
   for (const { id, role, currentTerm } of serversOf(state.world.hosts)) {
     if (role !== 'leader' && currentTerm < elections) events.push([{ do: 'timer', host: id, timer: ELECTION_TIMER }]);
     if (role !== 'leader' || state.commands >= commands) continue;
@@ -107,31 +110,31 @@ function possible(state: State, elections: number, commands: number): SearchMove
 }
 
 /** The least of the texts that a state has under all names of its servers. */
-function keyOf(state: State, orders: readonly (readonly number[])[]): string {
+function getCanonicalKey(state: State, orders: readonly (readonly number[])[]): string {
   const data = {
     servers: serversOf(state.world.hosts).map((server) => encodeServerForHashing({ server, up: true }, false)),
-    messages: messagesIn(state).map((message) => encodeMessageForHashing(message as never)),
+    messages: listRelevantMessages(state).map((message) => encodeMessageForHashing(message as never)),
     history: encodeHistory(state.history),
     commands: state.commands,
   };
-  const texts = orders.map((order) => canonicalJson(sorted(data, order)));
+  const texts = orders.map((order) => canonicalJson(renameAndSort(data, order)));
   return texts.reduce((least, text) => (text < least ? text : least));
 }
 
 /** The data under other names. Lists of names, and those of servers and messages, are sets, so they are sorted. */
-function sorted(value: Json, order: readonly number[], key = ''): Json {
+function renameAndSort(value: Json, order: readonly number[], key = ''): Json {
   const name = typeof value === 'string' ? /^S(\d)$/.exec(value) : null;
   if (name !== null) return `S${order[Number(name[1]) - 1]}`;
   if (value === null || typeof value !== 'object') return value;
   if (Array.isArray(value)) {
-    const items = value.map((item: Json) => sorted(item, order));
+    const items = value.map((item: Json) => renameAndSort(item, order));
     const isSet =
       ['servers', 'messages'].includes(key) || items.every((item) => typeof item === 'string' && /^S\d$/.test(item));
     return isSet ? items.sort((a, b) => (canonicalJson(a) < canonicalJson(b) ? -1 : 1)) : items;
   }
   const members = Object.entries(value).map(([member, inner]): [string, Json] => [
-    sorted(member, order) as string,
-    sorted(inner as Json, order, member),
+    renameAndSort(member, order) as string,
+    renameAndSort(inner as Json, order, member),
   ]);
   return Object.fromEntries(members);
 }

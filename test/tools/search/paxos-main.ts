@@ -1,5 +1,5 @@
-import { playPaxos } from '../../engine/protocols/paxos-runs.ts';
-import { searchForTwoValues } from './two-values.ts';
+import { simulateRandomPaxos } from '../../engine/protocols/paxos-runs.ts';
+import { searchForTwoChosenValues } from './two-values.ts';
 
 // npm run more -- paxos             plays 1,000,000 random runs of Paxos; none may choose two values
 // npm run more -- paxos 1..1000     only these seeds
@@ -15,7 +15,7 @@ if (last === '') {
 const start = performance.now();
 const count = { runs: 0, events: 0, 'chose a value': 0, 'chose two values': 0 };
 for (let seed = Number(first); seed <= Number(last); seed++) {
-  const { chosen, steps } = playPaxos(seed);
+  const { chosen, steps } = simulateRandomPaxos(seed);
   count.runs++;
   count.events += steps;
   if (chosen.size > 0) count['chose a value']++;
@@ -28,13 +28,13 @@ for (const [what, times] of Object.entries(count)) console.log(`${what.padEnd(18
 console.log(`${seconds.toFixed(1)} s`);
 if (count['chose two values'] > 0) process.exitCode = 3;
 
-const search = searchForTwoValues({ forgetful: 2 }, 1);
+const search = searchForTwoChosenValues({ forgetful: 2 }, 1);
 while (!search.progress.isComplete) search.advance(1000);
 const { foundRun, events } = search.progress;
 console.log(`If S2 forgets, two values are chosen after ${foundRun?.moves.length} events (found after ${events}):`);
-for (const move of foundRun?.moves ?? []) console.log(`  ${lineOf(move)}`);
+for (const move of foundRun?.moves ?? []) console.log(`  ${formatMove(move)}`);
 
-function lineOf(move: NonNullable<typeof foundRun>['moves'][number]): string {
+function formatMove(move: NonNullable<typeof foundRun>['moves'][number]): string {
   if (move.do === 'act') return JSON.stringify(move.action);
   return 'message' in move && move.message.type === 'Telling'
     ? `S${move.from}>S${move.to} ${move.message.name}`

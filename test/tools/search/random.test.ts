@@ -10,18 +10,18 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
 import { createBrokenRuleSearch, createRandomSearch } from '../../../src/tools/search/model/random.ts';
 import { listStartPointsForBrokenRule } from '../../../src/tools/search/model/starts.ts';
-import { specOf } from '../../engine/safety/spec.ts';
-import { many } from '../../whole.ts';
+import { createTestSpec } from '../../engine/safety/spec.ts';
+import { caseCount } from '../../full-suite.ts';
 
 function find(name: BrokenRuleName, seed: number): FoundRun {
-  const search = createBrokenRuleSearch(name, specOf({ servers: 3 }), seed);
+  const search = createBrokenRuleSearch(name, createTestSpec({ servers: 3 }), seed);
   // The first one that was made short is enough.
   while (search.shortest === null) search.advance(1000);
   return search.shortest.foundRun;
 }
 
 /** What an ordinary run of this scenario breaks, up to this step. */
-function brokenUntil(spec: ClusterSpec, step: number): readonly Violation[] {
+function getViolationsUntil(spec: ClusterSpec, step: number): readonly Violation[] {
   const run = openClusterRun(spec);
   const monitor = createInvariantMonitor(spec, run.world());
   const found: Violation[] = [];
@@ -37,10 +37,10 @@ test.each([
 ] as const)('%s: the run that is found is an ordinary run, and its last event breaks a safety rule', (name, seed) => {
   const { spec, step, broken, moves } = find(name, seed);
   expect(broken.length).toBeGreaterThan(0);
-  expect(brokenUntil(spec, step)).toEqual(broken);
+  expect(getViolationsUntil(spec, step)).toEqual(broken);
   expect(broken.map((violation) => violation.step)).toEqual(broken.map(() => step));
   expect(moves.length).toBeLessThanOrEqual(25);
-  expect(brokenUntil({ ...spec, broken: [] }, step)).toEqual([]);
+  expect(getViolationsUntil({ ...spec, broken: [] }, step)).toEqual([]);
 });
 
 test('a fault that begins each run and does not matter is left out of the one that is found', () => {
@@ -71,9 +71,9 @@ test('the same seed finds the same run', () => {
 
 // `npm run more -- broken-rules kept` plays ten million events.
 test('with all rules kept, no random run breaks a safety rule', () => {
-  for (const { spec } of listStartPointsForBrokenRule('voteTwice', specOf({ servers: 3 }))) {
+  for (const { spec } of listStartPointsForBrokenRule('voteTwice', createTestSpec({ servers: 3 }))) {
     const search = createRandomSearch({ spec: { ...spec, broken: [] }, step: 0 }, (_, { length }) => length > 0, 1);
-    search.advance(many(1000, 40_000));
+    search.advance(caseCount(1000, 40_000));
     expect(search.progress.foundRun).toBeNull();
   }
 });

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { minimizeRunForGoal, minimizeRunPreserving } from '../../../src/tools/search/model/minimize-run.ts';
-import { atMs, specOf, tell } from '../../engine/safety/spec.ts';
+import { actionAtMs, createTestSpec, submitAtMs } from '../../engine/safety/spec.ts';
 
 /** S1 .. S3 work for a second, a server is out of reach for a while, another one crashes, and a client asks twice. */
-const spec = specOf({
+const spec = createTestSpec({
   servers: 3,
   actions: [
-    tell(400, 101, 'set x 1'),
-    atMs(500, { do: 'partition', groups: [[1, 2], [3]] }),
-    atMs(700, { do: 'healAll' }),
-    atMs(800, { do: 'crash', server: 2 }),
-    atMs(900, { do: 'restart', server: 2 }),
-    tell(1100, 101, 'set y 2'),
+    submitAtMs(400, 101, 'set x 1'),
+    actionAtMs(500, { do: 'partition', groups: [[1, 2], [3]] }),
+    actionAtMs(700, { do: 'healAll' }),
+    actionAtMs(800, { do: 'crash', server: 2 }),
+    actionAtMs(900, { do: 'restart', server: 2 }),
+    submitAtMs(1100, 101, 'set y 2'),
   ],
 });
 const step = 400;

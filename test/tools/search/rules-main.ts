@@ -9,7 +9,7 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
 import { createRandomSearch } from '../../../src/tools/search/model/random.ts';
 import { listStartPointsForBrokenRule } from '../../../src/tools/search/model/starts.ts';
-import { doubtsAbout, searchForHarm } from './harm.ts';
+import { createRandomHarmSearch, crossCheckFoundStall } from './harm.ts';
 
 // npm run more -- broken-rules
 //   finds for each broken rule a run in which it does harm, and none for those without which a cluster always recovers;
@@ -23,17 +23,17 @@ import { doubtsAbout, searchForHarm } from './harm.ts';
 
 const [first = '60', ...rest] = process.argv.slice(2);
 /** Where the search on the page begins, too. */
-const ordinary = scenarioToSpec(emptyClusterScenario(3));
+const defaultSpec = scenarioToSpec(emptyClusterScenario(3));
 
 /** Seconds of computing, which do not depend on what else the machine does. */
-function clock(): () => number {
+function startCpuTimer(): () => number {
   const start = process.cpuUsage();
   return () => process.cpuUsage(start).user / 1e6;
 }
 
 function find(name: BrokenRuleName, limit: number): void {
-  const seconds = clock();
-  const search = searchForHarm(name, Number(process.env['SEED'] ?? 1));
+  const seconds = startCpuTimer();
+  const search = createRandomHarmSearch(name, Number(process.env['SEED'] ?? 1));
   while (search.progress.foundRun === null && seconds() < limit) search.advance(1);
   const foundAfter = seconds().toFixed(1);
   while (search.progress.foundRun !== null && !search.progress.isComplete && seconds() < limit) search.advance(1000);
@@ -50,15 +50,15 @@ function find(name: BrokenRuleName, limit: number): void {
 function report(name: BrokenRuleName, foundRun: FoundRun, times: string): void {
   const { broken, harm, moves, spec } = foundRun;
   const names = broken.map(({ invariant }) => invariant).join(' ');
-  const doubts = harm?.kind === 'standstill' || harm?.kind === 'leftOut' ? doubtsAbout(foundRun, 60) : [];
+  const doubts = harm?.kind === 'standstill' || harm?.kind === 'leftOut' ? crossCheckFoundStall(foundRun, 60) : [];
   if (preservesLiveness(name) || doubts.length > 0) process.exitCode = 1;
   console.log([name, names, harm?.kind ?? '', times, moves.length, spec.servers, ...doubts.slice(0, 2)].join(' | '));
 }
 
-function keep(events: number): void {
-  const starts = listStartPointsForBrokenRule('voteTwice', ordinary).map(({ spec }) => ({ ...spec, broken: [] }));
+function checkCorrectRaft(events: number): void {
+  const starts = listStartPointsForBrokenRule('voteTwice', defaultSpec).map(({ spec }) => ({ ...spec, broken: [] }));
   for (const [nth, spec] of starts.entries()) {
-    const seconds = clock();
+    const seconds = startCpuTimer();
     const search = createRandomSearch({ spec, step: 0 }, (_, { length }) => length > 0, nth);
     const share = events / starts.length;
     while (search.progress.foundRun === null && search.progress.events < share) search.advance(10_000);
@@ -70,11 +70,11 @@ function keep(events: number): void {
   }
 }
 
-if (first === 'kept') keep(Number(rest[0] ?? 10_000_000));
+if (first === 'kept') checkCorrectRaft(Number(rest[0] ?? 10_000_000));
 else {
   console.log('rule | breaks | harm | seconds until a run was found | seconds in all | events | servers');
   const names = BROKEN_RULE_NAMES.filter((name) => rest.length === 0 || rest.includes(name));
-  const hasFalls = (name: BrokenRuleName): boolean => getBrokenRule(name).falls !== undefined;
-  for (const name of [...names.filter(hasFalls), ...names.filter((other) => !hasFalls(other))])
+  const violatesInvariant = (name: BrokenRuleName): boolean => getBrokenRule(name).falls !== undefined;
+  for (const name of [...names.filter(violatesInvariant), ...names.filter((other) => !violatesInvariant(other))])
     find(name, Number(first));
 }

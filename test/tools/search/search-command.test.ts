@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { findRun } from '../../../src/texts/en/find-run.ts';
-import { sim } from '../../package/cli/desk.ts';
+import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 const THREE_SERVERS = { 'cluster.json': {} };
 
 test('without a rule it finds a run, and saves it as a scenario that breaks the same safety rule', async () => {
-  const { exit, output, desk } = await sim(
+  const { exit, output, desk } = await runCliInMemory(
     'search cluster.json --break voteTwice --rule I7 -o found.json',
     THREE_SERVERS,
   );
   expect(output).toMatch(/^Found a run of 4 events\. Its last event breaks the safety rule “Terms and votes”\.\n/);
   expect(output.split('\n').filter((line) => /^ {2}\d {2}S\d /.test(line))).toHaveLength(4);
   expect(exit).toBe(3);
-  const played = await sim('run found.json --steps 4', { 'found.json': desk.files.get('found.json') });
+  const played = await runCliInMemory('run found.json --steps 4', { 'found.json': desk.files.get('found.json') });
   expect(played.output).toContain('VIOLATION I7 Terms and votes');
   const { title, beats } = JSON.parse(desk.files.get('found.json') ?? '') as Scenario;
   expect(title).toBe('A server votes for every candidate that asks');
@@ -23,7 +23,7 @@ test('without a rule it finds a run, and saves it as a scenario that breaks the 
 });
 
 test('prints the first violation before it searches on for harm that a client can see', async () => {
-  const { exit, output } = await sim('search cluster.json --break voteTwice --seconds 2', THREE_SERVERS);
+  const { exit, output } = await runCliInMemory('search cluster.json --break voteTwice --seconds 2', THREE_SERVERS);
   const [first, rest] = output.split(findRun.seekingHarm);
   expect(first).toMatch(/^Found a run of \d+ events\. Its last event breaks the safety rule “Terms and votes”/);
   expect(rest).toMatch(/^\n(Found a run|No such run)/);
@@ -33,38 +33,43 @@ test('prints the first violation before it searches on for harm that a client ca
 test('finds a run that breaks a property, from a moment on', async () => {
   const property = 'always all(currentTerm < 3)';
   const line = ['search', 'cluster.json', '--at', '1s', '--property', property, '--json'];
-  const { exit, output } = await sim(line, THREE_SERVERS);
+  const { exit, output } = await runCliInMemory(line, THREE_SERVERS);
   const { found } = JSON.parse(output) as { found: { step: number; length: number; scenario: unknown } };
   expect(exit).toBe(3);
   expect(found.length).toBeLessThan(found.step);
-  const played = await sim(`run found.json --state --steps ${found.step}`, { 'found.json': found.scenario });
+  const played = await runCliInMemory(`run found.json --state --steps ${found.step}`, { 'found.json': found.scenario });
   expect(played.output).toContain('currentTerm 3');
-  const before = await sim(`run found.json --state --steps ${found.step - 1}`, { 'found.json': found.scenario });
+  const before = await runCliInMemory(`run found.json --state --steps ${found.step - 1}`, {
+    'found.json': found.scenario,
+  });
   expect(before.output).not.toContain('currentTerm 3');
 });
 
 test('finds two leaders in the six events that they need', async () => {
   const line = ['search', 'cluster.json', '--property', 'always count(role == "leader") <= 1'];
-  expect((await sim(line, THREE_SERVERS)).output).toMatch(/^Found a run of 6 events\./);
+  expect((await runCliInMemory(line, THREE_SERVERS)).output).toMatch(/^Found a run of 6 events\./);
 });
 
 test('says which settings it has chosen, and who is removed or added', async () => {
-  const { output } = await sim('search cluster.json --break stackChanges --rule oneChangeAtATime', THREE_SERVERS);
+  const { output } = await runCliInMemory(
+    'search cluster.json --break stackChanges --rule oneChangeAtATime',
+    THREE_SERVERS,
+  );
   expect(output).toMatch(/This configuration (removes|makes|lets) S\d/);
   expect(output).toMatch(/It needs a cluster with these settings: membership "\w+"\n$/);
 });
 
 test('finds nothing in Raft, and says what was tried', async () => {
-  const { exit, output } = await sim('search cluster.json --seconds 1', THREE_SERVERS);
+  const { exit, output } = await runCliInMemory('search cluster.json --seconds 1', THREE_SERVERS);
   expect(output).toMatch(/No run was found that breaks a safety rule\.\nTried: [\d,]+ random events in \d+ s\./);
   expect(exit).toBe(0);
 });
 
 test('where every cluster recovers without a rule, it says why instead of searching', async () => {
-  const { exit, output } = await sim('search cluster.json --break failWhenDeposed', THREE_SERVERS);
+  const { exit, output } = await runCliInMemory('search cluster.json --break failWhenDeposed', THREE_SERVERS);
   expect(output).toBe(`${findRun.recovers} ${findRun.whyRecovers.failWhenDeposed}\n`);
   expect(exit).toBe(0);
-  const told = await sim('search cluster.json --break failWhenDeposed --json', THREE_SERVERS);
+  const told = await runCliInMemory('search cluster.json --break failWhenDeposed --json', THREE_SERVERS);
   expect(JSON.parse(told.output)).toMatchObject({ found: null, reason: output.trim() });
 });
 
@@ -74,7 +79,7 @@ test.each([
   ['search cluster.json --property true', '--property: A property begins with always, sometimes or eventually'],
   ['search cluster.json --seconds 0', '--seconds: expected a whole number from 1'],
 ])('%s', async (line, expected) => {
-  const { exit, errors, output } = await sim(line, THREE_SERVERS);
+  const { exit, errors, output } = await runCliInMemory(line, THREE_SERVERS);
   expect(errors).toContain(expected);
   expect(output).toBe('');
   expect(exit).toBe(2);

@@ -1,10 +1,10 @@
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { complaintsInBothThemes } from '../../browser/axe.ts';
+import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
-import { cluster, momentAt, THREE_COMMANDS } from '../../browser/moments.ts';
-import { findHarmOf, take } from '../../browser/palette.ts';
-import { openMoment, positionOf, stepOf } from '../../browser/raftlight.ts';
+import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from '../../browser/moments.ts';
+import { runPaletteCommand, startCounterexampleSearch } from '../../browser/palette.ts';
+import { getCursorPosition, getCursorStep, openMoment } from '../../browser/raftlight.ts';
 
 const { findRun: words, invariants, menus } = en;
 
@@ -12,8 +12,8 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 test('figure 8 is found beside the page, and opens right before a committed entry is overwritten', async ({ page }) => {
   test.slow();
-  await openMoment(page, await momentAt({ ...emptyClusterScenario(3), broken: ['commitOldTerm'] }, 0));
-  await take(page, words.titles.anyRule);
+  await openMoment(page, await createMomentLink({ ...emptyClusterScenario(3), broken: ['commitOldTerm'] }, 0));
+  await runPaletteCommand(page, words.titles.anyRule);
   const show = page.getByRole('button', { name: words.show });
   await expect(show).toBeFocused();
   // A busy machine needs longer than the usual 30 seconds.
@@ -21,20 +21,20 @@ test('figure 8 is found beside the page, and opens right before a committed entr
   await expect(page.getByRole('button', { name: words.stop })).toBeHidden({ timeout: 120_000 });
   await expect(page.getByRole('main')).toContainText('overwrites a committed entry');
   await expect(page.getByRole('main')).toContainText(words.fallsHere([invariants.commitOwnTerm.title]));
-  expect(await complaintsInBothThemes(page, 'main')).toEqual([]);
+  expect(await findAxeViolationsInBothThemes(page, 'main')).toEqual([]);
   await expect.poll(() => page.workers().length).toBe(0);
 
   await show.press('Enter');
   await expect(page.getByRole('button', { name: words.showEvent })).toBeFocused();
   await expect(page.locator('.headline')).toContainText('The next event overwrites the committed entry');
-  const before = await stepOf(page);
+  const before = await getCursorStep(page);
   await page.keyboard.press('Enter');
-  await expect.poll(() => stepOf(page)).toBe(before + 1);
+  await expect.poll(() => getCursorStep(page)).toBe(before + 1);
 });
 
 test('a broken rule that stops the cluster: the run opens right before its standstill', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
-  await findHarmOf(page, en.brokenRules.candidateWaits);
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
+  await startCounterexampleSearch(page, en.brokenRules.candidateWaits);
   await page.getByRole('button', { name: words.show }).click();
   await expect(page.locator('.headline').filter({ hasText: words.next.standstill })).toBeVisible();
   await page.getByRole('button', { name: words.showLasting.standstill }).click();
@@ -44,18 +44,18 @@ test('a broken rule that stops the cluster: the run opens right before its stand
 });
 
 test('a broken rule after which every cluster recovers: the page says why, and does not search', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
-  await findHarmOf(page, en.brokenRules.staleTimeoutNow, 'transfers');
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
+  await startCounterexampleSearch(page, en.brokenRules.staleTimeoutNow, 'transfers');
   await expect(page.getByRole('main')).toContainText(words.recovers);
   await expect(page.getByRole('main')).toContainText(words.whyRecovers.staleTimeoutNow);
   expect(page.workers()).toEqual([]);
-  expect(await complaintsInBothThemes(page, 'main')).toEqual([]);
+  expect(await findAxeViolationsInBothThemes(page, 'main')).toEqual([]);
 });
 
 test('a property: the run that breaks it is a branch from the moment on show', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
-  const from = await positionOf(page);
-  await take(page, menus.properties);
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
+  const from = await getCursorPosition(page);
+  await runPaletteCommand(page, menus.properties);
   const source = 'always all(currentTerm < 3)';
   // The window may still be on its way, and would not hear the first keys.
   await page.getByRole('dialog').getByRole('textbox').fill(source);
@@ -63,14 +63,14 @@ test('a property: the run that breaks it is a branch from the moment on show', a
   await page.getByRole('button', { name: words.buttonFor(source) }).click();
   await page.getByRole('button', { name: words.show }).click();
   await expect(page.locator('.headline').filter({ hasText: words.next.always(source) })).toBeVisible();
-  const now = await positionOf(page);
+  const now = await getCursorPosition(page);
   expect(now.branch).not.toBe(from.branch);
   expect(now.step).toBeGreaterThanOrEqual(from.step);
 });
 
 test('a search that is paused does nothing, and one whose page is left has ended', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
-  await take(page, words.titles.anyRule);
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
+  await runPaletteCommand(page, words.titles.anyRule);
   await page.getByRole('button', { name: words.lengths[120] }).click();
   await page.getByRole('button', { name: words.pause }).click();
   await expect(page.getByRole('button', { name: words.goOn })).toBeVisible();
@@ -85,8 +85,8 @@ test('a search that is paused does nothing, and one whose page is left has ended
 });
 
 test('two processors look for a run that breaks a property', async ({ page }) => {
-  await openMoment(page, await momentAt(cluster(THREE_COMMANDS), 400));
-  await take(page, menus.properties);
+  await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
+  await runPaletteCommand(page, menus.properties);
   const source = 'always all(currentTerm < 1000)';
   await page.getByRole('dialog').getByRole('textbox').fill(source);
   await page.keyboard.press('Enter');

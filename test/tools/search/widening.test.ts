@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
 import { IterativeWideningSearch } from '../../../src/tools/search/model/methods.ts';
-import { specOf } from '../../engine/safety/spec.ts';
+import { createTestSpec } from '../../engine/safety/spec.ts';
 
 test('clusters that can change also change in the runs that are tried', () => {
   const raft = { ...DEFAULT_SWITCHES, membership: 'single' } as const;
-  const triedIn = (change: Parameters<typeof specOf>[0]) => {
+  const triedIn = (change: Parameters<typeof createTestSpec>[0]) => {
     const search = new IterativeWideningSearch(
-      { spec: specOf({ servers: 3, ...change }), step: 0 },
+      { spec: createTestSpec({ servers: 3, ...change }), step: 0 },
       (_, broken) => broken.length > 0,
     );
     while (search.progress.all?.lateMessages !== true && !search.progress.isComplete) search.advance(10_000);

@@ -4,8 +4,8 @@ import {
   getBrokenRule,
 } from '../../../../src/engine/broken-rules/broken-rules.ts';
 import { RandomStream } from '../../../../src/engine/safety/swarm/random-stream.ts';
-import { randomTrace, trial } from './trials.ts';
-import { checked } from './written.ts';
+import { checkTraceLines } from './trace-writer.ts';
+import { createRandomTrace, runBrokenRuleTraceTrial } from './trials.ts';
 
 // npm run more -- own-raft [RUNS] [FIRST SEED]
 // Writes random runs of the engine as traces, and checks them: so many without a broken rule, and so many in which a
@@ -17,7 +17,7 @@ const rules = BROKEN_RULE_NAMES.filter((rule) => !(rule in reads || rule in clie
 
 let alarms = 0;
 for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
-  const { dangers, mistakes } = await checked(randomTrace(seed).lines);
+  const { dangers, mistakes } = await checkTraceLines(createRandomTrace(seed).lines);
   const [alarm] = [...dangers, ...mistakes];
   if (alarm === undefined) continue;
   alarms++;
@@ -28,7 +28,7 @@ console.log(`${alarms} alarms in ${runs} runs without a broken rule`);
 const outcomes = new Map<string, string[]>();
 for (let [seed, done] = [firstSeed, 0]; done < runs; seed++) {
   const rule = new RandomStream(seed, 99).pick(rules);
-  const result = await trial(seed, rule);
+  const result = await runBrokenRuleTraceTrial(seed, rule);
   if (result === null) continue;
   done++;
   const key = `${getBrokenRule(rule).falls === undefined ? 'costs time' : 'breaks safety'}: ${result.outcome}`;

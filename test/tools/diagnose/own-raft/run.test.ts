@@ -8,10 +8,16 @@ import {
   findStepOfTraceLine,
   getRaftTakeoverAction,
 } from '../../../../src/tools/diagnose/model/own-raft/recorded-run.ts';
-import { plainTrace } from './samples.ts';
-import { checked, partsOf, sourcesOf, textOf, type Written } from './written.ts';
+import { createSampleTrace } from './samples.ts';
+import {
+  checkTraceLines,
+  createTraceSources,
+  streamInChunks,
+  toJsonLines,
+  type WrittenTraceLine,
+} from './trace-writer.ts';
 
-const [right, wrong] = [plainTrace(), plainTrace(['forgetTailOnRestart'])];
+const [right, wrong] = [createSampleTrace(), createSampleTrace(['forgetTailOnRestart'])];
 
 async function logs(content: string | Uint8Array, ...flags: string[]) {
   let output = '';
@@ -21,7 +27,7 @@ async function logs(content: string | Uint8Array, ...flags: string[]) {
   const never = (): never => expect.unreachable();
   const exit = await runCommandLine(
     ['logs', '-', ...flags],
-    { out, err: out, read: never, open: never, readChunks: () => partsOf(content) },
+    { out, err: out, read: never, open: never, readChunks: () => streamInChunks(content) },
     TOOL_CLI_COMMANDS,
   );
   return { exit, output };
@@ -29,7 +35,7 @@ async function logs(content: string | Uint8Array, ...flags: string[]) {
 
 describe('raftlight logs', () => {
   it('ends with the first dangerous step, after a line for each other cluster', async () => {
-    const { exit, output } = await logs(textOf([...right, ...wrong, ...right]));
+    const { exit, output } = await logs(toJsonLines([...right, ...wrong, ...right]));
     const [others = '', last = ''] = output.trim().split('\n\n');
     expect([exit, others.split('\n').length]).toEqual([3, 2]);
     expect(last).toContain(en.ownRaft.dangers.losesState.did);
@@ -37,21 +43,28 @@ describe('raftlight logs', () => {
   });
 
   it('ends with 0 for a correct Raft, and with 2 for a mistake of the trace', async () => {
-    expect((await logs(textOf(right))).exit).toBe(0);
-    expect((await logs(textOf(wrong.slice(1)))).exit).toBe(2);
+    expect((await logs(toJsonLines(right))).exit).toBe(0);
+    expect((await logs(toJsonLines(wrong.slice(1)))).exit).toBe(2);
   });
 
   it('reads a file of Windows with a cut last line like a clean one', async () => {
-    const saved = Buffer.from(`\uFEFF${textOf(wrong)}PASS\n{"atUs":1,"type":"Sta`.replaceAll('\n', '\r\n'), 'utf16le');
-    expect(await logs(saved, '--json')).toEqual(await logs(textOf(wrong), '--json'));
+    const saved = Buffer.from(
+      `\uFEFF${toJsonLines(wrong)}PASS\n{"atUs":1,"type":"Sta`.replaceAll('\n', '\r\n'),
+      'utf16le',
+    );
+    expect(await logs(saved, '--json')).toEqual(await logs(toJsonLines(wrong), '--json'));
   });
 });
 
 describe('a recorded run', () => {
-  async function played(lines: readonly Written[]) {
-    const cluster = await checked(lines);
+  async function played(lines: readonly WrittenTraceLine[]) {
+    const cluster = await checkTraceLines(lines);
     const { nth } = (cluster.dangers[0] ?? cluster).place;
-    const run = await buildRunFromTrace(await sourcesOf(lines), cluster, nth, { raftlight: 1, servers: 3, clients: 0 });
+    const run = await buildRunFromTrace(await createTraceSources(lines), cluster, nth, {
+      raftlight: 1,
+      servers: 3,
+      clients: 0,
+    });
     const timeline = Timeline.of(run.spec);
     timeline.extendTo({ steps: 10_000 });
     return { timeline, events: run.played, step: findStepOfTraceLine(run.played, nth) };

@@ -1,9 +1,9 @@
 import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
 import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
-import { type Written, written } from './written.ts';
+import { simulateToTraceLines, type WrittenTraceLine } from './trace-writer.ts';
 
 /** S1 leads, commits, crashes and comes back. Each line has the whole log, so that a test can take lines away. */
-export function plainTrace(broken: readonly BrokenRuleName[] = [], servers = 3): Written[] {
+export function createSampleTrace(broken: readonly BrokenRuleName[] = [], servers = 3): WrittenTraceLine[] {
   const spec = scenarioToSpec({
     raftlight: 1,
     servers,
@@ -19,7 +19,7 @@ export function plainTrace(broken: readonly BrokenRuleName[] = [], servers = 3):
     return { place: { atUs }, action: { do: 'tell', address: 101, order } } as const;
   });
   const logs = new Map<unknown, unknown[]>();
-  return written({ ...spec, broken, actions: [...spec.actions, ...commands] }, 45 * servers).map(
+  return simulateToTraceLines({ ...spec, broken, actions: [...spec.actions, ...commands] }, 45 * servers).map(
     ({ logFrom, matchIndex: _, ...line }) => {
       const old = line.type === 'Started' ? [] : (logs.get(line.server) ?? []);
       const log = typeof logFrom === 'number' ? [...old.slice(0, logFrom), ...(line['log'] as unknown[])] : old;

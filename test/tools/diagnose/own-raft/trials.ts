@@ -1,22 +1,35 @@
 import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
 import type { ClusterSpec } from '../../../../src/engine/cluster/types.ts';
 import { runSwarm } from '../../../../src/engine/safety/swarm/swarm.ts';
-import { besideRaft, checked, type Written, written } from './written.ts';
+import {
+  checkTraceLines,
+  simulateToTraceLines,
+  traceAlongsideCorrectRaft,
+  type WrittenTraceLine,
+} from './trace-writer.ts';
 
 /** A random cluster with faults, as a trace. */
-export function randomTrace(seed: number, broken: readonly BrokenRuleName[] = []) {
+export function createRandomTrace(seed: number, broken: readonly BrokenRuleName[] = []) {
   const { spec, faultySteps: steps } = runSwarm(seed, (drawn) => ({ ...drawn, broken }));
-  return { spec, steps, lines: written(spec, steps) };
+  return { spec, steps, lines: simulateToTraceLines(spec, steps) };
 }
 
 /** The engine's messages have these members, and the format of traces has not. */
-const UNTOLD = new Set(['offset', 'received', 'round', 'conflict', 'byTransfer']);
+const ENGINE_ONLY_FIELDS = new Set(['offset', 'received', 'round', 'conflict', 'byTransfer']);
 
-function textOf(lines: readonly Written[]): string {
-  return JSON.stringify(lines, (name, value: unknown) => (UNTOLD.has(name) ? undefined : value));
+function serializeLines(lines: readonly WrittenTraceLine[]): string {
+  return JSON.stringify(lines, (name, value: unknown) => (ENGINE_ONLY_FIELDS.has(name) ? undefined : value));
 }
 
-function stateOf({ role, currentTerm, votedFor, commitIndex, snapshotIndex, timerSetUs, log }: Written): string {
+function serializeState({
+  role,
+  currentTerm,
+  votedFor,
+  commitIndex,
+  snapshotIndex,
+  timerSetUs,
+  log,
+}: WrittenTraceLine): string {
   return JSON.stringify([role, currentTerm, votedFor, commitIndex, snapshotIndex, timerSetUs, log]);
 }
 
@@ -24,45 +37,48 @@ function stateOf({ role, currentTerm, votedFor, commitIndex, snapshotIndex, time
  * The first event at which a server writes other lines than unbroken Raft does from the same state. Null if there is none:
  * then the rule has changed nothing, or only what no line tells, such as the length of a timeout.
  */
-function firstDeparture(spec: ClusterSpec, steps: number, lines: readonly Written[]) {
-  const right = written({ ...spec, broken: [] }, steps);
+function findFirstDivergence(spec: ClusterSpec, steps: number, lines: readonly WrittenTraceLine[]) {
+  const right = simulateToTraceLines({ ...spec, broken: [] }, steps);
   const place = lines.findIndex((line, nth) => JSON.stringify(line) !== JSON.stringify(right[nth]));
   if (place < 0) return null;
   const first = Math.min(...[lines, right].map((all) => all[place]?.event ?? Infinity));
   // The engine notes more about a server than a trace shows, so some of its lines repeat the state.
-  const isNews = (line: Written): boolean => {
+  const changesState = (line: WrittenTraceLine): boolean => {
     if (line.type !== 'StateChanged') return true;
     const last = lines.findLast(
       (one) => one.event < line.event && one.server === line.server && 'role' in one && one.type !== 'WriteCompleted',
     );
-    return last === undefined || stateOf(line) !== stateOf({ ...last, log: undefined });
+    return last === undefined || serializeState(line) !== serializeState({ ...last, log: undefined });
   };
-  for (const { event, own, raft } of besideRaft(spec, first, steps)) {
-    if (textOf(own) !== textOf(raft) && textOf(own.filter(isNews)) !== textOf(raft.filter(isNews)))
+  for (const { event, own, raft } of traceAlongsideCorrectRaft(spec, first, steps)) {
+    if (
+      serializeLines(own) !== serializeLines(raft) &&
+      serializeLines(own.filter(changesState)) !== serializeLines(raft.filter(changesState))
+    )
       return { event, own, raft };
   }
   return null;
 }
 
 /** Plays a run with a broken rule, and says where the check names it. Null if the rule leaves no mark in the trace. */
-export async function trial(seed: number, rule: BrokenRuleName) {
-  const { spec, steps, lines } = randomTrace(seed, [rule]);
-  const departure = firstDeparture(spec, steps, lines);
-  if (departure === null) return null;
-  const { event, own, raft } = departure;
-  const { dangers, harmless, mistakes } = await checked(lines);
+export async function runBrokenRuleTraceTrial(seed: number, rule: BrokenRuleName) {
+  const { spec, steps, lines } = createRandomTrace(seed, [rule]);
+  const divergence = findFirstDivergence(spec, steps, lines);
+  if (divergence === null) return null;
+  const { event, own, raft } = divergence;
+  const { dangers, harmless, mistakes } = await checkTraceLines(lines);
   const [first] = dangers;
   const namedAt = lines[(first?.place.line ?? 0) - 1]?.event ?? Infinity;
   const said = first?.kind ?? mistakes[0]?.kind ?? '';
-  if (namedAt <= event) return { outcome: namedAt === event ? 'at its event' : 'too early', said, ...departure };
+  if (namedAt <= event) return { outcome: namedAt === event ? 'at its event' : 'too early', said, ...divergence };
 
   const before = lines.filter((line) => line.event < event);
-  const [owns, rafts] = [await checked([...before, ...own]), await checked([...before, ...raft])];
+  const [owns, rafts] = [await checkTraceLines([...before, ...own]), await checkTraceLines([...before, ...raft])];
   const countOf = (kind: string): number => rafts.harmless.find((one) => one.kind === kind)?.count ?? 0;
   const more =
     owns.harmless.find(({ kind, count }) => count > countOf(kind)) ??
     // Some differences show only in later lines, and are then named at their first.
     harmless.find(({ kind, place }) => lines[place.line - 1]?.event === event && countOf(kind) === 0);
-  if (more !== undefined) return { outcome: 'at its event, as harmless', said: more.kind, ...departure };
-  return { outcome: first === undefined ? 'not named' : 'named later', said, ...departure };
+  if (more !== undefined) return { outcome: 'at its event, as harmless', said: more.kind, ...divergence };
+  return { outcome: first === undefined ? 'not named' : 'named later', said, ...divergence };
 }

@@ -1,0 +1,85 @@
+import { array, assert, constantFrom, integer, property, record } from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { PagedMap } from '../../src/base/paged-map.ts';
+import { caseCount } from '../full-suite.ts';
+
+/** What `Pages` promises, kept by a plain Map. */
+type MapOperation = { readonly do: 'with' | 'without' | 'from'; readonly number: number };
+
+const mapOperations = array(
+  record<MapOperation>({
+    do: constantFrom('with', 'with', 'with', 'with', 'without', 'from'),
+    number: integer({ min: 0, max: 200 }),
+  }),
+  {
+    maxLength: 60,
+  },
+);
+
+function play(sequence: readonly MapOperation[]): { pages: PagedMap<string>; map: Map<number, string> }[] {
+  let pages = PagedMap.empty<string>();
+  let map = new Map<number, string>();
+  return sequence.map((deed, nth) => {
+    map = new Map(map);
+    if (deed.do === 'with') {
+      pages = pages.with(deed.number, `${deed.number}.${nth % 3}`);
+      map.set(deed.number, `${deed.number}.${nth % 3}`);
+    } else if (deed.do === 'without') {
+      pages = pages.without(deed.number);
+      map.delete(deed.number);
+    } else {
+      pages = pages.from(deed.number);
+      for (const number of [...map.keys()]) if (number < deed.number) map.delete(number);
+    }
+    return { pages, map };
+  });
+}
+
+describe('pages', () => {
+  test('hold what was put in and not let go, by ascending number, and versions stay as they were', () => {
+    assert(
+      property(mapOperations, (sequence) => {
+        for (const { pages, map } of play(sequence)) {
+          expect(pages.size).toBe(map.size);
+          expect(pages.first).toBe([...map].sort(([a], [b]) => a - b)[0]?.[1]);
+          expect([...pages]).toEqual([...map].sort(([a], [b]) => a - b).map(([, value]) => value));
+          for (let number = 0; number <= 200; number += 7) expect(pages.get(number)).toBe(map.get(number));
+        }
+      }),
+      { numRuns: caseCount(100, 300) },
+    );
+  });
+
+  test('are alike when they hold the same, however they came to it', () => {
+    const same = (a: string, b: string): boolean => a === b;
+    assert(
+      property(mapOperations, mapOperations, (one, two) => {
+        const a = play(one).at(-1);
+        const b = play(two).at(-1);
+        if (a === undefined || b === undefined) return;
+        const expected = JSON.stringify([...a.map].sort()) === JSON.stringify([...b.map].sort());
+        expect(a.pages.equals(b.pages, same, null)).toBe(expected);
+        let rebuilt = PagedMap.empty<string>();
+        for (const [number, value] of a.map) rebuilt = rebuilt.with(number, value);
+        expect(a.pages.equals(rebuilt, same, null)).toBe(true);
+      }),
+      { numRuns: caseCount(100, 300) },
+    );
+  });
+
+  test('what was agreed on is not compared again, what is new since is', () => {
+    const both = Array.from({ length: 100 }, (_, number) => number);
+    const built = (): PagedMap<number> =>
+      both.reduce((pages, number) => pages.with(number, number), PagedMap.empty<number>());
+    const one = built();
+    const other = built();
+    let compared = 0;
+    const same = (a: number, b: number): boolean => {
+      compared++;
+      return a === b;
+    };
+    expect(one.with(100, 1).equals(other.with(100, 1), same, { one, other })).toBe(true);
+    expect(compared).toBeLessThan(33);
+    expect(one.with(100, 1).equals(other.with(100, 2), same, { one, other })).toBe(false);
+  });
+});

@@ -1,0 +1,235 @@
+import type { CDPSession, Locator, Page } from '@playwright/test';
+import { en } from '../../src/texts/en/index.ts';
+import { expect } from './fixture.ts';
+import { runPaletteCommand } from './palette.ts';
+import {
+  findClickPoint,
+  locateMenuItem,
+  locateTarget,
+  type MenuSubject,
+  type PageTarget,
+  serverTarget,
+} from './targets.ts';
+
+export type InputMethodName = 'pointer' | 'touch' | 'keys';
+
+/** The same doing by another means. Nothing here waits for time: only for what can be seen. */
+export interface InputMethod {
+  readonly name: InputMethodName;
+  /** Clicks, taps, or goes there with Tab and presses Enter. */
+  press(target: Locator): Promise<void>;
+  /** Opens the menu of a thing and takes an item of it. */
+  choose(subject: MenuSubject, item: string): Promise<void>;
+  /** Selects a thing. */
+  select(subject: PageTarget): Promise<void>;
+  /** Goes to a field and writes. */
+  write(field: Locator, text: string): Promise<void>;
+  /** Draws a server to a place of the page; without pointer or finger there is no such thing. */
+  drag(subject: PageTarget, to: { readonly x: number; readonly y: number }): Promise<void>;
+}
+
+export function createInputMethod(name: InputMethodName, page: Page): InputMethod {
+  switch (name) {
+    case 'pointer':
+      return new MouseInput(page);
+    case 'touch':
+      return new TouchInput(page);
+    case 'keys':
+      return new KeyboardInput(page);
+  }
+}
+
+/** What the menu of the empty ground has. All else that concerns the cluster as a whole is taken from Find or do. */
+const BACKGROUND_MENU_ITEMS = [en.menus.partition, en.menus.healAll, en.menus.sendCommand];
+
+/** Takes an item from the open menu, and looks into one group after the other until it is found. */
+async function chooseMenuItem(page: Page, item: string, press: (entry: Locator) => Promise<void>): Promise<void> {
+  const wanted = locateMenuItem(page, item);
+  const more = locateMenuItem(page, en.menus.more);
+  await page.getByRole('menu').waitFor();
+  if (!(await wanted.isVisible()) && (await more.isVisible())) await press(more);
+  for (const group of await page.locator('.menu [aria-haspopup]').all()) {
+    if (await wanted.isVisible()) break;
+    await press(group);
+    if (!(await wanted.isVisible())) await press(page.getByRole('menuitem').first());
+  }
+  await press(wanted);
+}
+
+class MouseInput implements InputMethod {
+  readonly name = 'pointer';
+  readonly page: Page;
+  constructor(page: Page) {
+    this.page = page;
+  }
+
+  async press(target: Locator): Promise<void> {
+    await target.click();
+  }
+
+  async choose(subject: MenuSubject, item: string): Promise<void> {
+    if (subject === 'cluster' && !BACKGROUND_MENU_ITEMS.includes(item)) return runPaletteCommand(this.page, item);
+    const { x, y } = await findClickPoint(this.page, subject);
+    await this.page.mouse.click(x, y, { button: subject === 'cluster' ? 'left' : 'right' });
+    await chooseMenuItem(this.page, item, (entry) => entry.click());
+  }
+
+  async select(subject: PageTarget): Promise<void> {
+    const { x, y } = await findClickPoint(this.page, subject);
+    await this.page.mouse.click(x, y);
+  }
+
+  async write(field: Locator, text: string): Promise<void> {
+    await field.click({ clickCount: 3 });
+    await this.page.keyboard.type(text);
+  }
+
+  async drag(subject: PageTarget, to: { readonly x: number; readonly y: number }): Promise<void> {
+    const from = await findClickPoint(this.page, subject);
+    await this.page.mouse.move(from.x, from.y);
+    await this.page.mouse.down();
+    await this.page.mouse.move(to.x, to.y, { steps: 4 });
+    await this.page.mouse.up();
+  }
+}
+
+class TouchInput implements InputMethod {
+  readonly name = 'touch';
+  readonly page: Page;
+  private cdp: CDPSession | null = null;
+  constructor(page: Page) {
+    this.page = page;
+  }
+
+  async press(target: Locator): Promise<void> {
+    await target.tap();
+  }
+
+  async choose(subject: MenuSubject, item: string): Promise<void> {
+    if (subject === 'cluster' && !BACKGROUND_MENU_ITEMS.includes(item)) return runPaletteCommand(this.page, item);
+    const spot = await findClickPoint(this.page, subject);
+    if (subject === 'cluster') await this.page.touchscreen.tap(spot.x, spot.y);
+    else {
+      await this.dispatchTouch('touchStart', spot);
+      await this.page.getByRole('menu').waitFor();
+      await this.dispatchTouch('touchEnd');
+    }
+    await chooseMenuItem(this.page, item, (entry) => entry.tap());
+  }
+
+  async select(subject: PageTarget): Promise<void> {
+    const { x, y } = await findClickPoint(this.page, subject);
+    await this.page.touchscreen.tap(x, y);
+  }
+
+  async write(field: Locator, text: string): Promise<void> {
+    await field.tap();
+    await expect(field).toBeFocused();
+    // What the keyboard on the glass does: it replaces the text of the field that has the focus.
+    await field.selectText();
+    await this.page.keyboard.insertText(text);
+  }
+
+  async drag(subject: PageTarget, to: { readonly x: number; readonly y: number }): Promise<void> {
+    const from = await findClickPoint(this.page, subject);
+    const start = Date.now() / 1000;
+    await this.dispatchTouch('touchStart', from, start);
+    // A finger that comes to rest before it is lifted: a fling would swallow the next tap. Times are told, not waited.
+    for (const [nth, fraction] of [0.3, 0.6, 0.9, 1, 1, 1].entries()) {
+      const point = { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
+      await this.dispatchTouch('touchMove', point, start + 0.1 * (nth + 1));
+    }
+    await this.dispatchTouch('touchEnd', undefined, start + 1);
+  }
+
+  private async dispatchTouch(
+    type: 'touchStart' | 'touchMove' | 'touchEnd',
+    point?: { readonly x: number; readonly y: number },
+    timestamp = Date.now() / 1000,
+  ): Promise<void> {
+    this.cdp ??= await this.page.context().newCDPSession(this.page);
+    const touchPoints = point === undefined ? [] : [point];
+    await this.cdp.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp });
+  }
+}
+
+const MAX_KEY_PRESSES = 250;
+
+class KeyboardInput implements InputMethod {
+  readonly name = 'keys';
+  readonly page: Page;
+  constructor(page: Page) {
+    this.page = page;
+  }
+
+  async press(target: Locator): Promise<void> {
+    await this.tabTo(target);
+    await this.page.keyboard.press((await target.getAttribute('type')) === 'checkbox' ? 'Space' : 'Enter');
+  }
+
+  /** A link has no place in the order of Tab: what can be done with it is in the palette. */
+  async choose(subject: MenuSubject, item: string): Promise<void> {
+    if (subject === 'cluster') return runPaletteCommand(this.page, item);
+    if (subject.kind === 'link')
+      return runPaletteCommand(
+        this.page,
+        en.palette.onThing(item, en.menus.link(`S${subject.from}`, `S${subject.to}`)),
+      );
+    await this.focusTarget(subject);
+    await this.page.keyboard.press('Shift+F10');
+    await chooseMenuItem(this.page, item, async (entry) => {
+      await this.pressUntilFocused('ArrowDown', entry);
+      await this.page.keyboard.press('Enter');
+    });
+  }
+
+  async select(subject: PageTarget): Promise<void> {
+    await this.focusTarget(subject);
+    await this.page.keyboard.press('Enter');
+  }
+
+  async write(field: Locator, text: string): Promise<void> {
+    await this.tabTo(field);
+    await this.page.keyboard.press('Control+a');
+    await this.page.keyboard.type(text);
+  }
+
+  drag(): Promise<void> {
+    throw new Error('keys do not drag: they have the palette and the menus');
+  }
+
+  /** Tab into the ring or the logs, arrows in them, Tab again to the messages of a server. */
+  private async focusTarget(subject: PageTarget): Promise<void> {
+    const node = locateTarget(this.page, subject);
+    if (subject.kind === 'message') {
+      await this.focusTarget(serverTarget(subject.from));
+      await this.pressUntilFocused('Tab', node);
+    } else if (subject.kind === 'entry') {
+      await this.tabTo(this.page.locator('.log-table [data-cell][tabindex="0"]').first());
+      for (let row = 1; row < subject.row; row++) await this.page.keyboard.press('ArrowDown');
+      await this.pressUntilFocused('ArrowRight', node);
+    } else if (subject.kind === 'event') await this.tabTo(node);
+    else {
+      const inRing = await this.page.evaluate(() => document.activeElement?.matches('[data-server],[data-client]'));
+      if (inRing !== true) await this.tabTo(this.page.locator('.cluster-drawing [data-server][tabindex="0"]'));
+      await this.pressUntilFocused('ArrowRight', node);
+    }
+  }
+
+  private tabTo(target: Locator): Promise<void> {
+    return this.pressUntilFocused('Tab', target);
+  }
+
+  private async pressUntilFocused(key: string, target: Locator): Promise<void> {
+    await target.waitFor({ state: 'attached' });
+    for (let tries = 0; tries < MAX_KEY_PRESSES; tries++) {
+      if (await hasFocus(target)) return;
+      await this.page.keyboard.press(key);
+    }
+    throw new Error(`${key} does not lead to ${String(target)}`);
+  }
+}
+
+function hasFocus(target: Locator): Promise<boolean> {
+  return target.evaluate((element) => element === document.activeElement);
+}

@@ -1,0 +1,126 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { createServerBehaviour } from '../../../src/engine/broken-rules/behaviour.ts';
+import {
+  BROKEN_RULE_NAMES,
+  type BrokenRuleName,
+  getBrokenRule,
+} from '../../../src/engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
+import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
+import {
+  describeViolation,
+  INVARIANTS,
+  type InvariantName,
+  type Violation,
+} from '../../../src/engine/safety/invariants.ts';
+import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
+import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
+import { configurationOfVoters } from '../../../src/raft/configuration.ts';
+import { Log } from '../../../src/raft/log.ts';
+import { createDurableState } from '../../../src/raft/server.ts';
+import { withBrokenRules } from '../safety/spec.ts';
+
+/**
+ * What falls under a broken rule, and a seed of the swarm with which it does. If the swarm draws other runs one day, look for
+ * new seeds: of the first hundred nearly always one will do.
+ */
+const SEEDS: readonly (readonly [name: BrokenRuleName, falls: InvariantName, seed: number])[] = [
+  ['voteTwice', 'electionSafety', 28],
+  ['longerLogWins', 'leaderCompleteness', 107],
+  ['countStaleVotes', 'majorityElects', 33],
+  ['countUnwrittenVote', 'majorityElects', 3],
+  ['countRepeatedVotes', 'majorityElects', 7],
+  ['forgetVoteOnStepDown', 'termsAndVotes', 1],
+  ['preVotesCount', 'majorityElects', 12],
+  ['emptyLogOnCoveredPrefix', 'matchIndexIsTrue', 22],
+  ['alwaysTruncate', 'leaderCompleteness', 72],
+  ['trustHeartbeats', 'matchIndexIsTrue', 12],
+  ['skipConsistencyCheck', 'logMatching', 5],
+  ['answerOwnLength', 'matchIndexIsTrue', 56],
+  ['leaderOverwrites', 'leaderAppendOnly', 6],
+  ['leaderOverwrites', 'logMatching', 16],
+  ['entryOfOldTerm', 'logTermsOrder', 3],
+  ['rewindOnSuccess', 'matchIndexIsTrue', 6],
+  ['matchWholeLog', 'matchIndexIsTrue', 1],
+  ['commitOldTerm', 'commitOwnTerm', 12],
+  ['countUnwritten', 'committedIsDurable', 1],
+  ['commitGoesBack', 'commitIndexOrder', 12],
+  ['commitToLastLogIndex', 'stateMachineSafety', 5],
+  ['forgetVoteOnRestart', 'termsAndVotes', 3],
+  ['forgetTailOnRestart', 'committedIsDurable', 9],
+  ['replyBeforeDurable', 'durableBeforeReply', 6],
+  ['replayCoveredEntries', 'commitIndexOrder', 11],
+  ['snapshotOpenConfiguration', 'onlyVotersCount', 1],
+  ['keepConflictingLog', 'matchIndexIsTrue', 22],
+  ['useCommittedConfiguration', 'majorityElects', 44],
+  ['jointDecidesAlone', 'majorityElects', 20],
+  ['countLearners', 'onlyVotersCount', 26],
+  ['leaderCountsItself', 'onlyVotersCount', 1],
+  ['directSwitch', 'majoritiesOverlap', 1],
+  ['stackChanges', 'oneChangeAtATime', 13],
+  ['leaveJointEarly', 'oneChangeAtATime', 20],
+  ['forgetFallback', 'onlyVotersCount', 67],
+  ['answerOnAppend', 'acknowledgedStays', 5],
+  ['answerByIndex', 'acknowledgedStays', 10],
+  ['filterWhenProposed', 'exactlyOnce', 6],
+  ['keepLastResponseOnly', 'exactlyOnce', 16],
+  ['expireByLocalClock', 'exactlyOnce', 6],
+];
+
+/** The violations in the first steps of a run. */
+function collectViolations(spec: ClusterSpec, steps: number): Violation[] {
+  const run = openClusterRun(spec);
+  const monitor = createInvariantMonitor(spec, run.world());
+  const found: Violation[] = [];
+  while (run.step < steps && run.advance()) found.push(...monitor.observe(run));
+  return found;
+}
+
+test.each(SEEDS)('%s: %s falls', (name, falls, seed) => {
+  const { spec, faultySteps, violations } = runSwarm(seed, (plain) => withBrokenRules(plain, name));
+  const found = violations.filter(({ step }) => step <= faultySteps);
+  const violation = found.find(({ invariant }) => invariant === falls);
+  if (violation === undefined) throw new Error(`found only ${found.map(({ invariant }) => invariant).join(', ')}`);
+  expect(violation.servers.length).toBeGreaterThan(0);
+  expect(Object.keys(violation.values).length).toBeGreaterThan(0);
+  expect(describeViolation(violation)).toContain(INVARIANTS[falls].title);
+  // The recorded scenario shows the same, and nothing at all if the rule is kept.
+  expect(collectViolations(spec, faultySteps)).toEqual(found);
+  expect(collectViolations(withBrokenRules(spec), faultySteps)).toEqual([]);
+});
+
+test.each([
+  ['an entry', 0, 0],
+  ['a configuration, so that nothing but the log is wrong', 1, 1],
+])('a restart that forgets the last entry: %s', (_, configurationIndex, lastIndex) => {
+  const disk = createDurableState(configurationOfVoters([1, 2, 3]));
+  const log = Log.of([{ term: 1, command: { kind: 'noop' } }]);
+  const restarted = createServerBehaviour(['forgetTailOnRestart']).restart(1, { ...disk, log, configurationIndex });
+  expect(restarted.log.lastIndex).toBe(lastIndex);
+});
+
+describe('the entries', () => {
+  test('say what falls', () => {
+    const silent = SEEDS.filter(([name, falls]) => !getBrokenRule(name).falls?.includes(falls));
+    expect(silent).toEqual([]);
+  });
+
+  test('name safety rules that exist, and every safety rule falls somewhere', () => {
+    const falling = new Set(BROKEN_RULE_NAMES.flatMap((name) => getBrokenRule(name).falls ?? []));
+    expect([...falling].sort()).toEqual(Object.keys(INVARIANTS).sort());
+  });
+
+  /** What chance finds too seldom, and what breaks no safety rule, has a scenario of its own. */
+  test('each have a test that shows what they cause', () => {
+    const shown = new Set<string>(SEEDS.map(([name]) => name));
+    const files = ['test/engine/broken-rules', 'test/raft'].flatMap((folder) =>
+      readdirSync(folder).map((file) => `${folder}/${file}`),
+    );
+    const text = files.filter((file) => !file.endsWith('violations.test.ts')).map((file) => readFileSync(file, 'utf8'));
+    const missing = BROKEN_RULE_NAMES.filter(
+      (name) => !shown.has(name) && !new RegExp(`\\b${name}\\b`).test(text.join()),
+    );
+    expect(missing).toEqual([]);
+  });
+});

@@ -1,0 +1,10 @@
+import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
+import type { ClusterOptions, TestCluster } from '../../raft/test-cluster.ts';
+
+/** The stage with the rule broken, and with it kept. */
+export function runWithAndWithoutRule(
+  name: BrokenRuleName,
+  play: (cast: ClusterOptions) => TestCluster,
+): { broken: TestCluster; kept: TestCluster } {
+  return { broken: play({ brokenRules: { [name]: true } }), kept: play({}) };
+}

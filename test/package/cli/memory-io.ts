@@ -1,0 +1,60 @@
+import { runCommandLine } from '../../../src/package/cli/command.ts';
+import type { CliIo } from '../../../src/package/cli/io.ts';
+import { TOOL_CLI_COMMANDS } from '../../../src/tools/commands.ts';
+
+/** A terminal and a disk in memory. */
+class MemoryIo implements CliIo {
+  output = '';
+  errors = '';
+  readonly files = new Map<string, string>();
+
+  // Commands pass these on without their desk.
+  readonly out = (text: string): void => {
+    this.output += text;
+  };
+  readonly err = (text: string): void => {
+    this.errors += text;
+  };
+  readonly progressLines: string[] = [];
+  progress?: (text: string) => void;
+
+  read(path: string): Uint8Array {
+    const text = this.files.get(path);
+    if (text === undefined) throw Object.assign(new Error(path), { code: 'ENOENT' });
+    return new TextEncoder().encode(text);
+  }
+  async *readChunks(path: string): AsyncIterable<Uint8Array> {
+    yield await Promise.resolve(this.read(path));
+  }
+
+  open(path: string) {
+    if (path.startsWith('nowhere/')) throw Object.assign(new Error(path), { code: 'ENOENT' });
+    this.files.set(path, '');
+    return {
+      write: (text: string) => void this.files.set(path, `${this.files.get(path) ?? ''}${text}`),
+      close: () => undefined,
+    };
+  }
+}
+
+/** Carries out a command line, whose words stand between spaces or in a list. */
+export async function runCliInMemory(
+  line: string | readonly string[],
+  files: Record<string, unknown> = {},
+  { isTerminal = false } = {},
+) {
+  const desk = new MemoryIo();
+  if (isTerminal) desk.progress = (text) => void desk.progressLines.push(text);
+  for (const [path, value] of Object.entries(files)) {
+    desk.files.set(
+      path,
+      typeof value === 'string' ? value : JSON.stringify({ raftlight: 1, servers: 3, ...(value as object) }),
+    );
+  }
+  const exit = await runCommandLine(
+    typeof line === 'string' ? line.split(' ').filter((word) => word !== '') : line,
+    desk,
+    TOOL_CLI_COMMANDS,
+  );
+  return { exit, desk, output: desk.output, errors: desk.errors };
+}

@@ -1,0 +1,65 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { persistedAnswers, saveAnswerResult } from '../../../src/page/state/answers.ts';
+import { appStore } from '../../../src/page/state/hooks.ts';
+import { persistedValue } from '../../../src/page/state/persisted.ts';
+import { persistedUserPlaylist } from '../../../src/page/state/playlist.ts';
+
+beforeEach(() => {
+  localStorage.clear();
+});
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  history.replaceState(null, '', '/');
+});
+
+/** What another tab writes; the browser tells this one. */
+function writeFromOtherTab(key: string, text: string): void {
+  localStorage.setItem(key, text);
+  dispatchEvent(new StorageEvent('storage', { key }));
+}
+
+it('adds to what another tab has written in the meantime', () => {
+  persistedUserPlaylist.update(() => [{ id: 'lease', variant: null }]);
+  localStorage.setItem('raftlight.playlist', 'lease,bully');
+  persistedUserPlaylist.update((list) => [...list, { id: 'ring', variant: null }]);
+  expect(localStorage.getItem('raftlight.playlist')).toBe('lease,bully,ring');
+
+  saveAnswerResult('lease', null, 1, true);
+  localStorage.setItem('raftlight.answers', '{"lease":{"1":true},"ring":{"0":false}}');
+  saveAnswerResult('lease', null, 2, false);
+  expect(persistedAnswers.get()).toEqual({ lease: { 1: true, 2: false }, ring: { 0: false } });
+
+  localStorage.setItem('raftlight.preferences', '{"theme":"dark"}');
+  appStore.getState().setPreferences({ singleKeys: false });
+  expect(appStore.getState().preferences).toEqual({ theme: 'dark', language: null, singleKeys: false });
+  appStore.getState().setPreferences({ theme: 'system', singleKeys: true });
+});
+
+it('tells who shows it of what another tab writes', () => {
+  const listener = vi.fn();
+  const stop = persistedUserPlaylist.subscribe(listener);
+  writeFromOtherTab('raftlight.playlist', 'ring');
+  expect(listener).toHaveBeenCalledTimes(1);
+  expect(persistedUserPlaylist.get()).toEqual([{ id: 'ring', variant: null }]);
+  stop();
+});
+
+it('belongs to the folder of the page, and begins with what all pages of the host once shared', () => {
+  localStorage.setItem('raftlight.playlist', 'lease');
+  history.replaceState(null, '', '/course-a/index.html');
+  persistedUserPlaylist.update((list) => [...list, { id: 'bully', variant: null }]);
+  expect(persistedUserPlaylist.get().map(({ id }) => id)).toEqual(['lease', 'bully']);
+  history.replaceState(null, '', '/course-b/');
+  expect(persistedUserPlaylist.get().map(({ id }) => id)).toEqual(['lease']);
+});
+
+it('holds for this visit where nothing can be stored', () => {
+  vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError');
+  });
+  const own = persistedValue<number>('own', Number, String);
+  own.update((number) => number + 1);
+  own.update((number) => number + 1);
+  expect(own.get()).toBe(2);
+});

@@ -1,0 +1,212 @@
+import {
+  type ConditionClaim,
+  filterUnmetConditions,
+  getConditionId,
+  type WhyNotCondition,
+} from '../../../src/run/why-not/condition.ts';
+import type { ManuallyDrivenCluster } from './manual-cluster.ts';
+
+type ClaimOfKind<K extends ConditionClaim['key']> = Extract<ConditionClaim, { readonly key: K }>;
+
+/** Nothing that can be done makes such a condition true by itself. */
+const UNFULFILLABLE: readonly ConditionClaim['key'][] = [
+  'holdsEntry',
+  'upToDate',
+  'mayStand',
+  'isSentTo',
+  'undisputed',
+  'quorumContact',
+  'hasSession',
+  'waiting',
+];
+/** A write is durable when time has passed, and all are: it cannot be left out. */
+const SELF_FULFILLING: readonly ConditionClaim['key'][] = ['ownVote', 'written'];
+
+/** The conditions that stand for nothing but themselves, of those that an answer says are missing. */
+export function listMissingLeafConditions(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
+  return filterUnmetConditions(conditions).flatMap((one) =>
+    one.parts.length === 0 ? [one] : listMissingLeafConditions(getRequiredParts(one)),
+  );
+}
+
+/** Of a majority those voters that the answer says would do. */
+function getRequiredParts({ claim, parts }: WhyNotCondition): readonly WhyNotCondition[] {
+  if (!('chosen' in claim)) return claim.key === 'leads' ? parts.filter((part) => !isLost(part)) : parts;
+  const { chosen } = claim;
+  return parts.filter(({ claim: part }) => chosen?.includes(getClaimServer(part)) === true);
+}
+
+/** What a leader has lost comes back with the next one. */
+function isLost({ claim: { key } }: WhyNotCondition): boolean {
+  return key === 'undisputed' || key === 'quorumContact';
+}
+
+function getClaimServer(claim: ConditionClaim): number {
+  return claim.key === 'ballot' ? claim.voter : 'server' in claim && claim.server !== null ? claim.server : 0;
+}
+
+/** Whether all that is missing can be brought about, as far as the answer says. */
+export function areConditionsFulfillable(conditions: readonly WhyNotCondition[]): boolean {
+  return filterUnmetConditions(conditions).every((one) => {
+    const { claim } = one;
+    if ('chosen' in claim && claim.chosen === null) return false;
+    if (claim.key === 'leads' && claim.server === null) return false;
+    if (claim.key === 'asked' && claim.state === 'never') return false;
+    if (claim.key === 'forwarded' && claim.isGone) return false;
+    if (UNFULFILLABLE.includes(claim.key)) return false;
+    if (claim.key === 'termNotOlder') return claim.asksFor === 'vote';
+    return areConditionsFulfillable(getRequiredParts(one));
+  });
+}
+
+export function canOmitCondition({ claim }: WhyNotCondition): boolean {
+  return !SELF_FULFILLING.includes(claim.key) && !UNFULFILLABLE.includes(claim.key);
+}
+
+/** Makes true what an answer says is missing, in its order, and nothing else; `without` is left as it is. */
+export class ConditionFulfiller {
+  private readonly lab: ManuallyDrivenCluster;
+  private readonly without: WhyNotCondition | null;
+
+  constructor(lab: ManuallyDrivenCluster, without: WhyNotCondition | null) {
+    this.lab = lab;
+    this.without = without;
+  }
+
+  fulfillAll(conditions: readonly WhyNotCondition[]): void {
+    for (const one of filterUnmetConditions(conditions)) if (!this.isOmitted(one)) this.fulfill(one);
+  }
+
+  /** Time that passes for one passes for all; what is said to one about an entry says all that came before. */
+  private isOmitted(one: WhyNotCondition): boolean {
+    const { without } = this;
+    if (without === null) return false;
+    const [claim, other] = [one.claim, without.claim];
+    if (claim.key === 'noContact') return other.key === 'noContact';
+    if (claim.key !== 'arrived' || other.key !== 'arrived') return getConditionId(one) === getConditionId(without);
+    return claim.server === other.server && claim.leader === other.leader;
+  }
+
+  private fulfill(one: WhyNotCondition): void {
+    const { lab } = this;
+    const { claim } = one;
+    switch (claim.key) {
+      case 'running':
+        return lab.wake(claim.server);
+      case 'linked':
+        return lab.act({ do: 'heal', from: claim.from, to: claim.to });
+      case 'timerOut':
+        return lab.fireTimer(claim.server);
+      case 'voteFree':
+        return lab.fireTimer(claim.candidate);
+      case 'ownVote':
+      case 'written':
+        return lab.settle();
+      case 'noContact':
+        return this.wait(one, claim);
+      case 'majority':
+        return this.collectVotes(one, claim);
+      case 'termNotOlder':
+        return this.learnNewerTerm(claim);
+      case 'voteArrived':
+        return lab.askForVote(claim.candidate, claim.voter);
+      case 'ownTermEntry':
+        return lab.command(claim.server);
+      case 'arrived':
+        return lab.replicate(claim.leader, claim.server, () => this.hasEntry(claim));
+      case 'acknowledged':
+        return this.acknowledge(one, claim);
+      case 'told':
+        return this.propagateCommit(one, claim);
+      case 'takesCommands':
+        return lab.act({ do: 'tell', address: claim.server, order: { type: 'TransferLeadership', to: claim.server } });
+      case 'knowsLeader':
+        this.fulfillAll(one.parts);
+        return this.announceLeader(claim);
+      case 'asked':
+        return this.deliverRequest(claim);
+      case 'answers':
+        return this.exchangeHeartbeats(one, claim);
+      case 'forwarded':
+        lab.deliver(claim.server, claim.leader, ({ type }) => type === 'ReadIndexRequest');
+        return;
+      case 'indexGiven':
+        lab.deliver(claim.leader, claim.server, ({ type }) => type === 'ReadIndexResponse');
+        return;
+      case 'replied':
+        lab.deliver(claim.server, claim.client);
+        return;
+      default:
+        return this.fulfillAll(getRequiredParts(one));
+    }
+  }
+
+  /** For as long as it says, and as long as it takes after a restart in the meantime. */
+  private wait({ next }: WhyNotCondition, { voter, electionTimeoutUs }: ClaimOfKind<'noContact'>): void {
+    for (const step of next) if (step.kind === 'wait') this.lab.waitUntil(step.untilUs);
+    this.lab.waitForSilence(voter, electionTimeoutUs);
+  }
+
+  private hasEntry({ server, leader, index }: ClaimOfKind<'arrived'>): boolean {
+    const { log } = this.lab.server(server);
+    return index <= log.baseIndex || log.termAt(index) === this.lab.server(leader).log.termAt(index);
+  }
+
+  /** Whoever asks in an older term learns the newer one from the refusal, and stands again before it asks anybody else. */
+  private collectVotes(one: WhyNotCondition, { server }: ClaimOfKind<'majority'>): void {
+    const needed = getRequiredParts(one);
+    const rest = (ballot: WhyNotCondition): readonly WhyNotCondition[] => ballot.parts;
+    const older = needed.flatMap(rest).filter(({ claim, holds }) => claim.key === 'termNotOlder' && !holds);
+    for (const ballot of needed) {
+      this.fulfillAll(rest(ballot).filter(({ claim }) => claim.key !== 'termNotOlder' && claim.key !== 'voteArrived'));
+    }
+    this.fulfillAll(older);
+    if (older.length > 0) this.lab.fireTimer(server);
+    for (const ballot of needed) this.fulfillAll(rest(ballot).filter(({ claim }) => claim.key === 'voteArrived'));
+  }
+
+  private learnNewerTerm({ asker, server }: ClaimOfKind<'termNotOlder'>): void {
+    this.lab.askForVote(asker, server);
+  }
+
+  private acknowledge(one: WhyNotCondition, { leader, server, index }: ClaimOfKind<'acknowledged'>): void {
+    const { lab } = this;
+    this.fulfillAll(one.parts.filter(({ claim }) => claim.key !== 'arrived'));
+    const arrives = one.parts.find(({ claim }) => claim.key === 'arrived');
+    if (arrives !== undefined && this.isOmitted(arrives)) return;
+    lab.replicate(leader, server, () => {
+      const is = lab.server(leader);
+      return is.role === 'leader' && (is.matchIndex[server] ?? 0) >= index;
+    });
+  }
+
+  private propagateCommit(one: WhyNotCondition, { leader, server, index }: ClaimOfKind<'told'>): void {
+    this.fulfillAll(one.parts.filter(({ claim }) => claim.key !== 'arrived'));
+    const arrives = one.parts.find(({ claim }) => claim.key === 'arrived');
+    if (arrives !== undefined && this.isOmitted(arrives)) return;
+    this.lab.replicate(leader, server, () => this.lab.server(server).commitIndex >= index);
+  }
+
+  private announceLeader({ leader, server }: ClaimOfKind<'knowsLeader'>): void {
+    this.lab.replicate(leader, server, () => this.lab.server(server).leaderId === leader);
+  }
+
+  private exchangeHeartbeats(one: WhyNotCondition, { leader, server }: ClaimOfKind<'answers'>): void {
+    this.fulfillAll(one.parts.filter(({ claim }) => claim.key !== 'arrived'));
+    const arrives = one.parts.find(({ claim }) => claim.key === 'arrived');
+    if (arrives !== undefined && this.isOmitted(arrives)) return;
+    let rounds = 0;
+    this.lab.replicate(leader, server, () => rounds++ > 12);
+  }
+
+  private deliverRequest({ client, request, state }: ClaimOfKind<'asked'>): void {
+    const { lab } = this;
+    if (state === 'again') {
+      const { state: member } = lab.run.host(client);
+      const pending = member.kind === 'client' ? member.pending.get(request) : undefined;
+      lab.waitUntil(pending?.deadlineUs ?? 0);
+      lab.fireTimer(client, 0);
+    }
+    lab.routeClientRequest(client, request);
+  }
+}

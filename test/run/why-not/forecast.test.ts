@@ -1,0 +1,71 @@
+import { describe, expect, test } from 'vitest';
+import { WhyNotForecast } from '../../../src/run/why-not/forecast.ts';
+import { caseCount } from '../../full-suite.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { judgeWhyNotAnswer, pickQuestionsToJudge } from './judge.ts';
+import { generateRandomOutage } from './outages.ts';
+
+function forecastAt(ms: number, members: object): WhyNotForecast {
+  const timeline = runTimeline({ raftlight: 1, ...members }, { atUs: ms * 1000 });
+  const outlook = new WhyNotForecast(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
+  while (!outlook.isComplete) outlook.advance();
+  return outlook;
+}
+
+const ANY_LEADER = { kind: 'anyLeader' } as const;
+
+const crash = (...servers: string[]) => servers.map((server) => ({ at: 800, do: 'crash', server }));
+
+describe('who leads if everybody waits', () => {
+  test('the leader that there is, where a majority hears it', () => {
+    const { waiting, repairs } = forecastAt(1000, { servers: 3 });
+    expect([waiting?.server, repairs]).toEqual([2, []]);
+  });
+
+  test('is found out a few hundred steps at a time', () => {
+    const timeline = runTimeline({ raftlight: 1, servers: 5, actions: crash('S1', 'S2', 'S3') }, { atUs: 1_000_000 });
+    const outlook = new WhyNotForecast(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
+    let looks = 0;
+    for (; !outlook.isKnown; looks++) outlook.advance();
+    expect(looks).toBeGreaterThan(10);
+    expect([outlook.causes.length, outlook.repairs.length, outlook.isComplete]).toEqual([1, 0, false]);
+  });
+
+  test('nobody, where most servers have crashed: one of them has to come back', () => {
+    const { waiting, repairs } = forecastAt(1000, { servers: 5, actions: crash('S1', 'S2', 'S3') });
+    expect(waiting).toBeNull();
+    expect(repairs.map(({ actions }) => actions)).toEqual([1, 2, 3].map((server) => [{ do: 'restart', server }]));
+  });
+
+  test('nobody, where two have to come back: no single repair is offered', () => {
+    const { waiting, repairs } = forecastAt(1000, { servers: 5, actions: crash('S1', 'S2', 'S3', 'S4') });
+    expect(waiting).toBeNull();
+    expect(repairs.map(({ size }) => size)).toEqual([2, 2, 2]);
+  });
+
+  test('nobody, where the old leader reaches only a bridge whose votes its heartbeats hold back', () => {
+    const cut = (from: string, to: string) => ({ at: 600, do: 'cut', from, to, both: true });
+    const others = ['S1', 'S2', 'S3', 'S4'].map((other) => cut('S5', other));
+    const { waiting, repairs } = forecastAt(3000, {
+      servers: 5,
+      raft: { preVote: true, stickiness: true, noOpOnElection: true },
+      timers: { scriptMs: { S1: [150], S2: [300], S3: [300], S4: [300], S5: [300] } },
+      actions: [cut('S1', 'S3'), cut('S1', 'S4'), ...others],
+    });
+    expect(waiting).toBeNull();
+    expect(repairs.map(({ actions }) => actions[0])).toContainEqual({ do: 'heal', from: 1, to: 3 });
+  });
+});
+
+describe('in random outages', () => {
+  // `npm run more -- outages 300` judges many more.
+  test('every sentence comes true, and every repair brings a leader and a commit', () => {
+    // In 5141, a leader still commits before a removed server deposes it.
+    const seeds = [5141, ...Array.from({ length: caseCount(9, 60) }, (_, place) => place + 1)];
+    const misses = seeds.flatMap((seed) => {
+      const { timeline } = generateRandomOutage(seed);
+      return pickQuestionsToJudge(timeline, seed).flatMap((question) => judgeWhyNotAnswer(timeline, question).misses);
+    });
+    expect(misses).toEqual([]);
+  });
+});

@@ -1,0 +1,76 @@
+import { SCENES } from 'virtual:scenes';
+import { type CorrectAnswer, evaluateQuestion } from '../../src/run/questions/answer.ts';
+import { parseQuestionOfStop } from '../../src/run/questions/question.ts';
+import { triggerFromJson } from '../../src/run/scenario/action-json.ts';
+import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
+import { getChoiceText, type Scenario } from '../../src/run/scenario/types.ts';
+import { type SceneStop, StopFinder } from '../../src/run/timeline/stop-finder.ts';
+import { Timeline } from '../../src/run/timeline/timeline.ts';
+
+/** A question of a scene, where it is asked and decided, and what the engine finds. */
+export interface AnswerKey {
+  readonly beat: number;
+  readonly asked: SceneStop;
+  readonly decided: SceneStop;
+  readonly answer: CorrectAnswer | null;
+}
+
+/** Every scene of the library and every variant, by its name: `old-term-trap/d2`. */
+export const ALL_SCENES = SCENES.flatMap(({ id, variants = [] }) => [
+  { name: id, id, variant: null },
+  ...variants.map((variant) => ({ name: `${id}/${variant}`, id, variant })),
+]);
+
+/** What is right about one question; null where that is undecided, or not decided up to a time. Plays no further than needed. */
+export function computeAnswer(scenario: Scenario, beat: number, untilUs: number): CorrectAnswer | null {
+  const json = scenario.beats?.[beat];
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  const question = json === undefined ? null : parseQuestionOfStop(json, timeline.spec.servers);
+  if (json === undefined || question === null) return null;
+  const asked = new StopFinder(timeline, [triggerFromJson(json)]);
+  const decided = new StopFinder(timeline, [triggerFromJson(json.reveal ?? json)]);
+  for (;;) {
+    const [from, to] = [asked.all()[0], decided.all()[0]];
+    if (from !== undefined && to !== undefined) return evaluateQuestion(timeline, question, from.step, to.step);
+    if (timeline.extendTo({ atUs: untilUs, maxSteps: STEPS_PER_BATCH }) === 0) return null;
+  }
+}
+
+const STEPS_PER_BATCH = 64;
+
+/** The answer in the words of the scene. */
+export function formatAnswerKey({ beats = [] }: Scenario, { beat, answer }: AnswerKey): string {
+  if (answer === null) return 'open';
+  if (answer.kind === 'index') return `index ${answer.index}`;
+  if (answer.kind === 'servers') return answer.servers.map((server) => `S${server}`).join(' ');
+  const choice = answer.right === null ? undefined : beats[beat]?.choices?.[answer.right];
+  return choice === undefined ? 'undecided' : getChoiceText(choice).en;
+}
+
+const cache = new WeakMap<Scenario, readonly AnswerKey[]>();
+
+/** The answers to all questions of a scene, in their order. Its run is played no further than they need, and up to a time. */
+export function getAnswerKeys(scenario: Scenario, atUs = 10_000_000): readonly AnswerKey[] {
+  const keys = cache.get(scenario) ?? findKeys(scenario, atUs);
+  cache.set(scenario, keys);
+  return keys;
+}
+
+function findKeys(scenario: Scenario, atUs: number): AnswerKey[] {
+  const beats = scenario.beats ?? [];
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  const asked = new StopFinder(timeline, beats.map(triggerFromJson));
+  const decided = new StopFinder(
+    timeline,
+    beats.map((beat) => triggerFromJson(beat.reveal ?? beat)),
+  );
+  const isFound = (finder: StopFinder): boolean => finder.all().length === beats.length;
+  while (timeline.extendTo({ atUs, maxSteps: STEPS_PER_BATCH }) > 0 && !(isFound(asked) && isFound(decided)));
+  return beats.flatMap((json, beat) => {
+    const question = parseQuestionOfStop(json, timeline.spec.servers);
+    const from = asked.all().find((stop) => stop.beat === beat);
+    const to = decided.all().find((stop) => stop.beat === beat);
+    if (question === null || from === undefined || to === undefined) return [];
+    return [{ beat, asked: from, decided: to, answer: evaluateQuestion(timeline, question, from.step, to.step) }];
+  });
+}

@@ -1,0 +1,146 @@
+import { LIBRARY, MYTHS } from 'virtual:library';
+import { act, render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it } from 'vitest';
+import { buildPlaylistSchedule } from '../../../src/page/shared/playlist-schedule.ts';
+import { persistedAnswers, saveAnswerResult } from '../../../src/page/state/answers.ts';
+import { appStore } from '../../../src/page/state/hooks.ts';
+import {
+  getNextSceneForReader,
+  leavePlaylist,
+  openPlaylist,
+  openSceneByRef,
+} from '../../../src/page/state/playlist.ts';
+import { seekToStop } from '../../../src/page/state/presenting.ts';
+import { routeStore } from '../../../src/page/state/route.ts';
+import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
+import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { ContinueToPractiseButton, getLearningPathHeadline } from '../../../src/tools/learn/path.tsx';
+import { app, renderDialog, renderRoute } from '../../page/page.tsx';
+
+const { learn: words, palette } = en;
+
+async function paste(field: HTMLElement, text: string): Promise<void> {
+  await userEvent.clear(field);
+  await userEvent.paste(text);
+}
+
+const searchFor = (query: string) => paste(screen.getByRole('searchbox'), query);
+const titles = () =>
+  [...document.querySelectorAll('.learn-scenes .place-card')].map((card) => card.lastChild?.textContent);
+
+it('opens the first scene that it has found with Enter', async () => {
+  await renderRoute('learn');
+  await searchFor('cut off leader commit');
+  await userEvent.keyboard('{Enter}');
+  await expect.poll(() => app().source).toMatchObject({ id: 'two-leaders' });
+});
+
+it('leads through ten scenes of Raft, each to the next', async () => {
+  await renderRoute('learn');
+  await userEvent.click(screen.getByRole('button', { current: true }));
+  await expect.poll(() => app().view.list).toBe('path');
+  expect(routeStore.getState()).toBeNull();
+  const seen = [app().source];
+  for (let next = getNextSceneForReader(app()); next !== null; next = getNextSceneForReader(app())) {
+    await openSceneByRef(appStore, next);
+    expect(app().scenario.lesson).toBeUndefined();
+    seen.push(app().source);
+  }
+  expect(seen).toMatchObject(NAMED_PLAYLISTS.path);
+  expect(seen).toHaveLength(10);
+  leavePlaylist(appStore);
+});
+
+it('says on the path what is at stake, hands over at the last stop, and ends at Practise', async () => {
+  expect(Object.keys(en.path)).toEqual(NAMED_PLAYLISTS.path.map(({ id }) => id));
+  render(<ContinueToPractiseButton />);
+  for (const [place, { before, stake, handOver }] of Object.values(en.path).entries()) {
+    expect(screen.queryByRole('button')).toBeNull();
+    await act(() => openPlaylist(appStore, NAMED_PLAYLISTS.path, place));
+    expect(getStopAtCursor(app())).toBeNull();
+    expect(getLearningPathHeadline(app())).toMatchObject({ above: before, main: stake });
+    const [first, last] = [0, (app().scenario.beats?.length ?? 0) - 1];
+    act(() => seekToStop(appStore, first));
+    expect(getLearningPathHeadline(app())).toBeNull();
+    act(() => seekToStop(appStore, last));
+    expect(getLearningPathHeadline(app())).toEqual({ below: handOver });
+  }
+  await userEvent.click(screen.getByRole('button', { name: words.toPractise }));
+  expect(routeStore.getState()).toMatchObject({ place: 'practise' });
+  act(() => leavePlaylist(appStore));
+  expect(getLearningPathHeadline(app())).toBeNull();
+});
+
+it('keeps the answers to a scene that has become a variant', () => {
+  localStorage.setItem('raftlight.answers', '{"backing-up":{"0":true}}');
+  saveAnswerResult('bully', null, 2, true);
+  expect(persistedAnswers.get()).toEqual({ 'repairing-logs/three': { 0: true }, bully: { 2: true } });
+});
+
+it('marks where a person has got to', async () => {
+  await renderRoute('learn');
+  act(() => saveAnswerResult('same-log', null, 2, false));
+  expect(screen.getByRole('button', { current: true })).toHaveTextContent('The first election');
+});
+
+it('has lectures that take as long as they say', () => {
+  expect(
+    [NAMED_PLAYLISTS['lecture-45'], NAMED_PLAYLISTS.lecture].map((list) => buildPlaylistSchedule(list).at(-1)?.to),
+  ).toEqual([45, 90]);
+});
+
+it('has every scene under exactly one subject', async () => {
+  await renderRoute('learn');
+  const listed = [];
+  for (const { textContent } of screen.getAllByRole('link')) {
+    await userEvent.click(screen.getByRole('link', { name: textContent }));
+    listed.push(...titles());
+  }
+  expect(listed).toHaveLength(LIBRARY.length);
+  expect(new Set(listed)).toEqual(new Set(LIBRARY.map(({ title }) => title)));
+});
+
+const PAPER =
+  'partition, quorum, log replication, safety, linearizability, persist, votedFor, matchIndex, truncate, stale read, membership, Figure 7, §5.4.2';
+
+it('knows the words of the paper and of engineers, and so does "Find or do"', async () => {
+  await renderRoute('learn');
+  const dialog = await renderDialog({ kind: 'palette' }, palette.title);
+  for (const query of PAPER.split(', ')) {
+    const meant = LIBRARY.filter((scene) => scene.words?.includes(query)).map(({ title }) => title);
+    await searchFor(query);
+    expect(meant, query).toContain(titles()[0]);
+    expect(titles(), query).toEqual(expect.arrayContaining(meant));
+    expect(titles().length, query).toBeLessThan(25);
+    await paste(within(dialog).getByRole('combobox'), query);
+    for (const title of meant) expect(dialog).toHaveTextContent(title);
+  }
+});
+
+it('tells Figure 7 of the paper from Figure 3.7 of the dissertation', async () => {
+  await renderRoute('learn');
+  await searchFor('fig. 3.7');
+  expect(titles()[0]).toBe('The old-term trap');
+  await searchFor('Figure 7');
+  expect(titles()).not.toContain('The old-term trap');
+});
+
+it('finds what people believe by its words, too', async () => {
+  await renderRoute('learn', 'beliefs');
+  const [first = '', other = ''] = MYTHS.map(({ statement }) => statement);
+  expect(screen.getByText(words.quoted(other))).toBeInTheDocument();
+  await searchFor(first);
+  expect(screen.getByText(words.quoted(first))).toBeInTheDocument();
+  expect(screen.queryByText(words.quoted(other))).toBeNull();
+});
+
+it('says that nothing was found, and shows what is near', async () => {
+  const place = await renderRoute('learn');
+  await searchFor('votdeFor');
+  expect(place).toHaveTextContent(palette.near);
+  expect(titles()).toContain('The first election');
+  await searchFor('xyzzy (*');
+  expect(place).toHaveTextContent(words.none);
+});

@@ -1,0 +1,86 @@
+import { act, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, expect, it } from 'vitest';
+import { currentBranch } from '../../../src/page/state/store.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { openSearchPage, type SearchPageRequest } from '../../../src/tools/search/state/search-store.ts';
+import { app, getFirstPaletteResult, getRaftState, openDefaultRun, renderRoute, timeline } from '../../page/page.tsx';
+
+/** Where no worker can start, as here, the page searches by itself. */
+beforeEach(() => openDefaultRun({}, 300));
+
+async function searchFor(request: SearchPageRequest, name: string): Promise<HTMLElement> {
+  const place = await renderRoute('experiment', 'search');
+  act(() => openSearchPage(request));
+  expect(screen.getByRole('heading', { name })).toBeVisible();
+  return place;
+}
+
+async function showFoundRun(): Promise<void> {
+  await userEvent.click(await screen.findByRole('button', { name: 'Show this run' }));
+  expect(screen.queryByRole('main')).not.toBeInTheDocument();
+}
+
+const violationsNext = () => timeline().violations.filter(({ step }) => step === app().cursor.step + 1);
+
+it('opens a new cluster without the rule, right before the event that breaks a safety rule', async () => {
+  const request = { aim: { kind: 'rule', rule: 'termsAndVotes' }, breaking: 'voteTwice' } as const;
+  const place = await searchFor(request, 'What goes wrong without this rule?');
+  expect(place).toHaveTextContent('A server votes for every candidate that asks');
+  await screen.findByRole('button', { name: en.findRun.show });
+  const lines = [...place.querySelectorAll('ol li')].map(({ textContent }) => textContent);
+  expect(lines.at(-1)).toMatch(/^S\d votes for S\d$/);
+  await showFoundRun();
+  expect(app().scenario.broken).toEqual(['voteTwice']);
+  expect(violationsNext().map(({ invariant }) => invariant)).toEqual(['termsAndVotes']);
+});
+
+it('goes on to what else the broken rule does', async () => {
+  const request = { aim: { kind: 'anyRule' }, breaking: 'voteTwice' } as const;
+  await searchFor(request, 'What goes wrong without this rule?');
+  await userEvent.click(await screen.findByRole('button', { name: 'Election Safety' }));
+  // A found run is soon there again, so only what it breaks tells the two searches apart.
+  expect(await screen.findByText(/Its last event breaks .*“Election Safety”/)).toBeVisible();
+});
+
+it('opens a branch from the moment on show, right before the event that breaks a property', async () => {
+  const from = app().cursor.step;
+  const source = 'always all(currentTerm < 3)';
+  await searchFor({ aim: { kind: 'always', source } }, 'Can this property be broken?');
+  await showFoundRun();
+  expect(currentBranch(app()).forkStep).toBe(from);
+  const terms = () => [1, 2, 3, 4, 5].map((id) => getRaftState(id).currentTerm);
+  expect(Math.max(...terms())).toBe(2);
+  app().seekStep(app().cursor.step + 1);
+  expect(Math.max(...terms())).toBe(3);
+});
+
+it('finds two leaders at the same time with one click', async () => {
+  await renderRoute('experiment', 'search');
+  await userEvent.click(screen.getByRole('button', { name: en.findRun.aims.twoLeaders }));
+  await showFoundRun();
+  app().seekStep(app().cursor.step + 1);
+  expect([1, 2, 3, 4, 5].filter((id) => getRaftState(id).role === 'leader')).toHaveLength(2);
+});
+
+it('does not look for what is so already', async () => {
+  const aim = { kind: 'always', source: 'always all(currentTerm < 1)' } as const;
+  const place = await searchFor({ aim }, 'Can this property be broken?');
+  expect(place).toHaveTextContent('the property is broken at this moment already');
+  expect(screen.queryByRole('button', { name: 'Stop' })).toBeNull();
+});
+
+it('leaves out of the run what its state does not need', async () => {
+  const whole = app().cursor.step;
+  await searchFor({ aim: { kind: 'state' } }, 'Find a shorter way to this state');
+  await showFoundRun();
+  expect(app().cursor.step).toBeLessThan(whole);
+  expect([1, 2, 3, 4, 5].map((id) => getRaftState(id).role)).toContain('leader');
+});
+
+it.each([
+  ['broken every candidate', /^A server votes for every candidate/],
+  ['find a run', /^Can something go wrong from here/],
+])('is found by the words that people type: %s', async (words, found) => {
+  expect(await getFirstPaletteResult(words)).toMatch(found);
+});
