@@ -1,11 +1,14 @@
-/** A copy of the array with another value at `index`. Some engines that we support lack Array.prototype.with. */
+/** Returns a copy of the array with `value` at `index`. Some supported JavaScript engines lack Array.prototype.with. */
 export function replacedAt<T>(array: readonly T[], index: number, value: T): T[] {
   const copy = array.slice();
   copy[index] = value;
   return copy;
 }
 
-/** A copy of the array with one more value. It has exactly the needed size, because there are millions of them. */
+/**
+ * Returns a copy of the array with `value` appended. Allocates the exact size, because a run creates millions of these
+ * arrays.
+ */
 export function appended<T>(array: readonly T[], value: T): readonly T[] {
   const copy = new Array<T>(array.length + 1);
   for (let index = 0; index < array.length; index++) copy[index] = array[index] as T;
@@ -13,7 +16,7 @@ export function appended<T>(array: readonly T[], value: T): readonly T[] {
   return copy;
 }
 
-/** The first place from `low` on, below `high`, that is not before what is looked for; `high` if all are. */
+/** Binary search: returns the first index in [low, high) for which `isBefore` is false, or `high` if there is none. */
 export function lowerBound(low: number, high: number, isBefore: (index: number) => boolean): number {
   let [first, end] = [low, high];
   while (first < end) {

@@ -1,14 +1,16 @@
-/** Also checked in production: a run must stop where its own state is wrong. */
+/**
+ * Throws if the condition is false. Also active in production, because a run must stop as soon as its state is invalid.
+ */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new Error(`assertion failed: ${message}`);
 }
 
-/** Ends a switch over all cases. The compiler then finds every switch that lacks a new case. */
+/** Exhaustiveness check for the default case of a switch: the compiler reports every switch that misses a case. */
 export function assertNever(value: never): never {
   throw new Error(`unexpected value: ${JSON.stringify(value)}`);
 }
 
-/** The value at `index`, which must exist. */
+/** Returns the element at `index`. Throws if there is none. */
 export function at<T>(array: readonly T[], index: number): T {
   const value = array[index];
   if (value === undefined) throw new Error(`index ${index} is outside of 0..${array.length - 1}`);

@@ -1,7 +1,7 @@
 export type Json = null | boolean | number | string | readonly Json[] | JsonRecord;
 export type JsonRecord = { readonly [key: string]: Json | undefined };
 
-/** JSON whose long lists make their items only when these are asked for. */
+/** JSON in which long lists compute their items on demand. */
 export type LazyJson = Json | LazyList | readonly LazyJson[] | LazyRecord;
 export type LazyRecord = { readonly [key: string]: LazyJson | undefined };
 
@@ -20,8 +20,8 @@ export class LazyList {
 }
 
 /**
- * JSON without white space, with sorted keys and without `undefined` members. Equal values always give the same text, in
- * whatever order their members were written.
+ * Serializes to JSON without white space, with sorted keys and without `undefined` members. Equal values always produce
+ * the same string, regardless of key order.
  */
 export function canonicalJson(value: LazyJson): string {
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
@@ -37,10 +37,9 @@ function sortedEntries(record: LazyRecord): [string, LazyJson][] {
   return keys.sort().map((key) => [key, record[key] ?? null]);
 }
 
-/** So many items of a list are one part. */
 const ITEMS_PER_CHUNK = 200;
 
-/** The same text part by part, none of which takes long. */
+/** Yields the output of `canonicalJson` in small chunks, so that the caller can time-slice the work. */
 export function* canonicalJsonChunks(value: LazyJson): Generator<string> {
   if (value instanceof LazyList) {
     for (let first = 0; first < value.length; first += ITEMS_PER_CHUNK) {

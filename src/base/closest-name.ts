@@ -1,4 +1,7 @@
-/** The name among `names` that was probably meant; null when none is close: case, one letter more, less or other, a beginning. */
+/**
+ * Returns the name in `names` that was probably meant: one that differs only in case, is within a small edit distance,
+ * or starts with `name`. Null if none is close.
+ */
 export function findClosestName(name: string, names: readonly string[]): string | null {
   const lower = name.toLowerCase();
   const same = names.find((other) => other.toLowerCase() === lower);
@@ -7,7 +10,7 @@ export function findClosestName(name: string, names: readonly string[]): string 
   return close ?? names.find((other) => name.length > 2 && other.toLowerCase().startsWith(lower)) ?? null;
 }
 
-/** How many letters have to be put in, taken out or changed to make one of the other. */
+/** Returns the Levenshtein distance between two strings. */
 function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i++) {

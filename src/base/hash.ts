@@ -1,4 +1,4 @@
-/** FNV-1a with 64 bits over the UTF-8 bytes of a text. Computed in parts of 16 bits, which is exact in every engine. */
+/** 64-bit FNV-1a over the UTF-8 bytes of a string. Uses 16-bit limbs, which is exact in every JavaScript engine. */
 export class Fnv64 {
   private a = 0x2325;
   private b = 0x8422;
@@ -44,7 +44,7 @@ export class Fnv64 {
   }
 }
 
-/** 16 lower-case hexadecimal digits. */
+/** Returns the 64-bit FNV-1a hash of a string as 16 lower-case hexadecimal digits. */
 export function hash64(text: string): string {
   return new Fnv64().add(text).hex();
 }
@@ -58,7 +58,10 @@ const ROUNDS = [
   { constant: 0xca62c1d6, mix: (b: number, c: number, d: number) => b ^ c ^ d },
 ] as const;
 
-/** The last 32 bits of the SHA-1 of a text (FIPS 180-4), which browsers only compute while a run would have to wait. */
+/**
+ * Returns the last 32 bits of the SHA-1 (FIPS 180-4) of a string. The browser's implementation is asynchronous, so a
+ * run cannot use it.
+ */
 export function sha1Low32Bits(text: string): number {
   const bytes = [...encodeUtf8(text), 0x80];
   const bits = 8 * (bytes.length - 1);
@@ -72,7 +75,7 @@ export function sha1Low32Bits(text: string): number {
   return (hash[4] ?? 0) >>> 0;
 }
 
-/** Not every engine has a TextEncoder. Half a character counts as none, as it does there. */
+/** Not every JavaScript engine has TextEncoder. As in TextEncoder, a lone surrogate is encoded as U+FFFD. */
 function encodeUtf8(text: string): readonly number[] {
   const escaped = encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\ufffd'));
   return (escaped.match(/%..|./g) ?? []).map((byte) =>

@@ -20,7 +20,7 @@ function getLeaf<T>(root: ListNode, shift: number, index: number): readonly T[] 
 function setLeaf(node: ListNode | undefined, shift: number, index: number, leaf: ListNode): ListNode {
   if (shift === 0) return leaf;
   const slot = (index >>> shift) & MASK;
-  // What lies beyond the slot belongs to a longer version and is dropped.
+  // Children after the slot belong to a longer version of the list and are dropped.
   const copy = node === undefined ? [] : node.slice(0, slot + 1);
   copy[slot] = setLeaf(copy[slot] as ListNode | undefined, shift - BITS, index, leaf);
   return copy;
@@ -53,7 +53,7 @@ export class List<T> {
     return this.length === 0 ? 0 : (this.length - 1) & ~MASK;
   }
 
-  /** The item at `index`, counted from 0, or undefined. */
+  /** Returns the item at the zero-based `index`, or undefined. */
   get(index: number): T | undefined {
     if (index < 0 || index >= this.length) return undefined;
     const start = this.tailStart();
@@ -81,7 +81,7 @@ export class List<T> {
     return new List(this.length + 1, shift, setLeaf(root, shift, start, this.tail), [item]);
   }
 
-  /** The first `length` items, or the list itself if it is not longer. */
+  /** Returns the first `length` items, or the list itself if it is not longer than that. */
   take(length: number): List<T> {
     if (length >= this.length) return this;
     if (length <= 0) return List.empty<T>();
@@ -90,7 +90,7 @@ export class List<T> {
     return new List(length, this.shift, this.root, getLeaf<T>(this.root, this.shift, start) as T[]);
   }
 
-  /** The items after the first `count`. This copies what stays. */
+  /** Returns the items after the first `count`. Copies the remaining items. */
   drop(count: number): List<T> {
     if (count <= 0) return this;
     let rest = List.empty<T>();
@@ -99,8 +99,8 @@ export class List<T> {
   }
 
   /**
-   * The last place from `first` on whose item fits, or -1. `mayFit` can rule out a whole leaf. It is only asked about leaves
-   * that never change, so it may remember what it has found out.
+   * Returns the last index >= `first` whose item matches, or -1. `mayMatch` can rule out a whole leaf. It is only
+   * called for immutable leaves, so it may cache its results.
    */
   findLastIndex(first: number, matches: (item: T) => boolean, mayMatch: (leaf: readonly T[]) => boolean): number {
     const start = this.tailStart();

@@ -1,4 +1,7 @@
-/** `make`, which gives for the same object the same result again, for as long as the object is there. */
+/**
+ * Memoizes a function by the identity of its argument. Results are held in a WeakMap and are garbage-collected with the
+ * argument.
+ */
 export function weakMemoize<K extends object, V extends object>(compute: (key: K) => V): (key: K) => V {
   const results = new WeakMap<K, V>();
   return (key) => {

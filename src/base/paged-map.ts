@@ -1,6 +1,7 @@
 /**
- * An immutable map from whole numbers to values. It is fast if the numbers come in about ascending order and the lowest go
- * first, such as the requests of a client. Values are in pages of 32, and versions share the pages that are the same.
+ * An immutable map from non-negative integers to values. It is fast if keys are added in roughly ascending order and
+ * the lowest are removed first, like a client's request numbers. Values are stored in pages of 32, and versions share
+ * unchanged pages.
  */
 const BITS = 5;
 const WIDTH = 1 << BITS;
@@ -10,7 +11,9 @@ type Page<T> = readonly (T | undefined)[];
 
 const EMPTY_PAGE: Page<never> = new Array<undefined>(WIDTH).fill(undefined);
 
-/** Earlier versions of two maps that were equal. Only what has changed since then has to be compared. */
+/**
+ * Earlier versions of two maps that are known to be equal, so that only pages changed since then have to be compared.
+ */
 export interface EqualityBaseline<T> {
   readonly one: PagedMap<T>;
   readonly other: PagedMap<T>;
@@ -32,7 +35,7 @@ export class PagedMap<T> implements Iterable<T> {
     return new PagedMap<T>(0, 0, []);
   }
 
-  /** The value of `number`, or undefined. */
+  /** Returns the value for the key `number`, or undefined. */
   get(number: number): T | undefined {
     return this.page(number >>> BITS)[number & MASK];
   }
@@ -71,14 +74,14 @@ export class PagedMap<T> implements Iterable<T> {
     return new PagedMap(this.size - 1, this.start + empty, empty === 0 ? pages : pages.slice(empty));
   }
 
-  /** The value of the lowest number, or undefined. */
+  /** The value with the lowest key, or undefined if the map is empty. */
   get first(): T | undefined {
     for (const page of this.pages)
       for (let slot = 0; slot < WIDTH; slot++) if (page[slot] !== undefined) return page[slot];
     return undefined;
   }
 
-  /** Without the numbers below `low`. */
+  /** Returns the map without the keys below `low`. */
   from(low: number): PagedMap<T> {
     if (low >>> BITS < this.start) return this;
     const dropped = Math.min((low >>> BITS) - this.start, this.pages.length);
@@ -95,7 +98,7 @@ export class PagedMap<T> implements Iterable<T> {
     return removed === this.size ? PagedMap.empty() : new PagedMap(this.size - removed, start, pages);
   }
 
-  /** By ascending number. Where time counts: iterating makes an object for each value. */
+  /** Visits the values in ascending key order. Use this on hot paths: the iterator allocates an object per value. */
   forEach(visit: (value: T) => void): void {
     for (const page of this.pages) {
       for (let slot = 0; slot < WIDTH; slot++) {
@@ -105,12 +108,12 @@ export class PagedMap<T> implements Iterable<T> {
     }
   }
 
-  /** By ascending number. */
+  /** Iterates over the values in ascending key order. */
   *[Symbol.iterator](): Iterator<T> {
     for (const page of this.pages) for (const value of page) if (value !== undefined) yield value;
   }
 
-  /** Whether both maps are equal. What has not changed since `agreed` is not compared. */
+  /** Returns whether both maps are equal. Skips pages that have not changed since `baseline`. */
   equals(other: PagedMap<T>, same: (a: T, b: T) => boolean, baseline: EqualityBaseline<T> | null): boolean {
     if (this.size !== other.size) return false;
     for (let pageNumber = this.start; pageNumber < this.start + this.pages.length; pageNumber++) {
@@ -121,7 +124,7 @@ export class PagedMap<T> implements Iterable<T> {
         continue;
       if (!pagesEqual(page, otherPage, same)) return false;
     }
-    return true; // Both have the same size, and the other has every value of this one.
+    return true; // The sizes match, and the other map contains every value of this one.
   }
 
   private page(pageNumber: number): Page<T> {

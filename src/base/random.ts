@@ -1,9 +1,9 @@
 /**
- * Random values. Each is computed from the seed, its purpose, its owner and a count, and never from earlier values. So an
- * action on one server or connection does not change the luck of the others.
+ * Counter-based random values. Each is computed from the seed, its purpose, its owner and a counter, never from earlier
+ * values, so an action on one server or link does not affect the random values of the others.
  */
 
-/** The purpose of a random value. If one of these numbers changes, every published run changes. */
+/** Identifies what a random value is used for. Changing one of these numbers changes every published run. */
 export const RandomPurpose = {
   electionTimeout: 1,
   latency: 2,
@@ -28,12 +28,14 @@ function mix(hash: number, word: number): number {
   return (Math.imul(h, 5) + 0xe6546b64) | 0;
 }
 
-/** 32 random bits (MurmurHash3 of all parameters). `whose` and `other` are addresses, `nth` is a count. */
+/**
+ * Returns 32 random bits (MurmurHash3 of all parameters). `owner` and `other` are node addresses, `nth` is a counter.
+ */
 export function randomBits(seed: number, purpose: RandomPurpose, owner: number, other: number, nth: number): number {
   return nthBits(hashPrefix(seed, purpose, owner, other), nth);
 }
 
-/** What all values of one purpose and owner have in common. */
+/** Returns the hash state shared by all random values of one purpose and owner. */
 function hashPrefix(seed: number, purpose: RandomPurpose, owner: number, other: number): number {
   return mix(mix(mix(seed | 0, purpose), owner), other);
 }
@@ -47,7 +49,7 @@ function nthBits(prefix: number, nth: number): number {
   return (h ^ (h >>> 16)) >>> 0;
 }
 
-/** The same bits as `drawBits`, for one purpose of one run. What the values of an owner have in common is worked out once. */
+/** Produces the same bits as `randomBits` for a fixed seed and purpose, and caches the hash prefix of each owner. */
 export class KeyedRandom {
   private readonly seed: number;
   private readonly purpose: RandomPurpose;
@@ -75,7 +77,7 @@ export function bitsToRange(bits: number, low: number, high: number): number {
   return low + Math.floor((bits * (high - low + 1)) / 4294967296);
 }
 
-/** Maps 32 random bits to true with this chance in parts per million. */
+/** Maps 32 random bits to a boolean that is true with the given probability in parts per million. */
 export function bitsToChance(bits: number, partsPerMillion: number): boolean {
   return bitsToRange(bits, 0, 999_999) < partsPerMillion;
 }

@@ -1,4 +1,4 @@
-/** A value, or the reason why there is none. For bad input. What must not happen is for assertions. */
+/** Either a value or an error. Use it for invalid input, and assertions for programming errors. */
 export type Result<T, E> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: E };
 
 export function ok<T>(value: T): Result<T, never> {

@@ -2,7 +2,7 @@
 export const US_PER_MS = 1000;
 export const US_PER_SECOND = 1_000_000;
 
-/** Turns milliseconds into microseconds. Null if there are more than three decimals, or no finite number. */
+/** Converts milliseconds to microseconds. Returns null if the value has more than three decimals or is not finite. */
 export function msToUs(ms: number): number | null {
   const us = Math.round(ms * US_PER_MS);
   if (!Number.isSafeInteger(us) || Math.abs(us / US_PER_MS - ms) > 1e-9 * Math.max(1, Math.abs(ms))) return null;

@@ -1,20 +1,20 @@
 /**
- * One type for each member of a table: its name as `Key`, beside the members that the table gives it. One that has only its
- * name is an `object` there.
+ * Builds a discriminated union from a table: one variant per entry, with the entry's name in the property `Key` plus
+ * the entry's own properties. An entry without properties is declared as `object`.
  */
 export type TaggedUnion<Key extends string, Table> = {
   [Name in keyof Table]: { readonly [K in Key]: Name } & Readonly<Table[Name]>;
 }[keyof Table];
 
-/** How a plain value of an event is written in files: a condition can compare it, and a trace shows it. */
+/** How a scalar field of an event is written in files. Conditions can compare such fields, and traces show them. */
 export type FieldKind = 'address' | 'timer' | 'number' | 'text' | 'flag';
 
-/** A member of an event: its type and, if it is a plain value, how files write it. */
+/** Describes a field of an event: its TypeScript type and, for a scalar, how it is written in files. */
 interface FieldSchema<T> {
   readonly kind: FieldKind | null;
-  /** Of a text that is one of a few. */
+  /** The allowed values, if the field is a string enum. */
   readonly options?: readonly string[];
-  /** Only for the compiler. */
+  /** Phantom property that carries the type. Never set at run time. */
   readonly type?: T;
 }
 
@@ -23,17 +23,17 @@ export const timerField: FieldSchema<number> = { kind: 'timer' };
 export const numberField: FieldSchema<number> = { kind: 'number' };
 export const booleanField: FieldSchema<boolean> = { kind: 'flag' };
 
-/** A text, and what it can say if that is one of a few. */
+/** Declares a string field, optionally restricted to the given values. */
 export function textField<const T extends string>(...options: readonly T[]): FieldSchema<T> {
   return { kind: 'text', options };
 }
 
-/** A member that is more than one plain value. */
+/** Declares a structured (non-scalar) field. */
 export function dataField<T>(): FieldSchema<T> {
   return { kind: null };
 }
 
-/** A member that is null or absent in some events. */
+/** Declares a field that can be null. */
 export function nullableField<T>({ kind, options = [] }: FieldSchema<T>): FieldSchema<T | null> {
   return { kind, options };
 }
@@ -41,12 +41,12 @@ export function optionalField<T>({ kind, options = [] }: FieldSchema<T>): FieldS
   return { kind, options, isMaybe: true };
 }
 
-/** The type of a member. */
+/** Extracts the value type from a field schema. */
 export type FieldValue<M> = M extends FieldSchema<infer T> ? T : never;
 type OptionalKeys<M> = { [K in keyof M]: M[K] extends { readonly isMaybe: true } ? K : never }[keyof M];
 type FieldValues<M> = { [K in Exclude<keyof M, OptionalKeys<M>>]: FieldValue<M[K]> } & {
   [K in OptionalKeys<M>]?: FieldValue<M[K]>;
 };
 
-/** The events that a table describes: one type for each, with its members. */
+/** The union of the event types that a schema table describes, each with its fields. */
 export type FactsFromSchema<Table> = TaggedUnion<'type', { [Type in keyof Table]: FieldValues<Table[Type]> }>;

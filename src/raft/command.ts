@@ -12,7 +12,7 @@ export type Operation =
   /** A command with a name and no effect, such as the `shl`, `mov` and `ret` of lecture slides. */
   | { readonly kind: 'run'; readonly name: string };
 
-/** The name of a client's request. By it the response finds its way back, and a copy is recognized. */
+/** Identifies a client's request. Used to route the response and to detect duplicates. */
 export type RequestTag = {
   /** The client's address. */
   readonly client: number;
@@ -20,17 +20,17 @@ export type RequestTag = {
   readonly request: number;
 };
 
-/** The session of a command, and its number in it. */
+/** The session of a command, and its sequence number in that session. */
 export type SessionStamp = {
   /** The index of the entry that opened the session. */
   readonly session: number;
-  /** The number of the request, the same in every copy. */
+  /** The request number, which is the same in every duplicate. */
   readonly sequence: number;
   /** The client has the responses to all requests below this one. The session may forget them. */
   readonly firstUnanswered: number;
 };
 
-/** What the leader's clock said when it appended the entry. Only if sessions expire with time. */
+/** The leader's clock reading when it appended the entry. Only set if sessions expire by time. */
 type Timed = {
   readonly leaderUs?: number;
 };
@@ -61,5 +61,5 @@ export type Order =
 
 /** How a read is answered: by an entry of the log, or directly by a server. */
 export type ReadMode = 'log' | 'readIndex' | 'lease' | 'local';
-/** The ways without an entry. With `local` the server answers with whatever it has. */
+/** The read modes that bypass the log. With `local`, the server answers from its current state without any check. */
 export type DirectRead = Exclude<ReadMode, 'log'>;

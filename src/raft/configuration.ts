@@ -13,7 +13,7 @@ export interface Configuration {
 
 const NOBODY: readonly ServerId[] = [];
 
-/** A new server that nobody has added yet. */
+/** The configuration of a new server that has not been added to the cluster yet. */
 export const NO_CONFIGURATION: Configuration = { voters: NOBODY, learners: NOBODY, old: null };
 
 export function configurationOfVoters(voters: readonly ServerId[]): Configuration {
@@ -35,7 +35,7 @@ export function isVoter({ voters, old }: Configuration, id: ServerId): boolean {
   return voters.includes(id) || (old?.includes(id) ?? false);
 }
 
-/** Ascending and without duplicates. */
+/** Returns the union of two lists, sorted and without duplicates. */
 export function union(some: readonly ServerId[], others: readonly ServerId[]): readonly ServerId[] {
   const more = others.filter((id) => !some.includes(id));
   return more.length === 0 ? some : [...some, ...more].sort((a, b) => a - b);
@@ -53,7 +53,7 @@ export function majorityOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
-/** The smallest majority. While the configuration is joint: of the new voters. */
+/** Returns the size of the smallest majority. In a joint configuration, this refers to the new voters. */
 export function majority(configuration: Configuration): number {
   return majorityOf(configuration.voters.length);
 }
@@ -141,7 +141,7 @@ function changed(configuration: Configuration, change: ConfigurationChange): Con
   }
 }
 
-/** How many voters are in one of the configurations only. */
+/** Counts the voters that are in exactly one of the two configurations. */
 export function differingVoters(a: Configuration, b: Configuration): number {
   const missing = (some: readonly ServerId[], others: readonly ServerId[]): number =>
     some.filter((id) => !others.includes(id)).length;

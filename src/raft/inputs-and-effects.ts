@@ -6,7 +6,7 @@ import type { Entry } from './log.ts';
 import type { Message } from './messages.ts';
 import type { Note } from './notes.ts';
 
-/** What a server can be told. `localUs` is what its own clock says, which may run too fast or too slow. */
+/** An input to a server's step. `localUs` is its own clock reading, which may run too fast or too slow. */
 export type Input = TaggedUnion<'type', Inputs> & { readonly localUs: number };
 
 interface Inputs {

@@ -2,7 +2,7 @@ import { List } from '../base/list.ts';
 import type { Command } from './command.ts';
 import type { Configuration } from './configuration.ts';
 
-/** An entry of the log. Its index is its place, and the first one is 1. */
+/** A log entry. Its index is its position in the log, starting at 1. */
 export interface Entry {
   readonly term: number;
   readonly command: Command;
@@ -73,7 +73,10 @@ export class Log {
     return new Log(index, this.termAt(index) ?? 0, this.entries.drop(index - this.baseIndex));
   }
 
-  /** What is left once a snapshot covers the entries up to (index, term). Nothing, if the log has another entry there. */
+  /**
+   * Returns what remains of the log once a snapshot covers the entries up to (index, term). Empty if the log has a
+   * different entry there.
+   */
   coveredBy(index: number, term: number): Log {
     if (index <= this.baseIndex) return this;
     return this.termAt(index) === term ? this.discardTo(index) : Log.after(index, term, []);
@@ -84,7 +87,9 @@ export class Log {
     return { log: this, first, count: Math.max(0, Math.min(limit, this.lastIndex - first + 1)) };
   }
 
-  /** The first index after the snapshot from which on all entries up to `index` have the same term. */
+  /**
+   * Returns the first index, after the snapshot, of the run of entries that have the same term as the one at `index`.
+   */
   firstIndexOfTermAt(index: number): number {
     const term = this.termAt(index);
     let first = index;
@@ -92,7 +97,9 @@ export class Log {
     return first;
   }
 
-  /** The last index above `after` whose entry fits, or null. `mayFit` rules out many entries at once. */
+  /**
+   * Returns the last index above `after` whose entry matches, or null. `mayMatch` can rule out many entries at once.
+   */
   lastIndexOf(after: number, matches: (entry: Entry) => boolean, mayMatch: (entries: readonly Entry[]) => boolean) {
     const place = this.entries.findLastIndex(after - this.baseIndex, matches, mayMatch);
     return place < 0 ? null : this.baseIndex + place + 1;

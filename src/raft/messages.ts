@@ -34,7 +34,7 @@ interface Messages {
     /** The prevLogIndex of the request. By it the leader recognizes an old rejection. */
     prevLogIndex: number;
     conflict: ConflictHint | null;
-    /** As in the request. */
+    /** The round of the request, echoed back. */
     round?: number | undefined;
     /** The sender's disk was emptied: what it acknowledged before is gone. */
     logLost?: true | undefined;

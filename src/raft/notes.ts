@@ -16,7 +16,10 @@ import type { Entry } from './log.ts';
 import type { Decision } from './rules.ts';
 import type { Role } from './server.ts';
 
-/** The arrows between the roles (figure 3.3); PreVote and a transfer add reasons to start an election. */
+/**
+ * The transitions between roles (the arrows of figure 3.3). PreVote and leadership transfer add further reasons to
+ * start an election.
+ */
 const edge = textField(
   'timesOut',
   'timesOutAgain',
@@ -35,7 +38,7 @@ const tag = dataField<RequestTag>();
 const mode = textField<DirectRead>('readIndex', 'lease', 'local');
 const role = textField<Role>('follower', 'pre-candidate', 'candidate', 'leader');
 
-/** What can happen on a server, in the past tense, with the decision of the rule if one decided. */
+/** The trace events of a Raft server, named in the past tense, each with the rule's decision if there was one. */
 export const RAFT_NOTES = {
   // Elections
   TermChanged: { from: numberField, to: numberField, decision: optionalField(decision) },

@@ -9,7 +9,7 @@ import { hasCommittedInTerm, isApplied, isRoundAnswered } from './extensions/rea
 import { sendSnapshot } from './extensions/snapshots.ts';
 import type { Protocol } from './turn.ts';
 
-/** Raft as the paper has it. */
+/** Standard Raft, as described in the paper. */
 export const RAFT: Protocol = {
   overrule: null,
   configurationOf,

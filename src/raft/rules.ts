@@ -17,7 +17,7 @@ import {
  *     voteRule: allOf({ requestIsOfCurrentTerm, voteIsFree, logIsUpToDate })
  *
  * - The engine decides with `decideBy(turn, 'voteRule', values)` (turn.ts).
- * - An explanation calls `comparisonsOf(decision)` (rules/explain.ts): every comparison with its two values, and whether
+ * - An explanation calls `explainComparisons(decision)` (rules/explain.ts): every comparison with its two values, and whether
  *   it decided, was passed, or was never made.
  * - Whoever asks about one comparison alone imports it: `voteIsFree(values)`.
  *
@@ -44,7 +44,7 @@ export const rules = {
 export type RuleId = keyof typeof rules;
 export type RuleValue = number | string | boolean | null;
 
-/** A decision as it stands in the trace: which rule, on which values, with which outcome. */
+/** A decision as recorded in the trace: the rule, the values that it compared, and the outcome. */
 export interface Decision {
   readonly rule: RuleId;
   readonly values: { readonly [name: string]: RuleValue };
@@ -53,13 +53,13 @@ export interface Decision {
   readonly brokenBy?: string;
 }
 
-/** A rule applied to values, as a decision that others can follow. */
+/** Applies a rule to values and returns the decision, including the compared values. */
 export function decide<R extends RuleId>(rule: R, values: Parameters<(typeof rules)[R]>[0]): Decision {
   const compared = values as unknown as Decision['values'];
   return { rule, values: compared, outcome: evaluate(rule, compared) };
 }
 
-/** Evaluates a rule by its name, for whoever holds a decision from a trace. */
+/** Evaluates a rule by name, for callers that have a decision from a trace. */
 export function evaluate(rule: RuleId, values: Decision['values']): boolean {
   return (rules[rule] as (values: Decision['values']) => boolean)(values);
 }

@@ -130,7 +130,7 @@ export class MutableCandidate extends MutableServerBase {
 
 export class MutableLeader extends MutableServerBase {
   readonly role = 'leader';
-  /** By server id. Place 0 and the leader's own place are unused (0). */
+  /** Indexed by server id. Index 0 and the leader's own index are unused (0). */
   nextIndex: readonly number[];
   matchIndex: readonly number[];
 
@@ -208,7 +208,7 @@ function shaped(server: Server): MutableFollower | MutablePreCandidate | Mutable
   }
 }
 
-/** A server as it starts up for the first time. */
+/** Returns the persistent state of a server that starts for the first time. */
 export function createDurableState(configuration: Configuration): Durable {
   return {
     currentTerm: 0,
@@ -251,7 +251,7 @@ export function restoreFromDisk(id: ServerId, disk: Durable): Follower {
   });
 }
 
-/** What a Persist effect writes. */
+/** Returns the state that a Persist effect writes. */
 export function extractDurableState(server: Server): Durable {
   return {
     currentTerm: server.currentTerm,

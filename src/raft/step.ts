@@ -45,16 +45,16 @@ import { type Protocol, Turn } from './turn.ts';
 export interface RaftStepOutcome {
   readonly server: Server;
   readonly effects: readonly Effect[];
-  /** False if the outcome is the same at any other time. */
+  /** False if the outcome does not depend on the time. */
   readonly readsClock?: boolean;
 }
 
 /**
- * A server learns one fact. The outcome is the server after that, and what has to be done: messages, timers, writes. The
- * function is pure, without randomness and clocks, and has an outcome for every server and every fact. If nothing changed,
- * the same server object comes back. If something durable changed, the first effect is Persist.
+ * Handles one input at a server. Returns the updated server and the effects to perform: messages, timers and writes.
+ * The function is pure, uses no randomness or clocks, and is defined for every server and input. If nothing changed,
+ * the same server object is returned. If persistent state changed, the first effect is Persist.
  *
- * Who has the Raft paper at hand begins with figure 2: README.md says where each part of it is.
+ * To read this alongside the Raft paper, start with figure 2: README.md says where each part of it is.
  */
 export function step(server: Server, input: Input, config: RaftConfig, protocol: Protocol = RAFT): RaftStepOutcome {
   const turn = new Turn(server, input, config, protocol);
@@ -134,7 +134,7 @@ function messageReceived(turn: Turn, from: ServerId, message: Message): void {
   }
 }
 
-/** A candidate asks the servers again that have not answered. */
+/** A candidate repeats its request to the servers that have not answered. */
 function askAgain(turn: Turn, server: Candidate | PreCandidate): void {
   turn.effects.push({ type: 'ResetHeartbeatTimer' });
   if (server.role === 'candidate') requestVotes(turn, server);
@@ -168,7 +168,9 @@ function orderReceived(turn: Turn, order: Order): void {
   }
 }
 
-/** A majority that is complete already counts at once: no further message or write would draw attention to it. */
+/**
+ * Acts immediately on a majority that is already complete, because no further message or write would trigger the check.
+ */
 function concludeFromState(turn: Turn, server: Server): void {
   if (server.role === 'leader') advanceCommitIndex(turn);
   else if (server.role === 'candidate') becomeLeaderWithMajority(turn, server);

@@ -1,9 +1,9 @@
 import type { ReadMode } from './command.ts';
 
 /**
- * The one table of Raft's switches and limits: what can be chosen, by which rule, and what an absent one means. Files,
- * settings, presets and swarm are read off from it. What is absent means the same for ever: a mechanism that arrives
- * later is off in every scenario that was written before it.
+ * The single table of Raft's switches and limits: the allowed values, the related rule, and the default. File formats,
+ * settings, presets and swarm tests are derived from it. Defaults never change, so a mechanism added later is off in
+ * every scenario written before it.
  */
 
 interface Flag {
@@ -12,7 +12,7 @@ interface Flag {
   readonly absent: false;
 }
 
-/** A whole number from `least` to `most`. */
+/** A switch whose value is an integer from `least` to `most`. */
 interface IntegerSwitch {
   readonly kind: 'whole';
   readonly rule: string;
@@ -21,7 +21,7 @@ interface IntegerSwitch {
   readonly most: number;
 }
 
-/** One of several ways; the first is what an absent one means. */
+/** A switch with several options. The first is the default. */
 interface Choice<O extends string> {
   readonly kind: 'choice';
   readonly rule: string;
@@ -114,7 +114,7 @@ type ValueOf<S> = S extends Flag ? boolean : S extends IntegerSwitch ? number : 
 /** A value for every switch. */
 export type Switches = { readonly [K in SwitchName]: ValueOf<Table[K]> };
 
-/** The switches that are only on or off. */
+/** The names of the boolean switches. */
 export type FlagName = { [K in SwitchName]: Table[K] extends Flag ? K : never }[SwitchName];
 export type Flags = { readonly [K in FlagName]: boolean };
 
@@ -122,23 +122,24 @@ export const SWITCH_NAMES = Object.keys(SWITCHES) as SwitchName[];
 
 export const FLAG_NAMES = SWITCH_NAMES.filter((name): name is FlagName => SWITCHES[name].kind === 'flag');
 
-/** The switches that are only on or off among the members of a record. */
+/** Picks the boolean switches from a record. */
 export function pickFlags(record: Partial<Flags>): Partial<Flags> {
   return Object.fromEntries(FLAG_NAMES.flatMap((name) => (record[name] === undefined ? [] : [[name, record[name]]])));
 }
 
-/** What it means that a scenario names no switch at all. */
+/** The switches of a scenario that sets none. */
 export const DEFAULT_SWITCHES: Switches = pickSwitches({});
 
-/** The switches among the members of a record; what it does not name is as when absent. */
+/** Picks the switches from a record, filling in the defaults for missing ones. */
 export function pickSwitches(record: Partial<Switches>): Switches {
   const values = SWITCH_NAMES.map((name) => [name, record[name] ?? SWITCHES[name].absent] as const);
   return Object.fromEntries(values) as unknown as Switches;
 }
 
 /**
- * What a server needs to know besides its state: the switches and limits of Raft. Delays are not here, as the simulator
- * sets all timers. The election timeout is: a server compares it with the time since it last heard from others.
+ * What a server needs besides its state: Raft's switches and limits. Timer delays are not included, because the
+ * simulator sets all timers. The election timeout is, because a server compares it with the time since it last heard
+ * from others.
  */
 export interface RaftConfig extends Switches {
   /** The shortest election timeout, by the server's own clock. */

@@ -8,18 +8,18 @@ import { type Decision, decide, type RuleId, type rules } from './rules.ts';
 import { cloneServer, type Draft, type Leader, type MutableCandidate, type Server } from './server.ts';
 import type { RaftConfig } from './switches.ts';
 
-/** One call of `step` in progress. It never outlives the call. */
+/** The working state of one call of `step`. It never outlives the call. */
 export class Turn {
-  /** The server as it is by now. */
+  /** The server's current state within this step. */
   server: Server;
-  /** The orders given so far. */
+  /** The effects produced so far. */
   readonly effects: Effect[];
-  /** The server as it was before the step, and what it was told. */
+  /** The server's state before the step. */
   readonly before: Server;
   readonly input: Input;
   readonly config: RaftConfig;
   readonly protocol: Protocol;
-  /** Whether the time was looked at. If not, the same server does the same whenever it is told the same. */
+  /** Whether the step read the clock. If not, the same server and input always give the same outcome. */
   readsClock = false;
 
   constructor(before: Server, input: Input, config: RaftConfig, protocol: Protocol, server = before) {
@@ -31,7 +31,7 @@ export class Turn {
     this.protocol = protocol;
   }
 
-  /** What the server's own clock says. */
+  /** The reading of the server's own clock. */
   get localUs(): number {
     this.readsClock = true;
     return this.input.localUs;
@@ -39,8 +39,9 @@ export class Turn {
 }
 
 /**
- * The parts of Raft that can be replaced, to show what they are good for. protocol.ts has them as they should be. What only
- * a replacement needs to know comes last among the parameters, so Raft itself leaves it out.
+ * The parts of Raft that a broken rule can replace, to show why they are needed. protocol.ts has the correct
+ * implementations. Parameters that only a replacement needs come last, so that the correct implementation can omit
+ * them.
  */
 export interface Protocol {
   /** Overrules what a rule says. Null in Raft: there the rules decide. */
@@ -50,7 +51,7 @@ export interface Protocol {
   readonly configurationOf: (server: Server) => Configuration;
 
   // Elections
-  /** A server that starts an election. */
+  /** Returns the server as a candidate at the start of an election. */
   readonly asCandidate: (server: Server, edge: RoleTransition) => MutableCandidate;
   /** The largest index that a majority holds, as the server `self` counts. `heldBy` says how much each server holds. */
   readonly majorityIndex: (configuration: Configuration, heldBy: (id: ServerId) => number, self: ServerId) => number;
@@ -60,7 +61,7 @@ export interface Protocol {
   readonly firstConflict: (log: Log, request: AppendEntriesRequest) => Conflict | null;
   /** The follower learns from a request what is committed. */
   readonly followLeaderCommit: (turn: Turn, request: AppendEntriesRequest, accepted: boolean) => void;
-  /** What stays of the log behind a snapshot that a leader sent. */
+  /** Returns what remains of the log after installing a leader's snapshot. */
   readonly logBehindSnapshot: (log: Log, lastIndex: number, lastTerm: number) => Log;
   /** The configuration that a server returns to when the entry of its present one is removed. Null if it keeps that. */
   readonly configurationBefore: (server: Server, log: Log, index: number) => IndexedConfiguration | null;
@@ -74,7 +75,7 @@ export interface Protocol {
   readonly sendLastHeartbeat: (turn: Turn) => void;
   /** What a leader sends to a follower whose next entry it has discarded. `always`: the follower has to hear something. */
   readonly sendSnapshot: (turn: Turn, leader: Leader, follower: ServerId, always: boolean) => void;
-  /** Up to which index a follower's log is the leader's, as the response says. */
+  /** Returns the index up to which the response says that the follower's log matches the leader's. */
   readonly acknowledgedIndex: (response: AppendEntriesResponse, leader: Leader, from: ServerId) => number;
   /** The next entry to send after a success. Null if the response says nothing new. */
   readonly nextIndexAfter: (nextIndex: number, acknowledgedIndex: number, isNew: boolean) => number | null;
@@ -90,7 +91,7 @@ export interface Protocol {
 /** An entry of the log differs from the one that a leader sends for the same index. */
 export interface Conflict {
   readonly index: number;
-  /** Null only with a broken rule, which removes entries that the request does not speak of. */
+  /** Null only with a broken rule that removes entries which the request does not contain. */
   readonly newTerm: number | null;
 }
 
@@ -101,7 +102,7 @@ export function decideBy<R extends RuleId>(turn: Turn, rule: R, values: Paramete
   return overrule === null ? decision : overrule(turn, decision);
 }
 
-/** Whether anybody reads the decisions of this step. If not, the most frequent ones are made without a record. */
+/** Whether this step's decisions must be recorded. If not, the most frequent ones take a fast path without a record. */
 export function recordsDecisions({ config, protocol }: Turn): boolean {
   return config.explain || protocol.overrule !== null;
 }
@@ -125,7 +126,7 @@ export function sendEarly(turn: Turn, to: ServerId, message: Message, leaves: Se
   turn.effects.push({ type: 'Send', to, message, leaves });
 }
 
-/** Records what happened. `build` is only called when events are explained, so that a fast run pays nothing for it. */
+/** Records a trace event. `build` is only called when the step is explained, so fast runs do not pay for it. */
 export function note(turn: Turn, build: () => Note): void {
   if (turn.config.explain) turn.effects.push({ type: 'Note', note: build() });
 }

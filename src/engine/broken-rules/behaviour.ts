@@ -17,7 +17,7 @@ import {
 import { BROKEN_RULE_NAMES, type BrokenRuleName, getBrokenRule } from './broken-rules.ts';
 import { BROKEN_BY_FORCED_ANSWER, forceAnswer } from './forced-answer.ts';
 
-/** How the servers of a run behave. */
+/** The implementation that the servers of a run use: standard Raft, or Raft with broken rules. */
 export interface ServerBehaviour {
   readonly step: StepFunction;
   readonly restart: RestartFunction;
@@ -33,8 +33,9 @@ const RAFT_BEHAVIOUR: ServerBehaviour = {
 };
 
 /**
- * Raft without these rules. Each broken rule changes what those before it in the list of all have left of Raft. `isSecret`: no
- * decision says that a broken rule changed it. `answer`: what servers say to a message, whatever the rules say.
+ * Returns Raft with the given rules broken. They are applied on top of each other in the order of `BROKEN_RULE_NAMES`.
+ * With `isSecret`, decisions do not reveal which broken rule changed them. `answer` forces the servers' answer to a
+ * message, regardless of the rules.
  */
 export function createServerBehaviour(
   broken: readonly BrokenRuleName[],
@@ -77,7 +78,7 @@ function stripBrokenBy(effect: Effect): Effect {
 
 type NamedRules = readonly (readonly [name: string, rule: Omit<BrokenRule, 'breaks'>])[];
 
-/** If several broken rules count another majority, only the first of them does. */
+/** If several broken rules redefine whose votes count toward a majority, only the first one takes effect. */
 function resolveQuorumOverrides(entries: NamedRules): NamedRules {
   const first = entries.find(([, { counts }]) => counts !== undefined);
   return entries.map(([name, rule]) => {
@@ -98,7 +99,7 @@ function buildProtocol(entries: NamedRules): Protocol {
   return { ...protocol, overrule };
 }
 
-/** A decision names the broken rule that changed its outcome. */
+/** Applies one broken rule to a decision. If the outcome changes, `brokenBy` records the rule's name. */
 function overrideDecision(
   turn: Turn,
   decision: Decision,
@@ -113,7 +114,10 @@ function overrideDecision(
   return override === decision.outcome ? decision : { ...decision, outcome: override, brokenBy };
 }
 
-/** A majority is still half of the voters and one more, but other servers are counted. */
+/**
+ * Overrides the majority decisions: the threshold is still more than half of the voters, but different servers are
+ * counted.
+ */
 function quorumDecisions(electorateOf: NonNullable<BrokenRule['counts']>): NonNullable<BrokenRule['decides']> {
   return {
     electionRule: (_, { server, protocol }, wins) => {
@@ -124,7 +128,7 @@ function quorumDecisions(electorateOf: NonNullable<BrokenRule['counts']>): NonNu
       if (server.role !== 'pre-candidate') return wins;
       return wins || wouldWin(electorateOf(protocol.configurationOf(server), server.id), server.preVotesGranted);
     },
-    // `majorityIndexBy` has found the entry. Only its term has to be right.
+    // `majorityIndexBy` has already chosen the entry, so only its term remains to be checked.
     commitRule: (v, _, commits) => commits || v.entryTerm === v.currentTerm,
   };
 }

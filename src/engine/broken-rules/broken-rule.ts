@@ -9,34 +9,36 @@ import type { RaftConfig } from '../../raft/switches.ts';
 import { type Protocol, Turn } from '../../raft/turn.ts';
 
 /**
- * A rule of Raft that is broken on purpose. The comment of an entry says what servers do instead, and what that costs if no
- * safety rule falls. An entry breaks the rule in one or more of the ways below. Raft itself does not know about any of them.
+ * A deliberately broken rule of Raft. The comment on each entry says what servers do instead, and what it costs if no
+ * invariant is violated. An entry uses one or more of the hooks below. The code in src/raft knows nothing about broken
+ * rules.
  */
 export interface BrokenRule {
-  /** The rule of Raft, by its name in raft/rules/catalog.ts. */
+  /** The name of the Raft rule that is broken, as in raft/rules/catalog.ts. */
   readonly breaks: RuleName;
-  /** The safety rules that fall, in this order, by their names in safety/invariants.ts. Absent if none does. */
+  /** The invariants that get violated, in this order, by their names in safety/invariants.ts. Absent if none is. */
   readonly falls?: readonly string[];
   /**
-   * Without this rule a cluster whose servers all run and reach each other always commits again, as with it. The texts of the
-   * search say why (texts/en/find-run.ts). Absent where a safety rule falls, or where the cluster can stand still.
+   * Set if liveness survives: even with this rule broken, a cluster whose servers are all up and connected always
+   * commits again. The search tool's texts explain why (texts/en/find-run.ts). Absent if an invariant is violated or
+   * the cluster can stall.
    */
   readonly recovers?: true;
 
   /**
-   * Decides instead of a rule of raft/rules.ts. `outcome` is what was decided so far. If the entry changes it, the trace
-   * names the broken rule. To show other values, or to be named in any case, an entry returns a whole decision.
+   * Overrides decision rules of raft/rules.ts. `outcome` is the result so far; if the override changes it, the trace
+   * names the broken rule. To report different values, or to always be named, return a complete decision.
    */
   readonly decides?: { readonly [R in RuleId]?: DecisionOverride<R> };
-  /** Replaces parts of the protocol. `raft` has the parts that are replaced. */
+  /** Replaces functions of the protocol. `raft` holds the original implementations. */
   readonly replaces?: (raft: Protocol) => Partial<Protocol>;
-  /** Counts another majority than that of `configuration`. `self` is the server that counts. */
+  /** Redefines which servers count toward a majority. `self` is the server that is counting. */
   readonly counts?: (configuration: Configuration, self: ServerId) => Electorate;
-  /** Changes what a server hears, does or says in a whole step. */
+  /** Wraps the step function, to change what a server receives, does or sends. */
   readonly around?: (step: StepFunction, protocol: Protocol) => StepFunction;
-  /** Changes what a server knows after a restart. */
+  /** Wraps the restart function, to change the state that a server recovers from its disk. */
   readonly restarts?: (restart: RestartFunction) => RestartFunction;
-  /** Changes what a server does around Raft: for clients, with its disk and timers. */
+  /** Overrides behaviour outside the Raft core: client handling, disk writes and timers. */
   readonly serves?: Partial<ServiceBehaviour>;
 }
 
@@ -49,29 +51,34 @@ type DecisionOverride<R extends RuleId> = (
 export type StepFunction = (server: Server, input: Input, config: RaftConfig) => RaftStepOutcome;
 export type RestartFunction = typeof restoreFromDisk;
 
-/** The servers whose votes and acknowledgements count. `others` count although the configuration does not ask them. */
+/**
+ * The servers whose votes and acknowledgements count. `others` are counted even though the configuration does not make
+ * them voters.
+ */
 export interface Electorate {
   readonly configuration: Configuration;
   readonly others: readonly ServerId[];
 }
 
-/** What a server does around Raft, for its clients and with its disk and timers. */
+/** How a server behaves outside the Raft core: client handling, disk writes and timers. */
 export interface ServiceBehaviour {
   /** A client gets its response when its command is applied, or already when the leader appends it. */
   readonly answersWhen: 'applied' | 'appended';
-  /** Whether only the client's own command answers it, or any command that is applied at the same index. */
+  /**
+   * Whether a client is answered only when its own command is applied, or when any command is applied at that index.
+   */
   readonly answersFor: 'ownCommand' | 'anyCommand';
-  /** What a leader that loses its leadership tells clients whose commands it has appended. */
+  /** What a deposed leader tells clients whose commands it has appended but not yet applied. */
   readonly openCommandsAre: 'unknown' | 'refused';
-  /** When a copy of a command is found. */
+  /** When duplicate commands are detected. */
   readonly filtersCopies: 'whenApplied' | 'whenProposed';
   /** Which responses a session keeps. */
   readonly keepsResponses: 'all' | 'last';
   /** The clock by which sessions expire. */
   readonly sessionClock: 'inLog' | 'ownClock';
-  /** Whether messages wait until the state that they speak of is on disk. */
+  /** Whether outgoing messages wait until the state they depend on is on disk. */
   readonly sendsWaitForDisk: boolean;
-  /** Whether every timeout of a server is drawn anew, or only its first one. */
+  /** Whether a server samples a new random timeout every time, or reuses its first one. */
   readonly drawsTimeouts: 'always' | 'once';
 }
 
@@ -86,17 +93,17 @@ export const DEFAULT_SERVICE_BEHAVIOUR: ServiceBehaviour = {
   drawsTimeouts: 'always',
 };
 
-/** Tools for broken rules that change a whole step. */
+/** Wraps a step function. The helpers below build such wrappers for broken rules. */
 
 type StepWrapper = NonNullable<BrokenRule['around']>;
 type MessageOfType<T extends Message['type']> = Extract<Message, { readonly type: T }>;
 
-/** The message of this type that the server has received, if it is one. */
+/** Returns the received message if the input is a message of this type, otherwise null. */
 export function receivedMessage<T extends Message['type']>(input: Input, type: T): MessageOfType<T> | null {
   return input.type === 'MessageReceived' && input.message.type === type ? (input.message as MessageOfType<T>) : null;
 }
 
-/** The server gets messages of this type changed. */
+/** Returns a step wrapper that rewrites incoming messages of this type before the server handles them. */
 export function rewriteIncoming<T extends Message['type']>(
   type: T,
   change: (message: MessageOfType<T>, server: Server) => MessageOfType<T>,
@@ -108,7 +115,10 @@ export function rewriteIncoming<T extends Message['type']>(
   };
 }
 
-/** The server sends messages of this type changed, or does not send them (null). `before` is the server before the step. */
+/**
+ * Returns a step wrapper that rewrites outgoing messages of this type, or drops them if `change` returns null. `before`
+ * is the server before the step.
+ */
 export function rewriteOutgoing<T extends Message['type']>(
   type: T,
   change: (message: MessageOfType<T>, server: Server, before: Server, input: Input) => MessageOfType<T> | null,
@@ -124,7 +134,10 @@ export function rewriteOutgoing<T extends Message['type']>(
   };
 }
 
-/** The server also resets its election timer when it gets such a request, before the first effect that `isNext` finds. */
+/**
+ * Returns a step wrapper that also resets the election timer on a request of this type. The reset is inserted before
+ * the first effect that matches `isNext`.
+ */
 export function resetsElectionTimer(
   request: Message['type'],
   isNext: (effect: Effect, server: Server) => boolean,
@@ -138,7 +151,7 @@ export function resetsElectionTimer(
   };
 }
 
-/** The server does something else at the end of each step. */
+/** Returns a step wrapper that runs `hook` at the end of every step. */
 export function afterEachStep(hook: (turn: Turn) => void): StepWrapper {
   return (step, protocol) => (before, input, config) => {
     const { server, effects } = step(before, input, config);
@@ -149,7 +162,7 @@ export function afterEachStep(hook: (turn: Turn) => void): StepWrapper {
   };
 }
 
-/** The server does something else at the beginning of each step. */
+/** Returns a step wrapper that runs `hook` at the start of every step. */
 export function beforeEachStep(hook: (turn: Turn) => void): StepWrapper {
   return (step, protocol) => (before, input, config) => {
     const turn = new Turn(before, input, config, protocol);
@@ -159,7 +172,7 @@ export function beforeEachStep(hook: (turn: Turn) => void): StepWrapper {
   };
 }
 
-/** A write comes first, whichever part of the step has made it necessary. */
+/** Puts the Persist effect first, regardless of which part of the step made the write necessary. */
 function buildOutcome({ before }: Turn, server: Server, effects: readonly Effect[]): RaftStepOutcome {
   const others = effects.filter(({ type }) => type !== 'Persist');
   return { server, effects: needsPersist(before, server) ? [{ type: 'Persist' }, ...others] : others };

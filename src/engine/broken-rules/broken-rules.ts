@@ -5,7 +5,7 @@ import { BROKEN_ELECTION_RULES, BROKEN_TRANSFER_RULES } from './elections.ts';
 import { BROKEN_MEMBERSHIP_RULES } from './membership.ts';
 import { BROKEN_COMMIT_RULES, BROKEN_REPLICATION_RULES } from './replication.ts';
 
-/** By what they are about, in the order of the manual. */
+/** The broken rules grouped by topic, in the order of the manual. */
 export const BROKEN_RULE_GROUPS = {
   elections: BROKEN_ELECTION_RULES,
   replication: BROKEN_REPLICATION_RULES,
@@ -18,7 +18,7 @@ export const BROKEN_RULE_GROUPS = {
   clients: BROKEN_CLIENT_RULES,
 };
 
-/** Every rule that a scenario can break, by the name that stands in its `broken` list. */
+/** Every rule that a scenario can break, keyed by the name used in its `broken` list. */
 export const BROKEN_RULES = {
   ...BROKEN_ELECTION_RULES,
   ...BROKEN_REPLICATION_RULES,
@@ -33,7 +33,7 @@ export const BROKEN_RULES = {
 
 export type BrokenRuleName = keyof typeof BROKEN_RULES;
 
-/** The rules without which a cluster still always recovers. */
+/** The broken rules under which a cluster still always recovers. */
 export type LivenessPreservingRuleName = {
   [N in BrokenRuleName]: (typeof BROKEN_RULES)[N] extends { readonly recovers: true } ? N : never;
 }[BrokenRuleName];

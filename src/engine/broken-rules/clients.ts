@@ -16,7 +16,7 @@ export const BROKEN_CLIENT_RULES = {
   /** A replaced leader says that the commands in its log have failed. They may still be committed (RedisRaft 23). */
   failWhenDeposed: { breaks: 'noFalseFailure', recovers: true, serves: { openCommandsAre: 'refused' } },
 
-  /** A copy of a command is looked for when the command is proposed, not when it is applied. */
+  /** Duplicate commands are detected when a command is proposed, not when it is applied. */
   filterWhenProposed: {
     breaks: 'duplicateCommandRule',
     falls: ['exactlyOnce'],
@@ -30,7 +30,7 @@ export const BROKEN_CLIENT_RULES = {
   expireByLocalClock: { breaks: 'sessionExpiryRule', falls: ['exactlyOnce'], serves: { sessionClock: 'ownClock' } },
 } as const satisfies { readonly [name: string]: BrokenRule };
 
-/** Reads that leave no entry in the log. With each of these a client may read an old value. */
+/** Reads that bypass the log. With each of these broken rules a client may read a stale value. */
 export const BROKEN_READ_RULES = {
   /** A new leader answers reads before it has committed an entry of its own term. */
   skipReadBarrierCommit: {

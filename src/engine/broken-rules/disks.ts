@@ -3,7 +3,7 @@ import { latestConfiguration } from '../../raft/log.ts';
 import { cloneServer } from '../../raft/server.ts';
 import type { BrokenRule } from './broken-rule.ts';
 
-/** What is on a disk, and when. */
+/** Persistence. */
 export const BROKEN_DISK_RULES = {
   /** A server that restarts has forgotten its vote. */
   forgetVoteOnRestart: {
@@ -18,20 +18,20 @@ export const BROKEN_DISK_RULES = {
     falls: ['matchIndexIsTrue', 'committedIsDurable', 'leaderCompleteness', 'stateMachineSafety'],
     restarts: (restart) => (id, disk) => {
       const { log, configurationIndex } = disk;
-      // A configuration stays, so that nothing but the log is wrong.
+      // Never drop a configuration entry, so that only the log is wrong.
       const isLost = log.lastIndex > Math.max(log.baseIndex, configurationIndex);
       return restart(id, isLost ? { ...disk, log: log.truncateFrom(log.lastIndex) } : disk);
     },
   },
 
-  /** Answers and other messages leave before the state that they speak of is on disk. */
+  /** Responses and other messages are sent before the state they depend on is on disk. */
   replyBeforeDurable: {
     breaks: 'writeBeforeReply',
     falls: ['durableBeforeReply', 'committedIsDurable', 'majorityElects'],
     serves: { sendsWaitForDisk: false },
   },
 
-  /** A finished write counts for the entries that have replaced what was written. */
+  /** A completed write is counted for entries that have since replaced the ones written. */
   trustSupersededWrite: {
     breaks: 'completedWriteRule',
     falls: ['committedIsDurable'],
@@ -39,7 +39,7 @@ export const BROKEN_DISK_RULES = {
   },
 } as const satisfies { readonly [name: string]: BrokenRule };
 
-/** Snapshots, taken and received. */
+/** Taking and installing snapshots. */
 export const BROKEN_SNAPSHOT_RULES = {
   /** A server that restarts applies its whole log again, on top of its snapshot. */
   replayCoveredEntries: {

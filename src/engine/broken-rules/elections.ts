@@ -24,12 +24,12 @@ function refusesVote(refuses: (values: VoteValues, before: Server) => boolean): 
   return { voteRule: (v, { before }, granted) => granted && !(rules.voteRule(v) && refuses(v, before)) };
 }
 
-/** A server without a configuration knows nobody, so nobody is an outsider to it. */
+/** A server without a configuration knows no members, so it treats no candidate as an outsider. */
 function isOutsider({ configuration }: Server, candidate: ServerId): boolean {
   return configuration.voters.length > 0 && !membersOf(configuration).includes(candidate);
 }
 
-/** What a server does about a vote request, once it has adopted a newer term. */
+/** Returns whether the effect is part of answering a vote request, as opposed to adopting its newer term. */
 function isAboutVote(effect: Effect): boolean {
   if (effect.type === 'Send') return effect.message.type === 'RequestVoteResponse';
   return effect.type === 'Note' && (effect.note.type === 'VoteDecided' || effect.note.type === 'StaleRequestRefused');
@@ -66,8 +66,8 @@ export const BROKEN_ELECTION_RULES = {
   },
 
   /**
-   * A server refuses candidates that are not in its own configuration, and does not even look at their term, as
-   * hashicorp/raft does. Costs elections after a change.
+   * A server refuses candidates that are not in its own configuration and ignores their term, as hashicorp/raft does.
+   * Causes extra elections after a configuration change.
    */
   refuseOutsiders: {
     breaks: 'serversOutsideConfiguration',
@@ -89,7 +89,7 @@ export const BROKEN_ELECTION_RULES = {
     },
   },
 
-  /** A vote of an older term still binds the server when it is asked in a newer one. Costs one more election. */
+  /** A vote from an older term still binds the server in a newer one. Causes one extra election. */
   keepVoteInNewTerm: {
     breaks: 'newerTermRule',
     decides: refusesVote((v, before) => before.votedFor !== null && before.votedFor !== v.candidateId),
@@ -135,7 +135,7 @@ export const BROKEN_ELECTION_RULES = {
     }),
   },
 
-  /** A server that returns to following deletes its vote, so it can vote again in the same term. */
+  /** A server that steps down to follower deletes its vote, so it can vote again in the same term. */
   forgetVoteOnStepDown: {
     breaks: 'oneVotePerTerm',
     falls: ['termsAndVotes', 'electionSafety'],
@@ -147,8 +147,8 @@ export const BROKEN_ELECTION_RULES = {
   },
 
   /**
-   * A server takes the sender of any message of a newer term for the leader, also a candidate. Clients are sent to servers
-   * that do not lead.
+   * A server treats the sender of any message with a newer term as the leader, even a candidate. Clients are redirected
+   * to servers that are not the leader.
    */
   newerTermMeansLeader: {
     breaks: 'knownLeader',
@@ -186,7 +186,7 @@ export const BROKEN_ELECTION_RULES = {
     around: resetsElectionTimer('RequestVoteRequest', (effect, { role }) => role !== 'leader' && isAboutVote(effect)),
   },
 
-  /** A server waits as long as the first time again and again. Servers that split the vote once do so for ever. */
+  /** A server reuses its first random election timeout. Servers that split the vote once keep splitting it forever. */
   sameTimeoutAgain: { breaks: 'randomTimeouts', serves: { drawsTimeouts: 'once' } },
 
   /** A candidate that has not won does not start another election. After a split vote there is no leader any more. */
@@ -204,7 +204,10 @@ export const BROKEN_ELECTION_RULES = {
     decides: { preVoteRule: (v, _, granted) => granted || rules.preVoteRule({ ...v, sinceContactUs: null }) },
   },
 
-  /** A server grants a pre-vote whatever the log of the asker. Servers that cannot win start elections again and again. */
+  /**
+   * A server grants a pre-vote regardless of the requester's log. Servers that cannot win start elections again and
+   * again.
+   */
   preVoteIgnoresLog: {
     breaks: 'preVoteLogCheck',
     decides: {
@@ -265,7 +268,7 @@ export const BROKEN_ELECTION_RULES = {
       rewriteOutgoing('PreVoteResponse', (response, { currentTerm }) =>
         response.voteGranted ? { ...response, term: currentTerm } : response,
       )(
-        // The asker takes it for an answer to a request of that very term.
+        // The pre-candidate treats it as the response to a request of that same term.
         rewriteIncoming('PreVoteResponse', (response) =>
           response.voteGranted ? { ...response, term: response.term + 1 } : response,
         )(step, protocol),
@@ -288,7 +291,7 @@ export const BROKEN_ELECTION_RULES = {
   },
 } as const satisfies { readonly [name: string]: BrokenRule };
 
-/** The event that the server starts an election names the broken rule. */
+/** Marks the RoleChanged event that starts the election as caused by the broken rule. */
 function blameForElection(effect: Effect): Effect {
   if (effect.type !== 'Note' || effect.note.type !== 'RoleChanged' || effect.note.decision === undefined) return effect;
   const decision = { ...effect.note.decision, brokenBy: 'staleTimeoutNow' };
@@ -317,7 +320,10 @@ export const BROKEN_TRANSFER_RULES = {
     }),
   },
 
-  /** A server obeys a TimeoutNow however old it is. Working leaders are deposed, and a lease is worth nothing. */
+  /**
+   * A server obeys a TimeoutNow request no matter how stale it is. Working leaders are deposed, and leases become
+   * unsafe.
+   */
   staleTimeoutNow: {
     breaks: 'staleTimeoutNowRule',
     recovers: true,
@@ -331,7 +337,7 @@ export const BROKEN_TRANSFER_RULES = {
     },
   },
 
-  /** A server that is no voter starts an election when it is told to. A working leader is deposed. */
+  /** A non-voter starts an election when it receives TimeoutNow. A working leader is deposed. */
   outsiderStands: {
     breaks: 'timeoutNowRule',
     recovers: true,

@@ -7,19 +7,19 @@ import { needsPersist } from '../../raft/step.ts';
 import { note, Turn } from '../../raft/turn.ts';
 import type { BrokenRule } from './broken-rule.ts';
 
-/** What a decision names as `brokenBy` if the action `decide` has changed its outcome. */
+/** The `brokenBy` value of a decision whose outcome was forced by the `decide` action. */
 export const BROKEN_BY_FORCED_ANSWER = 'told';
 
 /**
- * A server says yes or no to one message, whatever the rule says: to a vote request, to entries, or to committing what a
- * follower acknowledges. Everything else in the step is Raft, so a message of an older term is refused all the same.
+ * Returns a broken rule that forces a yes or no for one message: granting a vote, accepting entries, or committing what
+ * a follower acknowledges. The rest of the step is normal Raft, so a message from an older term is still refused.
  */
 export function forceAnswer(answer: boolean): Omit<BrokenRule, 'breaks'> {
   return {
     decides: {
       voteRule: () => answer,
       logMatchingCheck: () => answer,
-      // Earlier entries that a majority stores are not what the answer is about.
+      // The forced answer does not apply to earlier entries that a majority already stores.
       commitRule: ({ index }, { input }, commits) =>
         index >= (acknowledgedIndex(input) ?? Infinity) ? answer : commits,
     },
@@ -32,13 +32,16 @@ function acknowledgedIndex(input: Input): number | null {
   return input.message.success ? input.message.matchIndex : null;
 }
 
-/** Without a majority a leader does not even ask the commit rule, so there is no decision to overrule. */
+/**
+ * Commits the acknowledged index directly. Without a majority the leader never evaluates the commit rule, so there is
+ * no decision to override.
+ */
 const forceCommit: NonNullable<BrokenRule['around']> = (step, protocol) => (server, input, config) => {
   const outcome = step(server, input, config);
   const { server: leader } = outcome;
   const index = acknowledgedIndex(input) ?? 0;
   if (leader.role !== 'leader' || input.type !== 'MessageReceived' || index <= leader.commitIndex) return outcome;
-  // The leader has not taken the acknowledgement, because it is of an older term.
+  // The leader ignored the acknowledgement because it is from an older term.
   if ((leader.matchIndex[input.from] ?? 0) < index) return outcome;
   const turn = new Turn(server, input, config, protocol, leader);
   const compared = decide('commitRule', commitValues(leader, index, protocol.storedBy));

@@ -5,7 +5,7 @@ import type { BrokenRule, Electorate } from './broken-rule.ts';
 
 const NO_EXTRA_VOTERS: Electorate['others'] = [];
 
-/** Configurations, and who counts in them. */
+/** Configurations and membership changes. */
 export const BROKEN_MEMBERSHIP_RULES = {
   /** A server uses a configuration only when it is committed. */
   useCommittedConfiguration: {
@@ -45,7 +45,7 @@ export const BROKEN_MEMBERSHIP_RULES = {
     counts: (configuration) => ({ configuration, others: configuration.learners }),
   },
 
-  /** A leader or candidate counts itself although it is no voter. */
+  /** A leader or candidate counts itself although it is not a voter. */
   leaderCountsItself: {
     breaks: 'removedServerElectionRule',
     falls: ['onlyVotersCount'],
@@ -100,7 +100,10 @@ export const BROKEN_MEMBERSHIP_RULES = {
     }),
   },
 
-  /** A removed leader steps down without telling the others that C_new is committed. Costs an election (openraft 598). */
+  /**
+   * A removed leader steps down without telling the others that C_new is committed. Causes an extra election (openraft
+   * 598).
+   */
   leaveWithoutAWord: {
     breaks: 'removedLeaderRule',
     recovers: true,

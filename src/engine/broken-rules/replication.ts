@@ -10,13 +10,13 @@ function beginsInSnapshot({ prevLogIndex, entries }: AppendEntriesRequest, log: 
   return entries.count > 0 && prevLogIndex < log.baseIndex;
 }
 
-/** Entries are removed from here on, whatever the request has at this index. */
+/** Returns a conflict that truncates the log from `index` on, regardless of what the request has at that index. */
 function forcedConflictAt(index: number, { entries, prevLogIndex }: AppendEntriesRequest): Conflict {
   const offset = index - prevLogIndex - 1;
   return { index, newTerm: offset < entries.count ? (entries.log.termAt(entries.first + offset) ?? null) : null };
 }
 
-/** How a leader's entries get into the logs of the others. */
+/** Log replication. */
 export const BROKEN_REPLICATION_RULES = {
   /** A follower refuses entries that follow one inside its snapshot. It never gets them. */
   refuseCoveredPrefix: {
@@ -63,7 +63,7 @@ export const BROKEN_REPLICATION_RULES = {
       logMatchingCheck: (_, { input }, matches) =>
         matches || receivedMessage(input, 'AppendEntriesRequest')?.entries.count === 0,
     },
-    // Only the answer is wrong: the follower does not commit what it does not have.
+    // Only the response is wrong: the follower does not commit entries that it does not have.
     replaces: (raft) => ({
       followLeaderCommit: (turn, request, accepted) => {
         const { prevLogIndex, prevLogTerm, entries } = request;
@@ -132,7 +132,7 @@ export const BROKEN_REPLICATION_RULES = {
       const outcome = step(before, input, config);
       const { log, commitIndex, configurationIndex } = before;
       const appends = input.type === 'CommandReceived' && outcome.server.log !== log;
-      // A configuration stays, so that nothing but the log is wrong.
+      // Never overwrite a configuration entry, so that only the log is wrong.
       if (!appends || log.lastIndex <= Math.max(commitIndex, configurationIndex)) return outcome;
       const shorten = beforeEachStep((turn) => replaceLog(turn, log.truncateFrom(log.lastIndex), log.lastIndex));
       return shorten(step, protocol)(before, input, config);
@@ -148,7 +148,7 @@ export const BROKEN_REPLICATION_RULES = {
     }),
   },
 
-  /** With pipelining, a leader takes a success for an answer to everything that it has sent. */
+  /** With pipelining, a leader treats one success as acknowledging everything that it has sent. */
   matchFromNextIndex: {
     breaks: 'matchIndexRule',
     falls: ['matchIndexIsTrue', 'committedIsDurable'],
@@ -167,7 +167,7 @@ export const BROKEN_REPLICATION_RULES = {
     replaces: () => ({ acknowledgedIndex: (_, { log }) => log.lastIndex }),
   },
 
-  /** A late success takes nextIndex back. The leader sends the same entries again and again. */
+  /** A delayed success moves nextIndex backwards. The leader sends the same entries again and again. */
   rewindOnSuccess: {
     breaks: 'matchIndexRule',
     falls: ['matchIndexIsTrue'],
@@ -177,7 +177,7 @@ export const BROKEN_REPLICATION_RULES = {
   /** With pipelining, a leader does not go back after a rejection. The follower never gets what was lost. */
   neverRollBack: { breaks: 'pipelineRollbackRule', decides: { pipelineRollbackRule: () => false } },
 
-  /** With pipelining, a leader sends without a limit. Costs the network. */
+  /** With pipelining, a leader ignores the limit on requests in flight. Wastes network capacity. */
   ignoreWindow: { breaks: 'pipelineWindowRule', decides: { pipelineWindowRule: () => true } },
 } as const satisfies { readonly [name: string]: BrokenRule };
 
@@ -199,7 +199,7 @@ export const BROKEN_COMMIT_RULES = {
     }),
   },
 
-  /** A follower takes commitIndex back when a leader knows less than it does. */
+  /** A follower lowers its commitIndex when the leader's is lower than its own. */
   commitGoesBack: {
     breaks: 'followerCommitRule',
     falls: ['commitIndexOrder'],

@@ -5,8 +5,8 @@ import type { Fact, FactType } from './types.ts';
 type DecidedType = Extract<Fact, { readonly decision: Decision }>['type'];
 
 /**
- * The rule behind each type of event that can be without a decision of its own, because it follows from another decision or
- * because there was nothing to decide. Null for actions of the user and for what the network does with messages.
+ * The Raft rule behind each event type that may carry no decision of its own, because it follows from another decision
+ * or there was nothing to decide. Null for user actions and network events.
  */
 const DEFAULT_RULE_BY_FACT: { readonly [T in Exclude<FactType, DecidedType>]: RuleName | null } = {
   Started: 'initialState',
@@ -87,7 +87,7 @@ const DEFAULT_RULE_BY_FACT: { readonly [T in Exclude<FactType, DecidedType>]: Ru
   EditRefused: null,
 };
 
-/** The rule that an event shows: the one that decided, else the one that it follows from. */
+/** Returns the Raft rule that an event illustrates: the rule of its decision, or else the default rule for its type. */
 export function getCitedRule(fact: Fact): RuleName | null {
   const cited: { readonly [T in FactType]?: RuleName | null } = DEFAULT_RULE_BY_FACT;
   const decision = 'decision' in fact ? fact.decision : undefined;

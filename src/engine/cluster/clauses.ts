@@ -4,14 +4,14 @@ import type { Role } from '../../raft/server.ts';
 import { type ClusterSpec, type FactType, HEARTBEAT_TIMER, type TraceEvent, type WireMessage } from './types.ts';
 
 /**
- * The clauses of "Raft on one page": which rules each of them states, and in which events it is at work. Their texts are
- * in messages. A clause can state several rules, and several clauses can be at work in one event.
+ * The clauses of the "Raft on one page" summary: which rules each clause states, and which events exercise it. Their
+ * wording is in src/texts. A clause can state several rules, and one event can exercise several clauses.
  */
 
 type RaftSettings = ClusterSpec['raft'];
 const always = (): boolean => true;
 
-/** The boxes of the page in their order, and with which settings each of them is there. */
+/** The summary's boxes in display order, each with a predicate for the Raft settings under which it is shown. */
 const BOXES = {
   state: always,
   vote: always,
@@ -33,15 +33,15 @@ export type ClauseBoxId = keyof typeof BOXES;
 
 export interface Clause {
   readonly box: ClauseBoxId;
-  /** The first is the one that the clause is about. */
+  /** The rules that the clause states. The first is its main subject. */
   readonly rules: readonly [RuleName, ...RuleName[]];
-  /** Whether the clause is at work in an event. `step` has all events of its step. */
+  /** Returns whether the event exercises this clause. `step` holds all events of the same step. */
   readonly isActive: (event: TraceEvent, step: readonly TraceEvent[]) => boolean;
 }
 
 type FactOfType<T extends FactType> = Extract<TraceEvent['fact'], { readonly type: T }>;
 
-/** A clause that is at work in events of these types or, with `test`, in some of them. */
+/** Creates a clause that is active in events of the given types, optionally filtered by `test`. */
 function clause<const T extends FactType>(
   box: ClauseBoxId,
   rules: Clause['rules'],
@@ -52,7 +52,7 @@ function clause<const T extends FactType>(
   return { box, rules, isActive: ({ fact }, step) => isOneOf(fact) && test(fact, step) };
 }
 
-/** Whether the step began with the arrival of such a message. */
+/** Returns whether the step handled an incoming message of one of these types. */
 function stepReceived(step: readonly TraceEvent[], ...types: WireMessage['type'][]): boolean {
   return step.some(({ fact }) => fact.type === 'MessageReceived' && types.includes(fact.envelope.message.type));
 }
@@ -266,13 +266,15 @@ export const CLAUSES = {
 export type ClauseId = keyof typeof CLAUSES;
 export const CLAUSE_IDS = Object.keys(CLAUSES) as readonly ClauseId[];
 
-/** A box of the page, with its clauses in the order in which they are read. */
+/** A box of the one-page Raft summary, with its clauses in reading order. */
 export interface ClauseBox {
   readonly id: ClauseBoxId;
   readonly clauses: readonly ClauseId[];
 }
 
-/** The boxes for a cluster: basic Raft, and the mechanisms that are switched on or were at work nevertheless. */
+/**
+ * Returns the boxes to show for a cluster: basic Raft, plus the extensions that are enabled or were exercised anyway.
+ */
 export function listClauseBoxes(raft: RaftSettings, wasActive: (clause: ClauseId) => boolean): readonly ClauseBox[] {
   const boxes = (Object.keys(BOXES) as ClauseBoxId[]).map((id) => {
     return { id, clauses: CLAUSE_IDS.filter((clause) => CLAUSES[clause].box === id) };
@@ -280,16 +282,17 @@ export function listClauseBoxes(raft: RaftSettings, wasActive: (clause: ClauseId
   return boxes.filter(({ id, clauses }) => BOXES[id](raft) || clauses.some(wasActive));
 }
 
-/** All clauses that are at work in an event. */
+/** Returns all clauses of the one-page Raft summary that an event exercises. */
 export function listActiveClauses(event: TraceEvent, step: readonly TraceEvent[]): readonly ClauseId[] {
   return CLAUSE_IDS.filter((id) => CLAUSES[id].isActive(event, step));
 }
 
-/** The clause that is about a rule, among those of these boxes. Null if there is none. */
+/** Returns the clause in these boxes that best covers a rule, or null if none mentions it. */
 export function findClauseForRule(rule: string, boxes: readonly ClauseBox[]): ClauseId | null {
   const shown = boxes.flatMap(({ clauses }) => clauses);
   const rulePosition = (id: ClauseId): number => (CLAUSES[id].rules as readonly string[]).indexOf(rule);
-  // A clause is about its first rule. The clauses on state come last, because they only name what the rules use.
+  // Prefer clauses that list the rule early. Clauses of the state box come last, because they only name the variables
+  // that rules use.
   const ranked = shown
     .filter((id) => rulePosition(id) >= 0)
     .sort((a, b) => rank(a) - rank(b) || rulePosition(a) - rulePosition(b));

@@ -12,12 +12,12 @@ import {
 
 const MAX_REDIRECTS = 10;
 
-/** One step of a client in progress, with the effects so far. */
+/** The working state of one client step, including the effects produced so far. */
 export interface ClientTurn {
-  /** The client as it is by now. It is the draft if anything has changed. */
+  /** The client's current state. Same object as `draft` once anything has changed. */
   client: ClientMember;
   draft: MutableClient | null;
-  /** Whether the step is explained. */
+  /** Whether to record trace events for this step. */
   readonly explain: boolean;
   readonly nowUs: number;
   readonly step: number;
@@ -27,30 +27,30 @@ export interface ClientTurn {
   readonly calls: PendingCall[];
 }
 
-/** A copy of the client, which can be written to until the step is over. There is one copy in each step. */
+/** Returns a mutable copy of the client that is valid until the step ends. The copy is made at most once per step. */
 export function draftClient(turn: ClientTurn): MutableClient {
   turn.draft ??= new MutableClient(turn.client);
   turn.client = turn.draft;
   return turn.draft;
 }
 
-/** When a client asks, and by which settings. */
+/** The time, settings and client address needed to start an attempt. */
 interface CallContext extends Pick<ClientTurn, 'nowUs' | 'spec'> {
   readonly client: Pick<ClientMember, 'address'>;
 }
 
 export type CallEnding = Pick<FinishedOperation, 'outcome' | 'reason'> & Partial<FinishedOperation>;
-/** A request is sent again, now or after a rest, or it is over. */
+/** What happens next to a request: either another attempt (immediately or after a backoff), or its final outcome. */
 export type RetryOrEnding<C> =
   | { readonly call: C; readonly ending?: never }
   | { readonly call: null; readonly ending: CallEnding };
 
-/** Records what happened. `build` is only called when events are explained, so that a fast run pays nothing for it. */
+/** Records a trace event. `build` is only called when the step is explained, so fast runs do not pay for it. */
 export function emitClientNote({ explain, effects }: ClientTurn, build: () => ClusterNote): void {
   if (explain) effects.push({ type: 'Note', note: build(), causes: [] });
 }
 
-/** Which server a client asks if it knows no leader: a random one, but not the one that it has just asked. */
+/** Picks the server to ask when the client knows no leader: a random one other than `excluded` (0 excludes none). */
 function pickRandomServer(
   { client: { address }, spec }: CallContext,
   request: number,
@@ -63,7 +63,6 @@ function pickRandomServer(
   return picked < excluded ? picked : picked + 1;
 }
 
-/** The first attempt of a request. */
 export function createFirstAttempt(turn: CallContext, request: number, server: ServerId | null): PendingCall {
   return {
     request,
@@ -76,15 +75,16 @@ export function createFirstAttempt(turn: CallContext, request: number, server: S
   };
 }
 
-/** The client asks the server that was named as the leader, unless it has been sent on too often. */
+/** Retargets the request at the server named as leader. After too many redirects, the attempt fails instead. */
 export function followRedirect<C extends PendingCall>(turn: ClientTurn, call: C, server: ServerId): RetryOrEnding<C> {
   if (call.redirects >= MAX_REDIRECTS) return backOffOrFail(turn, call, 'tooManyRedirects', false);
   return { call: { ...call, server, redirects: call.redirects + 1 } };
 }
 
 /**
- * The attempt has failed. If the client may retry, it first rests for a heartbeat interval, because an election takes time.
- * `uncertain`: a leader may have appended the command. Then nobody can say any more that the request has failed.
+ * Handles a failed attempt. If retries remain, the client backs off for one heartbeat interval, because an election
+ * takes time. `uncertain` means that a leader may have appended the command; from then on the request can no longer be
+ * reported as failed.
  */
 export function backOffOrFail<C extends PendingCall>(
   turn: ClientTurn,
@@ -103,7 +103,7 @@ export function backOffOrFail<C extends PendingCall>(
   };
 }
 
-/** An attempt has timed out, or the rest after it is over. The client asks another server if it may. */
+/** Handles an attempt that timed out, or the end of a backoff: retries with another server if retries remain. */
 export function retryAfterDeadline<C extends PendingCall>(turn: CallContext, call: C): RetryOrEnding<C> {
   const { nowUs, spec } = turn;
   if (call.retries >= spec.raft.clientRetries) return { call: null, ending: { outcome: 'unknown', reason: 'timeout' } };
@@ -121,8 +121,8 @@ export function retryAfterDeadline<C extends PendingCall>(turn: CallContext, cal
 }
 
 /**
- * Whether a refusal or a redirect comes from the server that the client waits for. Any other is late or was doubled by the
- * network: to follow it would send the command a second time, or call a command failed that the leader has appended.
+ * Returns whether a refusal or redirect comes from the server that the client is waiting for. Any other one is late or
+ * duplicated, and acting on it would send the command twice or report an appended command as failed.
  */
 export function isFromCurrentAttempt(call: PendingCall, from: ServerId): boolean {
   return from === call.server && !call.resting;

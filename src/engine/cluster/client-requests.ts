@@ -13,14 +13,14 @@ export function isRequestFromClient(message: Exclude<WireMessage, ClientResponse
   );
 }
 
-/** The command that a server appends for a client's request, with what is needed to recognize copies of it. */
+/** Builds the log command for a client's request, including the data needed to detect duplicates. */
 export function requestToCommand(
   incoming: RequestFromClient,
   client: number,
   localUs: number,
   config: RaftConfig,
 ): Command {
-  // Entries only have a time if sessions expire with time.
+  // Entries carry a timestamp only if sessions expire by time.
   const timed = config.sessionTimeoutMs > 0 && config.sessions === 'sessions' ? { leaderUs: localUs } : null;
   switch (incoming.type) {
     case 'RegisterClientRequest':
@@ -38,7 +38,7 @@ export function requestToCommand(
   }
 }
 
-/** The result of the entry at `index`, found by applying the server's log from its beginning. */
+/** Returns the result of the entry at `index`, computed by replaying the server's log from its snapshot. */
 export function replayResultAt({ log, snapshot }: Server, index: number): CommandResult {
   const draft = new StateMachineDraft(snapshot === null ? EMPTY_STATE_MACHINE : machineFromSnapshotData(snapshot.data));
   let result: CommandResult = { ok: true, value: null };
@@ -49,7 +49,7 @@ export function replayResultAt({ log, snapshot }: Server, index: number): Comman
   return result;
 }
 
-/** The stored response to a request, if the leader has one. */
+/** Returns the response cached in the client's session, or null if there is none or the server is not the leader. */
 export function findCachedResponse({ raft, machine }: ServerMember, message: WireMessage): ClientResponse | null {
   if (raft.role !== 'leader' || message.type !== 'ClientRequest' || message.session === undefined) return null;
   const { request } = message;
@@ -59,7 +59,7 @@ export function findCachedResponse({ raft, machine }: ServerMember, message: Wir
   return { type: 'ClientResponse', request, status: 'ok', result, index, term: raft.log.termAt(index) ?? 0 };
 }
 
-/** What Raft is told of a read that needs no entry in the log. */
+/** Builds the Raft input for a read that bypasses the log. */
 export function createReadInput(message: ClientRequest, mode: DirectRead, from: Address, localUs: number): Input {
   const { request, operation, minIndex = 0 } = message;
   const tag = { client: from, request };

@@ -12,12 +12,12 @@ import {
 import type { CommandResult } from './sessions.ts';
 import { type ClientResponse, KEEP_ALIVE_TIMER, type SessionRequest } from './types.ts';
 
-/** Whether the client needs a session before it can send commands. */
+/** Returns whether the client must register a session before it can send commands. */
 export function needsSession({ client, spec }: ClientTurn): boolean {
   return spec.raft.sessions === 'sessions' && (client.session === 0 || client.sessionExpired);
 }
 
-/** The client asks for a session, or to keep the one that it has. */
+/** Sends a request to register a session or to keep the current one alive. */
 export function startSessionRequest(turn: ClientTurn, kind: SessionRequest['kind'], server: number | null): void {
   const next = draftClient(turn);
   next.errandCount++;
@@ -40,7 +40,7 @@ function trackPending(turn: ClientTurn, errand: SessionRequest): void {
   draftClient(turn).errand = errand;
 }
 
-/** The client gets the response about its session. The caller sends the commands that waited for it. */
+/** Handles the response to a session request. The caller then sends the commands that were queued for the session. */
 export function handleSessionResponse(
   turn: ClientTurn,
   errand: SessionRequest,
@@ -88,7 +88,7 @@ function finish(turn: ClientTurn, { kind }: SessionRequest, result: CommandResul
   if (result.ok) scheduleKeepAlive(turn);
 }
 
-/** The client sends three keep-alives before an idle session would expire. */
+/** Schedules the next keep-alive at a third of the session timeout. */
 function scheduleKeepAlive({ spec, effects }: ClientTurn): void {
   const { sessionTimeoutMs } = spec.raft;
   if (sessionTimeoutMs === 0) return;
@@ -96,7 +96,10 @@ function scheduleKeepAlive({ spec, effects }: ClientTurn): void {
   effects.push({ type: 'SetTimer', timer: KEEP_ALIVE_TIMER, lowUs: everyUs, highUs: everyUs });
 }
 
-/** The keep-alive timer ran out. The client uses its session so that it does not expire. */
+/**
+ * Sends a keep-alive so that the session does not expire, unless a session request is pending or it has already
+ * expired.
+ */
 export function handleKeepAliveTimer(turn: ClientTurn): void {
   const { errand, sessionExpired } = turn.client;
   if (errand === null && !sessionExpired) startSessionRequest(turn, 'keepAlive', null);

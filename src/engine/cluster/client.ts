@@ -58,7 +58,9 @@ export function createClient(address: number): ClientMember {
   });
 }
 
-/** A client sends its requests, follows the servers' hints to the leader, and retries as often as it may. */
+/**
+ * Runs one step of a client. A client sends its requests, follows redirects to the leader, and retries up to its limit.
+ */
 export function stepClient(
   client: ClientMember,
   input: ClusterInput,
@@ -94,19 +96,24 @@ function startOperation(turn: ClientTurn, order: ClientOrder): void {
   else sendOperation(turn, queued);
 }
 
-/** How a read is answered without an entry in the log. Undefined if it needs one. The order decides, then the scenario. */
+/**
+ * Returns how a read bypasses the log, or undefined if the operation needs a log entry. The order's mode overrides the
+ * scenario's.
+ */
 function getDirectReadMode({ operation, read }: ClientOrder, spec: ClusterSpec): DirectRead | undefined {
   if (operation.kind !== 'get') return undefined;
   const mode = read ?? spec.raft.reads;
   return mode === 'log' ? undefined : mode;
 }
 
-/** A read without an entry in the log needs no session: it does no harm if it happens twice. */
+/** Reads that bypass the log need no session, because executing them twice is harmless. */
 function usesSession(order: ClientOrder, spec: ClusterSpec): boolean {
   return spec.raft.sessions === 'sessions' && getDirectReadMode(order, spec) === undefined;
 }
 
-/** The request of a client. A direct read says what the client has seen. */
+/**
+ * Builds a request without a session. A read that bypasses the log carries the highest index that the client has seen.
+ */
 export function buildClientRequest(
   { seenIndex }: ClientMember,
   { request, operation, read }: PendingOperation,
@@ -115,7 +122,7 @@ export function buildClientRequest(
   return { type: 'ClientRequest', request, operation, read, minIndex: seenIndex === 0 ? undefined : seenIndex };
 }
 
-/** Commands that wait for a session are sent when there is one. If there is none, the client asks for it. */
+/** Sends the queued commands if the client has a session. Otherwise registers one first. */
 function flushQueue(turn: ClientTurn): void {
   const { queued, errand } = turn.client;
   if (needsSession(turn)) {
@@ -130,7 +137,7 @@ function firstAttempt(turn: ClientTurn, queued: QueuedOperation, session: number
   const { request, order, startedAtUs, startedStep } = queued;
   const { operation } = order;
   const { server, deadlineUs } = createFirstAttempt(turn, request, order.server);
-  // All members by name: with a spread, clients under load took a quarter longer.
+  // Fields are listed explicitly: with a spread, clients under load were 25% slower.
   return {
     request,
     server,
@@ -161,7 +168,7 @@ function trackPending(turn: ClientTurn, call: PendingOperation): void {
   turn.calls.push(call);
 }
 
-/** In a session, a request also says up to where the client has its responses. */
+/** Within a session, the request also carries the lowest request number that is still unanswered. */
 function send({ client, effects }: ClientTurn, pending: PendingOperation): void {
   const { request, operation, server, session } = pending;
   const firstUnanswered = client.pending.first?.request ?? request;
@@ -194,7 +201,7 @@ function handleResponse(turn: ClientTurn, from: number, response: ClientResponse
   }
 }
 
-/** With its session a client loses the means to know what became of its request. */
+/** If the session has expired, the client cannot know whether its request was executed, so the outcome is unknown. */
 function handleOkResponse(
   turn: ClientTurn,
   pending: PendingOperation,
@@ -226,7 +233,9 @@ function trackOrFinish(
   else trackPending(turn, call);
 }
 
-/** No answer in time says nothing about what happened. */
+/**
+ * Retries or ends every request whose deadline has passed. A timeout does not tell whether the request was executed.
+ */
 function handleDeadlines(turn: ClientTurn): void {
   const { errand, pending } = turn.client;
   if (errand !== null && errand.deadlineUs <= turn.nowUs) {
@@ -247,7 +256,7 @@ function retry(turn: ClientTurn, late: PendingOperation): void {
   send(turn, nextStep.call);
 }
 
-/** If the client gets no session, nothing was asked, so what waited for one has failed for certain. */
+/** If registering a session has failed, the queued operations were never sent, so they have definitely failed. */
 function failQueueWithoutSession(turn: ClientTurn, { kind }: SessionRequest): void {
   const { errand, queued } = turn.client;
   if (kind === 'keepAlive' || errand !== null || !needsSession(turn)) return;
@@ -283,7 +292,7 @@ function finish(turn: ClientTurn, pending: PendingOperation, ending: CallEnding)
   next.finished = next.finished.push(finished);
 }
 
-/** The question whose time is over first; the one that was asked first among equals. */
+/** Returns the pending request with the earliest deadline. Ties go to the lowest request number. */
 function findEarliestCall({ client, calls }: ClientTurn): PendingCall | null {
   let urgent: PendingCall | null = client.urgent;
   if (urgent === null || !isWaiting(client, urgent)) {

@@ -37,7 +37,10 @@ import {
 
 type ClusterProtocol = SimProtocol<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder>;
 
-/** The cluster's Raft settings, with this server's overrides: those of the scenario, then those set while it runs. */
+/**
+ * Returns the cluster's Raft settings with this server's overrides: first those of the scenario, then those set during
+ * the run.
+ */
 export function getServerRaftConfig(
   spec: ClusterSpec,
   id: number,
@@ -48,7 +51,10 @@ export function getServerRaftConfig(
   return { ...spec.raft, ...(spec.serverFlags?.[id - 1] ?? {}), ...switches, electionTimeoutUs, explain };
 }
 
-/** Whoever sends a snapshot works for each of its keys as for an entry. */
+/**
+ * Returns a function for the processing time that sending a message costs. Each key of a snapshot costs as much as a
+ * log entry.
+ */
 function createSendCost({ commandUs, entryUs }: ServerWork): (message: WireMessage) => number {
   return (message) => {
     switch (message.type) {
@@ -82,7 +88,8 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
       spec.electionTimeout,
       spec.heartbeatUs,
     );
-  // By server id. Servers without overrides share one context, in place 0 for those that join later.
+  // Indexed by server id. Servers without overrides share one context, which is also at index 0 for servers that join
+  // later.
   const createContexts = (explain: boolean): readonly ServerContext[] => {
     const common = createContext(0, explain);
     return Array.from({ length: spec.servers + 1 }, (_, id) =>
@@ -91,7 +98,8 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
   };
   const quiet = createContexts(false);
   const explaining = createContexts(true);
-  // What an action sets while the run goes on belongs to one server.
+  // Switches set by an action during the run apply to a single server, so their contexts are cached per switches
+  // object.
   const changed = new WeakMap<HostSwitches, { quiet: ServerContext; explaining: ServerContext }>();
   const changedContext = (id: number, explain: boolean, switches: HostSwitches): ServerContext => {
     let contexts = changed.get(switches);
@@ -119,7 +127,7 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
     blankDisk: (address) => {
       if (address > CLIENT_ADDRESS_BASE) return null;
       const blank = createBlankDisk(spec, address);
-      // Nobody can tell a new disk from one that was emptied.
+      // A server cannot distinguish a new disk from a wiped one.
       return getServerRaftConfig(spec, address, false).catchUpBeforeVote
         ? { ...blank, mayVote: 'onceCaughtUp' }
         : blank;
@@ -143,15 +151,15 @@ function toSimSettings(spec: ClusterSpec): SimSettings {
   };
 }
 
-/** A spec that is ready to run. Everything that does not change is built once, so that opening a run is cheap. */
+/** A cluster spec prepared for running. Everything immutable is built once, so that opening a run is cheap. */
 export interface ClusterEngine {
   readonly spec: ClusterSpec;
   readonly plan: ActionPlan<ClusterOrder>;
-  /** Continues from `world`, or starts the run. `explain`: with events. */
+  /** Continues from `world`, or starts the run if it is null. With `explain`, the run records trace events. */
   open(world: World | null, explain: boolean): ClusterRun;
 }
 
-/** `plan` is that of the spec's actions, for whoever has it already. */
+/** Prepares a spec for running. Pass `plan` if the spec's actions have already been compiled. */
 export function createEngine(spec: ClusterSpec, plan = getActionPlan(spec.actions)): ClusterEngine {
   const protocol = selectProtocol(spec);
   const settings = toSimSettings(spec);
@@ -165,12 +173,14 @@ export function createEngine(spec: ClusterSpec, plan = getActionPlan(spec.action
   return { spec, plan, open };
 }
 
-/** Opens a run of a spec that is needed only once. */
+/** Opens a run without keeping the engine, for a spec that is run only once. */
 export function openClusterRun(spec: ClusterSpec, world: World | null = null, explain = false): ClusterRun {
   return createEngine(spec).open(world, explain);
 }
 
-/** One step as a pure function: the next world and the events. Null if nothing is left to happen. */
+/**
+ * Runs one step as a pure function. Returns the next world and the step's events, or null if nothing is left to happen.
+ */
 export function advanceWorld(
   engine: ClusterEngine,
   world: World,
@@ -181,7 +191,7 @@ export function advanceWorld(
   return { world: run.world(), events };
 }
 
-/** The connection between two hosts as the spec has it, also for servers that joined later. */
+/** Returns the link between two hosts as configured in the spec. Servers that joined later get the newcomer link. */
 export function getSpecLink(spec: ClusterSpec, from: number, to: number): NetworkLink {
   const hostIndex = (address: number): number | null => {
     if (address > CLIENT_ADDRESS_BASE) return spec.servers + address - CLIENT_ADDRESS_BASE - 1;
@@ -191,7 +201,10 @@ export function getSpecLink(spec: ClusterSpec, from: number, to: number): Networ
   return a === null || b === null ? spec.newcomer.link : at(spec.links, a * (spec.servers + spec.clients) + b);
 }
 
-/** An action with the server that leads in place of `LEADER`. Null if it needs a leader and no server leads. */
+/**
+ * Replaces the `LEADER_PLACEHOLDER` placeholder in an action with the current leader. Returns null if the action needs
+ * a leader and there is none.
+ */
 function resolveLeaderPlaceholder(action: ClusterAction, hosts: World['hosts']): ClusterAction | null {
   if (!usesLeaderPlaceholder(action)) return action;
   const leader = findCurrentLeader({ hosts })?.host.address;
@@ -226,7 +239,10 @@ function usesLeaderPlaceholder(action: ClusterAction): boolean {
   return 'server' in action && action.server === LEADER_PLACEHOLDER;
 }
 
-/** The leader is in the group that names it so, whichever group its own name is in. */
+/**
+ * Moves the leader into the group that contains the `LEADER_PLACEHOLDER` placeholder, even if another group lists it by
+ * name.
+ */
 function resolveLeaderInGroups(
   groups: readonly (readonly Address[])[],
   leader: Address,
@@ -237,24 +253,26 @@ function resolveLeaderInGroups(
   });
 }
 
-/** So many messages, writes and actions may be kept for each step. */
+/** Checkpoint budget: how many messages, writes and action counters may be stored per step. */
 const ITEMS_PER_STEP = 4;
-/** Nobody could look at more messages and writes under way, nor keep more steps. */
+/**
+ * Size limits of a run: more in-flight messages and writes could not be displayed, and more steps could not be stored.
+ */
 const MAX_IN_FLIGHT = 10_000;
 const MAX_STEPS = 5_000_000;
 
-/** Whether a run is to go no further. */
+/** Returns whether the run has hit a size limit and must stop. */
 export function exceedsRunLimits(run: ClusterRun): boolean {
   return countInFlight(run) > MAX_IN_FLIGHT || run.step >= MAX_STEPS;
 }
 
-/** A world with very much in it is kept less often: then what is kept grows with the run, not with its square. */
+/** Large worlds are checkpointed less often, so that memory grows linearly with the run instead of quadratically. */
 export function isWorthCheckpointing(run: ClusterRun, last: World): boolean {
-  // A world also counts the matches of each action that waits for an event.
+  // A world also stores a match counter for each event-triggered action.
   return countInFlight(run) + last.actionsDone.matches.length <= ITEMS_PER_STEP * (run.step - last.step);
 }
 
-/** How many messages and writes have begun and are not over. */
+/** Counts the messages and disk writes that have started and not yet finished. */
 function countInFlight({ queue, held, hosts }: ClusterRun): number {
   return queue.size + held.length + hosts.reduce((sum, { inbox }) => sum + inbox.length, 0);
 }

@@ -4,7 +4,7 @@ import type { Command, Operation, SessionStamp } from '../../raft/command.ts';
 import type { Configuration } from '../../raft/configuration.ts';
 import { formatAddress } from './names.ts';
 
-/** As `parseOperation` in `parse-command.ts` reads it. */
+/** Formats an operation in the syntax that `parseOperation` reads. */
 export function formatOperation(operation: Operation): string {
   switch (operation.kind) {
     case 'set':
@@ -24,8 +24,9 @@ export function formatOperation(operation: Operation): string {
 }
 
 /**
- * A command as files have it: an operation, `no-op`, a configuration, `register` or `keep-alive 7`. In some clusters the
- * client and its request follow, `(C1 #3)`, or the session, `(session 7 #3)`, and the leader's time, `at 120.5`.
+ * Formats a command as it is written in files: an operation, `no-op`, a configuration, `register` or `keep-alive 7`.
+ * Where present, it is followed by the client and request, `(C1 #3)`, or the session, `(session 7 #3)`, and the
+ * leader's time, `at 120.5`.
  */
 export function formatCommand(command: Command): string {
   switch (command.kind) {
@@ -55,7 +56,7 @@ function formatLeaderTime(leaderUs: number | undefined): string {
   return leaderUs === undefined ? '' : ` at ${usToMs(leaderUs)}`;
 }
 
-/** A command as a log cell shows it: `x=3`, `x+1`, `shl`. */
+/** Returns the short label of a command for a log cell: `x=3`, `x+1`, `shl`. */
 export function formatCommandLabel(command: Command): string {
   if (command.kind === 'noop') return 'no-op';
   if (command.kind === 'configuration') return formatConfigurationLabel(command.configuration);
@@ -80,7 +81,10 @@ export function formatCommandLabel(command: Command): string {
   }
 }
 
-/** `configuration S1,S2,S3`. Joint: `configuration S1,S2>S2,S3`, old before new. With learners: ` learners S4`. */
+/**
+ * Formats a configuration as `configuration S1,S2,S3`. Joint: `configuration S1,S2>S2,S3`, old before new. Learners are
+ * appended as ` learners S4`.
+ */
 export function formatConfiguration({ voters, learners, old }: Configuration): string {
   const joint = old === null ? '' : `${formatServerList(old)}>`;
   return `configuration ${joint}${formatServerList(voters)}${learners.length === 0 ? '' : ` learners ${formatServerList(learners)}`}`;
@@ -90,7 +94,7 @@ function formatServerList(servers: readonly number[]): string {
   return servers.map(formatAddress).join(',');
 }
 
-/** A configuration as a log cell shows it: `C 123`, joint `C 12|23`, with learners `C 123+4`. */
+/** Returns the short label of a configuration for a log cell: `C 123`, joint `C 12|23`, with learners `C 123+4`. */
 export function formatConfigurationLabel({ voters, learners, old }: Configuration): string {
   const joint = old === null ? '' : `${old.join('')}|`;
   return `C ${joint}${voters.join('')}${learners.length === 0 ? '' : `+${learners.join('')}`}`;

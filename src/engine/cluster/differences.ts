@@ -7,20 +7,23 @@ import { encodeEntry } from './encode-parts.ts';
 import { formatAddress } from './names.ts';
 import type { ClusterHost, World } from './types.ts';
 
-/** A value that differs between two worlds. Null if one of them does not have it. */
+/** A value that differs between two worlds. `one` or `other` is null if that world does not have the value. */
 export interface WorldDifference {
   /** The name of a host, or `network`. */
   readonly where: string;
-  /** Where in the state (docs/traces.md) the value is: `memory.log[5]`, or `memory.log[21..900]`. The first log entry is 1. */
+  /**
+   * The path of the value in the encoded state (docs/traces.md), such as `memory.log[5]` or `memory.log[21..900]`. Log
+   * indexes start at 1.
+   */
   readonly path: string;
   readonly one: string | null;
   readonly other: string | null;
 }
 
-/** These times differ between any two moments, so they say nothing. */
+/** These fields differ between any two moments, so comparing them is not informative. */
 const IGNORED_TIME_FIELDS = ['timers', 'heardUs', 'heardLeaderUs', 'clock'];
 
-/** Every difference between two worlds except times: first the hosts, then messages on their way and cut connections. */
+/** Lists every difference between two worlds except times: first the hosts, then in-flight messages and cut links. */
 export function diffWorlds(one: World, other: World): WorldDifference[] {
   const [a, b] = [encodeWorldLazily(one), encodeWorldLazily(other)];
   const found: WorldDifference[] = [];
@@ -41,7 +44,10 @@ export function diffWorlds(one: World, other: World): WorldDifference[] {
   return found;
 }
 
-/** A host without the lists that grow with the run. The encoding leaves memory out if it equals the disk. */
+/**
+ * Strips an encoded host of times and of the lists that grow with the run. The encoding omits `memory` if it equals the
+ * disk.
+ */
 function toComparableHost(host: LazyRecord, hasMemory: boolean): LazyRecord {
   const { disk, memory = disk, pending, finished: _, writes, ...rest } = host;
   const kept = Object.fromEntries(Object.entries(rest).filter(([key]) => !IGNORED_TIME_FIELDS.includes(key)));
@@ -57,7 +63,7 @@ function replaceLogWithLength(write: LazyRecord): LazyRecord {
   return { ...write, disk: { ...disk, entries: (log as LazyList | undefined)?.length } };
 }
 
-/** A list that grows with the run, by the numbers from `first` to `last`. */
+/** A list that grows with the run, indexed from `first` to `last`. */
 interface IndexedList<T> {
   readonly first: number;
   readonly last: number;
@@ -97,7 +103,10 @@ function finishedOperationsAsList({ state }: ClusterHost): IndexedList<Operation
   return { first: 1, last: operations.length - 1, at: (request) => operations[request] };
 }
 
-/** Of a long list, so many differences are told one by one from each end. All that lies between them is one difference. */
+/**
+ * In a long list, this many differences are listed individually from each end. Everything between them is merged into
+ * one.
+ */
 const MAX_LISTED_PER_END = 20;
 
 function compareLists<T>(
@@ -137,7 +146,7 @@ function byRequest(operations: LazyJson | undefined): LazyRecord {
   return Object.fromEntries(list.map(({ request, operation }) => [request, operation]));
 }
 
-/** Messages are compared by name only: either a message is on its way or it is not. */
+/** Messages are compared by name only: a message is either in flight or not. */
 function byName(messages: LazyJson | undefined): LazyRecord {
   const list = (messages ?? []) as readonly { readonly name: string; readonly type: string }[];
   return Object.fromEntries(list.map(({ name, type }) => [name, type]));
@@ -167,7 +176,7 @@ function compare(
   }
 }
 
-/** Whether the value has members, which are compared one by one. */
+/** Returns whether the value is an object whose properties are compared individually. */
 function isRecord(value: LazyJson | undefined): value is LazyRecord {
   return value !== null && typeof value === 'object' && !Array.isArray(value) && !(value instanceof LazyList);
 }
@@ -178,7 +187,7 @@ function formatValue(value: LazyJson | undefined): string | null {
   return value === undefined ? null : typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-/** Whether the same difference is in the memory and on the disk. It is shown once. */
+/** Returns whether a difference in memory repeats one on disk, in which case it is shown only once. */
 function duplicatesDiskDifference({ path, one, other }: WorldDifference, all: readonly WorldDifference[]): boolean {
   if (!path.startsWith('memory.')) return false;
   const onDisk = `disk.${path.slice('memory.'.length)}`;

@@ -16,8 +16,8 @@ import {
 import type { StateMachine } from './machine.ts';
 
 /**
- * The user sets a value of a running server. Raft never does this, so safety rules can break afterwards; that is what it
- * is for. Only impossible values are refused, such as an index beyond the log or a follower's nextIndex.
+ * A manual change to one value of a running server. Raft never does this, so invariants may be violated afterwards,
+ * which is the purpose. Only impossible values are rejected, such as an index beyond the log or a follower's nextIndex.
  */
 export type ServerEdit =
   | { readonly field: 'currentTerm' | 'commitIndex' | 'lastApplied'; readonly value: number }
@@ -25,9 +25,9 @@ export type ServerEdit =
   | { readonly field: 'role'; readonly value: Role }
   | { readonly field: 'votes'; readonly value: readonly ServerId[] }
   | { readonly field: 'nextIndex' | 'matchIndex'; readonly of: ServerId; readonly value: number }
-  /** The entry at an index, or right after the last one. Null removes it and all that follow. */
+  /** Sets the entry at an index, or appends one after the last. Null removes the entry and all that follow. */
   | { readonly field: 'log'; readonly index: number; readonly value: Entry | null }
-  /** A key of the state machine. Null removes it. */
+  /** Sets a key of the state machine. Null removes it. */
   | { readonly field: 'contents'; readonly key: string; readonly value: Value | null };
 
 export interface EditOrder {
@@ -38,11 +38,14 @@ export interface EditOrder {
 /** Why a value cannot be set, and what is allowed. */
 export type EditProblem =
   | { readonly reason: 'outside'; readonly low: number; readonly high: number }
-  /** Only these entries can be removed. The ones before are committed or applied. */
+  /** Only entries in this range can be removed. Earlier ones are committed or applied. */
   | { readonly reason: 'committed'; readonly low: number; readonly high: number }
   | { readonly reason: 'notLeader' | 'notFollowed' | 'noVotes' | 'noTerm' };
 
-/** Whether a majority can be complete because of the edit. A commitIndex that the user sets stays as it is. */
+/**
+ * Returns whether the edit can complete a majority. False for commitIndex, so that a value set by the user is left
+ * alone.
+ */
 export function editAffectsMajority({ field }: ServerEdit): boolean {
   return ['currentTerm', 'role', 'votes', 'matchIndex', 'log'].includes(field);
 }
@@ -54,7 +57,7 @@ interface Editable {
 
 const MAX_TERM = 1_000_000_000;
 
-/** Why the value cannot be set. Null if it can. */
+/** Returns why the edit is not allowed, or null if it is. */
 export function validateEdit({ raft }: Pick<Editable, 'raft'>, edit: ServerEdit): EditProblem | null {
   const { log } = raft;
   switch (edit.field) {
@@ -97,7 +100,9 @@ function validateEntryEdit({ log, commitIndex, lastApplied }: Server, index: num
   return { reason: 'committed', low, high: log.lastIndex } as const;
 }
 
-/** The member with the new value, which must be possible. `localUs` is what its clock says. */
+/**
+ * Returns a copy of the member with the edit applied. The edit must be valid. `localUs` is the server's clock reading.
+ */
 export function applyEdit<M extends Editable>(member: M, edit: ServerEdit, localUs: number): M {
   if (edit.field === 'contents') {
     const contents = new Map(member.machine.contents);
@@ -134,13 +139,13 @@ function applyRaftEdit(
     case 'matchIndex':
       if (next.role !== 'leader') return next;
       next[edit.field] = replacedAt(next[edit.field], edit.of, edit.value);
-      // The requests on their way in a pipeline may not fit any more.
+      // The pipelined requests in flight may no longer match the edited index.
       if (next.inFlight.length > 0) next.inFlight = replacedAt(next.inFlight, edit.of, null);
       return next;
   }
 }
 
-/** The server changes its role as if that had happened just now. */
+/** Returns the server in another role, as if it had just entered that role. */
 function withRole(raft: Server, role: Role, localUs: number): Server {
   if (role === raft.role) return raft;
   const follower = new MutableFollower(raft);
@@ -157,12 +162,18 @@ function withRole(raft: Server, role: Role, localUs: number): Server {
   }
 }
 
-/** Two logs that share an entry are taken to share all before it (safety/change.ts), so none after the new one is shared. */
+/**
+ * The invariant checks assume that logs sharing an entry object also share all earlier entries (safety/change.ts), so
+ * the entries after an edited one must be cloned.
+ */
 function cloneEntries(entries: readonly Entry[]): Entry[] {
   return entries.map((entry) => ({ ...entry }));
 }
 
-/** The configuration follows from the log. What a leader knows of the others ends where its log ends. */
+/**
+ * Replaces, appends or removes a log entry. Recomputes the configuration from the log, and clamps a leader's nextIndex
+ * and matchIndex to a shortened log.
+ */
 function withEntry(raft: Server, index: number, entry: Entry | null): Server {
   const { baseIndex, baseTerm } = raft.log;
   const offset = index - baseIndex - 1;

@@ -26,15 +26,16 @@ import type {
 } from './types.ts';
 
 /**
- * The parts of the encoding that `stateHash` is computed from (docs/traces.md). A change here changes hashes that have been
- * published. Everything is plain JSON with names for addresses and text for commands. Default values are left out.
+ * Building blocks of the encoding from which `stateHash` is computed (docs/traces.md). Any change here changes
+ * published hashes. The output is plain JSON, with names for addresses and text for commands. Default values are
+ * omitted.
  */
 
 function nameOrNull(address: number | null): string | undefined {
   return address === null ? undefined : formatAddress(address);
 }
 
-/** Only the term for a no-op, otherwise the term and the command. */
+/** Encodes a no-op entry as its term, and any other entry as `[term, command]`. */
 export function encodeEntry(entry: Entry): Json {
   return entry.command.kind === 'noop' ? entry.term : [entry.term, formatCommand(entry.command)];
 }
@@ -59,7 +60,9 @@ function encodeSnapshot(snapshot: Snapshot | null, servers: number): JsonRecord 
   return { lastIndex, lastTerm, ...encodeVoters(configuration, servers), contents, ...encodeSessions(machine) };
 }
 
-/** `servers` is the number of servers. A configuration of all of them is the default. */
+/**
+ * Encodes a server's persistent state. `servers` is the cluster size: a configuration of all servers is the default.
+ */
 export function encodeDurableState(durable: Durable, servers: number): LazyRecord {
   const { configuration, baseConfiguration } = durable;
   return {
@@ -75,7 +78,7 @@ export function encodeDurableState(durable: Durable, servers: number): LazyRecor
   };
 }
 
-/** Left out if all servers are voters. */
+/** Omits `voters` if all servers are voters. */
 function encodeVoters({ voters, learners, old }: Configuration, servers: number): JsonRecord {
   const isDefault = voters.length === servers && voters.every((id, index) => id === index + 1);
   return {
@@ -85,7 +88,7 @@ function encodeVoters({ voters, learners, old }: Configuration, servers: number)
   };
 }
 
-/** What a server has only in memory. */
+/** Encodes the state that a server holds only in memory. */
 export function encodeVolatileState(server: Server): LazyRecord {
   const common: LazyRecord = {
     role: omitIfDefault(server.role, 'follower'),
@@ -163,7 +166,7 @@ function encodeChange({ target, catchUp }: PendingChange): JsonRecord {
   return { ...wanted, catchUp: { servers: servers.map(formatAddress), round, endIndex, startedUs, progressUs } };
 }
 
-/** The values of the servers that the leader sends entries to. */
+/** Encodes one value per follower of the leader, omitting defaults. */
 function encodeByPeer(server: Leader, values: readonly number[], defaultValue: number | null): JsonRecord | undefined {
   const record: { [name: string]: Json } = {};
   for (const id of followersOf(server)) {
@@ -173,7 +176,7 @@ function encodeByPeer(server: Leader, values: readonly number[], defaultValue: n
   return Object.keys(record).length === 0 ? undefined : record;
 }
 
-/** The names of the voters. If there are learners or old voters, the text that a log has. */
+/** Returns the voters' names, or the configuration's text form if it has learners or old voters. */
 function encodeLastConfig(configuration: Configuration): Json {
   const { voters, learners, old } = configuration;
   return learners.length === 0 && old === null ? voters.map(formatAddress) : formatConfiguration(configuration);
@@ -300,7 +303,7 @@ export function encodeFinishedOperation(finished: FinishedOperation): JsonRecord
   };
 }
 
-/** Leaves the value out (undefined) if it is the default. */
+/** Returns undefined if the value equals the default, so that the encoding omits it. */
 export function omitIfDefault<T extends Json>(value: T, defaultValue: Json): T | undefined {
   return value === defaultValue ? undefined : value;
 }
@@ -309,7 +312,7 @@ export function omitIfEmpty<T>(list: readonly T[]): readonly T[] | undefined {
   return list.length === 0 ? undefined : list;
 }
 
-/** For what grows as long as the run does. */
+/** Encodes a list that grows with the run lazily. Returns undefined if it is empty. */
 function lazyListOrOmit(length: number, at: (index: number) => Json): LazyList | undefined {
   return length === 0 ? undefined : new LazyList(length, at);
 }
@@ -323,7 +326,7 @@ function encodeRead({ asker, tag, mode, leader, term, readIndex, round, confirme
 function encodeRounds(rounds: Rounds): Json | undefined {
   if (rounds.started === 0) return undefined;
   const { started, startedUs, confirmed, answered, leaseUntilUs } = rounds;
-  // Written by server id, so that there can be holes.
+  // `answered` is indexed by server id, so it can be sparse.
   const dense = Array.from(answered, (round: number | undefined) => round ?? 0);
   return { started, startedUs, confirmed, answered: dense, leaseUntilUs };
 }
@@ -337,7 +340,7 @@ export function encodeResult(result: CommandResult): Json {
   return result.ok ? { value: result.value } : { error: result.error };
 }
 
-/** The sessions of a state machine by id, and the newest time of a leader in its log. */
+/** Encodes a state machine's sessions in order of id, and the latest leader timestamp that it has applied. */
 export function encodeSessions({ sessions, leaderUs }: StateMachine): JsonRecord {
   const inOrder = [...sessions.values()].sort((a, b) => a.id - b.id);
   return { sessions: omitIfEmpty(inOrder.map(encodeSession)), leaderUs: omitIfDefault(leaderUs, 0) };

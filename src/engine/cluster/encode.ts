@@ -30,20 +30,20 @@ import {
   type World,
 } from './types.ts';
 
-/** Hashed too, so that hashes of different versions never match by accident. */
+/** Included in the hash, so that hashes of different encoding versions never match by accident. */
 const STATE_HASH_VERSION = 1;
 
 /**
- * The state of a run as data (docs/traces.md): time, servers with disk and memory, messages on their way, timers, unfinished
- * writes, clients, cut connections. The same state has the same encoding, however the run got there.
+ * Encodes the state of a run as JSON (docs/traces.md): time, servers with disk and memory, in-flight messages, timers,
+ * pending writes, clients and cut links. Equal states have equal encodings, regardless of how the run reached them.
  */
 export function encodeWorld(world: World): Json {
   return JSON.parse(JSON.stringify(encodeWorldLazily(world))) as Json;
 }
 
 /**
- * The same, but logs and finished operations are encoded only when somebody asks for them. To compare two worlds, name the
- * `other` one: hosts and messages that are the very same objects there are left out, but for their timers.
+ * Like `encodeWorld`, but logs and finished operations are encoded on demand. To compare two worlds, pass the `other`
+ * one: hosts and messages that are the same objects in both are omitted, except for the hosts' timers.
  */
 export function encodeWorldLazily(world: World, other: World | null = null): LazyRecord {
   const servers = world.hosts.filter((host) => host.state.kind === 'server').length;
@@ -68,12 +68,14 @@ export function encodeWorldLazily(world: World, other: World | null = null): Laz
   };
 }
 
-/** The hash of `encodeWorld`, 16 hexadecimal digits. */
+/** Returns the hash of the encoded world as 16 hexadecimal digits. */
 export function stateHash(world: World): string {
   return hash64(canonicalJson(encodeWorldLazily(world)));
 }
 
-/** The same hash, with a pause after each part: long logs take a second. */
+/**
+ * Computes `stateHash` incrementally, awaiting `pause` between chunks, because long logs take about a second to hash.
+ */
 export async function stateHashInSlices(world: World, pause: (done: number) => Promise<unknown>): Promise<string> {
   const hash = new Fnv64();
   for (const chunk of canonicalJsonChunks(encodeWorldLazily(world))) {
@@ -127,7 +129,7 @@ function encodeHost(world: World, host: ClusterHost, index: number, servers: num
   };
 }
 
-/** A server's memory usually equals its disk, and then both have the very same log and snapshot. */
+/** Memory usually equals the disk, and then both hold the same log and snapshot objects, which need not be compared. */
 function memoryEqualsDisk(disk: Disk, { log, snapshot }: Durable, saved: LazyRecord, known: LazyRecord): boolean {
   const same = {
     ...(disk?.log === log && { log: undefined }),
@@ -139,7 +141,7 @@ function memoryEqualsDisk(disk: Disk, { log, snapshot }: Durable, saved: LazyRec
   );
 }
 
-/** Left out if the clock has always been right. */
+/** Returns undefined if the clock has never drifted or jumped. */
 function encodeClock(clock: HostClock, nowUs: number): JsonRecord | undefined {
   if (clock === null) return undefined;
   return { ratePpm: omitIfDefault(clock.ratePpm, NOMINAL_CLOCK_RATE_PPM), localUs: readClockAt(clock, nowUs) };
@@ -164,7 +166,7 @@ function encodeTimers(world: World, index: number): JsonRecord | undefined {
 function encodeWrite(write: PendingWrite<Disk, WireMessage>, servers: number): LazyRecord {
   return {
     startedAtUs: write.startedAtUs,
-    // A hanging disk finishes no write.
+    // A hung disk never completes its writes.
     dueAtUs: write.dueAtUs === Infinity ? undefined : write.dueAtUs,
     disk: encodeDisk(write.disk, servers),
     sends: omitIfEmpty(write.sends.map(({ to, message }) => ({ to: formatAddress(to), ...encodeMessage(message) }))),

@@ -31,13 +31,15 @@ import {
   type World,
 } from './types.ts';
 
-/** The disk of a new server. It only holds the initial configuration, if the server is in it. */
+/**
+ * Returns the disk contents of a new server: empty, except for the initial configuration if the server is part of it.
+ */
 export function createBlankDisk(spec: ClusterSpec, id: number): Durable {
   const { configuration: voters } = spec;
   return createDurableState(voters.includes(id) ? configurationOfVoters(voters) : NO_CONFIGURATION);
 }
 
-/** The state before the protocol has started. */
+/** Returns the state of a run before the protocol has started. */
 export function createInitialWorld(spec: ClusterSpec): World {
   const hosts: ClusterHost[] = [];
   for (let id = 1; id <= spec.servers; id++) {
@@ -75,7 +77,7 @@ function zeros(count: number): number[] {
   return new Array<number>(count).fill(0);
 }
 
-/** By timer, whether it stands still. */
+/** Returns the same `frozen` flag for each of a host's timers. */
 function frozenFlags(frozen: boolean): readonly boolean[] {
   return TIMER_NAMES.map(() => frozen);
 }
@@ -134,7 +136,7 @@ function snapshotAndLog(spec: ClusterSpec, { snapshot, log }: InitialServer): Pi
   return { snapshot: { lastIndex, lastTerm, configuration, data }, log: Log.after(lastIndex, lastTerm, log) };
 }
 
-/** The state machine of a server that does not start empty: its snapshot, and then its committed entries. */
+/** Applies the committed entries of a server that starts with a log, on top of its snapshot. */
 function withCommittedApplied(member: ServerMember): ServerMember {
   const draft = new StateMachineDraft(member.machine);
   const { log, commitIndex } = member.raft;

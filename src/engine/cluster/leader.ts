@@ -1,7 +1,7 @@
 import type { Leader } from '../../raft/server.ts';
 import type { ClusterHost, World } from './types.ts';
 
-/** The leader of the newest term, among the servers that are up. */
+/** Returns the leader with the highest term among the servers that are up, or null if there is none. */
 export function findCurrentLeader(
   world: Pick<World, 'hosts'>,
 ): { readonly host: ClusterHost; readonly raft: Leader } | null {

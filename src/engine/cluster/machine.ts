@@ -10,7 +10,10 @@ import {
   type SessionState,
 } from './sessions.ts';
 
-/** The state machine of a server: keys with values, and sessions. Immutable. `MachineDraft` makes the next one. */
+/**
+ * A server's immutable state machine: a key-value store plus client sessions. `StateMachineDraft` produces the next
+ * version.
+ */
 export interface StateMachine extends SessionState {
   readonly contents: ReadonlyMap<string, Value>;
 }
@@ -19,7 +22,7 @@ export const EMPTY_STATE_MACHINE: StateMachine = { contents: new Map(), sessions
 
 type NoteCallback = (note: SessionNote) => void;
 
-/** A state machine while entries are applied to it. The contents are copied at the first write only. */
+/** A mutable view of a state machine for applying entries. The contents are copied on the first write. */
 export class StateMachineDraft {
   private contents: Map<string, Value> | null = null;
   private readonly original: StateMachine;
@@ -28,7 +31,7 @@ export class StateMachineDraft {
   private readonly note: NoteCallback | null;
   private filter: DuplicateCommandFilter | null = null;
 
-  /** `localUs` is the server's own clock. `note` gets what the trace shows. */
+  /** `localUs` is the server's own clock reading. `note` receives the trace events. */
   constructor(
     machine: StateMachine,
     rules: SessionRules = DEFAULT_SESSION_RULES,
@@ -41,7 +44,10 @@ export class StateMachineDraft {
     this.note = note;
   }
 
-  /** The machine as it is now, or the original object if nothing changed. The draft must not be used afterwards. */
+  /**
+   * Returns the updated state machine, or the original object if nothing changed. The draft must not be used
+   * afterwards.
+   */
   finish(): StateMachine {
     const { contents, filter, original } = this;
     if (contents === null && filter === null) return original;
@@ -105,22 +111,22 @@ export function machineToSnapshotData(machine: StateMachine): SnapshotData {
   return { size: machine.contents.size, contents: machine };
 }
 
-/** A snapshot with these contents and no sessions. */
+/** Creates snapshot data with these key-value pairs and no sessions. */
 export function createSnapshotData(contents: ReadonlyMap<string, Value>): SnapshotData {
   return machineToSnapshotData({ ...EMPTY_STATE_MACHINE, contents });
 }
 
-/** The state machine in a snapshot, which only `snapshotDataOf` makes. */
+/** Extracts the state machine from snapshot data, which is always created by `machineToSnapshotData`. */
 export function machineFromSnapshotData(data: SnapshotData): StateMachine {
   return data.contents as StateMachine;
 }
 
-/** Keys and values in the order in which a snapshot is sent. */
+/** Returns the key-value pairs sorted by key, which is the order in which a snapshot is sent. */
 export function listSortedKeyValues({ contents }: StateMachine): (readonly [string, Value])[] {
   return [...contents].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** The keys and values in one chunk. */
+/** Returns the key-value pairs in one chunk of a snapshot. */
 export function listChunkKeyValues({ data, offset, count }: SnapshotPart): (readonly [string, Value])[] {
   return listSortedKeyValues(machineFromSnapshotData(data)).slice(offset, offset + count);
 }

@@ -21,13 +21,13 @@ import type {
 
 export const NO_STEPS: readonly number[] = [];
 
-/** Turns the effects of a step of Raft into effects for the simulator, and into the next state of the member. */
+/** Translates the effects of one Raft step into simulator effects and the member's next state. */
 export class MemberTurn {
   private readonly before: ServerMember;
   private readonly raft: Server;
-  /** Only made when the state machine is needed. Most steps do not need it. */
+  /** Created lazily, because most steps do not touch the state machine. */
   private draft: StateMachineDraft | null = null;
-  /** The index at which Raft wants a snapshot. 0 if it does not. */
+  /** The index at which Raft requested a snapshot, or 0 if it did not. */
   snapshotIndex = 0;
   private requests: readonly TrackedRequest[];
   private ackSteps: readonly number[];
@@ -70,7 +70,10 @@ export class MemberTurn {
     return { state, effects };
   }
 
-  /** Remembers which message brought each vote and acknowledgement, so that a majority can name its causes. */
+  /**
+   * Records the step in which each vote and acknowledgement arrived, so that a majority event can list them as its
+   * causes.
+   */
   private recordCauseSteps(input: ClusterInput): void {
     const { raft } = this;
     const was = this.before.raft;
@@ -135,7 +138,10 @@ export class MemberTurn {
     }
   }
 
-  /** Each term and vote gets a write of its own: a vote that was given has been on disk, whatever term came next. */
+  /**
+   * A write that changes the term or vote is never merged with others, so every granted vote reaches the disk even if a
+   * newer term follows.
+   */
   private isTermAndVoteUnchanged(): boolean {
     const was = this.before.raft;
     return this.raft.currentTerm === was.currentTerm && this.raft.votedFor === was.votedFor;
@@ -145,7 +151,10 @@ export class MemberTurn {
     this.effects.push({ type: 'Note', note, causes: [] });
   }
 
-  /** The client gets the result of its entry. If another entry took its place, the outcome is unknown. */
+  /**
+   * Applies an entry and sends its result to the waiting client. If a different entry ended up at that index, the
+   * outcome is reported as unknown.
+   */
   private apply({ index, entry }: Extract<Effect, { type: 'Apply' }>): void {
     const result = this.machine.apply(index, entry.command);
     const { term, command } = entry;
@@ -167,7 +176,10 @@ export class MemberTurn {
     this.respond(tag, { type: 'ClientResponse', request: tag.request, status: 'ok', result, index, term });
   }
 
-  /** A copy that was found in the log may wait for an older entry than the requests before it. */
+  /**
+   * Keeps the requests sorted by index: a duplicate found in the log may wait for an older entry than earlier requests
+   * do.
+   */
   private track({ index, term, tag }: TrackedRequest): void {
     if (this.service.answersWhen === 'appended') {
       this.answer(tag, { ok: true, value: null }, index, term);
@@ -178,7 +190,7 @@ export class MemberTurn {
     this.requests = isLast ? tracked : [...tracked].sort((a, b) => a.index - b.index);
   }
 
-  /** The result is found by applying the log up to the entry once more. */
+  /** Answers a duplicate request by replaying the log up to its entry. */
   private repeat({ index, term, tag }: Extract<Effect, { type: 'Repeat' }>): void {
     this.answer(tag, replayResultAt(this.raft, index), index, term);
   }
@@ -196,7 +208,9 @@ export class MemberTurn {
     else this.respond(tag, { type: 'ClientResponse', request, status: 'redirect', leaderHint });
   }
 
-  /** The server is not the leader any more. Others may still commit what it has appended. */
+  /**
+   * Answers all waiting requests after the server has lost leadership. A later leader may still commit their entries.
+   */
   private abandon(): void {
     if (this.service.answersFor === 'anyCommand') return;
     const status = this.service.openCommandsAre;
@@ -208,14 +222,16 @@ export class MemberTurn {
 
   private respond(tag: RequestTag, message: ClientResponse): void {
     const { parallelLeaderWrite } = this.context.config;
-    // What is committed is on the disks of a majority. The response need not wait for this one.
+    // A committed entry is already on a majority of disks, so the response need not wait for this server's disk.
     const to = tag.client;
     this.effects.push(
       parallelLeaderWrite ? { type: 'Send', to, message, leaves: 'atOnce' } : { type: 'Send', to, message },
     );
   }
 
-  /** The causes of a commit are its acknowledgements. The causes of an election are its votes or pre-votes. */
+  /**
+   * Returns the steps that caused an event: the acknowledgements for a commit, the votes or pre-votes for an election.
+   */
   private findCauseSteps(note: Note): readonly number[] {
     const { raft, ackSteps, voteSteps } = this;
     if (note.type === 'RoleChanged' && note.to === 'leader' && raft.role === 'leader') {

@@ -21,13 +21,15 @@ import {
 
 const NO_EFFECTS: readonly ClusterEffect[] = [];
 
-/** A server whose state machine holds what its snapshot says. Entries are applied again as commitIndex advances. */
+/**
+ * Wraps a Raft server with a state machine restored from its snapshot. Entries are reapplied as commitIndex advances.
+ */
 export function createServerMember(raft: Server): ServerMember {
   const machine = raft.snapshot === null ? EMPTY_STATE_MACHINE : machineFromSnapshotData(raft.snapshot.data);
   return { kind: 'server', raft, machine, requests: [], ackSteps: NO_STEPS, voteSteps: NO_STEPS };
 }
 
-/** A server is told something. Raft takes a step, the state machine applies entries, and clients get their responses. */
+/** Handles one input at a server: runs the Raft step, applies committed entries and responds to clients. */
 export function stepServer(member: ServerMember, input: ClusterInput, context: ServerContext): ServerOutcome {
   if (input.type === 'Started') {
     const raft = rememberStart(member.raft, input.localUs, context.config);
@@ -50,7 +52,7 @@ export function stepServer(member: ServerMember, input: ClusterInput, context: S
   return raftInput === null ? { state: member, effects: NO_EFFECTS } : stepRaft(member, raftInput, input, context);
 }
 
-/** A user sets a value of a server. If it is durable, it is written to disk. A new role starts its timers. */
+/** Applies a user's edit to a server. Persistent values are written to disk, and a role change restarts the timers. */
 function applyManualEdit(
   member: ServerMember,
   edit: ServerEdit,
@@ -87,13 +89,13 @@ function stepRaft(member: ServerMember, raftInput: Input, input: ClusterInput, c
   return work.snapshotIndex === 0 ? done : takeSnapshot(done, work.snapshotIndex, input, context);
 }
 
-/** The state was given: by the scenario, or by a user just now. A majority in it counts at once. */
+/** Lets Raft act immediately on any majority in a state that was set by the scenario or by a user's edit. */
 function checkGivenMajority(done: ServerOutcome, input: ClusterInput, context: ServerContext): ServerOutcome {
   if (done.state.raft.role === 'follower') return done;
   return mergeOutcomes(done, stepRaft(done.state, { type: 'StateGiven', localUs: input.localUs }, input, context));
 }
 
-/** One write is enough for both steps. */
+/** Combines two consecutive outcomes, keeping a single Persist effect. */
 function mergeOutcomes(first: ServerOutcome, { state, effects }: ServerOutcome): ServerOutcome {
   const persists = first.effects.some((effect) => effect.type === 'Persist');
   const rest = persists ? effects.filter((effect) => effect.type !== 'Persist') : effects;
@@ -101,8 +103,8 @@ function mergeOutcomes(first: ServerOutcome, { state, effects }: ServerOutcome):
 }
 
 /**
- * Most steps change nothing, such as a heartbeat and the response to it. They only send messages and set timers. Null if
- * there is more to do.
+ * Fast path for steps that change no state and only send messages and set timers, such as heartbeats. Returns null if
+ * there is any other effect.
  */
 function toSendAndTimerEffects(effects: readonly Effect[], context: ServerContext): readonly ClusterEffect[] | null {
   const orders: ClusterEffect[] = [];
@@ -114,7 +116,7 @@ function toSendAndTimerEffects(effects: readonly Effect[], context: ServerContex
   return orders;
 }
 
-/** The state machine has applied the entry at `index`, and Raft gets a copy of it. */
+/** Hands Raft a snapshot of the state machine, which has applied the entries up to `index`. */
 function takeSnapshot(done: ServerOutcome, index: number, input: ClusterInput, context: ServerContext): ServerOutcome {
   const data = machineToSnapshotData(done.state.machine);
   const raftInput: Input = { type: 'SnapshotTaken', index, data, localUs: input.localUs };
@@ -130,7 +132,7 @@ function toRaftInput(input: ClusterInput, { config }: ServerContext): Input | nu
     case 'Received': {
       const { from, message } = input;
       if (message.type === 'ClientResponse') return null;
-      // A small protocol never shares a run with Raft, so every other message is one of Raft.
+      // Lesson protocols never share a run with Raft, so every other message is a Raft message.
       if (!isRequestFromClient(message)) return { type: 'MessageReceived', from, message: message as Message, localUs };
       if (message.type === 'ClientRequest' && message.read !== undefined) {
         return createReadInput(message, message.read, from, localUs);

@@ -3,20 +3,22 @@ import { formatMessageName } from '../simulation/world.ts';
 
 const LEADER_NAME = 'leader';
 
-/** `S1` for a server, `C1` for a client, and `leader` for whichever server leads when an action is taken. */
+/**
+ * Returns `S1` for a server, `C1` for a client, and `leader` for the placeholder that stands for the current leader.
+ */
 export function formatAddress(address: Address): string {
   if (address === LEADER_PLACEHOLDER) return LEADER_NAME;
   return address > CLIENT_ADDRESS_BASE ? `C${address - CLIENT_ADDRESS_BASE}` : `S${address}`;
 }
 
-/** The inverse of `nameOf`. Null for anything else. */
+/** Parses a server or client name such as `S1` or `C1`. Returns null for anything else. */
 export function parseAddress(name: string): Address | null {
   if (!/^[SC][1-9]$/.test(name)) return null;
   const number = Number(name.slice(1));
   return name.startsWith('S') ? number : CLIENT_ADDRESS_BASE + number;
 }
 
-/** The address of a name that validation has accepted. */
+/** Parses a name that has already been validated, including `leader`. Throws if it is invalid. */
 export function parseAddressOrThrow(name: string): Address {
   if (name === LEADER_NAME) return LEADER_PLACEHOLDER;
   const address = parseAddress(name);
@@ -24,14 +26,14 @@ export function parseAddressOrThrow(name: string): Address {
   return address;
 }
 
-/** `S1>S2#5`, or `S1>S2#5.1` for a duplicate. */
+/** Returns a message's name: `S1>S2#5`, or `S1>S2#5.1` for a duplicate. */
 export function formatMessageRef(ref: MessageRef): string {
   return formatMessageName(ref, formatAddress);
 }
 
 export const MESSAGE_NAME_PATTERN = /^([SC][1-9])>([SC][1-9])#([1-9]\d{0,8})(?:\.([1-9]\d{0,5}))?$/;
 
-/** The inverse of `nameOfMessage`; null for anything else. */
+/** Parses a message name such as `S1>S2#5`. Returns null if it is malformed. */
 export function parseMessageRef(name: string): MessageRef | null {
   const match = MESSAGE_NAME_PATTERN.exec(name);
   if (match === null) return null;

@@ -16,7 +16,7 @@ function parseValue(text: string | undefined): Value | null {
   return WORD.test(text) ? text : null;
 }
 
-/** Whether a command can write this key. */
+/** Returns whether the text is a valid key of the key-value store. */
 export function isValidKey(text: string): boolean {
   return KEY.test(text);
 }
@@ -26,7 +26,9 @@ export function isValidValue(value: unknown): value is Value {
   return typeof value === 'string' && WORD.test(value) && !INTEGER.test(value);
 }
 
-/** Reads `set x 3`, `get x`, `add x 1`, `delete x`, `cas x 3 4`, `run shl`. The error says what is expected. */
+/**
+ * Parses `set x 3`, `get x`, `add x 1`, `delete x`, `cas x 3 4` or `run shl`. The error message lists the valid forms.
+ */
 export function parseOperation(text: string): Result<Operation, string> {
   const [verb, key = '', first, second, ...more] = text.trim().split(/\s+/);
   const invalid = fail(`"${text}" is not a command: ${USAGE}`);
@@ -64,7 +66,7 @@ export function parseCommand(text: string): Result<Command, string> {
 const SERVERS = 'S[1-9](?:,S[1-9])*';
 const CONFIGURATION_PATTERN = new RegExp(`^configuration (?:(${SERVERS})>)?(${SERVERS})(?: learners (${SERVERS}))?$`);
 
-/** The inverse of `formatConfiguration`. Null for anything else, and if a server is named twice. */
+/** The inverse of `formatConfiguration`. Returns null for any other text, and if a server is listed twice. */
 function parseConfiguration(text: string): Configuration | null {
   const match = CONFIGURATION_PATTERN.exec(text);
   if (match === null) return null;
@@ -78,7 +80,7 @@ function parseConfiguration(text: string): Configuration | null {
   return votes || formatConfiguration(configuration).length !== text.length ? null : configuration;
 }
 
-/** Ascending and without duplicates. */
+/** Returns the server ids in ascending order, without duplicates. */
 function parseServerList(names: string | undefined): readonly number[] {
   return union([], [...new Set((names ?? '').split(',').flatMap((name) => parseAddress(name) ?? []))]);
 }

@@ -13,7 +13,7 @@ import {
   type WireMessage,
 } from './types.ts';
 
-/** What a server needs besides its state: its settings, how it behaves, and the delays of its timers. */
+/** Everything that a server's step needs besides its state: settings, behaviour and timer delays. */
 export interface ServerContext {
   readonly config: RaftConfig;
   readonly behaviour: ServerBehaviour;
@@ -42,7 +42,7 @@ export function createServerContext(
 export const STOP_ELECTION_TIMER: ClusterEffect = { type: 'StopTimer', timer: ELECTION_TIMER };
 export const STOP_HEARTBEAT_TIMER: ClusterEffect = { type: 'StopTimer', timer: HEARTBEAT_TIMER };
 
-/** What an effect means for the timers. Null if it is about something else. */
+/** Translates a Raft timer effect into a simulator effect. Returns null for any other effect. */
 export function toTimerEffect({ type }: Effect, context: ServerContext): ClusterEffect | null {
   switch (type) {
     case 'ResetElectionTimer':
@@ -66,14 +66,14 @@ interface CachedStep {
 }
 
 /**
- * The last steps that changed nothing, by server and sender. An idle cluster repeats them: the leader sends the same
- * heartbeats and gets the same answers. A step is a pure function, so a server that is still the same and gets the same
- * message does the same again, and nobody has to work it out. This makes idle clusters 1.6 times as fast.
+ * Caches the last step that changed no state, per server and sender. An idle cluster repeats such steps: the leader
+ * sends the same heartbeats and gets the same responses. A step is a pure function, so the same server and message
+ * always give the same outcome. This makes idle clusters 1.6 times as fast.
  */
 class IdleStepCache {
   private readonly steps: (CachedStep | undefined)[][] = [];
 
-  /** What the server did when it was last told this. Null if that is not known, or if the server has changed. */
+  /** Returns the cached outcome for this input, or null if there is none or the server has changed since. */
   find(member: ServerMember, input: ClusterInput): ServerOutcome | null {
     const isMessage = input.type === 'Received';
     const cached = this.steps[member.raft.id]?.[isMessage ? input.from : cacheSlot(input)];
@@ -81,7 +81,7 @@ class IdleStepCache {
     return cached.message === (isMessage ? input.message : null) ? cached.outcome : null;
   }
 
-  /** To be called only if the outcome does not depend on the time. */
+  /** Caches an outcome. Call only if the outcome does not depend on the time. */
   store(member: ServerMember, input: ClusterInput, outcome: ServerOutcome): void {
     const sender = cacheSlot(input);
     if (sender === NOT_CACHEABLE) return;
@@ -93,7 +93,7 @@ class IdleStepCache {
 }
 
 const NOT_CACHEABLE = -1;
-/** Addresses begin with 1, so that place 0 is free for the heartbeat timer. */
+/** Addresses start at 1, so slot 0 is free for the heartbeat timer. */
 const HEARTBEAT_SLOT = 0;
 
 function cacheSlot(input: ClusterInput): number {

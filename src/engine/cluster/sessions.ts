@@ -6,7 +6,7 @@ import { type Decision, rules } from '../../raft/rules.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
 import { DEFAULT_SERVICE_BEHAVIOUR, type ServiceBehaviour } from '../broken-rules/broken-rule.ts';
 
-/** The response to a command, kept for copies of it. */
+/** The response to a command, cached for answering duplicates. */
 export interface CachedResponse {
   readonly sequence: number;
   /** The index of the entry. */
@@ -15,33 +15,33 @@ export interface CachedResponse {
 }
 
 export interface ClientSession {
-  /** The index of the entry that opened it. */
+  /** The index of the log entry that opened the session. */
   readonly id: number;
-  /** The last entry of this session, and the leader's time in it. */
+  /** The index of the session's latest entry. `usedUs` is the leader's time at that entry. */
   readonly usedIndex: number;
   readonly usedUs: number;
-  /** Responses to requests below this one are forgotten. */
+  /** Responses to requests below this sequence number have been discarded. */
   readonly firstKept: number;
-  /** By sequence number. */
+  /** Keyed by sequence number. */
   readonly responses: PagedMap<CachedResponse>;
 }
 
-/** By id. Servers that have applied the same entries have the same sessions. */
+/** Client sessions keyed by id. Servers that have applied the same entries have the same sessions. */
 export type SessionTable = ReadonlyMap<number, ClientSession>;
 
-/** The part of a state machine that filters copies of commands. */
+/** The part of a state machine that filters duplicate commands. */
 export interface SessionState {
   readonly sessions: SessionTable;
-  /** The newest time of a leader among the applied entries. */
+  /** The latest leader timestamp among the applied entries. */
   readonly leaderUs: number;
 }
 
-/** The responses in the order in which their commands ran. */
+/** Returns the responses in the order in which their commands were executed. */
 export function sortResponsesByLogIndex(responses: PagedMap<CachedResponse>): CachedResponse[] {
   return [...responses].sort((a, b) => a.index - b.index);
 }
 
-/** The session forgets the responses that its client has received. */
+/** Discards the cached responses that the client has confirmed receiving. */
 function dropAcknowledgedResponses(session: ClientSession, { firstUnanswered }: SessionStamp): ClientSession {
   if (firstUnanswered <= session.firstKept) return session;
   const { id, usedIndex, usedUs, responses } = session;
@@ -49,8 +49,8 @@ function dropAcknowledgedResponses(session: ClientSession, { firstUnanswered }: 
 }
 
 /**
- * Whether two state machines have the same sessions. `agreed` are earlier states of both that had. What has not changed since
- * then is not compared again.
+ * Returns whether two state machines have equal sessions. `baseline` holds earlier states of both that were equal, so
+ * that unchanged parts are not compared again.
  */
 export function sessionStatesEqual(
   one: SessionState,
@@ -89,7 +89,7 @@ function isSameResult(a: CommandResult, b: CommandResult): boolean {
   return !b.ok && a.error === b.error;
 }
 
-/** The session that was not used for the longest time. There must be one. */
+/** Returns the least recently used session. Throws if the table is empty. */
 function leastRecentlyUsed(table: SessionTable): ClientSession {
   let oldest: ClientSession | null = null;
   for (const session of table.values()) {
@@ -99,7 +99,7 @@ function leastRecentlyUsed(table: SessionTable): ClientSession {
   return oldest;
 }
 
-/** The sessions while entries are applied. They are copied at the first write only. */
+/** A mutable view of the session table for applying entries. The table is copied on the first write. */
 export class SessionDraft {
   private table: Map<number, ClientSession> | null = null;
   private readonly original: SessionTable;
@@ -108,7 +108,7 @@ export class SessionDraft {
     this.original = original;
   }
 
-  /** The sessions as they are now, or the original object if nothing changed. */
+  /** The current sessions, or the original object if nothing changed. */
   get current(): SessionTable {
     return this.table ?? this.original;
   }
@@ -134,10 +134,10 @@ export type CommandResult =
 
 const decision = dataField<Decision>();
 
-/** What happens to the sessions in the state machine of a server. */
+/** The trace events about sessions in a server's state machine. */
 export const SESSION_NOTES = {
   // State machines and clients
-  /** In the state machine of a server. */
+  /** A server's state machine opens a session. */
   SessionOpened: { session: numberField },
   SessionExpired: { session: numberField, decision },
   /** A second copy of a command does not run. */
@@ -148,7 +148,7 @@ export const SESSION_NOTES = {
 
 export type SessionNote = FactsFromSchema<typeof SESSION_NOTES>;
 
-/** How long sessions live, and how copies of commands are found. */
+/** Settings for session expiry and duplicate detection. */
 export interface SessionRules extends Pick<ServiceBehaviour, 'filtersCopies' | 'keepsResponses' | 'sessionClock'> {
   readonly sessionLimit: number;
   readonly sessionTimeoutUs: number;
@@ -169,8 +169,8 @@ const EXPIRED: CommandResult = { ok: false, error: 'sessionExpired' };
 const NO_RESPONSES: PagedMap<CachedResponse> = PagedMap.empty();
 
 /**
- * Lets each command run once, however often it is in the log. Sessions and their times follow from the log alone, so all
- * servers filter the same copies and let the same sessions expire at the same index.
+ * Executes each command once, no matter how often it appears in the log. Sessions and their timestamps derive from the
+ * log alone, so all servers filter the same duplicates and expire the same sessions at the same index.
  */
 export class DuplicateCommandFilter {
   private readonly draft: SessionDraft;
@@ -218,7 +218,10 @@ export class DuplicateCommandFilter {
     }
   }
 
-  /** The time in the log only moves forward, also when a leader with a slower clock follows. */
+  /**
+   * Advances the session clock and expires idle sessions. The time in the log never goes back, even after a leader with
+   * a slower clock takes over.
+   */
   private advanceClock(leaderUs: number | undefined): void {
     if (leaderUs === undefined) return;
     this.clockUs = this.rules.sessionClock === 'ownClock' ? this.localUs : Math.max(this.clockUs, leaderUs);
@@ -253,7 +256,10 @@ export class DuplicateCommandFilter {
     this.draft.put({ id, usedIndex, usedUs: this.clockUs, firstKept, responses });
   }
 
-  /** A copy gets the stored response. If that is forgotten, nobody can say whether the command ran: SESSION_EXPIRED. */
+  /**
+   * Executes a command, or returns the cached response for a duplicate. If that response was discarded, it is unknown
+   * whether the command ran, so the result is SESSION_EXPIRED.
+   */
   private applyOnce(
     index: number,
     stamp: SessionStamp,

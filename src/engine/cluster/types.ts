@@ -47,17 +47,17 @@ import type { EditOrder, EditProblem, ServerEdit } from './edit.ts';
 import type { StateMachine } from './machine.ts';
 import type { CommandResult, SessionNote } from './sessions.ts';
 
-/** What a client asks of a server. */
+/** Any request that a client sends to a server. */
 export type RequestFromClient = TaggedUnion<'type', ClientRequestFields> & { readonly request: number };
 export type ClientRequest = Extract<RequestFromClient, { readonly type: 'ClientRequest' }>;
 
 interface ClientRequestFields {
-  /** The server runs an operation. */
+  /** Asks the server to execute an operation. */
   ClientRequest: {
     operation: Operation;
-    /** How to answer a read without an entry in the log. Absent if it needs one. */
+    /** How to serve a read without a log entry. Absent if the operation needs an entry. */
     read?: DirectRead | undefined;
-    /** The highest index that the client has seen applied. Absent if it does not say. */
+    /** The highest index that the client has seen applied, if it sends one. */
     minIndex?: number | undefined;
     /** The client's session. Absent without sessions. */
     session?: number;
@@ -65,19 +65,22 @@ interface ClientRequestFields {
   };
   /** RegisterClient (figure 6.1): a client asks for a session. */
   RegisterClientRequest: object;
-  /** An idle client keeps its session. */
+  /** Keeps an idle client's session from expiring. */
   KeepAliveRequest: { session: number };
 }
 
-/** `redirect`, `refused`, `transferring`: nothing was appended. `unknown`: it was, and may still be committed. */
+/**
+ * A server's response to a client. With `redirect`, `refused` or `transferring`, nothing was appended. With `unknown`,
+ * the command was appended and may still be committed.
+ */
 export type ClientResponse = { readonly type: 'ClientResponse'; readonly request: number } & (
   | {
       readonly status: 'ok';
       readonly result: CommandResult;
-      /** Where the entry was applied; of a direct read, what its server had applied, with term 0. */
+      /** The index of the applied entry. For a read that bypasses the log: the server's lastApplied, with term 0. */
       readonly index: number;
       readonly term: number;
-      /** How a direct read was served in the end. */
+      /** How a read that bypasses the log was actually served. */
       readonly read?: DirectRead | undefined;
     }
   | { readonly status: 'redirect'; readonly leaderHint: ServerId }
@@ -99,27 +102,30 @@ export interface ServerMember {
   readonly kind: 'server';
   readonly raft: Server;
   readonly machine: StateMachine;
-  /** Ascending by index. */
+  /** Sorted by ascending index. */
   readonly requests: readonly TrackedRequest[];
-  /** By server id: the step in which its last acknowledgement or its vote arrived. Events name these as causes. */
+  /**
+   * Indexed by server id: the step in which that server's last acknowledgement (or vote) arrived. Events list these
+   * steps as causes.
+   */
   readonly ackSteps: readonly number[];
   readonly voteSteps: readonly number[];
 }
 
-/** A request that a client waits for. It makes one attempt at a time. */
+/** A request that a client is waiting on. The client makes one attempt at a time. */
 export interface PendingCall {
   readonly request: number;
-  /** The server that it asked last. */
+  /** The server that the client asked last. */
   readonly server: ServerId;
-  /** When this attempt, or the pause after it, is over. */
+  /** When this attempt times out, or when the backoff after it ends. */
   readonly deadlineUs: number;
-  /** How often servers have named another leader in this attempt. */
+  /** The number of redirects in this attempt. */
   readonly redirects: number;
   /** How many attempts came before this one. */
   readonly retries: number;
-  /** The last attempt was refused. The client rests before the next one. */
+  /** True while the client backs off after a refused attempt. */
   readonly resting: boolean;
-  /** An earlier attempt may have been appended. Nobody can say any more that the request has failed. */
+  /** True if an earlier attempt may have been appended, so the request can no longer be reported as failed. */
   readonly uncertain: boolean;
 }
 
@@ -129,7 +135,7 @@ export interface PendingOperation extends PendingCall {
   readonly startedStep: number;
   /** The client's session. 0 without sessions. */
   readonly session: number;
-  /** How the read is answered without an entry in the log. */
+  /** How the read is served without a log entry, if it is. */
   readonly read?: DirectRead | undefined;
 }
 
@@ -141,12 +147,12 @@ export interface QueuedOperation {
   readonly startedStep: number;
 }
 
-/** A request about the client's session. These requests are numbered from 0 down. */
+/** A pending request to register a session or keep it alive. These requests are numbered downwards from 0. */
 export interface SessionRequest extends PendingCall {
   readonly kind: 'register' | 'keepAlive';
 }
 
-/** How a request ended, or why the client has to ask again. */
+/** How a request ended, or why the client has to retry. */
 const reason = textField(
   'applied',
   'noLeaderKnown',
@@ -164,37 +170,43 @@ export interface FinishedOperation {
   readonly server: ServerId;
   readonly startedAtUs: number;
   readonly finishedAtUs: number;
-  /** Many events can have the same time, so their numbers tell what came first. They are no part of the state's hash. */
+  /** Step numbers order events that have the same time. They are not part of the state hash. */
   readonly startedStep: number;
   readonly finishedStep: number;
-  /** `failed` only if it was certainly not appended. */
+  /** `failed` only if the command was definitely not appended. */
   readonly outcome: 'ok' | 'failed' | 'unknown';
   readonly reason: FieldValue<typeof reason>;
   readonly result: CommandResult | null;
-  /** The applied entry, or 0 and 0 unless `ok`. For a read without an entry: the server's lastApplied, and 0. */
+  /**
+   * The index and term of the applied entry; both 0 unless the outcome is `ok`. For a read that bypasses the log: the
+   * server's lastApplied, and term 0.
+   */
   readonly index: number;
   readonly term: number;
-  /** How the read was answered without an entry in the log. */
+  /** How the read was served without a log entry, if it was. */
   readonly read?: DirectRead | undefined;
   readonly retries: number;
   /** The client's session. 0 without sessions. */
   readonly session: number;
 }
 
-/** A client while it is written to. One constructor makes all of them, as for servers. */
+/**
+ * A client's state in mutable form. As with servers, all clients come from one constructor, so they share an object
+ * shape.
+ */
 export class MutableClient {
   readonly kind = 'client';
   readonly address: Address;
-  /** By number, in the order in which they started. */
+  /** Keyed by request number, which is the order in which they started. */
   pending: PagedMap<PendingOperation>;
-  /** The one of `pending` and `errand` that times out first. It is kept here because it takes long to find. */
+  /** The request in `pending` or `errand` with the earliest deadline. Cached, because finding it is slow. */
   urgent: PendingCall | null;
   finished: List<FinishedOperation>;
-  /** How many requests it has made. The first is 1. */
+  /** The number of requests made so far. Requests are numbered from 1. */
   requestCount: number;
   /** The highest index that the client has seen applied. 0 if no switch needs it. */
   seenIndex: number;
-  /** The client's last session, or 0, and whether it has expired. */
+  /** The id of the client's latest session, or 0 if it never had one. */
   session: number;
   sessionExpired: boolean;
   errand: SessionRequest | null;
@@ -218,22 +230,22 @@ export class MutableClient {
 
 export type ClientMember = Readonly<MutableClient>;
 
-/** A host runs Raft, a client, or the small protocol of a lesson (docs/decisions.md). */
+/** The state of a host: a Raft server, a client, or a process of a lesson protocol (docs/decisions.md). */
 export type ClusterMember = ServerMember | ClientMember | ProcessMember;
 
-/** A user lets a client run an operation. */
+/** A user's instruction to a client to execute an operation. */
 export interface ClientOrder {
   readonly operation: Operation;
-  /** The server to ask first. Null: a random one. */
+  /** The server to ask first, or null for a random one. */
   readonly server: ServerId | null;
-  /** How a `get` is answered. Absent: as the scenario says. */
+  /** How a `get` is served. Defaults to the scenario's setting. */
   readonly read?: ReadMode | undefined;
 }
 
-/** A user tells a client, a server or a process of a lesson what to do. */
+/** A user's instruction to a client, a server or a lesson process. */
 export type ClusterOrder = ClientOrder | Order | ProcessOrder | EditOrder;
 
-/** Whether a user sets a value of a server. After that, the run is not Raft. */
+/** Returns whether the order is a manual edit of a server's state, after which the run no longer follows Raft. */
 export function isEditOrder(order: ClusterOrder): order is EditOrder {
   return !isClientOrder(order) && order.type === 'Edit';
 }
@@ -245,10 +257,10 @@ export function isClientOrder(order: ClusterOrder): order is ClientOrder {
 const operation = dataField<Operation>();
 const errand = textField<SessionRequest['kind']>('register', 'keepAlive');
 
-/** What can happen in the state machine of a server, on a client, and in a process of a lesson. */
+/** The trace events of state machines, clients and lesson processes. */
 export const CLUSTER_NOTES = {
   // State machines and clients
-  /** `command` and its `result`. */
+  /** A server applies `command`, with `result`. */
   Applied: { index: numberField, term: numberField, command: dataField<Command>(), result: dataField<CommandResult>() },
   OperationStarted: { request: numberField, operation, to: addressField },
   OperationRedirected: { request: numberField, to: addressField },
@@ -271,7 +283,7 @@ export const CLUSTER_NOTES = {
   Did: { deed: textField<ProcessEventKind>(), event: textField<string>(), values: dataField<ProcessValues>() },
 };
 
-/** What happened on a server or a client: Raft's own notes, and those of state machines, clients and processes. */
+/** Any trace event of a host: Raft's own, or one from a state machine, client or lesson process. */
 export type ClusterNote = Note | FactsFromSchema<typeof CLUSTER_NOTES> | SessionNote;
 
 export type Disk = Durable | null;
@@ -290,10 +302,10 @@ export type ServerOutcome = SimOutcome<ServerMember, WireMessage, ClusterNote>;
 export type ClusterAction = SimAction<ClusterOrder>;
 export type ClusterPlacedAction = ScheduledAction<ClusterOrder>;
 
-/** The numbers of the timers. A client uses the first one for its timeouts. */
+/** Timer indexes. A client uses the first timer for its request timeouts. */
 export const ELECTION_TIMER = 0;
 export const HEARTBEAT_TIMER = 1;
-/** A client keeps its session alive with it. */
+/** The timer that triggers a client's session keep-alives. */
 export const KEEP_ALIVE_TIMER = 1;
 export const TIMER_NAMES = ['election', 'heartbeat'] as const;
 
@@ -309,7 +321,7 @@ export interface InitialSnapshot {
   readonly contents: readonly (readonly [key: string, value: Value])[];
 }
 
-/** A server that does not start empty. */
+/** The initial state of a server that does not start empty. */
 export interface InitialServer {
   readonly currentTerm: number;
   readonly votedFor: ServerId | null;
@@ -320,7 +332,7 @@ export interface InitialServer {
   readonly role: Role;
   readonly leaderId: ServerId | null;
   readonly votesGranted: readonly ServerId[];
-  /** By server id, for a leader. Null: as right after an election. */
+  /** For a leader, indexed by server id. Null means the values right after an election. */
   readonly nextIndex: readonly number[] | null;
   readonly matchIndex: readonly number[] | null;
   readonly up: boolean;
@@ -332,7 +344,10 @@ export interface InitialMessage {
   readonly message: Message;
 }
 
-/** How long a server works for each answer to a client, and for each entry that it sends to another server. */
+/**
+ * The processing time that a server spends on each response to a client, and on each entry that it sends to another
+ * server.
+ */
 export interface ServerWork {
   readonly commandUs: number;
   readonly entryUs: number;
@@ -343,49 +358,52 @@ export interface ClusterSpec {
   readonly seed: number;
   readonly servers: number;
   readonly clients: number;
-  /** The first voters, ascending. The other servers have no configuration until they are added. */
+  /** The initial voters in ascending order. The other servers have no configuration until they are added. */
   readonly configuration: readonly ServerId[];
   readonly raft: Switches;
-  /** The rules that are broken on purpose. With any of them the run is not Raft. */
+  /** The deliberately broken rules. With any of them, the run does not follow Raft. */
   readonly broken: readonly BrokenRuleName[];
-  /** No event says that a broken rule decided. */
+  /** If true, events do not reveal which broken rule changed a decision. */
   readonly secret?: boolean;
-  /** Per server: the switches that it has set differently. */
+  /** Per-server overrides of the Raft switches. */
   readonly serverFlags?: readonly (Partial<Flags> | null)[];
   readonly electionTimeout: TimeRange;
-  /** Election timeouts are longer than the shortest one by a multiple of this. Absent: by any time. */
+  /** The granularity of election timeouts: they exceed the minimum by a multiple of this. Absent means no rounding. */
   readonly timeoutStepUs?: number;
   readonly heartbeatUs: number;
   readonly clientTimeoutUs: number;
-  /** How long servers work. Absent: they need no time. */
+  /** The servers' processing times. Absent means that processing is instantaneous. */
   readonly work?: ServerWork;
-  /** By `from * hosts + to` (host indexes: servers, then clients). */
+  /** Indexed by `from * hosts + to`, using host indexes (servers first, then clients). */
   readonly links: readonly NetworkLink[];
-  /** The connections and the disk of servers that join later. */
+  /** The link and disk settings for servers that join later. */
   readonly newcomer: SimSettings['newcomer'];
-  /** Per server. */
+  /** The disk write latency of each server. */
   readonly writeLatency: readonly WriteLatency[];
-  /** Per server: the first delays of its election timer. */
+  /** For each server, fixed values for its first election timeouts. */
   readonly scriptedTimeouts: readonly (readonly number[])[];
   readonly holdMessages: boolean;
   readonly freezeTimers: boolean;
-  /** Per server: how fast its clock runs, in parts per million. Absent: all clocks are right. */
+  /** Each server's clock rate in parts per million. Absent means that all clocks are accurate. */
   readonly clockRates?: readonly number[];
   readonly initial: readonly (InitialServer | null)[];
   readonly messages: readonly InitialMessage[];
   readonly actions: readonly ClusterPlacedAction[];
-  /** The small protocol that the servers run instead of Raft. */
+  /** The lesson protocol that the servers run instead of Raft. */
   readonly lesson?: LessonProtocol;
   readonly recorded?: RecordedRun;
 }
 
-/** A run that another program has made. It does not follow from a scenario, so no link or file can hold it. */
+/**
+ * A run recorded by another program. It is not derived from a scenario, so it cannot be stored in a link or scenario
+ * file.
+ */
 interface RecordedRun {
   readonly open: (
     ...parts: ConstructorParameters<typeof Simulation<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder>>
   ) => ClusterRun;
-  /** The address of the page at which somebody who has the record finds a step. */
+  /** Returns the URL hash that opens this step, for someone who has the recording. */
   readonly hashAt: (step: number) => string;
-  /** False if it does not show all that the safety rules look at, so that they would seem to break. */
+  /** False if the recording lacks data that the invariants check, so that they would appear to be violated. */
   readonly isWhole: boolean;
 }

@@ -3,8 +3,9 @@ import { type ComparisonName, explainComparisons } from '../../raft/rules/explai
 import { decide, rules } from '../../raft/rules.ts';
 
 /**
- * RequestVote as code, twice: as a well-known slide shows it, and as Raft has it. For a request that arrived in a run,
- * both say which lines run. The server on the slide compares only the terms, and forgets whether it has voted.
+ * Two pseudocode versions of the RequestVote handler: the one on a well-known lecture slide, and the real Raft one. For
+ * a request in a run, this module computes which lines of each execute. The slide's version compares only terms and
+ * does not remember whether it has voted.
  */
 
 export const SLIDE_VOTE_CODE_LINES = [
@@ -37,11 +38,11 @@ export const RAFT_VOTE_CODE_LINES = [
 ] as const;
 export type RaftVoteCodeLine = (typeof RAFT_VOTE_CODE_LINES)[number];
 
-/** How a request goes through one of the two. */
+/** The path that a vote request takes through one of the pseudocode versions. */
 export interface VoteCodeTrace<L extends string> {
-  /** The lines that run, in their order. */
+  /** The executed lines, in order. */
   readonly lines: readonly L[];
-  /** The outcome of the conditions among them. */
+  /** The value of each executed condition. */
   readonly holds: Partial<Record<L, boolean>>;
   readonly granted: boolean;
 }
@@ -55,7 +56,7 @@ export function traceSlideVoteCode({ requestTerm, currentTerm }: VoteValues): Vo
   };
 }
 
-/** The line in which each comparison of the vote rule stands. */
+/** The pseudocode line that contains each comparison of the vote rule. */
 const LINE_BY_COMPARISON: Partial<Record<ComparisonName, RaftVoteCodeLine>> = {
   requestIsOfCurrentTerm: 'same',
   voteIsFree: 'unspent',

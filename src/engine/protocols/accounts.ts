@@ -9,11 +9,11 @@ import {
 
 type Account = {
   readonly balance: number;
-  /** What it wrote down of itself; null while it has not. */
+  /** The balance recorded for the snapshot, or null if it has not been recorded yet. */
   readonly recorded: number | null;
-  /** What came in on links whose marker was still awaited: money that was on its way. */
+  /** Money that was in flight: received on links whose marker had not yet arrived. */
   readonly onTheWay: number;
-  /** From whom a marker is still awaited. */
+  /** The processes whose marker has not yet arrived. */
   readonly awaits: readonly Address[];
 };
 type AccountTurn = ProcessTurn<Account>;
@@ -21,8 +21,8 @@ type AccountTurn = ProcessTurn<Account>;
 const AMOUNT = 30;
 
 /**
- * Accounts that pay each other, and two ways to add them up: everybody writes down its own balance, or a snapshot with
- * markers (Chandy and Lamport 1985), which writes down the messages as well. Links keep the order of messages.
+ * Accounts that pay each other, with two ways to total them: each process records only its own balance, or a snapshot
+ * with markers (Chandy and Lamport 1985) also records in-flight messages. Links are FIFO.
  */
 export function accountsProtocol(setting: LessonSetting): LessonProtocol {
   const amount = setting.numbers['amount'] ?? AMOUNT;

@@ -11,9 +11,12 @@ import {
 } from './process.ts';
 
 type BullyValues = {
-  /** Whom it takes for the coordinator; null while it does not know one. */
+  /** The process believed to be the coordinator, or null if none is known. */
   readonly coordinator: Address | null;
-  /** `asks`: waits for an answer of somebody stronger. `waits`: got one, and waits to hear who coordinates. */
+  /**
+   * `asks`: waiting for an answer from a higher process. `waits`: got one, and is waiting for the coordinator's
+   * announcement.
+   */
   readonly election: 'none' | 'asks' | 'waits';
 };
 type BullyTurn = ProcessTurn<BullyValues>;
@@ -21,9 +24,9 @@ type BullyTurn = ProcessTurn<BullyValues>;
 const DEFAULT_TIMEOUT_MS = 60;
 
 /**
- * The bully algorithm (Garcia-Molina 1982): who notices that the coordinator is silent asks everybody stronger. Whoever
- * gets no answer coordinates, and says so. Who comes back holds an election at once. It trusts silence: nobody asks for a
- * majority.
+ * The bully algorithm (Garcia-Molina 1982). A process that suspects the coordinator asks all higher processes; if none
+ * answers, it announces itself as coordinator. A restarted process holds an election immediately. It relies on timeouts
+ * alone and never requires a majority.
  */
 export function bullyElectionProtocol(setting: LessonSetting): LessonProtocol {
   const timeoutUs = (setting.numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS) * 1000;
@@ -74,7 +77,7 @@ export function bullyElectionProtocol(setting: LessonSetting): LessonProtocol {
     Received: (turn, { from, message }) => receive(turn, from, message.name),
     TimerFired: (turn, { timer }) => (timer === FIRST_TIMER ? coordinate(turn) : holdElection(turn)),
     Told: holdElection,
-    // A run begins in peace; who starts later has been down.
+    // No election at the start of the run; a process that starts later has restarted after a crash.
     Started: (turn, { step }) => (step === 0 ? undefined : holdElection(turn)),
   });
 }

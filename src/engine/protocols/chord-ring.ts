@@ -12,10 +12,13 @@ import {
 
 export type ChordKeyValue = readonly [key: number, value: string];
 export type ChordNode = {
-  /** The next nodes of the ring, the nearest first. Empty: it is not in the ring. A node that knows no other has itself. */
+  /**
+   * The next nodes on the ring, nearest first. Empty if the node is not in the ring; a node that knows no other lists
+   * itself.
+   */
   readonly successors: readonly Address[];
   readonly predecessor: Address | null;
-  /** For identifiers at 1, 2, 4, ... places from here, the first node from there on; null while it is not known. */
+  /** For each identifier at distance 1, 2, 4, ... from this node, the first node at or after it, or null if unknown. */
   readonly fingers: readonly (readonly [key: number, node: Address | null])[];
   readonly keys: readonly ChordKeyValue[];
   readonly pending: readonly PendingMessage[];
@@ -26,7 +29,7 @@ const DEFAULT_INTERVAL_MS = 500;
 const DEFAULT_TIMEOUT_MS = 60;
 const SUCCESSORS = 2;
 
-/** The identifiers of Chord: process 1 has the identifier 0 and so on, so that the processes are the ring of identifiers. */
+/** Chord's identifier space and settings. Process n has identifier n - 1, so the processes cover the whole ring. */
 export class ChordRing {
   readonly size: number;
   readonly everyUs: number;
@@ -48,7 +51,7 @@ export class ChordRing {
     this.first = chosen.length > 0 ? chosen : allProcesses(setting);
   }
 
-  /** How far it is from one place to the next time that the other is reached: from 1 to once around the ring. */
+  /** Returns the clockwise distance between two positions, from 1 up to a full circle. */
   distance(from: Address, to: Address): number {
     return ((to - from - 1 + this.size) % this.size) + 1;
   }
@@ -62,12 +65,12 @@ export class ChordRing {
     return (/^\d+$/.test(name) ? Number(name) : sha1Low32Bits(name)) % this.size;
   }
 
-  /** Whether a key lies after one node and up to another. */
+  /** Returns whether the key lies in the ring interval (from, to]. */
   isInInterval(from: Address, key: number, to: Address): boolean {
     return this.distance(from, key + 1) <= this.distance(from, to);
   }
 
-  /** At the start of a run, the nodes of the ring know each other. */
+  /** Returns a node's initial state. At the start of a run, the nodes in the ring already know each other. */
   initialNode(address: Address): ChordNode {
     if (!this.first.includes(address)) return UNJOINED_CHORD_NODE;
     const inOrder = [...this.first].sort((a, b) => this.distance(address, a) - this.distance(address, b));
@@ -87,7 +90,7 @@ export class ChordRing {
   }
 }
 
-/** One step of a node. */
+/** One step of a Chord node. */
 export class ChordTurn extends RequestReplyTurn<ChordNode> {
   readonly ring: ChordRing;
 
@@ -109,9 +112,9 @@ export class ChordTurn extends RequestReplyTurn<ChordNode> {
   }
 }
 
-/** How the ring takes in nodes that join, and repairs itself after crashes: as in the model of Zave 2016. */
+/** Joining the ring and repairing it after crashes follow the model of Zave 2016. */
 
-/** A node asks its successor every so often whether somebody has come between them. */
+/** Periodically asks the successor whether another node has joined between them. */
 export function stabiliseRing(turn: ChordTurn): void {
   const { me, values: node, ring, successor } = turn;
   turn.setTimer(FIRST_TIMER, ring.everyUs);
@@ -140,7 +143,7 @@ export function handleNeighbours(turn: ChordTurn, from: Address, values: Process
   } else turn.send(from, 'NOTIFY');
 }
 
-/** Takes over a list of successors. */
+/** Replaces the node's successor list. */
 function adoptSuccessors(turn: ChordTurn, list: readonly Address[]): void {
   const { me, values: node, ring, successor: was } = turn;
   const others = [...new Set(list)].filter((one) => one !== me).slice(0, ring.successors);
@@ -149,7 +152,7 @@ function adoptSuccessors(turn: ChordTurn, list: readonly Address[]): void {
   if (turn.successor !== was) turn.note('findsSuccessor', { successor: turn.successor, was });
 }
 
-/** Somebody takes this node for its successor. */
+/** Handles NOTIFY: the sender considers this node its successor. */
 export function handleNotify(turn: ChordTurn, from: Address): void {
   const { me, values: node, ring } = turn;
   const { predecessor } = node;
@@ -168,7 +171,7 @@ export function adoptPredecessor(turn: ChordTurn, predecessor: Address): void {
   handOverKeys(turn);
 }
 
-/** The keys up to the predecessor belong to the predecessor, or to somebody before it. */
+/** Sends the predecessor all keys that belong to it or to a node before it. */
 function handOverKeys(turn: ChordTurn): void {
   const { me, values: node, ring } = turn;
   const { predecessor, pending } = node;
@@ -185,7 +188,7 @@ export function handleKeyTransfer(turn: ChordTurn, from: Address, keys: readonly
   handOverKeys(turn);
 }
 
-/** The node before the place of the new one gives it its own successors. */
+/** Runs on the node that precedes the newcomer's position, and sends the newcomer this node's successor list. */
 export function admitNewNode(turn: ChordTurn, newcomer: Address): void {
   const { me, values: node, successor } = turn;
   const successors = node.successors.filter((one) => one !== newcomer);
@@ -203,7 +206,7 @@ export function handleWelcome(turn: ChordTurn, from: Address, successors: readon
   turn.setTimer(FIRST_TIMER, ring.everyUs);
 }
 
-/** A node that does not answer is taken out of everything that this one knows. */
+/** Removes an unresponsive node from this node's successors, predecessor and fingers. */
 export function removeFailedNode(turn: ChordTurn, gone: Address): void {
   const { me, values: node } = turn;
   const { predecessor, fingers } = node;

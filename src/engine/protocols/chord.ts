@@ -26,7 +26,7 @@ import {
   type ProcessValues,
 } from './process.ts';
 
-/** What is asked for, and past whom the question came: whoever asks is the first of them. */
+/** A lookup and the path that it has taken so far. The first node of the path is the requester. */
 type ChordLookup = readonly [
   ask: 'GET' | 'PUT' | 'JOIN' | 'FINGER',
   key: number,
@@ -35,8 +35,9 @@ type ChordLookup = readonly [
 ];
 
 /**
- * Chord (Stoica et al. 2001): nodes and keys share one ring of identifiers, and a key belongs to the first node at its
- * place or after it. The ring repairs itself as in Zave 2016; it has to have more nodes than a list of successors.
+ * Chord (Stoica et al. 2001): nodes and keys share one ring of identifiers, and a key belongs to the first node at or
+ * after its position. The ring repairs itself as in Zave 2016, which requires more nodes than the length of a successor
+ * list.
  */
 export function chordProtocol(setting: LessonSetting): LessonProtocol {
   const ring = new ChordRing(setting);
@@ -51,7 +52,7 @@ export function chordProtocol(setting: LessonSetting): LessonProtocol {
   });
 }
 
-/** Whoever is outside can join through any node of the ring; whoever is inside can ask for each key. */
+/** A node outside the ring can join through any node in it; a node in the ring can look up any key. */
 function listOffers(
   size: number,
   self: ProcessMember<ChordNode>,
@@ -74,7 +75,7 @@ function start(turn: ChordTurn, isFirst: boolean): void {
     if (turn.isInRing) turn.setTimer(FIRST_TIMER, ring.everyUs + Math.floor((ring.everyUs * me) / ring.size));
     return;
   }
-  // After a crash it knows nobody, and tries one after the other.
+  // After a crash the node knows no others, so it tries to join through each in turn.
   turn.update(UNJOINED_CHORD_NODE);
   join(turn, (me % ring.size) + 1);
 }
@@ -103,7 +104,7 @@ function forward(turn: ChordTurn, lookup: ChordLookup, to: Address, isHolder = f
   turn.sendRequest(to, `${ask} ${key}`, lookup, { ask, key, value, way: [...way, to], isHolder });
 }
 
-/** The heart of Chord: who is responsible for a key, or else who is nearer to it. */
+/** Chord's routing step: finds the node responsible for the key, or forwards the lookup to a closer one. */
 function route(turn: ChordTurn, lookup: ChordLookup): void {
   const [ask, key, , way] = lookup;
   const { me, values: node, ring, successor } = turn;
@@ -122,7 +123,7 @@ function route(turn: ChordTurn, lookup: ChordLookup): void {
   forward(turn, lookup, to);
 }
 
-/** Of all nodes that this one knows between itself and a key, the nearest to the key; without fingers, its successor. */
+/** Returns the known node that most closely precedes the key. Without fingers, that is the successor. */
 function closestPrecedingNode({ me, values: node, ring, successor }: ChordTurn, key: number): Address {
   if (node.fingers.length === 0) return successor;
   const known = [...node.successors, ...node.fingers.flatMap(([, finger]) => finger ?? [])];
@@ -130,7 +131,7 @@ function closestPrecedingNode({ me, values: node, ring, successor }: ChordTurn, 
   return before.reduce((best, one) => (ring.distance(me, one) > ring.distance(me, best) ? one : best), successor);
 }
 
-/** The question has found whoever is responsible. */
+/** Completes a lookup whose responsible node has been found, and replies to the requester. */
 function answer(turn: ChordTurn, [ask, key, written, way]: ChordLookup, holder: Address): void {
   const { me, values: node } = turn;
   const asker = way[0] ?? me;
@@ -144,7 +145,7 @@ function answer(turn: ChordTurn, [ask, key, written, way]: ChordLookup, holder: 
   turn.send(asker, ask !== 'GET' ? 'DONE' : value === null ? 'NOTHING' : `${key} = ${value}`, values);
 }
 
-/** The answer is back at whoever asked. */
+/** Handles the result of a lookup at the requester. */
 function handleResult(turn: ChordTurn, { ask, key, value, holder, way }: ProcessValues): void {
   const { fingers } = turn.values;
   if (ask === 'FINGER') {
@@ -187,7 +188,7 @@ function handleAck(turn: ChordTurn, from: Address, message: string): void {
   turn.update({ keys: turn.values.keys.filter(([key]) => !given.includes(key)) });
 }
 
-/** Time to see whether the ring and one of the fingers are still right. */
+/** Periodic maintenance: stabilises the ring and refreshes one finger. */
 function runMaintenance(turn: ChordTurn): void {
   stabiliseRing(turn);
   const { values: node, ring, nowUs } = turn;
@@ -195,7 +196,7 @@ function runMaintenance(turn: ChordTurn): void {
   if (key !== undefined) route(turn, ['FINGER', key, '', [turn.me]]);
 }
 
-/** Who has not answered in time has crashed. What it was asked is asked otherwise. */
+/** Treats nodes that did not answer in time as crashed, and retries their requests through other nodes. */
 function handleTimeouts(turn: ChordTurn): void {
   for (const [message, about, gone] of turn.takeTimedOut()) {
     const wasSuccessor = turn.successor === gone;

@@ -9,17 +9,17 @@ import {
   type ProcessTurn,
 } from './process.ts';
 
-/** What a process adds to its own clock to get the time that it goes by. */
+/** The offset that a process adds to its own clock to get its corrected time. */
 type ClockOffset = { readonly offsetUs: number };
 
-/** Who keeps or polls the others' time. */
+/** The address of the time server. */
 const SERVER: Address = 1;
 const DEFAULT_INTERVAL_MS = 2000;
 const POLL_TIMEOUT_MS = 100;
 
 /**
- * Clocks that drift: the first process tells the others its time every so often, and they take it over. In between they
- * run at their own rates. Events are stamped with the time that their process goes by.
+ * Drifting clocks: the first process periodically broadcasts its time, and the others adopt it. In between, their
+ * clocks run at their own rates. Events are stamped with the corrected time of their process.
  */
 export function driftingClocksProtocol(setting: LessonSetting): LessonProtocol {
   const everyUs = (setting.numbers['everyMs'] ?? DEFAULT_INTERVAL_MS) * 1000;
@@ -60,13 +60,13 @@ function correct(turn: ProcessTurn<ClockOffset>, byUs: number): void {
 type PollingState = ClockOffset & {
   readonly askedUs: number;
   readonly asked: readonly Address[];
-  /** By how much each of the others is ahead of the server, by address. */
+  /** How far each other process is ahead of the server, by address. */
   readonly ahead: readonly (readonly [Address, number])[];
 };
 
 /**
- * Averaging clocks (Gusella and Zatti 1989, without their filter): a server asks all others for their time, estimates how
- * far each is ahead by half of the way there and back, and tells each what to add so that all go by the average.
+ * Clock averaging (Gusella and Zatti 1989, without their filter): a server polls all others for their time, estimates
+ * each offset using half the round-trip time, and sends each the correction that brings it to the average.
  */
 export function averagingClocksProtocol(setting: LessonSetting): LessonProtocol {
   const average = (turn: ProcessTurn<PollingState>): void => {

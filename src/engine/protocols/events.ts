@@ -1,11 +1,11 @@
 import { defineLessonProtocol, type LessonProtocol, type LessonSetting, type ProcessTurn } from './process.ts';
 
-/** By name, the events that happened at this process. */
+/** The names of the events that have happened at this process. */
 type EventsValues = { readonly events: readonly string[] };
 
 /**
- * Processes that do nothing but have events, and tell each other of some (Lamport 1978). Which, the scenario says; an
- * event that it does not name happens all the same, under the name of what was asked for.
+ * Processes that only have events, some of which send a message (Lamport 1978). The scenario defines the events; one
+ * that it does not define still happens, under the requested name.
  */
 export function namedEventsProtocol(setting: LessonSetting): LessonProtocol {
   return defineLessonProtocol<EventsValues>({

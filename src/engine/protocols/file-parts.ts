@@ -13,29 +13,30 @@ import {
 type PartNumbers = readonly number[];
 type FilePartsValues = {
   readonly parts: PartNumbers;
-  /** Of the tracker: who takes part. Of the others: whom the tracker has named, and which parts they have. */
+  /** On the tracker: all participants. On a peer: the known peers and the parts that each has. */
   readonly peers: readonly (readonly [peer: Address, parts: PartNumbers])[];
-  /** Whom it sends parts to at present. */
+  /** The peers that this one is currently uploading to. */
   readonly serves: readonly Address[];
-  /** Who sends it parts at present. */
+  /** The peers that are currently uploading to this one. */
   readonly servedBy: readonly Address[];
-  /** From whom it got parts since it last chose whom to serve. */
+  /** The senders of the parts received since this peer last chose whom to serve. */
   readonly givers: readonly Address[];
   readonly pending: readonly PendingMessage[];
 };
 type FilePartsTurn = RequestReplyTurn<FilePartsValues>;
 
-/** Parts of the file. A machine starts with those whose bits are set: 15 is the whole file. */
+/** The parts of the file. A machine's start value is a bit mask of the parts that it has: 15 is the whole file. */
 const PARTS = [1, 2, 3, 4];
 const TRACKER = 9;
-/** How many are served at a time. In BitTorrent it is four. */
+/** How many peers are served at a time. BitTorrent uses four. */
 const UPLOAD_SLOTS = 2;
 const DEFAULT_INTERVAL_MS = 100;
 const DEFAULT_TIMEOUT_MS = 100;
 
 /**
- * BitTorrent (BEP 3), with a file of four parts: a tracker names everybody who wants the file or has it, and they send each
- * other parts. Each serves the one who has given it most, and one more, so that newcomers get something to give.
+ * BitTorrent (BEP 3) with a file of four parts: a tracker lists everyone who wants or has the file, and the peers
+ * exchange parts. Each peer serves the one that has given it the most, plus one more, so that newcomers get something
+ * to trade.
  */
 export function bitTorrentProtocol(setting: LessonSetting): LessonProtocol {
   const rules = new FilePartsRules(setting);
@@ -70,7 +71,7 @@ class FilePartsRules {
     return PARTS.filter((part) => (this.setting.start(address) & (1 << (part - 1))) !== 0);
   }
 
-  /** At the start of a run, the tracker knows who has parts. */
+  /** Returns a machine's initial state. At the start of a run, the tracker already knows who has parts. */
   initialValues(address: Address): FilePartsValues {
     const others = allProcesses(this.setting).filter(
       (other) => other !== address && this.initialParts(other).length > 0,
@@ -139,27 +140,27 @@ class FilePartsRules {
     turn.sendToAll(peers, 'HELLO', { parts });
   }
 
-  /** Somebody else has these parts now. */
+  /** Records which parts another peer has. */
   private updatePeerParts(turn: FilePartsTurn, from: Address, parts: PartNumbers): void {
     const { peers, serves, servedBy } = turn.values;
     turn.update({ peers: [...peers.filter(([peer]) => peer !== from), [from, parts]] });
-    // Whoever has room does not wait for the next time to choose.
+    // With a free upload slot, choose immediately instead of waiting for the next round.
     if (serves.length < UPLOAD_SLOTS && this.interestedPeers(turn).length > serves.length)
       this.choosePeersToServe(turn);
     if (servedBy.includes(from)) this.request(turn, from);
   }
 
-  /** Who lacks a part that this machine has. */
+  /** Returns the peers that lack a part that this machine has. */
   private interestedPeers({ values: { parts, peers } }: FilePartsTurn): readonly Address[] {
     return peers.filter(([, theirs]) => parts.some((part) => !theirs.includes(part))).map(([peer]) => peer);
   }
 
-  /** Tit for tat: the best giver is served, and one other in turn. */
+  /** Tit for tat: serves the peer that has given the most, and one other in rotation. */
   choosePeersToServe(turn: FilePartsTurn): void {
     const { givers, serves: before } = turn.values;
     const wanting = this.interestedPeers(turn);
     const given = (peer: Address): number => givers.filter((giver) => giver === peer).length;
-    // Among equals everybody has a turn, also where nobody gives anything back, as to a machine with the whole file.
+    // Ties rotate, so that every peer gets a turn even if none gives anything back, as with a seeder.
     const round = Math.floor(turn.nowUs / this.everyUs);
     const rank = (peer: Address): number => (peer + 2 * round) % this.setting.processes;
     const [best = null, ...others] = [...wanting].sort((a, b) => given(b) - given(a) || rank(a) - rank(b));
@@ -176,7 +177,7 @@ class FilePartsRules {
     );
   }
 
-  /** Asks for the part that the fewest have, and that nobody else has been asked for. */
+  /** Requests the rarest part that has not already been requested from another peer. */
   private request(turn: FilePartsTurn, from: Address): void {
     const { parts, peers, pending } = turn.values;
     const theirs = peers.find(([peer]) => peer === from)?.[1] ?? [];

@@ -13,31 +13,31 @@ import {
 
 type FileSearchValues = {
   readonly hasFile: boolean;
-  /** Whom it asks for files. Null: it is a hub itself. */
+  /** The hub that this machine queries for files, or null if it is a hub itself. */
   readonly hub: Address | null;
-  /** Of a hub: the other hubs that it knows. */
+  /** On a hub: the other hubs that it knows. */
   readonly neighbours: readonly Address[];
-  /** Of a hub: which of its machines have the file, and when it last heard so by its own clock. */
+  /** On a hub: which of its machines have the file, and when each last reported it, by the hub's clock. */
   readonly index: readonly (readonly [owner: Address, sinceUs: number])[];
-  /** The questions that a hub has passed on, and from whom they came. */
+  /** The queries that this hub has handled, and who sent each. */
   readonly seen: readonly (readonly [question: string, from: Address])[];
-  /** Who has the file, as far as it was told since it asked. */
+  /** The machines reported to have the file since this one's last search. */
   readonly owners: readonly Address[];
   readonly pending: readonly PendingMessage[];
 };
 type FileSearchTurn = RequestReplyTurn<FileSearchValues>;
 
-/** A machine starts with the parts of the file whose bits are set. Only a whole file is listed. */
+/** A machine's start value is a bit mask of the file parts that it has. Only complete files are indexed. */
 const WHOLE_FILE = 15;
-/** How often hubs pass a question on, so how many connections between them it crosses: a usual number in Gnutella. */
+/** How many hub-to-hub links a query may cross. Seven is a common TTL in Gnutella. */
 const HOPS = 7;
 const DEFAULT_INTERVAL_MS = 1000;
 const DEFAULT_TIMEOUT_MS = 100;
 
 /**
- * Who has the file? A machine tells its hub what it has, and asks it for files; hubs ask each other. With one hub this is a
- * central index (Napster), with some it is a network of super-peers (KaZaA), and if all are hubs it is flooding (Gnutella
- * 0.4). The file itself always comes straight from a machine that has it.
+ * Peer-to-peer file search. A machine tells its hub what it has and queries it for files; hubs query each other. One
+ * hub makes a central index (Napster), several make a super-peer network (KaZaA), and if all machines are hubs it is
+ * flooding (Gnutella 0.4). The file itself always comes directly from a machine that has it.
  */
 export function fileSearchProtocol(setting: LessonSetting): LessonProtocol {
   const rules = new FileSearchRules(setting);
@@ -79,7 +79,7 @@ class FileSearchRules {
     return this.hubs.find((hub) => this.areLinked(address, hub)) ?? this.hubs[0] ?? null;
   }
 
-  /** At the start of a run, every hub knows what its machines have. */
+  /** Returns a machine's initial state. At the start of a run, every hub already knows what its machines have. */
   initialValues(address: Address): FileSearchValues {
     const hub = this.initialHub(address);
     const owners = allProcesses(this.setting).filter((other) => this.setting.start(other) === WHOLE_FILE);
@@ -94,7 +94,7 @@ class FileSearchRules {
     };
   }
 
-  /** A hub that has restarted has lost its list, and asks its machines for it. */
+  /** A restarted hub has lost its index and asks its machines to publish again. */
   start(turn: FileSearchTurn, isFirst: boolean): void {
     const { hasFile, hub } = turn.values;
     if (!isFirst && hub === null) {
@@ -106,7 +106,7 @@ class FileSearchRules {
     turn.setTimer(FIRST_TIMER, isFirst ? this.everyUs : 1);
   }
 
-  /** Whoever has the file says so every so often, and notices in this way that its hub has crashed. */
+  /** A machine with the file publishes it periodically, which also detects a crashed hub. */
   publish(turn: FileSearchTurn): void {
     const { hasFile, hub } = turn.values;
     if (!hasFile || hub === null) return;
@@ -125,7 +125,7 @@ class FileSearchRules {
     turn.sendRequest(hub, 'QUERY', question, { question, hops: this.hops });
   }
 
-  /** A question is at a hub: it answers from what it knows, and passes the question on while it has `hops` left. */
+  /** Handles a query at a hub: answers from the local index, and forwards the query while it has `hops` left. */
   private handleQuery(turn: FileSearchTurn, from: Address, question: string, hops: number): void {
     const { hasFile, index, neighbours, seen } = turn.values;
     if (seen.some(([other]) => other === question)) return turn.note('knowsQuestion', { from });
@@ -141,7 +141,7 @@ class FileSearchRules {
     turn.sendToAll(others, 'QUERY', { question, hops: hops - 1 });
   }
 
-  /** Answers go back the way that the question came. */
+  /** Sends the answer back along the path of the query. */
   private answer(turn: FileSearchTurn, question: string, owners: readonly Address[]): void {
     const from = turn.values.seen.find(([other]) => other === question)?.[1];
     if (from === turn.me) this.handleResult(turn, owners);
@@ -194,7 +194,7 @@ class FileSearchRules {
     }
   }
 
-  /** Without an answer: a machine goes to the next hub, and asks the next owner for the file. */
+  /** After a timeout, switches to the next hub, or requests the file from the next owner. */
   handleTimeouts(turn: FileSearchTurn): void {
     for (const [message, about, gone] of turn.takeTimedOut()) {
       if (message === 'GET') this.askNextOwner(turn, gone);

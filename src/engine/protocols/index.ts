@@ -1,7 +1,7 @@
 import type { Address } from '../simulation/types.ts';
 import type { LessonProtocol, LessonSetting } from './process.ts';
 
-/** Each is loaded when a scenario first names it. */
+/** Lazy loaders: each protocol is imported when a scenario first names it. */
 const PROTOCOLS = {
   events: async () => (await import('./events.ts')).namedEventsProtocol,
   bully: async () => (await import('./bully.ts')).bullyElectionProtocol,
@@ -19,7 +19,7 @@ const PROTOCOLS = {
 
 export type ProtocolName = keyof typeof PROTOCOLS;
 
-/** A lesson as a scenario writes it, with processes by name. */
+/** A lesson as written in a scenario, with processes referred to by name. */
 interface LessonJson {
   readonly numbers?: LessonSetting['numbers'];
   readonly start?: { readonly [process: string]: number };
@@ -33,7 +33,7 @@ interface LessonJson {
 
 type RandomFunction = LessonSetting['draw'];
 
-/** What a scenario says, in addresses. `names` is what it calls its processes, in the order of their addresses. */
+/** Converts a scenario's lesson from process names to addresses. `names` lists the process names in address order. */
 export function resolveLessonSetting(
   { numbers = {}, start = {}, events = [] }: LessonJson,
   names: readonly string[],

@@ -2,9 +2,9 @@ import type { Address } from '../simulation/types.ts';
 import { defineLessonProtocol, type LessonProtocol, type ProcessTurn } from './process.ts';
 
 type LockState = {
-  /** Of a process that may ask; null of the coordinator. */
+  /** The process's position relative to the critical section. Null on the coordinator. */
   readonly standing: 'outside' | 'waiting' | 'inside' | null;
-  /** Of the coordinator: whom it let in, and who waits. */
+  /** On the coordinator: the current lock holder. `queue` lists the waiting processes. */
   readonly holder: Address | null;
   readonly queue: readonly Address[];
 };
@@ -12,7 +12,10 @@ type LockTurn = ProcessTurn<LockState>;
 
 const COORDINATOR: Address = 1;
 
-/** Mutual exclusion by a coordinator: it lets one in at a time and queues the others, in memory. */
+/**
+ * Mutual exclusion with a central coordinator, which grants the lock to one process at a time and queues the others in
+ * memory.
+ */
 export function lockServerProtocol(): LessonProtocol {
   return defineLessonProtocol<LockState>({
     fresh: (address) => ({ standing: address === COORDINATOR ? null : 'outside', holder: null, queue: [] }),

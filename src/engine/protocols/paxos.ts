@@ -10,28 +10,28 @@ import {
   type ProcessValues,
 } from './process.ts';
 
-/** A value that was proposed under a number. */
+/** A proposal number and its value. */
 type Proposal = readonly [number: number, value: string];
 
 type PaxosState = {
-  /** As an acceptor: the highest number that it has promised, 0 for none, and what it has accepted last. */
+  /** Acceptor state: the highest number promised (0 for none), and the last accepted proposal. */
   readonly promised: number;
   readonly accepted: Proposal | null;
-  /** As a proposer: what it would like to be chosen, and the number of its last attempt. */
+  /** Proposer state: the value that it wants chosen, and the number of its last attempt. */
   readonly wish: string | null;
   readonly attempt: number;
-  /** What it is collecting, and who has answered, itself included. */
+  /** Which responses the proposer is collecting. `answers` lists who has responded, including itself. */
   readonly phase: 'idle' | 'promises' | 'acceptances';
   readonly answers: readonly Address[];
-  /** Of all that these have accepted before: the proposal with the highest number. */
+  /** The highest-numbered proposal that the responders have previously accepted. */
   readonly found: Proposal | null;
-  /** The highest number that it has heard of. */
+  /** The highest proposal number seen so far. */
   readonly highest: number;
-  /** As a learner: the value that was chosen, as far as it knows. */
+  /** Learner state: the chosen value, if known. */
   readonly chosen: string | null;
 };
 
-/** Longer than two rounds of messages, so that somebody else can finish first. */
+/** Longer than two message rounds, so that a competing proposer can finish first. */
 const DEFAULT_TIMEOUT_MS = 90;
 
 const INITIAL_STATE: PaxosState = {
@@ -62,7 +62,7 @@ export function paxosProtocol(setting: LessonSetting): LessonProtocol {
     TimerFired: (turn) => turn.retry(),
     Told: (turn, { order: { what } }) => {
       if (what === 'lead') return turn.lead();
-      // Nothing that a server of Paxos may do.
+      // Deliberately violates Paxos: an acceptor must never forget.
       if (what === 'forget') return turn.forget();
       turn.update({ wish: what.replace(/^propose /, '') });
       turn.prepare();
@@ -84,7 +84,7 @@ class PaxosTurn extends ProcessTurn<PaxosState> {
     this.sendToAll(otherProcesses(this.me, this.setting), name, values);
   }
 
-  /** For so much time; without a number, for as long as answers may take. */
+  /** Starts the retry timer. The default delay is the response timeout. */
   private startRetryTimer(ms = this.setting.numbers['patienceMs'] ?? DEFAULT_TIMEOUT_MS): void {
     this.setTimer(FIRST_TIMER, ms * 1000);
   }
@@ -114,7 +114,7 @@ class PaxosTurn extends ProcessTurn<PaxosState> {
     }
   }
 
-  /** Phase 1a: a new attempt, with a higher number than all that it has heard of. */
+  /** Phase 1a: starts a new attempt with a higher number than any seen so far. */
   prepare(): void {
     const { wish, highest, accepted } = this.values;
     if (wish === null) return;
@@ -133,10 +133,10 @@ class PaxosTurn extends ProcessTurn<PaxosState> {
     return this.me + processes * Math.ceil((highest + 1 - this.me) / processes);
   }
 
-  /** Phase 1b. */
+  /** Phase 1b: answers a prepare request with a promise or a refusal. */
   private promise(from: Address, number: number): void {
     const { promised, accepted } = this.values;
-    // The same request once more: it was answered.
+    // A duplicate of a request that was already answered.
     if (number === promised) return;
     if (number < promised) return this.refuse(from, number);
     const kind = accepted !== null ? 'promisesAndReports' : promised > 0 ? 'promisesMore' : 'promises';
@@ -146,7 +146,7 @@ class PaxosTurn extends ProcessTurn<PaxosState> {
     this.abortIfSuperseded(number);
   }
 
-  /** Phase 2a, as soon as a majority has promised. */
+  /** Collects a promise, and starts phase 2a as soon as a majority has promised. */
   private collectPromise(from: Address, accepted: Proposal | null): void {
     const { attempt: number, wish, found: best } = this.values;
     const found = accepted !== null && accepted[0] > (best?.[0] ?? 0) ? accepted : best;
@@ -162,7 +162,7 @@ class PaxosTurn extends ProcessTurn<PaxosState> {
     this.collectAcceptance(this.me);
   }
 
-  /** Phase 2b. */
+  /** Phase 2b: accepts a proposal unless a higher number was promised. */
   private accept(from: Address, [number, value]: Proposal): void {
     if (number < this.values.promised) return this.refuse(from, number);
     this.update({ promised: number, accepted: [number, value] });
@@ -182,7 +182,7 @@ class PaxosTurn extends ProcessTurn<PaxosState> {
     });
   }
 
-  /** Counts one more answer. That a proposer agrees with itself goes without saying. */
+  /** Counts one more answer and returns whether there is a majority. The proposer's own answer emits no trace event. */
   private addAnswerAndCheckMajority(from: Address): boolean {
     const answers = [...this.values.answers.filter((other) => other !== from), from];
     const { length: count } = answers;
@@ -193,8 +193,8 @@ class PaxosTurn extends ProcessTurn<PaxosState> {
   }
 
   /**
-   * Somebody uses a higher number. An attempt of its own cannot succeed any more, and it pauses before the next one. False if
-   * there is none.
+   * Records a proposal number. If it supersedes this process's running attempt, aborts that attempt, backs off and
+   * returns true.
    */
   private abortIfSuperseded(number: number): boolean {
     const { phase, attempt: own, highest } = this.values;
@@ -212,12 +212,12 @@ class PaxosTurn extends ProcessTurn<PaxosState> {
     this.send(from, `REFUSED ${number}`, { number, promised });
   }
 
-  /** An answer about an earlier attempt, or one more than the majority that was needed. */
+  /** Ignores a response to an earlier attempt, or one that arrives after the majority was reached. */
   private ignore(from: Address, number: number): void {
     this.note('needsNoAnswer', { from, number });
   }
 
-  /** Nobody may ever learn two different values. */
+  /** Records the chosen value. Learning two different values is a safety violation and is reported. */
   private learn(value: string, announce: () => void): void {
     const { chosen: known, phase } = this.values;
     if (known !== null && known !== value) {
@@ -229,7 +229,10 @@ class PaxosTurn extends ProcessTurn<PaxosState> {
     this.stopTimer(FIRST_TIMER);
   }
 
-  /** It asks the others not to propose. If two processes do so, that costs time, but never a second value. */
+  /**
+   * Becomes coordinator by asking the others not to propose. Two coordinators can delay a decision, but never cause a
+   * second value.
+   */
   lead(): void {
     this.leads = true;
     this.note('leads');
@@ -237,7 +240,7 @@ class PaxosTurn extends ProcessTurn<PaxosState> {
     if (this.values.phase === 'idle') this.retry();
   }
 
-  /** It proposes only if nothing is chosen for a long time: the coordinator may have crashed. */
+  /** Defers to the coordinator, and proposes only if nothing is chosen for a long time, in case it has crashed. */
   private follow(coordinator: Address): void {
     this.leads = false;
     this.update({ phase: 'idle' });

@@ -1,6 +1,6 @@
-/** What a process can do that is worth a line in the trace. */
+/** The kinds of trace events that a lesson process can emit. */
 export type ProcessEventKind =
-  /** An event that the scenario gives a name. */
+  /** An event that is named by the scenario. */
   | 'event'
   | 'holdsElection'
   | 'isOutbid'

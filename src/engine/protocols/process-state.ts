@@ -1,13 +1,13 @@
 import type { ProcessValues } from './process.ts';
 
-/** Of a ring of identifiers, a place where no node is. */
+/** Returns whether these are the values of a Chord ring position that no node occupies. */
 export function isEmptyChordPosition(values: ProcessValues): boolean {
   return String(values['successors'] ?? ' ') === '';
 }
 
 /**
- * What Paxos has chosen, by what its servers remember: the values that they have learnt, and one that a majority has accepted
- * in the same attempt, though nobody may know it yet. There must never be two.
+ * Returns the values that Paxos has chosen, judging by the servers' state: those that were learnt, and any that a
+ * majority has accepted under the same number, even if no server knows it yet. There must never be more than one.
  */
 export function listPaxosChosenValues(servers: readonly ProcessValues[]): readonly string[] {
   const accepted = servers.map((server) => String(server['accepted']));

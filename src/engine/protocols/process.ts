@@ -1,20 +1,20 @@
 import type { Address, SimEffect, SimInput, SimOutcome, SimProtocol } from '../simulation/types.ts';
 import type { ProcessEventKind } from './process-events.ts';
 
-/** Plain data: what a process remembers, what a message of a small protocol says. */
+/** Plain data, used for the state and the messages of lesson processes. */
 type ProcessValue = string | number | boolean | null | readonly ProcessValue[];
 export type ProcessValues = { readonly [name: string]: ProcessValue };
 
-/** A host that runs a small protocol. Only what its protocol has on disk survives a crash. */
+/** A host that runs a lesson protocol. Only the values that its protocol stores on disk survive a crash. */
 export interface ProcessMember<Values extends ProcessValues = ProcessValues> {
   readonly kind: 'process';
   readonly address: Address;
-  /** It takes itself for the coordinator. */
+  /** Whether the process considers itself the coordinator. */
   readonly leads: boolean;
   readonly values: Values;
 }
 
-/** A message of a small protocol; `isQuiet`: an acknowledgement that says nothing else, drawn lightly. */
+/** A message of a lesson protocol. `isQuiet` marks a bare acknowledgement, which is drawn faintly. */
 export interface ProcessMessage {
   readonly type: 'Telling';
   readonly name: string;
@@ -25,19 +25,19 @@ export interface ProcessMessage {
 export interface ProcessNote {
   readonly type: 'Did';
   readonly deed: ProcessEventKind;
-  /** What the event is called in its lesson; empty for one without a name. */
+  /** The event's name in its lesson, or an empty string if it has none. */
   readonly event: string;
   readonly values: ProcessValues;
 }
 
-/** A process is told to do something, by a name that its protocol knows. */
+/** A user's instruction to a process. `what` is an action name that its protocol understands. */
 export interface ProcessOrder {
   readonly type: 'Act';
   readonly what: string;
   readonly to: Address | null;
 }
 
-/** What a person can tell a process to do, with another one where `to` names it. */
+/** An action that the user can choose for a process. `to` is the target process, if there is one. */
 export interface ProcessActionOffer {
   readonly what: string;
   readonly to?: Address;
@@ -46,7 +46,7 @@ export interface ProcessActionOffer {
 export interface LessonProtocol extends SimProtocol<ProcessMember, null, ProcessMessage, ProcessNote, ProcessOrder> {
   readonly offers?: ListOffers;
 }
-/** `running`: all processes that are not crashed. */
+/** Lists the actions available for a process. `running` holds all processes that have not crashed. */
 type ListOffers<Values extends ProcessValues = ProcessValues> = (
   self: ProcessMember<Values>,
   running: readonly ProcessMember<Values>[],
@@ -60,19 +60,19 @@ export type ProcessOutcome<Values extends ProcessValues = ProcessValues> = SimOu
   ProcessNote
 >;
 
-/** What a scenario says about its small protocol. */
+/** A scenario's settings for its lesson protocol. */
 export interface LessonSetting {
   readonly processes: number;
-  /** Numbers by name; what is absent is as the protocol says. */
+  /** Numeric parameters by name. The protocol supplies defaults for missing ones. */
   readonly numbers: { readonly [name: string]: number };
-  /** What a process starts with. */
+  /** Returns the initial value of a process. */
   readonly start: (address: Address) => number;
   readonly events: readonly NamedEvent[];
-  /** The nth draw of a process, 1 to 99. */
+  /** Returns the nth random number of a process, from 1 to 99. */
   readonly draw: (address: Address, nth: number) => number;
 }
 
-/** An event of a process in its lesson: one of its own or, with `to`, one that sends a message, whose arrival has a name too. */
+/** A named event in a lesson: either local or, with `to`, the sending of a message whose arrival also has a name. */
 interface NamedEvent {
   readonly name: string;
   readonly to: Address | null;
@@ -88,14 +88,14 @@ export function otherProcesses(self: Address, setting: LessonSetting): Address[]
   return allProcesses(setting).filter((other) => other !== self);
 }
 
-/** Waiting for an answer, and for what follows from it. The cluster has two timers per host. */
+/** The two timers that every host has. Each protocol decides what to use them for. */
 export const FIRST_TIMER = 0;
 export const SECOND_TIMER = 1;
 
-/** One step of a process: what it remembers by now, and what it orders. */
+/** The working state of one step of a process: its updated values and the effects produced so far. */
 export class ProcessTurn<Values extends ProcessValues> {
   readonly me: Address;
-  /** By its own clock. */
+  /** The current time on the process's own clock. */
   readonly nowUs: number;
   values: Values;
   leads: boolean;
@@ -132,7 +132,7 @@ export class ProcessTurn<Values extends ProcessValues> {
     for (const to of all) this.send(to, name, values);
   }
 
-  /** An answer that says nothing else. */
+  /** Sends a bare acknowledgement, which is drawn faintly. */
   acknowledge(to: Address, name: string, values: ProcessValues = {}): void {
     this.send(to, name, values, true);
   }
@@ -146,20 +146,20 @@ export class ProcessTurn<Values extends ProcessValues> {
   }
 }
 
-/** What a small protocol is made of. A process ignores an input for which there is no rule. */
+/** The definition of a lesson protocol: one handler per input type. Inputs without a handler are ignored. */
 type ProcessRules<Values extends ProcessValues, TurnType extends ProcessTurn<Values>> = {
   readonly [I in ProcessInput['type']]?: (turn: TurnType, input: Extract<ProcessInput, { readonly type: I }>) => void;
 } & {
-  /** How a step begins, if it takes more than a plain turn. */
+  /** Creates the turn object, for protocols that use a subclass of `ProcessTurn`. */
   readonly turn?: (self: ProcessMember<Values>, nowUs: number) => TurnType;
   readonly fresh: (address: Address) => Values;
-  /** What of its values a process has on disk, where they are written at once. Absent: it has no disk. */
+  /** Selects the values that survive a crash; they are persisted instantly. Absent if the process has no disk. */
   readonly onDisk?: (values: Values, address: Address) => Partial<Values>;
   readonly leads?: (values: Values, address: Address) => boolean;
   readonly offers?: ListOffers<Values>;
 };
 
-/** A process is the same object until something changes. */
+/** Builds a simulator protocol from the handlers. A process keeps its object identity until its state changes. */
 export function defineLessonProtocol<
   Values extends ProcessValues,
   TurnType extends ProcessTurn<Values> = ProcessTurn<Values>,
@@ -184,11 +184,11 @@ export function defineLessonProtocol<
   };
 }
 
-/** A message that has to be answered: what it is about, whom it went to, and when by the own clock. */
+/** A message awaiting a reply: its name, its subject, its recipient, and its send time on the sender's clock. */
 export type PendingMessage = readonly [message: string, about: ProcessValues[string], to: Address, sinceUs: number];
 type ValuesWithPending = ProcessValues & { readonly pending: readonly PendingMessage[] };
 
-/** One step of a process that waits for answers. */
+/** One step of a process that tracks requests awaiting a reply, and times them out with the second timer. */
 export class RequestReplyTurn<Values extends ValuesWithPending> extends ProcessTurn<Values> {
   private readonly before: readonly PendingMessage[];
   private readonly patienceUs: number;
@@ -213,7 +213,7 @@ export class RequestReplyTurn<Values extends ValuesWithPending> extends ProcessT
     this.values = { ...this.values, pending };
   }
 
-  /** Sends what the other has to answer. Whoever does not in time has crashed, as far as this process can know. */
+  /** Sends a message that requires a reply. A recipient that does not reply in time is presumed to have crashed. */
   sendRequest(to: Address, message: string, about: ProcessValues[string] = null, values: ProcessValues = {}): void {
     this.send(to, message, values);
     this.setPending([...this.values.pending, [message, about, to, this.nowUs]]);
@@ -226,7 +226,7 @@ export class RequestReplyTurn<Values extends ValuesWithPending> extends ProcessT
     return found;
   }
 
-  /** What was not answered in time, taken out of the list. */
+  /** Removes and returns the requests that have timed out. */
   takeTimedOut(): readonly PendingMessage[] {
     const { pending } = this.values;
     const isLate = ([, , , sinceUs]: PendingMessage): boolean => this.nowUs - sinceUs >= this.patienceUs;

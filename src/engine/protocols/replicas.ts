@@ -9,8 +9,8 @@ import {
 type Replica = { readonly x: number; readonly commands: readonly string[] };
 
 /**
- * A primary and its copies. It ships either the commands, which every copy runs itself, or the state that they led to.
- * `random` sets x to a draw: each process draws its own.
+ * Primary-backup replication. The primary ships either the commands, which every backup executes itself, or the
+ * resulting state. The `random` command sets x to a random number, which each process samples independently.
  */
 export function primaryBackupProtocol(setting: LessonSetting): LessonProtocol {
   const shipsState = (setting.numbers['shipsState'] ?? 0) > 0;

@@ -10,15 +10,18 @@ import {
   type ProcessValues,
 } from './process.ts';
 
-/** Something on its way round: kind, list, whom it was given to, and when by the own clock. No ACK has come for it. */
+/**
+ * A forwarded list that has not been acknowledged: its kind, the list, its recipient, and its send time on the sender's
+ * clock.
+ */
 type PendingList = readonly [kind: string, list: readonly Address[], to: Address, sinceUs: number];
 type RingValues = { readonly coordinator: Address | null; readonly pending: readonly PendingList[] };
 
 const DEFAULT_TIMEOUT_MS = 60;
 
 /**
- * Election on a ring (Le Lann 1977, as in textbooks): a list goes round, everybody adds itself, and whoever finds itself
- * at its head sends it round again as the result. A neighbour that acknowledges nothing is skipped.
+ * Ring election (Le Lann 1977, in its textbook form): a list travels around the ring and every process adds itself. The
+ * process at its head then sends it around again as the result. A neighbour that does not acknowledge is skipped.
  */
 export function ringElectionProtocol(setting: LessonSetting): LessonProtocol {
   const { processes, numbers } = setting;
@@ -32,7 +35,7 @@ export function ringElectionProtocol(setting: LessonSetting): LessonProtocol {
     TimerFired: (turn) => turn.handleTimeouts(),
     Told: (turn) => turn.startList(),
     Started: (turn, { step }) => {
-      // A run begins in peace; who starts later has been down, and knows nobody.
+      // No election at the start of the run; a process that starts later has restarted and knows no coordinator.
       if (step === 0) return;
       turn.accept(null);
       turn.startList();
@@ -61,7 +64,7 @@ class RingTurn extends ProcessTurn<RingValues> {
     this.forward('ELECTION', list);
   }
 
-  /** To the next process on the ring, or to the one after whoever did not answer. */
+  /** Sends the list to the next process on the ring, or to the one after a process that did not answer. */
   private forward(kind: string, list: readonly Address[], after = this.me): void {
     const { pending } = this.values;
     const to = (after % this.processes) + 1;
@@ -90,7 +93,7 @@ class RingTurn extends ProcessTurn<RingValues> {
     this.forward('COORDINATOR', list);
   }
 
-  /** The result is passed on until it is back where it began. */
+  /** Adopts the result and forwards it until it is back at its origin. */
   private handleResult(list: readonly Address[]): void {
     const coordinator = Math.max(...list);
     this.accept(coordinator);
@@ -106,7 +109,7 @@ class RingTurn extends ProcessTurn<RingValues> {
     if (pending.length === 0) this.stopTimer(FIRST_TIMER);
   }
 
-  /** Whoever acknowledged nothing for so long is skipped; the others still have time. */
+  /** Skips each neighbour whose acknowledgement has timed out, and keeps waiting for the others. */
   handleTimeouts(): void {
     const { pending } = this.values;
     const isLate = ([, , , sinceUs]: PendingList): boolean => this.nowUs - sinceUs >= this.patienceUs;

@@ -2,25 +2,29 @@ import type { Log } from '../../raft/log.ts';
 import type { Server } from '../../raft/server.ts';
 import type { ClusterHost, ClusterStep } from '../cluster/types.ts';
 
-/** What one step did to one server: what the invariants look at. */
+/** The effect of one step on one server. This is the input of the invariant checks. */
 export interface ServerChange {
   readonly before: ClusterHost;
   readonly after: ClusterHost;
   readonly was: Server;
   readonly is: Server;
-  /** Whether the server ran all through the step: no crash, no restart. Only then is its volatile state continuous. */
+  /**
+   * Whether the server was up throughout the step, without a crash or restart. Only then is its volatile state
+   * continuous.
+   */
   readonly ran: boolean;
-  /** The first index above the snapshot at which the log differs from the one before; lastIndex + 1 when it does not. */
+  /** The first index above the snapshot at which the log changed, or lastIndex + 1 if it did not change. */
   readonly firstNew: number;
-  /** The other hosts, as they are now. */
+  /** The hosts in their current state. */
   readonly hosts: readonly ClusterHost[];
-  /** Null for the state that a run begins with. */
+  /** Null for the initial state of a run. */
   readonly step: ClusterStep | null;
 }
 
 /**
- * Logs share the entries that they have in common, and a step replaces a tail only, so the first entry from the end
- * that is the very same object ends the search: its cost is the number of entries removed or replaced.
+ * Returns the first index at which two versions of a log differ. Versions share entry objects and a step only replaces
+ * a suffix, so the search runs backwards to the first identical object. Its cost is the number of removed or replaced
+ * entries.
  */
 export function firstChangedLogIndex(was: Log, is: Log): number {
   const shorter = Math.min(was.lastIndex, is.lastIndex);

@@ -1,34 +1,35 @@
 import { openClusterRun } from '../cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec, ClusterStep } from '../cluster/types.ts';
 
-/** How many elections a picture of them is made of. */
+/** The number of elections simulated for one chart. */
 export const ELECTION_SAMPLE_COUNT = 200;
-/** An election has as many timeouts and round trips as this until it counts as one that found nobody. */
+/** An election counts as failed after this many timeouts and round trips. */
 const MAX_ROUNDS = 10;
 
-/** What became of one start of a cluster in which nobody leads. */
+/** The result of starting a leaderless cluster once. */
 export interface ElectionTrialResult {
   readonly seed: number;
-  /** From the start until somebody led; null when nobody did in time. */
+  /** The time until a leader was elected, or null if none was within the time limit. */
   readonly tookUs: number | null;
-  /** The term that has its leader, or the highest one that was tried in vain. Each term before it was an election, too. */
+  /** The term of the elected leader, or else the highest term tried. Every earlier term was a failed election. */
   readonly term: number;
 }
 
-/** What an election is tried with: `[T, 2T]` to wait, and one way of a message. */
+/** The timing of a simulated election: timeouts are sampled from `[T, 2T]`, and the latency is one-way. */
 export interface ElectionTiming {
   readonly timeoutUs: number;
   readonly latencyUs: number;
 }
 
-/** Longer than this nobody waits for a leader. Grows with both times, so that each pair of them is judged alike. */
+/** Returns how long to wait for a leader. It scales with both times, so that all timings are judged alike. */
 export function electionTimeLimitUs({ timeoutUs, latencyUs }: ElectionTiming): number {
   return MAX_ROUNDS * (timeoutUs + 2 * latencyUs);
 }
 
 /**
- * The cluster of a spec at its very start, with these times on every link and for every server: the same servers, rules,
- * switches, disks and clocks, and nothing that was prepared, planned or scripted, for that would be the same in every run.
+ * Returns a spec for a freshly started cluster with this timing on every link and server. It keeps the servers, rules,
+ * switches, disks and clocks, but drops all initial state, actions and scripted values, which would be the same in
+ * every run.
  */
 function electionSpec(spec: ClusterSpec, { timeoutUs, latencyUs }: ElectionTiming, seed: number): ClusterSpec {
   const { servers } = spec;
@@ -58,7 +59,10 @@ function electionSpec(spec: ClusterSpec, { timeoutUs, latencyUs }: ElectionTimin
   };
 }
 
-/** Elections of one cluster, seed by seed from 1, played as far as somebody has the time for. Pure: a seed decides its run. */
+/**
+ * Simulates elections of one cluster incrementally, with seeds from 1 upwards. Deterministic: each seed determines its
+ * run.
+ */
 export class ElectionSeries {
   readonly outcomes: ElectionTrialResult[] = [];
   private readonly spec: ClusterSpec;
@@ -77,7 +81,7 @@ export class ElectionSeries {
     return this.outcomes.length >= ELECTION_SAMPLE_COUNT;
   }
 
-  /** Takes at most so many steps, over as many runs as they last for. */
+  /** Simulates at most `steps` steps, starting new runs as needed. */
   advance(steps: number): void {
     for (let remaining = steps; remaining > 0 && !this.isComplete; remaining--) this.step();
   }
@@ -101,17 +105,17 @@ function serverAfter({ after }: ClusterStep): { readonly role: string; readonly 
   return state?.kind === 'server' ? state.raft : null;
 }
 
-/** What many elections have in common. */
+/** Summary statistics over many simulated elections. */
 export interface ElectionStats {
   readonly runs: number;
   readonly found: number;
-  /** Runs in which nobody led in time. */
+  /** The number of runs that elected no leader in time. */
   readonly none: number;
-  /** Runs in which a term passed without a leader. */
+  /** The number of runs in which at least one term passed without a leader. */
   readonly split: number;
-  /** Half of the runs had a leader by then; null when fewer than half had one at all. */
+  /** The median time to elect a leader, or null if fewer than half of the runs elected one. */
   readonly medianUs: number | null;
-  /** How many runs have their leader in a term; ascending. */
+  /** The number of runs that elected their leader in each term, in ascending order of term. */
   readonly byTerm: readonly (readonly [term: number, runs: number])[];
 }
 

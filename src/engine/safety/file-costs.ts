@@ -3,21 +3,21 @@ import type { ClusterRun, ClusterSpec, WireMessage } from '../cluster/types.ts';
 import { runActionNow } from '../simulation/actions.ts';
 import type { Address } from '../simulation/types.ts';
 
-/** What it costs a system to find a file and to send it, counted in runs of its own. */
+/** The cost for a file-sharing system to find and transfer a file, measured in separate simulation runs. */
 export interface FileSharingCosts {
-  /** Until one machine knows who has the file. */
+  /** The number of messages sent until a single searching machine learns who has the file. */
   readonly messages: number;
   readonly tookUs: number;
-  /** If everybody asks at once: how many questions reach the machine that gets the most. */
+  /** The most queries that any machine receives when all machines search at once. */
   readonly questions: number;
-  /** And how many parts of the file the busiest machine sends. A whole file is four. */
+  /** The most file parts that any machine sends when all machines search at once. A whole file is four parts. */
   readonly parts: number;
-  /** Whether a machine still gets the file some time after the last machine has crashed. */
+  /** Whether a machine can still get the file some time after the highest-numbered machine has crashed. */
   readonly survives: boolean;
 }
 
 const LIMIT_US = 10_000_000;
-/** Everybody has noticed a crash by then. */
+/** By this time every machine has detected a crash. */
 const SETTLED_US = 7_000_000;
 
 interface SentMessage {
@@ -26,7 +26,10 @@ interface SentMessage {
   readonly message: Extract<WireMessage, { readonly type: 'Telling' }>;
 }
 
-/** `spec` is a network whose last machine does the most, and whose last but one has the file. */
+/**
+ * Measures the costs by simulation. In `spec`, the last machine must be the busiest one, and the second to last must
+ * have the file.
+ */
 export function measureFileSharingCosts(spec: ClusterSpec): FileSharingCosts {
   const askers = Array.from({ length: spec.servers - 2 }, (_, index) => index + 1);
   const single = openClusterRun({ ...spec, actions: [] }, null, true);
@@ -50,7 +53,9 @@ export function measureFileSharingCosts(spec: ClusterSpec): FileSharingCosts {
   };
 }
 
-/** What is sent from a question on, up to an end. Plain acknowledgements do not count. */
+/**
+ * Starts a search on each asker and returns the messages sent until `isOver`. Bare acknowledgements are not counted.
+ */
 function searchUntil(run: ClusterRun, askers: readonly Address[], isOver: () => boolean): readonly SentMessage[] {
   const sent: SentMessage[] = [];
   const untilUs = run.nowUs + LIMIT_US;
@@ -80,7 +85,7 @@ function hasFile(run: ClusterRun, address: Address): boolean {
   return hasFile === true || (Array.isArray(parts) && parts.length === 4);
 }
 
-/** The most that one machine has, of what each message adds to one. */
+/** Sums each message's `share` per machine and returns the largest total. */
 function maxPerMachine(
   sent: readonly SentMessage[],
   share: (one: SentMessage) => readonly [machine: Address, count: number],

@@ -9,28 +9,28 @@ import { toMessageRef } from '../simulation/world.ts';
 import type { Violation } from './invariants.ts';
 import type { InvariantMonitor } from './monitor.ts';
 
-/** How long a healed cluster has: in election timeouts, counted at the upper end of their range. */
+/** The time that a healed cluster has to recover, in multiples of the maximum election timeout. */
 export const RECOVERY_LIMIT_IN_TIMEOUTS = 20;
 
-/** What became of a cluster after everything that was broken was mended. */
+/** The outcome of the liveness check that runs after all faults have been repaired. */
 export interface RecoveryResult {
-  /** A leader, the command committed, and equal logs, in time. */
+  /** Whether the cluster reached a leader, a committed probe command and equal logs within the time limit. */
   readonly ok: boolean;
   readonly leader: ServerId | null;
   /** Whether the command that was submitted after healing was acknowledged; true when the cluster has no client. */
   readonly committed: boolean;
   readonly equalLogs: boolean;
-  /** From healing until all was well, or until the time was over; microseconds. */
+  /** Microseconds from healing until recovery, or until the time limit. */
   readonly tookUs: number;
-  /** The run after healing, where it ended. */
+  /** The healed run, in its final state. */
   readonly run: ClusterRun;
   readonly violations: readonly Violation[];
 }
 
 /**
- * Mends everything (links, loss, servers, timers, held messages), submits a command, and demands a leader, the command
- * committed, and equal logs within 20 election timeouts. The actions of the spec that have not been taken are dropped.
- * A command is needed: without a no-op a new leader cannot commit what its predecessors left.
+ * Liveness check: repairs all faults (links, loss, servers, timers, held messages), submits a command, and expects a
+ * leader, the committed command and equal logs within 20 election timeouts. The spec's remaining actions are dropped.
+ * The command is needed because, without a no-op, a new leader cannot commit its predecessors' entries.
  */
 export function healAndCheckRecovery(spec: ClusterSpec, world: World, monitor: InvariantMonitor): RecoveryResult {
   const run = openClusterRun({ ...spec, actions: [], holdMessages: false, freezeTimers: false }, world);
@@ -54,7 +54,7 @@ export function healAndCheckRecovery(spec: ClusterSpec, world: World, monitor: I
   return { ...state, tookUs: run.nowUs - healedAtUs, run, violations };
 }
 
-/** Every action that something in this world needs to work again, in the order in which they are taken. */
+/** Returns the actions that repair every fault in the run, in the order in which to take them. */
 function listRepairActions(spec: ClusterSpec, run: ClusterRun): ClusterAction[] {
   const actions: ClusterAction[] = [{ do: 'healAll' }];
   for (const from of run.hosts) {
@@ -69,7 +69,7 @@ function listRepairActions(spec: ClusterSpec, run: ClusterRun): ClusterAction[] 
     if (paused) actions.push({ do: 'resume', server: address });
     frozen.forEach((isFrozen, timer) => {
       if (!isFrozen) return;
-      // A timer of a server that is down stands still as well, and only a running server's can be set going.
+      // A crashed server's timer can be frozen too, but can only be unfrozen after the restart above.
       actions.push({ do: 'unfreezeTimer', server: address, timer });
     });
   }
@@ -77,7 +77,10 @@ function listRepairActions(spec: ClusterSpec, run: ClusterRun): ClusterAction[] 
   return actions;
 }
 
-/** The command that has to get through: asked of the leader, again whenever the last attempt ended without success. */
+/**
+ * The command that must succeed after healing. It is sent to the leader, and resent whenever an attempt ends without
+ * success.
+ */
 class ProbeCommand {
   private readonly client: number | null;
   private first = 0;
@@ -133,7 +136,10 @@ function listServers(run: ClusterRun): Server[] {
   return run.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
 }
 
-/** The leader of the newest term that has one, unless a member of its configuration is in a newer term. */
+/**
+ * Returns the leader with the highest term, or null if there is none or a member of its configuration has a higher
+ * term.
+ */
 function findStableLeader(run: ClusterRun): Server | null {
   const leader = findCurrentLeader(run)?.raft;
   if (leader === undefined) return null;
@@ -144,7 +150,10 @@ function findStableLeader(run: ClusterRun): Server | null {
     : leader;
 }
 
-/** By Log Matching, equal ends are equal logs; the monitor watches that it holds. Who is no member gets no entries. */
+/**
+ * Compares only the last entries: by Log Matching, which the monitor checks, equal ends imply equal logs. Non-members
+ * receive no entries and are ignored.
+ */
 function haveEqualLogs(run: ClusterRun): boolean {
   const leader = findStableLeader(run);
   const members = leader === null ? null : membersOf(leader.configuration);

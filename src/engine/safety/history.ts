@@ -8,14 +8,16 @@ export interface HistoryCall {
   readonly request: number;
   readonly operation: Operation;
   readonly calledAtUs: number;
-  /** Infinity when it has not returned, or nobody knows what became of it: then it may take effect at any later time. */
+  /** Infinity if the call has not returned or its outcome is unknown. It may then take effect at any later time. */
   readonly returnedAtUs: number;
-  /** The same as numbers of events. These decide what came first: whoever steps by hand lets no time pass. */
+  /**
+   * The call and return as step numbers. These define the order, because no time passes when the user steps manually.
+   */
   readonly calledStep: number;
   readonly returnedStep: number;
-  /** Null where it is unknown whether the operation took effect. */
+  /** The result, or null if it is unknown whether the operation took effect. */
   readonly result: CommandResult | null;
-  /** How a direct read was served; absent for what went through the log. */
+  /** How a read that bypassed the log was served. Absent for operations that went through the log. */
   readonly read?: DirectRead | undefined;
 }
 
@@ -25,7 +27,7 @@ export function formatCallId({ client, request }: Pick<HistoryCall, 'client' | '
 
 const UNKNOWN_OUTCOME = { returnedAtUs: Infinity, returnedStep: Infinity, result: null };
 
-/** The same call if nobody knew what became of it. */
+/** Returns a copy of the call as if it had never returned. */
 export function withUnknownOutcome(call: HistoryCall): HistoryCall {
   return { ...call, ...UNKNOWN_OUTCOME };
 }
@@ -34,12 +36,12 @@ export function listClients(hosts: World['hosts']): ClientMember[] {
   return hosts.flatMap(({ state }) => (state.kind === 'client' ? [state] : []));
 }
 
-/** Before anything else: what a run begins with was there when the first client asked. */
+/** Timestamps before the start of the run, so that the initial state precedes every client call. */
 const BEFORE_RUN = { calledAtUs: -2, returnedAtUs: -1, calledStep: -2, returnedStep: -1 };
 
 /**
- * What logs and state machines hold when a run begins, as operations that nobody asked for in it. An entry that is not
- * applied yet may take effect later, or never.
+ * Converts the initial logs and state machines of a run into synthetic calls. An entry that is not yet applied may take
+ * effect later, or never.
  */
 export function initialStateHistory({ hosts }: Pick<World, 'hosts'>): HistoryCall[] {
   const servers = hosts.flatMap(({ state }) => (state.kind === 'server' ? [state] : []));
@@ -62,7 +64,7 @@ export function initialStateHistory({ hosts }: Pick<World, 'hosts'>): HistoryCal
   return [...applied, ...open.values()];
 }
 
-/** What every client saw up to now, of some operations or all; what is still pending may have taken effect. */
+/** Returns the calls of all clients so far, optionally filtered. Pending calls may or may not have taken effect. */
 export function buildClientHistory(
   clients: readonly ClientMember[],
   matches: (operation: Operation) => boolean = () => true,
@@ -80,8 +82,8 @@ export function buildClientHistory(
 }
 
 /**
- * A failed operation counts as one that may have taken effect: its client knows that what it sent was not appended, but
- * not whether the network has delivered it twice.
+ * Converts a finished operation into a call, or null if it was never sent. A failed operation may still have taken
+ * effect: its client knows that the request was not appended, but not whether the network delivered a duplicate.
  */
 export function toHistoryCall(client: number, finished: FinishedOperation): HistoryCall | null {
   const { finishedAtUs: returnedAtUs, finishedStep: returnedStep, outcome, reason, result, read } = finished;

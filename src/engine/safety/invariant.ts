@@ -3,12 +3,15 @@ import type { ClusterEnvelope, ClusterHost, FinishedOperation } from '../cluster
 import type { ServerChange } from './change.ts';
 import type { MonitorFacts } from './facts/facts.ts';
 
-/** Why a client may read an old value: by such a read, or because a lease rests on what the settings do not give. */
+/**
+ * Why a stale read is permitted: it was a local read, or a lease relied on stickiness or clock accuracy that the
+ * settings do not provide.
+ */
 export type StaleReadExcuse = 'localRead' | 'leaseWithoutStickiness' | 'leaseByWrongClocks';
 
-/** What shows that an invariant is broken. */
+/** The evidence that an invariant is violated. */
 export interface Counterexample {
-  /** Those involved; the one that the step happened to comes first. */
+  /** The servers involved. The one that took the step comes first. */
   readonly servers: readonly ServerId[];
   /** The values compared, by name. */
   readonly values: { readonly [name: string]: number | string | boolean | null };
@@ -16,43 +19,46 @@ export interface Counterexample {
   readonly index?: number;
   /** The term concerned, where there is one. */
   readonly term?: number;
-  /** The settings allow it, so nothing is broken. */
+  /** Set if the settings permit this behaviour, so that it is not a violation. */
   readonly allowedBy?: StaleReadExcuse;
 }
 
-/** Takes what an invariant found. An example with the same `key` is reported only once in a run. */
+/** Receives a counterexample from an invariant check. Each `key` is reported only once per run. */
 export type ViolationReporter = (example: Counterexample, key: string) => void;
 
-/** An answer that a client has just got. */
+/** A response that a client has just received. */
 export interface ClientAnswer {
   readonly client: number;
   readonly finished: FinishedOperation;
-  /** All hosts, as they are now. */
+  /** All hosts in their current state. */
   readonly hosts: readonly ClusterHost[];
 }
 
-/** A rule that must be true at all times, and how it is checked. */
+/** A safety property that must hold at all times, and its checks. */
 export interface Invariant {
-  /** Its name in a sentence. */
+  /** The display name, for use in sentences. */
   readonly title: string;
   /** What must be true, in one sentence. */
   readonly statement: string;
-  /** Looks at what a step did to one server. Its cost must follow what the step changed, never the size of a log. */
+  /**
+   * Checks the effect of a step on one server. Its cost must be proportional to what changed, never to the size of a
+   * log.
+   */
   readonly check?: (change: ServerChange, facts: MonitorFacts, report: ViolationReporter) => void;
-  /** Looks at a message that a server has just sent. */
+  /** Checks a message that a server has just sent. */
   readonly checkSent?: (
     envelope: ClusterEnvelope,
     sender: ClusterHost,
     facts: MonitorFacts,
     report: ViolationReporter,
   ) => void;
-  /** Looks at an answer that a client has just got. */
+  /** Checks a response that a client has just received. */
   readonly checkAnswer?: (answer: ClientAnswer, facts: MonitorFacts, report: ViolationReporter) => void;
-  /** Whether the state that a run begins with is taken for granted. */
+  /** If set, the initial state of a run is not checked. */
   readonly trustsFirstState?: true;
 }
 
-/** By name, which also stands in questions: `broken(electionSafety)`. */
+/** Invariants keyed by name. Queries use the same names: `broken(electionSafety)`. */
 export interface InvariantTable {
   readonly [name: string]: Invariant;
 }

@@ -20,8 +20,9 @@ const ALL = {
 export type InvariantName = keyof typeof ALL;
 
 /**
- * The codes by which scenario files, questions and the command line publish the invariants. They are checked in this order
- * after each step: some use what an earlier one has remembered, and the last one that fails is shown first.
+ * The public codes of the invariants, used in scenario files, queries and the command line. After each step the
+ * invariants are checked in this order: some use facts recorded by an earlier one, and the last one that fails is shown
+ * first.
  */
 const CODES: { readonly [name in InvariantName]: `I${number}` } = {
   termsAndVotes: 'I7',
@@ -64,10 +65,10 @@ export const INVARIANTS = Object.fromEntries(
     .map((invariant) => [invariant.name, invariant]),
 ) as { readonly [name in InvariantName]: PublishedInvariant };
 
-/** A broken invariant, as data: what was found, where and when. It is shown, never thrown. */
+/** An invariant violation: what was found, where and when. It is reported as data, never thrown. */
 export interface Violation extends Counterexample {
   readonly invariant: InvariantName;
-  /** The step after which it was first seen; 0 when the state that the run begins with breaks it already. */
+  /** The step after which it was first detected, or 0 if the initial state already violates the invariant. */
   readonly step: number;
   /** Virtual time of that step, microseconds. */
   readonly atUs: number;
@@ -78,7 +79,7 @@ function formatValue(name: string, value: Counterexample['values'][string]): str
   return typeof value === 'number' && /client$/i.test(name) ? formatAddress(value) : String(value);
 }
 
-/** One line in English: the invariant, when, who, and the values compared. */
+/** Returns a one-line English description: the invariant, the time, the servers and the compared values. */
 export function describeViolation(violation: Violation): string {
   const { invariant, step, atUs, servers, values, index, term } = violation;
   const { code, title, statement } = INVARIANTS[invariant];

@@ -4,21 +4,21 @@ import { formatOperation } from '../cluster/command-text.ts';
 import type { CommandResult } from '../cluster/sessions.ts';
 import type { HistoryCall } from './history.ts';
 
-/** `gaveUp`: the search would have become too long, so nothing is said. */
+/** The result of a linearizability check. `gaveUp` means that the search hit its limit and is inconclusive. */
 export type LinearizabilityVerdict = (
   | { readonly verdict: 'linearizable' | 'gaveUp'; readonly key: null }
   | { readonly verdict: 'violated'; readonly key: string }
 ) & {
-  /** How many places the search has visited: what it cost. */
+  /** The number of states that the search visited. */
   readonly places: number;
 };
 
-/** How many places the search for one key may visit. */
+/** The default limit on visited states per key. */
 const MAX_SEARCH_STATES = 100_000;
 
 /**
- * Whether what the clients saw can have happened one operation after the other, each at some moment between its call and
- * its return (Herlihy and Wing). Every operation concerns one key, so that keys are judged apart.
+ * Checks whether the history is linearizable (Herlihy and Wing): each operation appears to take effect atomically
+ * between its call and its return. Every operation touches one key, so keys are checked independently.
  */
 export function checkLinearizable(history: readonly HistoryCall[], limit = MAX_SEARCH_STATES): LinearizabilityVerdict {
   let gaveUp = false;
@@ -33,7 +33,7 @@ export function checkLinearizable(history: readonly HistoryCall[], limit = MAX_S
   return { verdict: gaveUp ? 'gaveUp' : 'linearizable', key: null, places };
 }
 
-/** Operations by key, in the order of their calls. */
+/** Groups the calls by key, each group in call order. */
 function groupByKey(history: readonly HistoryCall[]): Map<string, HistoryCall[]> {
   const keys = new Map<string, HistoryCall[]>();
   const inOrder = [...history].sort(
@@ -41,7 +41,7 @@ function groupByKey(history: readonly HistoryCall[]): Map<string, HistoryCall[]>
   );
   for (const call of inOrder) {
     if (!isKeyOperation(call.operation)) continue;
-    // A read that nobody saw the result of says nothing.
+    // A read without a result constrains nothing.
     if (call.result === null && call.operation.kind === 'get') continue;
     const calls = keys.get(call.operation.key);
     if (calls === undefined) keys.set(call.operation.key, [call]);
@@ -50,28 +50,34 @@ function groupByKey(history: readonly HistoryCall[]): Map<string, HistoryCall[]>
   return keys;
 }
 
-/** A place in the search: which operations have taken effect, and the value that this has left. */
+/** A search state: which operations have taken effect, and the resulting value. */
 interface SearchState {
-  /** Every operation with a result from here on is left; of those before, only the `skipped` ones are, in order. */
+  /**
+   * All completed operations from this index on are still to be linearized; of the earlier ones, only those in
+   * `skipped` (sorted).
+   */
   readonly frontier: number;
   readonly skipped: readonly number[];
-  /** The operations of unknown outcome that have taken effect, in order. */
+  /** The sorted indexes of the operations with unknown outcome that have taken effect. */
   readonly taken: readonly number[];
   readonly value: Value | null;
-  /** The last one was of unknown outcome. It was taken for its effect, so the next one has to see it. */
+  /**
+   * True if the last operation had an unknown outcome. It was chosen only for its effect, so the next operation must
+   * observe it.
+   */
   readonly mustBeSeen: boolean;
 }
 
 /**
- * Wing and Gong's search with Lowe's memory of the places visited. Next can only be an operation that was called before
- * the first of those left to return has returned. What nobody knows the result of may take effect at last, or never.
+ * Wing and Gong's search with Lowe's memoization of visited states. The next operation must have been called before the
+ * earliest return among the remaining ones. An operation with unknown outcome may take effect last, or never.
  */
 class OrderSearch {
-  /** In the order of their calls. */
+  /** The completed calls, in call order. */
   private readonly calls: readonly HistoryCall[];
   private readonly unknown: readonly (HistoryCall & { readonly name: string })[];
   private readonly limit: number;
-  /** The earliest return among this operation and those called later. */
+  /** For each call, the earliest return among it and all later calls. */
   private readonly earliestFrom: readonly number[];
   private readonly visited = new Set<string>();
   private readonly stack: SearchState[] = [{ frontier: 0, skipped: [], taken: [], value: null, mustBeSeen: false }];
@@ -93,7 +99,7 @@ class OrderSearch {
     return this.visited.size;
   }
 
-  /** True, false, or null when the limit was reached. */
+  /** Returns whether a valid order exists, or null if the limit was reached. */
   run(): boolean | null {
     for (let state = this.stack.pop(); state !== undefined; state = this.stack.pop()) {
       const firstReturn = this.firstReturn(state);
@@ -110,10 +116,13 @@ class OrderSearch {
     return earliest;
   }
 
-  /** What is to be tried last comes first, as the stack is worked off from its end: what nobody saw, and later calls. */
+  /**
+   * Pushes the successor states. The stack is LIFO, so the ones to try last go first: unknown outcomes, then later
+   * calls.
+   */
   private expand(state: SearchState, firstReturn: number): void {
     const next = this.candidates(state, firstReturn);
-    // What fits here and changes nothing can be taken at once: it never stands in the way of another order.
+    // A read-only operation that matches here can be taken immediately, because it never rules out another order.
     const harmless = next.find((index) => {
       const { operation, result } = at(this.calls, index);
       return result !== null && isReadOnly(operation, result) && this.matchesResult(index, state.value);
@@ -148,7 +157,9 @@ class OrderSearch {
     this.visit({ frontier: Math.max(frontier, next + 1), skipped: stillSkipped, taken, ...after });
   }
 
-  /** Of several equal operations one will do: none of them has to return. */
+  /**
+   * Tries the operations with unknown outcome. Of several equal ones, trying one is enough, because none has to return.
+   */
   private takeUnknown(state: SearchState, next: readonly number[], firstReturn: number): void {
     const names = new Set<string>();
     for (const [index, { operation, name, calledStep }] of this.unknown.entries()) {
@@ -162,7 +173,7 @@ class OrderSearch {
     }
   }
 
-  /** Whether an operation that may come next can tell that the value is this one. */
+  /** Returns whether an operation that may come next could observe this value. */
   private mayBeSeen(value: Value | null, next: readonly number[]): boolean {
     const isSeen = next.some(
       (index) => at(this.calls, index).operation.kind !== 'set' && this.matchesResult(index, value),
@@ -179,20 +190,20 @@ class OrderSearch {
   }
 }
 
-/** An operation on a key. The others change nothing, and read nothing. */
+/** An operation on a key. The only other kind, `run`, neither reads nor writes. */
 export type KeyOperation = Exclude<Operation, { readonly kind: 'run' }>;
 
 export function isKeyOperation(operation: Operation): operation is KeyOperation {
   return operation.kind !== 'run';
 }
 
-/** One key as a client may think of it: its value, null while there is none. */
+/** A key's value after an operation (null if absent), and the operation's result. */
 export interface KeyEffect {
   readonly value: Value | null;
   readonly result: CommandResult;
 }
 
-/** What an operation makes of the value of its key, and what it answers: the sequential specification. */
+/** The sequential specification: returns the key's new value and the operation's result. */
 export function applyToKeyValue(value: Value | null, operation: Operation): KeyEffect {
   switch (operation.kind) {
     case 'set':
@@ -218,8 +229,8 @@ export function applyToKeyValue(value: Value | null, operation: Operation): KeyE
 }
 
 /**
- * Whether a client may be told `told` where the operation comes to `result`. A leader that answers before it has applied
- * the command has no value to tell: for a write this is an acknowledgement, and nothing else.
+ * Returns whether a client may observe `observed` when the operation's true result is `result`. A leader that responds
+ * before applying the command has no value to return, so for a write a null value counts as a plain acknowledgement.
  */
 export function isAcceptableResult(operation: Operation, observed: CommandResult, result: CommandResult): boolean {
   if (!observed.ok) return !result.ok && observed.error === result.error;
@@ -231,7 +242,7 @@ export function isAcceptableResult(operation: Operation, observed: CommandResult
   );
 }
 
-/** Whether an operation with this result leaves the value as it is, wherever it takes effect. */
+/** Returns whether an operation with this result leaves the value unchanged, wherever it takes effect. */
 function isReadOnly(operation: Operation, result: CommandResult): boolean {
   return operation.kind === 'get' || !result.ok || (operation.kind === 'delete' && result.value === null);
 }

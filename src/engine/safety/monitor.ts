@@ -11,7 +11,7 @@ import { RewindableList } from './facts/journal.ts';
 import type { Counterexample } from './invariant.ts';
 import { INVARIANTS_IN_CHECK_ORDER, type InvariantName, type Violation } from './invariants.ts';
 
-/** How much a monitor knew at one moment. */
+/** A point in a monitor's history that it can rewind to or fork from. */
 export interface MonitorMark {
   readonly facts: FactCounts;
   readonly reported: number;
@@ -20,7 +20,7 @@ export interface MonitorMark {
 
 const NO_VIOLATIONS: readonly Violation[] = [];
 
-/** Invariants by what they look at. */
+/** The invariant checks, grouped by the input that they inspect. */
 type Checks = ReturnType<typeof groupChecks>;
 
 function groupChecks(invariants: typeof INVARIANTS_IN_CHECK_ORDER) {
@@ -36,18 +36,18 @@ function groupChecks(invariants: typeof INVARIANTS_IN_CHECK_ORDER) {
 }
 
 /**
- * Judges a run step by step. Reads only; its cost follows what a step changed, never the size of a log. What it needs
- * of the past are facts that are only ever added, so that a mark brings it back to where it was.
+ * Checks the invariants after each step of a run, without modifying the run. The cost is proportional to what a step
+ * changed, never to the size of a log. Its history is append-only, so it can rewind to any mark.
  */
 export class InvariantMonitor {
   private readonly facts: MonitorFacts;
   private readonly checks: Checks;
-  /** Keys of what was reported, in order: each violation is reported once. */
+  /** The keys of the reported violations, in order, so that each is reported once. */
   private readonly reported: string[];
   private readonly known: Set<string>;
   private found: Violation[] = [];
   private readonly stale: RewindableList<Violation>;
-  /** What the first world breaks by itself; step 0. Not part of what `observe` returns. */
+  /** The violations already present in the initial world (step 0). `observe` does not return these. */
   readonly atStart: Violation[] = [];
   private step = 0;
   private atUs = 0;
@@ -63,8 +63,8 @@ export class InvariantMonitor {
   }
 
   /**
-   * What the step that `run` has just taken broke; a shared empty list when nothing. To be called after every
-   * `run.advance()` that returned true, in order: a step that is left out is a fact that is missing.
+   * Returns the violations caused by the step that `run` has just taken, or a shared empty list. Call it after every
+   * `run.advance()` that returned true, in order: a skipped step leaves a gap in the recorded facts.
    */
   observe(run: ClusterRun): readonly Violation[] {
     const { record } = run;
@@ -81,7 +81,7 @@ export class InvariantMonitor {
     if (after !== null) {
       for (let nth = 0; nth < sent.length; nth++) {
         const envelope = sent[nth] as (typeof sent)[number];
-        // No rule is about a leader's requests, and most messages are requests.
+        // No invariant checks AppendEntries requests, and most messages are such requests.
         if (envelope.message.type !== 'AppendEntriesRequest') this.checkSent(envelope, after);
       }
     }
@@ -91,7 +91,7 @@ export class InvariantMonitor {
     return found;
   }
 
-  /** Old values that clients were told so far, as the settings allow: nothing is broken. */
+  /** The stale reads so far that the settings permit. They are not violations. */
   get staleReads(): readonly Violation[] {
     return this.stale.all;
   }
@@ -100,14 +100,14 @@ export class InvariantMonitor {
     return { facts: this.facts.mark(), reported: this.reported.length, staleReads: this.stale.count };
   }
 
-  /** Forgets what was learnt since the mark. Marks that were taken later are void. */
+  /** Discards everything recorded since the mark. Later marks become invalid. */
   rewind(mark: MonitorMark): void {
     this.facts.rewind(mark.facts);
     this.stale.rewind(mark.staleReads);
     while (this.reported.length > mark.reported) this.known.delete(this.reported.pop() ?? '');
   }
 
-  /** Another monitor, as this one was at the mark: for a branch. This one stays as it is. */
+  /** Returns an independent copy of this monitor as it was at the mark, for use in a branch. */
   fork(mark: MonitorMark): InvariantMonitor {
     const facts = this.facts.copy();
     facts.rewind(mark.facts);
@@ -116,7 +116,7 @@ export class InvariantMonitor {
     return new InvariantMonitor(facts, this.checks, this.reported.slice(0, mark.reported), stale);
   }
 
-  /** Remembers a server's first state as facts. `blank` is the same server with nothing on its disk. */
+  /** Records a server's initial state as facts. `blank` is the same server with an empty disk. */
   recordInitialState(host: ClusterHost, blank: ClusterHost, hosts: readonly ClusterHost[]): void {
     if (host.state.kind !== 'server' || blank.state.kind !== 'server') return;
     const was = blank.state.raft;
@@ -135,7 +135,7 @@ export class InvariantMonitor {
     this.found = [];
   }
 
-  /** A vote that is on the road when the run begins was given. */
+  /** Records a vote that is already in flight at the start of the run as granted. */
   recordInitialVote(voter: number, term: number, candidate: number): void {
     this.facts.votes.add(voter, term, candidate);
   }
@@ -195,8 +195,8 @@ export class InvariantMonitor {
 }
 
 /**
- * A monitor for a run that begins with `world`, which is taken for granted: its leaders have no election to be checked,
- * its votes count as given, its committed entries as promised. What it breaks by itself is in `atStart`.
+ * Creates a monitor for a run that starts with `world`, which is trusted: its leaders' elections are not checked, its
+ * votes count as granted and its committed entries as required. Violations in the world itself are listed in `atStart`.
  */
 export function createInvariantMonitor(
   spec: ClusterSpec,
@@ -221,8 +221,8 @@ function blankHost(spec: ClusterSpec, host: ClusterHost): ClusterHost {
 }
 
 /**
- * Whether two states of a server are the same in all that an invariant looks at: whom it heard when, what is under way
- * and what waits to be read is not. That is all that most steps change where leaders count answers.
+ * Returns whether two states of a server are equal in every field that an invariant reads. Contact times, in-flight
+ * requests and waiting reads are ignored, which is all that most steps of a leader change.
  */
 function isEqualForInvariants(a: Server, b: Server): boolean {
   if (a === b) return true;

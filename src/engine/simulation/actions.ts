@@ -16,7 +16,10 @@ import {
   type SimAction,
 } from './types.ts';
 
-/** When an action happens. A step that the user has chosen may have to wait for its own time. */
+/**
+ * Returns the time at which an action happens. An action that selects a pending message, timer or write may have to
+ * wait until that is due.
+ */
 export function getActionTime<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   action: SimAction<Order>,
@@ -25,7 +28,7 @@ export function getActionTime<State, Disk, Message, Note, Order>(
   return isStepChoice(action) ? (getChoiceTime(sim, action, nowUs) ?? nowUs) : nowUs;
 }
 
-/** Takes an action as a step of its own. If it is not possible now, that is an event and never an error. */
+/** Executes an action as a step of its own. An impossible action emits an ActionIgnored event instead of throwing. */
 export function runActionStep<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   action: SimAction<Order>,
@@ -41,8 +44,8 @@ export function runActionStep<State, Disk, Message, Note, Order>(
 }
 
 /**
- * Takes an action now, as a step of its own: what the run's plan would do with the same action placed right after the
- * current step. For runs whose actions are chosen while they run.
+ * Executes an action immediately as its own step, exactly as if it had been scheduled right after the current step. For
+ * runs whose actions are chosen on the fly.
  */
 export function runActionNow<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
@@ -51,7 +54,7 @@ export function runActionNow<State, Disk, Message, Note, Order>(
   runActionStep(sim, action, getActionTime(sim, action, sim.nowUs));
 }
 
-/** Takes an action as part of the present step. */
+/** Executes an action within the current step. */
 function takeAction<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   action: SimAction<Order>,
@@ -148,7 +151,7 @@ function takeServerAction<State, Disk, Message, Note, Order>(
   }
 }
 
-/** A crashed host does not hear it. */
+/** Delivers a user's order to a host. A crashed or paused host ignores it. */
 function giveOrder<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   address: Address,
@@ -161,14 +164,14 @@ function giveOrder<State, Disk, Message, Note, Order>(
   sim.stepHost(address, { type: 'Told', order, localUs: readClockAt(host.clock, sim.nowUs), step: sim.step });
 }
 
-/** The host loses its memory, its unfinished writes and what it has not yet sent. Messages on their way survive. */
+/** Crashes a host: it loses its memory, its pending writes and its unsent messages. Messages in flight survive. */
 function crash<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   server: Address,
 ): void {
   const host = sim.host(server);
   sim.emit(server, { type: 'Crashed', lostWrites: host.writes.length }, []);
-  // Messages that waited while it was frozen are lost with its memory.
+  // Messages that were waiting while the host was paused are lost with its memory.
   for (const item of [...host.inbox, ...removeUnsentMessages(sim, server)]) {
     if (item.kind === 'write') continue;
     const reason = item.from === server ? 'unsent' : 'down';
@@ -180,7 +183,7 @@ function crash<State, Disk, Message, Note, Order>(
   sim.replace({ ...host, state, writes: [], up: false, paused: false, inbox: [] });
 }
 
-/** The disk is empty again. Raft does not allow for that. */
+/** Erases a server's disk, which is outside Raft's failure model. */
 function wipe<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   server: Address,
@@ -199,7 +202,7 @@ function restart<State, Disk, Message, Note, Order>(
   sim.stepHost(server, { type: 'Started', localUs: readClockAt(host.clock, sim.nowUs), step: sim.step });
 }
 
-/** The process is frozen. Its timers run on, and are overdue when it continues. */
+/** Pauses the process. Its timers keep running and may be overdue when it resumes. */
 function pause<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   server: Address,
@@ -218,7 +221,7 @@ function resume<State, Disk, Message, Note, Order>(
   const host = sim.host(server);
   sim.emit(server, { type: 'Resumed' }, []);
   sim.timers.resume(sim.timerIndex(server, 0), host);
-  // The queue and the host know a write by its identity, so both get the same new object.
+  // The queue and the host identify a write by reference, so both must get the same new object.
   let { writes } = host;
   for (const item of host.inbox) {
     const due =
@@ -231,7 +234,7 @@ function resume<State, Disk, Message, Note, Order>(
   sim.replace({ ...host, paused: false, writes, inbox: [] });
 }
 
-/** A message for which its sender has worked only in part. */
+/** Reschedules a message whose sender was paused before it had finished sending. */
 function resumeUnsent<Message>(envelope: Envelope<Message>, nowUs: number): Envelope<Message> {
   const later = releaseEnvelope(envelope, nowUs);
   return { ...later, sentAtUs: later.arriveAtUs - later.roadUs };
@@ -245,7 +248,7 @@ function getLink<State, Disk, Message, Note, Order>(
   return at(sim.links, sim.linkIndex(from, to));
 }
 
-/** Messages on their way are lost when the connection is cut. */
+/** Cuts or heals a link. Cutting it loses the messages in flight on it. */
 function setCut<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   from: Address,
@@ -288,7 +291,7 @@ function partition<State, Disk, Message, Note, Order>(
   loseInFlight(sim, (envelope) => isSeparated(envelope.from, envelope.to));
 }
 
-/** Removes a message that is on its way. Null if it is not, or not any more. */
+/** Removes and returns an in-flight message, or null if it is not in flight. */
 function removeInFlight<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   ref: MessageRef,
@@ -314,7 +317,7 @@ function takeMessageAction<State, Disk, Message, Note, Order>(
     case 'deliver':
       return sim.deliver({ ...envelope, doomed: false, held: false, dueAtUs: sim.nowUs }, true);
     case 'decide':
-      // It takes the place of the step in which the message would have arrived.
+      // This step replaces the one in which the message would have arrived.
       sim.record.kind = StepKind.delivery;
       return sim.deliver({ ...envelope, doomed: false, held: false, dueAtUs: sim.nowUs }, false, action.answer);
     case 'hold':
@@ -339,7 +342,7 @@ function requeue<State, Disk, Message, Note, Order>(
   else sim.queue.push(envelope);
 }
 
-/** The message arrives `byUs` later. It slows down from where it is now. */
+/** Delays the arrival by `byUs`. The message slows down from its current position on the link. */
 function delayed<Message>(envelope: Envelope<Message>, byUs: number, nowUs: number): Envelope<Message> {
   const remainingUs = envelope.arriveAtUs - (envelope.held ? 0 : nowUs);
   const roadUs =
@@ -406,7 +409,10 @@ function takeTimerAction<State, Disk, Message, Note, Order>(
   sim.replace({ ...host, frozen: replacedAt(host.frozen, timer, freeze) });
 }
 
-/** The clock continues from what it says now, also if the host has crashed. Running timers follow the new rate. */
+/**
+ * Changes a clock's rate or makes it jump, even on a crashed host. The clock continues from its current reading, and
+ * running timers follow the new rate.
+ */
 function setClock<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   { server, ratePpm, jumpUs = 0 }: Extract<SimAction<Order>, { readonly do: 'setClock' }>,
@@ -418,7 +424,7 @@ function setClock<State, Disk, Message, Note, Order>(
   if (rateNow === rate && jumpUs === 0) return ignore(sim, server, 'setClock', 'it runs at this rate already');
   if (rateNow !== rate) sim.emit(server, { type: 'ClockSet', ratePpm: rate }, []);
   if (jumpUs !== 0) sim.emit(server, { type: 'ClockJumped', byUs: jumpUs }, []);
-  // Timers count how much time goes by, whatever the clock says.
+  // Timers measure elapsed time, so a jump of the clock does not affect them.
   const timerClock = clockWithRate(host.clock, sim.nowUs, rate);
   sim.timers.changeClock(sim.timerIndex(server, 0), host, host.clock, timerClock);
   sim.replace({ ...host, clock: clockWithRate(host.clock, sim.nowUs, rate, jumpUs) });

@@ -7,16 +7,16 @@ import type { Address, MessageRef, SimAction, StepChoice } from './types.ts';
 import { type SimWorld, toMessageRef } from './world.ts';
 
 /**
- * The user chooses the next step. The chosen one comes at its own time or, if that is over, now. Everything that was due
- * before it comes late, and nothing comes early. So slow networks, disks and machines could have produced the same run,
- * and every safety rule applies to it.
+ * Lets the user choose the next step. The chosen step runs at its due time, or now if that has passed. Everything that
+ * was due earlier is delayed and nothing happens early, so slow networks, disks and machines could have produced the
+ * same run, and all invariants apply to it.
  */
 
 export function isStepChoice<Order>(action: SimAction<Order>): action is StepChoice {
   return action.do === 'takeMessage' || action.do === 'takeTimer' || action.do === 'takeWrite';
 }
 
-/** When what is chosen at `nowUs` comes; null when there is no such thing (any more). */
+/** Returns the time at which a step chosen at `nowUs` runs, or null if that message, timer or write is not pending. */
 export function getChoiceTime<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   choice: StepChoice,
@@ -43,7 +43,7 @@ function timerDueTime<State, Disk, Message, Note, Order>(
   if (dueUs !== Infinity) return dueUs;
   const { clock, frozen, paused } = sim.host(server);
   const remainingUs = sim.timers.parkedUs[index] ?? -1;
-  // The timers of a paused host are parked, too, but only time can take them out.
+  // A paused host's timers are parked too, but they cannot be chosen.
   if (remainingUs < 0 || paused || frozen[timer] !== true) return null;
   return localToVirtualTime(clock, readClockAt(clock, nowUs) + remainingUs);
 }
@@ -53,7 +53,7 @@ function findItem<State, Disk, Message, Note, Order>(
   choice: Exclude<StepChoice, { readonly do: 'takeTimer' }>,
 ): QueueItem<Disk, Message> | null {
   if (choice.do === 'takeWrite') {
-    // A disk writes one after the other.
+    // A disk completes its writes in order, so only the first can be chosen.
     const [write] = sim.host(choice.server).writes.filter((other) => !sim.host(choice.server).inbox.includes(other));
     return write?.ordinal === choice.write ? write : null;
   }
@@ -66,7 +66,7 @@ export function isSameMessage(a: MessageRef, b: MessageRef): boolean {
   return a.from === b.from && a.to === b.to && a.ordinal === b.ordinal && a.copy === b.copy;
 }
 
-/** Takes the step that was chosen, at its time. False when there is no such thing, and nothing was done. */
+/** Runs the chosen step at `atUs`. Returns false and does nothing if it is not pending. */
 export function runChosenStep<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   choice: StepChoice,
@@ -97,8 +97,8 @@ function dequeue<State, Disk, Message, Note, Order>(
 }
 
 /**
- * All that can be the next step, in the order of its structure: by host, and for each host the first of its writes, then
- * the messages to it by sender, ordinal and copy, then its timers. Held messages and frozen timers are among them.
+ * Lists every possible next step in a canonical order: by host, and for each host its first write, then its incoming
+ * messages by sender, ordinal and copy, then its timers. Includes held messages and frozen timers.
  */
 export function listStepChoices<State, Disk, Message>(world: SimWorld<State, Disk, Message>): StepChoice[] {
   const messages = messagesByReceiver(world);

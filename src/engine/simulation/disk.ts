@@ -4,7 +4,7 @@ import { bitsToChance, bitsToRange, RandomPurpose, randomBits } from '../../base
 import type { SimulationCore } from './simulation-core.ts';
 import type { Address, DiskSpeed, Host, PendingWrite, SimSettings } from './types.ts';
 
-/** How long the writes of a host take at this moment. */
+/** Returns the host's current disk write latency. */
 export function getDiskSpeed<State, Disk, Message>(
   { settings }: { readonly settings: SimSettings },
   { address, diskSpeed }: Host<State, Disk, Message>,
@@ -12,7 +12,7 @@ export function getDiskSpeed<State, Disk, Message>(
   return diskSpeed ?? settings.writeLatency[address - 1] ?? settings.newcomer.writeLatency;
 }
 
-/** Changes a write that is not finished: what it writes, or the messages that wait for it. */
+/** Updates a pending write: the data that it stores, or the messages that wait for it. */
 export function updatePendingWrite<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   host: Host<State, Disk, Message>,
@@ -26,7 +26,10 @@ export function updatePendingWrite<State, Disk, Message, Note, Order>(
   return changed;
 }
 
-/** Lets the last write store `disk`, if it has not begun because the disk is busy. False if it has, or if there is none. */
+/**
+ * Group commit: makes the last pending write store `disk`, provided that it is still queued behind another write.
+ * Returns false if there is no such write.
+ */
 export function mergeIntoQueuedWrite<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   host: Host<State, Disk, Message>,
@@ -40,8 +43,8 @@ export function mergeIntoQueuedWrite<State, Disk, Message, Note, Order>(
 }
 
 /**
- * The disk of a server works at another speed, or hangs. Writes that are under way end no later than if they began now,
- * one after the other as before.
+ * Changes the speed of a server's disk, or makes it hang. Pending writes keep their order and finish no later than if
+ * they were started now.
  */
 export function setDiskSpeed<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
@@ -65,7 +68,7 @@ export function setDiskSpeed<State, Disk, Message, Note, Order>(
   sim.replace({ ...host, writes });
 }
 
-/** How long a write of a host takes. Whether it is slow is a random draw of its own. */
+/** Samples the duration of a write. Whether it is a slow write is decided by a separate random value. */
 export function sampleWriteLatencyUs(seed: number, speed: DiskSpeed, owner: Address, ordinal: number): number {
   if (speed === 'hangs') return Infinity;
   const bits = (purpose: RandomPurpose): number => randomBits(seed, purpose, owner, 0, ordinal);
@@ -76,7 +79,7 @@ export function sampleWriteLatencyUs(seed: number, speed: DiskSpeed, owner: Addr
   return bitsToRange(bits(RandomPurpose.writeLatency), lowUs, highUs);
 }
 
-/** A write that begins now. A host finishes its writes one after the other, in the order in which they began. */
+/** Creates a write that starts now. A host completes its writes one at a time, in the order in which they started. */
 export function createPendingWrite<State, Disk, Message>(
   host: Host<State, Disk, Message>,
   disk: Disk,
@@ -91,7 +94,7 @@ export function createPendingWrite<State, Disk, Message>(
   return { kind: 'write', owner, ordinal, disk, startedAtUs: nowUs, dueAtUs, startedStep, startedI, sends: [] };
 }
 
-/** The place of the last write that began before `step`. -1 if there is none. */
+/** Returns the index of the last write that started before `step`, or -1 if there is none. */
 export function findLastWriteBeforeStep(writes: readonly { readonly startedStep: number }[], step: number): number {
   let index = writes.length - 1;
   while (index >= 0 && writes[index]?.startedStep === step) index--;

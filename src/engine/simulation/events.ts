@@ -12,7 +12,7 @@ import type { Address, DiskSpeed, Envelope, EventRef, HostSwitches, NetworkLink,
 
 const envelope = dataField<Envelope<unknown>>();
 
-/** What can happen in the simulator. Times are virtual microseconds. */
+/** The schema of the simulator's trace events. Times are virtual microseconds. */
 export const SIM_FACTS = {
   // The simulation
   Started: {},
@@ -37,7 +37,7 @@ export const SIM_FACTS = {
   TimerUnfrozen: { timer: timerField },
   /** How fast the clock runs, in parts per million. */
   ClockSet: { ratePpm: numberField },
-  /** The clock says so much more, or less, than it did. Its timers run on. */
+  /** The clock's reading jumps forward or back by `byUs`. Its timers are not affected. */
   ClockJumped: { byUs: numberField },
   /** `speed`: how long writes take from here on, `hangs`, or null for a disk that works as at the start. */
   DiskChanged: { speed: dataField<DiskSpeed | null>() },
@@ -80,10 +80,10 @@ type WithMessage<Fact, Message> = Fact extends { readonly envelope: unknown }
   ? Omit<Fact, 'envelope'> & { readonly envelope: Envelope<Message> }
   : Fact;
 
-/** What happened in the simulator, with messages of type `M`. */
+/** A trace event of the simulator, generic in the message type. */
 export type SimFact<Message> = WithMessage<FactsFromSchema<typeof SIM_FACTS>, Message>;
 
-/** Events that follow from a decision in the same step, if there was one. */
+/** The event types that are caused by a decision in the same step, if there was one. */
 const DECISION_EFFECT_TYPES: readonly string[] = [
   'MessageSent',
   'MessagesHeldBack',
@@ -93,8 +93,8 @@ const DECISION_EFFECT_TYPES: readonly string[] = [
 ];
 
 /**
- * The causes of the next event of a step. Every event after the first has one in the same step. For a message, a timer or a
- * write it is the last decision, for everything else the first event.
+ * Returns the causes of the next event of a step. Every event after the first has a cause in the same step: the last
+ * decision for a message, timer or write, and the first event for anything else.
  */
 export function computeEventCauses<Fact>(
   events: readonly SimTraceEvent<Fact>[],
@@ -110,8 +110,9 @@ export function computeEventCauses<Fact>(
 }
 
 /**
- * Looks back only as far as an event of the same sort, which has the same reason: a server that catches up applies thousands of
- * entries in one step. The first event of a host is its start, as only the start of a run is about several hosts.
+ * Scans back only to the previous event of the same category, which has the same cause, because a server that catches
+ * up applies thousands of entries in one step. A Started event counts as a host's first event, since only the start of
+ * a run involves several hosts.
  */
 function findCauseInStep<Fact>(events: readonly SimTraceEvent<Fact>[], fact: Fact): number {
   const followsDecision = DECISION_EFFECT_TYPES.includes(typeOf(fact));
@@ -129,13 +130,13 @@ function typeOf(fact: unknown): string {
   return (fact as { readonly type?: string } | undefined)?.type ?? '';
 }
 
-/** The event that sent a message, by its number if that is known, otherwise by name. */
+/** Returns a reference to the event that sent a message: by position if that is known, otherwise by name. */
 export function refToSendEvent(envelope: Envelope<unknown>): EventRef {
   const { from, to, ordinal, copy } = envelope;
   return { step: envelope.sentStep, i: envelope.sentI, find: `sent:${from}>${to}#${ordinal}.${copy}` };
 }
 
-/** The first event of each of these steps. */
+/** Returns a reference to the first event of each of these steps. */
 export function refsToFirstEvents(steps: readonly number[]): EventRef[] {
   return steps.map((step) => ({ step, i: 0 }));
 }

@@ -1,7 +1,7 @@
 import type { SimulationCore } from './simulation-core.ts';
 import { type Address, type Host, isClient, MutableHost, type NetworkLink, type SimAction } from './types.ts';
 
-/** A host as it is when it first starts, or before that if it is not up. */
+/** Creates a host in its initial state. If `up` is false, it has not been started yet. */
 export function createHost<State, Disk, Message>(
   address: Address,
   state: State,
@@ -26,8 +26,8 @@ export function createHost<State, Disk, Message>(
 }
 
 /**
- * A new server joins the network, with an empty disk and the next free number. Its place is between the servers and the
- * clients, so every table by host index gets a new place there. Random draws are by address and do not change.
+ * Adds a new server to the network, with an empty disk and the next free id. It is inserted between the servers and the
+ * clients, so every table indexed by host gets a new slot there. Random values are keyed by address and do not change.
  */
 export function addServerToNetwork<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
@@ -49,7 +49,7 @@ export function addServerToNetwork<State, Disk, Message, Note, Order>(
   sim.stepHost(server, { type: 'Started', localUs: sim.nowUs, step: sim.step });
 }
 
-/** A table by `from * hosts + to` with one more host at `place`. */
+/** Returns a copy of a matrix indexed by `from * hosts + to`, with a new host inserted at `position`. */
 function insertHostIntoMatrix<T>(table: readonly T[], hosts: number, position: number, value: T): T[] {
   const old = (index: number): number | null => (index === position ? null : index < position ? index : index - 1);
   const wider: T[] = [];

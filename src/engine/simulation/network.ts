@@ -2,7 +2,10 @@ import { bitsToChance, bitsToRange, type KeyedRandom, RandomPurpose, randomBits 
 import type { SimulationCore } from './simulation-core.ts';
 import type { Address, Envelope, NetworkLink } from './types.ts';
 
-/** What the network does with a message. Each value is a random draw of its own. */
+/**
+ * Returns a message's latency: the scripted value if there is one, otherwise a random one. Latency, loss and
+ * duplication each use an independent random value.
+ */
 export function sampleLatencyUs(
   random: KeyedRandom,
   link: NetworkLink,
@@ -23,7 +26,7 @@ export function sampleIsLost(
   return bitsToChance(randomBits(seed, RandomPurpose.loss, from, to, ordinal), lossPpm);
 }
 
-/** The latency of a duplicate. Null if there is none. */
+/** Returns the latency of a message's duplicate, or null if the message is not duplicated. */
 export function sampleDuplicateLatencyUs(
   seed: number,
   { duplicatePpm, lowUs, highUs }: NetworkLink,
@@ -36,8 +39,8 @@ export function sampleDuplicateLatencyUs(
 }
 
 /**
- * When a message leaves: after its sender has worked for it, and for everything that it sends before it. So a host is busy until
- * the last of its messages has left, and nothing else has to be remembered.
+ * Returns when a message leaves its sender: after the processing time for it and for all earlier messages. A host is
+ * therefore busy until its last message has left, and no further state is needed.
  */
 export function computeDepartureUs<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
@@ -49,7 +52,7 @@ export function computeDepartureUs<State, Disk, Message, Note, Order>(
   return Math.max(nowUs, queue.lastLeavesUs(from)) + protocol.workUs(message);
 }
 
-/** Takes back what a host has not sent yet, because it still has to work for it. */
+/** Removes and returns the queued messages that a host has not finished processing, and so has not sent yet. */
 export function removeUnsentMessages<State, Disk, Message, Note, Order>(
   sim: SimulationCore<State, Disk, Message, Note, Order>,
   from: Address,
@@ -67,7 +70,7 @@ interface SendContext {
   readonly events: readonly unknown[];
 }
 
-/** A message that leaves its sender. If it is lost, that happens half-way, so that the page can show it. */
+/** Wraps an outgoing message in an envelope. A lost message disappears half-way, so that the page can show the loss. */
 export function createEnvelope<Message>(
   sim: SendContext,
   leavesUs: number,
@@ -99,7 +102,7 @@ export function createEnvelope<Message>(
   };
 }
 
-/** While a message is held, its times say how much time is left. */
+/** Marks a message as held. While it is held, its times are remaining durations instead of absolute times. */
 export function holdEnvelope<Message>(envelope: Envelope<Message>, nowUs: number): Envelope<Message> {
   const { dueAtUs, arriveAtUs } = envelope;
   return { ...envelope, held: true, dueAtUs: dueAtUs - nowUs, arriveAtUs: arriveAtUs - nowUs };

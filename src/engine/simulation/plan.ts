@@ -3,12 +3,12 @@ import { weakMemoize } from '../../base/memoize.ts';
 import type { ActionTime, ActionTrigger, EventPredicate, ScheduledAction } from './types.ts';
 import type { PlanProgress } from './world.ts';
 
-/** The actions of a run, by time, by step and by event. Simultaneous actions keep the order of the list. */
+/** The actions of a run, grouped by trigger: a time, a step or an event. Simultaneous actions keep their list order. */
 export interface ActionPlan<Order> {
   readonly byTime: readonly TimedAction<Order>[];
   readonly byStep: readonly (ScheduledAction<Order> & { readonly place: { readonly afterStep: number } })[];
   readonly byEvent: readonly (ScheduledAction<Order> & { readonly place: { readonly when: EventPredicate } })[];
-  /** The places in `byEvent` of those that wait for an event of this type. */
+  /** For each event type, the indexes in `byEvent` of the actions that wait for it. */
   readonly waiting: ReadonlyMap<string, readonly number[]>;
 }
 
@@ -19,13 +19,13 @@ function hasTrigger<Order, P extends ActionTrigger>(
   return key in placed.place;
 }
 
-/** `repeated`: the action of the list that this is one time of. */
+/** `repeated` is the repeating action that this one is an occurrence of. */
 type TimedAction<Order> = ScheduledAction<Order> & {
   readonly place: ActionTime;
   readonly repeated?: TimedAction<Order>;
 };
 
-/** Each time of an action that is repeated. Plans that share the action share them. */
+/** The occurrences of each repeating action, shared by all plans that contain it. */
 const occurrenceCache = new WeakMap<object, readonly TimedAction<never>[]>();
 
 function expandRepeats<Order>(placed: TimedAction<Order>): readonly TimedAction<Order>[] {
@@ -40,7 +40,7 @@ function expandRepeats<Order>(placed: TimedAction<Order>): readonly TimedAction<
   return times;
 }
 
-/** Where in a plan each action by time stands, and one that is repeated for the first time. */
+/** Returns the indexes in `byTime` of every one-off action and of the first occurrence of every repeating one. */
 const firstOccurrenceIndexes = weakMemoize(({ byTime }: ActionPlan<unknown>) => {
   const indexes: number[] = [];
   for (let nth = 0; nth < byTime.length; nth++) {
@@ -50,7 +50,7 @@ const firstOccurrenceIndexes = weakMemoize(({ byTime }: ActionPlan<unknown>) => 
   return indexes;
 });
 
-/** The actions that a run has taken by now as they were listed, without the single times of those that are repeated. */
+/** Returns the actions taken so far as they were listed: a repeating action appears once, not once per occurrence. */
 export function listTakenActionsUnexpanded<Order>(
   plan: ActionPlan<Order>,
   done: PlanProgress,
@@ -63,7 +63,7 @@ export function listTakenActionsUnexpanded<Order>(
 
 const cachedPlan = weakMemoize(buildPlan<unknown>);
 
-/** Actions that are switched off are left out. A list never changes, so it is put in order only once. */
+/** Returns the plan for a list of actions, omitting disabled ones. Lists are immutable, so the result is cached. */
 export function getActionPlan<Order>(all: readonly ScheduledAction<Order>[]): ActionPlan<Order> {
   return cachedPlan(all) as ActionPlan<Order>;
 }
@@ -77,7 +77,7 @@ function buildPlan<Order>(all: readonly ScheduledAction<Order>[]): ActionPlan<Or
     if (others === undefined) waiting.set(place.when.type, [index]);
     else others.push(index);
   }
-  // `flatMap` would take ten times as long for the 100,000 times of a steady load.
+  // `flatMap` would be ten times slower for the 100,000 occurrences of a steady load.
   const byTime: TimedAction<Order>[] = [];
   for (const placed of actions)
     if (hasTrigger<Order, ActionTime>(placed, 'atUs')) for (const time of expandRepeats(placed)) byTime.push(time);
@@ -103,7 +103,7 @@ export function matchesPredicate(
   return Object.keys(predicate.fields).every((name) => fields[name] === predicate.fields[name]);
 }
 
-/** The actions that a run has taken by now, in the order of the plan's lists. */
+/** Returns the actions taken so far, in the order of the plan's lists. */
 export function listTakenActions<Order>(plan: ActionPlan<Order>, done: PlanProgress): ScheduledAction<Order>[] {
   const ready = new Set(done.ready);
   const byEvent = plan.byEvent.filter((_, index) => done.taken[index] === true && !ready.has(index));
@@ -111,12 +111,12 @@ export function listTakenActions<Order>(plan: ActionPlan<Order>, done: PlanProgr
   return byTime.concat(plan.byStep.slice(0, done.byStep), byEvent);
 }
 
-/** The progress in a plan of which exactly these actions are taken. */
+/** Returns the progress in a plan in which exactly these actions have been taken. */
 export function computePlanProgress<Order>(
   plan: ActionPlan<Order>,
   taken: readonly ScheduledAction<Order>[],
 ): PlanProgress {
-  // A steady load is a long row of actions with which both lists begin.
+  // Fast path: with a steady load, both lists start with the same long prefix.
   let same = 0;
   while (same < taken.length && taken[same] === plan.byTime[same]) same++;
   const isTaken = new Set(taken.slice(same));
@@ -131,18 +131,18 @@ export function computePlanProgress<Order>(
   };
 }
 
-/** How far a run is in its plan, and which action comes next. */
+/** Tracks a run's progress through its plan and determines the next action. */
 export class ActionScheduler<Order> {
-  /** Whether there is no action at all. */
+  /** Whether the plan has no actions. */
   readonly isEmpty: boolean;
-  /** Whether actions wait for events. */
+  /** Whether any action is triggered by an event. */
   readonly watches: boolean;
   private readonly plan: ActionPlan<Order>;
   private timesDone: number;
   private stepsDone: number;
   private readonly matches: number[];
   private readonly taken: boolean[];
-  /** Actions whose event has happened, by their place in the plan. They come before everything else. */
+  /** The indexes in `byEvent` of the actions whose event has happened. They run before everything else. */
   private readonly ready: number[];
 
   constructor(plan: ActionPlan<Order>, done: PlanProgress) {
@@ -166,7 +166,7 @@ export class ActionScheduler<Order> {
     };
   }
 
-  /** The action that comes now, after `step` steps and before the next item at `nextItemAtUs`. */
+  /** Returns the action to take after `step` steps and before the next queued item at `nextItemAtUs`, or null. */
   next(step: number, nextItemAtUs: number): ScheduledAction<Order> | null {
     const first = this.ready[0];
     if (first !== undefined) return at(this.plan.byEvent, first);
@@ -176,14 +176,14 @@ export class ActionScheduler<Order> {
     return byTime !== undefined && byTime.place.atUs <= nextItemAtUs ? byTime : null;
   }
 
-  /** The action that `next` gave is taken now. */
+  /** Marks the action that `next` returned as taken. */
   take(placed: ScheduledAction<Order>): void {
     if (this.ready.length > 0) this.ready.shift();
     else if ('atUs' in placed.place) this.timesDone++;
     else this.stepsDone++;
   }
 
-  /** An action that waits for an event comes right after it. */
+  /** Matches a step's events against the event-triggered actions. A triggered action runs right after that step. */
   watch(events: readonly { readonly server: number | null; readonly fact: unknown }[]): void {
     const { byEvent, waiting } = this.plan;
     const ready: number[] = [];
@@ -199,7 +199,7 @@ export class ActionScheduler<Order> {
         ready.push(index);
       }
     }
-    // In the order of the list, whichever of them happened first in this step.
+    // Keep list order, regardless of which event came first within the step.
     this.ready.push(...ready.sort((a, b) => a - b));
   }
 }

@@ -3,9 +3,9 @@ import type { Address, Envelope, PendingWrite } from './types.ts';
 export type QueueItem<Disk, Message> = Envelope<Message> | PendingWrite<Disk, Message>;
 
 /**
- * Simultaneous things happen in an order that follows from what they are: first writes, then messages by receiver, sender,
- * number and copy. It never depends on which was queued first, so that one more event elsewhere changes nothing. Timers come
- * last, and are not in this queue.
+ * Orders items by due time, and breaks ties by identity: writes first, then messages by receiver, sender, ordinal and
+ * copy. Insertion order never matters, so an extra event elsewhere changes nothing. Timers come last and are not in
+ * this queue.
  */
 function comesBefore<Disk, Message>(a: QueueItem<Disk, Message>, b: QueueItem<Disk, Message>): boolean {
   if (a.dueAtUs !== b.dueAtUs) return a.dueAtUs < b.dueAtUs;
@@ -23,7 +23,9 @@ function compareItems<Disk, Message>(a: QueueItem<Disk, Message>, b: QueueItem<D
   return a === b ? 0 : comesBefore(a, b) ? -1 : 1;
 }
 
-/** A binary heap, which belongs to one simulation. Worlds keep copies of its `items`. */
+/**
+ * A binary heap of in-flight messages and pending writes, owned by one simulation. Worlds store copies of its `items`.
+ */
 export class EventQueue<Disk, Message> {
   private heap: QueueItem<Disk, Message>[];
 
@@ -35,7 +37,7 @@ export class EventQueue<Disk, Message> {
     return this.heap.length;
   }
 
-  /** When the last message of a sender leaves. Until then the sender is busy. */
+  /** Returns when the sender's last message leaves. The sender is busy until then. */
   lastLeavesUs(from: Address): number {
     let lastUs = 0;
     for (const item of this.heap) {
@@ -44,7 +46,7 @@ export class EventQueue<Disk, Message> {
     return lastUs;
   }
 
-  /** In heap order, from which the same queue can be built again. */
+  /** Returns a copy of the items in heap order, from which the same queue can be rebuilt. */
   items(): readonly QueueItem<Disk, Message>[] {
     return this.heap.slice();
   }
@@ -67,7 +69,7 @@ export class EventQueue<Disk, Message> {
     heap[index] = item;
   }
 
-  /** Puts an item in the place of one that happens at the same time, of the same owner and number. */
+  /** Replaces an item with one that has the same due time, owner and ordinal, so that the heap order is unaffected. */
   replace(old: QueueItem<Disk, Message>, item: QueueItem<Disk, Message>): void {
     const index = this.heap.indexOf(old);
     if (index >= 0) this.heap[index] = item;
@@ -101,13 +103,13 @@ export class EventQueue<Disk, Message> {
     heap[index] = item;
   }
 
-  /** Removes everything that matches, and gives it in the order in which it would have happened. */
+  /** Removes all matching items and returns them in the order in which they would have happened. */
   removeWhere(matches: (item: QueueItem<Disk, Message>) => boolean): QueueItem<Disk, Message>[] {
     const removed = this.heap.filter(matches);
     if (removed.length === 0) return removed;
     const all = this.heap;
     this.heap = [];
-    // What is left stands nearly as in a heap, so hardly anything moves.
+    // The remaining items are almost in heap order already, so reinserting them is cheap.
     for (const item of all) if (!matches(item)) this.push(item);
     return removed.sort(compareItems);
   }

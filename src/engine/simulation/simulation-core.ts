@@ -13,7 +13,7 @@ import type {
   SimSettings,
 } from './types.ts';
 
-/** The parts of a simulation that actions change. */
+/** The internals of a simulation that actions read and modify. */
 export interface SimulationCore<State, Disk, Message, Note, Order> {
   readonly protocol: SimProtocol<State, Disk, Message, Note, Order>;
   readonly record: StepRecord<State, Disk, Message, Order>;
@@ -34,13 +34,12 @@ export interface SimulationCore<State, Disk, Message, Note, Order> {
   emit(server: Address | null, fact: SimFact<Message> | Note, causes: readonly EventRef[]): void;
   stepHost(address: Address, input: SimInput<Disk, Message, Order>): void;
   replace(host: Host<State, Disk, Message>): void;
-  /** Begins a step. */
   beginStep(kind: StepKind, atUs: number, step: number): void;
-  /** Lets an item happen as a step. It must not be in the queue any more. */
+  /** Processes a message or write as a step. The item must already have been removed from the queue. */
   takeItem(item: QueueItem<Disk, Message>, atUs: number): void;
   deliver(envelope: Envelope<Message>, byHand: boolean, answer?: boolean): void;
   lose(envelope: Envelope<Message>, reason: LossReason): void;
-  /** Begins a step of its own, unless an action has begun one. */
+  /** Fires a timer in a step of its own, unless an action has already begun the step (`byHand`). */
   fireTimer(index: number, atUs: number, byHand: boolean): void;
 }
 
@@ -48,20 +47,20 @@ export const StepKind = { start: 0, delivery: 1, loss: 2, timer: 3, write: 4, ac
 export type StepKind = (typeof StepKind)[keyof typeof StepKind];
 
 /**
- * What the last step did. A simulation has one such object, and the next step writes over it, so do not keep it. A step
+ * Describes the last step. A simulation reuses one such object for every step, so do not keep a reference. A step
  * changes at most one host.
  */
 export interface StepRecord<State, Disk, Message, Order> {
   step: number;
   atUs: number;
   kind: StepKind;
-  /** The host of the step. Null if it was about the whole network. */
+  /** The host that took the step, or null if the step concerned the whole network. */
   address: Address | null;
   before: Host<State, Disk, Message> | null;
   after: Host<State, Disk, Message> | null;
   /** The message delivered or lost in this step. */
   envelope: Envelope<Message> | null;
-  /** The messages that left in this step. */
+  /** The messages sent in this step. */
   readonly sent: Envelope<Message>[];
   action: SimAction<Order> | null;
 }

@@ -41,8 +41,8 @@ import {
 import type { SimWorld } from './world.ts';
 
 /**
- * A run in progress. Its own queue and counters are mutable, which is fast. Everything that it hands out is immutable. A
- * `world()` costs some hundred bytes, and the run can be continued from it.
+ * A run in progress. Its queue and counters are mutable for speed, but everything that it returns is immutable. A
+ * `world()` takes a few hundred bytes, and the run can be resumed from it.
  */
 export class Simulation<State, Disk, Message, Note, Order>
   implements SimulationCore<State, Disk, Message, Note, Order>
@@ -91,7 +91,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     this.serverCount = world.hosts.filter((host) => host.address <= CLIENT_ADDRESS_BASE).length;
   }
 
-  /** The state between two steps. */
+  /** Returns an immutable copy of the state between two steps. */
   world(): SimWorld<State, Disk, Message> {
     return {
       nowUs: this.nowUs,
@@ -135,13 +135,13 @@ export class Simulation<State, Disk, Message, Note, Order>
     this.record.address = null;
   }
 
-  /** When the next step comes. Infinity if nothing will ever happen again. */
+  /** Returns the time of the next step, or Infinity if nothing will ever happen again. */
   nextAtUs(): number {
     const action = this.nextAction();
     return action === null ? this.nextItemAtUs() : this.actionTime(action);
   }
 
-  /** The action that comes next. Null if something else does. */
+  /** Returns the next action, or null if the next step is not an action. */
   nextAction(): ScheduledAction<Order> | null {
     return this.schedule.next(this.step, this.nextItemAtUs());
   }
@@ -156,7 +156,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     return getActionTime(this, action, 'atUs' in place ? Math.max(place.atUs, this.nowUs) : this.nowUs);
   }
 
-  /** Takes one step. False if nothing is left to happen until `limitUs`. */
+  /** Takes one step. Returns false if nothing happens up to `limitUs`. */
   advance(limitUs: number = Infinity): boolean {
     if (!this.schedule.isEmpty) {
       const action = this.nextAction();
@@ -217,7 +217,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     }
   }
 
-  /** The message arrives. A crashed host loses it, a frozen one gets it later. */
+  /** Delivers a message. A crashed host loses it, and a paused one receives it when it resumes. */
   deliver(envelope: Envelope<Message>, byHand: boolean, answer?: boolean): void {
     const host = this.host(envelope.to);
     this.record.envelope = envelope;
@@ -283,7 +283,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     this.stepHost(host.address, { type: 'Written', disk: write.disk, localUs, step: this.step });
   }
 
-  /** Tells the protocol something and carries out its orders. */
+  /** Passes an input to a host's protocol and applies the resulting effects. */
   stepHost(address: Address, input: SimInput<Disk, Message, Order>): void {
     const index = this.indexOf(address);
     const host = this.hosts[index] as Host<State, Disk, Message>;
@@ -294,7 +294,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     if (outcome.effects.length > 0) this.applyEffects(address, outcome.effects);
   }
 
-  /** Replaces the host by a copy, which the caller may change at once. */
+  /** Replaces the host with a copy, which the caller may mutate immediately. */
   replace(host: Host<State, Disk, Message>): MutableHost<State, Disk, Message> {
     const index = this.indexOf(host.address);
     const draft = new MutableHost(host);
@@ -307,7 +307,7 @@ export class Simulation<State, Disk, Message, Note, Order>
   private applyEffects(address: Address, effects: readonly SimEffect<Message, Note>[]): void {
     let persisted: Disk | null = null;
     let waiting: { to: Address; message: Message }[] | null = null;
-    // Loops that run in every step count by hand: before the compiler helps, iterators make a first run 8 % slower.
+    // Hot loops use indexes: before the JIT compiler optimizes them, iterators make a first run 8% slower.
     for (let nth = 0; nth < effects.length; nth++) {
       const effect = effects[nth] as SimEffect<Message, Note>;
       switch (effect.type) {
@@ -338,7 +338,9 @@ export class Simulation<State, Disk, Message, Note, Order>
     this.stepHost(address, { type: 'Written', disk: persisted, localUs, step: this.step });
   }
 
-  /** Starts a write. Without write latency it is finished at once, and this returns what was written. */
+  /**
+   * Starts a write. Without write latency it completes immediately, and the written state is returned; otherwise null.
+   */
   private persist(address: Address, joins: boolean): Disk | null {
     const index = this.indexOf(address);
     const host = this.host(address);
@@ -359,7 +361,10 @@ export class Simulation<State, Disk, Message, Note, Order>
     return null;
   }
 
-  /** The message leaves now, or when the last write that began before this step is finished. */
+  /**
+   * Sends a message that need not wait for this step's write: immediately, or after the last write from an earlier
+   * step.
+   */
   private sendEarly(address: Address, order: Extract<SimEffect<Message, Note>, { type: 'Send' }>): void {
     const { writes } = this.host(address);
     const atOnce = order.leaves === 'atOnce' || !this.settings.sendsWaitForDisk;
@@ -368,7 +373,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     else this.sendAfterWrite(address, writeIndex, [order]);
   }
 
-  /** The messages leave when the write at `place` is finished. */
+  /** Holds the messages back until the write at `writeIndex` has completed. */
   private sendAfterWrite(
     address: Address,
     writeIndex: number,
@@ -392,7 +397,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     if (this.explaining) this.emit(address, { type: 'TimerSet', timer, dueAtUs, delayUs }, []);
   }
 
-  /** The message leaves its sender. Its latency, and whether it is lost or duplicated, is drawn now. */
+  /** Puts a message on the network. Its latency, loss and duplication are sampled now. */
   private sendMessage(from: Address, to: Address, message: Message): void {
     if (to > this.serverCount && to <= CLIENT_ADDRESS_BASE) return; // That server has not joined yet.
     const index = this.linkIndex(from, to);

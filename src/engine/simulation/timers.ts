@@ -11,12 +11,16 @@ type TimerTables = Pick<
 const UNKNOWN = -1;
 
 /**
- * The timers of all hosts, by `host * timers per host + timer`. Delays are by the clock of the host, due times are virtual
- * time. A timer that stands still is parked: if its host is frozen with its due time, otherwise with the time that is left.
+ * The timers of all hosts, indexed by `host * timers per host + timer`. Delays are measured on the host's clock, due
+ * times in virtual time. A suspended timer is parked: with its due time if the host is paused, or with its remaining
+ * time if the timer is frozen.
  */
 export class HostTimers {
   readonly perHost: number;
-  /** The timer that runs out first; of simultaneous ones, the first host's. `UNKNOWN` once that timer is set again. */
+  /**
+   * Cached index of the timer that fires first; ties go to the lowest index. Reset to `UNKNOWN` when that timer is set
+   * again.
+   */
   private first = UNKNOWN;
   readonly dueUs: number[];
   readonly parkedUs: number[];
@@ -47,7 +51,7 @@ export class HostTimers {
     };
   }
 
-  /** Adds the timers of a new host at `host`. None of them runs. */
+  /** Inserts stopped timers for a new host at index `host`. */
   insert(host: number): void {
     const fresh = (value: number): number[] => new Array<number>(this.perHost).fill(value);
     const at = host * this.perHost;
@@ -59,9 +63,10 @@ export class HostTimers {
     this.setI.splice(at, 0, ...fresh(-1));
   }
 
-  /** The timer that runs out first, before `limitUs`. -1 if there is none. */
+  /** Returns the index of the first timer to fire before `limitUs`, or -1 if there is none. */
   firstBefore(limitUs: number): number {
-    // Nearly every step of an idle cluster sets an election timer again, which is hardly ever the one that runs out next.
+    // The cache pays off: nearly every step of an idle cluster resets an election timer, which is rarely the next one
+    // to fire.
     if (this.first === UNKNOWN) this.first = this.findFirst();
     return (this.dueUs[this.first] as number) < limitUs ? this.first : -1;
   }
@@ -84,7 +89,7 @@ export class HostTimers {
     else if (dueUs < firstUs || (dueUs === firstUs && index < first)) this.first = index;
   }
 
-  /** The next delay of a timer: a scripted one, or a random one from the range. */
+  /** Returns the next delay of a timer: a scripted one, or a random one from the range. */
   nextDelay(address: Address, index: number, timer: number, lowUs: number, highUs: number): number {
     const { settings } = this;
     const count = (this.draws[index] ?? 0) + 1;
@@ -99,7 +104,7 @@ export class HostTimers {
     return lowUs + stepUs * bitsToRange(bits, 0, Math.floor((highUs - lowUs) / stepUs));
   }
 
-  /** Sets a timer to run out at `dueUs`, unless it is frozen. `step` and `i` name the event. */
+  /** Sets a timer to fire at `dueUs`, or parks it if it is frozen. `step` and `i` identify the event that set it. */
   arm(index: number, dueUs: number, delayUs: number, frozen: boolean, step: number, i: number): void {
     this.setStep[index] = step;
     this.setI[index] = i;
@@ -116,7 +121,10 @@ export class HostTimers {
     return { step: this.setStep[index] ?? 0, i: this.setI[index] ?? -1 };
   }
 
-  /** The timers of a frozen host run on, but it does not notice. `from` is the index of its first timer. */
+  /**
+   * Parks the timers of a paused host. They keep their due times but do not fire. `from` is the index of its first
+   * timer.
+   */
   pause(from: number, host: Host<unknown, unknown, unknown>): void {
     for (let timer = 0; timer < this.perHost; timer++) {
       const due = this.dueUs[from + timer] as number;
@@ -147,14 +155,15 @@ export class HostTimers {
     this.parkedUs[index] = -1;
   }
 
-  /** The clock of a host runs at another rate now, and its timers follow. `from` is the index of its first timer. */
+  /** Reschedules a host's timers after its clock rate has changed. `from` is the index of its first timer. */
   changeClock(from: number, host: Host<unknown, unknown, unknown>, was: HostClock, is: HostClock): void {
     for (let timer = 0; timer < this.perHost; timer++) {
       const index = from + timer;
       const due = this.dueUs[index] as number;
       const parked = this.parkedUs[index] as number;
       if (due !== Infinity) this.setDue(index, localToVirtualTime(is, readClockAt(was, due)));
-      // If the host is frozen, its due time is parked. If only the timer is, the time that is left by the clock stays.
+      // A paused host's parked due time must be converted. A frozen timer's remaining time is on the host's clock and
+      // stays.
       else if (parked >= 0 && host.frozen[timer] !== true)
         this.parkedUs[index] = localToVirtualTime(is, readClockAt(was, parked));
     }

@@ -1,43 +1,48 @@
 import type { TaggedUnion } from '../../base/variants.ts';
 import type { HostClock } from './clock.ts';
 
-/** The address of a host. Servers are 1, 2, 3. Clients come after `CLIENT_BASE`. */
+/** The address of a host. Servers are 1, 2, 3 and so on; clients start at `CLIENT_ADDRESS_BASE + 1`. */
 export type Address = number;
 export const CLIENT_ADDRESS_BASE = 100;
-/** In an action: whichever server leads when the action is taken. */
+/** An address that stands for whichever server is the leader when an action is taken. */
 export const LEADER_PLACEHOLDER = 0;
 
 export function isClient(address: Address): boolean {
   return address > CLIENT_ADDRESS_BASE;
 }
 
-/** What the simulator tells a protocol. `localUs` is what the host's own clock says. */
+/** An input from the simulator to a protocol. `localUs` is the host's own clock reading. */
 export type SimInput<Disk, Message, Order> = TaggedUnion<'type', SimInputs<Disk, Message, Order>> & {
   readonly localUs: number;
   readonly step: number;
 };
 
 interface SimInputs<Disk, Message, Order> {
-  /** `answer`: the user decides in place of the host whether it says yes or no to this message. */
+  /** `answer` is set if the user forces the host to accept or reject this message. */
   Received: { from: Address; message: Message; answer?: boolean };
   TimerFired: { timer: number };
   Written: { disk: Disk };
   /** The host starts or restarts. */
   Started: object;
-  /** The user tells the host to do something. */
+  /** The user gives the host an order. */
   Told: { order: Order };
 }
 
-/** What a protocol orders. A message waits for the writes of its host, unless `leaves` says otherwise. */
+/**
+ * An effect that a protocol requests from the simulator. A message waits for its host's pending writes, unless `leaves`
+ * is set.
+ */
 export type SimEffect<Message, Note> =
   | {
       readonly type: 'Send';
       readonly to: Address;
       readonly message: Message;
-      /** Whether it waits for no write at all, or for all but the write of this step. */
+      /** Lets the message wait for no write at all, or only for writes from earlier steps. */
       readonly leaves?: 'atOnce' | 'afterEarlierWrites';
     }
-  /** `joins`: if an earlier write still waits for the disk, that one writes the new state, too. */
+  /**
+   * With `joins` (group commit), a write that is still queued for the disk stores the new state instead of a new write.
+   */
   | { readonly type: 'Persist'; readonly joins?: true }
   | { readonly type: 'SetTimer'; readonly timer: number; readonly lowUs: number; readonly highUs: number }
   | { readonly type: 'StopTimer'; readonly timer: number }
@@ -50,8 +55,8 @@ export interface SimOutcome<State, Message, Note> {
 }
 
 /**
- * A protocol that can run on the simulator. `S` is the state of a host, `D` its disk, `M` a message, `N` an event for the trace
- * and `O` an order of the user. All functions are pure.
+ * A protocol that can run on the simulator. `State` is the state of a host, `Disk` its persistent part, `Note` a trace
+ * event and `Order` a user's instruction. All functions are pure.
  */
 export interface SimProtocol<State, Disk, Message, Note, Order> {
   /** The names of the timers that every host has. */
@@ -62,46 +67,55 @@ export interface SimProtocol<State, Disk, Message, Note, Order> {
     explain: boolean,
     switches: HostSwitches | null,
   ): SimOutcome<State, Message, Note>;
-  /** The part of a state that is written to disk. */
+  /** Returns the part of a state that is written to disk. */
   getDurableState(state: State): Disk;
-  /** The state of a host that has just started from its disk. `last`: what it was when it crashed. Absent: nothing is left. */
+  /**
+   * Returns the state of a host that starts from this disk. `last` is its state when it crashed, absent for a new or
+   * wiped host.
+   */
   restart(address: Address, disk: Disk, last?: State): State;
-  /** The disk of a new host. */
+  /** Returns the disk of a new host. */
   blankDisk(address: Address): Disk;
-  /** How long a host works before it sends this. It does one thing after the other. Absent: it needs no time. */
+  /**
+   * Returns the processing time before a host sends this message. A host processes one message at a time. If absent,
+   * sending is instantaneous.
+   */
   workUs?(message: Message): number;
-  /** An action with the server that leads at this moment in place of `LEADER`. Null if no server leads. */
+  /**
+   * Replaces `LEADER_PLACEHOLDER` in an action with the current leader. Returns null if one is needed and there is
+   * none.
+   */
   resolveLeader?(action: SimAction<Order>, hosts: readonly Host<State, Disk, Message>[]): SimAction<Order> | null;
 }
 
-/** One direction of a connection. Loss and duplication are in parts per million. */
+/** One direction of a network link. Loss and duplication rates are in parts per million. */
 export interface NetworkLink {
   readonly lowUs: number;
   readonly highUs: number;
   readonly lossPpm: number;
   readonly duplicatePpm: number;
   readonly cut: boolean;
-  /** The latencies of the first messages. The range counts after them. */
+  /** Fixed latencies for the first messages. Later ones are sampled from the range. */
   readonly scriptedUs: readonly number[];
 }
 
-/** A message on its way. It is identified by sender, receiver, number and copy. */
+/** A message in flight, identified by sender, receiver, ordinal and copy. */
 export interface Envelope<Message> {
   readonly kind: 'envelope';
   readonly from: Address;
   readonly to: Address;
-  /** The first message from this sender to this receiver is 1. */
+  /** The sequence number among the messages from this sender to this receiver, starting at 1. */
   readonly ordinal: number;
   /** 0 for the message itself, 1 and more for duplicates. */
   readonly copy: number;
   readonly message: Message;
-  /** When it leaves its sender. That is later than the step that sent it if the sender has to work first. */
+  /** When it leaves its sender. This is later than the sending step if the sender needs processing time. */
   readonly sentAtUs: number;
-  /** When it arrives or, if `doomed`, when it is lost. While `held`: how much later than its release. */
+  /** When it arrives or, if `doomed`, when it is lost. While `held`, this is relative to its release. */
   readonly dueAtUs: number;
-  /** When it would arrive if it were not lost. While `held`: how much later than its release. */
+  /** When it would arrive if it were not lost. While `held`, this is relative to its release. */
   readonly arriveAtUs: number;
-  /** How long the whole way takes. From this the page knows where the message is. */
+  /** The total transit time, from which the page computes the message's position. */
   readonly roadUs: number;
   readonly doomed: boolean;
   readonly held: boolean;
@@ -110,11 +124,11 @@ export interface Envelope<Message> {
   readonly sentI: number;
 }
 
-/** A disk write that is not finished. `sends` leave when it is. */
+/** A disk write that has not completed. The messages in `sends` leave when it does. */
 export interface PendingWrite<Disk, Message> {
   readonly kind: 'write';
   readonly owner: Address;
-  /** The first write of a host is 1. */
+  /** The sequence number among the host's writes, starting at 1. */
   readonly ordinal: number;
   readonly disk: Disk;
   readonly startedAtUs: number;
@@ -124,26 +138,29 @@ export interface PendingWrite<Disk, Message> {
   readonly sends: readonly { readonly to: Address; readonly message: Message }[];
 }
 
-/** A host while it is written to. One constructor makes all of them, which keeps reading them fast (docs/decisions.md). */
+/**
+ * A host in mutable form. All hosts come from one constructor, so they share an object shape and stay fast to read
+ * (docs/decisions.md).
+ */
 export class MutableHost<State, Disk, Message> {
   readonly address: Address;
   state: State;
   disk: Disk;
-  /** In the order in which they began and will finish. */
+  /** The pending writes, in the order in which they started and will complete. */
   writes: readonly PendingWrite<Disk, Message>[];
   up: boolean;
   paused: boolean;
-  /** What arrived while the host was frozen, and the messages that it was working for. */
+  /** What arrived while the host was paused, and the outgoing messages that it had not finished processing. */
   inbox: readonly (Envelope<Message> | PendingWrite<Disk, Message>)[];
-  /** By timer: whether it stands still. */
+  /** For each timer, whether it is frozen. */
   frozen: readonly boolean[];
-  /** How often the host was started. */
+  /** The number of times that the host has been started. */
   life: number;
-  /** The clock runs on while the host is frozen or has crashed. */
+  /** The clock keeps running while the host is paused or down. */
   clock: HostClock;
-  /** How its disk works since an action changed that. Null: as the settings say. */
+  /** The disk speed set by an action, or null to use the settings. */
   diskSpeed: DiskSpeed | null;
-  /** What an action has set for this host. The protocol knows the names. Null: nothing. */
+  /** The protocol switches that actions have set for this host, or null if there are none. */
   switches: HostSwitches | null;
 
   constructor(from: Host<State, Disk, Message>) {
@@ -164,11 +181,11 @@ export class MutableHost<State, Disk, Message> {
 
 export type Host<State, Disk, Message> = Readonly<MutableHost<State, Disk, Message>>;
 
-/** A disk that hangs finishes no write until it works again. */
+/** A disk's write latency. A disk that hangs completes no write until its speed is changed again. */
 export type DiskSpeed = WriteLatency | 'hangs';
 export type HostSwitches = { readonly [name: string]: boolean };
 
-/** Names a message in actions. */
+/** Identifies a message in actions. */
 export interface MessageRef {
   readonly from: Address;
   readonly to: Address;
@@ -176,20 +193,20 @@ export interface MessageRef {
   readonly copy: number;
 }
 
-/** A step that can be chosen: a message arrives or is lost, a timer runs out, a write is finished. */
+/** A possible next step that the user can choose: a message arrives or is lost, a timer fires, or a write completes. */
 export type StepChoice =
   | { readonly do: 'takeMessage'; readonly message: MessageRef }
-  /** Also a timer of a client. */
+  /** `server` can also be the address of a client. */
   | { readonly do: 'takeTimer'; readonly server: Address; readonly timer: number }
   | { readonly do: 'takeWrite'; readonly server: Address; readonly write: number };
 
 export type SimAction<Order> =
   | StepChoice
   | { readonly do: 'crash' | 'restart' | 'pause' | 'resume' | 'wipe'; readonly server: Address }
-  /** A new server joins. There are no gaps between the numbers. */
+  /** Adds a new server, which must have the next free id. */
   | { readonly do: 'join'; readonly server: Address }
   | { readonly do: 'cut' | 'heal'; readonly from: Address; readonly to: Address }
-  /** Cuts all connections between the groups and restores all inside a group. */
+  /** Cuts all links between the groups and restores all links within each group. */
   | { readonly do: 'partition'; readonly groups: readonly (readonly Address[])[] }
   | { readonly do: 'healAll' }
   | {
@@ -199,27 +216,27 @@ export type SimAction<Order> =
       readonly change: Partial<Omit<NetworkLink, 'cut'>>;
     }
   | { readonly do: 'drop' | 'hold' | 'release' | 'deliver' | 'duplicate'; readonly message: MessageRef }
-  /** The message arrives now, and its receiver says yes or no to it, whatever its rules say. */
+  /** Delivers the message now and forces its receiver to accept or reject it, regardless of its rules. */
   | { readonly do: 'decide'; readonly message: MessageRef; readonly answer: boolean }
   | { readonly do: 'delay'; readonly message: MessageRef; readonly byUs: number }
   | { readonly do: 'fireTimer' | 'freezeTimer' | 'unfreezeTimer'; readonly server: Address; readonly timer: number }
-  /** The clock runs at another rate, is set forward or back by `jumpUs`, or both. */
+  /** Changes the clock's rate, sets it forward or back by `jumpUs`, or both. */
   | { readonly do: 'setClock'; readonly server: Address; readonly ratePpm?: number; readonly jumpUs?: number }
-  /** Null: the disk works again as the settings say. */
+  /** Changes the disk's speed. Null restores the speed from the settings. */
   | { readonly do: 'setDisk'; readonly server: Address; readonly speed: DiskSpeed | null }
   | { readonly do: 'setSwitches'; readonly server: Address; readonly switches: HostSwitches }
   | { readonly do: 'tell'; readonly address: Address; readonly order: Order };
 
-/** When an action comes: at a time, right after a step, or right after an event that matches. */
+/** When an action is taken: at a time, right after a step, or right after a matching event. */
 export type ActionTrigger = ActionTime | { readonly afterStep: number } | { readonly when: EventPredicate };
 
-/** With `repeat`, the action comes again and again until that time. */
+/** The time of an action. With `repeat`, it recurs every `everyUs` until `untilUs`. */
 export interface ActionTime {
   readonly atUs: number;
   readonly repeat?: { readonly everyUs: number; readonly untilUs: number };
 }
 
-/** Matches events by type, server and fields. `nth` picks one of them, and the first is 1. */
+/** Matches events by type, server and fields. `nth` selects one of the matches, counting from 1. */
 export interface EventPredicate {
   readonly type: string;
   readonly server: Address | null;
@@ -230,7 +247,7 @@ export interface EventPredicate {
 export interface ScheduledAction<Order> {
   readonly place: ActionTrigger;
   readonly action: SimAction<Order>;
-  /** The action is switched off. */
+  /** Set if the action is disabled. */
   readonly off?: true;
 }
 
@@ -238,34 +255,34 @@ export interface ScheduledAction<Order> {
 export interface WriteLatency {
   readonly lowUs: number;
   readonly highUs: number;
-  /** How many of a million writes are slow, and how long they take. */
+  /** The share of slow writes in parts per million, and their latency range. */
   readonly slow?: { readonly ppm: number; readonly lowUs: number; readonly highUs: number };
 }
 
-/** Everything that a run needs besides its protocol and its first world. */
+/** Everything that a run needs besides its protocol and its initial world. */
 export interface SimSettings {
   readonly seed: number;
-  /** The connections and the disk of a server that joins later. */
+  /** The link and disk settings for servers that join later. */
   readonly newcomer: { readonly link: NetworkLink; readonly writeLatency: WriteLatency };
   /** How long a write takes, per server. */
   readonly writeLatency: readonly WriteLatency[];
-  /** Per server and timer: its first delays. The later ones are random. */
+  /** For each server and timer, fixed values for its first delays. Later ones are random. */
   readonly scriptedTimers: readonly (readonly (readonly number[])[])[];
   /** Every message is held when it is sent. */
   readonly holdMessages: boolean;
-  /** Whether messages wait until the writes before them are finished. */
+  /** Whether outgoing messages wait for the host's pending writes. */
   readonly sendsWaitForDisk: boolean;
-  /** Whether a timer always takes as long as the first time. */
+  /** Whether each timer reuses its first delay instead of sampling a new one. */
   readonly drawsOnce: boolean;
-  /** A random delay of a timer is longer than the shortest one by a multiple of this. 0: by any time. */
+  /** The granularity of random timer delays: they exceed the minimum by a multiple of this. 0 means no rounding. */
   readonly timerStepUs: number;
 }
 
-/** Names an event. If only its step is known, `i` is -1, and the timeline looks for it with `find`. */
+/** Identifies an event. If only its step is known, `i` is -1 and the timeline looks it up by `find`. */
 export interface EventRef {
   readonly step: number;
   readonly i: number;
-  /** The event that is meant, if `i` is -1: `sent:1>2#5`, `timer:3.0`, `write:2.7`. */
+  /** The lookup key for when `i` is -1, such as `sent:1>2#5`, `timer:3.0` or `write:2.7`. */
   readonly find?: string;
 }
 
@@ -273,7 +290,7 @@ export interface SimTraceEvent<Fact> {
   readonly step: number;
   readonly i: number;
   readonly atUs: number;
-  /** The host of the event. Null if it is about the whole network. */
+  /** The host at which the event happened, or null if it concerns the whole network. */
   readonly server: Address | null;
   readonly causes: readonly EventRef[];
   readonly fact: Fact;

@@ -62,7 +62,7 @@ export function isStaleRequest(turn: Turn, from: ServerId, requestTerm: number):
   return decision.outcome;
 }
 
-/** Whether a response is of an older term, or the server has another role than when it asked. */
+/** Whether a response is of an older term, or the server's role has changed since it sent the request. */
 export function isStaleResponse(turn: Turn, from: ServerId, responseTerm: number, role: Role): boolean {
   const { currentTerm } = turn.server;
   const roleExpected = turn.server.role === role;

@@ -99,7 +99,7 @@ function logMatches(turn: Turn, { prevLogIndex, prevLogTerm, leaderId }: AppendE
   return decision.outcome;
 }
 
-/** Entries that the log has already stay. The first one that differs is removed, with all that follow it. */
+/** Keeps the entries that the log already has. The first conflicting one is removed, with all that follow it. */
 function storeEntries(turn: Turn, request: AppendEntriesRequest): void {
   const { entries, prevLogIndex } = request;
   const conflict = turn.protocol.firstConflict(turn.server.log, request);
@@ -111,7 +111,10 @@ function storeEntries(turn: Turn, request: AppendEntriesRequest): void {
   replaceLog(turn, appendAll(log, entries, known), log.lastIndex + 1);
 }
 
-/** An entry with the same index and another term. What a snapshot covers cannot differ. */
+/**
+ * Returns the first entry with the same index but a different term, or null. Entries covered by a snapshot cannot
+ * conflict.
+ */
 export function firstConflict(log: Log, { entries, prevLogIndex }: AppendEntriesRequest): Conflict | null {
   for (let offset = 0; offset < entries.count; offset++) {
     const index = prevLogIndex + 1 + offset;
@@ -147,7 +150,9 @@ function appendAll(log: Log, entries: EntryRange, offset: number): Log {
   return longer;
 }
 
-/** The leader's commitIndex counts as far as the request shows that the follower has the leader's log. */
+/**
+ * Adopts the leader's commitIndex, but only as far as the request proves that the follower's log matches the leader's.
+ */
 export function followLeaderCommit(turn: Turn, request: AppendEntriesRequest, accepted: boolean): void {
   if (!accepted) return;
   const { leaderCommit, prevLogIndex, entries } = request;
@@ -166,7 +171,7 @@ export function commitAsFollower(turn: Turn, index: number, decide: () => Decisi
   commitTo(turn, index);
 }
 
-/** With `conflictHint`: the conflicting term with its first index, or where the log ends. */
+/** With `conflictHint`: returns the conflicting term and its first index, or where the log ends. */
 function buildConflictHint(log: Log, request: AppendEntriesRequest): ConflictHint {
   const term = log.termAt(request.prevLogIndex);
   if (term === undefined) return { term: null, index: log.lastIndex + 1 };

@@ -52,7 +52,7 @@ export function startElection(turn: Turn, edge: RoleTransition, decision: Decisi
   requestVotes(turn, candidate);
 }
 
-/** No vote counts yet. The candidate's own vote counts once it is on disk. */
+/** Returns the server as a candidate without any votes. Its own vote counts once it is on disk. */
 export function asCandidate(server: Server, edge: RoleTransition): MutableCandidate {
   const candidate = new MutableCandidate(server, {
     votesGranted: [],
@@ -98,7 +98,7 @@ function countVote(turn: Turn, candidate: Candidate, voter: ServerId, granted: b
   }));
 }
 
-/** "If votes received from majority of servers: become leader." `told` is what there is to say about the decision. */
+/** "If votes received from majority of servers: become leader." `toNote` builds the trace event for the decision. */
 export function becomeLeaderWithMajority(
   turn: Turn,
   candidate: Candidate,
@@ -111,14 +111,14 @@ export function becomeLeaderWithMajority(
 }
 
 /**
- * Nobody leads a term that its own disk does not know yet. After a crash the server could be elected in that term once
- * more, with another log.
+ * A server must not lead a term that is not on its own disk yet. After a crash it could be elected in that term again,
+ * with a different log.
  */
 function mayLead({ config }: Turn, { id, votesGranted }: Candidate): boolean {
   return !config.overlapVoteWrite || votesGranted.includes(id);
 }
 
-/** How many of the voters are among `servers`. While the configuration is joint, each half is counted for itself. */
+/** Counts the voters among `servers`. In a joint configuration, the old and new voters are counted separately. */
 export function countVotes({ voters, old }: Configuration, servers: readonly ServerId[]): VoteCount {
   const count = { votes: countVotersAmong(voters, servers), voters: voters.length };
   return old === null ? count : { ...count, oldVotes: countVotersAmong(old, servers), oldVoters: old.length };

@@ -34,8 +34,8 @@ import { sendAppendEntries } from './append-entries.ts';
 /** The rules for leaders (figure 2 of the Raft paper, "Rules for Servers"), in the order of the paper. */
 
 /**
- * A new leader knows nothing about the other logs: nextIndex is just after its own last entry, matchIndex is 0.
- * `heardUs` is when it takes the others to have answered, by its own clock.
+ * Returns the server as a new leader, which knows nothing about the other logs: nextIndex is just after its own last
+ * entry, matchIndex is 0. `heardUs` is the initial last-contact time for every follower, on the leader's clock.
  */
 export function asLeader(
   from: Candidate | Follower,
@@ -128,12 +128,12 @@ function refuse(turn: Turn, tag: RequestTag | null): void {
   if (tag !== null) turn.effects.push({ type: 'Refuse', tag, leaderHint, reason: 'notLeader' });
 }
 
-/** Sends AppendEntries to all others, also to those that miss nothing. */
+/** Sends AppendEntries to all followers, including those that are up to date. */
 export function sendHeartbeats(turn: Turn): void {
   for (const follower of followersOf(turn.server as Leader)) replicateTo(turn, follower, true);
 }
 
-/** Sends entries to all others that miss some. */
+/** Sends entries to all followers that are missing some. */
 export function replicateToAll(turn: Turn): void {
   for (const follower of followersOf(turn.server as Leader)) replicateTo(turn, follower, false);
 }
@@ -155,7 +155,10 @@ function replicateTo(turn: Turn, follower: ServerId, always: boolean): void {
   sendAppendEntries(turn, follower, entries);
 }
 
-/** The extensions that send something else to a follower, or send at another time. False if none does. */
+/**
+ * Lets an extension take over replication to a follower, to send something else or at another time. Returns false if
+ * none does.
+ */
 function replicatesByExtension(turn: Turn, follower: ServerId, always: boolean): boolean {
   const leader = turn.server as Leader;
   const nextIndex = leader.nextIndex[follower] ?? 1;
@@ -173,7 +176,7 @@ function replicatesByExtension(turn: Turn, follower: ServerId, always: boolean):
   return true;
 }
 
-/** The leader learns from a response how far the follower's log is its own. */
+/** Handles an AppendEntries response, which tells the leader how far the follower's log matches its own. */
 export function appendEntriesResponseReceived(turn: Turn, from: ServerId, response: AppendEntriesResponse): void {
   adoptNewerTerm(turn, response);
   if (isStaleResponse(turn, from, response.term, 'leader')) return;
@@ -202,7 +205,7 @@ function accepted(turn: Turn, leader: Leader, from: ServerId, response: AppendEn
   continueAfterAppendSuccess(turn, leader, from, values);
 }
 
-/** A follower has more of the log than before. Perhaps the leader can commit more, and it sends what comes next. */
+/** After a follower's matchIndex has advanced, tries to commit more and sends the next entries. */
 export function continueAfterAppendSuccess(turn: Turn, leader: Leader, follower: ServerId, values: Acknowledged): void {
   noteMatch(turn, follower, values);
   if (rules.matchIndexRule(values)) advanceCommitIndex(turn);
@@ -210,23 +213,28 @@ export function continueAfterAppendSuccess(turn: Turn, leader: Leader, follower:
   if (leader.transfer?.to === follower) sendTimeoutNowWhenReady(turn);
 }
 
-/** The response itself says what it acknowledges. What the leader has sent or appended since does not count. */
+/**
+ * Returns the index that the response itself acknowledges. What the leader has sent or appended since does not count.
+ */
 export function acknowledgedIndex({ matchIndex }: AppendEntriesResponse): number {
   return matchIndex;
 }
 
-/** A late success never takes nextIndex back. */
+/** Returns nextIndex after a successful response. A delayed success never lowers it. */
 export function nextIndexAfter(nextIndex: number, acknowledged: number, isNew: boolean): number | null {
   return isNew ? Math.max(nextIndex, acknowledged + 1) : null;
 }
 
-/** Up to which index a follower stores the leader's log: as it says now, and as the leader knew before. */
+/**
+ * The index up to which a follower stores the leader's log, according to this response and to the leader's previous
+ * knowledge.
+ */
 interface Acknowledged {
   readonly acknowledgedIndex: number;
   readonly matchIndex: number;
 }
 
-/** Shows what an acknowledgement says about the follower's log, even if the leader knew it before. */
+/** Records a trace event for an acknowledgement, even if it tells the leader nothing new. */
 function noteMatch(turn: Turn, follower: ServerId, values: Acknowledged): void {
   note(turn, () => {
     const decision = decideBy(turn, 'matchIndexRule', values);

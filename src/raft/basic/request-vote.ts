@@ -10,8 +10,8 @@ import { adoptNewerTerm, isStaleRequest } from './all-servers.ts';
 /** The RequestVote RPC (figure 2 of the Raft paper): "invoked by candidates to gather votes". */
 
 /**
- * Asks every other voter that has not answered yet. With `overlapVoteWrite` the requests leave while the candidate's own
- * vote is still being written. What they say of the log is on disk.
+ * Sends RequestVote to every other voter that has not answered yet. With `overlapVoteWrite`, the requests leave while
+ * the candidate's own vote is still being written; the log that they describe is already on disk.
  */
 export function requestVotes(turn: Turn, candidate: Candidate): void {
   const request: RequestVoteRequest = {

@@ -80,7 +80,10 @@ export function ignoresCandidate(turn: Turn, request: RequestVoteRequest): boole
 
 // Rounds
 
-/** Begins the next round, unless one is open. What the leader sends from now on belongs to it. Says whether one began. */
+/**
+ * Begins the next heartbeat round unless one is open, and returns whether it did. The leader's later requests belong to
+ * that round.
+ */
 export function beginRound(turn: Turn): boolean {
   const leader = turn.server as Leader;
   const { rounds } = leader;

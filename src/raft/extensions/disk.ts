@@ -24,7 +24,7 @@ export function entriesDurable(turn: Turn, write: WriteCompleted): void {
   const values = { writeTerm, lastIndex, lastTerm, termThere, replacedFrom, replacedInTerm };
   const decision = decideBy(turn, 'completedWriteRule', values);
   const counts = decision.outcome && lastIndex > durableIndex;
-  // Writes finish in the order in which they began: no older one is left now.
+  // Writes complete in order, so no older write is still pending.
   const isOver = superseded !== null && writeTerm >= superseded.term;
   if (counts || isOver) {
     const next = replaceByCopy(turn, server);
@@ -40,14 +40,17 @@ export function heartbeatPassesDisk({ config }: Turn, { durableIndex, log }: Lea
   return config.heartbeatsPassDisk && !config.parallelLeaderWrite && durableIndex < log.lastIndex;
 }
 
-/** The entries from `fromIndex` on are replaced. Writes that began before say nothing about the new ones. */
+/**
+ * Records that the entries from `fromIndex` on are replaced. Writes that began earlier do not make the new entries
+ * durable.
+ */
 export function supersededFrom(server: Server, fromIndex: number): SupersededEntries {
   const earlier = server.superseded?.fromIndex ?? fromIndex;
   return { fromIndex: Math.min(earlier, fromIndex), term: server.currentTerm };
 }
 
-// With `catchUpBeforeVote`, a server that starts with an empty disk while the cluster is running takes into account that it
-// may have voted before, and stored entries that count as committed by its copy (§3.8).
+// With `catchUpBeforeVote`, a server that restarts with an empty disk in a running cluster allows for the fact that it
+// may have voted before, and that its lost entries may have counted toward a commit (§3.8).
 
 /** Why the server must not vote in this term, not even for itself. Null if it may. */
 export function refusalToVote(turn: Turn, requestTerm: number): Decision | null {

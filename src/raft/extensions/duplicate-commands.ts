@@ -33,7 +33,10 @@ function indexOfCopy({ log, snapshot }: Leader, { client, request }: RequestTag)
   );
 }
 
-/** By client. A request is mostly higher than all earlier ones, so most of a long log need not be read again. */
+/**
+ * The highest request number of each client in a chunk of the log. A new request is usually higher than all earlier
+ * ones, so most of a long log can be skipped.
+ */
 const highestRequests = weakMemoize((entries: readonly Entry[]) => {
   const highest = new Map<number, number>();
   for (const { client, request } of entries.flatMap(({ command }) => tagOf(command) ?? [])) {

@@ -41,7 +41,10 @@ export function installSnapshotReceived(turn: Turn, from: ServerId, request: Ins
   answer(turn, from, request, partial.received, request.lastIndex);
 }
 
-/** Everything in the snapshot is committed on this server already. The leader is told so, and nothing changes. */
+/**
+ * Whether everything in the snapshot is already committed on this server. If so, the leader is told and nothing
+ * changes.
+ */
 function isOld(turn: Turn, { lastIndex, leaderId }: InstallSnapshotRequest): boolean {
   const decision = decideBy(turn, 'oldSnapshotRule', { lastIndex, commitIndex: turn.server.commitIndex });
   if (decision.outcome) return false;
@@ -145,7 +148,8 @@ function snapshotInstalled(turn: Turn, leader: Leader, from: ServerId, acknowled
   next.matchIndex = advances ? replacedAt(leader.matchIndex, from, acknowledgedIndex) : leader.matchIndex;
   next.awaiting = replacedAt(leader.awaiting, from, 0);
   next.installing = finished ? replacedAt(leader.installing, from, null) : leader.installing;
-  // The snapshot also answers the requests that were on the way before it. Left there, they would fill the window for ever.
+  // The snapshot also acknowledges the requests that were in flight before it. Otherwise they would fill the window
+  // forever.
   next.inFlight = inFlightAfter(turn, leader, from, acknowledgedIndex);
   continueAfterAppendSuccess(turn, leader, from, values);
 }

@@ -59,9 +59,9 @@ interface LostVote {
 }
 
 /**
- * What decides whether a server starts an election although it is no voter in its own configuration. One that was removed
- * or became a learner does, until it knows that this is committed: perhaps no other log can win (figure 4.6). Other
- * learners, and servers without a configuration, do not.
+ * Returns the values that decide whether a server starts an election although it is not a voter in its own
+ * configuration. A removed or demoted server does, until it knows that the change is committed, because perhaps no
+ * other log can win (figure 4.6). Other learners, and servers without a configuration, do not.
  */
 export function nonVoterElectionValues(server: Server): LostVote {
   const { log, configurationIndex, commitIndex, baseConfiguration, id } = server;
@@ -70,8 +70,8 @@ export function nonVoterElectionValues(server: Server): LostVote {
 }
 
 /**
- * What a leader that steps down says about the change that it was ordered to make: if it was never appended, it has failed
- * for certain. If it was, others may still commit it.
+ * Answers a pending configuration change when its leader steps down. If it was never appended, it has definitely
+ * failed; otherwise a later leader may still commit it.
  */
 export function abandonChange(turn: Turn, change: PendingChange): void {
   const status = change.catchUp === null ? 'UNKNOWN' : 'NOT_LEADER';

@@ -128,7 +128,7 @@ export function sendLastHeartbeat(turn: Turn): void {
   sendHeartbeats(turn);
 }
 
-/** What the administrator is told. */
+/** Reports the result of a configuration change to the administrator. */
 function answer(turn: Turn, status: ChangeStatus, leaderHint: ServerId | null, decision: Decision | null): void {
   note(turn, () => ({ type: 'ChangeAnswered', status, leaderHint, ...(decision !== null && { decision }) }));
 }
@@ -230,7 +230,9 @@ function withNewFollowers(turn: Turn, leader: Leader, newcomers: readonly Server
   return next;
 }
 
-/** Server ids that the array did not reach get 0. */
+/**
+ * Returns a copy of the array with `value` at each of these server ids. Gaps beyond the old length are filled with 0.
+ */
 function withAll(array: readonly number[], ids: readonly ServerId[], value: number): number[] {
   const copy = array.slice();
   for (const id of ids) {

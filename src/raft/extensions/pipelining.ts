@@ -38,7 +38,7 @@ function windowIsOpen(turn: Turn, leader: Leader, follower: ServerId): boolean {
   return decision.outcome;
 }
 
-/** Whether the leader has just found the end of a log that it was looking for, so that a pipeline can begin. */
+/** Whether this response tells a probing leader where the follower's log ends, so that pipelining can begin. */
 export function completesProbe(turn: Turn, leader: Leader, from: ServerId, acknowledged: number): boolean {
   if (!turn.config.pipelining) return false;
   return acknowledged >= (leader.matchIndex[from] ?? 0) && flowOf(leader, from) === 'probe';

@@ -77,7 +77,7 @@ export function preVoteReceived(turn: Turn, from: ServerId, request: PreVoteRequ
 export function preVoteResponseReceived(turn: Turn, from: ServerId, response: PreVoteResponse): void {
   const { term, voteGranted } = response;
   if (!voteGranted) adoptNewerTerm(turn, response);
-  // The term in which the asker asked. A refusal is never too old, as its sender may have fallen behind.
+  // The term in which the pre-candidate asked. A refusal is never stale, because its sender may have fallen behind.
   const askedIn = voteGranted ? term - 1 : Math.max(term, turn.server.currentTerm);
   if (isStaleResponse(turn, from, askedIn, 'pre-candidate')) return;
   if (turn.server.role === 'pre-candidate') countPreVote(turn, turn.server, from, voteGranted);
@@ -103,8 +103,8 @@ function countPreVote(turn: Turn, asker: PreCandidate, voter: ServerId, granted:
 }
 
 /**
- * With a majority the server starts its election, in the term that it has asked about. `told` is what there is to say
- * about the decision.
+ * With a majority of pre-votes, starts the election in the term that was asked about. `toNote` builds the trace event
+ * for the decision.
  */
 export function startElectionWithMajority(
   turn: Turn,
@@ -117,7 +117,7 @@ export function startElectionWithMajority(
   if (decision.outcome) startElection(turn, 'winsPreVotes', decision);
 }
 
-/** The same for pre-votes. */
+/** Counts the voters among `servers` that granted a pre-vote, like `countVotes`. */
 export function countPreVotes({ voters, old }: Configuration, servers: readonly ServerId[]): PreVoteCount {
   const count = { preVotes: countVotersAmong(voters, servers), voters: voters.length };
   return old === null ? count : { ...count, oldPreVotes: countVotersAmong(old, servers), oldVoters: old.length };

@@ -31,7 +31,10 @@ function keep(turn: Turn, read: WaitingRead): void {
   replaceByCopy(turn, server).reads = server.reads.push(changed(read, {}));
 }
 
-/** Gives all reads one shape. Spreading would give them many, and thousands of those take ten times as long to look at. */
+/**
+ * Copies a read field by field, so that all reads share one object shape. Spreading would create many shapes, which
+ * makes scanning thousands of reads ten times slower.
+ */
 function changed(read: WaitingRead, change: Partial<Pick<WaitingRead, 'readIndex' | 'round' | 'confirmed'>>) {
   const { asker, tag, mode, leader, term } = read;
   const { readIndex = read.readIndex, round = read.round, confirmed = read.confirmed } = change;
@@ -112,7 +115,7 @@ export function readIndexResponseReceived(turn: Turn, from: ServerId, response: 
   note(turn, () => ({ type: 'ReadIndexKnown', readIndex }));
 }
 
-/** Takes every waiting read as far as it can go by now. Called at the end of each step while reads wait. */
+/** Advances every waiting read as far as possible. Called at the end of each step while reads are waiting. */
 export function advanceReads(turn: Turn): void {
   const { before, server } = turn;
   const stuck = areEarlierReadsStuck(turn) ? before.reads : NO_READS;
@@ -124,8 +127,8 @@ export function advanceReads(turn: Turn): void {
 }
 
 /**
- * Thousands of reads can wait at a leader that has no majority. The step before took them as far as they could go, so they
- * need no look unless this step has changed something that they wait for.
+ * Thousands of reads can wait at a leader without a majority. The previous step advanced them as far as possible, so
+ * they can be skipped unless this step changed something that they wait for.
  */
 function areEarlierReadsStuck({ before, server, input, protocol }: Turn): boolean {
   if (before.reads.length === 0 || input.type === 'StateGiven') return false;
@@ -136,7 +139,7 @@ function areEarlierReadsStuck({ before, server, input, protocol }: Turn): boolea
 
 type Reads = readonly WaitingRead[];
 
-/** One round confirms all reads that came before it began. Gives the same array if no read has changed. */
+/** One round confirms all reads that arrived before it began. Returns the same array if no read has changed. */
 function confirmReads(turn: Turn, leader: Leader, asked: Reads): Reads {
   const { protocol } = turn;
   const reads = protocol.hasCommittedInTerm(leader) ? takeReadIndexes(turn, leader, asked) : asked;
@@ -148,7 +151,10 @@ function confirmReads(turn: Turn, leader: Leader, asked: Reads): Reads {
   return reads.some(isDue) ? reads.map((read) => (isDue(read) ? changed(read, { confirmed: true }) : read)) : reads;
 }
 
-/** Before that, the leader's commitIndex may miss entries that an earlier leader has committed. */
+/**
+ * Until a leader has committed an entry of its own term, its commitIndex may miss entries that an earlier leader
+ * committed.
+ */
 export function hasCommittedInTerm({ log, commitIndex, currentTerm }: Leader): boolean {
   return log.termAt(commitIndex) === currentTerm;
 }
@@ -194,7 +200,10 @@ function isSettled(turn: Turn, read: WaitingRead): boolean {
   return true;
 }
 
-/** Why the server may answer the read now. Nothing decides about a local read, unless its client has seen newer state. */
+/**
+ * Returns the decision that allows answering the read now. A local read has none, unless its client has seen newer
+ * state.
+ */
 function decisionOf(turn: Turn, { asker, mode, round }: WaitingRead, readIndex: number): { decision?: Decision } {
   const { server } = turn;
   const { lastApplied } = server;

@@ -48,7 +48,7 @@ export function snapshotTaken(turn: Turn, lastIndex: number, data: SnapshotData)
 export function discardCovered(turn: Turn, snapshotIndex: number): void {
   const { server } = turn;
   const { log } = server;
-  // What a snapshot covers is applied. If not, the entries are still needed.
+  // Only discard entries that are applied. Unapplied ones are still needed.
   if (log.termAt(snapshotIndex) === undefined || snapshotIndex > server.lastApplied) return;
   const { configuration: baseConfiguration } = latestConfiguration(log, snapshotIndex, server.baseConfiguration);
   const next = replaceByCopy(turn, server);

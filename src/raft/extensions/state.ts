@@ -56,7 +56,7 @@ export type InFlight = readonly (readonly number[] | null)[];
 
 export const NO_PIPELINE: InFlight = [];
 
-/** What a leader has under way to the others, by server id. */
+/** What a leader has in flight to each follower, by server id. */
 interface Sending {
   readonly installing: readonly (SnapshotTransfer | null)[];
   readonly inFlight: InFlight;
@@ -76,7 +76,10 @@ export function flowOf({ installing, inFlight }: Sending, follower: ServerId): F
  */
 export type MayVote = 'always' | 'onceCaughtUp' | { readonly afterTerm: number };
 
-/** The same as traces, hashes and links write it: the term after which the server may vote, and null for `onceCaughtUp`. */
+/**
+ * Converts `MayVote` to the form used in traces, hashes and links: the term after which the server may vote, or null
+ * for `onceCaughtUp`.
+ */
 export function mayVoteToTerm(mayVote: MayVote): number | null {
   if (typeof mayVote === 'object') return mayVote.afterTerm;
   return mayVote === 'always' ? 0 : null;
@@ -90,7 +93,7 @@ export interface SupersededEntries {
 
 // Reads without an entry in the log
 
-/** A client waits for the read, or a follower that has asked its leader for a readIndex. */
+/** Who is waiting for a read: a client, or a follower that has asked its leader for a readIndex. */
 export type ReadAsker =
   | {
       readonly type: 'client';
@@ -109,7 +112,7 @@ export interface WaitingRead {
   /** The leader that confirms the read, and its term. It can be the server itself. */
   readonly leader: ServerId;
   readonly term: number;
-  /** What has to be applied before the read is answered. Null until the leader has taken it. */
+  /** The index that must be applied before the read is answered. Null until the leader has determined it. */
   readonly readIndex: number | null;
   /** The round that a majority has to answer. 0 if none is needed. */
   readonly round: number;
@@ -124,13 +127,15 @@ export interface WaitingRead {
 export interface Rounds {
   /** How many rounds it has begun in its term. Every AppendEntries names the last one, and the response repeats it. */
   readonly started: number;
-  /** When the last one began, by the leader's own clock. */
+  /** When the latest round began, on the leader's own clock. */
   readonly startedUs: number;
-  /** The last one that a majority has answered. */
+  /** The latest round that a majority has answered. */
   readonly confirmed: number;
   /** By server id: the last round that the server has answered. */
   readonly answered: readonly number[];
-  /** Until then no other server can lead, by the leader's own clock. 0 if it never had a lease. */
+  /**
+   * The end of the lease on the leader's own clock, before which no other server can lead. 0 if it never had a lease.
+   */
   readonly leaseUntilUs: number;
 }
 

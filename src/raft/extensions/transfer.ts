@@ -7,7 +7,7 @@ import type { Leader } from '../server.ts';
 import { decideBy, note, replaceByCopy, send, type Turn } from '../turn.ts';
 import type { Transfer } from './state.ts';
 
-/** A leader hands its leadership over to another server (§3.10). What the other server does stands in timeout-now.ts. */
+/** Leadership transfer on the leader's side (§3.10). The target's side is in timeout-now.ts. */
 
 type TransferOrder = Extract<Order, { readonly type: 'TransferLeadership' }>;
 type AbortReason = Extract<Note, { readonly type: 'TransferAborted' }>['reason'];
@@ -100,9 +100,9 @@ export function refusesWhileTransferring(turn: Turn, leader: Leader, tag: Reques
 }
 
 /**
- * Whether another server may depose this leader at once, because the leader told it to and stickiness does not apply then.
- * This holds during a transfer, and for a server that was told to start an election and is not known to have stored
- * anything since. Until it is over, the leader's lease is worth nothing.
+ * Whether another server may depose this leader at once, because the leader told it to and stickiness does not apply
+ * then. This holds during a transfer, and for a server that was sent TimeoutNow and is not known to have stored
+ * anything since. During that time the leader's lease is invalid.
  */
 export function mayBeReplacedByOrder({ transfer, obeysBelow, matchIndex }: Leader): boolean {
   return transfer !== null || obeysBelow.some((below, id) => (matchIndex[id] ?? 0) < below);

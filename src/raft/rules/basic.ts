@@ -25,7 +25,7 @@ interface LastEntries {
   readonly lastLogIndex: number;
 }
 
-/** A candidate's request, and what the server that is asked has. */
+/** The values that the vote rule compares: the candidate's request and the voter's own state. */
 export interface VoteValues extends LastEntries {
   readonly requestTerm: number;
   readonly currentTerm: number;
@@ -69,7 +69,7 @@ export const appendEntriesRules = {
   }),
 };
 
-/** Votes and voters. The old half is there only while the configuration is joint. */
+/** The numbers of votes and voters. The fields for the old voters are only present in a joint configuration. */
 export interface VoteCount {
   readonly votes: number;
   readonly voters: number;
@@ -77,7 +77,7 @@ export interface VoteCount {
   readonly oldVoters?: number;
 }
 
-/** For followers and candidates. */
+/** The election rules for followers and candidates. */
 export const electionRules = {
   /** A server whose election timer runs out starts an election, if it is a voter and not the leader. */
   electionTimeoutRule: allOf({
@@ -97,7 +97,10 @@ export const electionRules = {
   }),
 };
 
-/** An entry of the leader's log, and how many servers store it. The old half is there while the configuration is joint. */
+/**
+ * An entry of the leader's log, and how many servers store it. The fields for the old voters are only present in a
+ * joint configuration.
+ */
 export interface CommitValues {
   readonly index: number;
   readonly commitIndex: number;

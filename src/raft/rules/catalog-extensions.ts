@@ -1,4 +1,4 @@
-/** The rules beyond basic Raft. Each entry is as in catalog-basics.ts. */
+/** The rules beyond basic Raft. Each entry has the same form as in catalog.ts. */
 export const EXTENSION_RULES = {
   // Elections in a failing network
   /**

@@ -236,29 +236,29 @@ const BASIC_RULES = {
   commitAfterRestart: ['P54', '§3.8'],
 } as const;
 
-/** Every rule by its name: code and source. What a rule asks for stands beside it in the two catalogs. */
+/** The code and source of every rule, by name. The two catalogs describe what each rule requires. */
 const RULES = { ...BASIC_RULES, ...EXTENSION_RULES };
 
 export type RuleName = keyof typeof RULES;
 
 export const RULE_NAMES = Object.keys(RULES) as readonly RuleName[];
 
-/** The short code under which traces and questions have always published a rule. */
+/** Returns the stable short code that identifies a rule in traces and queries. */
 export function getRuleCode(rule: RuleName): string {
   return RULES[rule][0];
 }
 
-/** Everywhere where a rule is written. */
+/** Returns all citations for a rule. */
 export function getRuleSources(rule: RuleName): string {
   return RULES[rule][1];
 }
 
-/** The first of its sources, which stands beside its title. */
+/** Returns the rule's first citation, which is shown next to its title. */
 export function getPrimaryRuleSource(rule: RuleName): string {
   return getRuleSources(rule).replace(/[,;].*/, '');
 }
 
-/** The rule that is meant by its name or by its code; null if there is none. */
+/** Returns the rule with this name or code, or null if there is none. */
 export function findRuleByNameOrCode(word: string): RuleName | null {
   return RULE_NAMES.find((rule) => rule === word || getRuleCode(rule) === word) ?? null;
 }

@@ -17,10 +17,10 @@ export interface ComposedRule<P extends Parts = Parts> {
   readonly parts: P;
 }
 
-/** Everything that one of the parts looks at. */
+/** The combined input values of all parts. */
 type ValuesOf<P extends Parts> = [P[keyof P]] extends [Comparison<infer V>] ? V : never;
 
-/** The names of the single comparisons, through all levels. */
+/** The names of the individual comparisons, at any nesting depth. */
 export type ComparisonNamesIn<P extends Parts> = {
   [N in keyof P]: P[N] extends ComposedRule<infer Q> ? ComparisonNamesIn<Q> : N;
 }[keyof P];

@@ -3,17 +3,17 @@ import { type Decision, type RuleId, type RuleValue, rules } from '../rules.ts';
 import { type Comparison, type ComparisonNamesIn, type ComposedRule, isComposed } from './comparisons.ts';
 
 /**
- * The comparison that was made last decided. Those that were made before it left the decision open. The others were not
- * needed and have not been made.
+ * A comparison's role in a decision. The last one evaluated `decides`, the earlier ones were `passed` without settling
+ * it, and the rest were skipped by short-circuiting.
  */
 export type ComparisonRole = 'passed' | 'decides' | 'notCompared';
 
 /** One line of an explanation: a comparison with its two values. */
 export interface ExplainedComparison {
   readonly comparison: ComparisonName;
-  /** What came with the message, or what is needed. */
+  /** The value from the message, or the required value. */
   readonly theirs: RuleValue;
-  /** What the server has. */
+  /** The server's own value. */
   readonly own: RuleValue;
   /** Whether the comparison is true; null when it was not made. */
   readonly holds: boolean | null;
@@ -42,7 +42,7 @@ function namesIn(name: string, rule: Comparison<never>): readonly string[] {
   return isComposed(rule) ? Object.entries(rule.parts).flatMap(([part, inner]) => namesIn(part, inner)) : [name];
 }
 
-/** Evaluates a rule as the engine does, and notes in `made` what each comparison that this takes has given. */
+/** Evaluates a rule as the engine does, and records the result of each evaluated comparison in `made`. */
 function compare(name: string, rule: Comparison<never>, values: Values, made: Map<string, boolean>): boolean {
   if (!isComposed(rule)) {
     const holds = rule(values as never);
@@ -67,13 +67,18 @@ type Rules = typeof rules;
 /** The comparisons of a rule by name. A rule of one comparison gives its own name to it. */
 type NamesOf<R extends RuleId> = Rules[R] extends ComposedRule<infer P> ? ComparisonNamesIn<P> : R;
 
-/** The comparisons that an explanation lists. One is left out: the line before it shows the same two values. */
+/**
+ * The comparisons that an explanation lists. `lastEntryIsOfSameTerm` is omitted, because the line before it shows the
+ * same two values.
+ */
 export type ComparisonName = Exclude<{ [R in RuleId]: NamesOf<R> }[RuleId], 'lastEntryIsOfSameTerm'>;
 
 type Intersection<U> = (U extends unknown ? (values: U) => void : never) extends (values: infer V) => void ? V : never;
 type AnyValues = Intersection<{ [R in RuleId]: Parameters<Rules[R]>[0] }[RuleId]>;
 
-/** What came with the message or is needed, and what the server has. Null where there is nothing to compare. */
+/**
+ * The value from the message (or the required value) and the server's own value. Null if there is nothing to compare.
+ */
 type Pair = readonly [theirs: RuleValue, own: RuleValue] | null;
 
 /** The two values that each comparison compares. */
@@ -172,7 +177,7 @@ export const COMPARED_VALUES: { readonly [N in ComparisonName]: (v: AnyValues) =
   keepsLeadership: (v) => [false, v.mayBeReplaced],
 };
 
-/** Counts only while the configuration is joint. */
+/** Returns the count among the old voters, which is only compared in a joint configuration. */
 function ofOldVoters({ oldVoters }: AnyValues, count: number | undefined): Pair {
   return oldVoters === undefined ? null : [majorityOf(oldVoters), count ?? 0];
 }

@@ -29,7 +29,7 @@ export interface PreVoteCount {
   readonly oldVoters?: number;
 }
 
-/** In a newer term every vote is free. */
+/** A request of a newer term is not blocked by an existing vote. */
 export const voteWouldBeFree = (v: VoteValues): boolean => v.requestTerm > v.currentTerm || voteIsFree(v);
 
 /** No leader was heard for an election timeout. */
@@ -158,7 +158,7 @@ export const membershipRules = {
   }),
 
   removedServerElectionRule: allOf({
-    /** In the configuration before the one that the server uses. */
+    /** Whether the server was a voter in the configuration before its current one. */
     wasVoter: (v: { wasVoter: boolean }) => v.wasVoter,
     lastChangeIsUncommitted,
   }),

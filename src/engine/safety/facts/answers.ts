@@ -3,16 +3,16 @@ import { isAcceptableResult, type KeyOperation } from '../linearizability.ts';
 import type { RewindableMap } from './journal.ts';
 import type { KeyVersion, LogReplay } from './replay.ts';
 
-/** An answer about a key. Whoever asks after it must see the log up to `index`, at least. */
+/** A response that a client received about a key. Any later request must observe the log at least up to `index`. */
 export interface ObservedAnswer {
   readonly index: number;
   readonly client: number;
   readonly operation: FinishedOperation;
-  /** The last answer about this key that showed less of the log. */
+  /** The previous answer about this key, which reflected a lower log index. */
   readonly before: ObservedAnswer | null;
 }
 
-/** By key, the last answer that showed more of the log than all before it. */
+/** For each key, the answer that reflects the highest log index so far. */
 export type ObservedAnswers = RewindableMap<string, ObservedAnswer>;
 
 export function recordAnswer(
@@ -26,26 +26,33 @@ export function recordAnswer(
   if (before === null || index > before.index) answers.set(key, { index, client, operation, before });
 }
 
-/** The latest answer that somebody had before a question was asked. Null if no answer can contradict this one. */
+/**
+ * Returns the latest answer that a client received before this operation started. Null if no answer can contradict the
+ * operation.
+ */
 export function findAnswerBeforeStart(
   answers: ObservedAnswers,
   key: string,
   { index, read, startedStep }: FinishedOperation,
 ): ObservedAnswer | null {
   const latest = answers.at(key) ?? null;
-  // Answers nearly always come in the order of the log. Then nobody has to look for those that came before the question.
+  // Fast path: answers nearly always arrive in log order, and then no earlier answer can conflict.
   if (read === undefined && index > (latest?.index ?? 0)) return null;
   let answer = latest;
   while (answer !== null && answer.operation.finishedStep >= startedStep) answer = answer.before;
   return answer;
 }
 
-/** `unknown`: nothing is left of the entries that would tell. */
+/**
+ * An operation's position in log order. `unknown` if the entries needed to tell are no longer available, null if there
+ * is no valid position.
+ */
 export type LinearizationIndex = number | 'unknown' | null;
 
 /**
- * The first index at which an answer can stand in the order of the log: the index of its entry, or for a direct read one at
- * which the key had this value. Null where there is none from `leastIndex` on, which earlier answers have shown.
+ * Returns the earliest log index at which an operation can be linearized: the index of its entry or, for a read that
+ * bypasses the log, one at which the key had the returned value. Null if there is none from `minIndex` on, the bound
+ * set by earlier answers.
  */
 export function findLinearizationIndex(
   finished: FinishedOperation,
@@ -59,7 +66,7 @@ export function findLinearizationIndex(
   if (!replay.isKnown(index)) return 'unknown';
   const entry = replay.entryAt(index);
   if (index <= minIndex || entry?.term !== term || entry.command.kind !== 'client') return null;
-  // Operations are passed on, not copied: another one that says the same is the command of somebody else.
+  // Operations are passed by reference, so an equal but distinct object is another request's command.
   if (entry.command.operation !== operation) return null;
   return isAcceptableResult(operation, result, replay.resultAt(index)) ? index : null;
 }
@@ -81,7 +88,7 @@ function findIndexOfValue(
   return found;
 }
 
-/** The first answer from which one could know that a key had this value no more. */
+/** Returns the earliest answer that showed that the key no longer had this value. */
 export function findFirstContradictingAnswer(
   answer: ObservedAnswer,
   key: string,

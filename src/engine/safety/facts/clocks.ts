@@ -2,7 +2,10 @@ import type { ClusterHost, ClusterSpec } from '../../cluster/types.ts';
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM, readClockAt } from '../../simulation/clock.ts';
 import type { RewindableList } from './journal.ts';
 
-/** A time in which a leader may take its lease for valid although it is not. It ends at the latest when the next begins. */
+/**
+ * A period in which clock drift or a jump may make a leader trust an expired lease. It ends no later than the start of
+ * the next period.
+ */
 export interface UnsafeLeasePeriod {
   readonly fromUs: number;
   readonly untilUs: number;
@@ -13,7 +16,7 @@ interface ClockFacts {
   readonly strains: RewindableList<UnsafeLeasePeriod>;
 }
 
-/** To be called at the start, and after each step that changed how a clock runs. */
+/** Updates the unsafe lease periods. Call at the start of a run and after each step that changed a clock. */
 export function recordClockChange(
   hosts: readonly ClusterHost[],
   nowUs: number,
@@ -26,17 +29,17 @@ export function recordClockChange(
   const areApart = Math.max(...rates) * 100 > slowest * (100 + spec.raft.clockDriftPercent);
   if (areApart && !wereApart) strains.add({ fromUs: nowUs, untilUs: Infinity });
   if (areApart || !(wereApart || hasJumped)) return;
-  // A lease that began before may still run.
+  // A lease that started earlier may still be running.
   const leaseUs = Math.ceil((spec.electionTimeout.lowUs * NOMINAL_CLOCK_RATE_PPM) / slowest);
   strains.add({ fromUs: nowUs, untilUs: nowUs + leaseUs });
 }
 
-/** Whether a clock says something else right after a step than it did before. */
+/** Returns whether a step changed the reading of the host's clock. */
 export function hasClockJumped(before: ClusterHost, after: ClusterHost, nowUs: number): boolean {
   return readClockAt(before.clock, nowUs) !== readClockAt(after.clock, nowUs);
 }
 
-/** Whether leases could not be relied on at some moment of this time. */
+/** Returns whether leases were unreliable at any time in this interval. */
 export function wereLeasesUnsafe({ strains }: Pick<ClockFacts, 'strains'>, fromUs: number, untilUs: number): boolean {
   return strains.all.some((period, index) => {
     const endUs = Math.min(period.untilUs, strains.at(index + 1)?.fromUs ?? Infinity);

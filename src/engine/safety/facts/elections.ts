@@ -3,9 +3,9 @@ import type { ServerId } from '../../../raft/configuration.ts';
 import type { Log } from '../../../raft/log.ts';
 import { RewindableMap } from './journal.ts';
 
-/** The votes that were ever on disk. */
+/** Every vote that has ever been on a disk. */
 export class VoteHistory {
-  /** By voter and term, the candidates as a set of bits: one bit, unless a rule is broken. */
+  /** A bit set of candidates per voter and term. Only one bit is set, unless a rule is broken. */
   private readonly candidates: RewindableMap<number, number>;
 
   constructor(candidates = new RewindableMap<number, number>()) {
@@ -20,7 +20,7 @@ export class VoteHistory {
     return (this.candidateBits(voter, term) & (1 << candidate)) !== 0;
   }
 
-  /** A candidate other than this one that the voter voted for in that term, or null. */
+  /** Returns another candidate that the voter voted for in that term, or null. */
   findOtherCandidate(voter: ServerId, term: number, candidate: ServerId): ServerId | null {
     const bits = this.candidateBits(voter, term) & ~(1 << candidate);
     return bits === 0 ? null : 31 - Math.clz32(bits);
@@ -45,22 +45,22 @@ export class VoteHistory {
   }
 }
 
-/** Server ids are below 32. */
+/** Packs voter and term into one key. Server ids are below 32. */
 function voteKey(voter: ServerId, term: number): number {
   return term * 32 + voter;
 }
 
-/** A leadership: who led which term, and the log it was elected with (and its no-op, where it appends one). */
+/** The winner of a term, and the log that it was elected with (including its no-op, if it appends one). */
 export interface ElectedLeader {
   readonly term: number;
   readonly id: ServerId;
   readonly log: Log;
 }
 
-/** Every leadership there ever was, in the order of their elections. */
+/** Every leader elected so far, in order of election. */
 export class ElectedLeaders {
   private readonly list: ElectedLeader[] = [];
-  /** By place: the highest term up to there. */
+  /** For each position in `list`, the highest term up to that position. */
   private readonly highest: number[] = [];
   private readonly firstOfTerm = new Map<number, ElectedLeader>();
 
@@ -68,7 +68,7 @@ export class ElectedLeaders {
     return this.list.length;
   }
 
-  /** The first leader that was elected in a term. */
+  /** Returns the first leader that was elected in a term. */
   firstInTerm(term: number): ElectedLeader | undefined {
     return this.firstOfTerm.get(term);
   }
@@ -80,7 +80,7 @@ export class ElectedLeaders {
     if (!firstOfTerm.has(leadership.term)) firstOfTerm.set(leadership.term, leadership);
   }
 
-  /** Those of terms after `term`. Nearly always there are none, which costs one comparison. */
+  /** Returns the leaders of terms above `term`. Usually there are none, which costs a single comparison. */
   afterTerm(term: number): readonly ElectedLeader[] {
     const { list, highest } = this;
     let position = list.length - 1;
@@ -110,7 +110,7 @@ export class ElectedLeaders {
 
 const NONE: readonly ElectedLeader[] = [];
 
-/** Whether a log holds the entry of `term` at `index`; a compacted prefix is committed and counts as held. */
+/** Returns whether the log has an entry of `term` at `index`. A compacted prefix is committed and counts as present. */
 export function logHoldsEntry(log: Log, index: number, term: number): boolean {
   return index <= log.baseIndex || log.termAt(index) === term;
 }

@@ -3,18 +3,18 @@ import type { ServerId } from '../../../raft/configuration.ts';
 import type { Entry } from '../../../raft/log.ts';
 import { formatCommand } from '../../cluster/command-text.ts';
 
-/** An entry that was in some log, with the term of the one before it. */
+/** An entry that has appeared in some log, with the term of the preceding entry. */
 export interface SeenEntry {
   readonly index: number;
   readonly entry: Entry;
   readonly prevTerm: number;
   /** The first server in whose log it was seen. */
   readonly holder: ServerId;
-  /** Another fact about the same index. */
+  /** The next entry seen at the same index, forming a linked list. */
   readonly next: SeenEntry | null;
 }
 
-/** Every entry that was ever in a log, found by (index, term). */
+/** Every entry that has ever been in a log, looked up by (index, term). */
 export class SeenEntries {
   private heads: (SeenEntry | null)[] = [];
   private journal: SeenEntry[] = [];
@@ -52,12 +52,15 @@ export class SeenEntries {
   }
 }
 
-/** Entries are passed on, not copied, so that identity nearly always answers. */
+/**
+ * Returns whether two entries have the same term and command. Entries are passed by reference, so the identity check
+ * usually decides.
+ */
 export function entriesEqual(a: Entry, b: Entry): boolean {
   return a === b || (a.term === b.term && formatCommand(a.command) === formatCommand(b.command));
 }
 
-/** An entry that every leader of a term after `sinceTerm` has to hold. */
+/** An entry that every leader of a term after `sinceTerm` must have in its log. */
 export interface RequiredEntry {
   readonly index: number;
   readonly entryTerm: number;
@@ -65,12 +68,13 @@ export interface RequiredEntry {
 }
 
 /**
- * Promises about entries: committed (leaderCompleteness), or acknowledged to a client (acknowledgedStays). By Log Matching the one with the highest
- * index speaks for all before it, so an election asks for one entry only.
+ * Entries that later leaders must have: committed ones (leaderCompleteness) or ones acknowledged to a client
+ * (acknowledgedStays). By Log Matching, the entry with the highest index implies all before it, so an election needs to
+ * check only one.
  */
 export class RequiredEntries {
   private list: RequiredEntry[] = [];
-  /** By place: the highest sinceTerm, and the promise with the highest index, up to there. */
+  /** Prefix maxima over `list`: the highest sinceTerm, and the entry with the highest index, up to each position. */
   private highestTerm: number[] = [];
   private highest: RequiredEntry[] = [];
 
@@ -78,12 +82,12 @@ export class RequiredEntries {
     return this.list.length;
   }
 
-  /** The highest index that was ever promised; 0 when none was. */
+  /** The highest required index, or 0 if there is none. */
   get highestIndex(): number {
     return this.highest[this.highest.length - 1]?.index ?? 0;
   }
 
-  /** Adds a promise and returns true, unless an earlier one implies it. */
+  /** Adds a required entry and returns true, unless an earlier one already implies it. */
   add(index: number, entryTerm: number, sinceTerm: number): boolean {
     const last = this.list.length - 1;
     const highest = this.highest[last];
@@ -98,8 +102,8 @@ export class RequiredEntries {
   }
 
   /**
-   * The promise with the highest index that binds a leader of `term`. Terms nearly always ascend, so that the last
-   * place answers; a late commit by a deposed leader costs as many places as came in between.
+   * Returns the highest-index entry that a leader of `term` must have. Terms nearly always ascend, so the last position
+   * usually answers; a late commit by a deposed leader costs one iteration per entry added in between.
    */
   highestRequiredFor(term: number): RequiredEntry | null {
     let best: RequiredEntry | null = null;

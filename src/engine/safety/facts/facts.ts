@@ -18,17 +18,17 @@ export interface CommittedEntry {
   readonly configuration: Configuration;
 }
 
-/** What the order of the log does not explain of the answers about a key. */
+/** The linearizability search state for a key whose answers the log order does not explain. */
 export interface LinearizabilityDispute {
-  /** Whether another order explains them. It may explain later answers, too. */
+  /** Whether another order explains the answers. That order may explain later answers, too. */
   readonly hasOtherOrder: boolean;
-  /** How many places the searches for such an order have visited. */
+  /** The number of states that the searches for such an order have visited. */
   readonly effort: number;
-  /** The names of answers that no order explains. They were reported and count no more. */
+  /** The ids of answers that no order explains. They have been reported and are ignored from then on. */
   readonly reported: readonly string[];
 }
 
-/** How many facts of each kind there were at one moment: enough to forget the later ones. */
+/** The number of facts of each kind at one moment, which is enough to rewind to that moment. */
 export type FactCounts = readonly number[];
 
 const KINDS = [
@@ -48,33 +48,33 @@ const KINDS = [
   'strains',
 ] as const;
 
-/** What the invariants remember of the past. */
+/** The history that the invariant checks accumulate during a run. */
 export class MonitorFacts {
   readonly spec: ClusterSpec;
-  /** The hosts when the run began. */
+  /** The hosts at the start of the run. */
   readonly first: readonly ClusterHost[];
   readonly machines: ReferenceMachines;
   readonly leaders = new ElectedLeaders();
   readonly votes = new VoteHistory();
   readonly entries = new SeenEntries();
   /**
-   * What was applied first at each index, and by whom; index 1 is at place 0. Null below a snapshot that was there when the
-   * run began.
+   * The entry that was first applied at each index, and by which server; log index 1 is at position 0. Null for indexes
+   * covered by an initial snapshot.
    */
   readonly applied = new RewindableList<{ readonly entry: Entry; readonly server: ServerId } | null>();
   readonly committed = new RequiredEntries();
   readonly acknowledged = new RequiredEntries();
-  /** In the order of the commits; null where a disk was wiped. */
+  /** Committed entries in commit order. Null marks a disk wipe. */
   readonly durable = new RewindableList<CommittedEntry | null>();
-  /** The first snapshot with each last index, and who had it. */
+  /** The first snapshot seen for each last index, and the server that had it. */
   readonly snapshots = new RewindableMap<number, { readonly snapshot: Snapshot; readonly server: ServerId }>();
-  /** The index at which each command of a client was applied first. */
+  /** The index at which each client command was first applied. */
   readonly copies = new RewindableMap<string, number>();
   readonly replay = new LogReplay();
   readonly answers: ObservedAnswers = new RewindableMap();
-  /** The keys about which clients were told something that the order of the log does not explain. */
+  /** The keys for which clients got an answer that the log order does not explain. */
   readonly disputes = new RewindableMap<string, LinearizabilityDispute>();
-  /** When the clocks were further apart than leases allow for. */
+  /** The periods in which the clocks diverged more than leases tolerate. */
   readonly strains = new RewindableList<UnsafeLeasePeriod>();
 
   constructor(spec: ClusterSpec, first: readonly ClusterHost[], machines: ReferenceMachines) {
@@ -83,12 +83,12 @@ export class MonitorFacts {
     this.machines = machines;
   }
 
-  /** Nothing is known yet of a run that begins with these hosts. */
+  /** Creates the empty history of a run that starts with these hosts. */
   static create(spec: ClusterSpec, first: readonly ClusterHost[]): MonitorFacts {
     return new MonitorFacts(spec, first, new ReferenceMachines(createSessionRules(spec.raft)));
   }
 
-  /** How the cluster keeps a command that arrives twice from running twice. */
+  /** How the cluster prevents a duplicate command from executing twice. */
   get sessions(): Switches['sessions'] {
     return this.spec.raft.sessions;
   }

@@ -1,4 +1,4 @@
-/** Facts in the order in which they were learnt. They are only ever added, so a count is enough to forget later ones. */
+/** An append-only list. Because items are only added, a count is enough to rewind it. */
 export class RewindableList<T> {
   private readonly list: T[];
 
@@ -14,7 +14,7 @@ export class RewindableList<T> {
     return this.list[this.list.length - 1];
   }
 
-  /** All of them so far. Later ones are added to the same array. */
+  /** The live backing array: items added later also appear in it. */
   get all(): readonly T[] {
     return this.list;
   }
@@ -36,7 +36,7 @@ export class RewindableList<T> {
   }
 }
 
-/** Facts by a key. It also has what each key had before, in the order of the changes, so that it can come back. */
+/** A map with an undo log of previous values, so that it can be rewound to an earlier count of changes. */
 export class RewindableMap<K, V> {
   private readonly values: Map<K, V>;
   private readonly changed: K[];

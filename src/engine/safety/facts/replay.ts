@@ -12,34 +12,40 @@ import type { ServerChange } from '../change.ts';
 import { applyToKeyValue, isKeyOperation } from '../linearizability.ts';
 import type { RewindableList, RewindableMap } from './journal.ts';
 
-/** What a replay needs to know besides. */
+/** The other recorded facts that a replay depends on. */
 interface ReplaySources {
   readonly spec: ClusterSpec;
   readonly machines: Pick<ReferenceMachines, 'at'>;
   readonly applied: RewindableList<{ readonly entry: Entry } | null>;
-  /** The index at which each command of a client was applied first. */
+  /** The index at which each client command was first applied. */
   readonly copies: RewindableMap<string, number>;
 }
 
-/** The value of a key from an index on. */
+/** The value that a key has from a given log index on. */
 export interface KeyVersion {
   readonly index: number;
   readonly value: Value | null;
-  /** Null where there was no other. */
+  /** The previous version, or null if there is none. */
   readonly before: KeyVersion | null;
-  /** The entries that led here are unknown, so the key may have had other values since the version before. */
+  /** True if the entries leading here are unknown, so the key may have had other values since the previous version. */
   readonly isFirstKnown: boolean;
 }
 
-/** A key of which no entry speaks. */
+/** The version of a key that no entry has written. */
 const ABSENT: KeyVersion = { index: 0, value: null, before: null, isFirstKnown: false };
 const DONE: CommandResult = { ok: true, value: null };
-/** Of an entry of which nothing is left but the state machine after it. */
+/** The result of an entry that is unavailable, so that only the state machine after it is known. */
 const UNKNOWN: CommandResult = { ok: true, value: null };
 
-/** What the log makes of every entry and every key, whatever servers say. Index 1 is at place 0. */
+/**
+ * Replays the log to compute the expected result of every entry and the history of every key, independently of what
+ * servers report. Log index 1 is at position 0.
+ */
 export class LogReplay {
-  /** Null where it explains no answer: only the state machine after it is known, or its result belongs to another. */
+  /**
+   * Null for an entry that explains no answer: only the state machine after it is known, or its result belongs to
+   * another command.
+   */
   private entries: (Entry | null)[] = [];
   private results: CommandResult[] = [];
   private readonly keys = new Map<string, { last: KeyVersion }>();
@@ -52,7 +58,7 @@ export class LogReplay {
     return this.entries[index - 1] ?? null;
   }
 
-  /** Whether anything is known of the entry at this index. */
+  /** Returns whether the entry at this index was available for replay. */
   isKnown(index: number): boolean {
     return this.results[index - 1] !== UNKNOWN;
   }
@@ -65,7 +71,7 @@ export class LogReplay {
     return this.keys.get(key)?.last ?? ABSENT;
   }
 
-  /** Replays what a server has applied before all others. */
+  /** Replays the entries that this server is the first to apply. */
   replayApplied({ after, was, is, step }: ServerChange, known: ReplaySources): void {
     if (is.lastApplied <= this.count || after.state.kind !== 'server') return;
     const { machine } = after.state;
@@ -94,7 +100,7 @@ export class LogReplay {
     return copy;
   }
 
-  /** Without its entries, a state machine is all that is known of the log up to there. */
+  /** Fallback for unavailable entries: takes the state machine's contents as the state at `lastIndex`. */
   private resetFromMachine({ contents }: StateMachine, lastIndex: number): void {
     while (this.count < lastIndex) this.add(null, UNKNOWN);
     for (const key of new Set([...this.keys.keys(), ...contents.keys()])) {
@@ -118,8 +124,8 @@ export class LogReplay {
   }
 
   /**
-   * A command runs as often as the cluster promises: with sessions only once. `last` is the last entry of the same step.
-   * False where nothing is left that tells whether it ran.
+   * Replays one entry, executing its command as often as the cluster guarantees: with sessions, only once. `last` is
+   * the last index applied in the same step. Returns false if it cannot be determined whether the command ran.
    */
   private replayEntry(index: number, entry: Entry, last: number, known: ReplaySources): boolean {
     const { command } = entry;
@@ -128,7 +134,7 @@ export class LogReplay {
     const response = stamp === undefined ? null : findStoredResponse(stamp, index, last, known.machines);
     if (response === null || response?.index === index) return this.add(entry, this.runOperation(index, operation));
     if (response === undefined && known.machines.at(index) === null) return false;
-    // Under broken rules two clients can share a session. Then one gets the answer to a command of the other.
+    // With broken rules, two clients can share a session, and one gets the response to the other's command.
     if (response === undefined || !this.hasOperationAt(response.index, operation)) return this.add(null, DONE);
     return this.add(entry, response.result);
   }
@@ -142,7 +148,7 @@ export class LogReplay {
     if (!isKeyOperation(operation)) return DONE;
     const about = this.keyHistory(operation.key);
     const before = about.last;
-    // Most commands are of this kind, and it always comes to the same.
+    // Fast path: most commands are `set`, which always succeeds.
     const { value, result } =
       operation.kind === 'set' ? { value: operation.value, result: DONE } : applyToKeyValue(before.value, operation);
     if (value !== before.value) about.last = { index, value, before, isFirstKnown: false };
@@ -151,8 +157,9 @@ export class LogReplay {
 }
 
 /**
- * The response that a lawful state machine keeps for a command. It has the index at which the command ran. The machine after
- * the whole step is at hand, and only if it has forgotten the response, the one right after the command is made.
+ * Returns the response that a correct state machine stores for a command, including the index at which the command ran.
+ * Tries the machine after the whole step first, and computes the one right after the command only if that has discarded
+ * the response.
  */
 function findStoredResponse(
   { session, sequence }: SessionStamp,
@@ -165,12 +172,18 @@ function findStoredResponse(
   return storedAt(last) ?? storedAt(index);
 }
 
-/** Where the leader looks for copies in its log, a second one that was appended all the same must not run. */
+/**
+ * Returns whether this command was already applied at an earlier index. When the leader scans its log for duplicates, a
+ * duplicate that was appended anyway must not run.
+ */
 function isDuplicate(index: number, { tag }: Extract<Command, { kind: 'client' }>, { copies }: ReplaySources): boolean {
   return tag !== undefined && (copies.at(`${tag.client}#${tag.request}`) ?? index) < index;
 }
 
-/** A server that is the only voter can append, apply and compact an entry in a single step: then no log shows it. */
+/**
+ * Reconstructs an entry from the step's input. A sole voter can append, apply and compact an entry in one step, so that
+ * no log ever shows it.
+ */
 function reconstructCompactedEntry(
   index: number,
   was: Server,
@@ -180,7 +193,7 @@ function reconstructCompactedEntry(
   const { atUs, kind, envelope, after } = step;
   if (after?.state.kind !== 'server' || index !== was.log.lastIndex + 1) return null;
   const term = after.state.raft.currentTerm;
-  // Its election, which it wins at once.
+  // A timer step is the server's own election, which it wins immediately.
   if (kind === StepKind.timer) return { term, command: NO_OP };
   if (envelope === null || envelope.message.type === 'ClientResponse' || !isRequestFromClient(envelope.message))
     return null;
@@ -188,19 +201,21 @@ function reconstructCompactedEntry(
   return { term, command: requestToCommand(envelope.message, envelope.from, readClockAt(after.clock, atUs), config) };
 }
 
-/** So many of the latest machines that were asked for are kept, and of older ones each whose index is a multiple of it. */
+/**
+ * The cache keeps the requested machines of this many recent indexes, and older ones whose index is a multiple of it.
+ */
 const CACHE_WINDOW = 64;
 
 /**
- * The machine after each index, as the log alone says: what a lawful machine becomes that applies what was applied first
- * at each index. Kept only while somebody promises that commands run once. Most machines are made again from an earlier
- * one when they are asked for: all of them together would take the square of what one takes.
+ * The expected state machine after each index: the result of correctly applying the entry first applied at each index.
+ * Maintained only if the cluster guarantees exactly-once execution. Most machines are recomputed on demand from an
+ * earlier one, because storing all of them would take quadratic memory.
  */
 export class ReferenceMachines {
   readonly rules: SessionRules;
-  /** What is applied at index 1 is at place 0; null where that is not known any more. */
+  /** The command applied at each index (index 1 is at position 0), or null if it is unknown. */
   private commands: (Command | null)[] = [];
-  /** By index. */
+  /** Cached machines, keyed by log index. */
   private readonly known = new Map<number, StateMachine>();
 
   constructor(rules: SessionRules) {
@@ -211,7 +226,7 @@ export class ReferenceMachines {
     return this.commands.length;
   }
 
-  /** Null where it is not known. */
+  /** Returns the expected state machine after this index, or null if it is unknown. */
   at(index: number): StateMachine | null {
     let before = index;
     while (before > 0 && !this.known.has(before)) {
@@ -227,19 +242,22 @@ export class ReferenceMachines {
     return computed;
   }
 
-  /** The next index that nobody has applied. */
+  /** Records the command at the next index that no server had applied before. */
   apply(command: Command): void {
     const before = this.count;
     const isKnown = before === 0 || this.known.has(before) || (this.commands[before - 1] ?? null) !== null;
     this.commands.push(isKnown ? command : null);
   }
 
-  /** The next index, whose entry was compacted in the very step that applied it. */
+  /** Skips the next index, whose entry was compacted in the same step that applied it. */
   skip(): void {
     this.commands.push(null);
   }
 
-  /** An index of which only the machine is known: what is applied there never changes, so it holds for every branch. */
+  /**
+   * Records the machine at an index whose entry is unknown. What is applied there never changes, so it holds for every
+   * branch.
+   */
   setKnown(index: number, machine: StateMachine): void {
     this.known.set(index, machine);
   }

@@ -25,12 +25,12 @@ import {
 import type { ClientAnswer, Counterexample, InvariantTable, StaleReadExcuse, ViolationReporter } from '../invariant.ts';
 import { checkLinearizable, isKeyOperation } from '../linearizability.ts';
 
-/** What clients may rely on. */
+/** Invariants about what clients observe. */
 export const CLIENT_INVARIANTS = {
   linearizability: {
     title: 'Linearizability',
     statement: 'To its clients the cluster looks like one server that runs one command after the other.',
-    /** Answers are compared with what the log says. */
+    /** Keeps the log replay up to date, against which answers are compared. */
     check(change, facts) {
       facts.replay.replayApplied(change, facts);
     },
@@ -39,8 +39,8 @@ export const CLIENT_INVARIANTS = {
 } as const satisfies InvariantTable;
 
 /**
- * Whether one order of all operations still explains what clients were told. The order of the log nearly always does, which
- * costs a few comparisons. Only where it does not, other orders are tried.
+ * Checks that a single order of all operations still explains every client response. The log order nearly always does,
+ * which costs a few comparisons. Other orders are searched only if it does not.
  */
 function checkAnswer(answer: ClientAnswer, facts: MonitorFacts, report: ViolationReporter): void {
   const { client, finished } = answer;
@@ -50,7 +50,7 @@ function checkAnswer(answer: ClientAnswer, facts: MonitorFacts, report: Violatio
   const logIndex = findLinearizationIndex(finished, operation, earlier?.index ?? 0, facts.replay);
   const isInDispute = facts.disputes.count > 0 && facts.disputes.at(operation.key)?.hasOtherOrder === true;
   if (typeof logIndex === 'number' && !isInDispute) {
-    // Nobody relies on a local read, so it says nothing about the answers of others.
+    // Local reads carry no guarantee, so they do not constrain other answers.
     if (read !== 'local') recordAnswer(facts.answers, operation.key, logIndex, client, finished);
     return;
   }
@@ -59,7 +59,7 @@ function checkAnswer(answer: ClientAnswer, facts: MonitorFacts, report: Violatio
   else if (contradicting !== null) reportAnswer(answer, contradicting, 'localRead', report);
 }
 
-/** The first answer that shows that a direct read returned an old value. */
+/** Returns the earliest answer that proves that a read bypassing the log returned a stale value. */
 function findNewerAnswer(
   earlier: ObservedAnswer,
   { operation, read, result }: FinishedOperation,
@@ -70,12 +70,15 @@ function findNewerAnswer(
   return toHistoryCall(newer.client, newer.operation);
 }
 
-/** How many places all searches about one key may visit in a run, and each of them. After that the log alone decides. */
+/**
+ * Search budgets in visited states: per key over the whole run, and per search. Once a key's budget is spent, the log
+ * order alone decides.
+ */
 const MAX_STATES_PER_KEY = 20_000;
 const MAX_STATES_PER_SEARCH = 4_000;
 const NO_DISPUTE: LinearizabilityDispute = { hasOtherOrder: false, effort: 0, reported: [] };
 
-/** What the order of the log says of an answer: where it stands in it, and which other answer contradicts it. */
+/** The log order's verdict on an answer: its position, and another answer that contradicts it. */
 interface LogOrderVerdict {
   readonly place: LinearizationIndex;
   readonly contradicting: HistoryCall | null;
@@ -92,7 +95,7 @@ function tryOtherOrders(
   const name = formatCallId({ client, request: finished.request });
   let { hasOtherOrder, effort, reported } = facts.disputes.at(key) ?? NO_DISPUTE;
   let { contradicting } = byLog;
-  // An entry that is not applied yet may still come to what the client was told.
+  // An entry that is not yet applied may still produce the result that the client received.
   let isWrong = byLog.place === null && finished.index <= facts.replay.count;
   if (effort < MAX_STATES_PER_KEY) {
     const history = historyForKey(key, answer.hosts, reported, facts);
@@ -111,7 +114,9 @@ function tryOtherOrders(
   if (isWrong) reportAnswer(answer, contradicting, findStaleReadExcuse(answer, facts), report);
 }
 
-/** Everything that clients asked and were told about a key, but for local reads and what was reported. */
+/**
+ * Returns all calls on a key except local reads. Calls that were already reported count as having an unknown outcome.
+ */
 function historyForKey(
   key: string,
   hosts: readonly ClusterHost[],
@@ -126,7 +131,10 @@ function historyForKey(
   return facts.sessions === 'off' ? [...calls, ...duplicateExecutions(calls, facts)] : calls;
 }
 
-/** Without sessions, a command that is in the log more than once runs more than once. Nobody has promised anything else. */
+/**
+ * Returns an extra call for each duplicate entry. Without sessions, a command that is in the log several times
+ * legitimately runs several times.
+ */
 function duplicateExecutions(calls: readonly HistoryCall[], { replay }: MonitorFacts): HistoryCall[] {
   const runs = new Map<Operation, number>();
   for (let index = 1; index <= replay.count; index++) {
@@ -143,7 +151,10 @@ function duplicateExecutions(calls: readonly HistoryCall[], { replay }: MonitorF
   });
 }
 
-/** The first answer after which this one could not be right any more. Null if it never could. */
+/**
+ * Finds the earliest answer that makes the named call impossible to linearize. `found` is null if the call is
+ * impossible on its own.
+ */
 function findFirstConflictingCall(
   name: string,
   history: readonly HistoryCall[],
@@ -163,7 +174,7 @@ function findFirstConflictingCall(
   return { found, places };
 }
 
-/** Why the settings allow an old value; null if they do not. */
+/** Returns why the settings permit a stale read, or null if they do not. */
 function findStaleReadExcuse({ finished, hosts }: ClientAnswer, facts: MonitorFacts): StaleReadExcuse | null {
   const { read, startedAtUs, finishedAtUs } = finished;
   if (read !== 'lease') return null;
@@ -193,7 +204,7 @@ function reportAnswer(
       otherAnswer: other.result?.ok === true ? other.result.value : null,
       otherAnsweredAtUs: other.returnedAtUs,
     }),
-    // Equal times do not show which came first.
+    // Equal times do not show which came first, so the step numbers are added.
     ...(other?.returnedAtUs === startedAtUs && { askedStep: startedStep, otherAnsweredStep: other.returnedStep }),
   };
   report({ servers: [server], values, ...(allowedBy !== null && { allowedBy }) }, formatCallId({ client, request }));

@@ -4,12 +4,12 @@ import { type ElectedLeaders, logHoldsEntry } from '../facts/elections.ts';
 import { entriesEqual, type RequiredEntries, type RequiredEntry } from '../facts/entries.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 
-/** What is committed, and that it stays. */
+/** Invariants about committed entries and their permanence. */
 export const COMMIT_INVARIANTS = {
   commitIndexOrder: {
     title: 'Commit goes forward',
     statement: 'commitIndex never decreases while a server runs.',
-    /** It also lies between the last applied entry and the end of the log. */
+    /** Also checks that commitIndex lies between lastApplied and the end of the log. */
     check({ ran, was, is }, _, report) {
       const back = ran && is.commitIndex < was.commitIndex;
       if (!back && (hasOrderedIndexes(is) || !hasOrderedIndexes(was))) return;
@@ -30,10 +30,13 @@ export const COMMIT_INVARIANTS = {
   committedStays: {
     title: 'Committed entries stay',
     statement: 'A server never removes or replaces an entry that it has committed.',
-    /** While it runs. What a snapshot covers is still there. The first entry that is lost speaks for those after it. */
+    /**
+     * Applies only while the server is up. Entries covered by a snapshot count as present. Only the first lost entry is
+     * reported.
+     */
     check(change, _, report) {
       const { was, is, ran, firstNew } = change;
-      // With a broken rule, or by hand, commitIndex can have gone back behind what was applied.
+      // A broken rule or a manual edit may have moved commitIndex back below lastApplied.
       const committed = Math.max(was.commitIndex, was.lastApplied);
       if (!ran || firstNew > committed || !hasLostEntries(change)) return;
       for (let index = firstNew; index <= committed; index++) {
@@ -67,8 +70,8 @@ export const COMMIT_INVARIANTS = {
     statement: 'A committed entry is in the log of every later leader.',
     trustsFirstState: true,
     /**
-     * When a leader is elected: the last entry that was committed before its term. When an entry is committed: the later
-     * leaders that there are already, since a leader that was replaced may still commit.
+     * On an election, checks the last entry committed before the new term. On a commit, checks the leaders already
+     * elected in later terms, because a deposed leader may still commit.
      */
     check(change, { committed, leaders }, report) {
       const { was, is } = change;
@@ -88,8 +91,9 @@ export const COMMIT_INVARIANTS = {
       if (hasWonElection(change)) checkNewLeader(change.is, acknowledged, 'acknowledgedInTerm', report);
     },
     /**
-     * Only the leader that appended an entry acknowledges it, in the entry's own term, so leaders of later terms must have
-     * it. A leader that looks for copies in its log may answer for an older entry, in the term that it is in by then.
+     * Only the leader that appended an entry acknowledges it, in the entry's own term, so leaders of later terms must
+     * have it. A leader that scans its log for duplicates may answer for an older entry, and then its current term
+     * counts.
      */
     checkSent({ message, from }, sender, { sessions, acknowledged, leaders }, report) {
       if (message.type !== 'ClientResponse' || message.status !== 'ok' || sender.state.kind !== 'server') return;
@@ -108,7 +112,7 @@ function hasOrderedIndexes({ log, snapshot, lastApplied, commitIndex }: Server):
   return covered <= lastApplied && lastApplied <= commitIndex && commitIndex <= log.lastIndex;
 }
 
-/** Under which name a violation gives the term since which later leaders must have the entry. */
+/** The field name under which a violation reports the term after which leaders must have the entry. */
 type SinceName = 'committedInTerm' | 'acknowledgedInTerm';
 
 /** Reports a new leader whose log lacks an entry that all leaders since an earlier term must have. */
@@ -126,7 +130,9 @@ function checkNewLeader(
   report({ servers: [id], values, index, term }, `${term}`);
 }
 
-/** Reports the leaders of later terms that were elected without an entry which `server` has only now made binding. */
+/**
+ * Reports leaders of later terms that were elected without an entry that `server` has just committed or acknowledged.
+ */
 function checkLaterLeaders(
   leaders: ElectedLeaders,
   server: number,

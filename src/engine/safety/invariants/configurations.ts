@@ -14,7 +14,7 @@ import type { ServerChange } from '../change.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 import { isEntryOnDisk } from './disks.ts';
 
-/** Configurations, and who counts in them. */
+/** Invariants about configurations and which servers count toward a majority. */
 export const CONFIGURATION_INVARIANTS = {
   onlyVotersCount: {
     title: 'Only voters count',
@@ -76,7 +76,7 @@ function checkCommit({ was, is, ran, hosts }: ServerChange, report: ViolationRep
   report({ servers: [id], values, index, term }, `${id}:${term}:${index}`);
 }
 
-/** The configuration that a server uses is the latest in its log. */
+/** Checks that the configuration that a server uses is the latest one in its log. */
 function checkConfigurationInUse({ is }: ServerChange, report: ViolationReporter): void {
   const configuration = getEffectiveConfiguration(is);
   if (configuration === is.configuration) return;
@@ -85,7 +85,7 @@ function checkConfigurationInUse({ is }: ServerChange, report: ViolationReporter
   report({ servers: [id], values, index, term }, `${id}:${term}:belief`);
 }
 
-/** A snapshot has the configuration as of its last index. This is checked as long as the log still has that entry. */
+/** Checks that a snapshot holds the configuration as of its last index, provided that the log still has that entry. */
 function checkSnapshot({ is }: ServerChange, report: ViolationReporter): void {
   const { id, currentTerm: term, log, snapshot, baseConfiguration } = is;
   if (snapshot === null || snapshot.lastIndex < log.baseIndex || snapshot.lastIndex > log.lastIndex) return;
@@ -96,7 +96,10 @@ function checkSnapshot({ is }: ServerChange, report: ViolationReporter): void {
   report({ servers: [id], values, index, term }, `${id}:${index}:snapshot`);
 }
 
-/** Whether the second can come right after the first: by one voter, or into or out of a joint configuration. */
+/**
+ * Returns whether `second` may directly follow `first`: they differ by at most one voter, or enter or leave a joint
+ * configuration.
+ */
 function isValidSuccessor(first: Configuration, second: Configuration): boolean {
   const voters = (configuration: Configuration): Configuration => configurationOfVoters(configuration.voters);
   if (first.old !== null) return second.old === null && sameConfiguration(voters(first), voters(second));
@@ -105,8 +108,8 @@ function isValidSuccessor(first: Configuration, second: Configuration): boolean 
 }
 
 /**
- * Whether each of two configurations can have a majority without a server in common. Tries every set of servers: there are
- * nine at most, and configurations change rarely.
+ * Returns whether the two configurations can have majorities with no server in common. Tries every subset: there are at
+ * most nine servers, and configurations change rarely.
  */
 export function haveDisjointQuorums(one: Configuration, other: Configuration): boolean {
   const servers = union(membersOf(one), membersOf(other));
@@ -129,28 +132,28 @@ interface NewConfiguration {
 
 const NONE: readonly NewConfiguration[] = [];
 
-/** The configurations in the entries of a server's log from `firstNew` on. Nearly always there are none. */
+/** Returns the configuration entries in a server's log from `firstNew` on. Usually there are none. */
 function newConfigurations({ log, baseConfiguration }: Server, firstNew: number): readonly NewConfiguration[] {
   let found = NONE;
   for (let index = firstNew; index <= log.lastIndex; index++) {
     const configuration = configurationAt(log, index);
     if (configuration === null) continue;
     const before = latestConfiguration(log, index - 1, baseConfiguration);
-    // A server that was just added has nothing that its first configuration could follow.
+    // A newly added server has no previous configuration to compare with.
     if (before.configuration.voters.length === 0) continue;
     found = [...found, { index, term: log.termAt(index) ?? 0, configuration, before }];
   }
   return found;
 }
 
-/** Both configurations, as a violation shows them. */
+/** Formats the old and new configurations for a violation report. */
 function configurationTexts({ before, configuration }: NewConfiguration) {
   return { before: formatConfiguration(before.configuration), configuration: formatConfiguration(configuration) };
 }
 
 /**
- * The latest configuration in a server's log, whatever the server itself believes. It costs a look at one entry, and
- * a search only where the server is wrong about it.
+ * Returns the latest configuration in a server's log, regardless of which one the server believes it has. Reads one
+ * entry, and searches the log only if the server is wrong.
  */
 export function getEffectiveConfiguration({
   log,

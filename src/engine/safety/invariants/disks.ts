@@ -7,14 +7,14 @@ import { logHoldsEntry } from '../facts/elections.ts';
 import type { CommittedEntry, MonitorFacts } from '../facts/facts.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 
-/** What is on disk, and when. */
+/** Invariants about what must be on disk, and when. */
 export const DISK_INVARIANTS = {
   committedIsDurable: {
     title: 'Committed means durable',
     statement: 'A committed entry is on the disks of a majority.',
     /**
-     * When a leader commits: the disks of its voters. When a disk loses entries: whether enough disks still have what was
-     * committed there. Raft does not survive the loss of a disk, so after one nothing is expected of earlier entries.
+     * On a commit, checks the voters' disks. When a disk loses entries, checks that enough disks still have the
+     * committed ones. Raft does not tolerate losing a disk, so after a wipe earlier entries are not checked.
      */
     check(change, facts, report) {
       checkDisk(change, facts, report);
@@ -65,7 +65,10 @@ function checkDisk(
   else for (const entry of committedFrom(lost, durable)) checkDisks(entry, is.id, hosts, report);
 }
 
-/** What was committed from an index on since a disk was last wiped, the latest first. Nearly always little or nothing. */
+/**
+ * Returns the entries from `index` on that were committed since the last disk wipe, latest first. Usually there are few
+ * or none.
+ */
 function committedFrom(index: number, durables: MonitorFacts['durable']): readonly CommittedEntry[] {
   const found: CommittedEntry[] = [];
   for (let position = durables.count - 1; position >= 0; position--) {
@@ -112,8 +115,8 @@ function listDurableHolders(
 type Stored = Pick<AppendEntriesResponse, 'matchIndex' | 'term'>;
 
 /**
- * Whether the disk holds the log up to matchIndex. While the sender is in the term that it replies in, its memory holds
- * what it acknowledged, so an older log of the same length on disk is told apart, too.
+ * Returns whether the disk holds the log up to matchIndex. While the sender is still in the reply's term, its memory
+ * holds what it acknowledged, so an older log of the same length on disk is detected too.
  */
 function entriesDurable({ matchIndex, term }: Stored, disk: Durable, sender: ClusterHost): boolean {
   if (disk.log.lastIndex < matchIndex) return false;

@@ -3,12 +3,12 @@ import { hasWonElection } from '../change.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 import { getEffectiveConfiguration } from './configurations.ts';
 
-/** Terms, votes and leaders. */
+/** Invariants about terms, votes and leaders. */
 export const ELECTION_INVARIANTS = {
   electionSafety: {
     title: 'Election Safety',
     statement: 'A term has at most one leader.',
-    /** When a server wins an election: whether its term already had a leader. */
+    /** When a server wins an election, checks whether its term already had a leader. */
     check(change, { leaders }, report) {
       if (!hasWonElection(change)) return;
       const { id, currentTerm: term, log } = change.is;
@@ -45,15 +45,15 @@ export const ELECTION_INVARIANTS = {
     title: 'Terms and votes',
     statement: 'currentTerm never decreases, and a server votes only once in a term.',
     /**
-     * In memory while the server runs, on disk always, and memory against disk at a restart. Votes that were on disk are
-     * remembered here, because a disk that was wiped has lost them.
+     * Checks memory while the server is up, the disk always, and memory against disk on a restart. Persisted votes are
+     * also recorded here, because a wiped disk loses them.
      */
     check({ before, after, was, is, ran }, { votes }, report) {
       if (ran) checkTermAndVote('memory', is.id, was, is, report);
       else if (after.disk !== null) checkRestart(is.id, after.disk, is, report);
       const { disk } = after;
       if (disk === before.disk || disk === null || before.disk === null) return;
-      // A server that knows that its disk was emptied relies on no term and no vote that were on it.
+      // A server that knows that its disk was wiped does not rely on the term or vote that were on it.
       const wasEmptied = disk.mayVote === 'onceCaughtUp' && before.disk.mayVote !== 'onceCaughtUp';
       if (!wasEmptied) checkTermAndVote('disk', is.id, before.disk, disk, report);
       if (disk.votedFor === null) return;
@@ -100,6 +100,6 @@ function reportChangedVote(
   votedFor: ServerId | null,
   report: ViolationReporter,
 ): void {
-  // Memory and disk show the same change one after the other, so it has one key for both.
+  // Memory and disk show the same change one after the other, so both use one key and it is reported once.
   report({ servers: [id], values: { where, votedForBefore, votedFor }, term }, `${id}:${term}:vote`);
 }

@@ -5,7 +5,7 @@ import { entriesEqual } from '../facts/entries.ts';
 import type { MonitorFacts } from '../facts/facts.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 
-/** What is in the logs, and what a leader knows of them. */
+/** Invariants about the logs and a leader's knowledge of them. */
 export const LOG_INVARIANTS = {
   logMatching: {
     title: 'Log Matching',
@@ -23,7 +23,7 @@ export const LOG_INVARIANTS = {
   logTermsOrder: {
     title: 'Terms in a log',
     statement: 'The terms in a log never decrease, and none is newer than currentTerm.',
-    /** Nor is an index missing. */
+    /** Also checks that the log has no gaps. */
     check({ is, firstNew }, _, report) {
       const { log, currentTerm, id } = is;
       for (let index = firstNew; index <= log.lastIndex; index++) {
@@ -39,7 +39,7 @@ export const LOG_INVARIANTS = {
   leaderAppendOnly: {
     title: 'Leader Append-Only',
     statement: 'A leader never removes or replaces an entry of its own log.',
-    /** When a leader's log changes, also in the step in which it wins: whether an entry that it had is gone. */
+    /** When a leader's log changes, including in the step in which it wins, checks that no entry was removed. */
     check(change, _, report) {
       const { is, was, firstNew } = change;
       if (is.role !== 'leader' || !change.ran || !hasLostEntries(change)) return;
@@ -59,8 +59,8 @@ export const LOG_INVARIANTS = {
     title: 'What a leader knows',
     statement: 'Up to matchIndex the leader and the follower have the same entries.',
     /**
-     * When the leader's matchIndex or nextIndex for a follower moves, and when a follower loses entries. A follower of a
-     * newer term may differ: it does not follow this leader any more.
+     * Checked when the leader's matchIndex or nextIndex for a follower changes, and when a follower loses entries. A
+     * follower with a newer term may differ, because it has stopped following this leader.
      */
     check(change, _, report) {
       checkFollowersOf(change, report);
@@ -87,7 +87,7 @@ function checkNewEntries({ is, firstNew }: ServerChange, { entries }: MonitorFac
   }
 }
 
-/** A snapshot stands for the entries up to its last one: that entry has one term, in all snapshots and logs. */
+/** Checks that a snapshot's last entry has the same term as in all other snapshots and logs. */
 function checkSnapshot(
   { was, is }: ServerChange,
   { snapshots, applied }: MonitorFacts,
@@ -148,7 +148,7 @@ function checkFollower(leader: Leader, follower: Server | null, id: number, repo
 /** Two logs that share one entry share all entries before it, so only the entry at `index` is compared. */
 function logsAgreeAt(leader: Server, follower: Server, index: number): boolean {
   if (follower.currentTerm > leader.currentTerm) return true;
-  // A follower that knows that it lost its log says so with its next answer.
+  // A follower that knows that it lost its log reports this in its next response.
   if (follower.mayVote === 'onceCaughtUp') return true;
   if (index < leader.log.baseIndex || index < follower.log.baseIndex) return true;
   return leader.log.termAt(index) === follower.log.termAt(index);

@@ -12,12 +12,12 @@ import { entriesEqual } from '../facts/entries.ts';
 import type { MonitorFacts } from '../facts/facts.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 
-/** What the state machines have applied. */
+/** Invariants about what the state machines have applied. */
 export const STATE_MACHINE_INVARIANTS = {
   stateMachineSafety: {
     title: 'State Machine Safety',
     statement: 'Two servers never apply different entries at the same index.',
-    /** For each entry applied, also after a restart: what was applied first at its index. */
+    /** Compares each applied entry, also after a restart, with the entry first applied at its index. */
     check(change, facts, report) {
       checkSnapshot(change, facts, report);
       checkApplied(change, facts, report);
@@ -28,9 +28,9 @@ export const STATE_MACHINE_INVARIANTS = {
     title: 'Exactly Once',
     statement: 'A command runs once, however often its client sends it.',
     /**
-     * When entries are applied. With sessions: the state machine must be the one that follows from the log, if each command
-     * runs once and the same sessions expire. Where the leader looks for copies in its log: no command is applied at two
-     * indexes. Whether clients notice is what `linearizability` is about.
+     * Checked when entries are applied. With sessions, the state machine must equal the one that results from running
+     * each command once and expiring the same sessions. If the leader scans its log for duplicates instead, no command
+     * may be applied at two indexes. Whether clients can notice is checked by `linearizability`.
      */
     check(change, facts, report) {
       if (facts.sessions === 'off' || change.is.lastApplied <= change.was.lastApplied) return;
@@ -113,7 +113,7 @@ function checkMachine(
   }
   const expected = machines.at(is.lastApplied);
   if (expected === null) machines.setKnown(is.lastApplied, machine);
-  // If they differed before this step, that was reported then.
+  // A difference from before this step has already been reported.
   const wasExpected = ran && before.state.kind === 'server' ? machines.at(was.lastApplied) : null;
   const baseline =
     wasExpected === null || before.state.kind !== 'server' ? null : ([before.state.machine, wasExpected] as const);

@@ -13,7 +13,7 @@ import { CLIENT_ADDRESS_BASE } from '../../simulation/types.ts';
 import { messagesInFlight, toMessageRef } from '../../simulation/world.ts';
 import type { RandomStream } from './random-stream.ts';
 
-/** What the swarm can do to a cluster, and how often it does it. */
+/** The faults that swarm tests inject, with their relative frequencies. */
 const WEIGHTS = [
   [6, 'crash'],
   [5, 'crashLeader'],
@@ -41,11 +41,11 @@ const WEIGHTS = [
 ] as const;
 type WeightedFault = (typeof WEIGHTS)[number][1];
 
-/** Changes of the configuration are drawn apart, by `drawChange`. */
+/** A kind of fault in a swarm test. Configuration changes are sampled separately, by `sampleConfigurationChange`. */
 export type SwarmFault = WeightedFault | 'changeConfiguration';
 export const SWARM_FAULTS: readonly SwarmFault[] = [...WEIGHTS.map(([, fault]) => fault), 'changeConfiguration'];
 
-/** Draws a fault, and the actions that bring it about in this world; none when there is nothing to do it to. */
+/** Samples a fault and the actions that inject it. There are no actions if the run has no suitable target. */
 export function sampleFault(
   run: ClusterRun,
   spec: ClusterSpec,
@@ -107,7 +107,7 @@ function faultActions(
     case 'fireTimer':
     case 'freezeTimer':
     case 'unfreezeTimer': {
-      // A lease relies on it that no server starts an election early.
+      // Leases rely on no server starting an election early.
       if (fault === 'fireTimer' && spec.raft.reads === 'lease') return [];
       const frozen = fault === 'unfreezeTimer';
       const [host] = pickMatching(
@@ -122,7 +122,7 @@ function faultActions(
   }
 }
 
-/** A leader, or somebody who believes to be one, is told to hand over to any server, itself now and then. */
+/** Tells a server that believes it is the leader to transfer leadership to a random server, possibly itself. */
 function transferActions(
   servers: readonly ClusterHost[],
   spec: ClusterSpec,
@@ -142,7 +142,7 @@ function isLeader(host: ClusterHost): boolean {
   return host.state.kind === 'server' && host.state.raft.role === 'leader';
 }
 
-/** One of those that fit, drawn; none when there are none. */
+/** Returns a list with one random matching item, or an empty list if none matches. */
 function pickMatching<T>(all: readonly T[], random: RandomStream, matches: (one: T) => boolean): readonly T[] {
   const choices = all.filter(matches);
   return choices.length === 0 ? [] : [random.pick(choices)];
@@ -164,7 +164,7 @@ function networkActions(
     case 'isolateLeader': {
       const [leader] = pickMatching(servers, random, isLeader);
       if (leader === undefined || addresses.length === 1) return [];
-      // Sometimes with a companion, so that a minority keeps a leader that can replicate to somebody.
+      // Sometimes isolates the leader with one other server, so that it can still replicate within its minority.
       const alone = random.chance(50) ? [leader.address] : addresses.filter((id) => id === leader.address || id === to);
       return [{ do: 'partition', groups: [alone, addresses.filter((id) => !alone.includes(id))] }];
     }
@@ -183,7 +183,7 @@ function networkActions(
   }
 }
 
-/** For a while, what a server sends or receives takes up to several election timeouts, or is mostly lost. */
+/** Makes a server's outgoing or incoming messages take up to several election timeouts, or get lost at a high rate. */
 function degradeLinks(
   server: number,
   addresses: readonly number[],
@@ -229,7 +229,7 @@ function messageActions(
   return [{ do: fault === 'deliverNow' ? 'deliver' : fault, message }];
 }
 
-/** A command of one of the clients: of every kind, many of them reads, to any server or straight to a leader. */
+/** Samples a client command of any kind, often a read, sent to a random server or directly to a leader. */
 export function sampleClientCommand(run: ClusterRun, spec: ClusterSpec, random: RandomStream): ClusterAction {
   const key = random.pick(['x', 'y', 'z']);
   const value = random.between(0, 9);
@@ -244,7 +244,7 @@ export function sampleClientCommand(run: ClusterRun, spec: ClusterSpec, random: 
   const server = leader !== undefined && random.chance(50) ? leader.address : null;
   const address = CLIENT_ADDRESS_BASE + random.between(1, spec.clients);
   if (operation.kind !== 'get') return { do: 'tell', address, order: { operation, server } };
-  // Most reads are served as the settings say; a local one may be stale, and is then no violation.
+  // Most reads use the configured mode. A local read may be stale without being a violation.
   const read = random.weighted<ReadMode | undefined>([
     [6, undefined],
     [1, 'log'],
@@ -254,7 +254,9 @@ export function sampleClientCommand(run: ClusterRun, spec: ClusterSpec, random: 
   return { do: 'tell', address, order: { operation, server, read } };
 }
 
-/** An order to change the configuration, mostly to a leader; null where nobody is told. */
+/**
+ * Samples a configuration change order, usually addressed to a leader. Null if the chosen host is not a Raft server.
+ */
 export function sampleConfigurationChange(
   run: ClusterRun,
   spec: ClusterSpec,

@@ -1,19 +1,22 @@
 import { at } from '../../../base/assert.ts';
 import { bitsToRange, RandomPurpose, randomBits } from '../../../base/random.ts';
 
-/** A stream of keyed draws for one seed of the swarm: apart from the draws of the run that it shapes. */
+/**
+ * A seeded stream of random values for generating swarm tests, independent of the random values inside the generated
+ * run.
+ */
 export class RandomStream {
   private readonly seed: number;
   private readonly stream: number;
   private rolled = 0;
 
-  /** Draws of one stream do not shift those of another: a mechanism that arrives later draws from one of its own. */
+  /** Streams are independent, so a feature with its own stream does not shift the values of the others. */
   constructor(seed: number, stream = 0) {
     this.seed = seed;
     this.stream = stream;
   }
 
-  /** An integer in [low, high], both included. */
+  /** Returns an integer in [low, high], both included. */
   between(low: number, high: number): number {
     return bitsToRange(randomBits(this.seed, RandomPurpose.swarm, this.stream, 0, ++this.rolled), low, high);
   }
@@ -26,7 +29,7 @@ export class RandomStream {
     return at(choices, this.between(0, choices.length - 1));
   }
 
-  /** One of the choices, as often as its weight says. */
+  /** Picks a choice with probability proportional to its weight. */
   weighted<T>(choices: readonly (readonly [weight: number, choice: T])[]): T {
     let remaining = this.between(
       1,
@@ -39,7 +42,7 @@ export class RandomStream {
     throw new Error('the weights add up to less than was drawn');
   }
 
-  /** One of the names, as often as its weight says. */
+  /** Picks a key with probability proportional to its weight. */
   weightedKey<N extends string>(weights: { readonly [name in N]: number }): N {
     return this.weighted((Object.entries(weights) as [N, number][]).map(([name, weight]) => [weight, name]));
   }

@@ -5,8 +5,9 @@ import type { NetworkLink, WriteLatency } from '../../simulation/types.ts';
 import { RandomStream } from './random-stream.ts';
 
 /**
- * A cluster drawn at random, without actions. Every switch and limit varies; times stay in a range in which a cluster
- * without faults makes progress (T§3.9: broadcast time well below the election timeout), so that liveness can be asked.
+ * Samples a random cluster without actions. Every switch and limit varies, but times stay in a range in which a
+ * fault-free cluster makes progress (T§3.9: broadcast time well below the election timeout), so that liveness can be
+ * checked.
  */
 export function sampleClusterSpec(seed: number, random: RandomStream): ClusterSpec {
   const servers = random.weighted([
@@ -60,8 +61,8 @@ export function sampleClusterSpec(seed: number, random: RandomStream): ClusterSp
 }
 
 /**
- * How a cluster of the swarm changes its configuration, if it does: then some servers wait to be added. With stickiness,
- * as servers that were left out would depose every leader for ever, and liveness could not be asked.
+ * Randomly enables membership changes, leaving some servers outside the initial configuration. It also enables
+ * stickiness, because otherwise excluded servers would depose every leader forever and liveness could not be checked.
  */
 export function sampleMembership(spec: ClusterSpec, random: RandomStream): ClusterSpec {
   const membership = random.weightedKey({ off: 2, single: 1, joint: 1 });
@@ -81,10 +82,9 @@ export function sampleMembership(spec: ClusterSpec, random: RandomStream): Clust
   };
 }
 
-/** The stream that reads are drawn from. */
 const READS_STREAM = 9;
 
-/** How a `get` is served. Leases need stickiness, so where they are drawn it is on, whatever was drawn for it. */
+/** Samples how a `get` is served. Leases require stickiness, so choosing them forces it on. */
 function sampleReads(
   random: RandomStream,
 ): Partial<Pick<Switches, 'reads' | 'clockDriftPercent' | 'monotonicReads' | 'stickiness'>> {
@@ -93,13 +93,12 @@ function sampleReads(
   return reads === 'lease' ? { ...sampled, stickiness: true } : sampled;
 }
 
-/** In some clusters each server has PreVote or not, whatever the others have. */
+/** In some clusters, enables or disables PreVote for each server independently. */
 function sampleServerFlags(servers: number, random: RandomStream): Pick<ClusterSpec, 'serverFlags'> {
   if (!random.chance(20)) return {};
   return { serverFlags: Array.from({ length: servers }, () => ({ preVote: random.chance(50) })) };
 }
 
-/** The stream that snapshots are drawn from. */
 const SNAPSHOTS_STREAM = 1;
 const DISKS_STREAM = 2;
 const SLOW_WRITES_STREAM = 3;
@@ -117,14 +116,13 @@ function sampleDiskSwitches(random: RandomStream): Pick<Switches, DiskSwitches> 
   };
 }
 
-/** The stream that clocks are drawn from, and how far they may be off either way. */
 const CLOCKS_STREAM = 11;
 const MAX_DRIFT_PPM = 50_000;
 
-/** By how many percent the fastest of these clocks outruns the slowest: 1.05 / 0.95, rounded up. */
+/** How many percent faster the fastest clock can be than the slowest: 1.05 / 0.95, rounded up. */
 const MAX_DRIFT_PERCENT = 11;
 
-/** In two of five clusters no clock runs true, unless leases are to hold that do not allow for it. */
+/** Gives two in five clusters drifting clocks, unless they use leases that do not tolerate this much drift. */
 function sampleClocks({ servers, raft }: ClusterSpec, random: RandomStream): Pick<ClusterSpec, 'clockRates'> {
   const trusting = raft.reads === 'lease' && raft.clockDriftPercent < MAX_DRIFT_PERCENT;
   if (!random.chance(40) || trusting) return {};
@@ -132,7 +130,9 @@ function sampleClocks({ servers, raft }: ClusterSpec, random: RandomStream): Pic
   return { clockRates: Array.from({ length: servers }, rate) };
 }
 
-/** None in two of five clusters; else often enough that servers fall behind them. */
+/**
+ * Disables snapshots in two of five clusters. In the others they are frequent enough for servers to fall behind them.
+ */
 function sampleSnapshots(random: RandomStream): Pick<Switches, 'snapshotEntries' | 'snapshotFactor' | 'snapshotChunk'> {
   return {
     snapshotEntries: random.pick([0, 0, 2, 5, 10]),
@@ -141,10 +141,9 @@ function sampleSnapshots(random: RandomStream): Pick<Switches, 'snapshotEntries'
   };
 }
 
-/** The stream that sessions are drawn from. */
 const SESSIONS_STREAM = 7;
 
-/** Clients that ask again, and what keeps their commands from running twice. */
+/** Samples the client retry settings and the mechanism that filters duplicate commands. */
 function sampleSessions(timeoutUs: number, random: RandomStream) {
   const expires = random.chance(50);
   const sampled = {
@@ -153,7 +152,8 @@ function sampleSessions(timeoutUs: number, random: RandomStream) {
     sessionLimit: random.chance(50) ? 0 : random.between(1, 3),
     sessionTimeoutMs: expires ? Math.floor((timeoutUs * random.between(5, 20)) / 1000) : 0,
   };
-  // A scan finds only what the log still holds: with snapshots a command may run twice (exactlyOnce), as its test shows.
+  // A log scan only finds entries that are still in the log, so with snapshots a command could run twice (see the
+  // exactlyOnce test).
   return sampled.sessions === 'scanLog' ? { ...sampled, snapshotEntries: 0 } : sampled;
 }
 
@@ -172,7 +172,7 @@ function sampleLinks(hosts: number, timeoutUs: number, random: RandomStream): Ne
   return new Array<NetworkLink>(hosts * hosts).fill(link);
 }
 
-/** No latency at all, quick disks, or one slow one among them. */
+/** Samples the disk latencies: zero or fast, sometimes with one slow disk. */
 function sampleDisks(servers: number, timeoutUs: number, random: RandomStream): WriteLatency[] {
   const quickUs = random.chance(40) ? 0 : Math.floor(timeoutUs / random.between(15, 100));
   const disks = Array.from({ length: servers }, () => ({ lowUs: Math.floor(quickUs / 4), highUs: quickUs }));
@@ -194,8 +194,9 @@ function addSlowWrites(
 }
 
 /**
- * How many commands a run may get, so that a server that missed them all can catch up within half of the time that
- * healing has: without hints the leader goes back an entry per round trip, then forward a batch per round trip.
+ * Returns how many commands a run may receive so that a server that missed all of them can catch up in half the
+ * recovery time limit. Without conflict hints, the leader backs up one entry per round trip, then sends one batch per
+ * round trip.
  */
 export function commandBudget(spec: ClusterSpec): number {
   const linkUs = Math.max(...spec.links.map((link) => link.highUs));

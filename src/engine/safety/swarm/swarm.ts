@@ -8,11 +8,11 @@ import { type SwarmFault, sampleClientCommand, sampleConfigurationChange, sample
 import { RandomStream } from './random-stream.ts';
 import { commandBudget, sampleClusterSpec, sampleMembership } from './settings.ts';
 
-/** One seed of the swarm, played to its end. */
+/** The result of one randomized (swarm) test run. */
 export interface SwarmResult {
-  /** The faulty part as a scenario: settings, and every action right after the step that it followed. */
+  /** A spec that reproduces the fault phase: the settings, and each action placed after the step that it followed. */
   readonly spec: ClusterSpec;
-  /** Steps of the faulty part, and of all. */
+  /** The number of steps in the fault phase. `steps` also includes the recovery phase. */
   readonly faultySteps: number;
   readonly steps: number;
   readonly faults: ReadonlyMap<SwarmFault, number>;
@@ -21,9 +21,9 @@ export interface SwarmResult {
 }
 
 /**
- * Plays a cluster with settings, faults and commands drawn from `seed`, and checks all invariants after every step. Then all
- * faults end, and the cluster has to make progress. `change` alters the settings before the run, for instance to break a
- * rule; `observe` sees every step before the faults end.
+ * Simulates a cluster with settings, faults and commands sampled from `seed`, checking all invariants after every step.
+ * Then all faults are repaired and the cluster must make progress. `change` alters the settings before the run, for
+ * instance to break a rule; `observe` is called for every step of the fault phase.
  */
 export function runSwarm(
   seed: number,
@@ -37,7 +37,7 @@ export function runSwarm(
   return swarm.heal();
 }
 
-/** Membership has draws of its own, so that seeds without it are as they were. */
+/** Membership uses its own random stream, so that it does not affect runs without membership changes. */
 const MEMBERSHIP_STREAM = 1;
 
 class Swarm {
@@ -60,7 +60,7 @@ class Swarm {
     this.monitor = createInvariantMonitor(spec, this.run.world());
   }
 
-  /** Faults and commands at drawn times, over some tens of election timeouts. */
+  /** Injects faults and commands at random times, for a few dozen election timeouts. */
   injectFaults(): void {
     const { dice: random, run, spec } = this;
     const { lowUs } = spec.electionTimeout;
@@ -104,7 +104,7 @@ class Swarm {
     while (this.run.advance(limitUs)) this.checkStep();
   }
 
-  /** Every now and then somebody tells a server to change the configuration. */
+  /** With some probability, orders a server to change the configuration. */
   private changeConfiguration(): void {
     const { run, spec, changes, faults } = this;
     if (spec.raft.membership === 'off' || !changes.chance(60)) return;
