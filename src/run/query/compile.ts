@@ -31,34 +31,36 @@ import {
   toQueryScalar,
 } from './values.ts';
 
-/** `self`: whom a bare field is of, inside of `count(...)` and its like. */
+/**
+ * Evaluates an expression. `self` is the server that bare fields refer to inside `count(...)` and the other aggregates.
+ */
 type Evaluator = (scope: QueryScope, self: ServerHost | null) => QueryValue;
 
 interface CompiledExpression {
   readonly kind: QueryKind;
-  /** All that it can be, where that is a list of words. */
+  /** The possible values, if the expression is an enum. */
   readonly words?: readonly string[] | undefined;
   readonly meant?: QueryField['meant'];
   readonly read: Evaluator;
 }
 
-/** A question that has been read and checked. */
+/** A parsed and type-checked query. */
 export interface Query {
   readonly source: string;
   readonly kind: 'number' | 'text' | 'flag' | 'any';
-  /** What it claims of the whole run; null for a question about a moment. */
+  /** The temporal operator of a claim about the whole run, or null for a query about a single moment. */
   readonly claim: ClaimKeyword | null;
-  /** Whether it asks about events: then it is answered for each event of a step. */
+  /** Whether the query refers to events. If so, it is evaluated for each event of a step. */
   readonly usesEvents: boolean;
-  /** What all events that meet it have in common. */
+  /** Constraints that every matching event satisfies, used to skip steps. */
   readonly narrowed: StepPrefilter;
-  /** Whether its answer can change in a step in which no host changes. */
+  /** Whether its value can change in a step in which no host changes. */
   readonly usesEveryStep: boolean;
-  /** `self`: the server that bare fields are of, in a question about each server. */
+  /** Evaluates the query. In a per-server query, `self` is the server that bare fields refer to. */
   readonly read: (scope: QueryScope, self?: ServerHost) => QueryScalar;
 }
 
-/** What can stand alone in a question. */
+/** The global variables of the query language. */
 const GLOBALS: { readonly [name: string]: CompiledExpression } = {
   time: { kind: 'number', read: ({ nowUs }) => nowUs / 1000 },
   step: { kind: 'number', read: ({ step }) => step },
@@ -68,11 +70,11 @@ const GLOBALS: { readonly [name: string]: CompiledExpression } = {
 };
 
 const CALLS = ['leader', 'count', 'any', 'all', 'min', 'max', 'broken'] as const;
-/** Only in questions about a run. */
+/** The functions that are only available in scene queries. */
 const RUN_CALLS = ['times', 'timesInAll', 'couldWin', 'safeIndex', 'order', 'lamport', 'vector', 'remembers'] as const;
 type CallName = (typeof CALLS)[number] | (typeof RUN_CALLS)[number];
 
-/** The names that a question can begin with; `insideServers` where bare fields of a server are meant. */
+/** Returns the names that an expression can start with. `insideServers` adds the bare fields of a server. */
 export function listGlobalQueryNames(insideServers: boolean): readonly string[] {
   return [
     ...(insideServers ? listQueryFieldNames('server') : []),
@@ -81,14 +83,16 @@ export function listGlobalQueryNames(insideServers: boolean): readonly string[] 
   ];
 }
 
-/** Whether a name needs a bracket after it. */
+/** Returns whether a name must be followed by an argument in parentheses. */
 export function isQueryFunction(name: string): boolean {
   return CALLS.some((call) => call === name) && name !== 'broken';
 }
 
 export type QueryParseResult = { readonly query: Query } | { readonly problem: QueryProblem };
 
-/** Reads and checks a question about a moment; what is wrong with it comes back with its place. `servers`: how many there are. */
+/**
+ * Parses and type-checks a query about a single moment. A problem includes its position. `servers` is the cluster size.
+ */
 export function parseQuery(source: string, servers = 9): QueryParseResult {
   const parsed = parse(source, servers);
   if ('problem' in parsed || parsed.query.claim === null) return parsed;
@@ -96,12 +100,12 @@ export function parseQuery(source: string, servers = 9): QueryParseResult {
   return { problem: { type: 'isClaim', word, at: source.indexOf(word), length: word.length } };
 }
 
-/** The same, for a question that is true or false. */
+/** Like `parseQuery`, but requires a boolean result. */
 export function parseCondition(source: string, servers = 9): QueryParseResult {
   return requireBoolean(parseQuery(source, servers), source);
 }
 
-/** Reads what is claimed of a whole run: `always`, `sometimes` or `eventually`, and a condition. */
+/** Parses a claim about a whole run: `always`, `sometimes` or `eventually`, followed by a condition. */
 export function parseClaim(source: string, servers = 9): QueryParseResult {
   const parsed = requireBoolean(parse(source, servers), source);
   if ('problem' in parsed || parsed.query.claim !== null) return parsed;
@@ -109,8 +113,8 @@ export function parseClaim(source: string, servers = 9): QueryParseResult {
 }
 
 /**
- * Reads a question of a scene: about the moment of its answer, and about what happened since it was asked. `perServer`: it
- * is asked of each server, whose fields stand bare.
+ * Parses the query of a scene's question, which can refer to the moment of the answer and to what happened since the
+ * question was asked. With `perServer`, it is evaluated for each server, whose fields can be used bare.
  */
 export function parseSceneQuery(source: string, servers = 9, perServer = false): QueryParseResult {
   return parse(source, servers, true, perServer);
@@ -138,8 +142,8 @@ function parse(source: string, servers: number, isAboutRun = false, perServer = 
 }
 
 /**
- * What the last part of an unfinished question is: of `leader(S1) && S2.log[3]`, an entry; and the words that it can be.
- * Null: not to be told.
+ * Infers the type and the possible enum values of the last operand of an unfinished query: for `leader(S1) &&
+ * S2.log[3]`, an entry. Returns null if that cannot be determined.
  */
 export function inferTrailingExpression(
   before: string,
@@ -168,7 +172,7 @@ class QueryCompiler {
     this.isAboutRun = isAboutRun;
   }
 
-  /** `inside`: within `count(...)` and its like, where bare fields are a server's. */
+  /** `inside` is true within `count(...)` and the other aggregates, where bare fields refer to a server. */
   compile(node: QueryNode, inside: boolean): CompiledExpression {
     switch (node.type) {
       case 'literal':
@@ -207,7 +211,7 @@ class QueryCompiler {
     }
   }
 
-  /** A part of the kind that its place asks for. */
+  /** Compiles a node, and throws if it does not have the required type. */
   private compileAs(node: QueryNode, kind: QueryKind, inside: boolean): Evaluator {
     const part = this.compile(node, inside);
     if (part.kind === kind || part.kind === 'any') return part.read;
@@ -319,7 +323,8 @@ class QueryCompiler {
     if (name === 'times' || name === 'timesInAll') {
       const outside = this.usesEvents;
       const holds = this.compileAs(argument, 'flag', inside);
-      // The events are those of the run, not one of the step at which it is answered.
+      // The argument ranges over the run's past events, so it does not make the query depend on the current step's
+      // events.
       this.usesEvents = outside;
       return {
         kind: 'number',
@@ -342,7 +347,7 @@ class QueryCompiler {
     return { kind: 'number', read: (scope, self) => scope.run?.safeIndex(addressOf(scope, self) ?? 0) ?? null };
   }
 
-  /** Of how many servers a condition holds. */
+  /** Compiles a function that counts the servers for which a condition holds. */
   private serverCounter(argument: QueryNode): (scope: QueryScope) => ReturnType<typeof countServers> {
     const holds = this.compileAs(argument, 'flag', true);
     return (scope) => countServers(scope.hosts, (self) => holds(scope, self) === true);
@@ -391,7 +396,7 @@ class QueryCompiler {
   }
 }
 
-/** A text that is compared with something has to be one of its words, or another name for one. */
+/** Checks that a string literal compared with an enum is one of its values, and resolves aliases. */
 function resolveEnumLiteral(
   read: Evaluator,
   { type, at, length, ...node }: QueryNode,

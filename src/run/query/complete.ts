@@ -3,15 +3,15 @@ import { inferTrailingExpression, isQueryFunction, listGlobalQueryNames } from '
 import { listQueryFieldNames } from './fields.ts';
 import { CLAIM_KEYWORDS } from './syntax.ts';
 
-/** How a question could go on at the caret: `from` is where the word being written begins. */
+/** The autocomplete suggestions at the caret. `from` is the start of the word being typed. */
 export interface QueryCompletion {
   readonly from: number;
   readonly words: readonly string[];
 }
 
 /**
- * The names that fit where the caret stands: those that go on as written. `servers`: how many there are. `claims`: whether
- * it may begin with `always` and its like.
+ * Returns the names that are valid at the caret and start with the word being typed. `servers` is the cluster size.
+ * With `claims`, the query may start with `always`, `sometimes` or `eventually`.
  */
 export function getQueryCompletions(source: string, caret: number, servers: number, claims = false): QueryCompletion {
   const before = source.slice(0, caret);
@@ -39,7 +39,7 @@ function listCandidates(before: string, servers: number, claims: boolean): reado
   return [...listGlobalQueryNames(inside).flatMap(completionForms), ...names];
 }
 
-/** With its bracket where it needs one; `broken` can stand with and without. */
+/** Appends an opening parenthesis to function names. `broken` is offered both with and without one. */
 function completionForms(name: string): readonly string[] {
   if (name === 'broken') return ['broken', 'broken('];
   return isQueryFunction(name) ? [`${name}(`] : [name];

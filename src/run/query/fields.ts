@@ -36,7 +36,7 @@ const DISK: QueryFields = {
   log: { kind: 'log', read: (disk: { readonly log: Log }) => disk.log },
 };
 
-/** By the leader's own clock, as `time` is in milliseconds; who has no lease has none to run out. */
+/** Returns the lease's expiry on the leader's clock, in milliseconds like `time`. Null if there is no lease. */
 function leaseMs(leaseUntilUs: number): number | null {
   return leaseUntilUs > 0 ? leaseUntilUs / 1000 : null;
 }
@@ -48,7 +48,7 @@ const ROLES: { readonly [role in Role]: true } = {
   leader: true,
 };
 
-/** Named as in Raft; what only a leader or candidate has is nothing (`none`) on the others. */
+/** The fields of a server, named as in Raft. Fields of a leader or candidate are `none` in other roles. */
 const SERVER: QueryFields = {
   name: { kind: 'address', read: (host: ServerHost) => formatAddress(host.address) },
   up: { kind: 'flag', read: (host: ServerHost) => host.up },
@@ -84,7 +84,7 @@ const CLIENT: QueryFields = {
   last: { kind: 'operation', read: (host: ClientHost) => finishedAt(host, host.state.finished.length - 1) },
 };
 
-/** An operation that is over, as its client sees it. */
+/** The fields of a finished operation, as its client sees it. */
 const OPERATION: QueryFields = {
   outcome: { kind: 'text', words: ['ok', 'failed', 'unknown'], read: ({ outcome }: FinishedOperation) => outcome },
   server: { kind: 'address', read: ({ server }: FinishedOperation) => addressName(server) },
@@ -125,7 +125,7 @@ const FIELDS: { readonly [kind in QueryKind]: QueryFields } = {
   any: NO_FIELDS,
 };
 
-/** The names of a thing's fields. An event's depend on its type: those that some event has. */
+/** Returns the field names of a query type. For events, returns every field that some event type has. */
 export function listQueryFieldNames(kind: QueryKind): readonly string[] {
   return kind === 'event' ? [...EVENT_FIELDS.keys()] : Object.keys(FIELDS[kind]);
 }
@@ -136,7 +136,7 @@ export function findQueryField(kind: QueryKind, name: string): QueryField | null
   return Object.hasOwn(fields, name) ? (fields[name] ?? null) : null;
 }
 
-/** What stands in brackets after a thing, and what comes of it. */
+/** For each type that supports `[...]`: the key type, the result type and the accessor. */
 export const SUBSCRIPT_ACCESSORS: {
   readonly [kind in QueryKind]?: {
     readonly key: QueryKind;
@@ -150,7 +150,7 @@ export const SUBSCRIPT_ACCESSORS: {
     kind: 'number',
     read: (values: readonly number[], name) => values[Number(String(name).slice(1))] ?? null,
   },
-  /** By request, from 1; an operation that is not over is nothing. */
+  /** Indexed by request number, from 1. An unfinished operation yields `none`. */
   client: {
     key: 'number',
     kind: 'operation',
@@ -164,10 +164,10 @@ export const SUBSCRIPT_ACCESSORS: {
   },
 };
 
-/** Every type of trace event, in the order of the table of facts. */
+/** Every type of trace event, in the order of `FACT_FIELDS`. */
 const TYPES: readonly string[] = Object.keys(FACT_FIELDS);
 
-/** Every message: one that is missing here is a type error. */
+/** Every message type. The mapped type makes a missing one a compile error. */
 const MESSAGES: { readonly [type in WireMessage['type']]: true } = {
   RequestVoteRequest: true,
   RequestVoteResponse: true,
@@ -187,7 +187,7 @@ const MESSAGES: { readonly [type in WireMessage['type']]: true } = {
   Telling: true,
 };
 
-/** Of what kind a field of a fact is in a question, by its kind in files. */
+/** Maps the kind of an event's field in files to its type in queries. */
 const QUERY_KIND_BY_FIELD_KIND: { readonly [kind in FieldKind]: QueryKind } = {
   address: 'address',
   timer: 'text',
@@ -196,7 +196,10 @@ const QUERY_KIND_BY_FIELD_KIND: { readonly [kind in FieldKind]: QueryKind } = {
   flag: 'flag',
 };
 
-/** The fields that some event has: what all have, what messages have, then those of the facts. `any`: it depends on the type. */
+/**
+ * The fields of events: the common ones, those of messages, then those of each event type. `any` means that the type
+ * depends on the event.
+ */
 const EVENT_FIELDS: ReadonlyMap<string, QueryField> = buildEventFields();
 
 function buildEventFields(): Map<string, QueryField> {
@@ -232,7 +235,7 @@ function buildEventFields(): Map<string, QueryField> {
   const field = (name: string, kind: QueryKind): QueryField => ({
     kind,
     ...(Object.hasOwn(words, name) && { words: words[name] }),
-    // A question can also name a rule by its code.
+    // A query can also refer to a rule by its code.
     ...(name === 'rule' && { meant: findRuleByNameOrCode }),
     read: (event: TraceEvent) => eventValue(event, name),
   });
@@ -247,7 +250,7 @@ function eventValue({ fact, server }: TraceEvent, name: string): QueryScalar {
   return own === undefined ? factValue(fact, name) : own;
 }
 
-/** What an event about a message tells of it; undefined for what is no member of a message. */
+/** Returns a field of the event's message, or undefined if `name` is not a message field. */
 function envelopeValue(envelope: ClusterEnvelope, name: string): QueryScalar | undefined {
   const { message } = envelope;
   if (name === 'message') return message.type;

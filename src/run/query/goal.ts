@@ -3,27 +3,27 @@ import type { InvariantName, Violation } from '../../engine/safety/invariants.ts
 import { parseClaim, type Query } from './compile.ts';
 import type { QueryScope } from './scope.ts';
 
-/** What a run is to be found for. Plain data. */
+/** What the search for a run is looking for. Plain data. */
 export type SearchGoal =
-  /** It breaks any safety rule, or a certain one. */
+  /** A run that violates any invariant, or a specific one. */
   | { readonly kind: 'anyRule' }
   | { readonly kind: 'rule'; readonly rule: InvariantName }
-  /** It breaks the claim `always …`, or shows what is claimed by `sometimes …`. */
+  /** A run that refutes an `always` claim or confirms a `sometimes` claim. */
   | { readonly kind: 'always' | 'sometimes'; readonly source: string };
 
-/** Tells whether a run has come to a goal. */
+/** Checks whether a run has reached a search goal. */
 export interface GoalChecker {
-  /** Whether it has to see the events of each step. */
+  /** Whether the checker needs the trace events of each step. */
   readonly explains: boolean;
-  /** Whether it can be seen where all runs are tried, which look only at what servers do among themselves. */
+  /** Whether the exhaustive search, which models only the interactions between servers, can detect this goal. */
   readonly isAmongServers: boolean;
-  /** Asked after every event, with the safety rules that the event broke. */
+  /** Called after every step, with the violations that the step caused. */
   readonly isReached: (run: ClusterRun, broken: readonly Violation[]) => boolean;
-  /** Whether the goal is reached where the search would begin, so that there is nothing to look for. */
+  /** Returns whether the goal already holds in the search's initial world, so that there is nothing to search for. */
   readonly isReachedAt: (world: World) => boolean;
 }
 
-/** Null for `eventually`: it says that something will still happen, and no run that ends can show the contrary. */
+/** Returns the search goal for a claim. Null for `eventually`, because no finite run can refute it. */
 export function claimToSearchGoal({ claim, source }: Query): SearchGoal | null {
   return claim === 'always' || claim === 'sometimes' ? { kind: claim, source } : null;
 }
@@ -46,7 +46,7 @@ export function createGoalChecker(goal: SearchGoal): GoalChecker {
   };
 }
 
-/** `decisive`: what the condition has to be for the claim to be decided. */
+/** `decisive` is the value of the condition that settles the claim. */
 function createClaimChecker(source: string, decisive: boolean): GoalChecker {
   const parsed = parseClaim(source);
   if ('problem' in parsed) throw new Error(`no claim: ${source}`);

@@ -3,14 +3,17 @@ import type { Address } from '../../engine/simulation/types.ts';
 import type { StepIndex } from '../timeline/step-index.ts';
 import type { QueryNode } from './syntax.ts';
 
-/** What every event that meets a condition has in common, as far as the index of a run can tell without explaining. */
+/**
+ * Constraints that every event matching a condition satisfies, and that the step index can check without replaying the
+ * step.
+ */
 export interface StepPrefilter {
   readonly server: Address | null;
-  /** The kinds of steps in which such events can be; null for all. */
+  /** The kinds of step that can contain such an event, or null for all. */
   readonly kinds: readonly number[] | null;
 }
 
-/** In which steps these events are: what a person does can cause any of them. */
+/** The kinds of step in which each of these events can occur. A user's action can cause any of them. */
 const STEP_KINDS_BY_EVENT: { readonly [type: string]: readonly number[] } = {
   MessageReceived: [StepKind.delivery, StepKind.action],
   MessageLost: [StepKind.loss, StepKind.delivery, StepKind.action],
@@ -18,7 +21,7 @@ const STEP_KINDS_BY_EVENT: { readonly [type: string]: readonly number[] } = {
   WriteCompleted: [StepKind.write, StepKind.action],
 };
 
-/** Reads off a condition what all of its events have: from the parts that are joined by `&&` only. */
+/** Derives the prefilter from a condition. Only operands joined by `&&` are considered. */
 export function deriveStepPrefilter(node: QueryNode): StepPrefilter {
   if (node.type === 'both') {
     const [left, right] = [deriveStepPrefilter(node.left), deriveStepPrefilter(node.right)];
@@ -38,7 +41,7 @@ function fromPair(field: QueryNode, value: QueryNode): StepPrefilter | null {
   return null;
 }
 
-/** Whether a step can hold such an event. A step that is nobody's can hold anybody's. */
+/** Returns whether a step can contain a matching event. A step without a server can contain events of any server. */
 export function stepMayMatch({ server, kinds }: StepPrefilter, index: StepIndex, step: number): boolean {
   const stepServer = index.server(step);
   if (server !== null && stepServer !== null && stepServer !== server) return false;

@@ -3,18 +3,18 @@ import type { Timeline } from '../timeline/timeline.ts';
 import type { Query } from './compile.ts';
 import { findHitsBetween, getQueryScopeAt, type QueryHit } from './scan.ts';
 
-/** Of each sort of step, so many are looked at first. */
+/** The number of steps sampled from each category. */
 const SAMPLES_PER_CATEGORY = 8;
-/** At so many places a condition about the state is tried. */
+/** The number of evenly spaced points at which a state condition is probed. */
 const PROBE_COUNT = 64;
 
-/** For each sort of step, which its kind and its marks tell: how many there are, and the first ones. */
+/** Groups a timeline's steps into categories by kind and marks, with the count and the first steps of each. */
 const getStepCategories = weakMemoize((_: Timeline) => ({
   seen: 0,
   sorts: new Map<number, { count: number; readonly steps: number[] }>(),
 }));
 
-/** The first steps of each sort, the rarest sort first: people mostly look for what seldom happens. */
+/** Returns the first steps of each category, rarest category first, because users mostly search for rare events. */
 function rareSteps(timeline: Timeline): number[] {
   const [known, { index }] = [getStepCategories(timeline), timeline];
   while (known.seen < index.steps) {
@@ -28,17 +28,17 @@ function rareSteps(timeline: Timeline): number[] {
 }
 
 /**
- * Finds some hits anywhere in a long run, long before a scan gets there: a million steps take seconds to be played again, and
- * minutes to be put into words. All that it finds are hits, but it misses most.
+ * Quickly finds some matches anywhere in a long run, well before a full scan gets there: a million steps take seconds
+ * to replay and minutes to describe. Every result is a real match, but most matches are missed.
  */
 export class SamplingSearch {
-  /** By step. */
+  /** The matches found so far, sorted by step. */
   readonly hits: QueryHit[] = [];
   private readonly hitsAt: (step: number) => readonly QueryHit[];
   private readonly steps: Iterator<number | null>;
   isComplete = false;
 
-  /** `hitsAt` is for what a query does not tell. */
+  /** Pass `hitsAt` to match on something that the query cannot express. */
   constructor(timeline: Timeline, query: Query, hitsAt?: SamplingSearch['hitsAt']) {
     this.hitsAt = hitsAt ?? ((step) => findHitsBetween(timeline, query, step, step));
     this.steps = likelySteps(timeline, query);
@@ -54,7 +54,10 @@ export class SamplingSearch {
   }
 }
 
-/** Null is a pause. Between a place where a condition does not hold and one where it does, it must have become true. */
+/**
+ * Yields steps that are likely to match, or null to let the caller pause. If a condition is false at one probe and true
+ * at the next, a binary search finds a step in between at which it became true.
+ */
 function* likelySteps(timeline: Timeline, query: Query): Generator<number | null> {
   const holdsAt = (step: number): boolean => query.read(getQueryScopeAt(timeline, step)) === true;
   for (let probe = 1, low = 0; !query.usesEvents && probe <= PROBE_COUNT && !holdsAt(low); probe++) {

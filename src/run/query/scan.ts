@@ -11,12 +11,12 @@ import type { QueryScalar } from './values.ts';
 const NONE: readonly InvariantName[] = [];
 const NO_EVENTS: readonly TraceEvent[] = [];
 
-/** Called with every step that could have changed an answer; of a question about the state `events` is empty. */
+/** Called for every step that could change the query's value. `events` is empty for a query about the state. */
 type ScopeVisitor = (scope: QueryScope, events: readonly TraceEvent[]) => boolean | undefined;
 
 /**
- * Shows the steps `from` .. `to` to whoever answers a question, until `see` says false. A step is left out if the answer
- * must be the same as after the step before: no host has changed, and nothing else is asked about.
+ * Visits the steps from `from` to `to` until `visitor` returns false. Skips a step if the query's value cannot have
+ * changed: no host changed, and the query depends on nothing else.
  */
 function visitScopes(timeline: Timeline, query: Query, from: number, to: number, visitor: ScopeVisitor): void {
   const { usesEvents, usesEveryStep } = query;
@@ -30,11 +30,11 @@ function visitScopes(timeline: Timeline, query: Query, from: number, to: number,
     if (usesEvents && !isWanted(step)) return undefined;
     return visitor({ step, nowUs, hosts, event: null, broken: violatedAt(timeline, step) }, events);
   };
-  // Explaining a step takes ten times as long as taking it.
+  // Replaying a step with trace events is ten times slower than without.
   timeline.visitRuns(from, to, visit, (step) => usesEvents && isWanted(step));
 }
 
-/** What a question is asked of after a step. */
+/** Returns the scope in which a query is evaluated after a step. */
 export function getQueryScopeAt(timeline: Timeline, step: number): QueryScope {
   const { nowUs, hosts } = timeline.worldAt(step);
   return { step, nowUs, hosts, event: null, broken: violatedAt(timeline, step) };
@@ -45,11 +45,11 @@ function violatedAt({ index, violations }: Timeline, step: number): readonly Inv
   return violations.filter((violation) => violation.step === step).map(({ invariant }) => invariant);
 }
 
-/** Looks through a run that grows, each step once, as far as anybody has asked. */
+/** Scans a growing run on demand, visiting each step once. */
 export abstract class IncrementalScan {
   readonly query: Query;
   protected readonly timeline: Timeline;
-  /** Steps below this one have been looked at. */
+  /** Steps below this one have been scanned. */
   private seen = 0;
 
   constructor(timeline: Timeline, query: Query) {
@@ -59,12 +59,12 @@ export abstract class IncrementalScan {
 
   protected abstract visit(scope: QueryScope, events: readonly TraceEvent[]): undefined;
 
-  /** How far it has come: the last step that has been looked at; -1 before the first. */
+  /** The last step that has been scanned, or -1 before the first. */
   get step(): number {
     return this.seen - 1;
   }
 
-  /** Goes on to a step that has been played, by `most` steps at the most; whether it got there. */
+  /** Scans up to an already simulated step, but at most `limit` steps. Returns whether it got there. */
   scanTo(step: number, limit = Infinity): boolean {
     const to = Math.min(step, this.seen + limit - 1);
     if (to >= this.seen) {
@@ -75,7 +75,7 @@ export abstract class IncrementalScan {
   }
 }
 
-/** Finds the scan of a question in a run: the same one whenever it is asked for. */
+/** Wraps a scan factory so that it returns the same scan for the same timeline and query source. */
 function memoizeScans<S extends IncrementalScan>(create: (timeline: Timeline, query: Query) => S) {
   const scans = new WeakMap<Timeline, Map<string, S>>();
   return (timeline: Timeline, query: Query): S => {
@@ -87,14 +87,17 @@ function memoizeScans<S extends IncrementalScan>(create: (timeline: Timeline, qu
   };
 }
 
-/** A step at which a question's answer is yes: of a state, from the first such step on; of an event, each. */
+/**
+ * A match of a condition: a step at which a state condition becomes true, or an event that satisfies an event
+ * condition.
+ */
 export interface QueryHit {
   readonly step: number;
-  /** Which event; 0 where the question is about the state. */
+  /** The index of the event within the step, or 0 for a state condition. */
   readonly i: number;
 }
 
-/** Tells the hits from one step to the next. */
+/** Collects the matches of a condition, step by step. */
 class HitCollector {
   readonly found: QueryHit[] = [];
   private readonly query: Query;
@@ -120,8 +123,8 @@ class HitCollector {
 }
 
 /**
- * The steps `from` .. `to` at which a condition becomes true (it was not at the step before), or, where it is about
- * events, at which one of them meets it. Stops after `most`.
+ * Returns the steps from `from` to `to` at which a state condition becomes true, or the events that satisfy an event
+ * condition. Stops after `limit` matches.
  */
 export function findHitsBetween(
   timeline: Timeline,
@@ -139,7 +142,7 @@ export function findHitsBetween(
   return hits.found.slice(0, limit);
 }
 
-/** All hits of a condition in a run, in order, as far as it has been looked through. */
+/** Collects all matches of a condition in a run, in order, as far as it has been scanned. */
 class HitScan extends IncrementalScan {
   private readonly collector: HitCollector;
 
@@ -159,21 +162,18 @@ class HitScan extends IncrementalScan {
 
 export const getHitScan = memoizeScans((timeline, query) => new HitScan(timeline, query));
 
-/** From a step on, the answer to a question. */
+/** The value that a watched query has from a given step on. */
 export interface WatchReading {
   readonly step: number;
   readonly atUs: number;
   readonly value: QueryScalar;
 }
 
-/**
- * How the answer to a question about the state went in a run: a reading for every step at which it became another.
- * Grows with the run: each step is looked at once.
- */
+/** Records how the value of a state query changes during a run: one reading per change. Each step is visited once. */
 class WatchScan extends IncrementalScan {
   private readonly found: WatchReading[] = [];
 
-  /** All that have been found so far; the first is the one at the start. */
+  /** The readings so far, starting with the initial value. */
   get readings(): readonly WatchReading[] {
     return this.found;
   }
@@ -186,37 +186,37 @@ class WatchScan extends IncrementalScan {
   }
 }
 
-/** The watch of a question in a run; the same one whenever it is asked for. */
+/** Returns the cached scan that tracks a query's value over a run. */
 export const getWatchScan = memoizeScans((timeline, query: Query) => new WatchScan(timeline, query));
 
-/** From a step on, whether the condition of a claim holds. */
+/** Whether a claim's condition holds from a given step on. */
 interface ClaimTruth {
   readonly step: number;
   readonly holds: boolean;
 }
 
-/** What can be said of a claim after the steps that have been looked at. */
+/** The verdict on a claim, given the steps scanned so far. */
 export type ClaimVerdict =
-  /** `always`: no step so far breaks it. */
+  /** For `always`: no step so far violates it. */
   | { readonly type: 'holds' }
   | { readonly type: 'broken'; readonly step: number }
   | { readonly type: 'seen'; readonly step: number }
-  /** `sometimes`: no step so far shows it. */
+  /** For `sometimes`: no step so far satisfies it. */
   | { readonly type: 'notSeen' }
-  /** `eventually`: every step so far was followed by one at which it holds; the last of them. */
+  /** For `eventually`: the condition holds at the last scanned step, which is `step`. */
   | { readonly type: 'reached'; readonly step: number }
-  /** `eventually`: from this step on it has not held. */
+  /** For `eventually`: the condition has not held since this step. */
   | { readonly type: 'awaited'; readonly step: number };
 
 /**
- * A claim about a whole run, so far. Of a condition about events, `always` asks every event of a step, the others any.
- * A step without events breaks nothing and shows nothing.
+ * Evaluates a claim about a whole run incrementally. With an event condition, `always` requires every event of a step
+ * to match, and the other operators any event. A step without events neither violates nor satisfies it.
  */
 export class ClaimScan extends IncrementalScan {
   private readonly changes: ClaimTruth[] = [];
   private last = -1;
 
-  /** How the truth of its condition changes, by step, the first at step 0. */
+  /** The steps at which the condition's truth value changes, starting with step 0. */
   get truths(): readonly ClaimTruth[] {
     return this.changes;
   }
@@ -254,5 +254,5 @@ export class ClaimScan extends IncrementalScan {
   }
 }
 
-/** The scan of a claim in a run: the same one whenever it is asked for. */
+/** Returns the cached scan that evaluates a claim over a run. */
 export const getClaimScan = memoizeScans((timeline, query) => new ClaimScan(timeline, query));

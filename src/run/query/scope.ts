@@ -5,31 +5,33 @@ import type { QueryScalar } from './values.ts';
 
 export type LessonQueryFunction = 'order' | 'lamport' | 'vector' | 'remembers';
 
-/** What a question is asked of: the state right after a step, and one of its events where the question is about events. */
+/**
+ * The context in which a query is evaluated: the state right after a step and, for an event query, one of its events.
+ */
 export interface QueryScope {
   readonly nowUs: number;
   readonly step: number;
   readonly hosts: readonly ClusterHost[];
   readonly event: TraceEvent | null;
-  /** The safety rules that this step was found to break. */
+  /** The invariants that this step violated. */
   readonly broken: readonly InvariantName[];
-  /** Only where a question may be about more than a moment (`parseAboutRun`). */
+  /** Only set for scene queries, which can refer to the run's history (`parseSceneQuery`). */
   readonly run?: RunQueryScope;
 }
 
-/** What is known of a run where a question of a scene is resolved. */
+/** The functions over a run's history that are available when a scene's question is resolved. */
 export interface RunQueryScope {
-  /** How many events since the question was asked meet a condition. */
+  /** Counts the events that satisfy a condition since the question was asked. */
   readonly times: (holds: (scope: QueryScope) => boolean) => number;
-  /** The same since the run began. */
+  /** Counts the events that satisfy a condition since the start of the run. */
   readonly timesInAll: (holds: (scope: QueryScope) => boolean) => number;
   /** Whether a server would win if it stood for election now. */
   readonly couldWin: (server: Address) => boolean;
-  /** Up to which index of its log no election that could be won now can undo anything. */
+  /** Returns the highest index of the server's log that no currently winnable election could overwrite. */
   readonly safeIndex: (server: Address) => number;
   /**
-   * Of a lesson: how two of its events are ordered (`c e`: `before`, `after`, `concurrent`), the clocks of one (`c`), what a
-   * process remembers (`S5.election`).
+   * Answers a query about a lesson: the order of two events (`c e` gives `before`, `after` or `concurrent`), the
+   * logical clocks of an event (`c`), or a value of a process (`S5.election`).
    */
   readonly lesson: (what: LessonQueryFunction, about: string) => QueryScalar;
 }

@@ -1,10 +1,10 @@
 import type { QueryKind } from './values.ts';
 
-/** What can be claimed of a whole run, in one word before a condition. */
+/** The temporal operators that turn a condition into a claim about a whole run. */
 export const CLAIM_KEYWORDS = ['always', 'sometimes', 'eventually'] as const;
 export type ClaimKeyword = (typeof CLAIM_KEYWORDS)[number];
 
-/** What is wrong with a question, and where: `at` counts characters from 0. The words are in the message tables. */
+/** An error in a query, with its position (`at` is a zero-based character offset). The messages are in src/texts. */
 export type QueryProblem = { readonly at: number; readonly length: number } & (
   | { readonly type: 'strayCharacter'; readonly found: string }
   | { readonly type: 'openText' }
@@ -15,17 +15,17 @@ export type QueryProblem = { readonly at: number; readonly length: number } & (
   | { readonly type: 'notComparable'; readonly left: QueryKind; readonly right: QueryKind }
   | { readonly type: 'onlyInside'; readonly name: string }
   | { readonly type: 'tooDeep' }
-  /** A word in quotation marks that is none of those that can stand there. */
+  /** A string literal that is not one of the allowed enum values. */
   | { readonly type: 'unknownWord'; readonly word: string; readonly near: string | null }
   | { readonly type: 'unknownInvariant'; readonly name: string }
-  /** `always` and its like where a question about a moment is asked for, and the other way round. */
+  /** `isClaim`: a claim was given where a query about one moment is expected. `noClaim` is the reverse. */
   | { readonly type: 'isClaim'; readonly word: ClaimKeyword }
   | { readonly type: 'noClaim' }
 );
 
 type Expected = 'value' | ')' | ']' | 'field' | 'end';
 
-/** Thrown inside of this folder only; `parseQuery` hands it on as data. */
+/** Thrown only within this folder. `parseQuery` returns it as data. */
 export class QueryError extends Error {
   readonly problem: QueryProblem;
 
@@ -38,7 +38,7 @@ export class QueryError extends Error {
 const COMPARISONS = ['==', '!=', '<=', '>=', '<', '>'] as const;
 type ComparisonSign = (typeof COMPARISONS)[number];
 
-/** A question as a tree. `at` and `length` are the part of the text that a node stands for. */
+/** A node of a query's syntax tree. `at` and `length` give its range in the source. */
 export type QueryNode = { readonly at: number; readonly length: number } & (
   | { readonly type: 'literal'; readonly value: number | string | boolean | null }
   | { readonly type: 'name'; readonly name: string }
@@ -53,13 +53,16 @@ export type QueryNode = { readonly at: number; readonly length: number } & (
 
 const MAX_DEPTH = 40;
 
-/** A question as a tree, and the word before it that makes it a claim about the whole run. */
+/** A query's syntax tree, and the leading keyword that makes it a claim about the whole run, if any. */
 interface QuerySyntaxTree {
   readonly claim: { readonly word: ClaimKeyword; readonly at: number } | null;
   readonly node: QueryNode;
 }
 
-/** Reads a question: `||` binds loosest, then `&&`, comparisons, `+ -`, `*`, and `! -` tightest. Throws QueryError. */
+/**
+ * Parses a query. Precedence from lowest to highest: `||`, `&&`, comparisons, `+ -`, `*`, unary `! -`. Throws
+ * QueryError.
+ */
 export function parseQuerySyntax(source: string): QuerySyntaxTree {
   return new QueryParser(tokenize(source)).parse();
 }
@@ -98,7 +101,7 @@ class QueryParser {
     return token;
   }
 
-  /** Takes one of these signs if it comes next. */
+  /** Consumes and returns the next token if it is one of these signs. */
   private acceptSign<S extends string>(...signs: readonly S[]): S | null {
     const { kind, text } = this.next;
     const found = signs.find((sign) => sign === text) ?? null;
@@ -117,7 +120,7 @@ class QueryParser {
     return this.take();
   }
 
-  /** A question comes from a link or a file: it may not make the reader run out of stack. */
+  /** Limits the nesting depth, so that a query from a link or file cannot overflow the stack. */
   private enterNested(): void {
     this.depth++;
     if (this.depth > MAX_DEPTH) throw new QueryError({ type: 'tooDeep', at: this.next.at, length: this.next.length });
@@ -215,7 +218,7 @@ class QueryParser {
 
 type QueryNodeShape = QueryNode extends infer N ? (N extends QueryNode ? Omit<N, 'at' | 'length'> : never) : never;
 
-/** A node that reaches from the start of one to the end of another. */
+/** Creates a node whose source range runs from the start of `left` to the end of `right`. */
 function spanning(left: QueryNode, right: QueryNode, shape: (right: QueryNode) => QueryNodeShape): QueryNode {
   return { ...shape(right), at: left.at, length: right.at + right.length - left.at };
 }
@@ -230,7 +233,7 @@ interface QueryToken {
 const TOKEN_PATTERN =
   /\s*(?:(\d+(?:\.\d+)?)|([A-Za-z_][A-Za-z0-9_]*)|"([^"\n]*)"|(&&|\|\||==|!=|<=|>=|[<>!+\-*().,[\]]))/y;
 
-/** The words and signs of a question; the last token is its end. */
+/** Splits a query into tokens. The last one is an `end` token. */
 function tokenize(source: string): QueryToken[] {
   const tokens: QueryToken[] = [];
   let position = 0;

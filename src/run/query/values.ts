@@ -2,7 +2,7 @@ import { formatAddress } from '../../engine/cluster/names.ts';
 import type { ClusterHost, ServerMember } from '../../engine/cluster/types.ts';
 import { Log } from '../../raft/log.ts';
 
-/** What kind of thing a part of a question stands for. `any` is known only when it is answered. */
+/** The static type of a query expression. `any` is known only at evaluation time. */
 export type QueryKind =
   | 'number'
   | 'text'
@@ -20,34 +20,39 @@ export type QueryKind =
   | 'any';
 
 export type QueryScalar = number | string | boolean | null;
-/** A value while a question is answered; null is nothing: a field of nothing is nothing. */
+/** A value during query evaluation. Null (`none`) propagates: any field of null is null. */
 export type QueryValue = QueryScalar | object;
 
-/** A field of a thing: of what kind it is, and how it is read. */
+/** A field in the query language: its type and its accessor. */
 export interface QueryField {
   readonly kind: QueryKind;
-  /** All that it can be, where that is a list of words. */
+  /** The possible values, if the field is an enum. */
   readonly words?: readonly string[] | undefined;
-  /** Which of these a word means that is not among them; null if none. */
+  /** Resolves an alias to one of `words`, or returns null. */
   readonly meant?: ((word: string) => string | null) | undefined;
   readonly read: (of: never) => QueryValue;
 }
 
 export type ServerHost = ClusterHost & { readonly state: ServerMember };
 
-/** A thing stands for its name, and a log for the index and term of its last entry, which by log matching name all of it. */
+/**
+ * Reduces a value to a scalar: a host becomes its name, and a log the index and term of its last entry, which by Log
+ * Matching identify the whole log.
+ */
 export function toQueryScalar(value: QueryValue): QueryScalar {
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof Log) return `${value.lastIndex}@${value.lastTerm}`;
   return 'address' in value && typeof value.address === 'number' ? formatAddress(value.address) : null;
 }
 
-/** What is read of nothing is nothing. */
+/** Applies `read` to the value, propagating null. */
 export function mapUnlessNull(of: QueryValue, read: (of: never) => QueryValue): QueryValue {
   return of === null ? null : read(of as never);
 }
 
-/** Hosts stand in the order of their addresses, servers first: it is nearly always where it is looked for first. */
+/**
+ * Finds a host by address. Hosts are sorted by address with servers first, so the direct lookup nearly always succeeds.
+ */
 export function findHostOrNull(hosts: readonly ClusterHost[], address: number): ClusterHost | null {
   const host = hosts[address - 1];
   return host?.address === address ? host : (hosts.find((other) => other.address === address) ?? null);
@@ -63,7 +68,7 @@ export function applyArithmetic(sign: '+' | '-' | '*', left: QueryValue, right: 
   return sign === '+' ? left + right : sign === '-' ? left - right : left * right;
 }
 
-/** Nothing equals nothing, and is neither smaller nor larger than anything. */
+/** Compares two scalars. Null equals null, and is neither smaller nor larger than anything. */
 export function applyComparison(sign: string, left: QueryScalar, right: QueryScalar): boolean {
   if (sign === '==') return left === right;
   if (sign === '!=') return left !== right;
@@ -73,7 +78,7 @@ export function applyComparison(sign: string, left: QueryScalar, right: QuerySca
   return sign === '>' ? left > right : left >= right;
 }
 
-/** How many servers something holds of, and how many there are. */
+/** Counts the servers that satisfy a predicate, and all servers. */
 export function countServers(
   hosts: readonly ClusterHost[],
   holds: (server: ServerHost) => boolean,
@@ -87,7 +92,7 @@ export function countServers(
   return { holding, all };
 }
 
-/** The largest (direction 1) or smallest (-1) number among the servers; null when none has one. */
+/** Returns the largest (direction 1) or smallest (-1) value among the servers, or null if none has a number. */
 export function minOrMaxOverServers(
   hosts: readonly ClusterHost[],
   value: (server: ServerHost) => QueryValue,
@@ -102,14 +107,14 @@ export function minOrMaxOverServers(
   return best;
 }
 
-/** A process of a lesson has none of the fields of a server. */
+/** Returns null for a lesson process, which has none of the fields of a Raft server. */
 export function excludeLessonProcess(host: ClusterHost | null): ClusterHost | null {
   return host?.state.kind === 'process' ? null : host;
 }
 
 /**
- * The newer of the two entries with which two logs part; null while logs differ only in length. By log matching, two logs
- * that agree at the last index that both have agree before it, too.
+ * Finds the first index at which two logs conflict, with the higher of the two terms there. Null if the logs differ
+ * only in length. By Log Matching, two logs that agree at their last common index also agree before it.
  */
 export function findLogDivergence(
   hosts: readonly ClusterHost[],

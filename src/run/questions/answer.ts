@@ -10,22 +10,21 @@ import { ClusterView } from '../why-not/cluster-view.ts';
 import { computeSafeLogIndex, couldWinElection } from '../why-not/election.ts';
 import type { ParsedQuestion } from './question.ts';
 
-/** What is right, as the run has it. */
+/** The correct answer to a question, as determined by the run. */
 export type CorrectAnswer =
   /**
-   * The place of the only choice that holds; null when none does or several do: then the run does not answer it. `holding`:
-   * how many do.
+   * `right` is the index of the only true choice, or null if none or several are true. `holding` is how many are true.
    */
   | { readonly kind: 'choice'; readonly right: number | null; readonly holding: number }
   | { readonly kind: 'index'; readonly index: number }
   | { readonly kind: 'servers'; readonly servers: readonly Address[] };
 
-/** What somebody said before it was shown. */
+/** The user's answer: a choice index, a log index or a list of servers. */
 export type QuestionGuess = number | readonly Address[];
 
 /**
- * Reads the answer off a run. `asked` is the step after which it is asked, `resolved` the one after which it is decided;
- * both have been played. Null for a question that nobody can be right about.
+ * Determines a question's answer from a run. It is asked after step `asked` and resolved after step `resolved`; both
+ * must have been simulated. Null for an open-ended question.
  */
 export function evaluateQuestion(
   timeline: Timeline,
@@ -83,7 +82,7 @@ function createScope(timeline: Timeline, asked: number, resolved: number): Query
   return { nowUs, step: resolved, hosts, event: null, broken, run };
 }
 
-/** How many events after `asked` up to and including `resolved` meet a condition. */
+/** Counts the events after `asked`, up to and including `resolved`, that satisfy a condition. */
 function countMatchingEvents(
   timeline: Timeline,
   asked: number,
@@ -99,7 +98,7 @@ function countMatchingEvents(
   return count;
 }
 
-/** What a question about a lesson is answered by, right after a step; null for what is not there. */
+/** Evaluates a lesson-specific query right after a step. Null if the named event or value does not exist. */
 export function evaluateLessonQuery(
   timeline: Timeline,
   step: number,
@@ -118,7 +117,7 @@ export function evaluateLessonQuery(
   return what === 'lamport' ? stamp.lamport : formatVectorClock(stamp, servers);
 }
 
-/** The step of the first event with this name, up to and including `until`. */
+/** Returns the step of the first event with this name, up to and including `until`. */
 function findNamedEvent(timeline: Timeline, name: string, until: number): number | null {
   const found: number[] = [];
   timeline.visitEvents(0, until, (step, events) => {
@@ -129,10 +128,13 @@ function findNamedEvent(timeline: Timeline, name: string, until: number): number
 
 type ProcessValue = Extract<ClusterHost['state'], { readonly kind: 'process' }>['values'][string];
 
-/** Values that hold a process, or several. */
+/** The fields whose values are process addresses. */
 const ADDRESS_FIELDS: readonly string[] = ['coordinator', 'holder', 'predecessor', 'successors'];
 
-/** `S5.election`: what a process remembers, or the name of a process that it remembers. Of a list: `S1 S2`, or `2=5 7=3`. */
+/**
+ * Reads a path like `S5.election` from a process's state. Addresses become names, and lists become `S1 S2` or `2=5
+ * 7=3`.
+ */
 function readProcessValue(timeline: Timeline, step: number, path: string): string | number | null {
   const [host = '', field = ''] = path.split('.');
   const address = parseAddress(host);
@@ -147,26 +149,26 @@ function readProcessValue(timeline: Timeline, step: number, path: string): strin
   return Array.isArray(value) ? value.map(named).join(' ') : named(value);
 }
 
-/** A question of a scene with its key, in one language: what a course system, a spreadsheet or a sheet of paper needs. */
+/** A scene's question with its answer key, in one language, for export to a course system, a spreadsheet or paper. */
 export interface QuizItem {
   readonly text: string;
   readonly question: string;
-  /** Empty where it is answered on the picture or talked about. */
+  /** Empty if the question is answered by clicking in the picture, or is for discussion. */
   readonly choices: readonly string[];
-  /** Null where nobody can be right. */
+  /** Null if the question has no correct answer. */
   readonly key: QuizAnswerKey | null;
-  /** The key in words. */
+  /** The correct answer as text. */
   readonly right: string | null;
   readonly because: string;
-  /** The link to the moment at which it is asked; empty where the page has no address that others can open. */
+  /** A link to the moment at which the question is asked. Empty if the page has no public URL. */
   readonly link: string;
 }
 
 export type QuizAnswerKey =
-  /** The place of the right choice. */
+  /** `right` is the index of the correct choice. */
   | { readonly kind: 'choice'; readonly right: number }
   | { readonly kind: 'index'; readonly index: number }
-  /** Everything that can be ticked. At least one is right: where no server is, that is "nobody". */
+  /** All options that can be ticked. At least one is correct: if no server is, the "nobody" option is. */
   | { readonly kind: 'servers'; readonly options: readonly QuizServerOption[] };
 
 export interface QuizServerOption {

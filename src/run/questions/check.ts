@@ -6,9 +6,9 @@ import type { Timeline } from '../timeline/timeline.ts';
 import { evaluateQuestion } from './answer.ts';
 import { listQuestionParseErrors, parseQuestionOfStop } from './question.ts';
 
-/** What keeps a scene from being one that can be shown. */
+/** A problem that makes a scene unfit to be shown. */
 export type SceneProblem =
-  /** Something was to be done that could not be done then: the step that is not possible, and why. */
+  /** An action had no effect, with its step and the reason. */
   | { readonly kind: 'vain'; readonly step: number; readonly action: string; readonly reason: string }
   | { readonly kind: 'unreached'; readonly beat: number }
   | { readonly kind: 'undecided'; readonly beat: number; readonly holding: number }
@@ -18,11 +18,11 @@ export type SceneProblem =
   | { readonly kind: 'noBeats' }
   | { readonly kind: 'noTitle' };
 
-/** As far as a scene is played to find what is wrong with it. */
+/** How far a scene is simulated for validation. */
 const MAX_STEPS = 20_000;
 const MAX_TIME_US = 60_000_000;
 
-/** Plays a scene to its end and tells what is missing in it or not possible. The run has to be one of this scenario. */
+/** Simulates a scene to its end and lists what is missing or impossible. `timeline` must be a run of `scenario`. */
 export function validateScene(timeline: Timeline, scenario: Scenario): SceneProblem[] {
   const { beats = [], title = '', broken = [] } = scenario;
   timeline.extendTo({ atUs: MAX_TIME_US, steps: MAX_STEPS });
@@ -38,7 +38,7 @@ export function validateScene(timeline: Timeline, scenario: Scenario): SceneProb
   const { servers } = timeline.spec;
   const unreadable = listQuestionParseErrors(scenario, servers);
   found.push(...unreadable.map(({ beat, member }) => ({ kind: 'unreadable' as const, beat, member })));
-  // As on the page, a stop comes after the crashes, cuts and candidates of its time.
+  // As on the page, a stop comes after the crashes, cuts and elections at its time.
   const asked = new StopFinder(timeline, beats.map(triggerFromJson), () => true).all();
   const decided = new StopFinder(
     timeline,

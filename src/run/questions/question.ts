@@ -2,28 +2,28 @@ import { parseSceneQuery, type Query, type QueryParseResult } from '../query/com
 import type { QueryProblem } from '../query/syntax.ts';
 import { isClaimChoice, type Scenario, type StopJson } from '../scenario/types.ts';
 
-/** What a beat asks, read: what is to be found out when it is resolved. */
+/** The parsed question of a stop, to be evaluated when the question is resolved. */
 export type ParsedQuestion =
-  /** Which choice holds; one that no run decides is typed in. */
+  /** Multiple choice. For 'choice' the run determines the answer; for 'typed' the author has specified it. */
   | { readonly kind: 'choice'; readonly claims: readonly Query[] }
   | { readonly kind: 'typed'; readonly right: number }
-  /** Which index of the log. */
+  /** The answer is a log index. */
   | { readonly kind: 'index'; readonly index: Query }
-  /** Which servers: the condition is about each. */
+  /** The answer is the set of servers for which the condition holds. */
   | { readonly kind: 'servers'; readonly holds: Query }
-  /** Something to think or talk about. */
+  /** An open-ended question for reflection or discussion. */
   | { readonly kind: 'open' };
 
-/** A condition or value of a question that cannot be read. */
+/** An expression in a question that cannot be parsed. */
 export interface QuestionParseError {
   readonly beat: number;
-  /** Of the beat: `choices[1].holds`, `tap.servers`. */
+  /** Its path within the stop, such as `choices[1].holds` or `tap.servers`. */
   readonly member: string;
   readonly source: string;
   readonly problem: QueryProblem;
 }
 
-/** Null for a beat that asks nothing. */
+/** Parses a stop's question. Null if the stop has none. */
 export function parseQuestionOfStop(beat: StopJson, servers: number): ParsedQuestion | null {
   const parts = parseQueries(beat, servers);
   if (parts === null) return null;
@@ -39,7 +39,7 @@ export function parseQuestionOfStop(beat: StopJson, servers: number): ParsedQues
   return beat.answer === undefined ? { kind: 'open' } : { kind: 'typed', right: beat.answer };
 }
 
-/** What cannot be read in the questions of a scenario, each with its place: to be asked before it is opened. */
+/** Lists the parse errors in a scenario's questions, with their locations. Call before opening the scenario. */
 export function listQuestionParseErrors(scenario: Scenario, servers: number): QuestionParseError[] {
   return (scenario.beats ?? []).flatMap((json, beat) =>
     (parseQueries(json, servers) ?? []).flatMap(({ member, source, parsed }) =>
@@ -70,7 +70,9 @@ function parseQueries(beat: StopJson, servers: number): QuestionPart[] | null {
   );
 }
 
-/** What a question asks of the run. `perServer`: of each server, whose fields stand bare. */
+/**
+ * Parses an expression of a question and checks its type. With `perServer`, a server's fields can be used unqualified.
+ */
 export function parseQuestionQuery(
   source: string,
   servers: number,

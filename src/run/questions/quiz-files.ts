@@ -1,16 +1,16 @@
 import type { QuizAnswerKey, QuizItem, QuizServerOption } from './answer.ts';
 
-/** What the page says beside the texts of the scene. */
+/** Localized labels that the export adds to the scene's own texts. */
 export interface GiftExportLabels {
-  /** Of the link to the moment at which something is asked. */
+  /** The text of the link to the moment of a question. */
   readonly moment: string;
-  /** How an index is answered. */
+  /** Instructions for answering with a log index. */
   readonly typeIndex: string;
 }
 
 /**
- * In Moodle's GIFT format (https://docs.moodle.org/en/GIFT_format), which other course systems read, too: one block a
- * question, with an empty line between two. Moodle runs the HTML of questions, so that all texts are escaped twice.
+ * Exports questions in Moodle's GIFT format (https://docs.moodle.org/en/GIFT_format), which other course systems also
+ * read: one block per question, separated by blank lines. Moodle renders questions as HTML, so texts are escaped twice.
  */
 export function quizToGift(title: string, items: readonly QuizItem[], labels: GiftExportLabels): string {
   const name = title.replace(/\s+/g, ' ');
@@ -26,7 +26,7 @@ function formatStem({ text: situation, question, choices, key, link }: QuizItem,
   const parts = [text(situation), strong(question)];
   if (key?.kind === 'index') parts.push(text(labels.typeIndex));
   if (needsPicture(key)) parts.push(anchor(link, labels.moment));
-  // Without a right choice Moodle would refuse a question with choices: it is one to write about.
+  // Moodle rejects multiple choice without a correct option, so export it as an essay question.
   if (key === null) parts.push(...choices.map(text));
   return parts
     .filter((part) => part !== '')
@@ -38,23 +38,27 @@ function formatAnswers({ choices, key }: QuizItem): readonly string[] {
   if (key === null) return [];
   switch (key.kind) {
     case 'choice':
-      // Moodle would leave an empty one out.
+      // Moodle would drop an empty choice.
       return choices.map((choice, index) => `${index === key.right ? '=' : '~'}${text(choice) || '&nbsp;'}`);
     case 'index':
-      // With a margin of error: Moodle does not see an answer that is only a 0.
+      // Include a tolerance, because Moodle ignores an answer that is just 0.
       return [`=${key.index}:0`];
     case 'servers':
       return formatWeightedOptions(key.options);
   }
 }
 
-/** The right ones make the whole mark together, in the five places that Moodle wants; a wrong one takes all of it. */
+/**
+ * Splits full marks among the correct options, to the five decimals that Moodle requires. A wrong option costs 100 %.
+ */
 function formatWeightedOptions(options: readonly QuizServerOption[]): readonly string[] {
   const percent = Number((100 / options.filter(({ isRight }) => isRight).length).toFixed(5));
   return options.map(({ name, isRight }) => `~%${isRight ? percent : -100}%${text(name)}`);
 }
 
-/** Such a question links to the moment itself. The others do so only after the answer, which the run would give away. */
+/**
+ * These questions link to their moment in the stem. Others link only in the feedback, since the run reveals the answer.
+ */
 function needsPicture(key: QuizAnswerKey | null): boolean {
   return key?.kind === 'index' || key?.kind === 'servers';
 }
@@ -72,7 +76,7 @@ function anchor(link: string, label: string): string {
   return link === '' ? '' : `<a href${escapeGift(`="${escapeHtml(link)}"`)}>${text(label)}</a>`;
 }
 
-/** A text that stays text in the HTML of a question. A square bracket or percent sign at its start would mean something. */
+/** Escapes text for a question's HTML. A leading square bracket or percent sign would be interpreted by GIFT. */
 function text(value: string): string {
   return escapeGift(escapeHtml(value).replace(/^[[%]/, (sign) => `&#${sign.charCodeAt(0)};`));
 }
@@ -87,21 +91,21 @@ function escapeHtml(value: string): string {
     .replace(/\s*\n\s*/g, '<br>');
 }
 
-/** The characters with a meaning in GIFT. */
+/** Escapes GIFT's special characters. */
 function escapeGift(value: string): string {
   return value.replace(/[\\~=#{}:]/g, '\\$&');
 }
 
-/** The path of a category, where only the backslash and the slash have a meaning: two stand for one of the name. */
+/** Builds the category path. Only backslash and slash are special there, and are escaped by doubling. */
 function formatCategory(title: string): string {
   const name = escapeHtml(title).replaceAll('\\', '\\\\').replaceAll('/', '//').replace(/^\//, ' /');
   return name === '' ? 'Raftlight' : `Raftlight/${name}`;
 }
 
-/** Without it Excel reads UTF-8 as if it were the encoding of the system. */
+/** Without a BOM, Excel reads UTF-8 in the system's encoding. */
 const BYTE_ORDER_MARK = '\uFEFF';
 
-/** As a table, RFC 4180: one line a question, as many columns as the question with the most choices needs. */
+/** Exports questions as CSV (RFC 4180): one row per question, with enough columns for the one with the most choices. */
 export function quizToCsv(head: readonly string[], items: readonly QuizItem[], separator: ',' | ';' = ','): string {
   const maxChoices = Math.max(0, ...items.map(({ choices }) => choices.length));
   const letters = Array.from({ length: maxChoices }, (_, index) => String.fromCharCode(65 + index));
@@ -120,10 +124,13 @@ export function quizToCsv(head: readonly string[], items: readonly QuizItem[], s
   return BYTE_ORDER_MARK + lines.join('');
 }
 
-/** Formulas, in Japanese and Chinese systems also those of full width, and numbers that a spreadsheet takes for a date. */
+/**
+ * Matches what a spreadsheet would treat as a formula (including the full-width signs of Japanese and Chinese systems)
+ * or a date.
+ */
 const NOT_READ_AS_TEXT = /^\s*[=+\-@＝＋－＠]|^\d+(?:[-/:]\d+)+$/;
 
-/** After an apostrophe a spreadsheet takes everything as text. */
+/** A leading apostrophe makes a spreadsheet treat the value as text. */
 function escapeCell(value: string): string {
   const safe = NOT_READ_AS_TEXT.test(value) ? `'${value}` : value;
   return /[",;\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;

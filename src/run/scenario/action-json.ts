@@ -28,7 +28,7 @@ import {
   writeLatencyToJson,
 } from './units.ts';
 
-/** Between the actions of a scenario and those of the engine. What is read here has been validated. */
+/** Converts between the actions of a scenario and those of the engine. The JSON must already be validated. */
 
 export function triggerFromJson(place: TriggerJson): ActionTrigger {
   if (place.at !== undefined) return { atUs: msToUsOrThrow(place.at) };
@@ -37,7 +37,7 @@ export function triggerFromJson(place: TriggerJson): ActionTrigger {
   throw new Error('a place has "at", "afterStep" or "when"');
 }
 
-/** A member of an action as it is called in the engine, and how its value is read and written. */
+/** A field of an action: its name in the engine, and the conversions from and to JSON. */
 interface FieldCodec {
   readonly name: string;
   readonly read: (json: never) => unknown;
@@ -50,7 +50,7 @@ function fieldCodec<J, E>(name: string, read: (json: J) => E, write: (value: E) 
 
 const identity = <T>(value: T): T => value;
 
-/** The members of what befalls servers, messages and connections, by their names in a scenario. */
+/** The fields of actions on servers, messages and links, keyed by their names in a scenario. */
 const FIELD_CODECS: { readonly [name: string]: FieldCodec } = {
   server: fieldCodec('server', parseAddressOrThrow, formatAddress),
   from: fieldCodec('from', parseAddressOrThrow, formatAddress),
@@ -81,7 +81,7 @@ function getTimerName(timer: number): (typeof TIMER_NAMES)[number] {
   return name;
 }
 
-/** The members of what changes a connection, a disk or the switches of a server. */
+/** Reads the fields of an action that changes a link, a disk or a server's switches. */
 function changeFieldsFromJson(json: ScheduledActionJson): object {
   switch (json.do) {
     case 'setLink':
@@ -111,7 +111,7 @@ function changeFieldsToJson(action: ClusterAction): object {
   }
 }
 
-/** One entry of a scenario's actions; `both` directions of a connection are two actions of the engine. */
+/** Converts one entry of a scenario's actions. An action on `both` directions of a link becomes two engine actions. */
 export function scheduledActionsFromJson(json: ScheduledActionJson): readonly ClusterPlacedAction[] {
   const place = withRepeat(triggerFromJson(json), json);
   return actionsFromJson(json).map((action) => ({ place, action, ...(json.off === true && { off: true as const }) }));
@@ -168,7 +168,7 @@ function actionsFromJson(json: ScheduledActionJson): readonly ClusterAction[] {
   }
 }
 
-/** What a scenario says of a connection. */
+/** Converts a scenario's link settings to engine units. */
 export function linkChangeFromJson(
   json: Pick<ActionJsonOfKind<'setLink'>, 'latencyMs' | 'lossPercent' | 'duplicatePercent' | 'scriptMs'>,
 ): Partial<Omit<NetworkLink, 'cut'>> {
@@ -214,7 +214,7 @@ function actionToJson(action: ClusterAction): object {
   }
 }
 
-/** What a server or client is told, without whom it is told to. */
+/** Converts an order to JSON, without its recipient. */
 export function orderToJson(order: ClusterOrder): { readonly do: string; readonly [member: string]: unknown } {
   if (isClientOrder(order)) {
     const { operation, server, read } = order;
@@ -249,7 +249,7 @@ function linkChangeToJson(change: Partial<Omit<NetworkLink, 'cut'>>) {
   };
 }
 
-/** The member that names whom a change of the configuration is about. */
+/** For each kind of configuration change, the JSON field that names the affected server. */
 const TARGET_FIELD_BY_CHANGE = {
   addServer: 'add',
   addLearner: 'add',
@@ -258,7 +258,7 @@ const TARGET_FIELD_BY_CHANGE = {
   demote: 'voter',
 } as const;
 
-/** Actions by which a server is told to change the configuration. */
+/** The actions that order a server to change the configuration. */
 type ChangeJson = ActionJsonOfKind<keyof typeof TARGET_FIELD_BY_CHANGE | 'changeConfiguration'>;
 
 function changeFromJson(json: ChangeJson): ConfigurationChange {
@@ -267,14 +267,14 @@ function changeFromJson(json: ChangeJson): ConfigurationChange {
   return { kind: json.do, server: parseAddressOrThrow(String(members[TARGET_FIELD_BY_CHANGE[json.do]])) };
 }
 
-/** The inverse of `changeFromJson`, without the server that is told. */
+/** The inverse of `changeFromJson`, without the server that receives the order. */
 function configurationToJson(change: ConfigurationChange) {
   if (change.kind === 'setVoters')
     return { do: 'changeConfiguration' as const, voters: change.voters.map(formatAddress) };
   return { do: change.kind, [TARGET_FIELD_BY_CHANGE[change.kind]]: formatAddress(change.server) };
 }
 
-/** The edits of an action, in the order in which they are made. */
+/** Returns the edits of an `edit` action, in the order in which they are applied. */
 export function editsFromJson(json: ActionJsonOfKind<'edit'>): ServerEdit[] {
   const { currentTerm, votedFor, log, commitIndex, lastApplied, role, leaderId, votes, contents } = json;
   const edits: ServerEdit[] = [];
@@ -328,7 +328,7 @@ function entryToJson({ term, command }: Entry): EntryJson {
   return command.kind === 'noop' ? term : { term, command: formatCommand(command) };
 }
 
-/** A bare term is a no-op. */
+/** Converts a log entry from JSON. A bare term stands for a no-op. */
 export function entryFromJson(json: EntryJson): Entry {
   if (typeof json === 'number') return { term: json, command: NO_OP };
   return { term: json.term, command: parseCommandOrThrow(json.command) };

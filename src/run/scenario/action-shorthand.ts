@@ -3,16 +3,19 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type { ScheduledActionJson } from './types.ts';
 
 /**
- * Actions as people write them in a link: `crash-S1@300ms,cut-off-S2@1s` (docs/links.md). Only words and times are read
- * here. Whether a cluster has the servers that they name is checked as in every scenario.
+ * The shorthand for actions in hand-written links: `crash-S1@300ms,cut-off-S2@1s` (docs/links.md). Only the syntax is
+ * parsed here. Whether the named servers exist is checked by the normal scenario validation.
  */
 
 const MS_PER_UNIT = new Map(Object.entries({ ms: 1, s: 1000, sec: 1000, min: 60_000 }));
 const MAX_TIME_MS = 3_600_000;
-/** An act without a time comes so long after the one before, so that an election fits in between. */
+/** An action without a time follows the previous one after this delay, which leaves room for an election. */
 const DEFAULT_GAP_MS = 500;
 
-/** `300ms`, `1.5s` or `2min`, in milliseconds. A bare number could mean any of them, so only 0 may stand alone. */
+/**
+ * Parses `300ms`, `1.5s` or `2min` into milliseconds; null if invalid. A bare number is ambiguous, so only 0 may omit
+ * the unit.
+ */
 export function parseDurationMs(written: string): number | null {
   const [, digits, unit = ''] = /^(\d+(?:[.,]\d+)?|\.\d+)\s*([a-z]*)$/.exec(written.trim().toLowerCase()) ?? [];
   const number = Number(digits?.replace(',', '.'));
@@ -29,7 +32,7 @@ const SERVERS = '((?:s\\d|leader)(?: (?:s\\d|leader))*)';
 const normalizeName = (word = ''): string => (word.toLowerCase() === 'leader' ? 'leader' : word.toUpperCase());
 const normalizeNames = (words = ''): string[] => words.trim().split(' ').map(normalizeName);
 
-/** The word for what can be done to one server, and its action. */
+/** The keyword of each action on a single server. */
 const SERVER_ACTIONS: { readonly [word: string]: Members } = {
   crash: { do: 'crash' },
   restart: { do: 'restart' },
@@ -43,7 +46,7 @@ const MESSAGE_ACTIONS = ['drop', 'hold', 'release', 'deliver', 'duplicate'];
 const COMMANDS = ['set', 'get', 'add', 'delete', 'cas'];
 const FIRST_WORDS = [...Object.keys(SERVER_ACTIONS), 'cut', 'restore', 'partition', ...MESSAGE_ACTIONS, ...COMMANDS];
 
-/** Each form of an act, with one space between its words. */
+/** The pattern and parser of each action form. Words are separated by single spaces. */
 const FORMS: readonly (readonly [string, FormParser])[] = [
   ...Object.entries(SERVER_ACTIONS).map(([word, action]): [string, FormParser] => [
     `${word.replace('-', ' ?')} ${SERVER}`,
@@ -88,10 +91,13 @@ const FORMS: readonly (readonly [string, FormParser])[] = [
   ],
 ];
 
-/** Why an act cannot be read: its time, or its words, of which the first may be nearly one that is known. */
+/**
+ * Why an action could not be parsed: an invalid time, or invalid words. `meant` is the keyword closest to the first
+ * word.
+ */
 export type ActionShorthandError = { readonly kind: 'time' } | { readonly kind: 'act'; readonly meant: string | null };
 
-/** Reads one act in a cluster of so many servers. `afterMs` is the time of the act before it. */
+/** Parses one action for a cluster of this many servers. `afterMs` is the time of the previous action. */
 export function parseActionShorthand(
   written: string,
   servers: number,
@@ -112,7 +118,9 @@ export function parseActionShorthand(
   return fail({ kind: 'act', meant: FIRST_WORDS.includes(first) ? null : findClosestName(first, FIRST_WORDS) });
 }
 
-/** What `readAct` turns into these actions again, with commas between; null if one of them has no words. */
+/**
+ * Formats actions as a comma-separated list that `parseActionShorthand` can read. Null if any action has no shorthand.
+ */
 export function formatActionsShorthand(actions: readonly ScheduledActionJson[], servers: number): string | null {
   const texts: string[] = [];
   for (const action of actions) {
@@ -123,7 +131,7 @@ export function formatActionsShorthand(actions: readonly ScheduledActionJson[], 
     const short = parseActionShorthand(shorter, servers);
     texts.push(short.ok && isSame(short.value, action) ? shorter : text);
   }
-  // The page cuts and restores a connection in one direction after the other.
+  // The page cuts and restores a link as two one-way actions, so merge such pairs.
   return texts.join(',').replace(/\b(cut|restore)-(S\d)-to-(S\d)(@[^,]+),\1-\3-to-\2\4(?=,|$)/g, '$1-$2-$3$4');
 }
 

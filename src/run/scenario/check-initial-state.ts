@@ -13,7 +13,7 @@ function entryTerm(entry: EntryJson): number {
   return typeof entry === 'number' ? entry : entry.term;
 }
 
-/** Explicit states: a server can only stand where Raft, or one of its broken variants, can get it. */
+/** Checks that each server's initial state is one that Raft, or one of its broken variants, can reach. */
 export function checkInitialServers(scenario: Scenario, voters: readonly string[], problems: ProblemCollector): void {
   if (typeof scenario.servers === 'number') return;
   scenario.servers.forEach(({ id, state }, index) => {
@@ -154,7 +154,7 @@ function checkProgress(id: string, state: ServerStateJson, path: JsonPath, probl
   }
 }
 
-/** A message under way is between two servers, and its parts fit its term. */
+/** Checks that an initial message is between two different servers and that its fields are consistent with its term. */
 export function checkInitialMessage(message: MessageJson, path: JsonPath, problems: ProblemCollector): void {
   if (message.from === message.to) problems.add([...path, 'to'], 'a server sends no messages to itself');
   if (message.type === 'RequestVoteRequest' || message.type === 'PreVoteRequest') {

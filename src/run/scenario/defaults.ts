@@ -1,6 +1,9 @@
 import type { Scenario } from './types.ts';
 
-/** What a first visit shows: five servers, "paper basics". With this seed S1 is elected first, early. */
+/**
+ * The scenario shown on a first visit: five servers with the "paper basics" preset. With this seed, S1 is elected
+ * first, and early.
+ */
 export const defaultScenario: Scenario = {
   raftlight: 1,
   title: 'Five servers',
@@ -11,7 +14,10 @@ export const defaultScenario: Scenario = {
   network: { latencyMs: [10, 15] },
 };
 
-/** A cluster that starts empty, as a search needs it that breaks a rule. */
+/**
+ * Returns the default scenario with this many servers and no title, as the starting point of a search with a broken
+ * rule.
+ */
 export function emptyClusterScenario(servers: number): Scenario {
   const { title: _, ...ordinary } = defaultScenario;
   return { ...ordinary, servers };

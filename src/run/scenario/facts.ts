@@ -21,12 +21,12 @@ const FACTS: { readonly [type: string]: FactMembers } = {
   ...SESSION_NOTES,
 };
 
-/** Every type of trace event, with the members that a condition can compare. */
+/** Every type of trace event, with the scalar fields that a condition can compare. */
 export const FACT_FIELDS: { readonly [type: string]: FactFields } = Object.fromEntries(
   Object.entries(FACTS).map(([type, members]) => [type, scalarFields(members)]),
 );
 
-/** What a text of an event can say, if it is one of a few; otherwise nothing. */
+/** Returns the allowed values of an event's enum field, or an empty list for any other field. */
 export function getFactFieldOptions(type: string, field: string): readonly string[] {
   return FACTS[type]?.[field]?.options ?? [];
 }
@@ -37,7 +37,7 @@ function scalarFields(members: FactMembers): FactFields {
   );
 }
 
-/** The members of a kind of event, or null when there is no such kind. */
+/** Returns the scalar fields of an event type, or null if there is no such type. */
 export function getFactFields(type: string): FactFields | null {
   return Object.hasOwn(FACT_FIELDS, type) ? (FACT_FIELDS[type] ?? null) : null;
 }

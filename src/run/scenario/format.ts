@@ -15,8 +15,8 @@ import {
 const WIDTH = 100;
 
 /**
- * The canonical form of a scenario: defaults left out, one way to say each thing, members in their order. It means the
- * same run, and two scenarios that say the same become deeply equal.
+ * Returns the canonical form of a scenario: defaults omitted, one spelling for each value, properties in schema order.
+ * It describes the same run, and equivalent scenarios become deeply equal.
  */
 export function canonicalScenario(scenario: Scenario): Scenario {
   const canonical = canonicalValue(scenarioSchema, withoutImplied(scenario)) as Scenario;
@@ -27,7 +27,7 @@ export function canonicalScenario(scenario: Scenario): Scenario {
 
 type Loose<T> = { readonly [K in keyof T]: T[K] | undefined };
 
-/** Leaves out what follows from other members. The schema knows the defaults that are always the same. */
+/** Omits values that follow from other properties. Constant defaults are handled by the schema. */
 function withoutImplied(scenario: Scenario): object {
   const { servers, messages = [], raft } = scenario;
   const voters = getInitialVoters(scenario);
@@ -43,7 +43,7 @@ function withoutImplied(scenario: Scenario): object {
   };
 }
 
-/** Whoever sends a request is its candidate or leader. */
+/** Omits `candidateId` or `leaderId` if it equals the sender. */
 function messageWithoutImplied(message: MessageJson): object {
   if ('candidateId' in message && message.candidateId === message.from) return { ...message, candidateId: undefined };
   return 'leaderId' in message && message.leaderId === message.from ? { ...message, leaderId: undefined } : message;
@@ -67,14 +67,14 @@ function stateWithoutImplied(id: string, state: ServerStateJson): ServerStateJso
 }
 
 /**
- * A scenario as it is saved: canonical, so that saving what was read changes nothing and a diff shows what is
- * different. JSON, two spaces; what fits into a line stands in one.
+ * Formats a scenario for saving. The output is canonical, so a load and save changes nothing and diffs are meaningful.
+ * It is JSON indented by two spaces, with any value that fits on one line kept on one line.
  */
 export function formatScenario(scenario: Scenario): string {
   return `${prettyPrint(canonicalScenario(scenario), '', 0)}\n`;
 }
 
-/** `used` is how much of the line is taken already. */
+/** `used` is the number of characters already on the line, excluding the indent. */
 function prettyPrint(value: unknown, indent: string, used: number): string {
   const line = printOneLine(value);
   if (typeof value !== 'object' || value === null) return line;

@@ -12,33 +12,34 @@ import { type LinkViewOptions, parseSceneLink, type SceneLink } from './scene-li
 import { type Scenario, type ScheduledActionJson, serverCount } from './types.ts';
 
 /**
- * Links that people write by hand: `#/run?servers=5&seed=7&break=commitOldTerm&at=2s` (docs/links.md). Order and letter
- * case do not matter. A part that is not understood is left out and reported, and the rest opens: nothing is guessed.
+ * Parses hand-written links: `#/run?servers=5&seed=7&break=commitOldTerm&at=2s` (docs/links.md). Order and letter case
+ * do not matter. A parameter that is not understood is ignored and reported, and the rest of the link opens; nothing is
+ * guessed.
  */
 
-/** What a value has to look like. The page has a sentence for each. */
+/** The expected format of a value. The page has an error message for each. */
 type Expected = 'number' | 'time' | 'range' | 'onOrOff' | 'rule' | 'act' | 'stop' | 'find';
 
-/** A part of a link that was left out, and why. `meant` is a word that is nearly the same. */
+/** A link parameter that was ignored, and why. `meant` is the closest valid word. */
 export type LinkParamWarning = { readonly written: string; readonly meant?: string | null } & (
   | { readonly kind: 'name' | 'oneOf'; readonly known: readonly string[] }
   | { readonly kind: 'twice' | Expected }
-  /** It can be read, but no scenario can have it. The reason is in English. */
+  /** The value was parsed, but fails scenario validation. The reason is in English. */
   | { readonly kind: 'refused'; readonly reason: string }
 );
 
-/** Where a run is to stand: at a time, after an event, or at a stop of a scene, counted from 1. */
+/** Where to open a run: at a time, after an event, or at a stop of a scene (counted from 1). */
 export type LinkMoment = { readonly atMs: number } | { readonly event: number } | { readonly stop: number };
 
-/** What a link asks of a tool, which alone knows its tasks, or what it can search for. */
+/** A request that the link passes on to a tool, since only the tool knows its tasks or search goals. */
 export type LinkToolRequest =
   | { readonly kind: 'task'; readonly name: string; readonly acts: string; readonly moment: LinkMoment | null }
-  /** `hasCluster`: the link says more about the cluster than which rule it breaks. */
+  /** `hasCluster` is true if the link specifies more about the cluster than its broken rules. */
   | { readonly kind: 'search'; readonly find: string; readonly hasCluster: boolean };
 
 export interface HandwrittenLink {
   readonly kind: 'written';
-  /** Null for a task. */
+  /** The scenario or scene to open. Null for a task link. */
   readonly opens: Scenario | SceneLink | null;
   readonly moment: LinkMoment | null;
   readonly view: LinkViewOptions;
@@ -60,10 +61,10 @@ const CLUSTER_PARAMS = [
   'latency',
   'loss',
 ];
-/** What stands in the links of scenes that the page makes. */
+/** The parameters of the scene links that the page generates. */
 const GENERATED_PARAMS = ['s', 'u', 'h', 'p', 'list'];
 const PARAM_ALIASES = new Map(Object.entries({ l: 'language', lang: 'language', m: 'mode', t: 'theme' }));
-/** The names that each kind of link takes. A switch of Raft goes by its own name. */
+/** The parameters that each kind of link accepts. Raft switches are accepted under their own names. */
 const PARAMS_BY_KIND = {
   run: [...CLUSTER_PARAMS, ...MOMENT_PARAMS, ...VIEW_PARAMS],
   search: ['find', ...CLUSTER_PARAMS, ...MOMENT_PARAMS, ...VIEW_PARAMS],
@@ -72,18 +73,18 @@ const PARAMS_BY_KIND = {
 };
 type Kind = keyof typeof PARAMS_BY_KIND;
 const LIST_PARAMS = ['break', 'do'];
-/** Longer links are not written by hand. */
+/** Longer links are assumed not to be hand-written. */
 const MAX_HANDWRITTEN_LENGTH = 10_000;
 
 /** `commit-old-term` and `COMMITOLDTERM` both mean `commitOldTerm`. */
 const normalizeWord = (word: string): string => word.toLowerCase().replace(/[-_\s+]/g, '');
 
-/** The one of these words that was written, in whatever letter case and with or without hyphens. */
+/** Finds the word that matches the input, ignoring letter case, hyphens, underscores and spaces. */
 export function findWordIgnoringCase<W extends string>(written: string, words: readonly W[]): W | undefined {
   return words.find((word) => normalizeWord(word) === normalizeWord(written));
 }
 
-/** The parts of a link by their names, and all that is wrong with them. */
+/** The parameters of a link by name, and the warnings collected while parsing them. */
 class LinkParams {
   readonly slips: LinkParamWarning[] = [];
   private readonly values = new Map<string, string>();
@@ -91,7 +92,7 @@ class LinkParams {
   constructor(kind: Kind, query: string) {
     const known = PARAMS_BY_KIND[kind];
     const names = [...known, ...(kind === 'scene' ? GENERATED_PARAMS : kind === 'task' ? [] : SWITCH_NAMES)];
-    // Two ampersands belong to a condition, unless another name follows.
+    // `&&` is an operator in a condition, unless another parameter name follows.
     for (const written of query.split(/&+(?=\s*[\w-]+\s*=(?!=))|(?<!&)&(?!&)|[;?]/).map((part) => part.trim())) {
       const [, given = '', value = ''] = /^([^=:]*)[=:]?(.*)$/s.exec(written) ?? [];
       const name = findWordIgnoringCase(PARAM_ALIASES.get(normalizeWord(given)) ?? given, names);
@@ -112,7 +113,7 @@ class LinkParams {
     return this.values.get(name);
   }
 
-  /** The value of a name; undefined if it is absent, or a slip. */
+  /** Parses a parameter. Returns undefined if it is absent or invalid, and records a warning in the latter case. */
   read<T>(name: string, kind: Expected, read: (text: string) => T | null): T | undefined {
     const text = this.text(name);
     const value = text === undefined ? undefined : read(text);
@@ -128,7 +129,7 @@ class LinkParams {
   }
 }
 
-/** Names of one letter are near to everything. */
+/** Skips one-letter names, which would be close to everything. */
 function findClosestParam(given: string, names: readonly string[]): string | null {
   const long = names.filter((name) => name.length > 1);
   return (
@@ -141,19 +142,21 @@ function findClosestParam(given: string, names: readonly string[]): string | nul
 
 const LINK_PATTERN = /^#\/?(run|search|scene|task)s?(?:\/([^?&=]*))?(?:[?&/](.*))?$/is;
 
-/** Null for every link that was not written by hand, also for that of a scene as the page makes it. */
+/** Parses a hand-written link. Returns null for any other link, including a scene link generated by the page. */
 export function parseHandwrittenLink(hash: string): Result<HandwrittenLink, LinkProblem> | null {
   if (hash.length > MAX_HANDWRITTEN_LENGTH) return null;
   const alone = cleanWrittenLink(hash);
   const [, word = '', path = '', query = ''] = LINK_PATTERN.exec(alone) ?? [];
   const kind = findWordIgnoringCase(word, ['run', 'search', 'scene', 'task'] as const);
-  // What stands behind `#/run/` is a packed run, or what is left of one.
+  // `#/run/` is followed by a packed run, or by a damaged remainder of one.
   if (kind === undefined || (kind === 'run' && !/^#\/?runs?\/?[?&]/i.test(alone))) return null;
   const params = new LinkParams(kind, query);
   return kind === 'scene' ? parseSceneUnlessGenerated(hash, path, query, params) : ok(buildLink(kind, path, params));
 }
 
-/** The reader of made links undoes more of what happens to a link on its way, so it gets all that it can read whole. */
+/**
+ * The parser for generated links repairs more kinds of mangling, so it gets every link that it can parse completely.
+ */
 function parseSceneUnlessGenerated(hash: string, path: string, query: string, params: LinkParams) {
   const generated = parseSceneLink(extractLinkPath('scene', decodeMangledLink(hash)) ?? '');
   if (generated.ok && hasOnlyGeneratedParams(query)) return null;
@@ -180,7 +183,7 @@ function buildLink(kind: Exclude<Kind, 'scene'>, path: string, params: LinkParam
   return { ...link, opens: buildScenario(params), request };
 }
 
-/** A mail can break a line in the middle of a name. */
+/** Ignores a name followed by a line break, because mail can wrap a line in the middle of a name. */
 function hasOnlyGeneratedParams(query: string): boolean {
   const names = [...query.matchAll(/(?:^|[&?])([A-Za-z_]+)=(?![\r\n])/g)].map(([, name = '']) => name);
   return names.every((name) => [...GENERATED_PARAMS, 'l', 'm', 't'].includes(name) || isTrackingParameter(name));
@@ -222,7 +225,7 @@ function parseView(params: LinkParams): LinkViewOptions {
   return { ...(language !== undefined && { language }), ...(mode && { mode }), ...(theme && { theme }) };
 }
 
-/** `10-15ms`, `10ms-15ms`, or one time. */
+/** Parses `10-15ms`, `10ms-15ms`, or a single time. */
 function parseRange(text: string): number | [number, number] | null {
   const [first = '', second, ...more] = text.split(/\.\.|[-–]/);
   if (second === undefined) return parseDurationMs(first);
@@ -240,7 +243,7 @@ function parseSwitch(name: SwitchName, params: LinkParams): unknown {
   return params.read(name, 'onOrOff', isOn);
 }
 
-/** The cluster of the first visit, with one part of the link after the other. */
+/** Starts from the default five-server cluster and applies the link's parameters one by one. */
 function buildScenario(params: LinkParams): Scenario {
   let scenario = emptyClusterScenario(5);
   const change = (name: string, value: unknown, members: (value: unknown) => object): void => {
@@ -281,10 +284,12 @@ function applyIfValid(scenario: Scenario, members: object, written: string, slip
   return parsed.ok ? parsed.value : scenario;
 }
 
-/** The scenario with these acts, which commas separate. Those that cannot be read or done there are added to `slips`. */
+/**
+ * Adds comma-separated shorthand actions to a scenario. Those that are malformed or invalid are reported in `slips`.
+ */
 export function addShorthandActions(start: Scenario, acts: string, slips: LinkParamWarning[]): Scenario {
   const actions: ScheduledActionJson[] = [];
-  // The comma of `1,5s` separates nothing.
+  // The comma in `1,5s` is a decimal comma, not a separator.
   for (const written of acts.split(/,(?!\d)/).filter((act) => act.trim() !== '')) {
     const read = parseActionShorthand(written, serverCount(start), actions.findLast(({ at }) => at !== undefined)?.at);
     if (!read.ok) slips.push({ ...read.error, written });

@@ -3,8 +3,8 @@ import type { JsonSchema } from './schema-builders.ts';
 import type { SchemaNode } from './schema-walk.ts';
 
 /**
- * The format of scenarios as JSON Schema, with which editors complete and check a file while it is written. It says what
- * each member can be; what refers to something else in the file is checked when the file is opened.
+ * Returns the scenario format as JSON Schema, for completion and validation in editors. It covers the shape of each
+ * property; cross-references are checked only when the file is opened.
  */
 export function scenarioJsonSchema(): JsonSchema {
   const shared = new JsonSchemaBuilder();
@@ -18,7 +18,7 @@ export function scenarioJsonSchema(): JsonSchema {
   };
 }
 
-/** Objects that stand in several places are written once. */
+/** Converts schema nodes to JSON Schema. Objects that are used in several places become shared definitions. */
 class JsonSchemaBuilder {
   private readonly names = new Map<SchemaNode, string>();
   private readonly written = new Map<string, JsonSchema>();
@@ -53,7 +53,7 @@ class JsonSchemaBuilder {
     };
   }
 
-  /** An object by its name among the definitions; everything else as it is. */
+  /** Returns a `$ref` to a shared definition for an object, and the inline schema for anything else. */
   private convertOrRef(node: SchemaNode): JsonSchema {
     if (node.members === undefined) return this.convert(node);
     const known = this.names.get(node);

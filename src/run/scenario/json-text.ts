@@ -3,16 +3,16 @@ import { lowerBound } from '../../base/arrays.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { formatJsonPath, type JsonPath, MAX_PROBLEMS, type ScenarioProblem } from './problem.ts';
 
-/** What a text says, and where in it each part stands. */
+/** A parsed JSON text that can map paths back to source positions. */
 export interface ParsedJsonText {
   readonly value: unknown;
-  /** Names that stand twice in one object. The last one counts. */
+  /** Warnings about duplicate keys in an object. The last value wins. */
   readonly repeated: readonly ScenarioProblem[];
-  /** The same problems, with the places that they have in the text. */
+  /** Adds the line and column to each problem. */
   readonly locate: (problems: readonly ScenarioProblem[]) => readonly ScenarioProblem[];
 }
 
-/** JSON as people write it: comments and a comma after the last member do no harm. */
+/** Parses hand-written JSON, allowing comments and trailing commas. */
 export function parseLenientJson(text: string): Result<ParsedJsonText, readonly ScenarioProblem[]> {
   const source = new LocatedText(text);
   const quick = tryParseStrict(text);
@@ -27,8 +27,8 @@ export function parseLenientJson(text: string): Result<ParsedJsonText, readonly 
 }
 
 /**
- * Reads another file that people write as JSON, as leniently as a scenario: in any encoding and with comments. What
- * `check` finds wrong gets its place in the text.
+ * Parses a hand-written JSON file as leniently as a scenario: in any encoding and with comments. The problems that
+ * `check` reports get their line and column.
  */
 export function parseLenientJsonFile<Value>(
   bytes: Uint8Array,
@@ -40,7 +40,7 @@ export function parseLenientJsonFile<Value>(
   return checked.ok ? checked : fail(read.value.locate(checked.error));
 }
 
-/** The text of a file, and whether its encoding is a guess. */
+/** Decodes a file as UTF-16, UTF-8 or Windows-1252. `isGuess` is true for the Windows-1252 fallback. */
 export function decodeFileText(bytes: Uint8Array): { readonly text: string; readonly isGuess: boolean } {
   const [first, second] = bytes;
   const isUtf16 = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
@@ -51,12 +51,15 @@ export function decodeFileText(bytes: Uint8Array): { readonly text: string; read
   try {
     return { text: new TextDecoder('utf-8', { fatal: true }).decode(bytes), isGuess: false };
   } catch {
-    // Older editors save without saying how. This is the encoding that nearly all of them use in the West.
+    // Older editors save without marking the encoding. Nearly all Western ones use this one.
     return { text: new TextDecoder('windows-1252').decode(bytes), isGuess: true };
   }
 }
 
-/** Plain JSON in which every name counts. Reading a text with all its places takes ten times as long. */
+/**
+ * Fast path for strict JSON without duplicate keys; returns null otherwise. Parsing with source positions is ten times
+ * slower.
+ */
 function tryParseStrict(text: string): { readonly value: unknown } | null {
   try {
     const value = JSON.parse(text) as unknown;
@@ -87,7 +90,7 @@ class LocatedText {
     this.lineStarts = starts;
   }
 
-  /** The text as a tree, or what is wrong with it: one problem a line, since one slip leads to several. */
+  /** Parses the text into a tree, or returns the syntax errors: at most one per line, since one typo causes several. */
   read(): Result<Node, readonly ScenarioProblem[]> {
     const errors: ParseError[] = [];
     const tree = tryParseTree(this.text, errors);
@@ -134,7 +137,7 @@ class LocatedText {
     const offsets = new Map<string, number>();
     visit(tree, [], (node, path) => offsets.set(formatJsonPath(path), node.offset));
     const located = problems.map((problem) => {
-      // What is missing has no place of its own; the object that lacks it has one.
+      // A missing property has no position, so use that of the nearest existing parent.
       let { path } = problem;
       while (path !== '' && !offsets.has(path)) path = path.replace(/(^|\.)[^.[\]]*$|\[[^[\]]*\]$/, '');
       return { ...problem, ...this.positionAt(offsets.get(path) ?? 0) };
@@ -147,11 +150,11 @@ function tryParseTree(text: string, errors: ParseError[]): Node | undefined | 't
   try {
     return parseTree(text, errors, { allowTrailingComma: true });
   } catch {
-    return 'tooDeep'; // the library calls itself for each level
+    return 'tooDeep'; // The parser recurses once per level and has overflowed the stack.
   }
 }
 
-/** No scenario goes deeper. A text can go so deep that following it would exhaust the program. */
+/** No scenario is nested deeper. The limit prevents a stack overflow on deeply nested input. */
 const MAX_DEPTH = 20;
 
 function visit(node: Node, path: JsonPath, callback: (node: Node, path: JsonPath) => void): void {
@@ -164,7 +167,7 @@ function visit(node: Node, path: JsonPath, callback: (node: Node, path: JsonPath
   });
 }
 
-/** By the number that the library gives to each kind of error. */
+/** Error messages, indexed by the parser's error code. */
 const SYNTAX_MESSAGES: readonly (string | undefined)[] = [
   undefined,
   'expected a value: texts and names stand in straight double quotes',

@@ -6,17 +6,17 @@ import type { LessonProtocol } from '../../engine/protocols/process.ts';
 import { SCENARIO_DEFAULTS } from './published.ts';
 import { type Scenario, serverCount } from './types.ts';
 
-/** Most runs are Raft's: a small protocol is loaded when a scenario first names it. */
+/** The lesson protocols loaded so far. Most runs use Raft, so each is loaded only when a scenario first names it. */
 const loaded = new Map<ProtocolName, ProtocolFactory>();
 
-/** What comes with the first of them: the page adds their words. */
+/** Runs whenever a lesson is loaded. The page sets it to load the lessons' texts. */
 let loadTexts = (): Promise<void> => Promise.resolve();
 
 export function setLessonTextsLoader(load: () => Promise<void>): void {
   loadTexts = load;
 }
 
-/** To be waited for before a scenario with a lesson is turned into a spec; nothing to wait for without one. */
+/** Loads the scenario's lesson protocol, if it has one. Must be awaited before the scenario is converted to a spec. */
 export async function loadLesson({ lesson }: Pick<Scenario, 'lesson'>): Promise<void> {
   if (lesson === undefined) return;
   const load = async (): Promise<ProtocolFactory> =>
@@ -25,7 +25,7 @@ export async function loadLesson({ lesson }: Pick<Scenario, 'lesson'>): Promise<
   loaded.set(lesson.protocol, factory);
 }
 
-/** What the servers of a scenario run instead of Raft. */
+/** Creates the protocol that the scenario's servers run instead of Raft. Returns an empty object if there is none. */
 export function createLessonProtocol(scenario: Scenario): { readonly lesson?: LessonProtocol } {
   const { lesson, seed = SCENARIO_DEFAULTS.seed } = scenario;
   if (lesson === undefined) return {};

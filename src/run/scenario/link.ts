@@ -35,36 +35,42 @@ import { integerSchema, listSchema, objectSchema, plainObjectSchema, textSchema 
 import type { Scenario, ScheduledActionJson } from './types.ts';
 
 /**
- * Links: everything after `#`, so that nothing of it is sent to a server (docs/scenario-format.md). `#/scene/<id>` opens
- * the library; `#/run/v1.<payload>.<checksum>` carries a scenario and a moment of it. Compression is handed in, so that
- * this layer stays pure.
+ * Links keep all their data after the `#`, so that none of it is sent to a server (docs/scenario-format.md).
+ * `#/scene/<id>` opens a scene of the library; `#/run/v1.<payload>.<checksum>` carries a scenario and a position in its
+ * run. Compression is injected, so that this layer stays pure.
  */
 
-/** Changes only with a decision on record: when the engine runs a published scenario differently. */
+/** Increased, with a recorded decision, only when the engine runs a published scenario differently. */
 const ENGINE_VERSION = 1;
 const LINK_VERSION = 1;
-/** With steps chosen by hand packed apart: a page that does not know them must not open the rest. */
+/**
+ * The version of links with separately packed step choices. A page that does not understand them must reject the whole
+ * link.
+ */
 const LINK_VERSION_WITH_CHOICES = 2;
 
-/** A link that is longer may not survive being sent; a file is offered instead. In characters, for the whole address. */
+/**
+ * The maximum length of a whole URL in characters. A longer link may not survive being sent, so a file is offered
+ * instead.
+ */
 const MAX_LINK_LENGTH = 2_000;
-/** Longer ones are not even looked at. */
+/** Longer links are rejected without being parsed. */
 const MAX_DECODED_LENGTH = 1_000_000;
-/** What a payload may inflate to, in bytes; a decompression bomb stops here. */
+/** The maximum inflated size of a payload in bytes, as a guard against decompression bombs. */
 const MAX_INFLATED_BYTES = 1_048_576;
 
 export interface RunLink {
   readonly kind: 'run';
   readonly scenario: Scenario;
   readonly position: LinkPosition;
-  /** The engine that made the link. */
+  /** The version of the engine that created the link. */
   readonly engine: number;
-  /** `stateHash` at the position, as that engine computed it: when it differs here, the page says so. */
+  /** The `stateHash` at the position, as computed by that engine. The page warns if its own hash differs. */
   readonly fingerprint: string;
   /** The name of the branch, if it has one. */
   readonly branch: string | null;
   readonly view: LinkViewOptions;
-  /** After its steps that were chosen by hand another state is computed here than by that engine. */
+  /** True if replaying the link's manually chosen steps gives a different state than it did in the original engine. */
   readonly choicesDiffer?: boolean;
 }
 
@@ -81,7 +87,7 @@ export function isLinkTooLong(address: string): boolean {
   return address.length > MAX_LINK_LENGTH;
 }
 
-/** The link of any run, with its scenario in it. */
+/** Returns the URL hash of a link that embeds the run's scenario. */
 export async function encodeRunLink(
   link: Omit<RunLink, 'kind' | 'engine'>,
   compression: Compression,
@@ -114,7 +120,7 @@ export async function encodeRunLink(
 
 const ACTIONS_PER_SLICE = 500;
 
-/** The canonical form, with pauses between the actions: a script may have written 20,000 of them. */
+/** Canonicalizes a scenario with pauses between batches of actions, because a generated one may have 20,000 of them. */
 async function canonicalizeInSlices(scenario: Scenario, pause: ProgressYield): Promise<Scenario> {
   const { actions: all = [] } = scenario;
   if (all.length <= ACTIONS_PER_SLICE) return canonicalScenario(scenario);
@@ -131,7 +137,7 @@ function computeChecksum(packed: string): string {
   return hash64(packed).slice(0, 8);
 }
 
-/** JSON needs no character beyond ASCII: the others are written as \uXXXX. */
+/** Encodes JSON as ASCII bytes, escaping all other characters as \uXXXX. */
 function asciiBytes(json: string): Uint8Array {
   const ascii = json.replace(/[^ -~]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
   const bytes = new Uint8Array(ascii.length);
@@ -139,7 +145,7 @@ function asciiBytes(json: string): Uint8Array {
   return bytes;
 }
 
-/** Reads what stands after the address, `#` included. Whatever it is, the outcome is a link or a sentence. */
+/** Parses a URL hash, including the `#`. Any input yields either a link or a problem with a message. */
 export async function parseLink(
   hash: string,
   compression: Compression,
@@ -153,7 +159,7 @@ export async function parseLink(
   if (scene !== null) return parseSceneLink(scene);
   const run = extractLinkPath('run', plain);
   if (run !== null) return parseRunLink(run, compression, pause);
-  // Nothing but punctuation, or what a page with the link has added to every address.
+  // Treat as the home page: only punctuation, or a query or text fragment that the referring site appended.
   if (/^[^A-Za-z0-9?]*(?:(?:\?|:~:).*)?$/s.test(plain)) return ok({ kind: 'home' });
   return failWithLinkProblem(/^#\/(?:s|sc|sce|scen|scene|r|ru|run)$/.test(plain) ? 'cutOff' : 'foreign');
 }
@@ -178,7 +184,10 @@ interface RunParts {
   readonly packed: string;
 }
 
-/** Finds the reading whose checksum holds. If there is none, the likeliest one says what has happened to the link. */
+/**
+ * Finds the repaired candidate with a valid checksum. If there is none, the most likely candidate determines the
+ * problem.
+ */
 function findRunParts(received: string): Result<RunParts, LinkProblem> {
   let likeliest: { readonly version: number; readonly checksum: string | undefined } | null = null;
   for (const candidate of runLinkCandidates(received)) {
@@ -192,7 +201,7 @@ function findRunParts(received: string): Result<RunParts, LinkProblem> {
   }
   if (likeliest === null) return failWithLinkProblem(/^v?\d*$/.test(received) ? 'cutOff' : 'foreign');
   if (likeliest.version < LINK_VERSION) return failWithLinkProblem('foreign');
-  // Programs that show a long address in short put dots for what they leave out.
+  // Programs that abbreviate a long URL put dots in place of the omitted part.
   const isShortened = /(?:…|\.\.)[\w-]/.test(received);
   return failWithLinkProblem(likeliest.checksum === undefined || isShortened ? 'cutOff' : 'changed');
 }
@@ -249,7 +258,7 @@ function parseLinkedScenario(json: unknown): LinkedScenario {
   return fail(`The scenario in this link cannot be opened${reason}`);
 }
 
-/** Choices are found again by playing the run. What comes of it is read like every other scenario. */
+/** Restores the packed choices by replaying the run, and validates the result like any other scenario. */
 async function restoreChoices(
   { scenario }: { readonly scenario: Scenario },
   choices: PackedChoices,
@@ -275,7 +284,7 @@ function readJson(bytes: Uint8Array): unknown {
   }
 }
 
-/** base64url (RFC 4648, section 5) without padding: what may stand in a link as it is. */
+/** The base64url alphabet (RFC 4648, section 5), used without padding. It needs no escaping in a link. */
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
 export function toBase64url(bytes: Uint8Array): string {
@@ -288,7 +297,7 @@ export function toBase64url(bytes: Uint8Array): string {
   return text;
 }
 
-/** Refuses other characters, and texts that no bytes encode to. */
+/** Decodes base64url. Rejects other characters, and strings that are not the encoding of any bytes. */
 export function fromBase64url(text: string): Result<Uint8Array, 'damaged'> {
   const length = Math.floor((text.length * 3) / 4);
   const bytes = new Uint8Array(length);

@@ -1,15 +1,15 @@
 import { fail, type Result } from '../../base/result.ts';
 
 /**
- * What mail and chat programs make of a link, undone: they put punctuation behind it, break its lines, write its characters
- * in another way, and add something of their own. These functions list the readings that are possible, the likeliest
- * first. Whoever knows what a link must be takes the first that is one.
+ * Repairs links mangled by mail and chat programs, which append punctuation, break lines, re-encode characters and add
+ * text of their own. These functions list the possible originals, most likely first; the caller takes the first valid
+ * one.
  */
 
-/** Characters are written in another way so often at most: `#`, `%23`, `%2523`, ... */
+/** The maximum number of nested encodings to undo: `#`, `%23`, `%2523`, ... */
 const MAX_DECODE_ROUNDS = 4;
 
-/** Characters that a link can hold, or was made of. All others are no part of it. */
+/** The named HTML entities for characters that can occur in a link or its markup. All others become spaces. */
 const ENTITIES: { readonly [name: string]: string } = {
   amp: '&',
   lt: '<',
@@ -26,7 +26,7 @@ const ENTITIES: { readonly [name: string]: string } = {
   mdash: '—',
 };
 
-/** Without tags, and with every character written as itself instead of `%23`, `%2523`, `&#35;` or `&num;`. */
+/** Strips HTML tags and decodes escapes such as `%23`, `%2523`, `&#35;` and `&num;`. */
 export function decodeMangledLink(text: string): string {
   let plain = text;
   for (let round = 0; round < MAX_DECODE_ROUNDS; round++) {
@@ -43,7 +43,7 @@ function decodePercent(encoded: string): string {
   try {
     return decodeURIComponent(encoded);
   } catch {
-    // Older programs write one byte for a character.
+    // Older programs encode each character as a single byte instead of UTF-8.
     return encoded.replace(/%(..)/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)));
   }
 }
@@ -54,13 +54,16 @@ function decodeEntity(encoded: string, decimal?: string, hexadecimal?: string, n
   return code <= 0x10ffff ? String.fromCodePoint(code) : encoded;
 }
 
-/** What stands behind `#/scene/` or `#/run/` up to the next `#`, wherever a line was broken; null without such a word. */
+/**
+ * Returns the text after `#/scene/` or `#/run/` up to the next `#`, tolerating line breaks in the prefix. Null if the
+ * prefix is missing.
+ */
 export function extractLinkPath(kind: 'scene' | 'run', text: string): string | null {
   const word = `${kind}/`.split('').join('[^A-Za-z0-9#/]*');
   return new RegExp(`(?:^|#)[^A-Za-z0-9#]*${word}([^#]*)`).exec(text)?.[1] ?? null;
 }
 
-/** `=` at the end of a line, and `=3D`: how mail is sent (quoted-printable, RFC 2045). */
+/** Decodes quoted-printable mail text (RFC 2045): soft line breaks and escapes such as `=3D`. */
 function decodeQuotedPrintable(text: string): string {
   return text
     .replace(/=[^\S\r\n]*(?:\r?\n|\r)/g, '')
@@ -71,18 +74,21 @@ function unchanged(text: string): string {
   return text;
 }
 
-/** What can have happened to the characters that a run's link is made of. */
+/** The repairs to try on a run link, each undoing one kind of mangling. */
 const REPAIRS: readonly ((text: string) => string)[] = [
   unchanged,
   decodeQuotedPrintable,
   // A line was broken with a hyphen.
   (text) => text.replace(/[-\u2010]\s+/g, ''),
-  // Two or three hyphens were made into a dash.
+  // Two or three hyphens were replaced with a dash.
   (text) => text.replace(/–/g, '--').replace(/—/g, '---'),
   (text) => text.replace(/–/g, '-').replace(/—/g, '--'),
 ];
 
-/** The readings of what follows `#/run/`: nothing but characters of such links, and of any text that follows. */
+/**
+ * Yields the possible originals of the text after `#/run/`, reduced to the characters valid in such a link. Trailing
+ * text is not removed.
+ */
 export function* runLinkCandidates(text: string): Generator<string> {
   const plain = text.replace(/[\u2010\u2011\u2212]/g, '-');
   for (const change of REPAIRS) {
@@ -91,14 +97,14 @@ export function* runLinkCandidates(text: string): Generator<string> {
   }
 }
 
-/** More text than this has no scene's link, nor more words behind it. */
+/** Limits on how much text, and how many trailing words, are considered for a scene link. */
 const MAX_SCENE_LINK_LENGTH = 10_000;
 const MAX_TRAILING_WORDS = 50;
 
-/** The readings of what follows `#/scene/`: with fewer and fewer of the words that follow. */
+/** Returns the possible originals of the text after `#/scene/`, dropping more and more trailing words. */
 export function sceneLinkCandidates(text: string): string[] {
   const plain = text.slice(0, MAX_SCENE_LINK_LENGTH);
-  // `=12` is a number in a link, and a character in a mail.
+  // `=12` is a parameter value in a link, but an escape in quoted-printable mail.
   const isMail = /=(?:3D|\s*[\r\n])/.test(plain);
   return (isMail ? [plain, decodeQuotedPrintable(plain)] : [plain]).flatMap(cleanedPrefixes);
 }
@@ -115,14 +121,14 @@ function cleanedPrefixes(text: string): string[] {
   });
 }
 
-/** Why a link cannot be opened. The page says it in its own language (`links.problems`). */
+/** Why a link cannot be opened. The page shows a translated message (`links.problems`). */
 export type LinkProblem = (
   | { readonly kind: keyof typeof MESSAGES }
   | { readonly kind: 'scenario' }
-  /** The library has no scene of this name; `meant` is nearly the same. */
+  /** The library has no scene with this name. `meant` is the closest match, if any. */
   | { readonly kind: 'noScene'; readonly scene: string; readonly meant: string | null }
 ) & {
-  /** A sentence in English: what is wrong, and what can be done. */
+  /** An English message that says what is wrong and what the user can do. */
   readonly message: string;
 };
 

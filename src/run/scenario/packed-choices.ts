@@ -8,32 +8,37 @@ import { scenarioToSpec } from './spec.ts';
 import type { Scenario, ScheduledActionJson } from './types.ts';
 
 /**
- * Steps that a user chose, in one or two characters each. A character stands for a rank: which of all possible next steps
- * was taken, in the order of `choicesIn`. Ranks below 48 are one of `A..Z a..z 0..9 - _`; above, one of the last 16
- * characters leads a second one. Only links pack steps like this, because their reader can play the run to find out what
- * a rank means. A scenario file names the step.
+ * Manually chosen steps, packed into one or two characters each. Each step is stored as its rank among all possible
+ * next steps, in the order of `listStepChoices`. Ranks below 48 are one character of `A..Z a..z 0..9 - _`; higher ones
+ * are two, starting with one of the last 16 characters. Only links use this form, because resolving a rank requires
+ * replaying the run. Scenario files name each step.
  */
 export interface PackedChoices {
-  /** Where each run of choices stands in the list of actions, the step after which it begins, its ranks. */
+  /**
+   * For each sequence of choices: its index in the list of actions, the step after which it starts, and its encoded
+   * ranks.
+   */
   readonly runs: readonly (readonly [place: number, afterStep: number, ranks: string])[];
-  /** `stateHash` right after the last of them, its first digits. */
+  /** The first digits of `stateHash` right after the last choice. */
   readonly after: string;
 }
 
-/** To be awaited between the parts of long work, with how much of it is done, 0 to 1. False: nobody waits for the rest. */
+/**
+ * Awaited between slices of long work, with the progress from 0 to 1. Resolves to false if the work has been cancelled.
+ */
 export type ProgressYield = (done: number) => Promise<boolean>;
 
 export const noYield: ProgressYield = () => Promise.resolve(true);
 
-/** Nobody plays a run further than this for its choices: later ones stand in the link as they are. */
+/** The limit on steps replayed for packing or unpacking. Later choices are stored in the link unpacked. */
 const MAX_REPLAYED_STEPS = 20_000;
 const MAX_CHOICES = 5_000;
-/** Fewer in a row are not worth their place. */
+/** Shorter sequences are not worth packing. */
 const MIN_SEQUENCE_LENGTH = 4;
 const HASH_DIGITS = 8;
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
-/** A rank below this is one digit. The other digits lead a second one. */
+/** Ranks below this take one digit. The remaining digits start a two-digit rank. */
 const SINGLE_DIGIT_RANKS = 48;
 const RANK_COUNT = SINGLE_DIGIT_RANKS + (DIGITS.length - SINGLE_DIGIT_RANKS) * DIGITS.length;
 
@@ -44,7 +49,7 @@ function encodeRank(rank: number): string {
   return `${DIGITS.charAt(SINGLE_DIGIT_RANKS + lead)}${DIGITS.charAt(rest % DIGITS.length)}`;
 }
 
-/** Null when these are no ranks. */
+/** Decodes a string of ranks. Returns null if it is malformed. */
 function decodeRanks(text: string): number[] | null {
   const ranks: number[] = [];
   for (let index = 0; index < text.length; index++) {
@@ -62,7 +67,7 @@ function decodeRanks(text: string): number[] | null {
   return ranks;
 }
 
-/** The entries `first` .. `end - 1` of a list of actions: choices, each right after the one before. */
+/** The actions from `first` to `end - 1`, which are choices of consecutive steps. */
 interface ChoiceSequence {
   readonly first: number;
   readonly end: number;
@@ -81,13 +86,13 @@ function findChoiceSequences(list: readonly ScheduledActionJson[]): ChoiceSequen
   return sequences;
 }
 
-/** After which step a choice is placed; null for everything else. */
+/** Returns the step after which a choice is scheduled, or null for any other action. */
 function choiceAfterStep(action: ScheduledActionJson | undefined): number | null {
   const isChosen = action?.do === 'takeMessage' || action?.do === 'takeTimer' || action?.do === 'takeWrite';
   return isChosen && action.off !== true ? (action.afterStep ?? null) : null;
 }
 
-/** The scenario without its choices, and these apart from it; null when there is nothing to pack. */
+/** Splits a scenario into its packed choices and the rest. Returns null if there is nothing to pack. */
 export async function packChoices(
   scenario: Scenario,
   pause: ProgressYield,
@@ -99,7 +104,7 @@ export async function packChoices(
   const actions = list.map(scheduledActionsFromJson);
   const chosen = sequences.map(({ first, end }) => actions.slice(first, end).flat());
   const replayed = await replayForRanks(specWith(scenario, actions.flat()), new Set(chosen.flat()), pause);
-  // One that could not be taken, or comes too late: all stand in the link as they are.
+  // If any choice is impossible or beyond the replay limit, leave all of them unpacked.
   if (replayed.ranks.size < count) return null;
   const runs = sequences.map(({ first, afterStep }, index) => {
     const ranks = (chosen[index] ?? []).map((action) => encodeRank(replayed.ranks.get(action) ?? 0));
@@ -116,11 +121,14 @@ function specWith(scenario: Scenario, actions: readonly ClusterPlacedAction[]): 
 
 interface ReplayedRanks {
   readonly ranks: ReadonlyMap<ClusterPlacedAction, number>;
-  /** Right after the last of them. */
+  /** The first digits of `stateHash` right after the last choice. */
   readonly after: string;
 }
 
-/** Plays the run until all these choices are made, and says which of the possible steps each took. */
+/**
+ * Replays the run until all these choices are made, and returns the rank of each among the steps possible at that
+ * point.
+ */
 async function replayForRanks(
   spec: ClusterSpec,
   wanted: ReadonlySet<ClusterPlacedAction>,
@@ -143,7 +151,7 @@ async function replayForRanks(
   return { ranks, after: stateHash(run.world()).slice(0, HASH_DIGITS) };
 }
 
-/** A choice whose rank is known, and not yet what it means. */
+/** A choice whose rank is known but whose action has not been resolved yet. */
 interface UnresolvedChoice {
   readonly place: { readonly afterStep: number };
   action: ClusterAction;
@@ -151,8 +159,8 @@ interface UnresolvedChoice {
 }
 
 /**
- * The scenario with its choices again, which takes playing it. The sentence of a failure says why they cannot be found.
- * `same` is whether the run stands where it stood when they were packed.
+ * Restores a scenario's packed choices by replaying it. On failure, the error says why they cannot be resolved. `same`
+ * says whether the run reaches the same state as when they were packed.
  */
 export async function unpackChoices(
   scenario: Scenario,
@@ -180,7 +188,7 @@ export async function unpackChoices(
   return ok({ scenario: { ...scenario, actions }, same: found.value === after });
 }
 
-/** The list of actions with a list in the place of each run. */
+/** Returns the scenario's actions with each sequence inserted at its recorded index. */
 function spliceSequences<T, U>(
   { actions = [] }: Scenario,
   runs: PackedChoices['runs'],
@@ -195,10 +203,10 @@ function spliceSequences<T, U>(
 const UNREADABLE_MESSAGE =
   'This link holds steps that were chosen by hand, and that part of it cannot be read. Ask for the scenario as a file.';
 
-/** In place of a sentence: nobody waited until all choices were found. */
+/** The error value, in place of a message, when unpacking was cancelled. */
 export const UNPACKING_CANCELLED = 'stopped';
 
-/** Plays the run, and gives every choice its meaning when its turn comes. The outcome is the state after the last one. */
+/** Replays the run and resolves each choice when it is due. Returns the hash prefix of the state after the last one. */
 async function resolveChoices(
   spec: ClusterSpec,
   unknown: ReadonlySet<UnresolvedChoice>,

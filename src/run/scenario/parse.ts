@@ -8,25 +8,25 @@ import { normalizeSpelling } from './schema-walk.ts';
 import type { Scenario } from './types.ts';
 import { findScenarioWarnings } from './warnings.ts';
 
-/** More text than the largest scenario that the limits allow in practice. */
+/** In practice, longer than the largest scenario that the other limits allow. */
 const MAX_TEXT_LENGTH = 8_000_000;
 const MAX_DEPTH = 16;
-/** The version of the format that a file has to name. */
+/** The format version that a file must declare. */
 const FORMAT_VERSION = 1;
 
 type Members = { readonly [name: string]: unknown };
 
 export type ParsedScenario = Result<Scenario, readonly ScenarioProblem[]>;
 
-/** A scenario, and what in its file probably means something else than whoever wrote it thinks. */
+/** A valid scenario, with warnings about things that probably do not do what the author intended. */
 export interface ScenarioWithWarnings {
   readonly scenario: Scenario;
   readonly warnings: readonly ScenarioProblem[];
 }
 
 /**
- * Reads a scenario from the text of a file, or from a value that such a text was already turned into. Members come back in
- * their canonical order. Everything that is wrong is reported together, the first 20 problems of it.
+ * Parses a scenario from the text of a file or from already parsed JSON. Properties are returned in canonical order.
+ * All problems are reported together, up to 20.
  */
 export function parseScenario(input: unknown): ParsedScenario {
   if (typeof input !== 'string') return validateScenario(input);
@@ -34,7 +34,7 @@ export function parseScenario(input: unknown): ParsedScenario {
   return read.ok ? ok(read.value.scenario) : read;
 }
 
-/** Reads the text of a scenario file. Problems and warnings have their places in the text. */
+/** Parses the text of a scenario file. Problems and warnings include their line and column. */
 export function parseScenarioText(text: string): Result<ScenarioWithWarnings, readonly ScenarioProblem[]> {
   if (text.length > MAX_TEXT_LENGTH) {
     return fail([
@@ -55,7 +55,10 @@ export function parseScenarioText(text: string): Result<ScenarioWithWarnings, re
   return ok({ scenario: again.value, warnings });
 }
 
-/** What is copied from a chat or a wiki may stand in a block of Markdown. Spaces replace the rest, so that places stay right. */
+/**
+ * Extracts the contents of a Markdown code block, as copied from a chat or wiki. The text before it becomes spaces, so
+ * that positions stay correct.
+ */
 function stripMarkdownFence(text: string): string {
   const opening = /^\s*[{/]/.test(text) ? null : /^[ \t]*(`{3,}|~{3,})\w*/m.exec(text);
   if (opening === null) return text;
@@ -64,7 +67,7 @@ function stripMarkdownFence(text: string): string {
   return text.slice(0, from).replace(/[^\r\n]/g, ' ') + text.slice(from, closing < 0 ? undefined : from + closing);
 }
 
-/** Reads a scenario file in whatever encoding it was saved. */
+/** Parses a scenario file, detecting its encoding. */
 export function parseScenarioFile(bytes: Uint8Array): Result<ScenarioWithWarnings, readonly ScenarioProblem[]> {
   const { text, isGuess } = decodeFileText(bytes);
   const read = parseScenarioText(text);
@@ -96,7 +99,7 @@ function validateScenario(json: unknown): ParsedScenario {
   return problems.list.length > 0 ? fail(problems.list) : ok(outcome.output);
 }
 
-/** Why a file of this version cannot be read; null if it can. */
+/** Returns why a file of this version cannot be read, or null if it can. */
 function versionProblem(version: unknown): string | null {
   if (version === FORMAT_VERSION) return null;
   if (version === undefined) return `the format version is missing: expected "raftlight": ${FORMAT_VERSION}`;
@@ -108,15 +111,15 @@ function versionProblem(version: unknown): string | null {
 }
 
 /**
- * What stands in a file and has no part in the run: for editors, what describes the format; in the file of a scene, where it
- * is listed and what its variants change.
+ * Removes the properties that do not affect the run: `$schema` for editors and, in a scene file, the library listing
+ * and the variants.
  */
 function stripMetadata(json: Members): object {
   const { $schema: _, library, variants, ...scenario } = json;
   return library === undefined && variants !== undefined ? { ...scenario, variants } : scenario;
 }
 
-/** Names that mean something to the language, and depths that could exhaust it, go no further. */
+/** Reports keys that exist on Object.prototype, and nesting deep enough to risk a stack overflow. */
 function findUnsafeValue(value: unknown, path: JsonPath): ScenarioProblem | null {
   if (typeof value !== 'object' || value === null) return null;
   const problems = new ProblemCollector();

@@ -7,22 +7,22 @@ export interface SceneRef {
   readonly variant: string | null;
 }
 
-/** Scenes in the order in which they are to be shown, each once. */
+/** Scenes in presentation order, without duplicates. */
 export type Playlist = readonly SceneRef[];
 
-/** Longer ones would make links that cannot be sent. */
+/** Longer playlists would make links too long to send. */
 export const MAX_PLAYLIST_LENGTH = 80;
 
-/** The lecture of ninety minutes. Its other scenes are for home and for the laboratory. */
+/** The scenes of the 90-minute lecture. The remaining scenes are for homework and labs. */
 export const LECTURE_PLAYLIST: Playlist = SCENES.filter(({ lectureMinutes }) => lectureMinutes !== undefined).map(
   ({ id }) => ({ id, variant: null }),
 );
 
 const toPlaylist = (...ids: readonly string[]): Playlist => ids.map((id) => ({ id, variant: null }));
 
-/** The lists that links know by name; no scene is called so. */
+/** The playlists that links can refer to by name. No scene has one of these names. */
 export const NAMED_PLAYLISTS = {
-  /** For whoever learns Raft alone. `path` of the texts tells the story that joins them. */
+  /** The path for self-study. The `path` table of the texts has the narrative that connects these scenes. */
   path: toPlaylist(
     'same-log',
     'first-election',
@@ -51,12 +51,12 @@ export const NAMED_PLAYLISTS = {
   lecture: LECTURE_PLAYLIST,
 };
 
-/** `old-term-trap/off`, as links write it. */
+/** Formats a scene reference as in links: `old-term-trap/off`. */
 export function formatSceneRef({ id, variant }: SceneRef): string {
   return variant === null ? id : `${id}/${variant}`;
 }
 
-/** What a link carries: `lecture`, or `same-log,old-term-trap/off`. */
+/** Formats a playlist for a link: a name such as `lecture`, or a list such as `same-log,old-term-trap/off`. */
 export function formatPlaylist(list: Playlist): string {
   const written = list.map(formatSceneRef).join(',');
   return (
@@ -65,8 +65,8 @@ export function formatPlaylist(list: Playlist): string {
 }
 
 /**
- * Reads what a link or a person wrote; names of figures become the scenes that they stand for. The problem is an English
- * sentence that names the word which is not in the library.
+ * Parses a playlist from a link or user input, resolving aliases such as figure numbers. The error is an English
+ * message that names the offending entry.
  */
 export function parsePlaylist(text: string): Result<Playlist, string> {
   for (const [name, named] of Object.entries(NAMED_PLAYLISTS)) if (text === name) return ok(named);
@@ -90,12 +90,12 @@ export function parsePlaylist(text: string): Result<Playlist, string> {
   return ok(list);
 }
 
-/** A scene by its name or by another name of it, such as the number of a figure. */
+/** Finds a scene by its id or by an alias, such as a figure number. */
 export function findSceneByName(name: string, scenes: readonly SceneEntry[] = SCENES): SceneEntry | undefined {
   return scenes.find(({ id, aliases }) => id === name || aliases?.includes(name) === true);
 }
 
-/** Where a scene stands that has become a variant of another one. Every other scene stands where it is said to. */
+/** Redirects a reference to a scene that was merged into another one. Any other reference is returned unchanged. */
 export function resolveMergedScene(ref: SceneRef, scenes: readonly SceneEntry[] = SCENES): SceneRef {
   const name = formatSceneRef(ref);
   for (const { id, merged = {} } of scenes)
@@ -112,7 +112,10 @@ function parseSceneRef(word: string): SceneRef | null {
   return { id: scene.id, variant };
 }
 
-/** Where in a playlist a scene stands; -1 when it is not in it. A variant stands where its scene does, if only that is in it. */
+/**
+ * Returns the index of a scene in a playlist, or -1. A variant that is not listed falls back to the index of its base
+ * scene.
+ */
 export function indexInPlaylist(list: Playlist, { id, variant }: SceneRef): number {
   const exact = list.findIndex((other) => other.id === id && other.variant === variant);
   return exact >= 0 ? exact : list.findIndex((other) => other.id === id && other.variant === null);

@@ -8,12 +8,12 @@ import type { PredicateJson } from './types.ts';
 
 type ComparedValue = EventPredicate['fields'][string];
 
-/** What complains about names that do not exist. */
+/** Reports references to hosts that do not exist. */
 interface NameCheck {
   check(name: string | undefined, path: JsonPath): void;
 }
 
-/** Whether a predicate names a kind of event that exists, and values that its members can have. */
+/** Checks that a predicate names an existing event type and valid values for its fields. */
 export function checkPredicate(
   when: PredicateJson,
   path: JsonPath,
@@ -73,7 +73,7 @@ function comparedFields(when: PredicateJson): [string, ComparedValue][] {
   return fields;
 }
 
-/** The inverse of `predicateFromJson`, with the default left out. */
+/** The inverse of `predicateFromJson`. Omits default values. */
 export function predicateToJson(predicate: EventPredicate): PredicateJson {
   const kinds = getFactFields(predicate.type) ?? {};
   const fields: { [name: string]: ComparedValue } = {};
@@ -92,8 +92,8 @@ export function predicateToJson(predicate: EventPredicate): PredicateJson {
 }
 
 /**
- * The engine's predicate of one that validation has accepted. A value that is a name of a server is one: no text in a trace
- * looks like it, but for the names that a lesson gives its events.
+ * Converts a validated predicate to the engine's form. A string that looks like a host name is converted to an address;
+ * the only other trace values that can look like one are the event names of a lesson.
  */
 export function predicateFromJson({ type, server, nth = 1, ...when }: PredicateJson): EventPredicate {
   const fields: { [name: string]: ComparedValue } = {};

@@ -2,8 +2,8 @@ import { pickSwitches, SWITCH_NAMES, SWITCHES, type Switches, type SwitchName } 
 import type { RaftJson } from './types.ts';
 
 /**
- * A named choice of switches. A scenario that uses one has all of its switches written out, so that a preset can get
- * further mechanisms without changing any scenario. docs/scenario-format.md has them as a table.
+ * A named set of Raft switches. A scenario that uses a preset stores all of its switches, so that changing the preset
+ * does not change any scenario. docs/scenario-format.md lists the presets in a table.
  */
 export interface RaftPreset {
   readonly id: string;
@@ -15,25 +15,25 @@ function preset(id: string, title: string, chosen: Partial<Switches>): RaftPrese
   return { id, title, raft: pickSwitches(chosen) };
 }
 
-/** Every mechanism that is only on or off, on. */
+/** Every boolean switch, turned on. */
 const ALL_FLAGS: Partial<Switches> = Object.fromEntries(
   SWITCH_NAMES.filter((name: SwitchName) => SWITCHES[name].kind === 'flag').map((name) => [name, true]),
 );
 
-/** A value whose reason is not plain has it beside it. § is Ongaro's dissertation. */
+/** The Raft presets. Non-obvious values have their reason beside them; § refers to Ongaro's dissertation. */
 export const PRESETS: readonly RaftPreset[] = [
   preset('paper-basics', 'paper basics', {}),
   preset('dissertation', 'dissertation, everything on', {
     ...ALL_FLAGS,
     heartbeatsPassDisk: false, // no heartbeat waits for the disk with parallelLeaderWrite
-    catchUpBeforeVote: false, // §3.8: a server that lost its disk comes back under another name
+    catchUpBeforeVote: false, // §3.8: a server that lost its disk rejoins under a new identity
     membership: 'joint',
     catchUpRounds: 10, // §4.2.1 names this number
-    snapshotEntries: 10, // §5.1.2 leaves it open: so few that a viewer sees it happen
+    snapshotEntries: 10, // §5.1.2 leaves this open; low, so that a viewer sees it happen
     snapshotFactor: 4, // §5.1.2 recommends a log of four times the last snapshot
-    snapshotChunk: 2, // so few that a snapshot has more than one chunk
+    snapshotChunk: 2, // low, so that a snapshot has more than one chunk
     reads: 'readIndex',
-    clientRetries: 10, // so few that a viewer sees the client give up
+    clientRetries: 10, // low, so that a viewer sees the client give up
     sessions: 'sessions',
     sessionLimit: 100, // §6.3 leaves this and the next one open
     sessionTimeoutMs: 60_000,
@@ -66,7 +66,7 @@ export const PRESETS: readonly RaftPreset[] = [
   }),
 ];
 
-/** The preset whose switches a scenario has; null when it is none of them. */
+/** Returns the preset that has exactly these switches, or null if there is none. */
 export function findMatchingPreset(raft: RaftJson | undefined): RaftPreset | null {
   const chosen = pickSwitches(raft ?? {});
   return PRESETS.find((preset) => SWITCH_NAMES.every((name) => preset.raft[name] === chosen[name])) ?? null;

@@ -1,13 +1,15 @@
-/** What is wrong with a scenario: where (a path such as `actions[3].server`, empty for the whole) and what was expected. */
+/**
+ * A problem in a scenario: where it is (a path such as `actions[3].server`, empty for the root) and what was expected.
+ */
 export interface ScenarioProblem {
   readonly path: string;
   readonly message: string;
-  /** Where it stands in the text that was read, if it was one; both from 1. */
+  /** The position in the source text, if the scenario was parsed from text. Line and column start at 1. */
   readonly line?: number;
   readonly column?: number;
 }
 
-/** More than these are not reported: the first ones usually explain the others. */
+/** Further problems are not reported, because the first ones usually explain the rest. */
 export const MAX_PROBLEMS = 20;
 
 export type JsonPath = readonly (string | number)[];
@@ -23,13 +25,13 @@ export function formatJsonPath(path: JsonPath): string {
   return text;
 }
 
-/** One line a problem, the place first. */
+/** Formats a problem as one line, starting with its position. */
 export function formatScenarioProblem({ path, message, line, column }: ScenarioProblem): string {
   const position = line === undefined ? '' : `line ${line}, column ${column}: `;
   return path === '' ? position + message : `${position}${path}: ${message}`;
 }
 
-/** Collects problems up to the limit. */
+/** Collects problems, up to `MAX_PROBLEMS`. */
 export class ProblemCollector {
   readonly list: ScenarioProblem[] = [];
 

@@ -1,9 +1,11 @@
 import { BROKEN_RULE_NAMES, type BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 
-/** One number of milliseconds, or two in order. */
+/** A duration in milliseconds, or a [low, high] range. */
 export type MsRange = number | readonly [number, number];
 
-/** What an absent member of a scenario means. These never change: a scenario published today means the same for ever. */
+/**
+ * The values of omitted scenario properties. They must never change, so that published scenarios keep their meaning.
+ */
 export const SCENARIO_DEFAULTS = {
   seed: 1,
   clients: 1,
@@ -14,7 +16,10 @@ export const SCENARIO_DEFAULTS = {
   writeMs: 0 as MsRange,
 } as const;
 
-/** In this order the canonical text names the rules that a scenario breaks, so it must not change. Newer rules follow. */
+/**
+ * The order of broken rules in a canonical scenario, which must never change. Rules that are not listed come after
+ * these.
+ */
 export const PUBLISHED_BROKEN_RULE_ORDER = `
   voteTwice forgetVoteOnRestart forgetTailOnRestart keepVoteInNewTerm voteInNewerTermOnly longerLogWins
   countStaleVotes countStaleAcks ignoreTermInAnswers skipConsistencyCheck trustHeartbeats answerOwnLength

@@ -19,12 +19,15 @@ import {
   type TriggerJson,
 } from './types.ts';
 
-/** Whether all that a scenario refers to exists, and whether its parts fit each other. Its shape is right already. */
+/**
+ * Checks that everything a scenario refers to exists and that its parts are consistent. Its shape must already be
+ * valid.
+ */
 export function checkReferences(scenario: Scenario, problems: ProblemCollector): void {
   const known = new KnownNames(scenario, problems);
   checkInitialServers(scenario, known.voters, problems);
   visitHostReferences(scenarioSchema, scenario, [], (name, path) => {
-    // A message is named by its ends: S1>S2#5.
+    // A message name contains its sender and receiver: S1>S2#5.
     for (const end of name.split(/[>#]/).slice(0, 2)) known.check(end, path);
   });
   scenario.messages?.forEach((message, index) => {
@@ -47,7 +50,7 @@ export function checkReferences(scenario: Scenario, problems: ProblemCollector):
   checkLesson(scenario, problems);
 }
 
-/** Only processes take part in a lesson, and only there can they be told to act. */
+/** Checks that a lesson has no clients and no Raft orders, and that `act` is used only in lessons. */
 function checkLesson(scenario: Scenario, problems: ProblemCollector): void {
   const { lesson } = scenario;
   scenario.actions?.forEach((action, index) => {
@@ -61,7 +64,7 @@ function checkLesson(scenario: Scenario, problems: ProblemCollector): void {
   }
 }
 
-/** The orders that change which servers belong to the cluster. */
+/** The actions that change the cluster's membership. */
 export const MEMBERSHIP_ACTION_NAMES: readonly string[] = [
   'addServer',
   'removeServer',
@@ -71,7 +74,7 @@ export const MEMBERSHIP_ACTION_NAMES: readonly string[] = [
   'changeConfiguration',
 ];
 
-/** What a server or client is told to do, rather than what befalls it. */
+/** The actions that only make sense for a particular protocol, as opposed to faults that can hit any host. */
 const PROTOCOL_SPECIFIC_ACTIONS: readonly string[] = [
   'act',
   'decide',
@@ -82,7 +85,7 @@ const PROTOCOL_SPECIFIC_ACTIONS: readonly string[] = [
   ...MEMBERSHIP_ACTION_NAMES,
 ];
 
-/** Servers that join are numbered on, without gaps, and each joins once. */
+/** Checks that joining servers are numbered consecutively and that each joins once. */
 function checkJoins(scenario: Scenario, problems: ProblemCollector): void {
   let next = serverCount(scenario) + 1;
   scenario.actions?.forEach((action, index) => {
@@ -94,11 +97,11 @@ function checkJoins(scenario: Scenario, problems: ProblemCollector): void {
   });
 }
 
-/** The servers and clients of a scenario; complains about all others. */
+/** The servers and clients of a scenario. Reports references to any others. */
 class KnownNames {
   readonly servers: number;
   readonly voters: readonly string[];
-  /** With those that join later: whatever happens in the run can be about them. */
+  /** Includes the servers that join later, which actions and stops may refer to. */
   private readonly finalServerCount: number;
   private readonly clients: number;
   private readonly problems: ProblemCollector;
@@ -157,7 +160,7 @@ function checkTrigger(trigger: TriggerJson, path: JsonPath, known: KnownNames, p
 
 const MAX_REPEATS = 100_000;
 
-/** An action that comes again and again. */
+/** Checks the `at`, `every` and `until` of a repeating action. */
 function checkRepeat({ at, every, until }: ScheduledActionJson, path: JsonPath, problems: ProblemCollector): void {
   if (every === undefined && until === undefined) return;
   if (at === undefined || every === undefined || until === undefined) {
@@ -168,7 +171,7 @@ function checkRepeat({ at, every, until }: ScheduledActionJson, path: JsonPath, 
   }
 }
 
-/** What a shape cannot say of an action. */
+/** Checks the constraints on an action that its schema cannot express. */
 function checkAction(action: ScheduledActionJson, path: JsonPath, known: KnownNames, problems: ProblemCollector): void {
   switch (action.do) {
     case 'cut':

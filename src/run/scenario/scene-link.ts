@@ -6,22 +6,22 @@ import { decodeMangledLink, failWithLinkProblem, type LinkProblem, sceneLinkCand
 import { findSceneByName, formatPlaylist, formatSceneRef, parsePlaylist, resolveMergedScene } from './playlist.ts';
 import { enumSchema, listSchema, objectSchema, textSchema } from './schema-builders.ts';
 
-/** What a link says about how to look at it. */
+/** The display options that a link can carry. */
 export interface LinkViewOptions {
   readonly panels?: readonly string[];
   readonly language?: string;
   readonly mode?: string;
-  /** For a frame in a page that is light or dark, whatever the reader prefers elsewhere. */
+  /** Forces the theme of an embedded frame to match its host page, regardless of the reader's preference. */
   readonly theme?: 'light' | 'dark';
-  /** The playlist in which the scene stands, as `playlistText` writes it. Links of runs carry none. */
+  /** The playlist that the scene belongs to, as formatted by `formatPlaylist`. Only in scene links. */
   readonly list?: string;
-  /** The question of the experiment to open, as its window writes it. Only links of runs carry one. */
+  /** The experiment to open, as serialized by the experiment dialog. Only in run links. */
   readonly experiment?: string;
-  /** The task that the actions are a try at. Only links of runs carry one. */
+  /** The task that the run's actions attempt to solve. Only in run links. */
   readonly task?: string;
 }
 
-/** A place in a run: right after a step, and so long after it. */
+/** A position in a run: a step, plus a time offset after it. */
 export interface LinkPosition {
   readonly step: number;
   /** Microseconds of virtual time since that step. */
@@ -35,16 +35,16 @@ export interface SceneLink {
   readonly kind: 'scene';
   readonly scene: string;
   readonly variant: string | null;
-  /** Null: where the scene begins. */
+  /** The position to open, or null for the start of the scene. */
   readonly position: LinkPosition | null;
-  /** How `stateHash` begins at this place, for whoever made the link. Older links have none. */
+  /** The first digits of `stateHash` at this position, as computed when the link was created. Absent in older links. */
   readonly fingerprint?: string;
   readonly view: LinkViewOptions;
 }
 
 const FINGERPRINT_DIGITS = 8;
 
-/** The short link of a scene: `#/scene/figure-8/off?s=120&u=500&h=9f3e12ab`. */
+/** Formats the short link of a scene: `#/scene/figure-8/off?s=120&u=500&h=9f3e12ab`. */
 export function formatSceneLink(link: Omit<SceneLink, 'kind'>): string {
   const { position, fingerprint, view } = link;
   const path = link.variant === null ? link.scene : `${link.scene}/${link.variant}`;
@@ -61,20 +61,20 @@ export function formatSceneLink(link: Omit<SceneLink, 'kind'>): string {
   return `#/scene/${path}${query.length === 0 ? '' : `?${query.join('&')}`}`;
 }
 
-/** The query of a link as `sceneLink` writes it. */
+/** Matches a link whose query has the form that `formatSceneLink` generates. */
 const GENERATED_QUERY_PATTERN =
   /^[^?]*(?:\?(?:(?:[su]=\d+|h=[0-9a-f]{8}|p=[\w,%-]*|l=[A-Za-z]{2,3}(?:-\w+)*|m=(?:embed|speaker|stage)|t=\w+|list=[\w,/-]+)(?:&|$))+)?$/;
 
 /**
- * Reads what stands behind `#/scene/`. A short link has no checksum: of its readings, the first counts that names a scene
- * and looks as links are made or, if none does, the first that names a scene and says nothing impossible.
+ * Parses the text after `#/scene/`. A short link has no checksum, so this picks the first repaired candidate that names
+ * a scene and has a well-formed query or, failing that, the first that parses at all.
  */
 export function parseSceneLink(received: string): Result<SceneLink, LinkProblem> {
   if (!/[A-Za-z0-9]/.test(received)) return failWithLinkProblem('cutOff');
   const candidates = [received, ...sceneLinkCandidates(decodeMangledLink(received))];
   const links = candidates.map(parseCandidate);
   const found = links.find(({ ok: isLink }, index) => isLink && GENERATED_QUERY_PATTERN.test(candidates[index] ?? ''));
-  // The later a reading, the less stands in it that is not of the link.
+  // Later candidates contain less trailing text, so their errors are more likely to be about the link itself.
   return (
     found ??
     links.find((link) => link.ok) ??
@@ -101,7 +101,7 @@ function parseCandidate(written: string): Result<SceneLink, LinkProblem> {
   return ok({ kind: 'scene', scene, variant, ...location, view: { ...view, ...playlist.value } });
 }
 
-/** Null for what no link says. */
+/** Parses the position and fingerprint parameters. Returns null if any is malformed. */
 function parsePosition(values: ReadonlyMap<string, string>): Pick<SceneLink, 'position' | 'fingerprint'> | null {
   const step = parseNumberParam(values.get('s'), MAX_STEP);
   const offsetUs = parseNumberParam(values.get('u'), MAX_OFFSET_US);
@@ -119,7 +119,7 @@ function failWithUnknownScene(name: string, variant: string | null): Result<neve
   return fail({ kind: 'noScene', scene, meant, message: `There is no scene "${scene}". ${hint}` });
 }
 
-/** What a link probably means whose scene, or whose variant of a scene, there is not. */
+/** Returns the scene or variant that a link with an unknown name probably means. */
 function findClosestScene(name: string, variant: string | null): string | null {
   const known = findSceneByName(name);
   if (known === undefined)
@@ -132,7 +132,7 @@ function findClosestScene(name: string, variant: string | null): string | null {
 
 function parseListParam(written: string | undefined): Result<Pick<LinkViewOptions, 'list'>, LinkProblem> {
   if (written === undefined) return ok({});
-  // Some programs write commas and slashes of an address as %2C and %2F.
+  // Some programs escape the commas and slashes in a URL as %2C and %2F.
   const read = parsePlaylist(written.replace(/%2c/gi, ',').replace(/%2f/gi, '/'));
   return read.ok ? ok({ list: formatPlaylist(read.value) }) : fail({ kind: 'scenario', message: read.error });
 }
@@ -159,7 +159,7 @@ function parseViewParams(values: ReadonlyMap<string, string>): LinkViewOptions |
     const outcome = v.safeParse(linkViewSchema, view);
     return outcome.success ? outcome.output : null;
   } catch {
-    return null; // decodeURIComponent refuses what is not percent-encoded UTF-8
+    return null; // decodeURIComponent throws on anything that is not valid percent-encoded UTF-8.
   }
 }
 

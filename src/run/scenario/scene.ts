@@ -4,23 +4,25 @@ import { loadLesson } from './lessons.ts';
 import { type ParsedScenario, parseScenario } from './parse.ts';
 import { findSceneByName, resolveMergedScene } from './playlist.ts';
 
-/** A file of the library: a scenario, and what each of its variants changes in it. */
+/** A scene file of the library: a scenario plus the overrides of each variant. */
 interface SceneFile {
   readonly variants?: { readonly [id: string]: VariantFile };
   readonly [member: string]: unknown;
 }
 
 interface VariantFile {
-  /** What is said of it in the list of scenes. */
+  /** The variant's title in the list of scenes. */
   readonly listedAs?: string;
   readonly myths?: readonly string[];
-  /** The name under which it was a scene of its own. */
+  /** The id that the variant had as a separate scene, which old links still use. */
   readonly formerly?: string;
-  /** Members of the scenario. */
+  /** Overrides of the scenario's properties. */
   readonly [member: string]: unknown;
 }
 
-/** The scenario of a scene, or of its variant. The problem says which scenes or variants there are. */
+/**
+ * Loads the scenario of a scene or of one of its variants. For an unknown name, the problem lists the available ones.
+ */
 export async function loadSceneScenario(
   name: string,
   requestedVariant: string | null = null,
@@ -43,7 +45,7 @@ export async function loadSceneScenario(
   return parsed;
 }
 
-/** Each member of a change replaces the scene's own as a whole; null leaves it out. */
+/** Each property of the variant replaces the scene's property entirely; null removes it. */
 function applyVariant(
   scene: SceneFile,
   { listedAs: _, myths: __, formerly: ___, ...change }: VariantFile = {},

@@ -6,11 +6,11 @@ import { isValidKey, isValidValue, parseCommand, parseOperation } from '../../en
 import type { MsRange } from './published.ts';
 
 /**
- * The pieces that the schema of a scenario is made of. Each has one sentence for whatever is wrong: what was expected
- * and what stands there. Every length and every number has a limit.
+ * The building blocks of the scenario schema. Each has a single error message that says what was expected and what was
+ * found. Every length and number has a limit.
  */
 
-/** What JSON Schema says of a value, for editors (json-schema.ts). */
+/** A JSON Schema fragment for editors (json-schema.ts). */
 export type JsonSchema = { readonly [keyword: string]: unknown };
 
 export function customSchema<T>(accepts: (value: unknown) => boolean, expected: string, json: JsonSchema) {
@@ -22,13 +22,13 @@ export function customSchema<T>(accepts: (value: unknown) => boolean, expected: 
   return Object.assign(schema, { json });
 }
 
-/** The word that was probably meant, as the end of a sentence. */
+/** Returns a "did you mean" suffix for an error message, or an empty string if no word is close. */
 export function formatDidYouMean(found: unknown, words: readonly string[]): string {
   const closest = typeof found === 'string' && found.length < 50 ? findClosestName(found, words) : null;
   return closest === null ? '' : `; did you mean ${JSON.stringify(closest)}?`;
 }
 
-/** Which of two pieces it is, by the value. */
+/** Validates with one of two schemas, chosen by inspecting the input. */
 export function eitherSchema<A extends v.GenericSchema, B extends v.GenericSchema>(
   isFirst: (input: unknown) => boolean,
   first: A,
@@ -65,7 +65,9 @@ function msJsonSchema(low: number): JsonSchema {
   return { type: 'number', minimum: low, maximum: MAX_MS };
 }
 
-/** One number of milliseconds, or two in order. A range from a number to the same one is written as that number. */
+/**
+ * Accepts milliseconds or an ordered [low, high] pair. In canonical form, a range with equal ends is a single number.
+ */
 export function msRangeSchema(low = 0) {
   const accepts = (value: unknown): boolean => {
     if (!Array.isArray(value)) return isMs(value, low);
@@ -79,7 +81,7 @@ export function msRangeSchema(low = 0) {
   );
 }
 
-/** Four decimals of a percentage are parts per million. */
+/** A percentage with at most four decimals, so that it converts exactly to parts per million. */
 export const percentSchema = customSchema<number>(
   (value) => {
     const parts = (value as number) * 10_000;
@@ -109,21 +111,23 @@ function hasControl(value: string): boolean {
   return false;
 }
 
-/** A text of this form. */
+/** Accepts a string that matches the pattern. */
 export function patternSchema(form: RegExp, expected: string) {
   const json = { type: 'string', pattern: form.source };
   return customSchema<string>((value) => typeof value === 'string' && form.test(value), expected, json);
 }
 
-/** A piece that names servers or clients. Whether the scenario has them is checked when all of it has been read. */
+/**
+ * Accepts a reference to servers or clients. Whether they exist is checked after the whole scenario has been parsed.
+ */
 function hostReferenceSchema(form: RegExp, expected: string) {
   return Object.assign(patternSchema(form, expected), { names: true as const });
 }
 
-/** Where a server is described, not named. */
+/** The id in a server's own definition, as opposed to a reference to it. */
 export const serverIdSchema = patternSchema(/^S[1-9]$/, 'a server such as "S1"');
 export const serverRefSchema = hostReferenceSchema(/^S[1-9]$/, 'a server such as "S1"');
-/** In an action: a server, or whichever leads when the action is taken. */
+/** The target of an action: a server, or "leader" for whichever server leads when the action is taken. */
 export const serverOrLeaderSchema = hostReferenceSchema(/^(S[1-9]|leader)$/, 'a server such as "S1", or "leader"');
 export const hostOrLeaderSchema = hostReferenceSchema(
   /^([SC][1-9]|leader)$/,
@@ -149,17 +153,17 @@ function isObject(value: unknown): boolean {
   return value !== null && typeof value === 'object' && !Array.isArray(value);
 }
 
-/** A member that may be absent. The canonical text leaves it out where it says the same as an absent one. */
+/** Makes a property optional. The canonical form omits it if its value equals `absent`, the default. */
 export function optionalSchema<S extends v.GenericSchema>(schema: S, absent?: unknown) {
   return Object.assign(v.exactOptional(schema), { absent });
 }
 
-/** A piece that can say the same in several ways, with the one in which the canonical text has it. */
+/** Attaches a function that converts a value with several equivalent spellings to its canonical one. */
 export function withCanonicalForm<S extends v.GenericSchema>(schema: S, written: (value: v.InferOutput<S>) => unknown) {
   return Object.assign(schema, { written });
 }
 
-/** An object with these members and no others; `known` is what an error calls them. */
+/** Accepts an object with exactly these properties. The error for an unknown property lists the known ones. */
 export function objectSchema<E extends v.ObjectEntries>(entries: E) {
   const known = Object.keys(entries).join(', ');
   const schema = v.pipe(
@@ -174,7 +178,7 @@ export function objectSchema<E extends v.ObjectEntries>(entries: E) {
   return Object.assign(schema, { members: entries });
 }
 
-/** A list that is not looked into when it is too long. */
+/** Accepts a list of bounded length. The items of a list that is too long are not validated. */
 export function listSchema<S extends v.GenericSchema>(max: number, item: S, min = 0) {
   const accepts = (value: unknown): boolean => Array.isArray(value) && value.length >= min && value.length <= max;
   const expected = min === 0 ? `a list of at most ${max}` : `a list of ${min} to ${max}`;
@@ -182,12 +186,15 @@ export function listSchema<S extends v.GenericSchema>(max: number, item: S, min 
   return Object.assign(v.pipe(customSchema<unknown[]>(accepts, expected, json), v.array(item)), { each: item });
 }
 
-/** An object from names to values. */
+/** Accepts an object that maps keys to values. */
 export function recordSchema<K extends string, S extends v.GenericSchema>(key: v.GenericSchema<K, K>, value: S) {
   return Object.assign(v.pipe(plainObjectSchema, v.record(key, value)), { key, each: value });
 }
 
-/** The same where the order of the names means nothing: they are written in order, without those of an absent value. */
+/**
+ * Like `recordSchema`, for records whose key order is irrelevant. The canonical form sorts the keys and omits values
+ * equal to `absent`.
+ */
 export function sortedRecordSchema<K extends string, S extends v.GenericSchema>(
   key: v.GenericSchema<K, K>,
   value: S,
@@ -199,7 +206,7 @@ export function sortedRecordSchema<K extends string, S extends v.GenericSchema>(
   });
 }
 
-/** The shapes of a family, by the name that their member `key` has. `common` members come before it. */
+/** Accepts a union of object shapes, discriminated by the property `key`. The `common` properties come before it. */
 export function taggedUnionSchema<
   K extends string,
   C extends v.ObjectEntries,
@@ -235,7 +242,7 @@ export const scalarSchema = customSchema<string | number | boolean | null>(
   { type: ['string', 'number', 'boolean', 'null'] },
 );
 
-/** A value as it is shown in an error: short, whatever it is. */
+/** Formats any value briefly for an error message. */
 export function formatValueForError(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (Array.isArray(value)) return `a list of ${value.length}`;
@@ -244,7 +251,7 @@ export function formatValueForError(value: unknown): string {
   return text.length <= 42 ? text : `${text.slice(0, 40)}...`;
 }
 
-/** The pieces of a schema that speak of the state machine: what it is told, and what it holds. */
+/** The schemas below describe the state machine's commands, keys and values. */
 
 const MAX_COMMAND_LENGTH = 120;
 

@@ -1,36 +1,38 @@
 import { formatJsonPath, type JsonPath, type ScenarioProblem } from './problem.ts';
 import type { JsonSchema } from './schema-builders.ts';
 
-/** What the pieces of the schema (src/run/scenario/schema-builders.ts) say of themselves, besides what is valid. */
+/**
+ * The metadata that the schema builders (src/run/scenario/schema-builders.ts) attach to a schema, in addition to its validation.
+ */
 export interface SchemaNode {
-  /** Of an object. */
+  /** The properties of an object schema. */
   readonly members?: { readonly [name: string]: SchemaNode };
-  /** Of a list, or of an object from names to values. */
+  /** The schema of a list's items or a record's values. */
   readonly each?: SchemaNode;
   readonly key?: SchemaNode;
-  /** Which piece it is depends on the value. */
+  /** For a lazy schema: selects the actual schema by the value. */
   readonly getter?: (value: unknown) => SchemaNode;
-  /** Of a member that may be absent, or null. */
+  /** The inner schema of an optional or nullable one. */
   readonly wrapped?: SchemaNode;
-  /** What an absent member means. */
+  /** The default value of an absent property. */
   readonly absent?: unknown;
-  /** The one way in which the canonical text says it. */
+  /** Converts a value to its canonical spelling. */
   readonly written?: (value: never) => unknown;
   readonly names?: true;
-  /** What JSON Schema says of a plain value or a list. */
+  /** The JSON Schema of a scalar or a list. */
   readonly json?: JsonSchema;
-  /** The pieces that it can be. */
+  /** The alternatives of a two-way union. */
   readonly either?: readonly SchemaNode[];
-  /** The objects that it can be, by what their member `named` says. */
+  /** The variants of a tagged union, keyed by the value of the property `named`. */
   readonly shapes?: { readonly [name: string]: SchemaNode };
   readonly named?: string;
-  /** What the library for schemas says of it. */
+  /** This and the following properties come from Valibot. */
   readonly type?: string;
   readonly literal?: unknown;
   readonly pipe?: readonly SchemaNode[];
 }
 
-/** The canonical way to say a value: members in their order, without those that say what an absent one means. */
+/** Returns the canonical form of a value: properties in schema order, without those that equal their default. */
 export function canonicalValue(schema: unknown, value: unknown): unknown {
   const node = schema as SchemaNode;
   const written = node.written === undefined ? value : node.written(value as never);
@@ -41,7 +43,7 @@ export function canonicalValue(schema: unknown, value: unknown): unknown {
   if (members !== undefined) {
     const own = written as { readonly [name: string]: unknown };
     const result: { [name: string]: unknown } = {};
-    // A run can have thousands of actions.
+    // A plain loop for speed, since a run can have thousands of actions.
     for (const name in members) {
       if (own[name] === undefined) continue;
       const value = canonicalValue(members[name], own[name]);
@@ -60,7 +62,7 @@ function equalsDefault(value: unknown, absent: unknown): boolean {
   return value === absent || (typeof value === 'object' && JSON.stringify(value) === JSON.stringify(absent));
 }
 
-/** Calls `see` with every name of a server, client or message in a value, and its place. */
+/** Calls `callback` with every server, client or message name in a value, and its path. */
 export function visitHostReferences(
   schema: unknown,
   value: unknown,
@@ -86,13 +88,13 @@ export function visitHostReferences(
 
 interface Respelled {
   readonly value: unknown;
-  /** What was read as another word. */
+  /** One warning for each corrected word. */
   readonly notes: readonly ScenarioProblem[];
 }
 
 type JsonMembers = { readonly [name: string]: unknown };
 
-/** The value with all names as the schema spells them, where only capital and small letters are different. */
+/** Corrects keys and enum values that differ from the schema's spelling only in letter case. */
 export function normalizeSpelling(schema: SchemaNode, value: unknown): Respelled {
   const speller = new Speller();
   return { value: speller.respell(schema, value, []), notes: speller.notes };
@@ -118,7 +120,7 @@ class Speller {
     return meant;
   }
 
-  /** Which members an object has depends on the one that names its shape, so that comes first. */
+  /** Corrects the discriminator of a tagged union first, because it determines the other properties. */
   private named({ shapes = {}, named = '' }: SchemaNode, value: JsonMembers, path: JsonPath): JsonMembers {
     const written = Object.keys(value).find((name) => name.toLowerCase() === named) ?? named;
     const { [written]: name, ...others } = value;
@@ -141,13 +143,16 @@ class Speller {
   }
 }
 
-/** Of an object that can have any members, such as a `when`: the words that this one can be. */
+/** Returns the schema of one property of an open object such as `when`, if its JSON Schema describes it. */
 function propertySchema({ json }: SchemaNode, name: string): SchemaNode | undefined {
   const described = json?.['properties'] as { readonly [name: string]: JsonSchema } | undefined;
   return described?.[name] === undefined ? undefined : { json: described[name] };
 }
 
-/** The word of a piece that differs from this one in capital and small letters only; null if it is right, or too far off. */
+/**
+ * Returns the schema's spelling of a word that differs only in letter case. Null if it is already correct or matches
+ * nothing.
+ */
 function findCorrectSpelling(node: SchemaNode, found: string): string | null {
   const inner = node.getter?.(found) ?? node.wrapped;
   if (inner !== undefined) return findCorrectSpelling(inner, found);
@@ -156,14 +161,14 @@ function findCorrectSpelling(node: SchemaNode, found: string): string | null {
   const pattern = node.json?.['pattern'];
   if (typeof pattern !== 'string') return null;
   const form = new RegExp(pattern);
-  // Servers, clients and messages are named in capitals.
+  // Server, client and message names are upper case.
   const capitals = found.normalize('NFKC').trim().toUpperCase();
   return !form.test(found) && form.test(capitals) ? capitals : null;
 }
 
 function findCaseInsensitiveMatch(found: string, words: readonly string[]): string | null {
   if (words.includes(found)) return null;
-  // Wide letters and spaces around a word come from other keyboards and from copying.
+  // Full-width letters and surrounding spaces come from other keyboard layouts and from copying.
   const plain = found.normalize('NFKC').trim().toLowerCase();
   return words.find((word) => word.toLowerCase() === plain) ?? null;
 }

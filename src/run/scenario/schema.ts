@@ -34,10 +34,10 @@ import {
 import { brokenRuleSchema, MAX_STEP, stopSchema, triggerFields } from './stop-schema.ts';
 
 /**
- * Scenario format, version 1, as it stands in a file (docs/scenario-format.md). Everything that a run depends on is in
- * here, and stands here only: the types of src/run/scenario/types.ts, the checks, and the canonical text follow from it.
- * An absent member has its documented default, which never changes. Times are milliseconds with at most three decimals.
- * Members stand in the order in which they are written out.
+ * The scenario file format, version 1 (docs/scenario-format.md). It covers everything that a run depends on and is the
+ * single source for the types in src/run/scenario/types.ts, the validation and the canonical text. An absent property
+ * has its documented default, which never changes. Times are milliseconds with at most three decimals. Properties are
+ * declared in output order.
  */
 
 const LIMITS = {
@@ -61,24 +61,24 @@ function isRecord(input: unknown): boolean {
 }
 
 const fullEntry = objectSchema({ term: positive, command: logCommandSchema });
-/** A bare term is an entry of that term with a no-op. */
+/** A log entry. A bare term stands for a no-op entry of that term. */
 const entry = withCanonicalForm(eitherSchema(isRecord, fullEntry, positive), (json) =>
   typeof json !== 'number' && json.command === 'no-op' ? json.term : json,
 );
 const entries = listSchema(LIMITS.logEntries, entry);
 
-/** A snapshot is everything up to (lastIndex, lastTerm) as the contents of the state machine. */
+/** A snapshot replaces the log up to (lastIndex, lastTerm) with the contents of the state machine. */
 const snapshotEnd = { lastIndex: positive, lastTerm: positive };
 const contents = sortedRecordSchema(storeKeySchema, storeValueSchema);
 
 const role = enumSchema('follower', 'pre-candidate', 'candidate', 'leader');
 const votes = listSchema(LIMITS.servers, serverRefSchema);
 
-/** A server that does not start empty. */
+/** The initial state of a server that does not start empty. */
 const state = objectSchema({
   currentTerm: optionalSchema(term, 0),
   votedFor: optionalSchema(serverRefSchema),
-  /** What follows the snapshot, where there is one. */
+  /** The entries after the snapshot, if there is one. */
   log: optionalSchema(entries, []),
   snapshot: optionalSchema(objectSchema({ ...snapshotEnd, contents: optionalSchema(contents, {}) })),
   commitIndex: optionalSchema(index),
@@ -86,7 +86,7 @@ const state = objectSchema({
   leaderId: optionalSchema(serverRefSchema),
   /** Who voted for this candidate or leader, or pre-voted for this pre-candidate. */
   votes: optionalSchema(votes, []),
-  /** Of a leader, by server. */
+  /** A leader's nextIndex for each server. */
   nextIndex: optionalSchema(sortedRecordSchema(serverRefSchema, index), {}),
   matchIndex: optionalSchema(sortedRecordSchema(serverRefSchema, index, 0), {}),
   down: optionalSchema(booleanSchema, false),
@@ -98,7 +98,7 @@ const serverList = listSchema(
     id: serverIdSchema,
     /** Shown in the page instead of the id. */
     label: optionalSchema(textSchema(16), ''),
-    /** Flags of `raft` that differ for this server. */
+    /** This server's overrides of the boolean `raft` switches. */
     raft: optionalSchema(objectSchema(flagMembers())),
     state: optionalSchema(state, {}),
   }),
@@ -106,7 +106,7 @@ const serverList = listSchema(
 );
 const serverCount = integerSchema(1, LIMITS.servers);
 
-/** Some of the servers, at least one. */
+/** A non-empty list of servers. */
 const someServers = listSchema(LIMITS.servers, serverRefSchema, 1);
 
 const candidate = {
@@ -114,7 +114,7 @@ const candidate = {
   lastLogIndex: optionalSchema(index, 0),
   lastLogTerm: optionalSchema(term, 0),
 };
-/** A message that is on its way when the run starts. */
+/** A message that is already in flight when the run starts. */
 const message = taggedUnionSchema(
   'type',
   { from: serverRefSchema, to: serverRefSchema },
@@ -139,7 +139,7 @@ const message = taggedUnionSchema(
       prevLogIndex: optionalSchema(index, 0),
       conflict: optionalSchema(objectSchema({ term: optionalSchema(term), index })),
     },
-    /** A snapshot as a whole, in one message. */
+    /** A complete snapshot in a single message. */
     InstallSnapshotRequest: {
       term,
       leaderId: optionalSchema(serverRefSchema),
@@ -165,7 +165,10 @@ const timing = {
   duplicatePercent: optionalSchema(percentSchema),
 };
 
-/** What differs on a connection, in one direction. `scriptMs`: latencies of its first messages, before the range counts. */
+/**
+ * Overrides for one direction of a link. `scriptMs` gives fixed latencies for its first messages, before the range
+ * applies.
+ */
 const link = objectSchema({
   ...ends,
   ...timing,
@@ -173,7 +176,7 @@ const link = objectSchema({
   cut: optionalSchema(booleanSchema, false),
 });
 const network = objectSchema({
-  /** One way. */
+  /** The one-way latency. */
   latencyMs: optionalSchema(msRangeSchema(), SCENARIO_DEFAULTS.latencyMs),
   lossPercent: optionalSchema(percentSchema, 0),
   duplicatePercent: optionalSchema(percentSchema, 0),
@@ -189,13 +192,15 @@ const network = objectSchema({
 
 const writeRange = msRangeSchema();
 const slowWrite = objectSchema({ range: writeRange, slowPercent: percentSchema, slowMs: writeRange });
-/** How long a write takes: a range, or one for most writes and another for the slow ones among them. */
+/** The disk write latency: one range, or a range for most writes and another for a share of slow ones. */
 const write = withCanonicalForm(
   eitherSchema((input) => isRecord(input) && !Array.isArray(input), slowWrite, writeRange),
   (json) => (typeof json === 'object' && 'range' in json && json.slowPercent === 0 ? json.range : json),
 );
 
-/** 1000000 is a clock that runs true. A tenth to ten times as fast: times stay far below what a number can count. */
+/**
+ * A clock rate; 1000000 is accurate. Limited to between a tenth and ten times that, so that times remain safe integers.
+ */
 const ratePpm = integerSchema(100_000, 10_000_000);
 /** How far a clock is set forward or back. */
 const jump = millisecondsSchema(-1_000_000);
@@ -204,13 +209,16 @@ const both = optionalSchema(booleanSchema, false);
 const targets = { from: hostOrLeaderSchema, to: hostOrLeaderSchema };
 const timer = enumSchema('election', 'heartbeat');
 
-/** With these, an action that is placed by time comes again `every` so many ms, until that time. */
+/** With these fields, a timed action repeats `every` so many milliseconds `until` the given time. */
 const repeatFields = { every: optionalSchema(millisecondsSchema(0.001)), until: optionalSchema(millisecondsSchema()) };
 
-/** What can be done. `leader` in place of a server is whichever leads when the action is taken. A message is named `S1>S2#5` (the fifth from S1 to S2) or `S1>S2#5.1` (its first duplicate). */
+/**
+ * An action. `leader` in place of a server means whichever server leads when the action is taken. A message is named
+ * `S1>S2#5` (the fifth from S1 to S2) or `S1>S2#5.1` (its first duplicate).
+ */
 const action = taggedUnionSchema(
   'do',
-  /** `off`: it stands in the list and is not done. */
+  /** `off` disables an action while keeping it in the list. */
   { ...triggerFields, ...repeatFields, off: optionalSchema(v.literal(true, 'expected true, or no "off" at all')) },
   {
     crash: { server: serverOrLeaderSchema },
@@ -218,7 +226,7 @@ const action = taggedUnionSchema(
     pause: { server: serverOrLeaderSchema },
     resume: { server: serverOrLeaderSchema },
     wipe: { server: serverOrLeaderSchema },
-    /** A server that was not there before starts, empty; the next number after the last one. */
+    /** Starts a new, empty server, which must have the next free id. */
     join: { server: serverRefSchema },
     cut: { ...targets, both },
     heal: { ...targets, both },
@@ -229,40 +237,43 @@ const action = taggedUnionSchema(
     hold: { message: messageNameSchema },
     release: { message: messageNameSchema },
     deliver: { message: messageNameSchema },
-    /** The message arrives now, and its receiver says yes or no to it, whatever Raft says. */
+    /** Delivers the message now and forces its receiver to accept or reject it, regardless of Raft's rules. */
     decide: { message: messageNameSchema, answer: booleanSchema },
     duplicate: { message: messageNameSchema },
     delay: { message: messageNameSchema, byMs: millisecondsSchema() },
     fireTimer: { server: serverOrLeaderSchema, timer },
     freezeTimer: { server: serverOrLeaderSchema, timer },
     unfreezeTimer: { server: serverOrLeaderSchema, timer },
-    /** From then on the server's clock runs at this rate, or says so much more or less. */
+    /** Changes the rate of the server's clock, or makes it jump forward or back. */
     setClock: { server: serverOrLeaderSchema, ratePpm: optionalSchema(ratePpm), jumpMs: optionalSchema(jump) },
-    /** From then on writes take so long, or none ends. Without either, the disk works as at the start. */
+    /** Changes the write latency or makes the disk hang. With neither field, restores the initial latency. */
     setDisk: {
       server: serverOrLeaderSchema,
       writeMs: optionalSchema(write),
       hangs: optionalSchema(booleanSchema, false),
     },
-    /** From then on these switches of `raft` are on or off at the server. */
+    /** Turns boolean `raft` switches on or off at this server. */
     setSwitches: { server: serverOrLeaderSchema, ...flagMembers() },
-    /** Without `server` the client asks one at random (a keyed draw). */
+    /** Submits a command. Without `server`, the client asks a random one (derived from the seed). */
     submit: {
       client: clientRefSchema,
       command: operationSchema,
       server: optionalSchema(serverOrLeaderSchema),
       read: optionalSchema(enumSchema(...SWITCHES.reads.options)),
     },
-    /** The next step, chosen by hand. `host` is a server or a client; `write` counts the writes of a server's disk. */
+    /**
+     * The `take` actions choose the next step manually. `host` is a server or a client; `write` is the ordinal of a
+     * write on the server's disk.
+     */
     takeMessage: { message: messageNameSchema },
     takeTimer: { host: hostRefSchema, timer },
     takeWrite: { server: serverRefSchema, write: integerSchema(1, MAX_STEP) },
-    /** Values of a server set by hand, one after the other in this order; from there on it is not Raft. */
+    /** Manually sets values of a server, in the order listed here. From then on the run does not follow Raft. */
     edit: {
       server: serverOrLeaderSchema,
       currentTerm: optionalSchema(term),
       votedFor: optionalSchema(v.nullable(serverRefSchema)),
-      /** The entry at an index, also the first after the end; null removes it and all that follow. */
+      /** Sets the entry at an index, or appends one after the last. Null removes the entry and all that follow. */
       log: optionalSchema(objectSchema({ index: positive, entry: v.nullable(entry) })),
       commitIndex: optionalSchema(index),
       lastApplied: optionalSchema(index),
@@ -274,24 +285,24 @@ const action = taggedUnionSchema(
       /** Keys of the state machine; null removes one. */
       contents: optionalSchema(recordSchema(storeKeySchema, v.nullable(storeValueSchema)), {}),
     },
-    /** A server is told to change the configuration. `server` is the one that is told. */
+    /** The configuration changes. `server` is the one that receives the order. */
     addServer: { server: serverOrLeaderSchema, add: serverRefSchema },
     removeServer: { server: serverOrLeaderSchema, remove: serverRefSchema },
     addLearner: { server: serverOrLeaderSchema, add: serverRefSchema },
     promote: { server: serverOrLeaderSchema, learner: serverRefSchema },
     demote: { server: serverOrLeaderSchema, voter: serverRefSchema },
-    /** `voters`: everybody who shall vote. */
+    /** `voters` is the complete new set of voters. */
     changeConfiguration: { server: serverOrLeaderSchema, voters: someServers },
     /** The server is told to take a snapshot. */
     snapshot: { server: serverOrLeaderSchema },
     /** The server is told to hand its leadership over. */
     transfer: { server: serverOrLeaderSchema, to: serverRefSchema },
-    /** A process of a lesson does something that its protocol knows by this name. */
+    /** Makes a lesson process perform the action that its protocol knows by this name. */
     act: { server: serverRefSchema, what: textSchema(40), to: optionalSchema(serverRefSchema) },
   },
 );
 
-/** A small protocol of a lesson. Servers are its processes; their labels are what it calls them. */
+/** A lesson protocol. The servers are its processes, and their labels are its names for them. */
 const lesson = objectSchema({
   protocol: enumSchema(
     'events',
@@ -307,11 +318,11 @@ const lesson = objectSchema({
     'file-search',
     'file-parts',
   ),
-  /** Numbers that the protocol knows by name. */
+  /** The protocol's numeric parameters, by name. */
   numbers: optionalSchema(recordSchema(textSchema(40), integerSchema(-1_000_000, 1_000_000))),
-  /** What a process starts with. Default 0. */
+  /** The initial value of each process. Defaults to 0. */
   start: optionalSchema(recordSchema(serverRefSchema, integerSchema(-1_000_000, 1_000_000))),
-  /** Events of one process or, with `to`, events that send a message, whose arrival has a name of its own. */
+  /** Local events or, with `to`, events that send a message whose arrival has its own name. */
   events: optionalSchema(
     listSchema(
       100,
@@ -329,7 +340,7 @@ type SwitchMembers = {
   [K in keyof Switches]: v.ExactOptionalSchema<v.GenericSchema<unknown, Switches[K]>, undefined>;
 };
 
-/** A member for every switch of the table. */
+/** Returns a schema entry for every switch in `SWITCHES`. */
 function switches(): SwitchMembers {
   const members = SWITCH_NAMES.map(
     (name) => [name, optionalSchema(switchSchema(SWITCHES[name]), SWITCHES[name].absent)] as const,
@@ -337,7 +348,7 @@ function switches(): SwitchMembers {
   return Object.fromEntries(members) as unknown as SwitchMembers;
 }
 
-/** A member for every switch that is only on or off. */
+/** Returns a schema entry for every boolean switch. */
 function flagMembers() {
   const members = FLAG_NAMES.map((name) => [name, optionalSchema(booleanSchema)] as const);
   return Object.fromEntries(members) as unknown as Pick<SwitchMembers, FlagName>;
@@ -359,34 +370,36 @@ export const scenarioSchema = objectSchema({
   title: optionalSchema(textSchema(200), ''),
   about: optionalSchema(textSchema(4_000), ''),
   seed: optionalSchema(integerSchema(0, LIMITS.seed), SCENARIO_DEFAULTS.seed),
-  /** How many servers, or each of them in order. */
+  /** The number of servers, or a list that describes each one. */
   servers: eitherSchema(Array.isArray, serverList, serverCount),
-  /** Who votes at first; the others wait to be added. Default: all servers. */
+  /** The initial voters; the other servers wait to be added. Defaults to all servers. */
   configuration: optionalSchema(someServers),
   clients: optionalSchema(integerSchema(0, LIMITS.clients), SCENARIO_DEFAULTS.clients),
   messages: optionalSchema(listSchema(LIMITS.messages, message), []),
   raft: optionalSchema(
     objectSchema({
       electionTimeoutMs: optionalSchema(msRangeSchema(0.001), SCENARIO_DEFAULTS.electionTimeoutMs),
-      /** Timeouts are longer than the shortest one by a multiple of this. 0: by any time. */
+      /** The granularity of election timeouts: they exceed the minimum by a multiple of this. 0 means no rounding. */
       timeoutStepMs: optionalSchema(millisecondsSchema(), 0),
       heartbeatMs: optionalSchema(millisecondsSchema(0.001), SCENARIO_DEFAULTS.heartbeatMs),
       ...switches(),
       clientTimeoutMs: optionalSchema(millisecondsSchema(0.001), SCENARIO_DEFAULTS.clientTimeoutMs),
-      /** How long a server works for each answer to a client, and for each entry that it sends to another server. */
+      /**
+       * A server's processing time for each response to a client, and for each entry that it sends to another server.
+       */
       commandWorkMs: optionalSchema(millisecondsSchema(), 0),
       entryWorkMs: optionalSchema(millisecondsSchema(), 0),
     }),
     {},
   ),
-  /** Rules broken on purpose: what follows is not Raft. */
+  /** The deliberately broken rules. With any of them, the run does not follow Raft. */
   broken: optionalSchema(
     withCanonicalForm(listSchema(BROKEN_RULES_IN_CANONICAL_ORDER.length, brokenRuleSchema), (names) =>
       BROKEN_RULES_IN_CANONICAL_ORDER.filter((name) => names.includes(name)),
     ),
     [],
   ),
-  /** Nobody is told which rules are broken. */
+  /** Hides from the user which rules are broken. */
   secret: optionalSchema(booleanSchema, false),
   network: optionalSchema(network, {}),
   disks: optionalSchema(
@@ -398,35 +411,35 @@ export const scenarioSchema = objectSchema({
   ),
   timers: optionalSchema(
     objectSchema({
-      /** All timers stand still until an action lets one run or fires it. */
+      /** Freezes all timers until an action unfreezes or fires one. */
       frozen: optionalSchema(booleanSchema, false),
-      /** The first delays of a server's election timer, by its nth arming; after them it is drawn. */
+      /** Fixed values for each server's first election timeouts. Later ones are random. */
       scriptMs: optionalSchema(sortedRecordSchema(serverRefSchema, script, []), {}),
     }),
     {},
   ),
-  /** By server: how its clock runs. */
+  /** The clock rate of each server. */
   clocks: optionalSchema(
     sortedRecordSchema(serverRefSchema, objectSchema({ ratePpm }), { ratePpm: NOMINAL_CLOCK_RATE_PPM }),
     {},
   ),
-  /** Every message is held when it is sent, so that a figure can be played message by message. */
+  /** Holds every message when it is sent, so that a figure can be stepped through message by message. */
   holdMessages: optionalSchema(booleanSchema, false),
-  /** What the servers run instead of Raft. */
+  /** The protocol that the servers run instead of Raft. */
   lesson: optionalSchema(lesson),
   actions: optionalSchema(listSchema(LIMITS.actions, action), []),
   beats: optionalSchema(listSchema(LIMITS.beats, stopSchema), []),
-  /** What the page shows at first. Has no influence on the run. */
+  /** The page's initial view settings. They do not affect the run. */
   view: optionalSchema(
     objectSchema({
       panels: optionalSchema(listSchema(16, textSchema(32))),
-      /** The stamps on the events of the space-time diagram. Default none. */
+      /** The logical timestamps shown on events in the space-time diagram. Defaults to none. */
       stamps: optionalSchema(enumSchema('none', 'lamport', 'vector')),
-      /** What stands where the logs are. Default none: the logs. */
+      /** The picture shown in place of the logs. The default, none, shows the logs. */
       picture: optionalSchema(enumSchema('none', 'elections', 'vote', 'clocks', 'roles')),
       /** How much virtual time the space-time diagram shows at first, in ms. */
       spanMs: optionalSchema(millisecondsSchema(1)),
-      /** Virtual seconds per second of watching. */
+      /** The playback speed, in virtual seconds per real second. */
       speed: optionalSchema(
         customSchema<number>(
           (value) => typeof value === 'number' && value >= 0.0001 && value <= 100,

@@ -25,7 +25,7 @@ import {
 } from './types.ts';
 import { msToUsOrThrow, rangeFromJson, rangeToJson, writeLatencyFromJson } from './units.ts';
 
-/** A scenario in the engine's own terms. The scenario has been accepted by `parseScenario`. */
+/** Converts a scenario into the engine's spec. The scenario must have been validated by `parseScenario`. */
 export function scenarioToSpec(scenario: Scenario): ClusterSpec {
   const servers = serverCount(scenario);
   const clients = clientCount(scenario);
@@ -64,19 +64,19 @@ export function scenarioToSpec(scenario: Scenario): ClusterSpec {
   };
 }
 
-/** Absent when servers need no time. */
+/** Omits `work` if both processing times are zero. */
 function toServerWork({ commandWorkMs = 0, entryWorkMs = 0 }: RaftJson): Pick<ClusterSpec, 'work'> {
   if (commandWorkMs === 0 && entryWorkMs === 0) return {};
   return { work: { commandUs: msToUsOrThrow(commandWorkMs), entryUs: msToUsOrThrow(entryWorkMs) } };
 }
 
-/** Absent when all clocks run true. */
+/** Omits `clockRates` if all clocks are accurate. */
 function toClockRates({ clocks = {} }: Scenario, ids: readonly ServerId[]): Pick<ClusterSpec, 'clockRates'> {
   const clockRates = ids.map((id) => clocks[`S${id}`]?.ratePpm ?? NOMINAL_CLOCK_RATE_PPM);
   return clockRates.every((rate) => rate === NOMINAL_CLOCK_RATE_PPM) ? {} : { clockRates };
 }
 
-/** The flags that are otherwise for a server than for the others; undefined when none is. */
+/** Returns the flags in which a server differs from the cluster's settings, or undefined if there are none. */
 export function getServerFlagOverrides(
   { raft: own = {} }: ServerJson,
   common: RaftJson = {},
@@ -85,14 +85,14 @@ export function getServerFlagOverrides(
   return names.length === 0 ? undefined : Object.fromEntries(names.map((name) => [name, own[name] === true]));
 }
 
-/** Absent when all servers have the same flags. */
+/** Omits `serverFlags` if no server has overrides. */
 function toServerFlags({ servers, raft }: Scenario): Pick<ClusterSpec, 'serverFlags'> {
   if (typeof servers === 'number') return {};
   const serverFlags = servers.map((server) => getServerFlagOverrides(server, raft) ?? null);
   return serverFlags.every((flags) => flags === null) ? {} : { serverFlags };
 }
 
-/** By `from * hosts + to`, host indexes: servers, then clients. */
+/** Returns the links indexed by `from * hosts + to`, using host indexes (servers first, then clients). */
 function buildLinkMatrix(scenario: Scenario, servers: number, clients: number): NetworkLink[] {
   const { network = {} } = scenario;
   const common = defaultLink(scenario);
@@ -107,7 +107,7 @@ function buildLinkMatrix(scenario: Scenario, servers: number, clients: number): 
   return links;
 }
 
-/** A link that nothing particular is said of. */
+/** Returns the settings of a link without overrides. */
 function defaultLink({ network = {} }: Scenario): NetworkLink {
   const zeroLink: NetworkLink = { lowUs: 0, highUs: 0, lossPpm: 0, duplicatePpm: 0, cut: false, scriptedUs: [] };
   return withLinkOverrides(zeroLink, { latencyMs: SCENARIO_DEFAULTS.latencyMs, ...network });
@@ -225,8 +225,8 @@ function toInstallSnapshot(json: InstallJson, voters: readonly ServerId[]): Inst
 }
 
 /**
- * The scenario with the switches, broken rules and actions of a run that was made from it. It loses the stops of a scene: they
- * tell of another run.
+ * Returns the scenario updated with the switches, broken rules and actions of a spec derived from it. A scene's stops
+ * are dropped, because they narrate a different run.
  */
 export function mergeSpecIntoScenario(scenario: Scenario, spec: ClusterSpec): Scenario {
   const { servers, raft, broken, actions } = spec;
@@ -245,7 +245,7 @@ export function mergeSpecIntoScenario(scenario: Scenario, spec: ClusterSpec): Sc
   };
 }
 
-/** The timeouts, if a search has chosen others. */
+/** Returns the timeout settings if a search has changed them, otherwise null. */
 function changedTimeouts(before: ClusterSpec, { electionTimeout, clientTimeoutUs }: ClusterSpec) {
   const { lowUs, highUs } = before.electionTimeout;
   if (electionTimeout.lowUs === lowUs && electionTimeout.highUs === highUs) return null;
@@ -255,14 +255,14 @@ function changedTimeouts(before: ClusterSpec, { electionTimeout, clientTimeoutUs
   };
 }
 
-/** The first voters and the latency, where a search that starts with an empty cluster has chosen others. */
+/** Returns the initial voters and the latency, where a search from an empty cluster has changed them. */
 function changedClusterFields(scenario: Scenario, spec: ClusterSpec): Partial<Scenario> {
   const { newcomer, configuration } = spec;
   const before = scenarioToSpec(scenario);
   const { lowUs, highUs } = before.newcomer.link;
   const { link } = newcomer;
   const isAsFast = link.lowUs === lowUs && link.highUs === highUs;
-  // A scenario that names no voters lets all servers vote, also those that the search has added.
+  // Without a `configuration`, all servers are voters, including those that the search has added.
   const isAsNamed = scenario.configuration !== undefined && configuration.join() === before.configuration.join();
   const areAllVoters = configuration.length === spec.servers || isAsNamed;
   return {

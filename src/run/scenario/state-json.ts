@@ -8,12 +8,12 @@ import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { Configuration } from '../../raft/configuration.ts';
 import type { Durable, Server } from '../../raft/server.ts';
 
-/** Every server with the names of the paper, as other programs read it: nothing is left out. */
+/** Converts every server to JSON for other programs, with the field names of the Raft paper and no omitted defaults. */
 export function serversToJson(world: World): Json {
   return world.hosts.map(serverJson).filter((server) => server !== null);
 }
 
-/** Every process of a small protocol, with all that it remembers. */
+/** Converts every lesson process to JSON, with its complete state. */
 export function processesToJson({ hosts }: World): Json {
   return hosts.flatMap((host) => {
     const { state } = host;
@@ -62,7 +62,7 @@ export function machineContentsToJson({ contents }: Pick<StateMachine, 'contents
   return Object.fromEntries([...contents].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Every client: what it waits for, and what it was told. */
+/** Converts every client to JSON: its pending commands and its finished operations. */
 export function clientsToJson(world: World): Json {
   return world.hosts.flatMap(({ address, state }) => {
     if (state.kind !== 'client') return [];
@@ -82,7 +82,7 @@ function durableJson({ currentTerm, votedFor, log }: Durable): JsonRecord {
   return { currentTerm, votedFor: formatAddressOrNull(votedFor), log: log.toArray().map(encodeEntry) };
 }
 
-/** What only a server in its role has. */
+/** Converts the role-specific state of a server to JSON. */
 export function roleStateToJson(server: Server): JsonRecord {
   switch (server.role) {
     case 'follower':
@@ -101,7 +101,7 @@ function byPeer(server: Server, values: readonly number[]): JsonRecord {
   return Object.fromEntries(peers.map((id) => [formatAddress(id), values[id] ?? 0]));
 }
 
-/** Messages between sender and receiver. `arriveAtUs` is null while a message is held. */
+/** Converts the in-flight messages to JSON. `arriveAtUs` is null while a message is held. */
 export function messagesToJson(world: World): Json {
   return messagesInFlight(world).map((envelope) => ({
     name: formatMessageRef(envelope),

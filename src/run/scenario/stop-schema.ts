@@ -19,11 +19,11 @@ import {
   withCanonicalForm,
 } from './schema-builders.ts';
 
-/** The part of the scenario format that is about the stops of a scene, and when something happens. */
+/** The schemas for the stops of a scene and for the triggers of stops and actions. */
 
 export const MAX_STEP = 1_000_000_000;
 
-/** The first (or nth) event of a type, at a server, with these values. */
+/** Selects the first (or nth) event of a type, optionally at a given server and with given field values. */
 const event = v.pipe(
   plainObjectSchema,
   v.objectWithRest(
@@ -44,7 +44,7 @@ const when = withCanonicalForm(
     ...Object.fromEntries(Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1))),
   }),
 );
-/** Exactly one of the three: before the steps at a time, right after a step, right after an event. */
+/** Exactly one must be set: `at` (before the steps at that time), `afterStep`, or `when` (right after an event). */
 export const triggerFields = {
   at: optionalSchema(millisecondsSchema()),
   afterStep: optionalSchema(integerSchema(0, MAX_STEP)),
@@ -52,7 +52,7 @@ export const triggerFields = {
 };
 
 const language = patternSchema(/^[a-z]{2,3}(-[A-Za-z0-9]{2,8})?$/, 'a language such as "en"');
-/** A text by language; English is always there. */
+/** A text keyed by language code. English is required. */
 const translated = v.pipe(
   recordSchema(language, textSchema(2_000)),
   v.custom<{ en: string; [language: string]: string }>(
@@ -62,11 +62,11 @@ const translated = v.pipe(
 );
 export const brokenRuleSchema = enumSchema(...BROKEN_RULES_IN_CANONICAL_ORDER);
 
-/** A question about the run; whether it can be read is asked where the language of questions is known. */
+/** A query about the run. Its syntax is checked later, by code that knows the query language. */
 const querySchema = textSchema(400);
 /**
- * A choice that is a claim about the run. It is right if it holds when the question is resolved. `mistake`: the broken
- * rule under which it would. `reply`: what is said to whoever chooses it and is wrong.
+ * A choice that makes a claim about the run, and is correct if the claim holds when the answer is revealed. `mistake`
+ * is the broken rule under which it would hold. `reply` is the feedback for choosing it wrongly.
  */
 const claim = objectSchema({
   says: translated,
@@ -79,25 +79,28 @@ const choice = eitherSchema(
   claim,
   translated,
 );
-/** What is said to certain wrong answers. */
+/** Feedback for specific wrong answers. */
 function replies<S extends v.GenericSchema>(answer: S) {
   return optionalSchema(listSchema(20, objectSchema({ to: answer, says: translated })));
 }
-/** Answered on the picture: a log index, or the servers of which a condition holds. Both are questions about the run. */
+/**
+ * A question answered by tapping the picture: a log index, or the servers for which a condition holds. Both are given
+ * as queries.
+ */
 const tap = eitherSchema(
   (input) => typeof input === 'object' && input !== null && 'servers' in input,
   objectSchema({ servers: querySchema, replies: replies(listSchema(9, serverRefSchema)) }),
   objectSchema({ index: querySchema, replies: replies(integerSchema(0, MAX_STEP)) }),
 );
-/** A name (`S3`, `S1>S2#5`) or an entry. */
+/** What to highlight: a host or message by name (`S3`, `S1>S2#5`), or a log entry. */
 const light = eitherSchema(
   (input) => typeof input === 'string',
   textSchema(32),
   objectSchema({ index: integerSchema(1, MAX_STEP), term: integerSchema(0, MAX_STEP) }),
 );
 /**
- * A stop of a scene. The right answer is computed from the run, at `reveal` or right here; `answer`, the place of the
- * right choice from 0, is for a question that no run decides.
+ * A stop of a scene. The correct answer is computed from the run, at `reveal` or else at the stop itself. `answer`, the
+ * zero-based index of the correct choice, is for questions that the run does not decide.
  */
 export const stopSchema = objectSchema({
   ...triggerFields,
@@ -114,6 +117,6 @@ export const stopSchema = objectSchema({
   tap: optionalSchema(tap),
   reveal: optionalSchema(objectSchema(triggerFields)),
   because: optionalSchema(translated),
-  /** For whoever presents: shown in the speaker's window only. */
+  /** Speaker notes, shown only in the presenter's window. */
   notes: optionalSchema(translated),
 });

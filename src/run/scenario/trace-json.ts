@@ -24,7 +24,10 @@ import { editToJson, orderToJson } from './action-json.ts';
 import { getFactFields } from './facts.ts';
 import { ppmToPercent, rangeToJson } from './units.ts';
 
-/** One event as a line of a trace (docs/traces.md): addresses and timers by name, data beside the identity. */
+/**
+ * Converts an event to one line of a trace (docs/traces.md). Addresses and timers become names, and the event's fields
+ * are flattened into the record.
+ */
 export function traceEventToJson(event: TraceEvent): JsonRecord {
   const { step, i, atUs, server, causes, fact } = event;
   return {
@@ -33,7 +36,7 @@ export function traceEventToJson(event: TraceEvent): JsonRecord {
     atUs,
     type: fact.type,
     server: server === null ? null : formatAddress(server),
-    // What was there before the run began has no event.
+    // Causes from before the start of the run have no event.
     causes: causes.filter((cause) => cause.i >= 0).map((cause) => [cause.step, cause.i]),
     ...factToJson(fact),
   };
@@ -59,7 +62,7 @@ function scalarToJson(kind: FieldKind, value: string | number | boolean | null):
   return kind === 'timer' ? (TIMER_NAMES[value] ?? value) : value;
 }
 
-/** Where it is going and what it says; when it leaves also how long it takes. */
+/** Converts a message and its endpoints. When it is being sent, also includes its latency. */
 function envelopeToJson(envelope: ClusterEnvelope, leaving: boolean): JsonRecord {
   const { sentAtUs, arriveAtUs, doomed, held } = envelope;
   return {
@@ -71,7 +74,7 @@ function envelopeToJson(envelope: ClusterEnvelope, leaving: boolean): JsonRecord
   };
 }
 
-/** The members that are more than one plain value. */
+/** Converts a non-scalar field of an event. */
 function structuredToJson(name: string, fact: Fact, value: unknown): Json {
   switch (name) {
     case 'decision':
@@ -118,7 +121,7 @@ function decisionToJson({ rule, values, outcome, brokenBy }: Decision): JsonReco
   return { rule: getRuleCode(rule), values, outcome, brokenBy };
 }
 
-/** As in the action of a scenario that gives it, without whom it is given to. */
+/** Converts an order as in the scenario action that gives it, without its recipient. */
 function orderToTraceJson(order: ClusterOrder): JsonRecord {
   const { do: what, ...fields } = orderToJson(order) as { readonly [member: string]: Json };
   if (isClientOrder(order)) return fields;

@@ -3,7 +3,7 @@ import { formatAddress, parseAddressOrThrow } from '../../engine/cluster/names.t
 import type { Address } from '../../engine/simulation/types.ts';
 import type { scenarioSchema } from './schema.ts';
 
-/** The types of a scenario, which follow from its schema, and what is to be read off a scenario in several places. */
+/** The scenario types, derived from the schema, and shared accessors for scenarios. */
 
 type Immutable<T> = T extends object ? { readonly [K in keyof T]: Immutable<T[K]> } : T;
 type DefinedProperty<T, K extends keyof T> = Exclude<T[K], undefined>;
@@ -15,7 +15,7 @@ export type Scenario = Immutable<v.InferOutput<typeof scenarioSchema>>;
 export type RaftJson = DefinedProperty<Scenario, 'raft'>;
 type NetworkJson = DefinedProperty<Scenario, 'network'>;
 export type LinkJson = ListItem<DefinedProperty<NetworkJson, 'links'>>;
-/** One value, or a range [low, high] from which each is drawn uniformly. */
+/** A fixed value, or a range [low, high] that is sampled uniformly. */
 export type RangeJson = DefinedProperty<NetworkJson, 'latencyMs'>;
 export type WriteLatencyJson = DefinedProperty<DefinedProperty<Scenario, 'disks'>, 'writeMs'>;
 
@@ -54,14 +54,14 @@ export function getChoiceText(choice: AnswerChoiceJson): TranslatedTextJson {
   return isClaimChoice(choice) ? choice.says : choice;
 }
 
-/** The last index that the state's snapshot covers. */
+/** Returns the last index that the state's snapshot covers, or 0 without a snapshot. */
 export function getSnapshotLastIndex({ snapshot }: ServerStateJson): number {
   return snapshot?.lastIndex ?? 0;
 }
 
 const NONE: readonly never[] = [];
 
-/** The broken rules that a person may be told of. */
+/** Returns the broken rules that may be shown to the user: none if the scenario is secret. */
 export function getVisibleBrokenRules({ broken = NONE, secret }: Scenario): NonNullable<Scenario['broken']> {
   return secret === true ? NONE : broken;
 }
@@ -70,12 +70,12 @@ export function serverCount(scenario: Scenario): number {
   return typeof scenario.servers === 'number' ? scenario.servers : scenario.servers.length;
 }
 
-/** How many servers there are when all that is planned to join has joined. */
+/** Returns the number of servers after all scheduled joins. */
 export function finalServerCount(scenario: Scenario): number {
   return serverCount(scenario) + (scenario.actions ?? []).filter((action) => action.do === 'join').length;
 }
 
-/** Who votes at first, ascending. */
+/** Returns the initial voters in ascending order. */
 export function getInitialVoters(scenario: Scenario): readonly Address[] {
   const { configuration } = scenario;
   if (configuration === undefined) return Array.from({ length: serverCount(scenario) }, (_, index) => index + 1);
@@ -86,7 +86,7 @@ export function clientCount(scenario: Scenario): number {
   return scenario.clients ?? 1;
 }
 
-/** What the page calls a server or client: its label where the scenario gives one, else its name. */
+/** Returns the display name of a server or client: its label if the scenario has one, otherwise its id. */
 export function getHostLabel(scenario: Scenario, address: Address): string {
   const { servers } = scenario;
   const label = typeof servers === 'number' ? undefined : servers[address - 1]?.label;

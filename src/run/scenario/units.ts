@@ -2,7 +2,7 @@ import { msToUs, usToMs } from '../../base/time.ts';
 import type { WriteLatency } from '../../engine/simulation/types.ts';
 import { hasSlowWrites, type RangeJson, type WriteLatencyJson } from './types.ts';
 
-/** Between the units of a scenario and those of the engine. What is read here has been validated. */
+/** Converts between the units of a scenario and those of the engine. The input must already be validated. */
 
 export function msToUsOrThrow(ms: number): number {
   const us = msToUs(ms);

@@ -1,20 +1,20 @@
-/** What scripts/lib/scenes.mjs makes from the files of the scenes. Scenes stand in the order of a lecture. */
+/** The modules that scripts/lib/scenes.mjs generates from the scene files. Scenes are listed in lecture order. */
 
 declare module 'virtual:scenes' {
   /** What links and playlists need to know of a scene. */
   export interface SceneEntry {
-    /** The name of its file, and its short link. */
+    /** The scene's file name, which is also its name in short links. */
     readonly id: string;
     /** Other names that open it, such as the number of a figure. */
     readonly aliases?: readonly string[];
-    /** How long it takes in the lecture of ninety minutes; absent for scenes that are not in it. */
+    /** Its duration in the 90-minute lecture. Absent for scenes that are not part of it. */
     readonly lectureMinutes?: number;
     readonly variants?: readonly string[];
-    /** The variants that were scenes of their own, or variants of such, by the names that old links give them. */
+    /** Maps the names in old links to variants that used to be separate scenes, or variants of them. */
     readonly merged?: { readonly [name: string]: string };
-    /** The variant that plays what the scene itself played once. */
+    /** The variant that holds the scene's former main run. */
     readonly former?: string;
-    /** The variants with which a reader goes on after the scene itself, one after the other. */
+    /** The variants that the reader continues with after the main scene, in order. */
     readonly then?: readonly string[];
     readonly load: () => Promise<{ readonly default: unknown }>;
   }
@@ -22,21 +22,21 @@ declare module 'virtual:scenes' {
 }
 
 declare module 'virtual:library' {
-  /** What is said about a scene where scenes are listed. */
+  /** A scene's metadata for the list of scenes. */
   export interface ListedScene {
     readonly id: string;
     readonly title: string;
     readonly aliases?: readonly string[];
-    /** What it is for, in one sentence. */
+    /** The learning goal, in one sentence. */
     readonly goal: string;
-    /** Words of the Raft paper and of engineers by which people look for it: fields, messages, figures, sections. */
+    /** Search keywords from the Raft paper and common usage: fields, messages, figures and sections. */
     readonly words?: readonly string[];
-    /** How long it takes with its questions. */
+    /** The scene's duration, including its questions. */
     readonly minutes: number;
     readonly lectureMinutes?: number;
-    /** The section of the lecture slides; absent for what goes beyond them. */
+    /** The section of the lecture slides. Absent for scenes that go beyond them. */
     readonly slide?: string;
-    /** It plays a small protocol, not Raft. */
+    /** Whether the scene runs a lesson protocol instead of Raft. */
     readonly isLesson: boolean;
     /** Which of its stops ask a question. */
     readonly questions: readonly number[];
@@ -49,7 +49,7 @@ declare module 'virtual:library' {
   export const CHAPTERS: readonly Chapter[];
   /** The scenes of all chapters. */
   export const LIBRARY: readonly ListedScene[];
-  /** What people believe, or slides say, and the scene or variant that shows whether it is so. */
+  /** Common beliefs and claims from slides, each with the scene or variant that tests it. */
   export const MYTHS: readonly {
     readonly statement: string;
     readonly scene: string;
@@ -58,11 +58,13 @@ declare module 'virtual:library' {
 }
 
 declare module 'virtual:sayings/*' {
-  /** What the scenes say in this language, by the English words; with `/lessons`, those of small protocols only. */
+  /**
+   * The scenes' texts in this language, keyed by the English text. With `/lessons`, only those of the lesson scenes.
+   */
   export const scenes: Readonly<Record<string, string>>;
 }
 
-/** Only in the package: the page in one file (scripts/lib/build-package.mjs). */
+/** The page as a single HTML file. Only available in the package build (scripts/lib/build-package.mjs). */
 declare module 'virtual:one-file' {
   const html: string;
   export default html;

@@ -6,8 +6,8 @@ import { formatDidYouMean } from './schema-builders.ts';
 import type { Scenario, ScheduledActionJson, TriggerJson } from './types.ts';
 
 /**
- * What is allowed in a scenario and will never happen. The run is the same with and without these parts, so they are no
- * errors, but whoever wrote them expected something.
+ * Returns warnings about parts of a scenario that are valid but can never take effect. They do not change the run, so
+ * they are not errors, but the author probably expected something else.
  */
 export function findScenarioWarnings(scenario: Scenario): readonly ScenarioProblem[] {
   const problems = new ProblemCollector();
@@ -27,7 +27,7 @@ export function findScenarioWarnings(scenario: Scenario): readonly ScenarioProbl
   return problems.list;
 }
 
-/** Events that only a mechanism brings about. */
+/** The events that can only occur if a particular switch is on. */
 const REQUIRED_SWITCH_BY_EVENT: { readonly [type: string]: SwitchName } = {
   PreVoteDecided: 'preVote',
   PreVoteCounted: 'preVote',
@@ -68,7 +68,7 @@ function isOn({ raft = {}, servers }: Scenario, name: SwitchName): boolean {
   return isSet(raft) || (typeof servers !== 'number' && servers.some((server) => isSet(server.raft)));
 }
 
-/** Why no server ever carries out this order. */
+/** Returns why every server would refuse this order, or null. */
 function findRefusalReason(action: ScheduledActionJson, scenario: Scenario): string | null {
   if (MEMBERSHIP_ACTION_NAMES.includes(action.do) && !isOn(scenario, 'membership')) {
     return 'the servers refuse this, because raft.membership is off; expected "single" or "joint"';
@@ -79,14 +79,14 @@ function findRefusalReason(action: ScheduledActionJson, scenario: Scenario): str
   return null;
 }
 
-/** What has to happen to a server before this can: otherwise the action does nothing. */
+/** For each action that undoes another, the actions of which one must happen first for it to have an effect. */
 const PREREQUISITE_ACTIONS: { readonly [undoing: string]: readonly string[] } = {
   restart: ['crash', 'wipe'],
   resume: ['pause'],
   unfreezeTimer: ['freezeTimer'],
 };
 
-/** What the actions of a scenario do to whom, and what is so from the start. */
+/** Checks whether an action's prerequisite is met by another action or by the initial state. */
 class ActionPrerequisites {
   private readonly all: ReadonlySet<string>;
   private readonly scenario: Scenario;

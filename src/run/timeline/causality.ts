@@ -3,36 +3,35 @@ import type { StepIndex } from './step-index.ts';
 import type { Timeline } from './timeline.ts';
 
 /**
- * Happens-before (Lamport 1978) among the steps of a run. An event is a step that happened to a host: what one host does
- * in one step, the messages that it sends included, is one event. Before it come the host's own earlier events, and the
- * event that sent the message which it got. What happens to the network as a whole (a message that dies, a link that is
- * cut) is nobody's event and stands in no order.
+ * The happens-before relation (Lamport 1978) on the steps of a run. An event is everything that one host does in one
+ * step, including sending messages. It is preceded by the host's earlier events and by the event that sent the message
+ * it received. Network steps (a lost message, a cut link) belong to no host and are unordered.
  */
 
-/** The clocks of an event. */
+/** The Lamport and vector timestamps of an event. */
 export interface LogicalTimestamp {
   readonly address: Address;
   readonly lamport: number;
-  /** By host: how many of its events are known here, the own ones up to this one; 0 of hosts that it knows nothing of. */
+  /** For each host, the number of its events that happen before or are this one. 0 if there are none. */
   readonly vector: ReadonlyMap<Address, number>;
 }
 
-/** `(2,1,0)`: a vector as lectures write it, a number for each of these hosts. */
+/** Formats a vector clock in textbook notation, such as `(2,1,0)`, with one number for each given host. */
 export function formatVectorClock({ vector }: LogicalTimestamp, hosts: readonly Address[]): string {
   return `(${hosts.map((address) => vector.get(address) ?? 0).join(',')})`;
 }
 
-/** How one event stands to another. */
+/** The happens-before relation between two events. */
 export type CausalOrder = 'same' | 'before' | 'after' | 'concurrent';
 
-/** Steps in one piece of memory. */
+/** The number of steps stored per typed array. */
 const ROWS_PER_CHUNK = 4096;
 const MAX_SERVERS = 9;
 
 /**
- * The clocks of a run, computed as far as anybody has asked: some million events a second. Each step has a row: Lamport's
- * clock, 0 where the step happened to nobody, and then for each host how many of its events are known, by the place of the
- * host in the order in which hosts had their first event.
+ * The Lamport and vector clocks of a run, computed lazily at several million events per second. Each step has a row:
+ * its Lamport time (0 if the step has no host), followed by the vector clock, with hosts in the order of their first
+ * event.
  */
 export class LogicalClocks {
   private readonly index: StepIndex;
@@ -40,7 +39,7 @@ export class LogicalClocks {
   private readonly addresses: Address[] = [];
   private readonly chunks: Int32Array[] = [];
   private length = 0;
-  /** By place: the last event of the host. */
+  /** The latest event of each host, by column. */
   private readonly latest: number[] = [];
 
   constructor(index: StepIndex, clients: number) {
@@ -48,7 +47,7 @@ export class LogicalClocks {
     this.width = 1 + MAX_SERVERS + clients;
   }
 
-  /** The clocks of an event; null for a step that happened to nobody. */
+  /** Returns the timestamps of an event, or null for a step without a host. */
   getTimestamp(step: number): LogicalTimestamp | null {
     const row = this.rowOf(step);
     const [lamport = 0, ...known] = row;
@@ -57,7 +56,7 @@ export class LogicalClocks {
     return { address, lamport, vector: new Map(this.addresses.map((host, column) => [host, known[column] ?? 0])) };
   }
 
-  /** How `step` stands to `other`, by their vectors alone; null when one of them happened to nobody. */
+  /** Compares `step` with `other` by their vector clocks. Null if either step has no host. */
   compare(step: number, other: number): CausalOrder | null {
     const [a, b] = [this.rowOf(step), this.rowOf(other)];
     if (a[0] === 0 || b[0] === 0) return null;
@@ -88,7 +87,7 @@ export class LogicalClocks {
     if (address === null) return;
     let column = addresses.indexOf(address);
     if (column < 0) column = addresses.push(address) - 1;
-    // Rows are read in place: an object for each of them would take five times as long.
+    // Access the rows in place, because creating a view for each would be five times slower.
     const rows = this.chunkOf(step);
     const from = (step % ROWS_PER_CHUNK) * width;
     this.mergeRow(rows, from, latest[column] ?? null);
@@ -98,7 +97,7 @@ export class LogicalClocks {
     latest[column] = step;
   }
 
-  /** Raises a row to what an earlier event knew. */
+  /** Sets a row to the element-wise maximum of itself and an earlier event's row. */
   private mergeRow(rows: Int32Array, from: number, earlier: number | null): void {
     if (earlier === null) return;
     const known = this.chunkOf(earlier);
@@ -114,20 +113,20 @@ export class LogicalClocks {
 
 const clocks = new WeakMap<StepIndex, LogicalClocks>();
 
-/** The clocks of a run, kept for as long as the run is. */
+/** Returns the logical clocks of a run, cached for its lifetime. */
 export function getLogicalClocks({ index, spec }: Timeline): LogicalClocks {
   const known = clocks.get(index) ?? new LogicalClocks(index, spec.clients);
   clocks.set(index, known);
   return known;
 }
 
-/** Whether everything that one event knows is known at the other. */
+/** Returns whether the first vector clock is less than or equal to the second in every element. */
 function isDominatedBy(less: Int32Array, more: Int32Array): boolean {
   for (let at = 1; at < less.length; at++) if ((less[at] as number) > (more[at] as number)) return false;
   return true;
 }
 
-/** One link of a causal chain: a host that goes on to a later event of its own, or a message. */
+/** One link of a causal chain: either a host proceeding to one of its later events, or a message. */
 export interface CausalChainLink {
   readonly from: number;
   readonly to: number;
@@ -135,9 +134,9 @@ export interface CausalChainLink {
 }
 
 /**
- * The chain with the fewest messages by which `step` could have told `later` something, in order; empty for an event and
- * itself, null when there is none. Goes back from `later`: in every round, as many more messages, how late an event of
- * each host may have been.
+ * Returns the causal chain from `step` to `later` with the fewest messages. Empty if they are the same event, and null
+ * if there is no chain. Searches backwards from `later`; each round allows one more message and updates the latest
+ * reachable event of each host.
  */
 export function findShortestCausalChain(
   index: StepIndex,
@@ -157,7 +156,9 @@ export function findShortestCausalChain(
   return null;
 }
 
-/** An event from which a chain leads on, by the message that arrived in `receipt`, at a host that goes on by `next`. */
+/**
+ * An event in a chain. It sent the message that was received in step `receipt`, and the chain continues with `next`.
+ */
 interface ChainEvent {
   readonly step: number;
   readonly receipt: number | null;

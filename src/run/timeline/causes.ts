@@ -1,7 +1,7 @@
 import type { Fact, TraceEvent } from '../../engine/cluster/types.ts';
 import type { EventRef } from '../../engine/simulation/types.ts';
 
-/** Whether an event is the one that a cause means by `find`. */
+/** Returns whether an event is the one that a cause refers to by its `find` key. */
 function matchesCauseKey(event: TraceEvent, find: string): boolean {
   const fact: Fact = event.fact;
   switch (fact.type) {
@@ -19,8 +19,8 @@ function matchesCauseKey(event: TraceEvent, find: string): boolean {
 }
 
 /**
- * Gives every cause its event number, looking up the events of the causing step where it is not known yet. What was
- * there before the run began (messages of an explicit initial state) has no event, and is left out.
+ * Fills in the event index of each cause, looking it up in the causing step if necessary. Drops causes that have no
+ * event because they predate the run, such as the messages of an explicit initial state.
  */
 export function resolveCauses(
   events: readonly TraceEvent[],

@@ -12,11 +12,11 @@ import type { Address, NetworkLink } from '../../engine/simulation/types.ts';
 import type { Role, Server } from '../../raft/server.ts';
 import { type StepIndex, StepMark } from './step-index.ts';
 
-/** What a step is worth jumping to, from the hosts before and after it. */
+/** Returns the bitmask that classifies a step, derived from its kind and from the host's state before and after. */
 export function computeStepMarks(record: ClusterStep): number {
   const { before, after, kind } = record;
   let marks = kind === StepKind.delivery ? StepMark.delivered : kind === StepKind.loss ? StepMark.lost : 0;
-  // What a person chose to come next is an action, too.
+  // A step that the user scheduled manually counts as an action too.
   if (kind === StepKind.action || record.action !== null) marks |= StepMark.action;
   if (before === after || before === null || after === null) return marks;
   return marks | computeHostMarks(before, after);
@@ -45,8 +45,8 @@ function computeServerMarks(old: Server, now: Server): number {
 }
 
 /**
- * Whether a step is no more than the regular beat: heartbeats leave, one arrives, or the answer to one arrives, and
- * nothing that Raft decides by is different afterwards.
+ * Returns whether a step only sends, receives or acknowledges heartbeats, without changing any state that Raft's
+ * decisions depend on.
  */
 export function isIdleHeartbeatStep(record: ClusterStep, index: StepIndex): boolean {
   const { kind, envelope, sent, before, after } = record;
@@ -66,7 +66,7 @@ function isHeartbeatRequest(message: WireMessage): boolean {
   return message.type === 'AppendEntriesRequest' && message.entries.count === 0;
 }
 
-/** Whether a server knows, has and promises the same before and after a step. */
+/** Returns whether a server's term, log, commit index, role, leader and matchIndex are the same after a step. */
 function isRaftStateUnchanged(before: ClusterHost | null, after: ClusterHost | null): boolean {
   if (before === after && before?.state.kind === 'server') return true;
   if (before?.state.kind !== 'server' || after?.state.kind !== 'server') return false;
@@ -80,13 +80,13 @@ function isRaftStateUnchanged(before: ClusterHost | null, after: ClusterHost | n
   return now.matchIndex.every((match, id) => match === oldMatchIndex[id]);
 }
 
-/** For the index of a run: the step that sent what arrived in this one; null when nothing did. */
+/** Returns the step that sent the message delivered in this step, or null if none was delivered. */
 export function getSendStepOfDelivery({ kind, envelope, address }: ClusterStep): number | null {
-  // Also one that the user delivers by hand, which is an action.
+  // Includes messages that the user delivers manually, in an action step.
   return kind !== StepKind.loss && address !== null && envelope !== null ? envelope.sentStep : null;
 }
 
-/** What a server's lane shows from a step on, until the next change of the same server. */
+/** The state that a server's lane shows from this step until the server's next change. */
 export interface LaneChange {
   readonly step: number;
   readonly atUs: number;
@@ -96,19 +96,21 @@ export interface LaneChange {
   readonly role: Role;
 }
 
-/** Which pairs of servers cannot talk in either direction, from a step on: `1-2`, the smaller address first. */
+/**
+ * The pairs of servers that are cut in both directions from this step on, as keys like `1-2` (smaller address first).
+ */
 export interface CutChange {
   readonly step: number;
   readonly atUs: number;
   readonly cut: ReadonlySet<string>;
 }
 
-/** What the lane of a host looks like; null for a client, whose lane never changes. */
+/** Returns the state that a host's lane shows. Null for a client, whose lane never changes. */
 export function getLaneState(host: ClusterHost, step: number, atUs: number): LaneChange | null {
   const { state: member } = host;
   if (member.kind === 'client') return null;
   const state = !host.up ? 'down' : host.paused ? 'paused' : 'up';
-  // A process has no terms; one that takes itself for the coordinator is drawn as a leader is.
+  // A process has no terms. One that considers itself the coordinator is drawn like a leader.
   if (member.kind === 'process') {
     return { step, atUs, address: host.address, state, term: 0, role: member.leads ? 'leader' : 'follower' };
   }
@@ -116,7 +118,7 @@ export function getLaneState(host: ClusterHost, step: number, atUs: number): Lan
   return { step, atUs, address: host.address, state, term, role };
 }
 
-/** The change of a lane that a step made; null when its lane goes on as it was. */
+/** Returns the lane change that a step caused, or null if there is none. */
 export function getLaneChange(record: ClusterStep): LaneChange | null {
   const { before, after, step, atUs } = record;
   if (after !== null && record.action?.do === 'join') return getLaneState(after, step, atUs);
@@ -134,14 +136,17 @@ function sameRaft(before: Server, after: Server): boolean {
   return before === after || (before.role === after.role && before.currentTerm === after.currentTerm);
 }
 
-/** Whether a step could have cut or healed a link. */
+/** Returns whether a step could have cut or healed a link. */
 export function mayChangeLinks(record: ClusterStep): boolean {
   if (record.kind !== StepKind.action || record.action === null) return false;
   const { do: what } = record.action;
   return what === 'cut' || what === 'heal' || what === 'partition' || what === 'healAll' || what === 'join';
 }
 
-/** The pairs of servers between which nothing passes. `links` is by `from * hosts + to`; servers come first. */
+/**
+ * Returns the pairs of servers that are cut in both directions. `links` is indexed by `from * hosts + to`, servers
+ * first.
+ */
 export function listCutPairs(links: readonly NetworkLink[], hosts: number, servers: number): ReadonlySet<string> {
   const cut = new Set<string>();
   for (let from = 0; from < servers; from++) {
@@ -156,7 +161,7 @@ export function getServerPairKey(a: Address, b: Address): string {
   return a < b ? `${a}-${b}` : `${b}-${a}`;
 }
 
-/** Whether an event says that an action could not be done. */
+/** Returns whether an event reports that an action could not be applied. */
 export function isActionRefusal({ fact }: TraceEvent): boolean {
   if (fact.type === 'ChangeAnswered') return fact.status !== 'OK';
   return fact.type === 'ActionIgnored' || fact.type === 'EditRefused';

@@ -3,18 +3,18 @@ import { CLAUSE_IDS, type ClauseId, listActiveClauses } from '../../engine/clust
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Where a clause was at work. */
+/** An event in which a clause of the Raft summary applied. */
 export interface ClauseOccurrence {
   readonly step: number;
   readonly i: number;
 }
 
-/** Room for the events of a step beside its number, in one number per place. */
+/** An occurrence is packed into one number as `step * EVENTS_PER_STEP + i`. */
 const EVENTS_PER_STEP = 4096;
 
-/** Where each clause was at work in a run, as far as that has been looked at; it grows with the run. */
+/** Incrementally records the events of a run in which each clause applied. */
 export class ClauseTally {
-  /** The last step that has been looked at; -1 before the first one. */
+  /** The last step scanned, or -1 before the first. */
   upTo = -1;
   private readonly timeline: Timeline;
   private readonly occurrences: { readonly [C in ClauseId]: number[] };
@@ -28,7 +28,7 @@ export class ClauseTally {
     return this.upTo >= this.timeline.steps;
   }
 
-  /** Looks at so many more steps. */
+  /** Scans up to this many further steps. */
   extend(steps: number): void {
     const to = Math.min(this.timeline.steps, this.upTo + steps);
     if (to <= this.upTo) return;
@@ -46,13 +46,13 @@ export class ClauseTally {
     return this.occurrences[clause].length;
   }
 
-  /** How many of them come before a step. */
+  /** Returns the number of a clause's occurrences before a step. */
   countBefore(clause: ClauseId, step: number): number {
     const occurrences = this.occurrences[clause];
     return lowerBound(0, occurrences.length, (index) => (occurrences[index] ?? 0) < step * EVENTS_PER_STEP);
   }
 
-  /** Some of them, in their order. */
+  /** Returns a range of a clause's occurrences, in order. */
   slice(clause: ClauseId, from: number, to: number): readonly ClauseOccurrence[] {
     return this.occurrences[clause]
       .slice(from, to)

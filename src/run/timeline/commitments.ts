@@ -6,29 +6,32 @@ import { isQuorum, type ServerId } from '../../raft/configuration.ts';
 import { type Log, latestConfiguration } from '../../raft/log.ts';
 import type { Durable } from '../../raft/server.ts';
 
-/** Entries up to `index` are committed, and `log` vouches for what that means. */
+/** Records that the entries of `log` up to `index` are committed. */
 export interface CommitPoint {
   readonly step: number;
   readonly index: number;
   readonly log: Log;
-  /** Vouches for the entries that a snapshot has taken the place of in this log. */
+  /** An earlier commit point that still has the entries which a snapshot has replaced in this log. */
   readonly before: CommitPoint | null;
-  /** The commitIndex of no server has come so far. */
+  /** True if no server's commitIndex has reached `index` yet. */
   readonly isUnknown?: true;
 }
 
-/** A server left a term with entries of that term, up to `index`, that no server knew to be committed. */
+/**
+ * Records that a server left a term while holding entries of that term, up to `index`, that were not known to be
+ * committed.
+ */
 interface TermExit {
   readonly step: number;
   readonly server: ServerId;
   readonly term: number;
-  /** Null: it fell back to this term in a crash, so what it had in this and later terms counts no more. */
+  /** Null if a crash reverted the server to this term, which invalidates its records for this and later terms. */
   readonly index: number | null;
 }
 
-/** What became committed in a run: never taken back, even if every server forgets it in a crash. */
+/** Tracks what has been committed in a run. Commits are never revoked, even if all servers forget them in a crash. */
 export class CommitHistory {
-  /** What the commitIndex of some server has reached, ascending by step and index. */
+  /** Each new maximum of any server's commitIndex, in ascending order of step and index. */
   private readonly all: CommitPoint[];
   private readonly termExits: TermExit[];
 
@@ -37,20 +40,20 @@ export class CommitHistory {
     this.termExits = [...termExits];
   }
 
-  /** Of a run that begins with this world. */
+  /** Creates the history of a run that starts with this world. */
   static of({ hosts }: World): CommitHistory {
     const commitments = new CommitHistory();
     for (const { state } of hosts) commitments.recordCommitIndex(state, 0);
     return commitments;
   }
 
-  /** For a run that shares this one up to a step. */
+  /** Returns a copy for a branch that shares this run up to `step`. */
   upTo(step: number): CommitHistory {
     const termExits = this.termExits.filter((one) => one.step <= step);
     return new CommitHistory(this.between(-1, step), termExits);
   }
 
-  /** To be called after every step, in order. */
+  /** Must be called after every step, in order. */
   observe({ before, after, step }: ClusterStep): void {
     if (after === null || after === before) return;
     this.recordCommitIndex(after.state, step);
@@ -70,21 +73,22 @@ export class CommitHistory {
     if (index > (last?.index ?? 0)) this.all.push(nextCommitPoint(last, step, index, log));
   }
 
-  /** What servers found out in the steps after `from` up to `to`. */
+  /** Returns the commit points recorded in the steps after `from`, up to and including `to`. */
   between(from: number, to: number): readonly CommitPoint[] {
     return this.all.filter(({ step }) => step > from && step <= to);
   }
 
-  /** What some server knew by the time a step was over; null when nothing was. */
+  /** Returns the highest commit point that any server had reached by the end of a step, or null. */
   at(step: number): CommitPoint | null {
     const later = lowerBound(0, this.all.length, (position) => at(this.all, position).step <= step);
     return this.all[later - 1] ?? null;
   }
 
   /**
-   * The same, and also what no server knows yet. An entry is committed as soon as a majority has stored it in the term of
-   * the leader that wrote it: each of these refuses its vote to a log without it, also if that leader has crashed since.
-   * Copies that were made in a later term do not count (figure 3.7). Only Raft promises this, and a record shows no disks.
+   * Like `at`, but includes commits that no server knows about yet. An entry is committed once a majority has stored it
+   * during the term of the leader that created it: each of them refuses to vote for a log without it, even if that
+   * leader has crashed. Copies made in a later term do not count (figure 3.7). This holds only for correct Raft, and
+   * cannot be computed for a recorded run, which has no disk state.
    */
   getActualCommitPoint({ broken, recorded }: ClusterSpec, { step, hosts }: World): CommitPoint | null {
     const known = this.at(step);
@@ -108,7 +112,7 @@ export class CommitHistory {
       : { ...nextCommitPoint(known, step, stored.index, stored.disk.log), isUnknown: true };
   }
 
-  /** For each term, the last entry of it on this disk that the server got while it was in that term. */
+  /** Returns, for each term, the last entry of that term on this disk which the server received during that term. */
   private listSameTermCopies(server: ServerId, disk: Durable, step: number, knownIndex: number) {
     const { log, currentTerm } = disk;
     const lastByTerm = new Map<number, number>();
@@ -129,7 +133,7 @@ function nextCommitPoint(last: CommitPoint | null, step: number, index: number, 
   return { step, index, log, before: last === null || last.log.baseIndex < log.baseIndex ? last : last.before };
 }
 
-/** Whether this entry is one of those that are committed. */
+/** Returns whether the entry with this index and term is committed according to the commit point. */
 export function isCoveredByCommitPoint(commitment: CommitPoint | null, index: number, term: number): boolean {
   return commitment !== null && index <= commitment.index && commitment.log.termAt(index) === term;
 }

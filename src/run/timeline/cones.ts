@@ -1,23 +1,25 @@
 import type { Address } from '../../engine/simulation/types.ts';
 import type { StepIndex } from './step-index.ts';
 
-/** What could have led to an event, and what could have come of it so far (happens-before; see causality.ts). */
+/** The causal past of an event and its causal future so far (happens-before; see causality.ts). */
 export interface CausalCones {
   readonly step: number;
-  /** By host: its last event that could have led to this one; the event itself at its own host. */
+  /** For each host, its last event in the causal past. For the event's own host, the event itself. */
   readonly past: ReadonlyMap<Address, number>;
-  /** By host: its first event that could have come of this one; the event itself at its own host. */
+  /** For each host, its first event in the causal future. For the event's own host, the event itself. */
   readonly future: ReadonlyMap<Address, number>;
 }
 
-/** The cones of an event in the run as far as it has been played; null for a step that happened to nobody. `hosts`: how many. */
+/**
+ * Computes an event's cones within the simulated steps, or null for a step without a host. `hosts` is the host count.
+ */
 export function computeCausalCones(index: StepIndex, step: number, hosts: number): CausalCones | null {
   const own = index.server(step);
   if (own === null) return null;
   return { step, past: computePast(index, step, own, hosts), future: computeFuture(index, step, own, hosts) };
 }
 
-/** Whether a step is in the past or the future of the event; the event itself is in neither. */
+/** Returns whether a step is in the event's causal past or future. Null if it is concurrent or the event itself. */
 export function getCausalSide(cones: CausalCones, index: StepIndex, step: number): 'past' | 'future' | null {
   const host = index.server(step);
   if (host === null || step === cones.step) return null;
@@ -25,7 +27,7 @@ export function getCausalSide(cones: CausalCones, index: StepIndex, step: number
   return step >= (cones.future.get(host) ?? Infinity) ? 'future' : null;
 }
 
-/** Word runs backwards: with the latest step first, one pass sees every way, and ends where no earlier step can tell more. */
+/** One backward pass finds every causal path. It stops as soon as earlier steps cannot extend the past. */
 function computePast(index: StepIndex, step: number, own: Address, hosts: number): Map<Address, number> {
   const past = new Map<Address, number>([[own, step]]);
   for (let other = step; other > earliest(past, hosts); other--) {
@@ -38,7 +40,7 @@ function computePast(index: StepIndex, step: number, own: Address, hosts: number
   return past;
 }
 
-/** No step up to this one can add anything. */
+/** Returns the step at or before which nothing can extend the past. */
 function earliest(past: ReadonlyMap<Address, number>, hosts: number): number {
   return past.size < hosts ? 0 : Math.min(...past.values());
 }
@@ -56,8 +58,8 @@ function computeFuture(index: StepIndex, step: number, own: Address, hosts: numb
 }
 
 /**
- * The first later event of the same host to which somebody tells something who had heard of this one: where word of it comes
- * back. Null when it has not in what has been played.
+ * Returns the first later event at which the host receives a message from another host that this event has causally
+ * influenced. Null if there is none in the simulated steps.
  */
 export function findFirstCausalReply(index: StepIndex, step: number): number | null {
   const own = index.server(step);

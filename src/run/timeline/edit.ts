@@ -10,13 +10,13 @@ import {
 import { INITIAL_PLAN_PROGRESS } from '../../engine/simulation/world.ts';
 import type { AppliedAction, Timeline } from './timeline.ts';
 
-/** An action of a run's list, and the step in which it was taken; null when it was not (yet). */
+/** An action of a run and the step in which it was applied, or null if it has not been. */
 export interface PlannedAction {
   readonly placed: ClusterPlacedAction;
   readonly step: number | null;
 }
 
-/** All that was done in a run, in the order in which it came about; then what is off or still to come. */
+/** Lists a run's actions in the order in which they take effect, including disabled and pending ones. */
 export function listActionsInRunOrder(timeline: Timeline): PlannedAction[] {
   const stepOf = getFirstStepByAction(timeline);
   const all = timeline.spec.actions.map((placed) => ({ placed, step: stepOf.get(placed.action) ?? null }));
@@ -27,21 +27,20 @@ export function listActionsInRunOrder(timeline: Timeline): PlannedAction[] {
   });
 }
 
-/** The step in which each action was taken, of one that is repeated the first. */
+/** Maps each action to the step in which it was applied, or first applied if it repeats. */
 function getFirstStepByAction({ appliedActions }: Timeline): ReadonlyMap<ClusterAction, number> {
   return new Map(appliedActions.map(({ action, step }) => [action, step] as const).reverse());
 }
 
 export interface EditedRun {
   readonly timeline: Timeline;
-  /** Up to here the two runs are one. */
+  /** The last step that the original and the edited run have in common. */
   readonly sharedStep: number;
 }
 
 /**
- * The run with one of its actions done otherwise: `by` stands instead of it; nothing, if it is empty. Everything else that
- * was done stays. What was done by step number later on is done at the time at which it was, as in another run the same
- * number is another moment.
+ * Returns a copy of the run in which `target` is replaced, or removed if `replacement` is empty. Later actions placed
+ * by step number are re-anchored to their original time, because that number means another moment in the new run.
  */
 export function replaceActionInRun(
   timeline: Timeline,
@@ -62,33 +61,36 @@ export function replaceActionInRun(
   return { timeline: timeline.branchWithActionList(sharedStep, actions), sharedStep };
 }
 
-/** The last step that is the same with this action and without it, if it is not known when it is taken. */
+/** Returns the last step that is unaffected by an action that has not been applied yet. */
 function getLastSharedStep(timeline: Timeline, placed: ClusterPlacedAction): number {
-  // Where an event would first match is not known without playing, so nothing is shared.
+  // For an action triggered by an event, the first match is unknown without simulating, so share nothing.
   return getInsertionStep(timeline, placed) ?? 0;
 }
 
-/** After which step an action would be taken that is placed by time or step; null when it waits for an event. */
+/** Returns the step after which an action placed by time or step is applied. Null if it waits for an event. */
 function getInsertionStep(timeline: Timeline, { place }: ClusterPlacedAction): number | null {
   if ('when' in place) return null;
   if ('afterStep' in place) return place.afterStep;
   return place.atUs <= 0 ? 0 : timeline.index.stepAt(place.atUs - 1);
 }
 
-/** Right after a step is a microsecond after its time: a place by time comes before what happens then. */
+/** Converts "after step n" to that step's time plus one microsecond, since an action at a time precedes its events. */
 function anchorToTime(timeline: Timeline, placed: ClusterPlacedAction, sharedStep: number): ClusterPlacedAction {
   const { place } = placed;
   if (!('afterStep' in place) || place.afterStep <= sharedStep || place.afterStep > timeline.steps) return placed;
   return { ...placed, place: { atUs: timeline.index.atUs(place.afterStep) + 1 } };
 }
 
-/** The first step at or before `step` in which a value was set by hand: from there on it is not Raft. Null: none was. */
+/**
+ * Returns the first step up to `step` in which a value was edited by hand, after which the run is not Raft. Null if
+ * none.
+ */
 export function findFirstManualEditStep(timeline: Timeline, step: number): number | null {
   const first = timeline.tamperingActions.find(({ action }) => action.do === 'tell' && isEditOrder(action.order));
   return first !== undefined && first.step <= step ? first.step : null;
 }
 
-/** The steps up to `step` in which an action made a server decide against a rule. */
+/** Returns the steps up to `step` in which an action forced a server to decide against a rule. */
 export function listOverruledSteps(timeline: Timeline, step: number): number[] {
   const isOverruled = ({ fact }: TraceEvent): boolean =>
     'decision' in fact && fact.decision.brokenBy === BROKEN_BY_FORCED_ANSWER;
@@ -101,8 +103,8 @@ export function listOverruledSteps(timeline: Timeline, step: number): number[] {
 }
 
 /**
- * What an action would do right after a step: the step played on trial, from the world as it is then. Nothing of the run
- * changes. Causes in other steps are not resolved.
+ * Returns the events that an action would cause right after a step, without changing the run. Causes in other steps are
+ * not resolved.
  */
 export function previewActionEvents(timeline: Timeline, step: number, action: ClusterAction): readonly TraceEvent[] {
   const engine = createEngine({ ...timeline.spec, actions: [{ place: { afterStep: step }, action }] });
@@ -110,8 +112,8 @@ export function previewActionEvents(timeline: Timeline, step: number, action: Cl
 }
 
 /**
- * The first step at which two runs do not do the same; null when they are one as far as they have been played. Nothing is
- * played again: runs that were one so far can only part by an action, or at another time or host.
+ * Returns the first step at which two runs differ, or null if their simulated parts are identical. Needs no replay:
+ * runs that are identical so far can diverge only by an action, or by a step's time, host or kind.
  */
 export function findDivergenceStep(one: Timeline, other: Timeline): number | null {
   const [own, facing] = [one.index, other.index];

@@ -3,11 +3,14 @@ import type { Address } from '../../engine/simulation/types.ts';
 import type { StepIndex } from './step-index.ts';
 import type { Timeline } from './timeline.ts';
 
-/** When something happened to each host, ascending: so that how much happened in a stretch is two searches. Grows with the run. */
+/**
+ * The sorted event times of each host, so that counting the events in a range takes two binary searches. Grows with the
+ * run.
+ */
 export class HostEventTimes {
   private readonly index: StepIndex;
   private readonly times = new Map<Address, number[]>();
-  /** Steps below this one have been taken in. */
+  /** The first step that has not been indexed yet. */
   private seen = 1;
 
   constructor(index: StepIndex) {
@@ -24,7 +27,7 @@ export class HostEventTimes {
     return this;
   }
 
-  /** How many events a host had in each of so many equal parts of a stretch of time. */
+  /** Counts a host's events in each of `buckets` equal parts of a time range. */
   countPerBucket(host: Address, fromUs: number, spanUs: number, buckets: number): readonly number[] {
     const own = this.times.get(host) ?? [];
     const counts: number[] = [];
@@ -38,14 +41,14 @@ export class HostEventTimes {
   }
 }
 
-/** The place of the first time that is not before `atUs`, from `low` on. */
+/** Returns the index of the first time at or after `atUs`, searching from `low`. */
 function findFirstIndexFrom(times: readonly number[], atUs: number, low = 0): number {
   return lowerBound(low, times.length, (index) => (times[index] ?? 0) < atUs);
 }
 
 const cache = new WeakMap<StepIndex, HostEventTimes>();
 
-/** The times of a run, kept for as long as it is, up to its end so far. */
+/** Returns the event times of a run, cached for its lifetime and updated to its current end. */
 export function getHostEventTimes({ index }: Timeline): HostEventTimes {
   const times = cache.get(index) ?? new HostEventTimes(index);
   cache.set(index, times);

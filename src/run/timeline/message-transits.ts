@@ -3,22 +3,22 @@ import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import type { Timeline } from './timeline.ts';
 
-/** The way of one message through a stretch of a run. */
+/** The transit of one message within a range of steps. */
 export interface MessageTransit {
   readonly envelope: ClusterEnvelope;
-  /** The step that ended it; null while it is under way at the end of the stretch. */
+  /** The step in which it was delivered or lost. Null if it is still in flight at the end of the range. */
   readonly endStep: number | null;
-  /** When it arrived or died, or, under way, when it will if nothing changes. */
+  /** When it was delivered or lost or, if it is in flight, when it is due to arrive. */
   readonly endAtUs: number;
   readonly fate: 'arrived' | 'lost' | 'underWay' | 'held';
 }
 
-/** Names a message: a number for each of its copies, the same in every step of a run. */
+/** Returns a key that identifies one copy of a message throughout a run. */
 function getMessageKey({ from, to, ordinal, copy }: ClusterEnvelope): string {
   return `${from}>${to}#${ordinal}.${copy}`;
 }
 
-/** By when they left; of those of the same times, by name: the order does not tell how they were found. */
+/** Orders by send time, then end time, then identity, so that the order does not depend on how they were collected. */
 function byTime(a: MessageTransit, b: MessageTransit): number {
   const [one, other] = [a.envelope, b.envelope];
   return one.sentAtUs - other.sentAtUs || a.endAtUs - b.endAtUs || byName(one, other);
@@ -29,8 +29,8 @@ function byName(a: ClusterEnvelope, b: ClusterEnvelope): number {
 }
 
 /**
- * The passages of a stretch whose end moves on with the run: each step is walked once, and what has ended is the same
- * object for as long as it is in the stretch.
+ * Collects the transits of a sliding range of steps. Visits each step once, and a finished transit keeps its object
+ * identity while it is in the range.
  */
 class TransitScanner {
   private readonly timeline: Timeline;
@@ -46,16 +46,16 @@ class TransitScanner {
     for (const envelope of messagesInFlight(timeline.worldAt(from))) this.open.set(getMessageKey(envelope), envelope);
   }
 
-  /** Whether going on from here is the shortest way to a stretch. */
+  /** Returns whether the given range can be reached by sliding forward. */
   canAdvanceTo(from: number, to: number): boolean {
     return from >= this.from && from <= this.to && to >= this.to;
   }
 
-  /** Goes on to the stretch `from` .. `to`, which it has to lead to. */
+  /** Slides to the range `from` to `to`. Requires `canAdvanceTo`. */
   advanceTo(from: number, to: number): void {
     if (from > this.from) this.ended = this.ended.filter(({ endStep }) => (endStep ?? 0) > from);
     this.timeline.visitRuns(this.to + 1, to, (run): undefined => this.visit(run));
-    // In order but for the last few: sorting it is next to nothing, and so is sorting those under way in.
+    // The list is almost sorted already, so sorting it here and again with the in-flight messages is cheap.
     this.ended.sort(byTime);
     this.from = from;
     this.to = to;
@@ -78,7 +78,7 @@ class TransitScanner {
     const { record } = run;
     for (const envelope of record.sent) open.set(getMessageKey(envelope), envelope);
     if (record.kind === StepKind.action) {
-      // An action can end many messages at once (those that a cut link carried), and make one (a duplicate).
+      // An action can end many messages at once (those on a cut link) or create one (a duplicate).
       const now = new Map(
         messagesInFlight(run.world()).map((envelope) => [getMessageKey(envelope), envelope] as const),
       );
@@ -91,15 +91,15 @@ class TransitScanner {
   }
 
   private end(envelope: ClusterEnvelope, { step, atUs }: ClusterStep, fate: 'arrived' | 'lost'): void {
-    // What its sender crashed with never left.
+    // Skip messages that never left because their sender crashed first.
     if (!this.open.delete(getMessageKey(envelope)) || envelope.sentAtUs > atUs) return;
     this.ended.push({ envelope, endStep: step, endAtUs: atUs, fate });
   }
 }
 
 /**
- * Every message that is somewhere on its way in the steps `from` .. `to`, by when it left. Walks the run once, without
- * explaining it: some hundred thousand steps a second.
+ * Returns every message in flight during steps `from` to `to`, ordered by send time. Replays the range once without
+ * explanations, at several hundred thousand steps per second.
  */
 export function listMessageTransits(timeline: Timeline, from: number, to: number): MessageTransit[] {
   const scanner = new TransitScanner(timeline, from);
@@ -109,7 +109,9 @@ export function listMessageTransits(timeline: Timeline, from: number, to: number
 
 const scanners = new WeakMap<Timeline, TransitScanner>();
 
-/** The same as `passagesBetween`; when asked again for a stretch that goes on a little further, walks only that. */
+/**
+ * Like `listMessageTransits`, but if the range has only moved forward since the last call, replays just the new steps.
+ */
 export function listMessageTransitsIncrementally(timeline: Timeline, from: number, to: number): MessageTransit[] {
   let scanner = scanners.get(timeline);
   if (scanner?.canAdvanceTo(from, to) !== true) {

@@ -1,7 +1,7 @@
 import { lowerBound } from '../../base/arrays.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 
-/** What a step is worth jumping to. A step can be several of these at once. */
+/** Bit flags that classify a step, for filtering and jumping. A step can have several. */
 export const StepMark = {
   roleChanged: 1,
   delivered: 2,
@@ -13,14 +13,14 @@ export const StepMark = {
   lost: 128,
   logChanged: 256,
   upOrDown: 512,
-  /** The regular beat, and nothing came of it: a heartbeat that leaves or arrives, or its answer that arrives. */
+  /** A heartbeat is sent, received or acknowledged without any effect. */
   heartbeat: 1024,
 } as const;
 export type StepMarkName = keyof typeof StepMark;
 
 const CHUNK_ROWS = 4096;
 
-/** A step into which no message brought anything. */
+/** Stored as the send step of a step in which no message was delivered. */
 const NO_STEP = -1;
 
 /** One row per step, in typed arrays: 16 bytes a step instead of an object. */
@@ -33,7 +33,7 @@ class Chunk {
   readonly kind = new Uint8Array(this.bytes, 15 * CHUNK_ROWS, CHUNK_ROWS);
 }
 
-/** Steps 0 .. `steps` of a run: when, whose, what. Append-only; a fork shares every full chunk. */
+/** The time, host and kind of steps 0 to `steps` of a run. Append-only; a fork shares all full chunks. */
 export class StepIndex {
   private readonly chunks: Chunk[];
   private length: number;
@@ -52,7 +52,7 @@ export class StepIndex {
     return this.length - 1;
   }
 
-  /** `toldBy`: the step that sent the message which arrived in this one. */
+  /** Appends a step. `sendStep` is the step that sent the message delivered in this one. */
   push(atUs: number, server: Address | null, kind: number, marks: number, sendStep: number | null = null): void {
     const row = this.length % CHUNK_ROWS;
     if (row === 0) this.chunks.push(new Chunk());
@@ -80,13 +80,13 @@ export class StepIndex {
     return this.getChunk(step).atUs[step % CHUNK_ROWS] ?? 0;
   }
 
-  /** Whom the step happened to; null for the network as a whole. */
+  /** Returns the host on which the step happened, or null for a network step. */
   server(step: number): Address | null {
     const address = this.getChunk(step).server[step % CHUNK_ROWS] ?? 0;
     return address === 0 ? null : address;
   }
 
-  /** What kind of step it was (`StepKind`). */
+  /** Returns the step's `StepKind`. */
   kind(step: number): number {
     return this.getChunk(step).kind[step % CHUNK_ROWS] ?? 0;
   }
@@ -95,18 +95,18 @@ export class StepIndex {
     return this.getChunk(step).marks[step % CHUNK_ROWS] ?? 0;
   }
 
-  /** The step that sent the message which arrived in this one; null when none did. */
+  /** Returns the step that sent the message delivered in this one, or null if none was delivered. */
   sendStep(step: number): number | null {
     const sent = this.getChunk(step).sendStep[step % CHUNK_ROWS] ?? NO_STEP;
     return sent === NO_STEP ? null : sent;
   }
 
-  /** The last step at or before a time; 0 when there is none. */
+  /** Returns the last step at or before a time, or 0 if there is none. */
   stepAt(atUs: number): number {
     return lowerBound(1, this.length, (step) => this.atUs(step) <= atUs) - 1;
   }
 
-  /** The nearest step after (direction 1) or before (-1) `step` that carries one of the marks; null when there is none. */
+  /** Returns the nearest step after (1) or before (-1) `step` that has one of the marks, or null. */
   nearest(step: number, marks: number, direction: 1 | -1): number | null {
     for (let other = step + direction; other >= 1 && other < this.length; other += direction) {
       if ((this.marks(other) & marks) !== 0) return other;
@@ -114,7 +114,7 @@ export class StepIndex {
     return null;
   }
 
-  /** The rows up to and including `step`. */
+  /** Returns a new index with the rows up to and including `step`. */
   fork(step: number): StepIndex {
     const length = step + 1;
     const full = Math.floor(length / CHUNK_ROWS);

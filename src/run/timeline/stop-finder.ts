@@ -5,19 +5,22 @@ import { triggerFromJson } from '../scenario/action-json.ts';
 import type { StopJson } from '../scenario/types.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Where a beat stops a run: right after a step, or at a time between two. */
+/** The resolved position of a scene's stop: right after a step, or at a time between two steps. */
 export interface SceneStop {
   readonly beat: number;
   readonly step: number;
   readonly atUs: number;
-  /** The crashes, cuts and candidates of its time come after this step. Links that were made there lead to the stop, too. */
+  /**
+   * The step before the crashes, cuts and elections at the stop's time. Links to any step from here on lead to the stop
+   * too.
+   */
   readonly fromStep?: number;
 }
 
-/** Further than this nobody looks for events that beats wait for: a scene is a story, not a day. */
+/** Stops that wait for an event are searched for only up to this step, which is ample for a scene. */
 const MAX_SEARCHED_STEPS = 20_000;
 
-/** The beats that a run reaches up to this step. The others tell of one way to go on, and not of another. */
+/** Returns the stops that a run reaches by `step`. Later ones describe this particular continuation and no other. */
 export function listStopsReachedBy(timeline: Timeline, beats: readonly StopJson[], step: number): readonly StopJson[] {
   const reached = new StopFinder(timeline, beats.map(triggerFromJson)).all().filter((stop) => stop.step <= step);
   return beats.filter((_, beat) => reached.some((stop) => stop.beat === beat));
@@ -27,20 +30,20 @@ function comesBefore(a: { step: number; atUs: number }, b: { step: number; atUs:
   return a.step !== b.step ? a.step < b.step : a.atUs < b.atUs;
 }
 
-/** What is done to a cluster and stands in its picture at once. */
+/** Actions whose effect is visible in the picture immediately. */
 const IMMEDIATELY_VISIBLE_ACTIONS: readonly ClusterAction['do'][] = [
   ...(['crash', 'restart', 'wipe', 'pause', 'resume'] as const),
   ...(['cut', 'heal', 'partition', 'healAll'] as const),
 ];
 
-/** Finds the places of beats in a run as far as it was played, in the order of the run. */
+/** Resolves the positions of a scene's stops in the simulated part of a run. */
 export class StopFinder {
   private readonly timeline: Timeline;
   private readonly places: readonly ActionTrigger[];
   private readonly matches: number[];
-  /** Of each place whether it is a stop, which comes after the crashes, cuts and candidates of its time. */
+  /** Whether a position is a stop, which comes after the crashes, cuts and elections at the same time. */
   private readonly isStop: (beat: number) => boolean;
-  /** Stops that may come later in their time, as not all of it was played. */
+  /** Stops whose step can still increase, because not all steps at their time have been simulated. */
   private readonly unsettled = new Set<number>();
   private readonly stops = new Map<number, SceneStop>();
   private lastSearchedStep = -1;
@@ -52,16 +55,16 @@ export class StopFinder {
     this.matches = places.map(() => 0);
   }
 
-  /** The first stop after a position, or the last one before it; null when there is none in what was played. */
+  /** Returns the first stop after a position, or the last one before it. Null if the simulated part has none. */
   nearest(from: { step: number; atUs: number }, direction: 1 | -1): SceneStop | null {
     const sorted = this.all();
-    // An open stop would come twice: before the crashes and cuts of its time, and after them.
+    // An unsettled stop would be visited twice: before the crashes and cuts at its time, and again after them.
     const isSettled = ({ beat }: SceneStop): boolean => !this.unsettled.has(beat) || this.timeline.isFull;
     if (direction === 1) return sorted.find((stop) => isSettled(stop) && comesBefore(from, stop)) ?? null;
     return sorted.filter((stop) => comesBefore(stop, from)).pop() ?? null;
   }
 
-  /** The beat whose stop is exactly here. */
+  /** Returns the index of the stop at exactly this position, or null. */
   at(position: { step: number; atUs: number }): number | null {
     const here = this.all().find(({ step, fromStep = step, atUs }) => {
       return atUs === position.atUs && position.step >= fromStep && position.step <= step;
@@ -69,7 +72,7 @@ export class StopFinder {
     return here?.beat ?? null;
   }
 
-  /** All stops in what was played. */
+  /** Returns all stops in the simulated part of the run, in order. */
   all(): readonly SceneStop[] {
     this.search();
     return [...this.stops.values()].sort((a, b) => a.step - b.step || a.atUs - b.atUs || a.beat - b.beat);
@@ -89,8 +92,8 @@ export class StopFinder {
   }
 
   /**
-   * A place at a time is before everything that happens then. Only a stop comes after the crashes and cuts of its time,
-   * of which it may speak.
+   * Resolves a position given by step or time. A time means before everything that happens then, except that a stop
+   * comes after the crashes and cuts at its time, which its text may mention.
    */
   private locate(place: ActionTrigger, beat: number): void {
     const { timeline } = this;

@@ -37,17 +37,17 @@ import { StepIndex, StepMark, type StepMarkName } from './step-index.ts';
 export const CHECKPOINT_INTERVAL_STEPS = 176;
 const MAX_CACHED_EXPLANATIONS = 256;
 const MAX_CACHED_WORLDS = 4;
-/** Where steps were looked at last, worlds are kept this much closer together: to explain a step, its causes are played, too. */
+/** Spacing of the extra snapshots cached near recently viewed steps. Explaining a step also replays its causes. */
 export const WAYPOINT_INTERVAL_STEPS = 16;
 const MAX_CACHED_WAYPOINTS = 128;
 
-/** An action that was taken, by the step in which it was. */
+/** An action and the step in which it was applied. */
 export interface AppliedAction {
   readonly step: number;
   readonly action: ClusterAction;
 }
 
-/** From `fromStep` on the run follows this engine; its first world is `world`. */
+/** The part of a run after `fromStep`, which this engine simulates starting from `world`. */
 interface Segment {
   readonly fromStep: number;
   readonly engine: ClusterEngine;
@@ -55,13 +55,13 @@ interface Segment {
   readonly mark: MonitorMark;
 }
 
-/** A world to start from, and what the monitor knew then. */
+/** A world from which to replay, with the monitor's state at that step. */
 interface Checkpoint {
   readonly world: World;
   readonly mark: MonitorMark;
 }
 
-/** When the highest term of the cluster rose. */
+/** An increase of the highest term in the cluster. */
 export interface TermChange {
   readonly step: number;
   readonly atUs: number;
@@ -74,35 +74,35 @@ interface Limits {
   readonly maxSteps: number;
 }
 
-/** How far a run grows. One limit at least: a run has no end of its own. */
+/** How far to extend a run. At least one limit is required, because a run never ends by itself. */
 export type SimulationLimit = { [L in keyof Limits]: Pick<Limits, L> & Partial<Limits> }[keyof Limits];
 
 /**
- * A run that can be moved in. It grows at its end (`extendTo`), any step up to there can be seen (`worldAt`) and
- * explained (`eventsOf`). Actions at a step give a new timeline that shares everything up to it (`branch`).
+ * A seekable run. `extendTo` simulates further; `worldAt` and `eventsOf` return the state and the explained events of
+ * any simulated step; `branch` creates a new timeline that shares this one up to a step.
  */
 export class Timeline {
   readonly violations: Violation[];
-  /** Old values that clients were told, as the settings allow. */
+  /** Stale values returned to clients, where the settings permit them. */
   readonly staleReads: readonly Violation[];
   readonly termChanges: TermChange[];
   readonly commitments: CommitHistory;
-  /** Ascending by step: how the lane of each server goes on. */
+  /** The changes of each server's term, role and up/down state, in step order. */
   readonly laneChanges: LaneChange[];
   readonly cutChanges: CutChange[];
-  /** Ascending by step. */
+  /** The actions applied so far, in step order. */
   readonly appliedActions: AppliedAction[];
-  /** The few among them that Raft does not provide for: values set by hand, emptied disks, and dictated decisions. */
+  /** The applied actions that are outside Raft's fault model: manual edits, wiped disks and forced decisions. */
   readonly tamperingActions: AppliedAction[];
   readonly index: StepIndex;
-  /** The run ends here, because it has become too large. */
+  /** True once the run has hit its size limit and cannot be extended. */
   isFull = false;
   private readonly segments: readonly Segment[];
   private readonly checkpoints: Checkpoint[];
   private readonly frontier: ClusterRun;
   private readonly monitor: InvariantMonitor;
   private viewer: ClusterRun;
-  /** The worlds asked for last, so that asking again gives the same object. */
+  /** Caches the most recently requested worlds, so that repeated requests return the same object. */
   private readonly worlds = new Map<number, World>();
   private readonly waypoints = new Map<number, World>();
   private readonly explained = new Map<number, readonly TraceEvent[]>();
@@ -139,7 +139,7 @@ export class Timeline {
     this.tamperingActions = this.appliedActions.filter(({ action }) => isStateTamperingAction(action));
   }
 
-  /** The run of a spec, at its start. */
+  /** Creates the timeline of a spec, at step 0. */
   static of(spec: ClusterSpec): Timeline {
     const engine = createEngine(spec);
     const world = engine.open(null, false).world();
@@ -151,28 +151,31 @@ export class Timeline {
     return at(this.segments, this.segments.length - 1).engine.spec;
   }
 
-  /** The engine that took a step, and the world before it, which counts its actions in the plan of that engine. */
+  /** Returns the engine that ran a step and the world before it, whose action counters refer to that engine's plan. */
   getStateBeforeStep(step: number): readonly [ClusterEngine, World] {
     const { engine, fromStep, world } = this.getSegment(step);
     return [engine, step - 1 === fromStep ? world : this.runAt(step - 1, null).world()];
   }
 
-  /** The number of the last step played so far. */
+  /** The number of the last simulated step. */
   get steps(): number {
     return this.index.steps;
   }
 
-  /** When the last step played so far happened. */
+  /** The virtual time of the last simulated step. */
   get endUs(): number {
     return this.index.atUs(this.steps);
   }
 
-  /** When the step after the last one played will come; Infinity when nothing will happen any more. */
+  /** The virtual time of the next step, or Infinity if nothing more will happen. */
   get nextAtUs(): number {
     return this.frontier.nextAtUs();
   }
 
-  /** Plays on until `atUs` or `steps` is reached or `maxSteps` more were taken. Returns the number of steps taken. */
+  /**
+   * Simulates until `atUs` or `steps` is reached, or for at most `maxSteps` more steps. Returns the number of new
+   * steps.
+   */
   extendTo(limit: SimulationLimit): number {
     const { atUs = Infinity, steps = Infinity, maxSteps = Infinity } = limit;
     assert(Math.min(atUs, steps, maxSteps) < Infinity, 'a run grows to a limit: atUs, steps or maxSteps');
@@ -234,7 +237,7 @@ export class Timeline {
     }
   }
 
-  /** The world right after a step that has been played. The same object as long as a step is among the last asked for. */
+  /** Returns the world right after a simulated step. Recently requested steps return the same object. */
   worldAt(step: number): World {
     const cached = this.worlds.get(step);
     if (cached !== undefined) return cached;
@@ -247,7 +250,9 @@ export class Timeline {
     return world;
   }
 
-  /** A quiet run that stands right after `step`; `near` is used if it can get there by a short walk. */
+  /**
+   * Returns a run, without explanations, positioned right after `step`. Reuses `near` if it is a short way before it.
+   */
   private runAt(step: number, near: ClusterRun | null): ClusterRun {
     const { segment, start } = this.findReplayStart(step);
     const waypoint = this.waypoints.get(step - (step % WAYPOINT_INTERVAL_STEPS));
@@ -264,7 +269,7 @@ export class Timeline {
     return run;
   }
 
-  /** The segment in which a step was taken: a step that starts a segment still belongs to the one before. */
+  /** Returns the segment in which a step ran. A segment's `fromStep` still belongs to the previous segment. */
   private getSegment(step: number): Segment {
     let found = at(this.segments, 0);
     for (const segment of this.segments) if (segment.fromStep < step) found = segment;
@@ -274,12 +279,13 @@ export class Timeline {
   private findReplayStart(step: number): { segment: Segment; start: Checkpoint } {
     const segment = this.getSegment(step);
     const checkpoint = at(this.checkpoints, Math.floor(step / CHECKPOINT_INTERVAL_STEPS));
-    // A checkpoint of an earlier segment counts its actions in that segment's plan; only the segment's own world fits.
+    // A checkpoint from an earlier segment counts actions in that segment's plan, so start from this segment's own
+    // world.
     const fits = checkpoint.world.step > segment.fromStep || segment === this.segments[0];
     return { segment, start: fits ? checkpoint : segment };
   }
 
-  /** The events of a step, explained: each with its causes as (step, i). Step 0 is the start. */
+  /** Returns the explained events of a step, each with its causes as (step, i). Step 0 is the start of the run. */
   eventsOf(step: number): readonly TraceEvent[] {
     const cached = this.explained.get(step);
     if (cached !== undefined) return cached;
@@ -303,8 +309,9 @@ export class Timeline {
   }
 
   /**
-   * Lends the run right after each of the steps `from` (at least 1) .. `to`, in one go, until `visit` says false: read its
-   * record and hosts, keep nothing of it. Its events are there only if asked for, and their causes are not resolved.
+   * Replays steps `from` (at least 1) to `to` in one pass and calls `visit` after each, until it returns false. The run
+   * is mutable, so do not keep it. Events are present only if `explaining` requests them, and their causes are not
+   * resolved.
    */
   visitRuns(
     from: number,
@@ -320,7 +327,7 @@ export class Timeline {
         segment = this.getSegment(step);
         const isFirstOfSegment = step - 1 === segment.fromStep && segment !== this.segments[0];
         run = isFirstOfSegment ? segment.engine.open(segment.world, false) : this.runAt(step - 1, null);
-        // With actions that wait for events it explains every step by itself.
+        // A run with event-triggered actions always explains every step.
         mustExplain = run.explaining;
       }
       run.explaining = mustExplain || explaining(step);
@@ -330,8 +337,8 @@ export class Timeline {
   }
 
   /**
-   * Visits the events of steps `from` .. `to` in one go, which is much cheaper than explaining each by itself. Causes in
-   * other steps are not resolved.
+   * Visits the events of steps `from` to `to` in one pass, which is much cheaper than explaining each step separately.
+   * Causes in other steps are not resolved.
    */
   visitEvents(from: number, to: number, visit: (step: number, events: readonly TraceEvent[]) => void): void {
     if (from === 0) visit(0, this.replayEvents(0));
@@ -341,14 +348,14 @@ export class Timeline {
     this.visitRuns(from, to, visitEvents, () => true);
   }
 
-  /** The nearest step after or before `step` of one of these kinds; null when none has been played. */
+  /** Returns the nearest simulated step after or before `step` with one of these marks, or null. */
   nearest(step: number, kinds: readonly StepMarkName[], direction: 1 | -1): number | null {
     let marks = 0;
     for (const kind of kinds) marks |= StepMark[kind];
     return this.index.nearest(step, marks, direction);
   }
 
-  /** The actions that were taken up to and including a step; one that is repeated from its first time on. */
+  /** Returns the actions applied up to and including a step. A repeating action counts from its first occurrence. */
   actionsUntil(step: number): ClusterPlacedAction[] {
     return listTakenActionsUnexpanded(this.getSegment(step).engine.plan, this.worldAt(step).actionsDone);
   }
@@ -358,8 +365,8 @@ export class Timeline {
   }
 
   /**
-   * The run that shares this one up to `step` and goes on with `actions` instead of whatever would have come. What was
-   * placed later and not taken yet is left out: whoever acts takes over. What is repeated goes on.
+   * Creates a branch that shares this run up to `step` and continues with `actions`. Actions scheduled for later are
+   * dropped, but repeating actions continue.
    */
   branch(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
     const isPast = ({ place }: ClusterPlacedAction): boolean =>
@@ -368,12 +375,15 @@ export class Timeline {
     return this.branchWithActionList(step, [...this.actionsUntil(step), ...off, ...actions]);
   }
 
-  /** The run that shares this one up to `step`, and after it has only these actions: what was repeated ends there, too. */
+  /** Like `branch`, but repeating actions end at `step` too. */
   branchWithOnly(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
     return this.branchWithActionList(step, [...this.takenUntil(step), ...actions]);
   }
 
-  /** The run that shares this one up to `step` and follows this list, which holds all that was taken up to there. */
+  /**
+   * Creates a branch that shares this run up to `step` and uses this action list, which must include all applied so
+   * far.
+   */
   branchWithActionList(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
     const taken = this.takenUntil(step);
     const engine = createEngine({ ...this.getSegment(step).engine.spec, actions });
@@ -383,7 +393,7 @@ export class Timeline {
     return new Timeline([...sharedSegments, { fromStep: step, engine, world, mark: monitor.mark() }], monitor, this);
   }
 
-  /** A monitor that knows what was to be known right after `step`: forked at the checkpoint before, and walked on. */
+  /** Returns a monitor in its state right after `step`, forked at the preceding checkpoint and replayed from there. */
   private monitorAt(step: number): InvariantMonitor {
     const { segment, start } = this.findReplayStart(step);
     const monitor = this.monitor.fork(start.mark);

@@ -3,28 +3,28 @@ import { type Address, isClient } from '../../engine/simulation/types.ts';
 import { getLogicalClocks } from './causality.ts';
 import type { Timeline } from './timeline.ts';
 
-/** One clock at one event: what it showed before, what came with the message that arrived, and what it shows now. */
+/** A clock at one event: its previous value, the value in the received message, and its new value. */
 interface ClockTick {
   readonly own: number;
-  /** Null when no message arrived. */
+  /** Null if no message was received. */
   readonly heard: number | null;
   readonly now: number;
 }
 
-/** How a term came to be what it is: as it was, the larger one of a message, one more for an election, or by hand. */
+/** How the term got its value: unchanged, adopted from a message, incremented for an election, or edited by hand. */
 type TermChangeCause = 'stays' | 'takesOver' | 'stands' | 'byHand';
 
-/** An event of a run, by Lamport's clock and by Raft's term. */
+/** An event of a run with its Lamport clock and its Raft term. */
 export interface LamportAndTermRow {
   readonly step: number;
   readonly address: Address;
   readonly events: readonly TraceEvent[];
   readonly lamport: ClockTick;
-  /** Null at a client: it is in no term. */
+  /** Null for a client, which has no term. */
   readonly term: (ClockTick & { readonly by: TermChangeCause }) | null;
 }
 
-/** The events of a run in the steps `from` to `to`, in their order; what happens to the network as a whole is nobody's. */
+/** Returns a row for each event in steps `from` to `to`. Network steps belong to no host and are skipped. */
 export function listLamportAndTermRows(timeline: Timeline, from: number, to: number): readonly LamportAndTermRow[] {
   const first = Math.max(1, from);
   if (to < first) return [];
@@ -73,7 +73,7 @@ function termAt(
   { address, own }: { readonly address: Address; readonly own: number },
 ): ClockTick & { readonly by: TermChangeCause } {
   const heard = getReceivedTerm(events);
-  // The last one counts: a server that is told to stand takes a term over first.
+  // Use the last change, because a server that receives TimeoutNow may first adopt a term and then increment it.
   const changed = events.map(({ fact }) => fact).findLast((fact) => fact.type === 'TermChanged');
   if (changed?.type === 'TermChanged') {
     return { own, heard, now: changed.to, by: changed.decision === undefined ? 'stands' : 'takesOver' };
@@ -83,11 +83,11 @@ function termAt(
     const now = host?.state.kind === 'server' ? host.state.raft.currentTerm : own;
     return { own, heard: null, now, by: now === own ? 'stays' : 'byHand' };
   }
-  // The term that a pre-vote names is nobody's, and nobody takes it over.
+  // The term in a pre-vote is only hypothetical and is never adopted.
   return { own, heard: heard !== null && heard > own ? null : heard, now: own, by: 'stays' };
 }
 
-/** The term that came with a message of Raft. */
+/** Returns the term carried by a received Raft message, or null. */
 function getReceivedTerm(events: readonly TraceEvent[]): number | null {
   for (const { fact } of events) {
     if (fact.type === 'MessageReceived' && 'term' in fact.envelope.message) {

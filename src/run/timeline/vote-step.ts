@@ -5,20 +5,20 @@ import type { RequestVoteRequest } from '../../raft/messages.ts';
 import type { VoteValues } from '../../raft/rules/basic.ts';
 import type { Timeline } from './timeline.ts';
 
-/** A request that a server decided about in a run, and what that server made of it. */
+/** A RequestVote that a server handled in a run, and its decision. */
 export interface VoteDecisionStep {
   readonly step: number;
   readonly voter: ServerId;
-  /** What the server had when the request came, in its own term. */
+  /** The request and the voter's state when it arrived, before adopting any newer term. */
   readonly asked: VoteValues;
-  /** What the run did. */
+  /** Whether the vote was actually granted. */
   readonly granted: boolean;
 }
 
-/** So far back one is looked for; a longer way would be felt. */
+/** How far back to search. Going further would cause a noticeable delay. */
 const MAX_LOOKBACK_STEPS = 400;
 
-/** The last RequestVote that a server decided about at or before a step; null when none came lately. */
+/** Returns the last RequestVote decision at or before a step, or null if there was none recently. */
 export function findLastVoteDecision(timeline: Timeline, step: number): VoteDecisionStep | null {
   const found: (Decided & { readonly step: number })[] = [];
   timeline.visitEvents(Math.max(0, step - MAX_LOOKBACK_STEPS), step, (at, events) => {

@@ -27,7 +27,7 @@ type Asker = PreCandidate | Candidate;
 type VoteRequest = RequestVoteRequest | PreVoteRequest;
 type VoteKind = Extract<ConditionClaim, { key: 'ballot' }>['of'];
 
-/** What has to happen before a voter votes for `asker`. The asker need not be a candidate yet. */
+/** Builds the condition that a voter votes for `asker`, who need not be a candidate yet. */
 export function buildVoteCondition(
   view: ClusterView,
   asker: Asker,
@@ -62,7 +62,10 @@ function getVoteRuleName(of: VoteKind): RuleName {
   return of === 'votes' ? 'voteRule' : 'preVoteRule';
 }
 
-/** Everything that keeps the voter from agreeing now, by its own decisions. It would only name the first of them. */
+/**
+ * Lists everything that keeps the voter from granting its vote now. The voter itself would report only the first
+ * reason.
+ */
 function listVoterObjections(
   view: ClusterView,
   asker: Asker,
@@ -78,7 +81,7 @@ function listVoterObjections(
   const stale = findDecisionByRule(notes, 'staleRequestRule');
   const parts =
     stale === null ? [] : [termNotOlderCondition(view, from, voter, request.term, server.currentTerm, stale)];
-  // A candidate that hears of a newer term starts another election, in the term after that.
+  // A candidate that learns of a newer term starts its next election in the term after that.
   const message = stale === null ? request : { ...request, term: server.currentTerm + 1 };
   const again = dryRunRaftStep(view, server, { type: 'MessageReceived', from, message });
   const ignored = findDecisionByRule(again.notes, 'stickinessRule');
@@ -88,7 +91,10 @@ function listVoterObjections(
   return vote === null ? parts : [...parts, ...buildVoteRuleConditions(view, from, voter, vote)];
 }
 
-/** The vote and the logs, each by itself. A broken rule can grant the vote whatever they are. */
+/**
+ * Builds separate conditions for the free vote and the log comparison. A broken rule can grant the vote regardless of
+ * both.
+ */
 function buildVoteRuleConditions(
   view: ClusterView,
   candidate: ServerId,
@@ -103,7 +109,7 @@ function buildVoteRuleConditions(
   ];
 }
 
-/** The same for a pre-vote. Its term and the vote are listed only if they prevent it. */
+/** Builds the conditions for a pre-vote. The term and the free vote are listed only if they prevent it. */
 function buildPreVoteRuleConditions(
   view: ClusterView,
   asker: Asker,
@@ -125,7 +131,7 @@ function buildPreVoteRuleConditions(
   return [contact, log];
 }
 
-/** The voter has not heard from a leader for an election timeout. Waiting is enough for that. */
+/** The condition that the voter has not heard from a leader for an election timeout. Waiting satisfies it. */
 function noLeaderContactCondition(
   view: ClusterView,
   voter: ServerId,
@@ -142,7 +148,7 @@ function noLeaderContactCondition(
   return createCondition(claim, decision.rule, holds, { decision, next });
 }
 
-/** The request is of an older term. Its sender hears of the newer term and has to ask again. */
+/** The failed condition for a request with an outdated term. Its sender must learn the newer term and ask again. */
 function termNotOlderCondition(
   view: ClusterView,
   asker: ServerId,
@@ -161,7 +167,7 @@ function termNotOlderCondition(
   return createCondition(claim, decision?.rule ?? 'staleRequestRule', false, { decision, next });
 }
 
-/** The voter has not voted for another server in this term. */
+/** The condition that the voter has not voted for another server in this term. */
 function voteFreeCondition(
   view: ClusterView,
   candidate: ServerId,
@@ -181,7 +187,7 @@ function voteFreeCondition(
   });
 }
 
-/** The candidate's log is at least as up to date as the voter's. */
+/** The condition that the candidate's log is at least as up to date as the voter's. */
 function logUpToDateCondition(
   candidate: ServerId,
   voter: ServerId,
@@ -201,13 +207,13 @@ function logUpToDateCondition(
   return createCondition(claim, decision.rule === 'preVoteRule' ? 'preVoteLogCheck' : 'voteRule', holds, { decision });
 }
 
-/** Whether the server is asking for votes at this moment. Otherwise its election is only tried out. */
+/** Whether the server is really requesting votes at this moment, as opposed to in a hypothetical election. */
 function isRequestingVotes(view: ClusterView, { id, role, currentTerm }: Asker): boolean {
   const server = view.server(id);
   return view.host(id)?.up === true && server?.role === role && server.currentTerm === currentTerm;
 }
 
-/** The request has reached the voter, and the response has come back. */
+/** The condition that the request has reached the voter and the response has come back. */
 function voteArrivedCondition(view: ClusterView, asker: Asker, voter: ServerId, of: VoteKind): WhyNotCondition {
   const { id, currentTerm } = asker;
   const request = of === 'votes' ? 'RequestVoteRequest' : 'PreVoteRequest';
@@ -230,17 +236,17 @@ function voteArrivedCondition(view: ClusterView, asker: Asker, voter: ServerId, 
   );
 }
 
-/** What has to happen before a candidate or pre-candidate has a majority. */
+/** What must happen before a candidate or pre-candidate has a majority. */
 export interface VoteMajorityAnalysis {
   readonly majority: WhyNotCondition;
   readonly ballots: readonly WhyNotCondition[];
-  /** The voters that would be enough. Null if no majority can be reached. */
+  /** A set of voters that would complete the majority, or null if no majority is reachable. */
   readonly chosen: readonly ServerId[] | null;
-  /** The request that each voter gets. */
+  /** The vote request that each voter receives. */
   readonly requests: ReadonlyMap<ServerId, Message>;
 }
 
-/** Whether these votes would be enough, or these pre-votes. */
+/** Decides whether these votes or pre-votes form a majority. */
 function decideMajority({ role, configuration }: Asker, votes: readonly ServerId[]): Decision {
   return role === 'candidate'
     ? decide('electionRule', countVotes(configuration, votes))
@@ -275,7 +281,7 @@ export function analyzeVoteMajority(view: ClusterView, asker: Asker): VoteMajori
   return { majority, ballots, chosen, requests };
 }
 
-/** The candidate's own vote is on its disk. */
+/** Returns the condition that the candidate's own vote is on disk. Empty if the candidate is not a voter. */
 export function ownVotePersistedConditions(view: ClusterView, candidate: Candidate): WhyNotCondition[] {
   if (!isVoter(candidate.configuration, candidate.id)) return [];
   const holds = candidate.votesGranted.includes(candidate.id);

@@ -43,7 +43,7 @@ import {
   replicationTargetCondition,
 } from './replication.ts';
 
-/** Why a client has no answer to a request that it made. */
+/** Returns the conditions that explain why a client has no response to its request. */
 export function clientResponseConditions(view: ClusterView, client: Address, request: number): WhyNotCondition[] {
   const member = view.client(client);
   const pending = member?.pending.get(request);
@@ -69,7 +69,7 @@ function waitingCondition(
   return createCondition({ key: 'waiting', client, request, outcome }, 'clientRetry', outcome === null);
 }
 
-/** The request is over, or the client waits for a session before it sends it. */
+/** The conditions for a request that has finished, or that is queued until the client has a session. */
 function finishedOrQueuedConditions(member: ClientMember, client: Address, request: number): WhyNotCondition[] {
   const finished = findFinishedOperation(member, request);
   if (finished !== null) return [waitingCondition(client, request, finished.outcome)];
@@ -79,7 +79,7 @@ function finishedOrQueuedConditions(member: ClientMember, client: Address, reque
   ];
 }
 
-/** The answer is on its way and only has to arrive. */
+/** The conditions for a response that is already in flight, or null if there is none. */
 function responseInFlightConditions(client: Address, request: number, view: ClusterView): WhyNotCondition[] | null {
   for (const server of view.serverIds) {
     if (view.findMessagesInFlight(server, client, isResponseTo(request)).length === 0) continue;
@@ -88,7 +88,7 @@ function responseInFlightConditions(client: Address, request: number, view: Clus
   return null;
 }
 
-/** A leader has the command in its log and will answer the client. */
+/** The conditions for a command that is in a leader's log and awaits its response, or null if there is none. */
 function trackedConditions(view: ClusterView, client: Address, request: number): WhyNotCondition[] | null {
   for (const id of view.serverIds) {
     const state = view.host(id)?.state;
@@ -107,7 +107,7 @@ function trackedConditions(view: ClusterView, client: Address, request: number):
   return null;
 }
 
-/** Only the leader that received the request can answer it. */
+/** Returns the leadership conditions for the leader that received the request, since only it can respond. */
 function leadershipOfReceiver(view: ClusterView, leader: Leader): LeaderWithConditions {
   const leadership = findCurrentOrNextLeader(view);
   if (leadership.leader?.id === leader.id && leadership.isActual) return leadership;
@@ -144,7 +144,7 @@ function commandConditions(
   ];
 }
 
-/** What has to happen after the leader has appended the command, until it is committed. */
+/** The conditions for committing the command once the leader has appended it. */
 function proposalConditions(
   view: ClusterView,
   leadership: LeaderWithConditions,
@@ -158,7 +158,7 @@ function proposalConditions(
   const { server, tracked } = dryRunRaftStep(view, free, { type: 'CommandReceived', command, tag });
   if (!isLeader(server) || tracked === null) return [];
   const commits = leaderCommitConditions(view, { ...leadership, leader: server }, tracked.index, tracked.term);
-  // The entry is not there yet. That it will be in the leader's log, and of its term, goes without saying.
+  // The entry does not exist yet, so omit the trivial conditions that the leader has it and that it is of its term.
   return commits.filter(({ claim }) => claim.key === 'stored');
 }
 
@@ -166,13 +166,13 @@ function isResponseTo(request: number): (message: WireMessage) => boolean {
   return (message) => message.type === 'ClientResponse' && message.request === request && message.status === 'ok';
 }
 
-/** The client has received the answer. */
+/** The condition that the client has received the response. */
 function repliedCondition(view: ClusterView, client: Address, request: number, server: ServerId): WhyNotCondition {
   const next = findInFlightMessageRemedy(view, server, client, isResponseTo(request));
   return createCondition({ key: 'replied', client, request, server }, 'newCommand', false, { next });
 }
 
-/** The request reaches the leader, perhaps after another server has named the leader to the client. */
+/** The conditions for the request to reach the leader, possibly after a redirect by another server. */
 function reachesLeaderConditions(
   view: ClusterView,
   leadership: LeaderWithConditions,
@@ -192,7 +192,7 @@ function reachesLeaderConditions(
   return [...first, knowsLeaderCondition(view, leadership, leader, server), ...there, ...back];
 }
 
-/** The server that was asked knows the leader. */
+/** The condition that the contacted server knows the leader. */
 function knowsLeaderCondition(
   view: ClusterView,
   { isActual }: LeaderWithConditions,
@@ -200,13 +200,13 @@ function knowsLeaderCondition(
   server: ServerId,
 ): WhyNotCondition {
   const known = view.server(server)?.leaderId ?? null;
-  // Nobody knows a leader that is not elected yet.
+  // No server can know a leader that has not been elected yet.
   const holds = isActual && known === leader.id;
   const heartbeat = { do: 'fireTimer', server: leader.id, timer: HEARTBEAT_TIMER } as const;
   const next: ConditionRemedy[] =
     holds || !isActual || !view.isRunning(leader.id) ? [] : [{ kind: 'act', actions: [heartbeat] }];
   const claim = { key: 'knowsLeader', server, leader: leader.id, known } as const;
-  // A server learns who leads from a request of the leader, which has to reach it and must not be of an older term.
+  // A server learns the leader from one of its requests, which must arrive and must not have an outdated term.
   const hears = [
     replicationTargetCondition(leader, server),
     linkOpenCondition(view, leader.id, server),
@@ -215,7 +215,7 @@ function knowsLeaderCondition(
   return createCondition(claim, 'leaderOnlyRule', holds, { next, parts: holds ? [] : filterUnmetConditions(hears) });
 }
 
-/** How a client asks, now or with its next try. */
+/** A client's current or next attempt to send a request. */
 interface RequestAttempt {
   readonly request: number;
   readonly server: ServerId;
@@ -223,7 +223,7 @@ interface RequestAttempt {
   readonly next: readonly ConditionRemedy[];
 }
 
-/** Where the request is on its way to. If it was lost: which server the client asks next, and when. */
+/** Returns where the request is heading or, if it was lost, which server the client tries next and when. */
 function getRequestAttempt(view: ClusterView, client: Address, pending: PendingOperation): RequestAttempt {
   const { request } = pending;
   const matches = (message: WireMessage): boolean => message.type === 'ClientRequest' && message.request === request;
@@ -238,7 +238,7 @@ function getRequestAttempt(view: ClusterView, client: Address, pending: PendingO
   return { request, server: call.server, state: 'again', next: [next] };
 }
 
-/** The server that was asked has named the leader, and its response is on its way to the client. */
+/** Returns the next attempt if a redirect to the leader is in flight to the client, otherwise null. */
 function findRedirect(
   view: ClusterView,
   client: Address,
@@ -257,7 +257,7 @@ function askedCondition(client: Address, { request, server, state, next }: Reque
   return createCondition(claim, state === 'underWay' ? 'leaderOnlyRule' : 'clientRetry', false, { next });
 }
 
-/** What has to happen before a client gets the answer to a read that is no entry of the log. */
+/** The conditions for answering a read that does not go through the log. */
 function readConditions(
   view: ClusterView,
   pending: PendingOperation,
@@ -305,7 +305,7 @@ function findWaitingRead(view: ClusterView, server: ServerId, client: Address, r
   return reads.find(({ tag }) => tag.client === client && tag.request === request) ?? null;
 }
 
-/** The server asks its leader, which answers when it has confirmed that it still leads. */
+/** The conditions for a follower read: the server asks its leader, which responds after confirming its leadership. */
 function forwardedReadConditions(
   view: ClusterView,
   leader: Leader,
@@ -328,7 +328,7 @@ function forwardedReadConditions(
   return [createCondition(claim, 'followerReadRule', isWithLeader, { next }), ...confirmation, indexGiven];
 }
 
-/** The server has applied everything that the client has seen. */
+/** The condition that the server has applied everything that the client has seen. */
 function appliedCondition(view: ClusterView, server: ServerId, minIndex: number): WhyNotCondition {
   const lastApplied = view.server(server)?.lastApplied ?? 0;
   const values = { lastApplied, minIndex };
@@ -353,7 +353,7 @@ function catchUpConditions(view: ClusterView, server: ServerId, index: number): 
     : [...conditions, commitKnownCondition(view, leadership, leader, server, index)];
 }
 
-/** The leader has confirmed that it still leads, by its lease or with a majority. */
+/** The conditions for the leader to confirm its leadership, by its lease or with a majority. */
 function leadershipConfirmedConditions(
   view: ClusterView,
   leadership: LeaderWithConditions,
@@ -382,7 +382,7 @@ function hasLease(view: ClusterView, leader: Leader): boolean {
   return findDecisionByRule(notes, 'leaseRule')?.outcome === true;
 }
 
-/** A majority has answered a round of AppendEntries that began after the read. */
+/** The condition that a majority has answered a round of AppendEntries that began after the read. */
 function quorumConfirmedCondition(
   view: ClusterView,
   leadership: LeaderWithConditions,

@@ -24,7 +24,7 @@ import type { Decision } from '../../raft/rules.ts';
 import type { Leader, Server } from '../../raft/server.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
 
-/** The moment of a run that a question is about: the settings and the state of everything. */
+/** A read-only view of a cluster's settings and state at the moment that a question is about. */
 export class ClusterView {
   readonly spec: ClusterSpec;
   readonly world: World;
@@ -44,7 +44,7 @@ export class ClusterView {
     return address <= CLIENT_ADDRESS_BASE ? address - 1 : this.serverIds.length + address - CLIENT_ADDRESS_BASE - 1;
   }
 
-  /** Null if nobody has this address. */
+  /** Returns the host with this address, or null if there is none. */
   host(address: Address): ClusterHost | null {
     return this.world.hosts[this.getHostIndex(address)] ?? null;
   }
@@ -59,7 +59,7 @@ export class ClusterView {
     return state?.kind === 'client' ? state : null;
   }
 
-  /** Whether the server or client runs: it is neither crashed nor frozen. */
+  /** Whether the server or client is neither crashed nor paused. */
   isRunning(id: Address): boolean {
     const host = this.host(id);
     return host?.up === true && !host.paused;
@@ -78,7 +78,7 @@ export class ClusterView {
     return readClockAt(this.host(id)?.clock ?? null, this.world.nowUs);
   }
 
-  /** The settings of a server, with explanations on, because its decisions are read from them. */
+  /** Returns a server's settings with explanations enabled, because its decisions are read from them. */
   config(id: ServerId): RaftConfig {
     let config = this.configs.get(id);
     if (config === undefined) {
@@ -88,13 +88,13 @@ export class ClusterView {
     return config;
   }
 
-  /** When a server's election timer runs out. Null if it is not running. */
+  /** Returns when a server's election timer expires, or null if it is not running. */
   electionDueUs(id: ServerId): number | null {
     const due = this.world.timerDueUs[this.getHostIndex(id) * TIMER_NAMES.length + ELECTION_TIMER] ?? Infinity;
     return due === Infinity ? null : due;
   }
 
-  /** The messages on their way from one to the other for which `isMeant` is true, in the order of sending. */
+  /** Returns the matching in-flight messages between two hosts, in the order of sending. */
   findMessagesInFlight(
     from: Address,
     to: Address,
@@ -107,7 +107,7 @@ export class ClusterView {
   }
 }
 
-/** How a request of this client ended; null while it has not. The latest stand last. */
+/** Returns the client's finished request with this number, or null if it has not finished. Searches from the newest. */
 export function findFinishedOperation({ finished }: ClientMember, request: number): FinishedOperation | null {
   for (let index = finished.length - 1; index >= 0; index--) {
     const operation = finished.get(index);
@@ -118,16 +118,16 @@ export function findFinishedOperation({ finished }: ClientMember, request: numbe
 
 type InputOf<I> = I extends Input ? Omit<I, 'localUs'> : never;
 
-/** What a server would do: its new state, its notes and the messages that it would send. */
+/** What a server would do in a step: its new state, its notes and the messages it would send. */
 export interface DryRunResult {
   readonly server: Server;
   readonly notes: readonly Note[];
-  /** The entry of the command that a client waits for: a new one, or the one of an earlier copy. */
+  /** The entry of the command that a client waits for: a new one, or that of an earlier copy of the command. */
   readonly tracked: { readonly index: number; readonly term: number } | null;
   readonly sends: readonly { readonly to: ServerId; readonly message: Message }[];
 }
 
-/** Tries out one step of the engine; the run does not change. `otherwise` replaces some of the server's settings. */
+/** Runs one Raft step without changing the run. `configOverrides` replaces some of the server's settings. */
 export function dryRunRaftStep(
   view: ClusterView,
   server: Server,
@@ -147,7 +147,7 @@ export function dryRunRaftStep(
   return { server: outcome.server, notes, sends, tracked };
 }
 
-/** The server after everything in its memory has been written to its disk. */
+/** Returns the server's state after everything in its memory has been written to disk. */
 export function withWritesCompleted(view: ClusterView, server: Server): Server {
   const { currentTerm: term, votedFor, log, snapshot } = server;
   const { lastIndex, lastTerm } = log;
@@ -156,14 +156,14 @@ export function withWritesCompleted(view: ClusterView, server: Server): Server {
     .server;
 }
 
-/** The server as it is while it runs. A crashed one restarts from its disk, which counts as hearing from a leader. */
+/** Returns the server's state, restarted from disk if it has crashed. A restart counts as hearing from a leader. */
 export function getServerAsIfRunning(view: ClusterView, id: ServerId): Server | null {
   const raft = view.server(id);
   if (raft === null || view.host(id)?.up === true) return raft;
   return rememberStart(raft, view.localUs(id), view.config(id));
 }
 
-/** The first decision by this rule among the notes. Null if there is none. */
+/** Returns the first decision by this rule among the notes, or null. */
 export function findDecisionByRule(notes: readonly Note[], rule: Decision['rule']): Decision | null {
   for (const note of notes) if ('decision' in note && note.decision.rule === rule) return note.decision;
   return null;

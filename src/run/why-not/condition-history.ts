@@ -6,7 +6,7 @@ import { type ConditionClaim, getConditionId, type WhyNotCondition } from './con
 import { serverHasEntry } from './replication.ts';
 import { answerWhyNotQuestion, type WhyNotAnswer, type WhyNotQuestion } from './why-not.ts';
 
-/** Each condition by its name. Parts are included. */
+/** All conditions by ID, including their parts. */
 type ConditionsById = ReadonlyMap<string, WhyNotCondition>;
 
 function indexConditions({ conditions }: WhyNotAnswer): ConditionsById {
@@ -22,20 +22,20 @@ function indexConditions({ conditions }: WhyNotAnswer): ConditionsById {
 }
 
 /**
- * Finds the step since which each condition of an answer has not changed, one earlier state at a time. What is true
- * or not by itself is looked up in earlier states. For the rest the same question is asked there, and a condition that was
- * no part of the answer then has changed since.
+ * Finds the step since which each condition of an answer has been unchanged, going back one state at a time.
+ * Self-contained claims are evaluated directly in earlier states. For the rest the question is asked again, and a
+ * condition absent from that answer counts as changed.
  */
 export class ConditionLastChangeFinder {
-  /** The step for each condition, by its name. 0 is the start of the run. */
+  /** The step of each condition's last change, by condition ID. 0 is the start of the run. */
   readonly found = new Map<string, number>();
   private readonly timeline: Timeline;
   private readonly question: WhyNotQuestion;
   private readonly current: ConditionsById;
   private readonly unresolved: Set<string>;
-  /** No condition in `open` has changed since this step. */
+  /** No unresolved condition has changed since this step. */
   private from: number;
-  /** The states right before that step, as far back as the waypoint from which they were played. */
+  /** The states just before that step, back to the checkpoint from which they were replayed. */
   private readonly before: World[] = [];
 
   constructor(timeline: Timeline, step: number, answer: WhyNotAnswer) {
@@ -50,7 +50,7 @@ export class ConditionLastChangeFinder {
     return this.unresolved.size === 0;
   }
 
-  /** Goes back one step. */
+  /** Examines the next earlier step. */
   advance(): void {
     if (this.isComplete) return;
     if (this.from === 0) return this.end();
@@ -94,8 +94,8 @@ export class ConditionLastChangeFinder {
 }
 
 /**
- * Whether a claim holds at a moment, whatever was asked about. Null for claims that only mean something within an answer,
- * such as that a majority would vote for a server.
+ * Evaluates a claim in a state, independently of any question. Null for claims that only make sense within an answer,
+ * such as a majority voting for a server.
  */
 function evaluateClaim(view: ClusterView, claim: ConditionClaim): boolean | null {
   const server = 'server' in claim && claim.server !== null ? view.server(claim.server) : null;

@@ -7,7 +7,7 @@ import type { Decision } from '../../raft/rules.ts';
 import type { Role } from '../../raft/server.ts';
 import type { ClusterView } from './cluster-view.ts';
 
-/** What a condition is about: the key of its sentence, and the values in it. They do not depend on whether it holds. */
+/** What a condition states: the key of its sentence and the values for it, regardless of whether it holds. */
 export type ConditionClaim = TaggedUnion<'key', ConditionClaims>;
 
 interface ConditionClaims {
@@ -15,9 +15,9 @@ interface ConditionClaims {
   linked: { from: Address; to: Address };
   /** The server may start an election. */
   mayStand: { server: ServerId; role: Role };
-  /** The server's election timer has run out. */
+  /** The server's election timer has expired. */
   timerOut: { server: ServerId; dueAtUs: number | null; again: boolean };
-  /** A majority votes for the server, now or in its next election. The votes of `chosen` would be enough. */
+  /** A majority votes for the server, in its current or next election. The votes of `chosen` would be enough. */
   majority: {
     of: 'votes' | 'preVotes';
     server: ServerId;
@@ -27,20 +27,20 @@ interface ConditionClaims {
     old: readonly ServerId[] | null;
     chosen: readonly ServerId[] | null;
   };
-  /** One voter of that majority. `refused`: it has already refused in this election. */
+  /** One voter's vote for that majority. `refused` is true if it has already refused in this election. */
   ballot: {
     of: 'votes' | 'preVotes';
     voter: ServerId;
     candidate: ServerId;
     isUnderWay: boolean;
-    /** The voter would agree if it were asked now. */
+    /** True if the voter would grant its vote if asked now. */
     would: boolean;
     refused: boolean;
   };
   ownVote: { server: ServerId };
   noContact: { voter: ServerId; candidate: ServerId; sinceContactUs: number | null; electionTimeoutUs: number };
   termNotOlder: {
-    /** What the request is for: a vote, or that the follower stores entries. */
+    /** Whether the request asks for a vote or for storing entries. */
     asksFor: 'vote' | 'entries';
     asker: ServerId;
     askedTerm: number;
@@ -56,16 +56,16 @@ interface ConditionClaims {
     lastTerm: number;
     lastIndex: number;
   };
-  /** The candidate has the voter's response. */
+  /** The candidate has received the voter's response. */
   voteArrived: { voter: ServerId; candidate: ServerId; of: 'votes' | 'preVotes' };
-  /** `server` leads, or is the one that could be elected most easily. Null if nobody can be elected at present. */
+  /** `server` is the leader, or the server that is easiest to elect. Null if no server can be elected at present. */
   leads: { server: ServerId | null; deposed: ServerId | null };
-  /** The leader cannot continue if a majority is in a newer term. */
+  /** The voters that are not in a newer term than the leader still form a majority. */
   undisputed: { server: ServerId; term: number; newer: readonly ServerId[] };
   /** A majority has answered the leader within an election timeout. */
   quorumContact: { server: ServerId; sinceContactUs: number; electionTimeoutUs: number };
   holdsEntry: { server: ServerId; index: number; term: number; termThere: number | null };
-  /** At this index or after it, the log has an entry of the leader's own term. */
+  /** The leader's log has an entry of its own term at or after this index. */
   ownTermEntry: { server: ServerId; index: number; entryTerm: number; currentTerm: number };
   /** A majority stores the entry. */
   stored: {
@@ -81,7 +81,7 @@ interface ConditionClaims {
   written: { server: ServerId; index: number; durableIndex: number };
   /** The leader sends entries to this server. */
   isSentTo: { server: ServerId; leader: ServerId };
-  /** The leader's request has arrived, and its response has come back. */
+  /** The leader's request has arrived, and the response has come back. */
   arrived: { server: ServerId; leader: ServerId; index: number };
   committed: { server: ServerId; index: number; commitIndex: number };
   stores: { server: ServerId; index: number; term: number };
@@ -89,15 +89,18 @@ interface ConditionClaims {
   told: { server: ServerId; leader: ServerId; index: number; commitIndex: number };
   waiting: { client: Address; request: number; outcome: 'ok' | 'failed' | 'unknown' | null };
   hasSession: { client: Address };
-  /** `again`: the request was lost, and the client will repeat it. `never`: it will not. */
+  /**
+   * The request has reached the server. If it was lost, `state` says whether the client retries (`again`) or not
+   * (`never`).
+   */
   asked: { client: Address; request: number; server: ServerId; state: 'underWay' | 'again' | 'never' };
-  /** The server that was asked knows who leads. */
+  /** The contacted server knows who the leader is. */
   knowsLeader: { server: ServerId; leader: ServerId; known: ServerId | null };
   takesCommands: { server: ServerId; transferTo: ServerId | null };
   termCommitted: { server: ServerId; term: number; committedTerm: number };
   /** A majority has answered a round of AppendEntries that began after the read. */
   confirmed: { server: ServerId; chosen: readonly ServerId[] | null };
-  /** The server has forwarded the read to its leader. `isGone`: that message was lost. */
+  /** The server has forwarded the read to its leader. `isGone` is true if that message was lost. */
   forwarded: { server: ServerId; leader: ServerId; isGone: boolean };
   indexGiven: { server: ServerId; leader: ServerId };
   answers: { server: ServerId; leader: ServerId };
@@ -107,10 +110,10 @@ interface ConditionClaims {
 
 export type ConditionClaimKey = ConditionClaim['key'];
 
-/** What would make a condition true: an action of the user, or something that happens by itself. */
+/** What would make a condition true: a user action, or an event that happens by itself. */
 export type ConditionRemedy =
   | { readonly kind: 'act'; readonly actions: readonly ClusterAction[] }
-  /** A message arrives. One that is held, or that the network will lose, does not arrive by itself. */
+  /** A message arrives. A held or doomed message does not arrive by itself. */
   | {
       readonly kind: 'message';
       readonly ref: MessageRef;
@@ -120,22 +123,22 @@ export type ConditionRemedy =
     }
   | { readonly kind: 'write'; readonly server: ServerId; readonly dueAtUs: number }
   | { readonly kind: 'timer'; readonly server: ServerId; readonly timer: number; readonly dueAtUs: number }
-  /** Time passes in which the server does not hear from a leader. */
+  /** Time passes without the server hearing from a leader. */
   | { readonly kind: 'wait'; readonly server: ServerId; readonly untilUs: number }
-  /** The user sends a command. The page asks which one. */
+  /** The user sends a command, which the page prompts for. */
   | { readonly kind: 'command'; readonly server: ServerId };
 
-/** Something that has to be true before what was asked about can happen. */
+/** A precondition for the event that the user asked about. */
 export interface WhyNotCondition {
   readonly claim: ConditionClaim;
-  /** The rule that requires it. Null if it is about the network or about a crashed server. */
+  /** The Raft rule that requires it. Null if it concerns the network or a crashed server. */
   readonly rule: RuleName | null;
-  /** The decision that the engine would make now. Null if no rule decides this. */
+  /** The decision that the engine would make now, or null if no rule decides this. */
   readonly decision: Decision | null;
   readonly holds: boolean;
-  /** Empty if the condition holds, or if nothing can be done about it. */
+  /** The ways to satisfy the condition. Empty if it holds or if nothing can be done. */
   readonly next: readonly ConditionRemedy[];
-  /** The conditions that this one consists of. A majority has one for each voter. */
+  /** The sub-conditions. A majority has one for each voter. */
   readonly parts: readonly WhyNotCondition[];
 }
 
@@ -148,14 +151,14 @@ export function createCondition(
   return { claim, rule, holds, decision: null, next: [], parts: [], ...more };
 }
 
-/** Two conditions of different moments are the same if these values are equal. */
+/** Conditions from different moments are considered the same if these fields are equal. */
 const IDENTIFYING_FIELDS: readonly string[] = [
   ...['of', 'server', 'leader', 'voter', 'candidate', 'from', 'to', 'asker', 'index', 'client', 'request'],
-  // After a restart of the timer it is another condition.
+  // A restarted timer counts as a different condition.
   'dueAtUs',
 ];
 
-/** The name by which a condition is recognized at another moment of the run. */
+/** Returns an ID that identifies the same condition at other moments of the run. */
 export function getConditionId({ claim }: WhyNotCondition): string {
   const values = claim as unknown as Readonly<Record<string, unknown>>;
   return [
@@ -164,12 +167,11 @@ export function getConditionId({ claim }: WhyNotCondition): string {
   ].join(' ');
 }
 
-/** The conditions that do not hold. */
 export function filterUnmetConditions(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
   return conditions.filter(({ holds }) => !holds);
 }
 
-/** The server runs: it is neither crashed nor frozen. */
+/** The condition that the server is neither crashed nor paused. */
 export function serverRunningCondition(view: ClusterView, server: ServerId): WhyNotCondition {
   const host = view.host(server);
   const state = host === null || !host.up ? 'down' : host.paused ? 'paused' : 'up';
@@ -183,19 +185,22 @@ export function serverRunningCondition(view: ClusterView, server: ServerId): Why
   );
 }
 
-/** The connection in this direction is not cut. */
+/** The condition that the link in this direction is not cut. */
 export function linkOpenCondition(view: ClusterView, from: Address, to: Address): WhyNotCondition {
   const isCut = view.isCut(from, to);
   const next: ConditionRemedy[] = isCut ? [{ kind: 'act', actions: [{ do: 'heal', from, to }] }] : [];
   return createCondition({ key: 'linked', from, to }, null, !isCut, { next });
 }
 
-/** Both directions are open. A server needs no connection to itself. */
+/** The conditions that the link is open in both directions. Empty for a server and itself. */
 export function bidirectionalLinkConditions(view: ClusterView, a: Address, b: Address): WhyNotCondition[] {
   return a === b ? [] : [linkOpenCondition(view, a, b), linkOpenCondition(view, b, a)];
 }
 
-/** The arrival of a message that is on its way, if there is one of the kind that is meant. */
+/**
+ * Returns the arrival of a matching in-flight message as a remedy, preferring one that is neither held nor doomed.
+ * Empty if there is none.
+ */
 export function findInFlightMessageRemedy(
   view: ClusterView,
   from: Address,
@@ -213,17 +218,17 @@ function toMessageRemedy(view: ClusterView, envelope: ClusterEnvelope): Conditio
   return { kind: 'message', ref: { from, to, ordinal, copy }, arriveAtUs: arrives, held, doomed };
 }
 
-/** The end of a server's last write. After it everything in memory is on the disk. */
+/** Returns the completion of the server's last pending write as a remedy. After it, everything in memory is on disk. */
 export function findPendingWriteRemedy(view: ClusterView, server: ServerId): ConditionRemedy[] {
   const writes = view.host(server)?.writes ?? [];
   const last = writes[writes.length - 1];
   return last === undefined ? [] : [{ kind: 'write', server, dueAtUs: last.dueAtUs }];
 }
 
-/** The effort for something that no action can bring about at present. */
+/** The effort of a condition that no action can satisfy at present. */
 export const IMPOSSIBLE_EFFORT = 1000;
 
-/** How much it takes to make a condition true. What happens by itself in a moment counts least. */
+/** The effort of satisfying each kind of condition. What happens by itself within moments costs nothing. */
 const EFFORT_BY_CLAIM: Partial<Record<ConditionClaimKey, number>> = {
   voteArrived: 0,
   arrived: 0,
@@ -240,7 +245,10 @@ const EFFORT_BY_CLAIM: Partial<Record<ConditionClaimKey, number>> = {
   isSentTo: IMPOSSIBLE_EFFORT,
 };
 
-/** How much it takes to make all of these true. A condition with parts takes as much as its parts. */
+/**
+ * Estimates the effort of satisfying all these conditions. A condition without its own estimate costs the sum of its
+ * parts.
+ */
 export function estimateEffortToSatisfy(conditions: readonly WhyNotCondition[]): number {
   let effort = 0;
   for (const { claim, parts } of filterUnmetConditions(conditions)) {
@@ -249,7 +257,9 @@ export function estimateEffortToSatisfy(conditions: readonly WhyNotCondition[]):
   return effort;
 }
 
-/** The fewest parts that are enough, those with the least effort first. Null if all that can be reached are too few. */
+/**
+ * Greedily picks a minimal sufficient set of parts, the cheapest first. Null if the achievable parts are not enough.
+ */
 export function chooseCheapestSufficientSet<P>(
   parts: readonly { readonly id: P; readonly effort: number }[],
   isEnough: (chosen: readonly P[]) => boolean,
@@ -261,7 +271,7 @@ export function chooseCheapestSufficientSet<P>(
     chosen.push(id);
   }
   if (!isEnough(chosen)) return null;
-  // A joint configuration needs both halves, and the first ones may all be of one half: leave out those not needed.
+  // A joint configuration needs both halves, and the cheapest parts may all be in one, so drop those not needed.
   let needed: readonly P[] = chosen;
   for (const id of chosen.slice().reverse()) {
     const fewer = needed.filter((other) => other !== id);

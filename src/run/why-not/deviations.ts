@@ -8,15 +8,15 @@ import { traceEventToJson } from '../scenario/trace-json.ts';
 import { listOverruledSteps } from '../timeline/edit.ts';
 import type { AppliedAction, Timeline } from '../timeline/timeline.ts';
 
-/** Why what Raft concludes from a decision need not be true in a run. */
+/** Why Raft's usual conclusions from a decision may not hold in this run. */
 export interface RaftGuaranteeCaveats {
-  /** The safety rules that are broken by now. */
+  /** The invariants that have been violated so far. */
   readonly fallen: readonly InvariantName[];
-  /** The broken rules that may be named, each with the safety rules that it can bring down. */
+  /** The broken rules that may be revealed, each with the invariants that it can violate. */
   readonly broken: readonly { readonly name: BrokenRuleName; readonly falls: readonly string[] }[];
 }
 
-/** Null as long as the run is Raft, with all that Raft relies on. */
+/** Returns the caveats at an event, or null while the run follows Raft and all its assumptions. */
 export function getGuaranteeCaveatsAt(
   timeline: Timeline,
   { step, fact }: Pick<TraceEvent, 'step' | 'fact'>,
@@ -36,18 +36,18 @@ export function getGuaranteeCaveatsAt(
   };
 }
 
-/** Where people are to find out which rule is broken, it is not given away. */
+/** Returns no rules if the user is meant to find out which one is broken. */
 function listRevealedBrokenRules({ broken, secret }: ClusterSpec): readonly BrokenRuleName[] {
   return secret === true ? [] : broken;
 }
 
-/** Raft is not made for values that are set by hand, nor for a disk that is emptied behind its back. */
+/** Raft does not tolerate manually edited state, or a disk wipe without catching up before voting. */
 function violatesRaftAssumptions({ action }: AppliedAction, { spec }: Timeline): boolean {
   if (action.do === 'wipe') return !spec.raft.catchUpBeforeVote;
   return action.do === 'tell' && isEditOrder(action.order);
 }
 
-/** A lease relies on servers that ignore candidates, and on clocks that are right. */
+/** Leases rely on servers ignoring candidates while they have a leader, and on accurate clocks. */
 function isLeaseUnsafe(spec: ClusterSpec, { hosts }: World): boolean {
   return hosts.some(
     ({ address, state, clock, switches }) =>
@@ -56,8 +56,8 @@ function isLeaseUnsafe(spec: ClusterSpec, { hosts }: World): boolean {
 }
 
 /**
- * The broken rules without which this step would have gone another way. Many of them change what a server hears or says, so
- * that no decision shows them. The step is played again without each of them, from the same state.
+ * Returns the broken rules without which this step would have gone differently. Many change what a server receives or
+ * sends and show in no decision, so the step is replayed from the same state without each rule.
  */
 export function findBrokenRulesAffectingStep(timeline: Timeline, step: number): readonly BrokenRuleName[] {
   const { spec } = timeline;
@@ -75,10 +75,13 @@ export function findBrokenRulesAffectingStep(timeline: Timeline, step: number): 
   });
 }
 
-/** So many items at the end of a log are compared. The events of a step tell what it did to the others. */
+/** Only this many items at the end of a log are compared. Changes to the others show in the step's events. */
 const COMPARED_TAIL_LENGTH = 20;
 
-/** A step changes a log only at its end, and to compare all of a long one takes a quarter of a second. */
+/**
+ * Compares deeply, but only the tails of lists. A step changes a log only at its end, and comparing a long one takes
+ * 250 ms.
+ */
 function isEqualAtTail(one: LazyJson | undefined, other: LazyJson | undefined): boolean {
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return one === other;
   if (one instanceof LazyList && other instanceof LazyList) {

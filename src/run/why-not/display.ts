@@ -2,7 +2,7 @@ import type { ServerId } from '../../raft/configuration.ts';
 import { type ConditionClaimKey, filterUnmetConditions, type WhyNotCondition } from './condition.ts';
 import type { WhyNotForecast } from './forecast.ts';
 
-/** What is shown of an answer, and how: the same on the page and on the command line. */
+/** Decides what to display of a "why not" answer. The page and the CLI share this. */
 
 const MESSAGE_ARRIVAL_CLAIMS: readonly ConditionClaimKey[] = ['voteArrived', 'arrived'];
 
@@ -17,7 +17,7 @@ function isMessageArrival({ claim }: WhyNotCondition): boolean {
   return MESSAGE_ARRIVAL_CLAIMS.includes(claim.key);
 }
 
-/** Whether nothing is missing but that an exchange takes its time: the condition itself says so much. */
+/** Whether the only unmet part is a message that has yet to arrive, which the condition's own text already says. */
 export function isOnlyAwaitingMessages({ claim, parts }: WhyNotCondition): boolean {
   const missing = filterUnmetConditions(parts);
   const [first] = missing;
@@ -25,19 +25,19 @@ export function isOnlyAwaitingMessages({ claim, parts }: WhyNotCondition): boole
   return isClose && (claim.key === 'ballot' || claim.key === 'acknowledged' || claim.key === 'told');
 }
 
-/** Of a majority every voter counts; of everything else only what is missing is of interest. */
+/** Returns the parts to display: every voter of a majority, and otherwise only the unmet ones. */
 export function getVisibleSubconditions(condition: WhyNotCondition): readonly WhyNotCondition[] {
   const { claim, parts } = condition;
   if (isOnlyAwaitingMessages(condition)) return [];
   const isCount = claim.key === 'majority' || claim.key === 'stored';
   if (isCount) return parts;
   const missing = filterUnmetConditions(parts);
-  // Where something else is missing, that nothing has arrived goes without saying.
+  // If something else is unmet, it is obvious that no message has arrived.
   const relevant = missing.filter((part) => !isMessageArrival(part));
   return relevant.length > 0 ? relevant : missing;
 }
 
-/** What is said above the repairs, or in their place. */
+/** Returns the key of the text shown above the repairs or instead of them, or null for none. */
 export function getRepairsHeadingKey({
   aim,
   repairs,
@@ -48,7 +48,7 @@ export function getRepairsHeadingKey({
   return isComplete ? 'noRepair' : 'searching';
 }
 
-/** The servers that would be enough for a majority that is missing. */
+/** Returns the servers that would complete a missing majority. */
 export function getServersNeededForMajority({ claim, holds }: WhyNotCondition): readonly ServerId[] {
   return 'chosen' in claim && !holds ? (claim.chosen ?? []) : [];
 }

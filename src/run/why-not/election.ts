@@ -21,32 +21,32 @@ import {
   type WhyNotCondition,
 } from './condition.ts';
 
-/** What has to happen before a server leads. */
+/** What must happen before a server becomes leader. */
 export interface ElectionProspect {
   readonly id: ServerId;
-  /** Conditions for starting an election. */
+  /** The conditions for starting an election. */
   readonly starting: readonly WhyNotCondition[];
-  /** Conditions for winning, once it is a candidate. */
+  /** The conditions for winning it as a candidate. */
   readonly winning: readonly WhyNotCondition[];
-  /** The server as the leader that it would be. Null if it cannot win at present. */
+  /** The server's hypothetical state as leader, or null if it cannot win at present. */
   readonly leader: Leader | null;
   readonly effort: number;
 }
 
-/** Whether the server may start an election when its timer runs out, and by which rule. */
+/** Decides whether the server may start an election when its timer expires, and by which rule. */
 export function decideMayStartElection(server: Server): Decision {
   const values = { isLeader: server.role === 'leader', isVoter: isVoter(server.configuration, server.id) };
   if (values.isLeader || values.isVoter) return decide('electionTimeoutRule', values);
   return decide('removedServerElectionRule', nonVoterElectionValues(server));
 }
 
-/** The election is tried out with the engine's own steps, from the server's present state. */
+/** Evaluates a server's current or next election by dry-running the engine's own steps from its present state. */
 export function evaluateElectionProspect(view: ClusterView, id: ServerId): ElectionProspect | null {
   const server = getServerAsIfRunning(view, id);
   return server === null ? null : (evaluateOngoingElection(view, server) ?? evaluateNewElection(view, server));
 }
 
-/** The same, but with a new election after the next timeout. */
+/** Evaluates a new election after the server's next timeout, ignoring any ongoing one. */
 export function evaluateNextElectionProspect(view: ClusterView, id: ServerId): ElectionProspect | null {
   const server = getServerAsIfRunning(view, id);
   return server === null ? null : evaluateNewElection(view, server);
@@ -59,7 +59,7 @@ function startConditions(view: ClusterView, server: Server): WhyNotCondition[] {
   return [serverRunningCondition(view, id), may];
 }
 
-/** The election that the server has started. Null if it can no longer win it. */
+/** Evaluates the election that the server has started. Null if there is none or it can no longer be won. */
 function evaluateOngoingElection(view: ClusterView, server: Server): ElectionProspect | null {
   const base = startConditions(view, server);
   if (server.role === 'pre-candidate') {
@@ -74,7 +74,7 @@ function evaluateOngoingElection(view: ClusterView, server: Server): ElectionPro
   return going.leader === null ? null : going;
 }
 
-/** The next election, which starts when the timer runs out. */
+/** Evaluates the next election, which starts when the timer expires. */
 function evaluateNewElection(view: ClusterView, server: Server): ElectionProspect {
   const base = startConditions(view, server);
   const { id } = server;
@@ -85,7 +85,7 @@ function evaluateNewElection(view: ClusterView, server: Server): ElectionProspec
   return evaluateCandidacy(view, server, starting, simulateBecomingCandidate(view, server));
 }
 
-/** The server after it has started an election, without asking for pre-votes first. */
+/** Returns the server's state after starting an election, skipping PreVote. */
 export function simulateBecomingCandidate(view: ClusterView, server: Server): Server {
   return dryRunRaftStep(view, server, { type: 'ElectionTimerFired' }, { preVote: false }).server;
 }
@@ -108,7 +108,9 @@ function evaluateCandidacy(
   return createProspect(id, starting, [...own, poll.majority], simulateWinningElection(view, withOwnVote, poll));
 }
 
-/** A candidate that hears of a newer term has to win in a term after that. */
+/**
+ * Returns the candidate's state as leader, or null. If a voter has a newer term, it must win in the term after that.
+ */
 function simulateWinningElection(view: ClusterView, candidate: Candidate, poll: VoteMajorityAnalysis): Leader | null {
   if (poll.chosen === null) return null;
   const newest = Math.max(0, ...poll.chosen.map((id) => view.server(id)?.currentTerm ?? 0));
@@ -135,7 +137,7 @@ function createProspect(
   };
 }
 
-/** How much it takes to make all of these true. Of a majority only the chosen voters count. */
+/** Estimates the effort of satisfying these conditions. For a majority, only the chosen voters count. */
 function estimateEffort(conditions: readonly WhyNotCondition[]): number {
   let distance = 0;
   for (const one of conditions) {
@@ -152,7 +154,7 @@ function estimateEffort(conditions: readonly WhyNotCondition[]): number {
   return distance;
 }
 
-/** The candidate after the chosen voters have voted for it, with everything on its disk. */
+/** Returns the candidate as leader after the chosen votes, with all writes completed. Null if they are not enough. */
 function applyGrantedVotes(view: ClusterView, candidate: Candidate, chosen: readonly ServerId[]): Leader | null {
   let server: Server = candidate;
   for (const voter of chosen) {
@@ -163,7 +165,7 @@ function applyGrantedVotes(view: ClusterView, candidate: Candidate, chosen: read
   return isLeader(leader) ? leader : null;
 }
 
-/** The election timer has run out. For a candidate that has not won it has to run out again. */
+/** The condition that the election timer has expired. For a candidate that has lost, it must expire again. */
 function timerExpiredCondition(view: ClusterView, server: Server, isCandidate: boolean): WhyNotCondition {
   const { id, role } = server;
   const dueAtUs = view.electionDueUs(id);
@@ -177,7 +179,7 @@ function timerExpiredCondition(view: ClusterView, server: Server, isCandidate: b
   return createCondition({ key: 'timerOut', server: id, dueAtUs, again }, rule, isCandidate, { next });
 }
 
-/** The servers that could lead next, those with the least effort first. `fits` selects them by their logs. */
+/** Returns the servers that could become leader next, the easiest first. `fits` filters them by their logs. */
 export function rankElectionProspects(
   view: ClusterView,
   fits: (server: Server) => boolean = () => true,
@@ -192,12 +194,12 @@ export function rankElectionProspects(
     .sort((a, b) => a.effort - b.effort);
 }
 
-/** A candidate that loses tries again in the next term. After so many elections it has heard of every newer term. */
+/** A losing candidate retries in the next term. After this many elections it has learned of every newer term. */
 const MAX_ELECTION_ROUNDS = 12;
 
 /**
- * Whether a server could win an election from this moment on, if all servers ran (crashed ones restart from their
- * disks), every message arrived, and it tried again after each defeat. In the end only its log decides.
+ * Whether a server could win an election from now on, if all servers were up (crashed ones restart from disk), every
+ * message arrived, and it retried after each defeat. Ultimately only its log decides.
  */
 export function couldWinElection(view: ClusterView, id: ServerId): boolean {
   const server = getServerAsIfRunning(view, id);
@@ -208,20 +210,20 @@ export function couldWinElection(view: ClusterView, id: ServerId): boolean {
   for (let round = 0; round < MAX_ELECTION_ROUNDS; round++) {
     contender = simulateVoteRound(view, withWritesCompleted(view, simulateBecomingCandidate(view, contender)));
     if (contender.role === 'leader') return true;
-    // In a term that no server has voted in yet, only the logs decide.
+    // In a term in which no server has voted yet, only the logs decide.
     if (contender.currentTerm > newest) return false;
   }
   return false;
 }
 
-/** The leader of an older term after it has heard of the newest one. It has to be elected again. */
+/** Returns a stale leader's state after it has learned of the newest term and stepped down. */
 function simulateStepDown(view: ClusterView, leader: Server, newest: number): Server {
   const from = peersOf(leader)[0] ?? leader.id;
   const message = { type: 'RequestVoteResponse', term: newest, voteGranted: false } as const;
   return dryRunRaftStep(view, leader, { type: 'MessageReceived', from, message }).server;
 }
 
-/** The candidate after it has asked every voter. It is a follower if one of them knew a newer term. */
+/** Returns the candidate's state after asking every voter. It is a follower if one of them had a newer term. */
 function simulateVoteRound(view: ClusterView, candidate: Server): Server {
   if (candidate.role !== 'candidate') return candidate;
   let asker: Server = candidate;
@@ -236,7 +238,7 @@ function simulateVoteRound(view: ClusterView, candidate: Server): Server {
   return asker;
 }
 
-/** What the voter would answer. Null if it would not answer. */
+/** Returns the voter's response to a vote request, or null if it would not respond. */
 function simulateVoteResponse(view: ClusterView, voter: ServerId, from: ServerId, message: Message): Message | null {
   const server = getServerAsIfRunning(view, voter);
   if (server === null) return null;
@@ -245,8 +247,8 @@ function simulateVoteResponse(view: ClusterView, voter: ServerId, from: ServerId
 }
 
 /**
- * The last index up to which no election could change this log: every server that could win has the same entries up to
- * there. If no server could win, this is the whole log.
+ * Returns the last index up to which no election could change this server's log, because every possible winner has the
+ * same entries. If no server could win, that is the whole log.
  */
 export function computeSafeLogIndex(view: ClusterView, id: ServerId): number {
   const log = view.server(id)?.log;

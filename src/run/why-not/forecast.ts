@@ -17,52 +17,61 @@ import { ClusterHealth, RunObservation } from './run-observation.ts';
 import { getLeadershipStatus } from './stall.ts';
 import { answerWhyNotQuestion, type WhyNotQuestion } from './why-not.ts';
 
-/** Whether the client has stopped waiting for what was asked about: nothing that is done later changes that. */
+/** Whether the client's request has already finished, so that no later action can change the outcome. */
 function hasClientStoppedWaiting([first]: readonly WhyNotCondition[]): boolean {
   return first?.claim.key === 'waiting' && first.claim.outcome !== null;
 }
 
-/** How long the future is played when everybody waits. */
+/** How far the run is simulated when nobody intervenes. */
 const FORECAST_HORIZON = { electionTimeouts: 60, leastUs: 60 * US_PER_SECOND };
-/** Within so many election timeouts a repair has to help. */
+/** A repair must help within this many election timeouts. */
 const REPAIR_DEADLINE_TIMEOUTS = 20;
-/** What takes more election timeouts than these is late, and has a cause. */
+/** Anything that takes more election timeouts than this counts as late and needs a cause. */
 const LATE_TIMEOUTS = 3;
-/** Only few cuts and crashes at once need more than two repairs, and trying them all would take minutes. */
+/**
+ * The limit on repair trials. Few situations need more than two repairs, and trying all combinations would take
+ * minutes.
+ */
 const MAX_TRIALS = 1500;
-/** So many repairs are offered, of one thing or of two. */
+/** The maximum number of repairs offered, indexed by how many fixes each consists of. */
 const MAX_REPAIRS_BY_SIZE = [Infinity, 8, 3];
 
-/** What comes about. Of a leader: `atUs` is its election, or if it leads already, when a majority answers it. */
+/**
+ * What happens if nobody intervenes. For a leader, `atUs` is its election or, if it already leads, when a majority
+ * responds.
+ */
 export interface PredictedOutcome extends GoalOccurrence {
-  /** The server leads already, and a majority answers it at once or `later`. */
+  /** Set if the server is already leader, and says whether a majority responds to it immediately or later. */
   readonly leads?: 'now' | 'later';
-  /** The server that was asked about gets the heartbeats of this leader. */
+  /** Whether the server that was asked about receives this leader's heartbeats. */
   readonly isHeard?: boolean;
-  /** Leaders are elected before it that no majority answers. */
+  /** Set if other leaders, to which no majority responds, are elected first. */
   readonly comesAfterOthers?: boolean;
-  /** When another term or a lost majority ends its leadership, if that is soon. */
+  /** When a newer term or a lost majority ends the leadership, if that happens soon. */
   readonly untilUs?: number;
 }
 
 /**
- * What happens when the run goes on, with all that its scenario plans. If what was asked about does not come about, or no
- * leader stays: why, and the smallest repairs. The run is played to find out, so the answer is what would happen.
+ * Predicts by simulation what happens when the run continues with its scripted actions. If the event does not happen,
+ * or no leader lasts, it also finds the causes and the smallest repairs.
  */
 export class WhyNotForecast {
-  /** Whether the run has been played on. Until then the other members say nothing. */
+  /** Whether the prediction has been computed. Until then the other fields are meaningless. */
   isKnown = false;
-  /** Null if it does not come about by itself. */
+  /** The predicted outcome, or null if the event does not happen by itself. */
   waiting: PredictedOutcome | null = null;
-  /** Why no leader stays. Empty if one does, or if a leader alone would not be enough. */
+  /** Why no leader lasts. Empty if one does, or if a leader alone would not be enough. */
   causes: readonly InstabilityCause[] = [];
-  /** What is still missing when everybody has waited. */
+  /** The conditions that are still unmet after waiting. */
   lasting: readonly WhyNotCondition[] = [];
-  /** It would come about, but actions that the scenario plans prevent it. Causes are then those after these actions. */
+  /**
+   * True if only the scenario's scripted actions prevent the event. `causes` then describes the state after those
+   * actions.
+   */
   isPrevented = false;
-  /** What repairs are for: that it comes about at all, or that a leader stays. Null if none is needed, or can help. */
+  /** What the repairs achieve: that the event happens, or that a leader lasts. Null if none is needed or can help. */
   aim: 'comes' | 'stays' | null = null;
-  /** The smallest repairs, each of which is enough alone. Empty until they are found. */
+  /** The smallest repairs, each sufficient on its own. Empty until they are found. */
   readonly repairs: SuggestedRepair[] = [];
   isComplete = false;
   private readonly question: WhyNotQuestion;
@@ -73,14 +82,14 @@ export class WhyNotForecast {
     this.work = this.compute({ spec, world });
   }
 
-  /** Plays a few hundred steps more. */
+  /** Computes the next slice of a few hundred steps. */
   advance(): void {
     this.isComplete = this.work.next().done === true;
   }
 
   private *compute(planned: TrialStartState): SlicedComputation<void> {
     const { spec, world } = planned;
-    // The moment as it is for somebody who acts.
+    // The same state as it would be if the user took over.
     const own = withoutUpcomingActions(planned);
     yield;
     const now = answerWhyNotQuestion(spec, world, this.question).conditions;
@@ -104,7 +113,7 @@ export class WhyNotForecast {
         answerWhyNotQuestion(spec, this.isPrevented ? later : own.later, question).conditions,
       );
       const observation = yield* observeForCauses(this.isPrevented ? { spec, world: later } : planned);
-      // Where leaders come and go, that none leads in the end is chance, and no reason.
+      // If leaders come and go, having none at the end is coincidence rather than a reason.
       const isLeaderless = this.lasting[0]?.claim.key === 'leads';
       this.causes =
         isEntryOrClientQuestion(question) && observation.makesProgress && !isLeaderless
@@ -119,7 +128,7 @@ export class WhyNotForecast {
     }
   }
 
-  /** Single repairs come first, and two together only count if none is enough alone. */
+  /** Tests single repairs first. Pairs count only if no single repair is enough. */
   private *testRepairs(trials: Iterable<SuggestedRepair>, own: TrialStartState): SlicedComputation<void> {
     let tried = 0;
     for (const repair of trials) {
@@ -131,7 +140,7 @@ export class WhyNotForecast {
     }
   }
 
-  /** Where messages are lost, a repair may help by luck. It has to help with other luck, too. */
+  /** Whether the repaired run reaches the aim. On a lossy network it must do so with three seeds, to rule out luck. */
   private *helps({ spec, world }: TrialStartState): SlicedComputation<boolean> {
     for (const more of world.links.some(({ lossPpm }) => lossPpm > 0) ? [0, 1, 2] : [0]) {
       if (!(yield* this.isReached({ spec: { ...spec, seed: spec.seed + more }, world }))) return false;
@@ -161,7 +170,7 @@ function hasMoreActions({ spec, world }: TrialStartState): boolean {
   );
 }
 
-/** What comes soon and well needs no cause. */
+/** Whether the event happens soon and successfully, in which case it needs no cause. */
 function* happensPromptly(
   { outcome = 'ok', atUs, leads }: PredictedOutcome,
   planned: TrialStartState,
@@ -173,8 +182,8 @@ function* happensPromptly(
 }
 
 /**
- * The run in which causes are looked for. A single fault that is yet to come is no cause of what is now, so it is left out.
- * But a connection that comes and goes may be written as many single actions.
+ * Observes the run in which to look for causes. A single future fault cannot explain the present, so scripted actions
+ * are dropped, unless they make a link flap.
  */
 function* observeForCauses(planned: TrialStartState): SlicedComputation<RunObservation> {
   const observation = yield* RunObservation.observe(planned);
@@ -182,7 +191,7 @@ function* observeForCauses(planned: TrialStartState): SlicedComputation<RunObser
   return yield* RunObservation.observe(withoutUpcomingActions(planned));
 }
 
-/** What comes about in this run, and its world by then or after a long time. */
+/** Returns what happens in this run, and the state at that point or after a long time. */
 function* predictOutcome(
   start: TrialStartState,
   question: WhyNotQuestion,
@@ -213,7 +222,10 @@ function* predictOutcome(
   return { waiting, later: observation.world };
 }
 
-/** In a run that is stepped by hand no heartbeat goes out by itself, so the moment alone tells whether a leader works. */
+/**
+ * In a manually stepped run no heartbeats are sent automatically, so the current state alone decides whether a leader
+ * works.
+ */
 function findLeaderInManualRun({ spec, world }: TrialStartState): PredictedOutcome | null {
   if (!spec.holdMessages && !spec.freezeTimers) return null;
   const leader = getLeadershipStatus(spec, world).leaders.find(({ state }) => state === 'followed');

@@ -19,20 +19,20 @@ import { findFinishedOperation } from './cluster-view.ts';
 import { serverHasEntry } from './replication.ts';
 import type { WhyNotQuestion } from './why-not.ts';
 
-/** A moment from which a run is played on trial, with the actions of the spec that are still to come. */
+/** The state from which a trial run is simulated, with the spec's remaining scripted actions. */
 export interface TrialStartState {
   readonly spec: ClusterSpec;
   readonly world: World;
 }
 
-/** No trial takes more steps, so that an answer comes within seconds for a cluster under heavy load, too. */
+/** The step limit of a trial run, so that an answer takes only seconds even for a heavily loaded cluster. */
 export const MAX_TRIAL_STEPS = 150_000;
 
-/** Work that plays runs. It yields after every `STEPS_IN_SLICE` steps, so that a page can draw in between. */
+/** A simulation that yields every `TRIAL_STEPS_PER_SLICE` steps, so that the page can render in between. */
 export type SlicedComputation<T> = Generator<void, T, void>;
 export const TRIAL_STEPS_PER_SLICE = 250;
 
-/** The same moment with only some of the planned actions, and with `now` before them. */
+/** Returns the same state with the scripted actions filtered, and with extra actions that run immediately. */
 export function withReplannedActions(
   { spec, world }: TrialStartState,
   shouldKeep: (placed: ClusterPlacedAction) => boolean,
@@ -47,37 +47,37 @@ export function withReplannedActions(
   };
 }
 
-/** What is left of the plan when somebody acts, as in a what-if: only what is being repeated goes on. */
+/** Drops the scripted actions that have not begun, as when the user takes over in a branch. Repeating ones continue. */
 export function withoutUpcomingActions(start: TrialStartState): TrialStartState {
   const begun = new Set(listTakenActionsUnexpanded(getActionPlan(start.spec.actions), start.world.actionsDone));
   return withReplannedActions(start, (placed) => begun.has(placed));
 }
 
-/** What was asked about has come about. */
+/** When and where the event that the user asked about happens. */
 export interface GoalOccurrence {
   readonly atUs: number;
-  /** Who leads, or on which server it shows. Null for the answer to a client. */
+  /** The leader, or the server on which it happens. Null for a response to a client. */
   readonly server: ServerId | null;
-  /** How the request of a client ended. */
+  /** The outcome of a client's request. */
   readonly outcome?: FinishedOperation['outcome'];
-  /** Actions of the scenario come before it. */
+  /** True if scripted actions occur before it. */
   readonly isPlanned: boolean;
 }
 
-/** A run that was played on, and its world when it stopped. */
+/** The result of a trial run, and the state in which it stopped. */
 export interface TrialOutcome {
   readonly reached: GoalOccurrence | null;
   readonly world: World;
 }
 
-/** A question about an entry or a client. Who comes to lead is a matter of `Course`. */
+/** A question about an entry or a client. Questions about leadership are handled by `RunObservation`. */
 export type EntryOrClientQuestion = Extract<WhyNotQuestion, { readonly kind: 'commit' | 'store' | 'apply' | 'answer' }>;
 
 export function isEntryOrClientQuestion(question: WhyNotQuestion): question is EntryOrClientQuestion {
   return 'index' in question || question.kind === 'answer';
 }
 
-/** Plays the run on for so long, or until what was asked about has come about. */
+/** Simulates the run for the given duration, or until the event that was asked about happens. */
 export function* simulateUntilGoal(
   { spec, world }: TrialStartState,
   question: EntryOrClientQuestion,
@@ -95,7 +95,7 @@ export function* simulateUntilGoal(
   return { reached: null, world: run.world() };
 }
 
-/** Tells whether the last step has brought what was asked about. */
+/** Tests whether the last step brought about the event that was asked about. */
 type ReachTest = (run: ClusterRun) => Omit<GoalOccurrence, 'isPlanned'> | null;
 
 function createReachTest(question: EntryOrClientQuestion): ReachTest {

@@ -15,26 +15,28 @@ import { type SlicedComputation, type TrialStartState, withReplannedActions } fr
 import { ClusterHealth, RunObservation, type ServerPair } from './run-observation.ts';
 import { findStallCause, type StallCause } from './stall.ts';
 
-/** Why a cluster has no leader that stays: what one moment shows, or what shows only as the run goes on. */
+/** Why a cluster has no lasting leader: a cause visible in one state, or one that only shows as the run continues. */
 export type InstabilityCause = StallCause | TaggedUnion<'key', InstabilityCauses>;
 
 interface InstabilityCauses {
-  /** It gets no heartbeats and does not know why. `sinceUs`: when its removal was ordered, if the scenario tells. */
+  /**
+   * A removed server gets no heartbeats and does not know why. `sinceUs` is when its removal was requested, if known.
+   */
   removed: { readonly server: ServerId; readonly sinceUs: number | null };
-  /** It does not hear these leaders, and deposes them. */
+  /** The server does not hear these leaders and keeps deposing them. */
   deaf: { readonly server: ServerId; readonly leaders: readonly ServerId[] };
-  /** It hears no majority and cannot win, but its elections keep the others from winning. */
+  /** The server hears no majority and cannot win, but its elections keep the others from winning. */
   hopeless: { readonly server: ServerId };
-  /** `everyUs`: the time from each change to the next, if that is always the same. */
+  /** Links that are repeatedly cut and restored. `everyUs` is the interval between changes, if it is constant. */
   flapping: { readonly pairs: readonly ServerPair[]; readonly everyUs: number | null; readonly commits: boolean };
-  /** The highest loss between servers, and the connections that lose about as much. Null: all do. */
+  /** The highest loss rate between servers, and the links that lose about as much. `pairs` is null if all do. */
   loss: { readonly lossPpm: number; readonly pairs: readonly ServerPair[] | null; readonly isEven: boolean };
   cuts: { readonly pairs: readonly ServerPair[] };
-  /** The scenario crashes or freezes servers again and again. */
+  /** The scenario repeatedly crashes or pauses servers. */
   stops: object;
   broken: { readonly rules: readonly BrokenRuleName[] };
   rareHeartbeats: { readonly heartbeatUs: number; readonly electionTimeoutUs: number };
-  /** A message can take so long that elections do not end in time, or heartbeats come late. */
+  /** Messages can take so long that elections do not finish in time, or heartbeats arrive late. */
   unsteady: { readonly slowestUs: number; readonly electionTimeoutUs: number };
   slowDisks: { readonly servers: readonly ServerId[]; readonly slowestUs: number; readonly electionTimeoutUs: number };
   fastClocks: { readonly servers: readonly ServerId[] };
@@ -43,15 +45,15 @@ interface InstabilityCauses {
   unexplained: object;
 }
 
-/** Something that may be to blame, and the same moment without it. */
+/** A possible cause, and a function that removes it from a state. */
 interface Suspect {
   readonly trouble: InstabilityCause;
   readonly without: (start: TrialStartState) => TrialStartState;
 }
 
 /**
- * Why no leader stays in this run. A suspect is named only if the run, played again without it, goes better.
- * So a network that loses little is not blamed for what a removed server does.
+ * Finds why no leader lasts in this run. A suspect is blamed only if the run does better when replayed without it, so
+ * slight message loss is not blamed for what a removed server does.
  */
 export function* findInstabilityCauses(observation: RunObservation): SlicedComputation<readonly InstabilityCause[]> {
   if (observation.health === ClusterHealth.calm) return [];
@@ -59,19 +61,21 @@ export function* findInstabilityCauses(observation: RunObservation): SlicedCompu
   const suspects = SUSPECT_FINDERS.flatMap((find) => find(observation));
   const blamed = yield* blame(observation, suspects);
   if (blamed.length > 0) return blamed;
-  // To silence a candidate also takes away its vote, which another one may need. So it is tried apart.
+  // Silencing a candidate also removes its vote, which another may need, so this is tested separately.
   const hopeless = suspectHopelessCandidates(observation);
   const silenced = hopeless.length === 0 ? [] : yield* blame(observation, [...hopeless, ...suspects]);
   if (silenced.length > 0) return silenced;
   const lasting = observation.makesProgress ? null : findStallCause(start.spec, withReliableLinks(observation, world));
   if (lasting !== null) return [lasting];
-  // A cut that leaves some server a majority forbids nothing, but it can make most elections fail.
+  // A cut that leaves some server a majority does not prevent elections, but it can make most of them fail.
   const withCuts = yield* blame(observation, [...suspects, ...suspectCutLinks(observation)]);
   if (withCuts.length > 0 || observation.makesProgress) return withCuts;
   return [{ key: start.spec.holdMessages ? 'messagesHeld' : 'unexplained' }];
 }
 
-/** The fewest suspects without which the run goes as well as without all. None if it goes no better without them. */
+/**
+ * Returns a minimal set of suspects whose removal helps as much as removing all. Empty if removing all does not help.
+ */
 function* blame(
   { start, health }: RunObservation,
   suspects: readonly Suspect[],
@@ -88,7 +92,7 @@ function* blame(
   return needed.map(({ trouble }) => trouble);
 }
 
-/** What lasts is judged as if connections that work at times worked always. */
+/** Treats lossy and flapping links as reliable, so that only permanent causes remain. */
 function withReliableLinks(observation: RunObservation, world: TrialStartState['world']): TrialStartState['world'] {
   const pairs = observation.flapping.map(({ pair }) => pair);
   const change: LinkChange = (link, from, to) => ({
@@ -101,7 +105,7 @@ function withReliableLinks(observation: RunObservation, world: TrialStartState['
 
 type LinkChange = (link: NetworkLink, from: ServerId, to: ServerId) => NetworkLink;
 
-/** Servers come first among the hosts, so the place of one tells its number. */
+/** Applies a change to every link. Servers come first among the hosts, so a server's ID is its index plus one. */
 function withLinks({ spec, world }: TrialStartState, change: LinkChange): TrialStartState {
   const { length } = world.hosts;
   const links = world.links.map((link, index) => change(link, Math.floor(index / length) + 1, (index % length) + 1));
@@ -121,7 +125,7 @@ function withoutScriptedActions(start: TrialStartState, kinds: readonly ClusterA
   return withReplannedActions(start, (placed) => isNow(placed) || !kinds.includes(placed.action.do));
 }
 
-/** The servers that run, and the two directions of the connection between each two of them. */
+/** Returns the running servers, and both directions of the link between each pair of them. */
 function getNetwork({ spec, world }: TrialStartState) {
   const view = new ClusterView(spec, world);
   const servers = view.serverIds.filter((id) => view.isRunning(id));
@@ -150,7 +154,9 @@ function suspectDisturbers({ tenures, start, flapping }: RunObservation): Suspec
   });
 }
 
-/** Such a server can get the votes of the others, and with each vote they restart their timers. */
+/**
+ * Suspects candidates that cannot win. They can still get the others' votes, and each vote restarts the voter's timer.
+ */
 function suspectHopelessCandidates(observation: RunObservation): Suspect[] {
   const { sight: view, servers } = getNetwork(observation.start);
   const pairs = observation.flapping.map(({ pair }) => pair);
@@ -166,10 +172,13 @@ function suspectHopelessCandidates(observation: RunObservation): Suspect[] {
   });
 }
 
-/** A server that begins so many terms while the run is watched keeps starting elections. */
+/** A server that starts this many terms during the observation counts as repeatedly starting elections. */
 const MIN_REPEATED_ELECTIONS = 4;
 
-/** If the order was given more than once, nobody can tell from the scenario which one was carried out. */
+/**
+ * Returns when the server's removal was requested. Null if it was requested more than once, as it is unclear which
+ * succeeded.
+ */
 function findRemovalTimeUs({ spec, world }: TrialStartState, server: ServerId): number | null {
   const removes = ({ action }: ClusterPlacedAction): boolean => {
     if (action.do !== 'tell' || isClientOrder(action.order) || action.order.type !== 'ChangeConfiguration')
@@ -225,9 +234,9 @@ function withSpec(change: Partial<TrialStartState['spec']>): Suspect['without'] 
 function suspectBrokenRules({ start }: RunObservation): Suspect[] {
   const { spec } = start;
   if (spec.broken.length === 0) return [];
-  // Where people are to find out which rule is broken, it is not given away.
+  // Do not reveal the broken rule if the user is meant to find it.
   const trouble = { key: 'broken', rules: spec.secret === true ? [] : spec.broken } as const;
-  // A broken rule may have left a server without an election timer, which Raft never does.
+  // A broken rule may have left a server without an election timer, which never happens in Raft.
   const { sight: view, servers } = getNetwork(start);
   const timeOuts = servers
     .filter((id) => view.electionDueUs(id) === null && view.host(id)?.frozen[ELECTION_TIMER] !== true)
@@ -237,7 +246,10 @@ function suspectBrokenRules({ start }: RunObservation): Suspect[] {
   return [{ trouble, without: (at) => withImmediateActions(withSpec({ broken: [] })(at), timeOuts) }];
 }
 
-/** Whatever takes this part of the shortest election timeout may be too slow. Without it, it takes a twentieth. */
+/**
+ * Anything that takes this fraction of the minimum election timeout may be too slow. Trials replace it with at most a
+ * twentieth.
+ */
 const SLOW_FRACTION = 1 / 4;
 
 function suspectTimings({ start }: RunObservation): Suspect[] {
@@ -287,7 +299,7 @@ function suspectTimings({ start }: RunObservation): Suspect[] {
   ];
 }
 
-/** Where the run recovers without either of two suspects, the one that stands first here is named. */
+/** In order of priority: if removing either of two suspects is enough, the earlier one is blamed. */
 const SUSPECT_FINDERS = [
   suspectBrokenRules,
   suspectDisturbers,

@@ -6,16 +6,18 @@ import { type ClusterView, dryRunRaftStep, findDecisionByRule } from './cluster-
 import { createCondition, filterUnmetConditions, serverRunningCondition, type WhyNotCondition } from './condition.ts';
 import { type ElectionProspect, rankElectionProspects } from './election.ts';
 
-/** The present leader or the most likely next one, with the conditions for it. */
+/** The current leader or the most likely next one, with the conditions for its leadership. */
 export interface LeaderWithConditions {
   readonly conditions: readonly WhyNotCondition[];
-  /** The leader, perhaps as it would be after the next election. Null if nobody can be elected. */
+  /** The leader's state, which is hypothetical if it has yet to be elected. Null if no server can be elected. */
   readonly leader: Leader | null;
-  /** Whether it is already the leader. */
+  /** True if it is already the leader. */
   readonly isActual: boolean;
 }
 
-/** A majority is not in a newer term. A server in a newer term makes the leader step down with its next response. */
+/**
+ * The condition that the voters not in a newer term form a majority. Any response from a newer term deposes the leader.
+ */
 function undisputedCondition(view: ClusterView, leader: Leader): WhyNotCondition {
   const newer = votersOf(leader.configuration).filter((id) => (view.server(id)?.currentTerm ?? 0) > leader.currentTerm);
   const others = votersOf(leader.configuration).filter((id) => !newer.includes(id));
@@ -23,7 +25,7 @@ function undisputedCondition(view: ClusterView, leader: Leader): WhyNotCondition
   return createCondition(claim, 'newerTermRule', isQuorum(leader.configuration, others));
 }
 
-/** The leader would not step down at its next heartbeat. */
+/** With CheckQuorum, the condition that the leader would not step down at its next heartbeat. */
 function quorumContactConditions(view: ClusterView, leader: Leader): WhyNotCondition[] {
   if (!view.config(leader.id).checkQuorum) return [];
   const { notes } = dryRunRaftStep(view, leader, { type: 'HeartbeatTimerFired' });
@@ -39,12 +41,14 @@ function quorumContactConditions(view: ClusterView, leader: Leader): WhyNotCondi
   return [createCondition(claim, 'checkQuorumRule', decision === null, { decision })];
 }
 
-/** The conditions for staying leader. */
 function stayLeaderConditions(view: ClusterView, leader: Leader): readonly WhyNotCondition[] {
   return [undisputedCondition(view, leader), ...quorumContactConditions(view, leader)];
 }
 
-/** The present leader if it can stay, else the next one. `fits` says which logs are good enough for that. */
+/**
+ * Returns the current leader if it can stay, otherwise the next one. `fits` selects the preferred successors by their
+ * logs.
+ */
 export function findCurrentOrNextLeader(
   view: ClusterView,
   fits: (server: Server) => boolean = () => true,
@@ -58,7 +62,7 @@ export function findCurrentOrNextLeader(
   return findNextLeader(view, fits, actual, filterUnmetConditions(staying));
 }
 
-/** The next leader: a server whose log fits, if one of them can be elected, else any server. */
+/** Returns the next leader: an electable server whose log fits if there is one, otherwise any server. */
 function findNextLeader(
   view: ClusterView,
   fits: (server: Server) => boolean,

@@ -7,13 +7,16 @@ import { isEntryOrClientQuestion } from './future.ts';
 import type { InstabilityCause } from './instability-causes.ts';
 import type { WhyNotQuestion } from './why-not.ts';
 
-/** What somebody could do. `size`: how many things that is. */
+/** Actions that the user could take. `size` is the number of separate fixes among them. */
 export interface SuggestedRepair {
   readonly size: number;
   readonly actions: readonly ClusterAction[];
 }
 
-/** Everything that could be mended, each by itself, and the switch that helps a cluster with a leader that nobody answers. */
+/**
+ * Lists each fault that could be repaired on its own, and the switches that help against disruptive servers and
+ * isolated leaders.
+ */
 export function listCandidateRepairs(
   spec: ClusterSpec,
   world: World,
@@ -44,7 +47,7 @@ function hostRepairs({ hosts }: World): Actions[] {
   return repairs;
 }
 
-/** Both directions of a connection are one thing to mend. */
+/** Restoring both directions of a link counts as one repair. */
 function connectionRepairs({ hosts, links }: World): Actions[] {
   const repairs: Actions[] = [];
   const isCut = (from: number, to: number): boolean => at(links, from * hosts.length + to).cut;
@@ -61,7 +64,7 @@ function connectionRepairs({ hosts, links }: World): Actions[] {
   return repairs;
 }
 
-/** All loss is one thing to mend. */
+/** Removing all message loss counts as one repair. */
 function lossRepairs({ hosts, links }: World): Actions[] {
   const actions = hosts.flatMap(({ address: from }, one) =>
     hosts.flatMap(({ address: to }, other): Actions => {
@@ -72,7 +75,7 @@ function lossRepairs({ hosts, links }: World): Actions[] {
   return actions.length === 0 ? [] : [actions];
 }
 
-/** With PreVote a server that cannot win stays in its term. One that was removed can also be switched off. */
+/** With PreVote, a server that cannot win does not raise its term. A removed server can also be shut down. */
 function disturberRepairs(cause: InstabilityCause): Actions[] {
   if (cause.key !== 'removed' && cause.key !== 'deaf' && cause.key !== 'hopeless') return [];
   const { server } = cause;
@@ -80,7 +83,7 @@ function disturberRepairs(cause: InstabilityCause): Actions[] {
   return cause.key === 'removed' ? [[{ do: 'crash', server }], preVote] : [preVote];
 }
 
-/** With CheckQuorum a leader that no majority answers steps down, so that others can lead. */
+/** With CheckQuorum, a leader without a responding majority steps down, so that another can be elected. */
 function switchRepairs({ raft, serverFlags }: ClusterSpec, { hosts }: World): Actions[] {
   return hosts.flatMap(({ address: server, state, switches }): Actions[] => {
     if (state.kind !== 'server' || state.raft.role !== 'leader') return [];
@@ -89,7 +92,7 @@ function switchRepairs({ raft, serverFlags }: ClusterSpec, { hosts }: World): Ac
   });
 }
 
-/** What a leader can be told: to append an entry of its own term, or to go on without a member that does not answer. */
+/** Repairs through the leader: appending an entry of its own term, or removing a member that does not respond. */
 function leaderRepairs({ raft }: ClusterSpec, world: World): Actions[] {
   const leader = findCurrentLeader(world);
   if (leader === null) return [];
@@ -105,7 +108,7 @@ function leaderRepairs({ raft }: ClusterSpec, world: World): Actions[] {
   return [...command, ...removals];
 }
 
-/** Single repairs first, then two together. */
+/** Yields each single repair, then every pair. */
 export function* enumerateSingleAndPairedRepairs(
   repairs: readonly SuggestedRepair[],
 ): Generator<SuggestedRepair, void> {

@@ -27,7 +27,7 @@ function isReplicationResponse(message: WireMessage): boolean {
   return message.type === 'AppendEntriesResponse' || message.type === 'InstallSnapshotResponse';
 }
 
-/** The follower is not in a newer term. There it would reject the leader's requests. */
+/** The condition that the follower is not in a newer term, in which it would reject the leader's requests. */
 export function followerTermNotNewerCondition(view: ClusterView, leader: Leader, follower: ServerId): WhyNotCondition {
   const currentTerm = view.server(follower)?.currentTerm ?? 0;
   const { id: asker, currentTerm: askedTerm } = leader;
@@ -37,7 +37,10 @@ export function followerTermNotNewerCondition(view: ClusterView, leader: Leader,
   return createCondition(claim, 'staleRequestRule', !decision.outcome, { decision });
 }
 
-/** The next step of replication: a response or request arrives, a write ends, or a heartbeat sends the next request. */
+/**
+ * Returns the next replication step: a response or request arrives, a write completes, or a heartbeat sends a new
+ * request.
+ */
 function nextExchange(
   view: ClusterView,
   { leader, isActual }: LeaderWithConditions,
@@ -65,7 +68,7 @@ function nextExchange(
   return [{ kind: 'act', actions: [{ do: 'fireTimer', server: leader.id, timer: HEARTBEAT_TIMER }] }];
 }
 
-/** The follower stores the entry, and the leader knows it. */
+/** The condition that the server stores the entry and the leader knows it. */
 function acknowledgedCondition(
   view: ClusterView,
   leadership: LeaderWithConditions,
@@ -86,7 +89,7 @@ function acknowledgedCondition(
   });
 }
 
-/** A request of the leader, and its answer. */
+/** The conditions for a leader's request to reach a follower and for the response to return. */
 function roundTripConditions(
   view: ClusterView,
   leadership: LeaderWithConditions,
@@ -102,7 +105,7 @@ function roundTripConditions(
   ];
 }
 
-/** The follower answers the leader's next request. */
+/** The condition that the follower responds to the leader's next request. */
 export function followerRespondsCondition(
   view: ClusterView,
   leadership: LeaderWithConditions,
@@ -126,7 +129,10 @@ function arrivedCondition(
   return createCondition(claim, 'repeatAppendRequests', false, { next: nextExchange(view, leadership, server) });
 }
 
-/** As far as the leader knows, a majority stores the entry at `index`. Its term is a condition of its own. */
+/**
+ * The condition that the leader knows a majority to store the entry at `index`. The entry's term is a separate
+ * condition.
+ */
 function storedOnMajorityCondition(
   view: ClusterView,
   leadership: LeaderWithConditions,
@@ -171,13 +177,13 @@ function withMatchIndexes(leader: Leader, more: readonly ServerId[], index: numb
   });
 }
 
-/** Whether a leader sends its entries to a server. */
+/** The condition that the leader replicates its entries to this server. */
 export function replicationTargetCondition(leader: Leader, server: ServerId): WhyNotCondition {
   const holds = isReplicationTarget(leader, server) || isVoter(leader.configuration, server);
   return createCondition({ key: 'isSentTo', server, leader: leader.id }, 'learners', holds);
 }
 
-/** What has to happen before a follower has the entry at `index`. */
+/** The conditions for a follower to receive the entry at `index`. */
 function deliveryConditions(
   view: ClusterView,
   leadership: LeaderWithConditions,
@@ -199,7 +205,7 @@ function deliveryConditions(
   ];
 }
 
-/** The follower after the leader's next request. Null if the leader sends none. */
+/** Returns the follower's state after the leader's next request, or null if the leader sends none. */
 function simulateNextRequest(view: ClusterView, leader: Leader, id: ServerId): Server | null {
   const follower = getServerAsIfRunning(view, id);
   const message = dryRunRaftStep(view, leader, { type: 'HeartbeatTimerFired' }).sends.find(
@@ -209,13 +215,13 @@ function simulateNextRequest(view: ClusterView, leader: Leader, id: ServerId): S
   return dryRunRaftStep(view, follower, { type: 'MessageReceived', from: leader.id, message }).server;
 }
 
-/** Whether the next request already contains the entry, so that the leader needs no response first. */
+/** Whether the next request already delivers the entry, so that the leader needs no response first. */
 function nextRequestHasEntry(view: ClusterView, leader: Leader, id: ServerId, index: number): boolean {
   const log = simulateNextRequest(view, leader, id)?.log;
   return log !== undefined && log.lastIndex >= index && log.termAt(index) === leader.log.termAt(index);
 }
 
-/** The server knows that the entry is committed. */
+/** The condition that the server knows that the entry is committed. */
 export function commitKnownCondition(
   view: ClusterView,
   leadership: LeaderWithConditions,
@@ -235,19 +241,19 @@ export function commitKnownCondition(
   });
 }
 
-/** Whether a server has the entry. Everything below the start of its log is committed and covered by its snapshot. */
+/** Whether a server has the entry. Entries before the start of its log are committed and covered by its snapshot. */
 export function serverHasEntry({ log }: Server, index: number, term: number): boolean {
   return index < log.baseIndex || log.termAt(index) === term;
 }
 
-/** The leader has the entry. Otherwise it would remove it from the other logs. */
+/** The condition that the leader has the entry. Otherwise it would remove it from the other logs. */
 function leaderHasEntryCondition(leader: Leader, index: number, term: number): WhyNotCondition {
   const { id: server, log } = leader;
   const claim = { key: 'holdsEntry', server, index, term, termThere: log.termAt(index) ?? null } as const;
   return createCondition(claim, 'conflictRule', serverHasEntry(leader, index, term));
 }
 
-/** There is an entry of the leader's own term at this index or after it. Both are committed together. */
+/** The condition that the leader has an entry of its own term at or after this index. Both are committed together. */
 function ownTermEntryCondition(leader: Leader, index: number): WhyNotCondition & { readonly at: number } {
   const { id: server, currentTerm, log } = leader;
   let at = index;
@@ -258,7 +264,7 @@ function ownTermEntryCondition(leader: Leader, index: number): WhyNotCondition &
   return { ...createCondition(claim, 'olderTermEntries', holds, { next }), at };
 }
 
-/** What has to happen before the leader commits an entry. */
+/** Returns the conditions for the leader to commit an entry. */
 export function leaderCommitConditions(
   view: ClusterView,
   leadership: LeaderWithConditions,
@@ -271,18 +277,18 @@ export function leaderCommitConditions(
   if (!holds.holds) return [holds];
   const { at, ...own } = ownTermEntryCondition(leader, index);
   const storing = storedOnMajorityCondition(view, leadership, leader, at);
-  // The next leader writes an entry of its own when it is elected. Until then no server has that one.
+  // The next leader appends an entry of its own on election. Until then, no server has that entry.
   const isToCome = index > (view.server(leader.id)?.log.lastIndex ?? 0);
   return isToCome ? [storing] : [holds, own, storing];
 }
 
-/** Why an entry is not committed. */
+/** Returns the conditions that explain why an entry is not committed. */
 export function entryCommitConditions(view: ClusterView, index: number, term: number): WhyNotCondition[] {
   const leadership = findCurrentOrNextLeader(view, (server) => serverHasEntry(server, index, term));
   return [...leadership.conditions, ...leaderCommitConditions(view, leadership, index, term)];
 }
 
-/** Whether a server knows that the entry is committed. */
+/** Whether any server knows that the entry is committed. */
 export function isEntryCommittedOnAnyServer(view: ClusterView, index: number, term: number): boolean {
   return view.serverIds.some((id) => {
     const server = view.server(id);
@@ -290,7 +296,7 @@ export function isEntryCommittedOnAnyServer(view: ClusterView, index: number, te
   });
 }
 
-/** Why a server does not have an entry. */
+/** Returns the conditions that explain why a server does not have an entry. */
 export function entryStoreConditions(view: ClusterView, id: number, index: number, term: number): WhyNotCondition[] {
   const leadership = findCurrentOrNextLeader(view, (server) => server.id !== id && serverHasEntry(server, index, term));
   const { leader } = leadership;
@@ -300,12 +306,12 @@ export function entryStoreConditions(view: ClusterView, id: number, index: numbe
   return [...leadership.conditions, holds, ...rest];
 }
 
-/** Why a server has not applied an entry. */
+/** Returns the conditions that explain why a server has not applied an entry. */
 export function entryApplyConditions(view: ClusterView, id: number, index: number, term: number): WhyNotCondition[] {
   const leadership = findCurrentOrNextLeader(view, (server) => serverHasEntry(server, index, term));
   const { leader } = leadership;
   if (leader === null) return [...leadership.conditions];
-  // Another entry is in its place, or will be: this one is never applied.
+  // Another entry has replaced it or will do so, so it is never applied.
   const own = leaderHasEntryCondition(leader, index, term);
   if (!own.holds) return [...leadership.conditions, own];
   const holds = leader.commitIndex >= index;

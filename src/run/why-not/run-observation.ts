@@ -5,64 +5,70 @@ import { type Configuration, isQuorum, membersOf, type ServerId } from '../../ra
 import type { Leader } from '../../raft/server.ts';
 import { MAX_TRIAL_STEPS, type SlicedComputation, TRIAL_STEPS_PER_SLICE, type TrialStartState } from './future.ts';
 
-/** For so many election timeouts a run is watched to tell whether it has a leader that works. */
+/** A run is observed for this many election timeouts to decide whether it has a working leader. */
 const WATCHED_TIMEOUTS = 20;
-/** A connection comes and goes if it is cut or restored so often in that time. */
+/** A link counts as flapping if it is cut or restored this often during the observation. */
 const MIN_FLAPS = 3;
-/** So many answers of a majority are no longer luck. A healthy leader gets more than fifty in that time. */
+/** This many quorum responses are not luck. A healthy leader gets more than fifty during the observation. */
 const MIN_QUORUM_ROUNDS = 8;
 
-/** The time in which one server leads one term. */
+/** The period in which one server is leader of one term. */
 export interface ObservedLeaderTenure {
   readonly server: ServerId;
   readonly term: number;
-  /** Null if it led already when the watching began. */
+  /** When the server was elected, or null if it was already leader when the observation began. */
   readonly electedAtUs: number | null;
-  /** Where its log ended then. A follower that has less is still catching up, and cannot help to commit a command. */
+  /** The leader's last log index at that time. A follower with less is still catching up and cannot help to commit. */
   readonly lastIndex: number;
-  /** Each time at which a majority had answered it anew. Only then it could have committed a command. */
+  /**
+   * The times at which a new round of responses from a majority was complete. Only then could a command have been
+   * committed.
+   */
   readonly rounds: number[];
-  /** Null while it leads. */
+  /** How the tenure ended, or null while it lasts. */
   end: { readonly atUs: number; readonly isByAction: boolean; readonly disturber: Disturber | null } | null;
   configuration: Configuration;
-  /** Who has got a request that it sent while it was watched. Answers to older ones prove nothing. */
+  /** The servers that received a request sent during the observation. Responses to older requests prove nothing. */
   readonly asked: Set<ServerId>;
   readonly lastAnswerUs: Map<ServerId, number>;
 }
 
-/** A server that began the term which deposed a leader, because it could not hear that leader. */
+/** A server that could not hear a leader and therefore started the term that deposed it. */
 interface Disturber {
   readonly server: ServerId;
   readonly leader: ServerId;
   readonly isRemoved: boolean;
 }
 
-/** Two servers, the smaller first. */
+/** Two server IDs, the smaller one first. */
 export type ServerPair = readonly [ServerId, ServerId];
 
 export interface FlappingLink {
   readonly pair: ServerPair;
-  /** When the connection was cut or restored. */
+  /** The times at which the link was cut or restored. */
   readonly timesUs: number[];
 }
 
-/** From the worst to the best. A run `settles` after several leaders, and is `calm` with one change of leader at most. */
+/**
+ * How well a cluster runs, from worst to best. It `settles` if a leader stays after several changes, and is `calm` with
+ * at most one.
+ */
 export const ClusterHealth = { standsStill: 0, works: 1, settles: 2, calm: 3 } as const;
 export type ClusterHealth = (typeof ClusterHealth)[keyof typeof ClusterHealth];
 
 const STOPPING_ACTIONS: readonly ClusterAction['do'][] = ['crash', 'pause', 'wipe'];
 
-/** A run that is played on and watched: who leads when, whether a majority answers, and what gets in the way. */
+/** Simulates a run forward and records who is leader when, whether a majority responds, and what interferes. */
 export class RunObservation {
   readonly start: TrialStartState;
   readonly tenures: ObservedLeaderTenure[] = [];
-  /** When the first action of the scenario came. */
+  /** The time of the first scripted action, or Infinity if there was none. */
   firstActionUs = Infinity;
-  /** How often the scenario has crashed or frozen a server. */
+  /** How often the scenario crashed, paused or wiped a server. */
   stops = 0;
   private readonly run: ClusterRun;
   private readonly leading = new Map<ServerId, ObservedLeaderTenure>();
-  /** By term: the server that was in it first. */
+  /** For each term, the server that started it. */
   private readonly termStarters = new Map<number, ServerId>();
   private readonly linkChanges = new Map<string, FlappingLink>();
   private links: World['links'];
@@ -85,7 +91,7 @@ export class RunObservation {
     return observation;
   }
 
-  /** Where the watching has ended. */
+  /** The state at the end of the observation. */
   get world(): World {
     return this.run.world();
   }
@@ -94,13 +100,15 @@ export class RunObservation {
     return [...this.linkChanges.values()].filter(({ timesUs }) => timesUs.length >= MIN_FLAPS);
   }
 
-  /** The first leader that a majority answers. */
+  /** The first leader that a majority responded to, or null. */
   get firstFollowedLeader(): ObservedLeaderTenure | null {
     const followed = this.tenures.filter(({ rounds }) => rounds.length > 0);
     return followed.sort((a, b) => (a.rounds[0] ?? 0) - (b.rounds[0] ?? 0))[0] ?? null;
   }
 
-  /** Commands can be committed again and again, perhaps by one leader after the other. */
+  /**
+   * Whether commands could be committed repeatedly in the second half of the observation, possibly by changing leaders.
+   */
   get makesProgress(): boolean {
     return (
       this.tenures.flatMap(({ rounds }) => rounds.filter((atUs) => atUs > this.middleUs)).length >=
@@ -108,7 +116,7 @@ export class RunObservation {
     );
   }
 
-  /** One leader stays for the second half of the time, and its majority needs no connection that comes and goes. */
+  /** Whether one leader lasts for the second half of the observation, with a majority that needs no flapping link. */
   private get isSettled(): boolean {
     const { middleUs, flapping } = this;
     return [...this.leading.values()].some(({ server, rounds, configuration, lastAnswerUs }) => {
@@ -120,25 +128,24 @@ export class RunObservation {
     });
   }
 
-  /** How well it goes, so that two runs can be compared. */
+  /** The overall rating, which lets two runs be compared. */
   get health(): ClusterHealth {
     if (!this.isSettled) return this.makesProgress ? ClusterHealth.works : ClusterHealth.standsStill;
     const deposed = this.tenures.filter(({ end }) => end?.isByAction === false);
     return deposed.length > 1 ? ClusterHealth.settles : ClusterHealth.calm;
   }
 
-  /** How many terms this server has begun. */
   countElectionsStartedBy(server: ServerId): number {
     return [...this.termStarters.values()].filter((starter) => starter === server).length;
   }
 
-  /** Plays on until a majority has answered some leader, at most until this time. */
+  /** Advances until a majority has responded to some leader, or until the given time. */
   *awaitLeader(untilUs: number): SlicedComputation<void> {
     const isFound = () => [...this.leading.values()].some(({ rounds }) => rounds.length > 0);
     if (this.firstFollowedLeader === null) yield* this.advanceUntil(untilUs, isFound);
   }
 
-  /** False if it took too many steps. */
+  /** Advances until the given time or until `isEnough` is true. Returns false if the step limit was hit. */
   private *advanceUntil(untilUs: number, isEnough: () => boolean): SlicedComputation<boolean> {
     const { run } = this;
     for (let steps = 0; steps < MAX_TRIAL_STEPS; steps++) {
@@ -166,7 +173,7 @@ export class RunObservation {
         if (!differs(run.linkIndex(one, other)) && !differs(run.linkIndex(other, one))) continue;
         const change = this.linkChanges.get(`${one} ${other}`) ?? { pair: [one, other], timesUs: [] };
         this.linkChanges.set(`${one} ${other}`, change);
-        // The two directions are cut by two actions at the same time.
+        // The two directions are cut by two simultaneous actions, which count as one change.
         if (change.timesUs.at(-1) !== run.nowUs) change.timesUs.push(run.nowUs);
       }
     }
@@ -223,7 +230,10 @@ export class RunObservation {
     }
   }
 
-  /** A disk that hangs lets its server answer heartbeats, but never store a command. */
+  /**
+   * Counts a response towards the next round. A server with a hanging disk answers heartbeats but stores nothing, so it
+   * is ignored.
+   */
   private countAnswer({ server, rounds, lastAnswerUs, configuration }: ObservedLeaderTenure, from: ServerId): void {
     const { run } = this;
     const hangs = (id: ServerId): boolean => run.host(id).diskSpeed === 'hangs';

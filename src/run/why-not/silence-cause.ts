@@ -5,8 +5,8 @@ import type { Timeline } from '../timeline/timeline.ts';
 import { ClusterView } from './cluster-view.ts';
 
 /**
- * An election timer runs out because a server heard nothing, and a leader steps down because no majority answered it. No
- * event brings that about, so its cause is looked for: what kept the messages from coming. Null if nothing did.
+ * Finds the event that kept messages from arriving before an election timeout or a leader's step-down. These result
+ * from silence and have no direct causing event. Null if nothing blocked the messages.
  */
 export function findCauseOfTimeout(event: TraceEvent, timeline: Timeline): TraceEvent | null {
   const { fact, step, server, causes } = event;
@@ -24,10 +24,10 @@ export function findCauseOfTimeout(event: TraceEvent, timeline: Timeline): Trace
   return faults.reduce((last, fault) => ((fault?.step ?? -1) > (last?.step ?? -1) ? fault : last), null);
 }
 
-/** What can keep messages from coming. */
+/** The actions that can keep messages from arriving. */
 const SILENCING_FAULTS: readonly ClusterAction['do'][] = ['crash', 'wipe', 'pause', 'cut', 'partition'];
 
-/** One server heard nothing from another after `sinceStep`, right up to `step`. */
+/** A period from `sinceStep` to `step` in which one server heard nothing from another. */
 class Silence {
   private readonly timeline: Timeline;
   private readonly from: Address;
@@ -59,7 +59,7 @@ class Silence {
     return !view.isRunning(this.from) || view.isCut(this.from, this.to);
   }
 
-  /** A write that had begun before the silence, and holds messages back. */
+  /** Finds a disk write that began before the silence and holds back messages. */
   private findSlowWrite(): TraceEvent | null {
     const { timeline, step, sinceStep } = this;
     const write = timeline.worldAt(step - 1).hosts[this.from - 1]?.writes[0];
@@ -82,5 +82,5 @@ class Silence {
   }
 }
 
-/** How far back a lost heartbeat is looked for, in steps. */
+/** How far back to search for a lost heartbeat. */
 const MAX_LOOKBACK_STEPS = 400;

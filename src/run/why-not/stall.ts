@@ -10,29 +10,32 @@ import { ClusterView } from './cluster-view.ts';
 import { decideMayStartElection } from './election.ts';
 import type { WhyNotQuestion } from './why-not.ts';
 
-/** After so many election timeouts without a leader, or without an answer, a cluster stands still. */
+/** A cluster counts as stalled after this many election timeouts without a leader or without a response. */
 const STALL_TIMEOUTS = 5;
 
-/** Something that has not come about for several election timeouts, though a cluster is there for it. */
+/** A leader or a client response that has been missing for several election timeouts. */
 export interface ClusterStall {
   readonly question: Extract<WhyNotQuestion, { readonly kind: 'anyLeader' | 'answer' }>;
   readonly sinceUs: number;
-  /** Null if no lasting cause is to be seen, so that it may come by itself. */
+  /** Null if there is no visible lasting cause, so that the stall may resolve itself. */
   readonly cause: StallCause | null;
 }
 
 const TOTAL_LOSS_PPM = 1_000_000;
 
-/** These keep a leader from working, too. */
+/** The causes that also keep an existing leader from working. */
 const CAUSES_AFFECTING_LEADERS: readonly StallCause['key'][] = ['tooFewRun', 'split', 'heldBack', 'leaderHangs'];
 
-/** What lasts, as far as it matters with or without a leader. */
+/** Returns the lasting cause of a stall. If there is a leader, only causes that affect it count. */
 function findRelevantCause(spec: ClusterSpec, world: World, hasLeader: boolean): StallCause | null {
   const cause = findStallCause(spec, world);
   return cause !== null && (!hasLeader || CAUSES_AFFECTING_LEADERS.includes(cause.key)) ? cause : null;
 }
 
-/** What stands still at a moment: nobody leads, or a client waits. Null if nothing does. */
+/**
+ * Returns the stall at a step, if the cluster has had no leader or a client has been waiting for too long. Otherwise
+ * null.
+ */
 export function detectStallAt(timeline: Timeline, step: number): ClusterStall | null {
   const { spec } = timeline;
   if (spec.lesson !== undefined || spec.freezeTimers || spec.holdMessages) return null;
@@ -45,9 +48,9 @@ export function detectStallAt(timeline: Timeline, step: number): ClusterStall | 
   return { question, sinceUs: atUs, cause: findRelevantCause(spec, world, hasLeader) };
 }
 
-/** Who leads at a moment, and what keeps that from being of use however long everybody waits. */
+/** The current leaders and candidates, and any lasting cause that keeps the cluster from having a working leader. */
 export interface LeadershipStatus {
-  /** Every server with the role of leader, the newest term first. */
+  /** Every running server in the leader role, the newest term first. */
   readonly leaders: readonly LeaderStatus[];
   readonly candidates: readonly ServerId[];
   readonly cause: StallCause | null;
@@ -56,9 +59,9 @@ export interface LeadershipStatus {
 interface LeaderStatus {
   readonly server: ServerId;
   readonly term: number;
-  /** The other servers that run, get its messages, and whose answers reach it. */
+  /** The other running servers that receive its messages and whose responses reach it. */
   readonly answers: readonly ServerId[];
-  /** A leader that is `followed` exchanges messages with a majority that knows no newer term. */
+  /** A leader is `followed` if it exchanges messages with a majority that knows no newer term. */
   readonly state: 'followed' | 'replaced' | 'minority' | 'alone' | 'frozen' | 'hanging';
 }
 
@@ -84,7 +87,8 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
   const cause = leaders.some(({ state }) => state === 'followed')
     ? null
     : findRelevantCause(spec, world, leaders.length > 0);
-  // A cause leaves out servers that cannot win anyway. A headline has no room to say so, and rather says nothing.
+  // A cause ignores servers that cannot win anyway. The headline has no space for that caveat, so such a cause is
+  // dropped.
   const central = servers.filter(
     ({ id, configuration }) => works(id) && isQuorum(configuration, [id, ...listResponders(id)]),
   );
@@ -100,7 +104,7 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
 
 type WaitingSince = { readonly question: ClusterStall['question']; readonly atUs: number };
 
-/** The request that a client has waited for longest. */
+/** Returns the request that has been pending longest among all clients. */
 function findOldestPendingRequest({ hosts }: World): WaitingSince | null {
   let longest: WaitingSince | null = null;
   for (const { address: client, state } of hosts) {
@@ -112,7 +116,7 @@ function findOldestPendingRequest({ hosts }: World): WaitingSince | null {
   return longest;
 }
 
-/** When the last leader stopped to be one. The start of the run, if there was none. */
+/** Returns when the last leader lost its role, or the start of the run if there was none. */
 function findLeaderlessSince({ laneChanges }: Timeline, step: number): WaitingSince {
   const ends = new Map<Address, number>();
   const sought = new Set(laneChanges.map(({ address }) => address));
@@ -128,21 +132,21 @@ function findLeaderlessSince({ laneChanges }: Timeline, step: number): WaitingSi
   return { question: { kind: 'anyLeader' }, atUs: lastUs };
 }
 
-/** Why no server comes to lead, however long everybody waits. */
+/** Why no server can become a working leader, however long the cluster runs. */
 export type StallCause = TaggedUnion<'key', StallCauses>;
 
 interface StallCauses {
-  /** Most voters have crashed, are frozen, or have a disk that hangs. */
+  /** A majority of voters has crashed, is paused, or has a hanging disk. */
   tooFewRun: AvailableVoters & { readonly [state in VoterUnavailableReason]: readonly ServerId[] };
-  /** No server exchanges messages with a majority. By server: whom it reaches and hears. */
+  /** No server exchanges messages with a majority. `reach` lists each server's connections. */
   split: AvailableVoters & { readonly reach: readonly ServerReach[] };
-  /** Some reach a majority, but too many of those have a newer log. */
+  /** Some servers reach a majority, but too many in it have a newer log. */
   outdated: { readonly able: readonly ServerId[]; readonly newer: readonly ServerId[] };
-  /** A leader without a majority keeps others from starting an election, or from voting. */
+  /** A leader without a majority keeps others from starting an election or from voting. */
   heldBack: { readonly leader: ServerId; readonly hears: readonly ServerId[]; readonly answers: readonly ServerId[] };
-  /** The election timers of those that could win stand still. */
+  /** The election timers of all possible winners are stopped. */
   timersStopped: { readonly servers: readonly ServerId[] };
-  /** The leader can store nothing, but its heartbeats keep the others from electing another one. */
+  /** The leader cannot write to disk, but its heartbeats keep the others from electing a new one. */
   leaderHangs: { readonly leader: ServerId };
 }
 
@@ -157,13 +161,13 @@ interface AvailableVoters {
 interface ServerReach {
   readonly server: ServerId;
   readonly others: readonly ServerId[];
-  /** Those that it reaches, but does not hear. */
+  /** The servers that it reaches but does not hear from. */
   readonly unheard: readonly ServerId[];
 }
 
 /**
- * What keeps every server from leading as long as nothing is repaired. Null if one could. Each server counts the majority of
- * its own configuration, which a removed one does not share with the others.
+ * Returns what keeps every server from leading until something is repaired, or null if one could lead. Each server uses
+ * the majority of its own configuration, which for a removed server differs from the others'.
  */
 export function findStallCause(spec: ClusterSpec, world: World): StallCause | null {
   const view = new ClusterView(spec, world);
@@ -202,7 +206,7 @@ function mayLead(server: Server): boolean {
   return server.role === 'leader' || decideMayStartElection(server).outcome;
 }
 
-/** Why a server cannot vote. Null if it can. */
+/** Returns why a server cannot vote, or null if it can. */
 function getUnavailableReason(view: ClusterView, id: ServerId): VoterUnavailableReason | null {
   const host = view.host(id);
   if (host?.up !== true) return (host?.life ?? 0) > 0 ? 'crashed' : 'neverStarted';
@@ -235,13 +239,13 @@ function isNewer({ log }: Server, { log: other }: Server): boolean {
   return other.lastTerm > log.lastTerm || (other.lastTerm === log.lastTerm && other.lastIndex > log.lastIndex);
 }
 
-/** A connection that loses every message is as good as cut. */
+/** Whether messages can get through. A link that loses every message counts as cut. */
 function reaches(view: ClusterView, from: ServerId, to: ServerId): boolean {
   const { cut, lossPpm } = view.link(from, to);
   return !cut && lossPpm < TOTAL_LOSS_PPM;
 }
 
-/** Messages get there and back. */
+/** Whether messages get through in both directions. */
 function connects(view: ClusterView, one: ServerId, other: ServerId): boolean {
   return one !== other && reaches(view, one, other) && reaches(view, other, one);
 }
@@ -257,7 +261,7 @@ function isAtLeastAsNew(view: ClusterView, candidate: ServerId, voter: ServerId)
   });
 }
 
-/** A leader that no majority answers, and whom its heartbeats reach. */
+/** Finds a leader that cannot make progress but whose heartbeats still reach other servers. */
 function findBlockingLeader(view: ClusterView, able: readonly ServerId[]): StallCause | null {
   for (const leader of view.serverIds.filter((id) => view.isRunning(id))) {
     const server = view.server(leader);

@@ -17,11 +17,11 @@ import {
   serverHasEntry,
 } from './replication.ts';
 
-/** Something that has not happened, and that a user can ask about. */
+/** An event that has not happened, and that the user can ask about. */
 export type WhyNotQuestion =
   /** The entry is not committed. */
   | { readonly kind: 'commit'; readonly index: number; readonly term: number }
-  /** The server does not lead. */
+  /** The server is not the leader. */
   | { readonly kind: 'lead'; readonly server: ServerId }
   | { readonly kind: 'anyLeader' }
   /** The server did not become a candidate. */
@@ -36,8 +36,9 @@ export type WhyNotQuestion =
   | { readonly kind: 'answer'; readonly client: Address; readonly request: number };
 
 /**
- * What somebody means who asks about an index: the leader's entry there, or else the one of the newest term. Where that is
- * committed and the leader does not know it, the leader is what the question is about. Null if nobody has an entry there.
+ * Builds the question about a log index: about the leader's entry there, or else the one with the newest term. If that
+ * is committed but the leader does not know it, asks why the leader has not applied it. Null if no server has an entry
+ * there.
  */
 export function createQuestionForLogIndex(world: World, index: number): WhyNotQuestion | null {
   const servers = world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
@@ -53,22 +54,24 @@ export function createQuestionForLogIndex(world: World, index: number): WhyNotQu
   return { kind: 'commit', index, term };
 }
 
-/** Why something has not happened: the conditions for it, in the order in which they come true. */
+/** Why something has not happened: its preconditions, in the order in which they become true. */
 export interface WhyNotAnswer {
   readonly question: WhyNotQuestion;
-  /** Whether it has happened after all. */
+  /** True if it has in fact happened. */
   readonly happened: boolean;
   readonly conditions: readonly WhyNotCondition[];
 }
 
-/** Answers a question about one moment of a run. `SinceWhen` finds since when each condition has been as it is. */
+/**
+ * Answers a question about one moment of a run. `ConditionLastChangeFinder` finds since when each condition has been
+ * unchanged.
+ */
 export function answerWhyNotQuestion(spec: ClusterSpec, world: World, question: WhyNotQuestion): WhyNotAnswer {
   const view = new ClusterView(spec, world);
   const happened = hasHappened(view, question);
   return { question, happened, conditions: happened ? [] : buildConditions(view, question) };
 }
 
-/** Whether it has happened. */
 function hasHappened(view: ClusterView, question: WhyNotQuestion): boolean {
   switch (question.kind) {
     case 'commit':
@@ -128,7 +131,7 @@ function buildConditions(view: ClusterView, question: WhyNotQuestion): readonly 
   }
 }
 
-/** Why a voter has not voted for a server. That server has to be a candidate first. */
+/** Returns the conditions for a voter to vote for a server, which must first be a candidate. */
 function voteConditions(view: ClusterView, voter: ServerId, candidate: ServerId): readonly WhyNotCondition[] {
   const server = view.server(candidate);
   if (server === null) return [];
@@ -142,8 +145,8 @@ function voteConditions(view: ClusterView, voter: ServerId, candidate: ServerId)
   if (asker.role !== 'candidate') return before;
   const request = dryRunRaftStep(view, asker, { type: 'HeartbeatTimerFired' }).sends.find(({ to }) => to === voter);
   const { parts } = buildVoteCondition(view, asker, voter, request?.message ?? null);
-  // The vote counts as given before its response arrives. Only a candidate of an older term needs a response first: it
-  // has to hear of the newer term and start another election.
+  // A vote counts as given before its response arrives. Only a candidate with an outdated term needs a response first,
+  // to learn the newer term and start another election.
   const isOlder = parts.some(({ claim, holds }) => claim.key === 'termNotOlder' && !holds);
   if (!isOlder) return [...before, ...parts.filter(({ claim }) => !(claim.key === 'linked' && claim.from === voter))];
   const again = (evaluateNextElectionProspect(view, candidate)?.starting ?? []).filter(({ holds }) => !holds);
